@@ -281,14 +281,20 @@ class Generator:
         self.ask("set-up", port)
 
     def load(self, connections, streams, count, events=0):
-        """Sends `count` entries to the leader. Returns what that took, in milliseconds and in µs of CPU an entry."""
+        """Sends `count` entries to the leader. Returns what that took, in milliseconds and in µs of CPU an entry, and
+        how many were on their way on average (Little's law)."""
         nodes, leader = self.cluster.nodes, self.cluster.leader()
         before = sum(node.cpu_us() for node in nodes)
         answer = self.ask("load", leader.port, connections, streams, count, events)
+        # Followers apply later, and that is CPU of these entries too.
+        applied = leader.metric(self.cluster.applied)
+        for node in nodes:
+            if node.process and node.id != NEW:
+                await_applied(node, applied)
         cpu = sum(node.cpu_us() for node in nodes) - before
-        seconds, (p50, p99, longest, own) = float(answer[1]), map(int, answer[2:])
+        seconds, (p50, p99, longest, waited, own) = float(answer[1]), map(int, answer[2:])
         return {"rate": count / seconds, "p50": p50 / 1000, "p99": p99 / 1000, "max": longest / 1000,
-                "cpu": cpu / count, "client": own / count}
+                "cpu": cpu / count, "client": own / count, "flying": waited / 1e6 / seconds}
 
 
 def first_entry_ms(generator, nodes, begin):
@@ -297,8 +303,11 @@ def first_entry_ms(generator, nodes, begin):
     return int(generator.ask(begin())[0]) / 1000
 
 
+def await_applied(node, index):
+    wait_for(f"{node.id} catches up", lambda: (node.metric(node.cluster.applied) or 0) >= index, ANSWER_S)
+
+
 def await_alike(cluster, node):
     """Waits until the node has applied what the leader has."""
     leader = cluster.leader()
-    wait_for(f"{node.id} catches up",
-             lambda: (node.metric(cluster.applied) or 0) >= (leader.metric(cluster.applied) or 0) > 0, ANSWER_S)
+    await_applied(node, wait_for("the leader applies", lambda: leader.metric(cluster.applied), WAIT_S))

@@ -14,8 +14,8 @@
  *  - first PORT...: connects, answers "ready", reads a line with a time, and says how long after it
  *    the first new entry was recorded.
  *
- * The answer to the first two: entries, seconds, p50, p99 and longest latency in microseconds, and
- * the generator's own CPU in microseconds. Exit: 0 end of input, 1 more than a few entries were
+ * The answer to the first two: entries, seconds, and in microseconds: p50, p99, longest and sum of
+ * the latencies, and the generator's own CPU. Exit: 0 end of input, 1 more than a few entries were
  * refused, 2 wrong arguments. */
 #include "rpc/client.h"
 #include "rpc/tls.h"
@@ -188,9 +188,14 @@ static void run(struct load *load, int port, size_t connections, size_t streams)
     cpu = cpu_us() - cpu;
     disconnect(load);
     assert(load->answered == count);
+    uint64_t waited_us = 0;
+    for (size_t i = 0; i < count; i++) {
+        waited_us += load->took_us[i];
+    }
     qsort(load->took_us, count, sizeof *load->took_us, by_size);
-    (void)printf("%zu %.6f %" PRIu32 " %" PRIu32 " %" PRIu32 " %" PRIu64 "\n", count, seconds,
-        load->took_us[count / 2], load->took_us[count * 99 / 100], load->took_us[count - 1], cpu);
+    (void)printf("%zu %.6f %" PRIu32 " %" PRIu32 " %" PRIu32 " %" PRIu64 " %" PRIu64 "\n", count,
+        seconds, load->took_us[count / 2], load->took_us[count * 99 / 100],
+        load->took_us[count - 1], waited_us, cpu);
     free(load->took_us);
     if (load->refused > 1 + count / REFUSED_OF) {
         fail("%zu of %zu entries were refused", load->refused, count);

@@ -158,7 +158,8 @@ void supply_lessons(struct supply *supply, size_t count)
     while (supply->count < count) {
         struct school *school = supply->schools[supply->school];
         if (school_day_next(school, &entry)) {
-            add(supply, &entry, &supply->last[supply->school][entry.page]);
+            add(supply, &entry,
+                entry.is_unordered ? NULL : &supply->last[supply->school][entry.page]);
             continue;
         }
         school_day_begin(school, school_day_after(school_today(school), WEEK_DAYS));

@@ -1,7 +1,8 @@
 /* The requests that the load generator sends, each of them once: entries of the realistic schools
  * of a district. An entry waits until the one before it on the same page is answered, so all are
  * accepted, however many are on their way. So do those of a school that belong to no page, because
- * a remark comes before its answer. etcd gets the same bytes as values. */
+ * a remark comes before its answer. Messages and excuses wait for nothing. etcd gets the same bytes
+ * as values. */
 #ifndef TESTS_BENCH_SUPPLY_H
 #define TESTS_BENCH_SUPPLY_H
 

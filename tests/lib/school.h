@@ -57,7 +57,8 @@ struct school_entry {
     /* The number of its page, from 1; 0: it is about no page, or about several. Entries of
      * different pages do not depend on each other. */
     size_t page;
-    bool is_plan; /* A teacher's plan of topics. No file for zhurnalctl import has those. */
+    bool is_unordered; /* A message or an excuse: no other entry of the day waits for it. */
+    bool is_plan;      /* A teacher's plan of topics. No file for zhurnalctl import has those. */
     unsigned events;
     unsigned on_time, grace, late; /* Events that have a time limit, by the regulation. */
     char label[SCHOOL_LABEL_SIZE]; /* Describes the entry for people, without names. */

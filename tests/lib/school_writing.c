@@ -178,5 +178,6 @@ void school_act(
     }
     draft_end(&school->draft, entry);
     entry->page = is_about_one_page(action->kind) ? action->page + 1 : 0;
+    entry->is_unordered = action->kind == ACTION_MESSAGE || action->kind == ACTION_EXCUSE;
     school_entry_time(school, entry);
 }
