@@ -1,8 +1,6 @@
 #include "proto/arena.h"
 
 #include <assert.h>
-#include <stdalign.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +8,7 @@ enum { BLOCK_SIZE = 16 << 10, KEPT_MAX = 256 << 10, ROOM_FIRST = 16 };
 
 struct arena_block {
     struct arena_block *next;
-    size_t used, size;
+    size_t size;
     alignas(max_align_t) uint8_t data[];
 };
 
@@ -47,7 +45,7 @@ void arena_reset(struct arena *arena)
     free_blocks(arena->blocks);
     free_blocks(arena->spare);
     arena->blocks = arena->spare = NULL;
-    arena->used = arena->held = 0;
+    arena->used = arena->held = arena->room = 0;
     arena->status = STATUS_OK;
 }
 
@@ -61,17 +59,17 @@ void arena_reuse(struct arena *arena)
         struct arena_block *block = arena->blocks;
         arena->blocks = block->next;
         block->next = arena->spare;
-        block->used = 0;
         arena->spare = block;
     }
-    arena->used = 0;
+    arena->used = arena->room = 0;
     arena->status = STATUS_OK;
 }
 
 struct arena_mark arena_mark(const struct arena *arena)
 {
     return (struct arena_mark){.block = arena->blocks,
-        .block_used = arena->blocks != NULL ? arena->blocks->used : 0,
+        .next = arena->next,
+        .room = arena->room,
         .used = arena->used,
         .status = arena->status};
 }
@@ -84,9 +82,8 @@ void arena_return(struct arena *arena, const struct arena_mark *mark)
         arena->held -= sizeof *block + block->size;
         free(block);
     }
-    if (mark->block != NULL) {
-        mark->block->used = mark->block_used;
-    }
+    arena->next = mark->next;
+    arena->room = mark->room;
     arena->used = mark->used;
     arena->status = mark->status;
 }
@@ -111,42 +108,35 @@ static struct arena_block *add_block(struct arena *arena, size_t size)
     return block;
 }
 
-static void *fail(struct arena *arena, int status)
+static bool fail(struct arena *arena, int status)
 {
     arena->status = arena->status == STATUS_OK ? status : arena->status;
-    return NULL;
+    return false;
 }
 
 bool arena_charge(struct arena *arena, size_t size)
 {
-    if (size > arena->limit || arena->limit - size < arena->used) {
-        (void)fail(arena, STATUS_TOO_LARGE);
-        return false;
+    if (!arena_allows(arena, size)) {
+        return fail(arena, STATUS_TOO_LARGE);
     }
     arena->used += size;
     return true;
 }
 
-void *arena_take(struct arena *arena, size_t size)
+bool arena_make_room(struct arena *arena, size_t size)
 {
     assert(arena->allocator.allocator_data == arena);
 
-    size_t align = alignof(max_align_t);
-    size_t taken = (size + align - 1) / align * align;
-    if (!arena_charge(arena, size)) {
-        return NULL;
+    if (!arena_allows(arena, size)) {
+        return fail(arena, STATUS_TOO_LARGE);
     }
-    struct arena_block *block = arena->blocks;
-    if (block == NULL || block->size - block->used < taken) {
-        block = add_block(arena, taken);
-        if (block == NULL) {
-            return fail(arena, STATUS_NO_MEMORY);
-        }
+    struct arena_block *block = size < SIZE_MAX / 2 ? add_block(arena, arena_aligned(size)) : NULL;
+    if (block == NULL) {
+        return fail(arena, STATUS_NO_MEMORY);
     }
-    void *result = block->data + block->used;
-    block->used += taken;
-    arena->used += taken - size;
-    return result;
+    arena->next = block->data;
+    arena->room = block->size;
+    return true;
 }
 
 void *arena_alloc(struct arena *arena, size_t size)

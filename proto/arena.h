@@ -9,8 +9,10 @@
 
 #include <protobuf-c/protobuf-c.h>
 
+#include <stdalign.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct arena_block;
 
@@ -21,6 +23,8 @@ struct arena {
     /* Why the first allocation failed: STATUS_TOO_LARGE, because of the limit, or STATUS_NO_MEMORY,
      * because the system has none. STATUS_OK if none failed. */
     int status;
+    uint8_t *next; /* The newest block has `room` free bytes here. */
+    size_t room;
     struct arena_block *blocks;
     struct arena_block *spare; /* Kept by arena_reuse(). */
     ProtobufCAllocator
@@ -41,7 +45,7 @@ void arena_reuse(struct arena *arena);
  * the limit or the system's memory is used up. */
 void *arena_alloc(struct arena *arena, size_t size);
 /* The same, but the memory holds anything: for a caller that fills all of it. */
-void *arena_take(struct arena *arena, size_t size);
+static inline void *arena_take(struct arena *arena, size_t size);
 
 /* Room for one more item after `count` of them: items, or a larger copy. *room is for how many
  * there is room, 0 at first. NULL: no memory, and nothing has changed. */
@@ -50,7 +54,8 @@ void *arena_grow(struct arena *arena, void *items, size_t count, size_t item_siz
 /* Takes back all that was allocated and counted since the mark. */
 struct arena_mark {
     struct arena_block *block;
-    size_t block_used, used;
+    uint8_t *next;
+    size_t room, used;
     int status;
 };
 struct arena_mark arena_mark(const struct arena *arena);
@@ -61,5 +66,32 @@ bool arena_charge(struct arena *arena, size_t size);
 
 /* Returns a copy of data with a NUL after it, or NULL. */
 char *arena_copy(struct arena *arena, const void *data, size_t size);
+
+/* ---- private: decoding an entry allocates dozens of times, so arena_take() is inline ---- */
+
+/* Adds a block. False: arena->status says why not. */
+bool arena_make_room(struct arena *arena, size_t size);
+
+static inline bool arena_allows(const struct arena *arena, size_t size)
+{
+    return size <= arena->limit && arena->limit - size >= arena->used;
+}
+
+static inline size_t arena_aligned(size_t size)
+{
+    return (size + alignof(max_align_t) - 1) / alignof(max_align_t) * alignof(max_align_t);
+}
+
+static inline void *arena_take(struct arena *arena, size_t size)
+{
+    if ((size >= arena->room || !arena_allows(arena, size)) && !arena_make_room(arena, size)) {
+        return NULL;
+    }
+    uint8_t *taken = arena->next;
+    arena->next += arena_aligned(size);
+    arena->room -= arena_aligned(size);
+    arena->used += arena_aligned(size);
+    return taken;
+}
 
 #endif

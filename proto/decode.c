@@ -2,6 +2,7 @@
 
 #include "proto/guard.h"
 #include "proto/integer.h"
+#include "proto/json_field.h"
 #include "proto/wire.h"
 
 #include <string.h>
@@ -15,80 +16,15 @@ enum {
     FIELDS_MAX = 128, /* With more, protobuf-c allocates a bitmap. */
 };
 
-/* The compiler would call these functions. Then the reader stands in memory, where each step waits
- * for the one before, and a message takes a fifth longer. */
-#define INLINED static inline __attribute__((always_inline))
-
 struct decoder {
     struct arena *arena;
-    unsigned messages;
+    unsigned messages, depth;
 };
 
-static ProtobufCMessage *take_message(struct decoder *d, const ProtobufCMessageDescriptor *type,
-    struct wire_reader in, unsigned depth);
+static ProtobufCMessage *take_message(
+    struct decoder *d, const ProtobufCMessageDescriptor *type, struct bytes encoded);
 
-/* ---- values ---- */
-
-struct kind {
-    uint8_t wire; /* An enum wire_type. */
-    uint8_t size; /* In the message's struct. */
-};
-
-static const struct kind kinds[] = {
-    [PROTOBUF_C_TYPE_INT32] = {WIRE_VARINT, sizeof(int32_t)},
-    [PROTOBUF_C_TYPE_SINT32] = {WIRE_VARINT, sizeof(int32_t)},
-    [PROTOBUF_C_TYPE_SFIXED32] = {WIRE_FIXED32, sizeof(int32_t)},
-    [PROTOBUF_C_TYPE_INT64] = {WIRE_VARINT, sizeof(int64_t)},
-    [PROTOBUF_C_TYPE_SINT64] = {WIRE_VARINT, sizeof(int64_t)},
-    [PROTOBUF_C_TYPE_SFIXED64] = {WIRE_FIXED64, sizeof(int64_t)},
-    [PROTOBUF_C_TYPE_UINT32] = {WIRE_VARINT, sizeof(uint32_t)},
-    [PROTOBUF_C_TYPE_FIXED32] = {WIRE_FIXED32, sizeof(uint32_t)},
-    [PROTOBUF_C_TYPE_UINT64] = {WIRE_VARINT, sizeof(uint64_t)},
-    [PROTOBUF_C_TYPE_FIXED64] = {WIRE_FIXED64, sizeof(uint64_t)},
-    [PROTOBUF_C_TYPE_FLOAT] = {WIRE_FIXED32, sizeof(float)},
-    [PROTOBUF_C_TYPE_DOUBLE] = {WIRE_FIXED64, sizeof(double)},
-    [PROTOBUF_C_TYPE_BOOL] = {WIRE_VARINT, sizeof(protobuf_c_boolean)},
-    [PROTOBUF_C_TYPE_ENUM] = {WIRE_VARINT, sizeof(int32_t)},
-    [PROTOBUF_C_TYPE_STRING] = {WIRE_BYTES, sizeof(char *)},
-    [PROTOBUF_C_TYPE_BYTES] = {WIRE_BYTES, sizeof(ProtobufCBinaryData)},
-    [PROTOBUF_C_TYPE_MESSAGE] = {WIRE_BYTES, sizeof(ProtobufCMessage *)},
-};
-
-static void put_number(ProtobufCType type, uint64_t number, uint8_t *member)
-{
-    if (type == PROTOBUF_C_TYPE_SINT32) {
-        number = (uint32_t)number >> 1 ^ -((uint32_t)number & 1);
-    } else if (type == PROTOBUF_C_TYPE_SINT64) {
-        number = number >> 1 ^ -(number & 1);
-    } else if (type == PROTOBUF_C_TYPE_BOOL) {
-        number = number != 0;
-    }
-    if (kinds[type].size == sizeof(uint64_t)) {
-        memcpy(member, &number, sizeof number);
-    } else {
-        uint32_t small = (uint32_t)number;
-        memcpy(member, &small, sizeof small);
-    }
-}
-
-INLINED bool take_number(struct wire_reader *in, ProtobufCType type, uint8_t *member)
-{
-    uint64_t number;
-    size_t size = kinds[type].size;
-    if (kinds[type].wire == WIRE_VARINT) {
-        if (!wire_varint(in, WIRE_VARINT_MAX, &number)) {
-            return false;
-        }
-    } else {
-        if (in->rest.size < size) {
-            return false;
-        }
-        number = size == sizeof number ? get_u64_le(in->rest.data) : get_u32_le(in->rest.data);
-        wire_skip(in, size);
-    }
-    put_number(type, number, member);
-    return true;
-}
+/* ---- values: of the types that the contract uses ---- */
 
 static bool put_text(struct decoder *d, struct bytes text, char **member)
 {
@@ -106,181 +42,181 @@ static bool put_bytes(struct decoder *d, struct bytes bytes, ProtobufCBinaryData
     return member->len == 0 || member->data != NULL;
 }
 
-INLINED bool take_value(struct decoder *d, const ProtobufCFieldDescriptor *field,
-    struct wire_reader *in, unsigned depth, void *member)
+WIRE_INLINE bool put_delimited(
+    struct decoder *d, const ProtobufCFieldDescriptor *field, struct bytes bytes, void *member)
 {
-    struct bytes bytes;
-    if (kinds[field->type].wire != WIRE_BYTES) {
-        return take_number(in, field->type, member);
-    }
-    if (!wire_bytes(in, &bytes)) {
-        return false;
-    }
     if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-        ProtobufCMessage *message =
-            take_message(d, field->descriptor, wire_reader_of(bytes), depth + 1);
+        ProtobufCMessage *message = take_message(d, field->descriptor, bytes);
         *(ProtobufCMessage **)member = message;
         return message != NULL;
     }
-    return field->type == PROTOBUF_C_TYPE_STRING ? put_text(d, bytes, member)
-                                                 : put_bytes(d, bytes, member);
+    return field->type == PROTOBUF_C_TYPE_STRING
+        ? put_text(d, bytes, member)
+        : field->type == PROTOBUF_C_TYPE_BYTES && put_bytes(d, bytes, member);
 }
 
-/* ---- fields ---- */
-
-/* A message while it is decoded. */
-struct target {
-    const ProtobufCMessageDescriptor *type;
-    uint8_t *message;
-    unsigned depth;
-    size_t members; /* Its fields on the wire so far. */
-};
-
-/* Whether a text, byte string or message stands there already. */
-static bool is_taken(const ProtobufCFieldDescriptor *field, const uint8_t *member)
+WIRE_INLINE bool put_number(ProtobufCType type, uint64_t number, void *member)
 {
-    const void *pointer;
-    if (kinds[field->type].wire != WIRE_BYTES) {
+    switch ((int)type) {
+    case PROTOBUF_C_TYPE_INT32:
+    case PROTOBUF_C_TYPE_UINT32:
+    case PROTOBUF_C_TYPE_ENUM:
+        *(uint32_t *)member = (uint32_t)number;
+        return true;
+    case PROTOBUF_C_TYPE_INT64:
+    case PROTOBUF_C_TYPE_UINT64:
+        *(uint64_t *)member = number;
+        return true;
+    case PROTOBUF_C_TYPE_BOOL:
+        *(protobuf_c_boolean *)member = number != 0;
+        return true;
+    default:
         return false;
     }
-    if (field->type == PROTOBUF_C_TYPE_BYTES) {
-        return ((const ProtobufCBinaryData *)(const void *)member)->data != NULL;
-    }
-    memcpy(&pointer, member, sizeof pointer);
-    return pointer != field->default_value;
 }
 
-static bool take_single(struct decoder *d, struct target *target,
-    const ProtobufCFieldDescriptor *field, enum wire_type wire, struct wire_reader *in)
+/* False also if the field has another type than the wire says. */
+WIRE_INLINE bool take_value(struct decoder *d, const ProtobufCFieldDescriptor *field,
+    enum wire_type wire, struct wire_reader *in, void *member)
 {
-    uint8_t *member = target->message + field->offset;
-    bool is_one_of = (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0;
-    uint32_t set = is_one_of ? field->id : 1;
-    uint32_t before = 0;
-    if (is_one_of) {
-        memcpy(&before, target->message + field->quantifier_offset, sizeof before);
+    uint64_t number;
+    struct bytes bytes;
+    if (wire == WIRE_VARINT) {
+        return wire_varint(in, WIRE_VARINT_MAX, &number) && put_number(field->type, number, member);
     }
-    if (before != 0 || (!is_one_of && is_taken(field, member)) ||
-        wire != (enum wire_type)kinds[field->type].wire) {
+    if (wire == WIRE_BYTES) {
+        return wire_bytes(in, &bytes) && put_delimited(d, field, bytes, member);
+    }
+    if (wire != WIRE_FIXED64 || field->type != PROTOBUF_C_TYPE_FIXED64 ||
+        in->rest.size < sizeof number) {
         return false;
     }
-    if (field->quantifier_offset != 0) {
-        memcpy(target->message + field->quantifier_offset, &set, sizeof set);
-    }
-    target->members++;
-    return take_value(d, field, in, target->depth, member);
+    *(uint64_t *)member = get_u64_le(in->rest.data);
+    wire_skip(in, sizeof number);
+    return true;
 }
 
-/* Room for the items of a repeated field. NULL: there are some already, or there is no memory. */
-static uint8_t *make_list(struct decoder *d, const struct target *target,
-    const ProtobufCFieldDescriptor *field, size_t count)
+/* ---- lists ---- */
+
+/* Room for the items of a repeated field. NULL: count is 0, or there is no memory. */
+static uint8_t *make_list(
+    struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, size_t count)
 {
-    size_t before;
-    memcpy(&before, target->message + field->quantifier_offset, sizeof before);
-    uint8_t *list = before == 0 ? arena_take(d->arena, count * kinds[field->type].size) : NULL;
-    memcpy(target->message + field->offset, &list, sizeof list);
-    memcpy(target->message + field->quantifier_offset, &count, sizeof count);
+    uint8_t *list = count > 0 ? arena_take(d->arena, count * json_value_size(field->type)) : NULL;
+    memcpy(message + field->offset, &list, sizeof list);
+    memcpy(message + field->quantifier_offset, &count, sizeof count);
     return list;
 }
 
-static bool take_packed(struct decoder *d, struct target *target,
-    const ProtobufCFieldDescriptor *field, struct wire_reader *in)
+static bool put_ids(
+    struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, struct bytes packed)
 {
-    struct bytes packed;
-    const struct kind *kind = &kinds[field->type];
-    if (kind->wire == WIRE_BYTES || !wire_bytes(in, &packed)) {
-        return false;
+    size_t count = packed.size / sizeof(uint64_t);
+    uint64_t *ids = (void *)make_list(d, message, field, count);
+    for (size_t i = 0; ids != NULL && i < count; i++) {
+        ids[i] = get_u64_le(packed.data + i * sizeof *ids);
     }
-    struct wire_reader items = wire_reader_of(packed);
-    size_t size = items.rest.size;
-    size_t count = size / kind->size;
-    if (kind->wire == WIRE_VARINT) {
-        count = 0;
-        for (size_t i = 0; i < size; i++) {
-            count += items.rest.data[i] < 0x80;
-        }
-        /* protobuf-c has room for as many truth values as there are bytes. */
-        if (field->type == PROTOBUF_C_TYPE_BOOL && count != size) {
-            return false;
-        }
-    }
-    target->members++;
-    uint8_t *list = count > 0 ? make_list(d, target, field, count) : NULL;
-    for (size_t i = 0; list != NULL && i < count; i++) {
-        if (!take_number(&items, field->type, list + i * kind->size)) {
-            return false;
-        }
-    }
-    return (count == 0 || list != NULL) && items.rest.size == 0;
+    return ids != NULL && packed.size % sizeof *ids == 0;
 }
 
-/* How many fields with this tag follow each other, from the value of the first one on. 0: one is
- * damaged. */
-static size_t count_items(
-    struct wire_reader in, enum wire_type wire, const uint8_t *tag, size_t tag_size)
+static bool put_numbers(
+    struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, struct bytes packed)
 {
-    struct wire_field value = {.type = wire};
+    struct wire_reader in = wire_reader_of(packed);
+    size_t size = json_value_size(field->type);
     size_t count = 0;
-    do {
-        if (!wire_value(&in, &value)) {
-            return 0;
-        }
-        count++;
-        if (in.rest.size <= tag_size || memcmp(in.rest.data, tag, tag_size) != 0) {
-            return count;
-        }
-        wire_skip(&in, tag_size);
-    } while (true);
+    for (size_t i = 0; i < packed.size; i++) {
+        count += packed.data[i] < 0x80;
+    }
+    uint8_t *list = make_list(d, message, field, count);
+    /* protobuf-c has room for as many truth values as there are bytes. */
+    bool ok = list != NULL && (field->type != PROTOBUF_C_TYPE_BOOL || count == packed.size);
+    for (size_t i = 0; ok && i < count; i++) {
+        ok = take_value(d, field, WIRE_VARINT, &in, list + i * size);
+    }
+    return ok && in.rest.size == 0;
 }
 
-static bool take_repeated(struct decoder *d, struct target *target,
-    const ProtobufCFieldDescriptor *field, enum wire_type wire, const uint8_t *tag,
-    struct wire_reader *in)
+/* 0: there is none in plain form. */
+WIRE_INLINE uint32_t take_tag(struct wire_reader *in)
 {
-    size_t tag_size = (size_t)(in->rest.data - tag);
-    if (wire != (enum wire_type)kinds[field->type].wire) {
-        return wire == WIRE_BYTES && take_packed(d, target, field, in);
+    const uint8_t *at = in->rest.data;
+    if (in->rest.size > 0 && at[0] < 0x80) {
+        wire_skip(in, 1);
+        return at[0];
     }
-    size_t count = count_items(*in, wire, tag, tag_size);
-    uint8_t *list = count > 0 ? make_list(d, target, field, count) : NULL;
-    for (size_t i = 0; list != NULL && i < count; i++) {
-        wire_skip(in, i > 0 ? tag_size : 0);
-        if (!take_value(d, field, in, target->depth, list + i * kinds[field->type].size)) {
-            return false;
-        }
+    if (in->rest.size < TAG_MAX || at[1] == 0 || at[1] >= 0x80) {
+        return 0;
     }
-    target->members += count;
-    return list != NULL;
+    wire_skip(in, TAG_MAX);
+    return (at[0] & 0x7FU) | (uint32_t)at[1] << 7;
+}
+
+/* What a list takes on the wire, after its first tag. members 0: it is not in plain form. */
+struct extent {
+    size_t members, size;
+};
+
+/* Texts, byte strings or messages, each behind a tag of its own. */
+static struct extent take_items(
+    struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, struct bytes rest)
+{
+    struct wire_reader in = wire_reader_of(rest);
+    struct bytes item;
+    size_t size = json_value_size(field->type);
+    size_t count = 1;
+    while (wire_bytes(&in, &item) && take_tag(&in) == (field->id << 3 | WIRE_BYTES)) {
+        count++;
+    }
+    in = wire_reader_of(rest);
+    uint8_t *list = make_list(d, message, field, count);
+    bool ok = list != NULL;
+    for (size_t i = 0; ok && i < count; i++) {
+        ok = (i == 0 || take_tag(&in) != 0) &&
+            take_value(d, field, WIRE_BYTES, &in, list + i * size);
+    }
+    return (struct extent){.members = ok ? count : 0, .size = rest.size - in.rest.size};
+}
+
+static struct extent take_list(
+    struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, struct bytes rest)
+{
+    struct wire_reader in = wire_reader_of(rest);
+    struct bytes packed;
+    if ((field->flags & PROTOBUF_C_FIELD_FLAG_PACKED) == 0) {
+        return take_items(d, message, field, rest);
+    }
+    bool ok = wire_bytes(&in, &packed) &&
+        (field->type == PROTOBUF_C_TYPE_FIXED64 ? put_ids(d, message, field, packed)
+                                                : put_numbers(d, message, field, packed));
+    return (struct extent){.members = ok, .size = rest.size - in.rest.size};
 }
 
 /* ---- messages ---- */
 
-/* Encoders write fields in the order of their numbers, so it is mostly the next one. */
-static const ProtobufCFieldDescriptor *find_field(
-    const ProtobufCMessageDescriptor *type, uint32_t number, size_t next)
+/* False: another field of the oneof was chosen before. */
+static bool choose(uint8_t *message, const ProtobufCFieldDescriptor *field)
 {
-    return next < type->n_fields && type->fields[next].id == number
-        ? &type->fields[next]
-        : protobuf_c_message_descriptor_get_field(type, number);
+    uint32_t *chosen = (void *)(message + field->quantifier_offset);
+    bool is_first = *chosen == 0;
+    *chosen = field->id;
+    return is_first;
 }
 
-static bool take_field(
-    struct decoder *d, struct target *target, struct wire_reader *in, size_t *next)
+/* Returns how many members it has on the wire. 0: it is not in plain form. */
+WIRE_INLINE size_t take_field(struct decoder *d, uint8_t *message,
+    const ProtobufCFieldDescriptor *field, enum wire_type wire, struct wire_reader *in)
 {
-    const uint8_t *begin = in->rest.data;
-    uint64_t tag;
-    if (!wire_varint(in, TAG_MAX, &tag) || (in->rest.data - begin == TAG_MAX && begin[1] == 0)) {
-        return false;
+    if (field->label == PROTOBUF_C_LABEL_NONE) {
+        return ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) == 0 || choose(message, field)) &&
+            take_value(d, field, wire, in, message + field->offset);
     }
-    const ProtobufCFieldDescriptor *field = find_field(target->type, (uint32_t)tag >> 3, *next);
-    if (field == NULL || field->label == PROTOBUF_C_LABEL_REQUIRED) {
-        return false;
+    if (field->label != PROTOBUF_C_LABEL_REPEATED || wire != WIRE_BYTES) {
+        return 0;
     }
-    *next = (size_t)(field - target->type->fields) + 1;
-    enum wire_type wire = (enum wire_type)(tag & 7);
-    return field->label == PROTOBUF_C_LABEL_REPEATED
-        ? take_repeated(d, target, field, wire, begin, in)
-        : take_single(d, target, field, wire, in);
+    const struct extent list = take_list(d, message, field, in->rest);
+    wire_skip(in, list.size);
+    return list.members;
 }
 
 /* What protobuf-c would take for its notes. */
@@ -295,12 +231,35 @@ static bool charge_notes(struct arena *arena, size_t members)
     return true;
 }
 
-static ProtobufCMessage *take_message(struct decoder *d, const ProtobufCMessageDescriptor *type,
-    struct wire_reader in, unsigned depth)
+static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *type, uint8_t *message,
+    struct bytes encoded)
 {
-    size_t next = 0; /* The place of the field that is expected. */
-    struct target target = {.type = type, .depth = depth};
-    if (depth > GUARD_DEPTH_MAX || ++d->messages > GUARD_MESSAGES_MAX ||
+    struct wire_reader in = wire_reader_of(encoded);
+    size_t members = 0;
+    /* A bit for each field. Higher numbers share the last one: only the kinds of an event have
+     * them. */
+    uint64_t seen = 0;
+    while (in.rest.size > 0) {
+        uint32_t tag = take_tag(&in);
+        uint32_t number = tag >> 3;
+        uint64_t bit = UINT64_C(1) << (number < 63 ? number : 63);
+        const ProtobufCFieldDescriptor *field = decode_find_field(type, number);
+        size_t taken = field != NULL && (seen & bit) == 0
+            ? take_field(d, message, field, (enum wire_type)(tag & 7), &in)
+            : 0;
+        if (taken == 0) {
+            return false;
+        }
+        seen |= bit;
+        members += taken;
+    }
+    return charge_notes(d->arena, members);
+}
+
+static ProtobufCMessage *take_message(
+    struct decoder *d, const ProtobufCMessageDescriptor *type, struct bytes encoded)
+{
+    if (d->depth > GUARD_DEPTH_MAX || ++d->messages > GUARD_MESSAGES_MAX ||
         type->n_fields > FIELDS_MAX) {
         return NULL;
     }
@@ -309,13 +268,10 @@ static ProtobufCMessage *take_message(struct decoder *d, const ProtobufCMessageD
         return NULL;
     }
     type->message_init(message);
-    target.message = (uint8_t *)message;
-    while (in.rest.size > 0) {
-        if (!take_field(d, &target, &in, &next)) {
-            return NULL;
-        }
-    }
-    return charge_notes(d->arena, target.members) ? message : NULL;
+    d->depth++;
+    bool ok = take_fields(d, type, (uint8_t *)message, encoded);
+    d->depth--;
+    return ok ? message : NULL;
 }
 
 ProtobufCMessage *decode_plain(
@@ -323,7 +279,7 @@ ProtobufCMessage *decode_plain(
 {
     struct decoder d = {.arena = arena};
     struct arena_mark mark = arena_mark(arena);
-    ProtobufCMessage *message = take_message(&d, type, wire_reader_of(encoded), 0);
+    ProtobufCMessage *message = take_message(&d, type, encoded);
     if (message == NULL) {
         arena_return(arena, &mark);
     }

@@ -1,6 +1,6 @@
-/* Decodes messages in their plain form, in one pass: all fields are known, each single text, byte
- * string and message stands there once, and the items of a repeated field follow each other. All
- * encoders write this form.
+/* Decodes messages in their plain form, in one pass: all fields are known, each stands there once,
+ * lists of numbers are packed, and the items of other lists follow each other. All encoders write
+ * this form.
  *
  * Threads: the arena's. */
 #ifndef PROTO_DECODE_H
@@ -16,5 +16,20 @@
  * of the arena's limit. So all versions judge an entry alike, however large it is. */
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
+
+/* As protobuf_c_message_descriptor_get_field(). Most messages number their fields from 1 without
+ * gaps, and then this is one comparison. */
+static inline const ProtobufCFieldDescriptor *decode_find_field(
+    const ProtobufCMessageDescriptor *type, uint32_t number)
+{
+    const ProtobufCIntRange *ranges = type->field_ranges; /* One more ends the last. */
+    for (unsigned i = 0; i < type->n_field_ranges; i++) {
+        uint32_t place = number - (uint32_t)ranges[i].start_value;
+        if (place < ranges[i + 1].orig_index - ranges[i].orig_index) {
+            return &type->fields[ranges[i].orig_index + place];
+        }
+    }
+    return NULL;
+}
 
 #endif

@@ -23,7 +23,7 @@ static bool grow(struct output *out, size_t size)
 {
     size_t written = out->size - out->left;
     size_t wanted = 2 * out->size + size;
-    uint8_t *room = out->room != NULL ? arena_alloc(out->arena, wanted) : NULL;
+    uint8_t *room = out->room != NULL ? arena_take(out->arena, wanted) : NULL;
     if (room == NULL) {
         *out = (struct output){.arena = out->arena};
         return false;
@@ -204,7 +204,7 @@ static void put_message(struct output *out, const ProtobufCMessage *message)
 bool encode_message(const ProtobufCMessage *message, struct arena *arena, struct bytes *encoded)
 {
     struct output out = {.arena = arena,
-        .room = arena_alloc(arena, ROOM_FIRST),
+        .room = arena_take(arena, ROOM_FIRST),
         .size = ROOM_FIRST,
         .left = ROOM_FIRST};
     if (out.room != NULL) {

@@ -44,18 +44,26 @@ static size_t utf8_length(const uint8_t *s, size_t left)
     return n;
 }
 
-/* Whether four letters of two bytes each begin here, as most of our texts have them: U+0400 to
- * U+047F. */
-static bool has_four_letters(const uint8_t *s, size_t left)
+/* Our texts consist of ASCII and of Cyrillic letters, U+0400 to U+047F. If these eight bytes do,
+ * returns how many of them are whole letters. Otherwise 0. Each mask has the top bit of a byte. */
+static size_t usual_length(uint64_t word)
 {
-    return left >= 8 && (get_u64_le(s) & 0xC0FEC0FEC0FEC0FE) == 0x80D080D080D080D0;
+    const uint64_t each = 0x0101010101010101;
+    const uint64_t top = 0x80 * each;
+    uint64_t nuls = (word - each) & ~word & top;
+    uint64_t leads = word & word << 1 & top;
+    uint64_t trails = word & ~(word << 1) & top;
+    uint64_t others = (word ^ 0xD0 * each) & (leads >> 7) * 0xFE;
+    return (nuls | others | (leads << 8 ^ trails)) == 0 ? sizeof word - (leads >> 63) : 0;
 }
 
 bool guard_is_text(struct bytes text)
 {
     for (size_t i = 0; i < text.size;) {
-        if (has_four_letters(text.data + i, text.size - i)) {
-            i += 8;
+        size_t usual =
+            text.size - i >= sizeof(uint64_t) ? usual_length(get_u64_le(text.data + i)) : 0;
+        if (usual > 0) {
+            i += usual;
             continue;
         }
         size_t n = utf8_length(text.data + i, text.size - i);

@@ -8,15 +8,16 @@
 
 #include <mbedtls/sha256.h>
 
-enum { SHA256_SIZE = 32 };
+enum { SHA256_SIZE = 32, SHA256_HELD = 4 * SHA256_BLOCK };
 
 /* Private. */
 struct sha256 {
     bool by_processor;
     uint32_t state[8];
-    uint64_t size;                  /* Of all data so far. */
-    uint8_t block[SHA256_BLOCK];    /* The data after the last whole block. */
-    mbedtls_sha256_context context; /* Where the processor has no instructions. */
+    uint64_t hashed; /* Bytes. */
+    size_t held;     /* Short pieces wait in the buffer, less than SHA256_HELD bytes. */
+    uint8_t buffer[SHA256_HELD + SHA256_BLOCK]; /* With room for the padding. */
+    mbedtls_sha256_context context;             /* Where the processor has no instructions. */
 };
 
 void sha256_init(struct sha256 *sha);

@@ -4,22 +4,32 @@
 
 #include <assert.h>
 
-bool wire_long_varint(struct wire_reader *r, size_t size_max, uint64_t *value)
+static struct wire_number read_bytewise(struct bytes bytes)
 {
-    const uint8_t *bytes = r->rest.data;
-    size_t most = size_max < r->rest.size ? size_max : r->rest.size;
-    size_t i = 0;
-    *value = 0;
-    while (i < most && bytes[i] >= 0x80) {
-        *value |= (uint64_t)(bytes[i] & 0x7F) << (7 * i);
-        i++;
+    uint64_t value = 0;
+    for (size_t i = 0; i < bytes.size && (i < WIRE_VARINT_MAX - 1 || bytes.data[i] <= 1); i++) {
+        value |= (uint64_t)(bytes.data[i] & 0x7F) << (7 * i);
+        if (bytes.data[i] < 0x80) {
+            return (struct wire_number){.value = value, .size = i + 1};
+        }
     }
-    if (i == most || (i == WIRE_VARINT_MAX - 1 && bytes[i] > 1)) {
-        return false;
+    return (struct wire_number){0};
+}
+
+/* Up to eight bytes are read at once, because the processor cannot guess where a loop would end. */
+struct wire_number wire_number_of(struct bytes bytes)
+{
+    uint64_t word = bytes.size >= sizeof word ? get_u64_le(bytes.data) : UINT64_MAX;
+    uint64_t ends = ~word & 0x8080808080808080;
+    if (ends == 0) {
+        return read_bytewise(bytes);
     }
-    *value |= (uint64_t)bytes[i] << (7 * i);
-    wire_skip(r, i + 1);
-    return true;
+    word &=
+        ends ^ (ends - 1); /* The bytes up to the first end. Then their groups of bits close up. */
+    word = (word & 0x007F007F007F007F) | (word & 0x7F007F007F007F00) >> 1;
+    word = (word & 0x00003FFF00003FFF) | (word & 0x3FFF00003FFF0000) >> 2;
+    word = (word & 0x000000000FFFFFFF) | (word & 0x0FFFFFFF00000000) >> 4;
+    return (struct wire_number){.value = word, .size = (size_t)__builtin_ctzll(ends) / 8 + 1};
 }
 
 int wire_slice(struct bytes message, uint32_t number, struct bytes *slice)

@@ -40,25 +40,39 @@ enum {
     WIRE_NUMBER_MAX = (1 << 29) - 1,
 };
 
+/* The compiler would call these functions. Then the reader stands in memory, where each step waits
+ * for the one before. */
+#define WIRE_INLINE static inline __attribute__((always_inline))
+
+/* The number that the bytes begin with. size 0: it is cut off, or exceeds 64 bits. */
+struct wire_number {
+    uint64_t value;
+    size_t size;
+};
+struct wire_number wire_number_of(struct bytes bytes);
+
 static inline void wire_skip(struct wire_reader *r, size_t size)
 {
     r->rest = bytes_of(r->rest.data + size, r->rest.size - size);
 }
 
 /* Reads a number of at most size_max bytes. A number that exceeds 64 bits is invalid. */
-bool wire_long_varint(struct wire_reader *r, size_t size_max, uint64_t *value);
-static inline bool wire_varint(struct wire_reader *r, size_t size_max, uint64_t *value)
+WIRE_INLINE bool wire_varint(struct wire_reader *r, size_t size_max, uint64_t *value)
 {
-    if (r->rest.size > 0 && r->rest.data[0] < 0x80) {
-        *value = r->rest.data[0];
+    const uint8_t *bytes = r->rest.data;
+    if (r->rest.size > 0 && bytes[0] < 0x80) {
+        *value = bytes[0];
         wire_skip(r, 1);
         return true;
     }
-    return wire_long_varint(r, size_max, value);
+    const struct wire_number number = wire_number_of(r->rest);
+    *value = number.value;
+    wire_skip(r, number.size);
+    return number.size > 0 && number.size <= size_max;
 }
 
 /* Reads bytes behind their number. */
-static inline bool wire_bytes(struct wire_reader *r, struct bytes *bytes)
+WIRE_INLINE bool wire_bytes(struct wire_reader *r, struct bytes *bytes)
 {
     uint64_t size;
     if (!wire_varint(r, WIRE_TAG_MAX, &size) || size > r->rest.size) {
@@ -70,7 +84,7 @@ static inline bool wire_bytes(struct wire_reader *r, struct bytes *bytes)
 }
 
 /* Reads the value of a field whose type is known. */
-static inline bool wire_value(struct wire_reader *r, struct wire_field *field)
+WIRE_INLINE bool wire_value(struct wire_reader *r, struct wire_field *field)
 {
     size_t size = field->type == WIRE_FIXED64 ? sizeof(uint64_t) : sizeof(uint32_t);
     switch (field->type) {
@@ -96,7 +110,7 @@ static inline bool wire_value(struct wire_reader *r, struct wire_field *field)
 
 /* Returns false at the end and at the first invalid byte; r->malformed is then true. Groups (wire
  * types 3 and 4) are invalid, because proto3 has none. */
-static inline bool wire_next(struct wire_reader *r, struct wire_field *field)
+WIRE_INLINE bool wire_next(struct wire_reader *r, struct wire_field *field)
 {
     if (r->malformed || r->rest.size == 0) {
         return false;

@@ -1,5 +1,7 @@
 #include "storage/crc32c.h"
 
+#include "proto/integer.h"
+
 #include <string.h>
 
 #if defined(__x86_64__)
@@ -86,6 +88,11 @@ __attribute__((target("sse4.2"))) static uint32_t crc32c_sse42(
         wide = __builtin_ia32_crc32di(wide, word);
     }
     uint32_t narrow = (uint32_t)wide;
+    if (size >= sizeof narrow) {
+        narrow = __builtin_ia32_crc32si(narrow, get_u32_le(at));
+        at += sizeof narrow;
+        size -= sizeof narrow;
+    }
     for (; size > 0; at++, size--) {
         narrow = __builtin_ia32_crc32qi(narrow, *at);
     }
