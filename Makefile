@@ -54,13 +54,13 @@ W += -Wno-format-truncation
 
 # Assertions are on in every variant: never define NDEBUG.
 FLAGS_debug    := -Og -g3
-FLAGS_release  := -O2 -g -D_FORTIFY_SOURCE=3 -fstack-protector-strong -fstack-clash-protection \
+FLAGS_release  := -O2 -flto=auto -fno-strict-aliasing -g -D_FORTIFY_SOURCE=3 -fstack-protector-strong -fstack-clash-protection \
                   -fcf-protection -fPIE
 FLAGS_asan     := -O1 -g3 -fsanitize=address,undefined -fno-sanitize-recover=all \
                   -fno-omit-frame-pointer
 FLAGS_tsan     := -O1 -g3 -fsanitize=thread -fno-omit-frame-pointer
 FLAGS_coverage := -O0 -g3 --coverage
-LDFLAGS_release  := -pie -Wl,-z,relro,-z,now
+LDFLAGS_release  := $(FLAGS_release) -pie -Wl,-z,relro,-z,now
 LDFLAGS_asan     := $(FLAGS_asan)
 LDFLAGS_tsan     := $(FLAGS_tsan)
 LDFLAGS_coverage := --coverage

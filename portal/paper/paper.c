@@ -20,6 +20,7 @@ enum {
 
 /* The file paper.css. */
 __asm__(".pushsection .rodata\n"
+        ".globl paper_css\n"
         "paper_css: .incbin \"portal/paper/paper.css\"\n"
         ".byte 0\n"
         ".popsection\n");

@@ -10,6 +10,7 @@
 /* All .sql files of this folder, made by the Makefile: name, NUL, text, NUL, and so on, and an
  * empty name at the end. */
 __asm__(".pushsection .rodata\n"
+        ".globl reports_files\n"
         "reports_files: .incbin \"" ZHURNAL_REPORTS "\"\n"
         ".byte 0\n"
         ".popsection\n");
