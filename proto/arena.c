@@ -31,6 +31,13 @@ void arena_init(struct arena *arena, size_t limit)
         .alloc = allocator_alloc, .free = allocator_free, .allocator_data = arena};
 }
 
+void arena_init_in(struct arena *arena, size_t limit, struct arena_start *start)
+{
+    arena_init(arena, limit);
+    arena->next = start->bytes;
+    arena->room = sizeof start->bytes;
+}
+
 static void free_blocks(struct arena_block *block)
 {
     while (block != NULL) {

@@ -34,6 +34,13 @@ struct arena {
 /* limit is in bytes. No memory is allocated yet. */
 void arena_init(struct arena *arena, size_t limit);
 
+/* The same, but the first allocations take the caller's memory, mostly on its stack. So a short use
+ * needs no malloc(). `start` is borrowed until arena_reset(). */
+struct arena_start {
+    alignas(max_align_t) uint8_t bytes[8 << 10];
+};
+void arena_init_in(struct arena *arena, size_t limit, struct arena_start *start);
+
 /* Frees everything. The arena can be used again. */
 void arena_reset(struct arena *arena);
 

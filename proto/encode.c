@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-enum { ROOM_FIRST = 8 << 10 };
+enum { ROOM_FIRST = 4 << 10 };
 
 /* What is written stands at the end of the room. */
 struct output {

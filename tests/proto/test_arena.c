@@ -133,6 +133,24 @@ static void memory_that_is_used_again_is_zeroed_and_bounded(void **state)
     arena_reset(&arena);
 }
 
+static void the_callers_memory_is_used_first_and_counts_against_the_limit(void **state)
+{
+    (void)state;
+    struct arena arena;
+    struct arena_start start;
+    arena_init_in(&arena, 2 * sizeof start, &start);
+    const struct arena_mark mark = arena_mark(&arena);
+    assert_ptr_equal(arena_alloc(&arena, 1), start.bytes);
+    assert_int_equal(arena.held, 0);
+    assert_non_null(arena_alloc(&arena, sizeof start));
+    assert_true(arena.held > sizeof start);
+    assert_null(arena_alloc(&arena, sizeof start));
+    arena_return(&arena, &mark);
+    assert_int_equal(arena.held, 0);
+    assert_ptr_equal(arena_alloc(&arena, 1), start.bytes);
+    arena_reset(&arena);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -144,6 +162,7 @@ int main(void)
         cmocka_unit_test(a_copy_ends_with_a_nul),
         cmocka_unit_test(protobuf_allocates_from_the_arena_and_frees_nothing),
         cmocka_unit_test(memory_that_is_used_again_is_zeroed_and_bounded),
+        cmocka_unit_test(the_callers_memory_is_used_first_and_counts_against_the_limit),
     };
     return cmocka_run_group_tests_name("proto/arena", tests, NULL, NULL);
 }

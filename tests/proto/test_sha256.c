@@ -59,7 +59,7 @@ static void hash_in_pieces(
 static void every_length_and_cut_gives_the_hash_of_mbedtls(void **state)
 {
     (void)state;
-    enum { LENGTHS = 400 };
+    enum { LENGTHS = 4 * SHA256_HELD };
     struct random_stream random = {.state = 5};
     uint8_t data[LENGTHS];
     uint8_t expected[SHA256_SIZE];

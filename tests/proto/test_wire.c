@@ -124,6 +124,24 @@ static void noise_is_read_to_an_end(void **state)
     }
 }
 
+/* A number is read in another way when eight bytes are left. */
+static void numbers_of_each_length_are_read_whatever_follows(void **state)
+{
+    (void)state;
+    struct random_stream random = {.state = 3};
+    uint8_t bytes[2 * WIRE_VARINT_MAX];
+    for (unsigned i = 0; i < 64 * 100; i++) {
+        uint64_t value = random_next(&random) >> i % 64;
+        memset(bytes, (int)random_below(&random, 256), sizeof bytes);
+        size_t size = (size_t)(wire_put_varint(bytes, value) - bytes);
+        for (size_t left = 0; left <= sizeof bytes; left++) {
+            const struct wire_number number = wire_number_of(bytes_of(bytes, left));
+            assert_int_equal(number.size, left >= size ? size : 0);
+            assert_true(left < size || number.value == value);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -133,6 +151,7 @@ int main(void)
         cmocka_unit_test(a_slice_may_appear_only_once),
         cmocka_unit_test(the_last_of_a_scalar_counts),
         cmocka_unit_test(noise_is_read_to_an_end),
+        cmocka_unit_test(numbers_of_each_length_are_read_whatever_follows),
     };
     return cmocka_run_group_tests_name("proto/wire", tests, NULL, NULL);
 }
