@@ -1,5 +1,6 @@
 #include "storage/env.h"
 
+#include "proto/integer.h"
 #include "storage/bad_page.h"
 #include "storage/directory.h"
 
@@ -269,6 +270,27 @@ void env_close(struct env *env)
     }
 }
 
+/* The order that LMDB has by itself, so any program can read the file. But LMDB calls memcmp(),
+ * which is made for long strings, and an entry needs more than a hundred comparisons. */
+static int compare_keys(const MDB_val *left, const MDB_val *right)
+{
+    const uint8_t *a = left->mv_data;
+    const uint8_t *b = right->mv_data;
+    size_t size = left->mv_size < right->mv_size ? left->mv_size : right->mv_size;
+    size_t i = 0;
+    for (; i + sizeof(uint64_t) <= size; i += sizeof(uint64_t)) {
+        if (get_u64_be(a + i) != get_u64_be(b + i)) {
+            return get_u64_be(a + i) < get_u64_be(b + i) ? -1 : 1;
+        }
+    }
+    for (; i < size; i++) {
+        if (a[i] != b[i]) {
+            return a[i] - b[i];
+        }
+    }
+    return (left->mv_size > size) - (right->mv_size > size);
+}
+
 /* flags: MDB_CREATE or 0. */
 static int open_table(struct env *env, const char *name, unsigned flags, struct table *table)
 {
@@ -280,6 +302,10 @@ static int open_table(struct env *env, const char *name, unsigned flags, struct 
     }
     if (txn.status == STATUS_OK) {
         txn_fail(&txn, status_from_mdb(mdb_dbi_open(txn.mdb, name, flags, &table->dbi)));
+    }
+    if (txn.status == STATUS_OK) {
+        table->region = 0;
+        txn_fail(&txn, status_from_mdb(mdb_set_compare(txn.mdb, table->dbi, compare_keys)));
     }
     /* Other transactions can use the handle only after this one has committed. */
     return txn_commit(&txn);
@@ -356,9 +382,16 @@ static bool may_write(struct txn *txn, size_t size)
     return txn->status == STATUS_OK;
 }
 
-static bool has_kept(const struct txn *txn, struct table table)
+/* Regions share their places with the tables that were opened later. */
+static MDB_cursor **kept_for(struct txn *txn, struct table table)
 {
-    return txn->kept != NULL && mdb_cursor_dbi(txn->kept) == table.dbi;
+    return &txn->kept[(table.dbi + table.region) % ENV_CURSORS];
+}
+
+static bool has_kept(struct txn *txn, struct table table)
+{
+    MDB_cursor *kept = *kept_for(txn, table);
+    return kept != NULL && mdb_cursor_dbi(kept) == table.dbi;
 }
 
 /* Sets *value to where LMDB has put it. */
@@ -371,7 +404,7 @@ static void put(
         MDB_val k = val_of(key);
         /* A cursor that has seen the end would append to the page where it stands. */
         int rc = has_kept(txn, table) && (flags & MDB_APPEND) == 0
-            ? mdb_cursor_put(txn->kept, &k, value, flags)
+            ? mdb_cursor_put(*kept_for(txn, table), &k, value, flags)
             : mdb_put(txn->mdb, table.dbi, &k, value, flags);
         txn->status = status_from_mdb(rc);
     }
@@ -473,11 +506,18 @@ static int status_of_commit(const struct env *env, int rc)
     return full ? STATUS_FULL : status_from_mdb(rc);
 }
 
-static void forget_cursor(struct txn *txn)
+static void forget_cursor(MDB_cursor **kept)
 {
-    if (txn->kept != NULL) {
-        mdb_cursor_close(txn->kept);
-        txn->kept = NULL;
+    if (*kept != NULL) {
+        mdb_cursor_close(*kept);
+        *kept = NULL;
+    }
+}
+
+static void forget_cursors(struct txn *txn)
+{
+    for (size_t i = 0; i < ENV_CURSORS; i++) {
+        forget_cursor(&txn->kept[i]);
     }
 }
 
@@ -491,7 +531,7 @@ int txn_commit(struct txn *txn)
         return txn->status;
     }
     assert(txn->mdb != NULL);
-    forget_cursor(txn);
+    forget_cursors(txn);
     txn->status = status_of_commit(txn->env, mdb_txn_commit(txn->mdb));
     txn->mdb = NULL;
     return txn->status;
@@ -500,7 +540,7 @@ int txn_commit(struct txn *txn)
 void txn_abort(struct txn *txn)
 {
     if (txn->mdb != NULL) {
-        forget_cursor(txn);
+        forget_cursors(txn);
         mdb_txn_abort(txn->mdb);
         txn->mdb = NULL;
     }
@@ -510,13 +550,13 @@ void txn_abort(struct txn *txn)
 
 void cursor_open(struct cursor *cursor, struct txn *txn, struct table table)
 {
-    *cursor = (struct cursor){.txn = txn};
+    *cursor = (struct cursor){.txn = txn, .table = table};
     if (txn->status != STATUS_OK) {
         return;
     }
     if (has_kept(txn, table)) {
-        cursor->mdb = txn->kept;
-        txn->kept = NULL;
+        cursor->mdb = *kept_for(txn, table);
+        *kept_for(txn, table) = NULL;
     } else {
         txn->status = status_from_mdb(mdb_cursor_open(txn->mdb, table.dbi, &cursor->mdb));
     }
@@ -579,8 +619,9 @@ void cursor_delete(struct cursor *cursor)
 void cursor_close(struct cursor *cursor)
 {
     if (cursor->mdb != NULL) {
-        forget_cursor(cursor->txn);
-        cursor->txn->kept = cursor->mdb;
+        MDB_cursor **kept = kept_for(cursor->txn, cursor->table);
+        forget_cursor(kept);
+        *kept = cursor->mdb;
         cursor->mdb = NULL;
     }
 }

@@ -49,7 +49,12 @@ struct env {
 /* A named table of an environment. */
 struct table {
     MDB_dbi dbi;
+    /* Who works at several places of a table in turn gives each a number, from 0. Each then has its
+     * own cursor in txn.kept. It changes only the speed. */
+    unsigned region;
 };
+
+enum { ENV_CURSORS = 8 };
 
 struct txn {
     struct env *env;
@@ -57,9 +62,9 @@ struct txn {
     int status;     /* The first failure, or STATUS_OK. */
     uint64_t used;  /* env_used() when it began to write. */
     uint64_t takes; /* By so much its changes may extend the file, at most. */
-    /* The cursor that was closed last. The next search in its table is mostly near it, and then
-     * need not begin at the root. NULL: none. */
-    MDB_cursor *kept;
+    /* For each table and region the cursor that was used last. The next search is mostly near it,
+     * and then need not begin at the root. NULL: none. */
+    MDB_cursor *kept[ENV_CURSORS];
 };
 
 /* Makes the directory (mode 0700) and the file if they are missing. STATUS_CORRUPT: the file is
@@ -123,6 +128,7 @@ void txn_abort(struct txn *txn);
 struct cursor {
     struct txn *txn;
     MDB_cursor *mdb;
+    struct table table;
     bool is_placed; /* Otherwise it stands before the first row. */
 };
 void cursor_open(struct cursor *cursor, struct txn *txn, struct table table);

@@ -5,7 +5,8 @@
 #include <assert.h>
 #include <string.h>
 
-enum { TAIL_ROOM = 64 };
+/* Items. Mostly LMDB is filled before there are more, so that no tail has to be copied. */
+enum { TAIL_ROOM = 4096 };
 
 const struct log_item *log_item_at(const struct log_view *view, uint64_t index)
 {
@@ -109,7 +110,7 @@ static int append(struct log_group *group, const struct record *record)
 {
     struct log_view *view = &group->staged;
     struct bytes payload = record->payload;
-    struct log_item *item = log_item_create(RECORD_HEADER_SIZE + payload.size);
+    struct log_item *item = log_tail_push(view->tail, RECORD_HEADER_SIZE + payload.size);
     if (item == NULL) {
         return STATUS_NO_MEMORY;
     }
@@ -117,7 +118,6 @@ static int append(struct log_group *group, const struct record *record)
     if (payload.size > 0) {
         memcpy(item->data + RECORD_HEADER_SIZE, payload.data, payload.size);
     }
-    log_tail_push(view->tail, item);
     view->bounds.last_index = record->index;
     view->bounds.last_term = record->term;
     return STATUS_OK;

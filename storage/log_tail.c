@@ -3,23 +3,6 @@
 #include <assert.h>
 #include <stdlib.h>
 
-struct log_item *log_item_create(size_t size)
-{
-    struct log_item *item = malloc(sizeof *item + size);
-    if (item != NULL) {
-        atomic_init(&item->refs, 1);
-        item->size = size;
-    }
-    return item;
-}
-
-static void item_unref(struct log_item *item)
-{
-    if (atomic_fetch_sub(&item->refs, 1) == 1) {
-        free(item);
-    }
-}
-
 struct log_tail *log_tail_copy(const struct log_tail *tail, size_t count, size_t more)
 {
     assert(count == 0 || count <= tail->count);
@@ -29,11 +12,16 @@ struct log_tail *log_tail_copy(const struct log_tail *tail, size_t count, size_t
         return NULL;
     }
     atomic_init(&copy->refs, 1);
-    copy->count = count;
+    arena_init(&copy->arena, SIZE_MAX);
+    copy->count = 0;
     copy->room = count + more;
     for (size_t i = 0; i < count; i++) {
-        copy->items[i] = tail->items[i];
-        atomic_fetch_add(&copy->items[i]->refs, 1);
+        struct log_item *item = log_tail_push(copy, tail->items[i]->size);
+        if (item == NULL) {
+            log_tail_unref(copy);
+            return NULL;
+        }
+        memcpy(item->data, tail->items[i]->data, item->size);
     }
     return copy;
 }
@@ -48,20 +36,29 @@ void log_tail_ref(struct log_tail *tail)
 void log_tail_unref(struct log_tail *tail)
 {
     if (tail != NULL && atomic_fetch_sub(&tail->refs, 1) == 1) {
-        log_tail_cut(tail, 0);
+        arena_reset(&tail->arena);
         free(tail);
     }
 }
 
-void log_tail_push(struct log_tail *tail, struct log_item *item)
+struct log_item *log_tail_push(struct log_tail *tail, size_t size)
 {
     assert(tail->count < tail->room);
-    tail->items[tail->count++] = item;
+
+    const struct arena_mark before = arena_mark(&tail->arena);
+    struct log_item *item = arena_take(&tail->arena, sizeof *item + size);
+    if (item != NULL) {
+        *item = (struct log_item){.before = before, .size = size};
+        tail->items[tail->count++] = item;
+    }
+    return item;
 }
 
 void log_tail_cut(struct log_tail *tail, size_t count)
 {
-    while (tail->count > count) {
-        item_unref(tail->items[--tail->count]);
+    if (tail->count > count) {
+        const struct arena_mark before = tail->items[count]->before; /* The item is freed. */
+        arena_return(&tail->arena, &before);
+        tail->count = count;
     }
 }

@@ -6,34 +6,33 @@
 #ifndef STORAGE_LOG_TAIL_H
 #define STORAGE_LOG_TAIL_H
 
+#include "proto/arena.h"
 #include "storage/record.h"
 
 #include <stdatomic.h>
 
 /* A stored record: header and payload. */
 struct log_item {
-    atomic_uint refs;
+    struct arena_mark before; /* Where the tail's memory ends without this item. */
     size_t size;
     uint8_t data[];
 };
 
 struct log_tail {
     atomic_uint refs;
+    struct arena arena; /* Holds the items, one behind the other. */
     size_t count, room;
     struct log_item *items[];
 };
 
-/* NULL: out of memory. The caller writes the data. */
-struct log_item *log_item_create(size_t size);
-
-/* A tail with the first `count` items of another one, which may be NULL, and room for more. NULL:
- * out of memory. */
+/* A tail with copies of the first `count` items of another one, which may be NULL, and room for
+ * more. NULL: out of memory. */
 struct log_tail *log_tail_copy(const struct log_tail *tail, size_t count, size_t more);
 void log_tail_ref(struct log_tail *tail);   /* NULL is allowed, as in the next. */
 void log_tail_unref(struct log_tail *tail); /* The last one frees it. */
 
-/* Takes the item over. There must be room. */
-void log_tail_push(struct log_tail *tail, struct log_item *item);
+/* Adds an item, for which there must be room. The caller writes its data. NULL: out of memory. */
+struct log_item *log_tail_push(struct log_tail *tail, size_t size);
 /* Keeps the first `count` items. */
 void log_tail_cut(struct log_tail *tail, size_t count);
 

@@ -1,6 +1,8 @@
 /* LMDB databases, and transactions that remember their first failure. */
+#include "proto/integer.h"
 #include "storage/env.h"
 #include "tests/lib/fault.h"
+#include "tests/lib/random.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -400,6 +402,73 @@ static void a_file_that_is_written_through_the_map_grows_as_it_is_used(void **st
     assert_int_equal(size_of_file(f), env_used(&f->env) + AHEAD);
 }
 
+/* Older versions and the tools of LMDB read the same files. */
+static void keys_have_the_order_of_lmdb(void **state)
+{
+    enum { KEY_MAX = 26, MAIN_TABLE = 1 };
+    struct fixture *f = *state;
+    struct random_stream random = {.state = 1};
+    struct txn txn;
+    txn_begin_read(&txn, &f->env);
+    for (unsigned i = 0; i < 100000; i++) {
+        uint8_t bytes[2][KEY_MAX] = {0};
+        MDB_val keys[2];
+        for (size_t k = 0; k < 2; k++) {
+            bytes[k][random_below(&random, KEY_MAX)] = (uint8_t)random_below(&random, 256);
+            keys[k] = (MDB_val){.mv_size = 1 + random_below(&random, KEY_MAX), .mv_data = bytes[k]};
+        }
+        int ours = mdb_cmp(txn.mdb, f->table.dbi, &keys[0], &keys[1]);
+        int usual = mdb_cmp(txn.mdb, MAIN_TABLE, &keys[0], &keys[1]);
+        assert_true((ours < 0) == (usual < 0) && (ours > 0) == (usual > 0));
+    }
+    txn_abort(&txn);
+}
+
+/* Pages are split and joined under the cursors that wait in other regions. Long keys make the tree
+ * deep. */
+static void regions_change_nothing_but_the_speed(void **state)
+{
+    enum { KEYS = 300, KEY_SIZE = 400, STEPS = 200000, IN_TXN = 3000 };
+    struct fixture *f = *state;
+    struct random_stream random = {.state = 2};
+    size_t sizes[KEYS + 1] = {0}; /* Of each value; 0: there is none. */
+    uint8_t room[KEY_SIZE] = {0};
+    const struct bytes key = bytes_of(room, sizeof room);
+    struct txn txn;
+    txn_begin_write(&txn, &f->env);
+    for (unsigned step = 1; step <= STEPS; step++) {
+        struct table table = {.dbi = f->table.dbi, .region = random_below(&random, 3)};
+        unsigned number = random_below(&random, KEYS);
+        put_u64_be(room, number);
+        sizes[number] = random_below(&random, 4) == 0 ? 0 : 1 + random_below(&random, 100);
+        if (sizes[number] > 0) {
+            txn_put(&txn, table, key, bytes_of(room, sizes[number]));
+        } else {
+            txn_delete(&txn, table, key);
+        }
+        table.region = random_below(&random, 3);
+        number = random_below(&random, KEYS);
+        put_u64_be(room, number);
+        while (number < KEYS && sizes[number] == 0) {
+            number++;
+        }
+        struct cursor cursor;
+        struct bytes found;
+        struct bytes value = {0};
+        cursor_open(&cursor, &txn, table);
+        assert_int_equal(
+            cursor_seek(&cursor, key, &found, &value) ? get_u64_be(found.data) : KEYS, number);
+        assert_int_equal(value.size, sizes[number]);
+        cursor_close(&cursor);
+        if (step % IN_TXN == 0) {
+            txn_abort(&txn);
+            memset(sizes, 0, sizeof sizes);
+            txn_begin_write(&txn, &f->env);
+        }
+    }
+    assert_int_equal(txn_commit(&txn), STATUS_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -420,6 +489,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_flush_that_fails_is_reported),
         TEST_WITH_FIXTURE(directories_on_the_way_are_made),
         TEST_WITH_FIXTURE(a_file_that_is_written_through_the_map_grows_as_it_is_used),
+        TEST_WITH_FIXTURE(keys_have_the_order_of_lmdb),
+        TEST_WITH_FIXTURE(regions_change_nothing_but_the_speed),
     };
     int failed = cmocka_run_group_tests_name("storage/env", tests, NULL, NULL);
     ahead = AHEAD;
