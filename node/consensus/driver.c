@@ -319,11 +319,21 @@ static void report_persisted(struct driver *d, const struct driver_write *write)
     driver_step(d, &event, &(struct driver_input){0});
 }
 
-static size_t tail_max(const struct driver *d)
+/* Only a leader sends entries, and only to members that lack them. */
+static void trim_tail(struct driver *d)
 {
-    size_t most = d->options.tail_bytes;
-    bool leads = d->raft.state == RAFT_LEADER;
-    return leads || most < DRIVER_TAIL_FOLLOWER_BYTES ? most : DRIVER_TAIL_FOLLOWER_BYTES;
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    unsigned count = d->raft.state == RAFT_LEADER ? driver_members(d, members) : 0;
+    uint64_t flushed = driver_flushed_upto(d);
+    uint64_t everywhere = flushed;
+    for (unsigned i = 0; i < count; i++) {
+        if (members[i].node != d->options.node && members[i].match_index < everywhere) {
+            everywhere = members[i].match_index;
+        }
+    }
+    tail_trim(&d->tail, flushed, d->options.tail_bytes);
+    /* The next message names the term of the last entry that its receiver has. */
+    tail_trim(&d->tail, everywhere - (count > 0 && everywhere > 0), DRIVER_TAIL_MIN_BYTES);
 }
 
 void driver_written(struct driver *d, struct driver_write *write)
@@ -348,7 +358,7 @@ void driver_written(struct driver *d, struct driver_write *write)
         report_persisted(d, write);
     }
     driver_free_write(write);
-    tail_trim(&d->tail, driver_flushed_upto(d), tail_max(d));
+    trim_tail(d);
     if (!d->failed) {
         driver_take_snapshot(d);
         driver_pursue_install(d);

@@ -34,8 +34,8 @@ enum {
     DRIVER_SNAPSHOT_EACH = 20000,
     /* Seconds of a busy day. A follower that is further behind gets entries from the disk. */
     DRIVER_TAIL_BYTES = 4 << 20,
-    /* Only a leader sends entries. Others need the newest ones when they become the leader. */
-    DRIVER_TAIL_FOLLOWER_BYTES = 64 << 10,
+    /* So much stays although nobody lacks it. A follower needs it when it becomes the leader. */
+    DRIVER_TAIL_MIN_BYTES = 64 << 10,
     DRIVER_MEMBERS_MAX = 16,
 };
 

@@ -7,7 +7,8 @@
 
 struct payload *payload_create(const void *data, size_t size)
 {
-    struct payload *payload = calloc(1, sizeof *payload + size);
+    struct payload *payload =
+        data != NULL ? malloc(sizeof *payload + size) : calloc(1, sizeof *payload + size);
     if (payload != NULL) {
         payload->refs = 1;
         payload->size = size;

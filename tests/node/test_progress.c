@@ -244,31 +244,40 @@ static void heartbeats_go_out_while_entries_are_read_from_disk(void **state)
     assert_true(ends_well(sim));
 }
 
-/* The others send none. */
-static void only_the_leader_has_many_entries_in_memory(void **state)
+/* Writes more than stays in memory without a reason. Returns the first index. */
+static uint64_t write_much(struct sim *sim, struct sim_node *leader)
 {
-    enum { SIZE = 4 << 10, COUNT = 2 * DRIVER_TAIL_FOLLOWER_BYTES / SIZE };
-    struct fixture *f = *state;
-    struct sim *sim = &f->sim;
-    const struct sim_options options = {.nodes = 3, .seed = 2, .fifo = true};
-    struct sim_node *leader = begin_with_leader(sim, &options);
-    assert_non_null(leader);
+    enum { SIZE = 4 << 10, COUNT = 2 * DRIVER_TAIL_MIN_BYTES / SIZE };
     uint64_t first = status_of(sim, leader->id).last_index + 1;
-    for (uint64_t i = 0; i < COUNT; i++) {
+    for (uint64_t i = first; i < first + COUNT; i++) {
         struct payload *payload = payload_create(NULL, SIZE);
         assert_non_null(payload);
         memcpy(payload->data, &i, sizeof i);
         assert_true(sim_submit_payload(leader, payload));
         sim_run(sim, 10);
     }
-    uint64_t last = status_of(sim, leader->id).last_index;
-    assert_int_equal(last, first + COUNT - 1);
+    return first;
+}
+
+static void only_entries_that_must_still_be_sent_stay_in_memory(void **state)
+{
+    struct fixture *f = *state;
+    struct sim *sim = &f->sim;
+    struct record record;
+    const struct sim_options options = {.nodes = 3, .seed = 2, .fifo = true};
+    struct sim_node *leader = begin_with_leader(sim, &options);
+    assert_non_null(leader);
+    struct sim_link *slow = &sim->links[leader->id - 1][leader->id % 3];
+    uint64_t everywhere = write_much(sim, leader);
+    slow->stalled = true;
+    uint64_t lacked = write_much(sim, leader);
     for (uint64_t id = 1; id <= options.nodes; id++) {
-        struct record record;
         const struct driver *driver = sim_node(sim, id)->driver;
-        assert_int_equal(driver_entry_in_memory(driver, first, &record), id == leader->id);
-        assert_true(driver_entry_in_memory(driver, last, &record));
+        assert_false(driver_entry_in_memory(driver, everywhere, &record));
+        assert_int_equal(driver_entry_in_memory(driver, lacked, &record), id == leader->id);
+        assert_true(driver_entry_in_memory(driver, status_of(sim, id).last_index, &record));
     }
+    slow->stalled = false;
     assert_true(ends_well(sim));
 }
 
@@ -317,7 +326,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_follower_whose_refusal_is_lost_still_gets_its_entries),
         TEST_WITH_FIXTURE(a_lone_write_after_an_idle_minute_does_not_wait_for_a_heartbeat),
         TEST_WITH_FIXTURE(heartbeats_go_out_while_entries_are_read_from_disk),
-        TEST_WITH_FIXTURE(only_the_leader_has_many_entries_in_memory),
+        TEST_WITH_FIXTURE(only_entries_that_must_still_be_sent_stay_in_memory),
         TEST_WITH_FIXTURE(asking_often_for_the_deadline_does_not_postpone_it),
         TEST_WITH_FIXTURE(a_follower_whose_answers_are_lost_delays_nobody_and_returns),
     };
