@@ -5,7 +5,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-enum { CAPACITY_MIN = 1024 };
+enum { CAPACITY_MIN = 256 };
 
 static void check(const struct buffer *buffer)
 {

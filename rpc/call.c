@@ -37,7 +37,8 @@ struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
     call->stream = stream;
     call->timeout_ms = UINT64_MAX;
     call->deadline_ms = UINT64_MAX;
-    snprintf(call->peer, sizeof call->peer, "%s", http2_connection_peer(connection));
+    const char *peer = http2_connection_peer(connection);
+    memcpy(call->peer, peer, strnlen(peer, sizeof call->peer - 1));
     server->call_count++;
     server->refs++;
     return call;
@@ -208,12 +209,12 @@ void rpc_call_finish(
     if (call->state == CALL_OVER) {
         return;
     }
-    char number[4];
+    char number[4] = "0";
     char text[SENTENCE_SIZE];
     char base64[BASE64_SIZE(DETAILS_MAX)];
     nghttp2_nv trailers[3];
     size_t count = 0;
-    size_t size = (size_t)snprintf(number, sizeof number, "%d", (int)code);
+    size_t size = code == GRPC_OK ? 1 : (size_t)snprintf(number, sizeof number, "%d", (int)code);
     trailers[count++] = NV("grpc-status", number, size);
     if (sentence != NULL && sentence[0] != '\0') {
         size = metadata_percent_encode(sentence, text, sizeof text);

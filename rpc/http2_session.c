@@ -218,6 +218,7 @@ static int create_session(struct http2_connection *c, nghttp2_session_callbacks 
         return NGHTTP2_ERR_NOMEM;
     }
     nghttp2_option_set_no_auto_window_update(option, 1);
+    nghttp2_option_set_no_closed_streams(option, 1); /* Only priorities need them; gRPC has none. */
     nghttp2_option_set_peer_max_concurrent_streams(option, 100);
     nghttp2_option_set_max_settings(option, SETTINGS_ENTRIES_MAX);
     nghttp2_option_set_stream_reset_rate_limit(option, RESET_BURST, RESET_RATE);

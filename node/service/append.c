@@ -2,6 +2,7 @@
 
 #include "node/logline.h"
 #include "node/service/access.h"
+#include "proto/encode.h"
 #include "proto/integer.h"
 #include "rpc/status_details.h"
 
@@ -121,15 +122,19 @@ static void reply(const struct append *append, const struct group_answer *answer
     struct arena arena;
     Zhurnal__V1__AppendResponse response = ZHURNAL__V1__APPEND_RESPONSE__INIT;
     Zhurnal__Peer__V1__ForwardResponse wrapped = ZHURNAL__PEER__V1__FORWARD_RESPONSE__INIT;
-    arena_init(&arena, REPLY_ARENA);
+    struct arena_start start;
+    arena_init_in(&arena, REPLY_ARENA, &start);
     response.index = answer->index;
     response.recorded_at_ms = answer->recorded_at_ms;
     response.verdict = verdict_to_message(answer->verdict, &arena);
     wrapped.response = &response;
-    if (response.verdict == NULL) {
+    struct bytes encoded;
+    if (response.verdict == NULL ||
+        !encode_message(
+            append->forwarded != NULL ? &wrapped.base : &response.base, &arena, &encoded)) {
         fail(append->call, STATUS_OUTCOME_UNKNOWN, status_text(STATUS_OUTCOME_UNKNOWN));
-    } else {
-        rpc_call_reply(append->call, append->forwarded != NULL ? &wrapped.base : &response.base);
+    } else if (rpc_call_send_encoded(append->call, encoded) == STATUS_OK) {
+        rpc_call_finish(append->call, GRPC_OK, NULL, bytes_of(NULL, 0));
     }
     arena_reset(&arena);
 }
