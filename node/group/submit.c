@@ -54,6 +54,13 @@ static int read_recorded(struct call *call, struct txn *views, struct found *fou
     return status == STATUS_OK && !is ? STATUS_CORRUPT : status;
 }
 
+static bool has_hash(struct bytes draft, const uint8_t hash[SHA256_SIZE])
+{
+    uint8_t own[SHA256_SIZE];
+    sha256_of(draft, own);
+    return memcmp(own, hash, SHA256_SIZE) == 0;
+}
+
 /* STATUS_NOT_FOUND: no applied entry has this id. */
 static int find_recorded(struct call *call, struct found *found)
 {
@@ -65,9 +72,7 @@ static int find_recorded(struct call *call, struct found *found)
     bool is = journal_find(&views, g->options.journal, submission->draft->school,
         submission->entry_id, &found->index, hash);
     int status = is ? STATUS_OK : views.status != STATUS_OK ? views.status : STATUS_NOT_FOUND;
-    if (is && memcmp(hash, submission->draft_hash, SHA256_SIZE) != 0) {
-        found->same = false;
-    } else if (is) {
+    if (is && has_hash(submission->slice, hash)) {
         status = read_recorded(call, &views, found);
     }
     txn_abort(&views);
@@ -338,7 +343,8 @@ void group_submit(struct group *g, const struct group_request *request)
 {
     struct error err = {0};
     struct call call = {.group = g, .request = request};
-    arena_init(&call.arena, SUBMISSION_ARENA_LIMIT);
+    struct arena_start start;
+    arena_init_in(&call.arena, SUBMISSION_ARENA_LIMIT, &start);
     int status = submission_parse(request->raw, &call.arena, &call.submission, &err);
     if (status == STATUS_OK) {
         /* Room for the verdict, or for the recorded entry. */

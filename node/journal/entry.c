@@ -1,5 +1,6 @@
 #include "node/journal/entry.h"
 
+#include "proto/decode.h"
 #include "proto/guard.h"
 #include "proto/wire.h"
 
@@ -101,7 +102,8 @@ static int check_principal(struct bytes payload)
     struct arena arena;
     struct bytes encoded;
     ProtobufCMessage *principal;
-    arena_init(&arena, ENTRY_ARENA_LIMIT - SUBMISSION_ARENA_LIMIT);
+    struct arena_start start;
+    arena_init_in(&arena, ENTRY_ARENA_LIMIT - SUBMISSION_ARENA_LIMIT, &start);
     int status = wire_slice(payload, FIELD_PRINCIPAL, &encoded);
     if (status == STATUS_OK) {
         status = decode(&zhurnal__v1__principal__descriptor, encoded, &arena, &principal);
@@ -116,7 +118,8 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     assert(stamp->principal != NULL && stamp->level > 0);
 
     struct arena arena;
-    arena_init(&arena, guard_arena_limit(SUBMISSION_REQUEST_MAX));
+    struct arena_start start;
+    arena_init_in(&arena, guard_arena_limit(SUBMISSION_REQUEST_MAX), &start);
     Zhurnal__V1__Entry message = ZHURNAL__V1__ENTRY__INIT;
     message.draft = binary(submission->slice);
     message.signature = binary(submission->signature);
@@ -173,17 +176,37 @@ struct entry_head entry_head_of(struct bytes payload)
     return head;
 }
 
+/* False: the payload has not exactly one draft and one principal. */
+static bool split(struct entry *entry, struct bytes *principal)
+{
+    struct wire_reader reader = wire_reader_of(entry->payload);
+    struct wire_field field;
+    bool ok = true;
+    while (wire_next(&reader, &field)) {
+        if (field.number == FIELD_DRAFT || field.number == FIELD_PRINCIPAL) {
+            struct bytes *slice = field.number == FIELD_DRAFT ? &entry->slice : principal;
+            ok = ok && slice->data == NULL && field.type == WIRE_BYTES;
+            *slice = field.bytes;
+        } else if (field.number == FIELD_RECORDED_AT && field.type != WIRE_BYTES) {
+            entry->recorded_at_ms = (int64_t)field.value;
+        }
+    }
+    return ok && !reader.malformed && entry->slice.data != NULL && principal->data != NULL;
+}
+
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry)
 {
-    *entry = (struct entry){.payload = payload, .recorded_at_ms = entry_recorded_at(payload)};
-    struct bytes principal;
-    if (wire_slice(payload, FIELD_DRAFT, &entry->slice) != STATUS_OK ||
-        wire_slice(payload, FIELD_PRINCIPAL, &principal) != STATUS_OK) {
+    *entry = (struct entry){.payload = payload};
+    struct bytes principal = {0};
+    if (!split(entry, &principal)) {
         return STATUS_MALFORMED;
     }
-    ProtobufCMessage *draft = NULL;
+    ProtobufCMessage *draft = decode_plain(&zhurnal__v1__draft__descriptor, entry->slice, arena);
     ProtobufCMessage *who = NULL;
-    int status = decode(&zhurnal__v1__draft__descriptor, entry->slice, arena, &draft);
+    entry->is_plain = draft != NULL;
+    int status = entry->is_plain
+        ? STATUS_OK
+        : decode(&zhurnal__v1__draft__descriptor, entry->slice, arena, &draft);
     if (status == STATUS_OK) {
         status = decode(&zhurnal__v1__principal__descriptor, principal, arena, &who);
     }

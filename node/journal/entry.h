@@ -46,6 +46,7 @@ struct entry {
     const Zhurnal__V1__Draft *draft;
     const Zhurnal__V1__Principal *principal;
     int64_t recorded_at_ms;
+    bool is_plain; /* The draft has the plain form of proto/decode.h. */
 };
 
 /* Decodes what the rules read. Does not decode sealed parts, and does not check the limits of

@@ -231,20 +231,19 @@ static void retire_clashing(struct evolution *e, const struct fact *fact)
 
 /* ---- events ---- */
 
-static struct fact head_of(struct evolution *e, size_t k, const struct event_verdict *verdict)
+static void make_head(
+    struct evolution *e, size_t k, const struct event_verdict *verdict, struct fact *head)
 {
     const Zhurnal__V1__Draft *draft = e->entry->draft;
-    struct fact head;
-    memset(&head, 0, sizeof head);
-    head.index = e->index;
-    head.recorded_at_ms = e->entry->recorded_at_ms;
-    head.author = draft->actor != NULL ? draft->actor->person : 0;
-    head.offset = e->offsets[k - 1];
-    head.day = draft->events[k - 1]->day;
-    head.kind = (uint16_t)draft->events[k - 1]->kind_case;
-    head.event = (uint16_t)k;
-    head.timeliness = verdict->timeliness;
-    return head;
+    fact_clear(head);
+    head->index = e->index;
+    head->recorded_at_ms = e->entry->recorded_at_ms;
+    head->author = draft->actor != NULL ? draft->actor->person : 0;
+    head->offset = e->offsets[k - 1];
+    head->day = draft->events[k - 1]->day;
+    head->kind = (uint16_t)draft->events[k - 1]->kind_case;
+    head->event = (uint16_t)k;
+    head->timeliness = verdict->timeliness;
 }
 
 /* Of derive_facts(). */
@@ -310,7 +309,8 @@ static void correct(struct evolution *e, size_t k, const struct event_verdict *v
     }
     const struct fact old = *found;
     struct fact fact = old;
-    struct fact head = head_of(e, k, verdict);
+    struct fact head;
+    make_head(e, k, verdict, &head);
     head.kind = old.kind;
     head.day = old.day;
     head.slot = old.slot;
@@ -379,6 +379,15 @@ static void leave_groups(
     }
 }
 
+static struct derive_target find_message(struct evolution *e, const Zhurnal__V1__EventRef *ref)
+{
+    const struct target target = find_target(e, ref);
+    const struct fact *message = evolve_target(e, ref);
+    return (struct derive_target){.index = target.index,
+        .event = target.event,
+        .author = message != NULL ? message->author : 0};
+}
+
 static void set_event(struct evolution *e, size_t k, const struct event_verdict *verdict)
 {
     const Zhurnal__V1__Event *event = e->entry->draft->events[k - 1];
@@ -391,16 +400,15 @@ static void set_event(struct evolution *e, size_t k, const struct event_verdict 
     } else if (event->kind_case == KIND(MESSAGE_SENT)) {
         refers_to = event->message_sent->reply_to;
     }
-    struct target target = find_target(e, refers_to);
-    const struct fact *message = evolve_target(e, refers_to);
-    uint64_t author = message != NULL ? message->author : 0;
-    struct fact head = head_of(e, k, verdict);
+    const struct derive_target target =
+        refers_to != NULL ? find_message(e, refers_to) : (struct derive_target){0};
+    struct fact head;
+    make_head(e, k, verdict, &head);
     bool is_end = head.kind == KIND(TEACHING_ENDED) || head.kind == KIND(CLASS_TEACHER_ENDED);
     if (e->level > 1 && event->replaces != NULL) {
         retire_event(e, event->replaces, k);
     }
-    derive_facts(e->facts, &head, event,
-        (struct derive_target){.index = target.index, .event = target.event, .author = author},
+    derive_facts(e->facts, &head, event, target,
         is_end && e->level >= LEVEL_OF_LEAVERS ? add_end : add_fact, e);
     if (head.kind == KIND(PUPIL_MOVED) && e->level >= LEVEL_OF_PRESENCE) {
         leave_groups(e, &head, event->pupil_moved);

@@ -1,5 +1,6 @@
 #include "node/journal/form.h"
 
+#include "proto/decode.h"
 #include "proto/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -68,7 +69,7 @@ static bool names_a_person(const ProtobufCFieldDescriptor *field)
     static const char *const names[] = {"person", "pupil", "pupils", "guardian", "guardians",
         "teacher", "absent", "substitute", "staff"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (strcmp(names[i], field->name) == 0) {
+        if (names[i][0] == field->name[0] && strcmp(names[i], field->name) == 0) {
             return true;
         }
     }
@@ -152,7 +153,8 @@ static int check_message(struct form *form, const ProtobufCMessage *message);
 
 static int check_id(struct form *form, const ProtobufCFieldDescriptor *field, uint64_t id)
 {
-    if (names_a_person(field)) {
+    /* Only parts ask who is named. */
+    if (form->submission->personal_count > 0 && names_a_person(field)) {
         form->persons[form->person_count++] = id;
     }
     return id != 0 ? STATUS_OK : refuse(form, "is 0: ids begin with 1");
@@ -329,6 +331,9 @@ static int check_parts(struct form *form, const ProtobufCMessage *message)
     int status = STATUS_OK;
     for (unsigned i = 0; i < type->n_fields && status == STATUS_OK; i++) {
         const ProtobufCFieldDescriptor *field = &type->fields[i];
+        if (type == &zhurnal__v1__event__descriptor && is_alternative(field)) {
+            break; /* Only its many kinds follow. */
+        }
         if (field->label == PROTOBUF_C_LABEL_REPEATED) {
             status = field->type == PROTOBUF_C_TYPE_MESSAGE
                 ? check_parts_of_list(form, message, field)
@@ -345,8 +350,8 @@ static int check_parts(struct form *form, const ProtobufCMessage *message)
 
 static int check_kind(struct form *form, const Zhurnal__V1__Event *event)
 {
-    const ProtobufCFieldDescriptor *field = protobuf_c_message_descriptor_get_field(
-        &zhurnal__v1__event__descriptor, (unsigned)event->kind_case);
+    const ProtobufCFieldDescriptor *field =
+        decode_find_field(&zhurnal__v1__event__descriptor, (unsigned)event->kind_case);
     assert(field != NULL);
     /* The oneof is a union of pointers, so any member gives the message. */
     const ProtobufCMessage *kind = &event->school_registered->base;
@@ -413,7 +418,7 @@ int form_check(struct submission *submission, struct arena *arena, struct error 
     struct form form = {.submission = submission, .err = err};
     form.named = arena_alloc(arena, submission->personal_count * sizeof *form.named);
     /* Each id takes eight bytes of the draft. */
-    form.persons = arena_alloc(arena, submission->slice.size + sizeof *form.persons);
+    form.persons = arena_take(arena, submission->slice.size + sizeof *form.persons);
     if (form.named == NULL || form.persons == NULL) {
         return error_set(err, arena->status, "%s", status_text(arena->status));
     }

@@ -188,7 +188,8 @@ static bool judge_events(struct evolution *e, struct verdict *verdict)
     }
     for (size_t k = 1; k <= draft->n_events && e->txn->status == STATUS_OK; k++) {
         j.result = &events[k - 1];
-        if (e->level > 1 && !judge_event(&j, k, evolve_target(e, named_by(draft->events[k - 1])))) {
+        const Zhurnal__V1__EventRef *named = named_by(draft->events[k - 1]);
+        if (e->level > 1 && !judge_event(&j, k, named != NULL ? evolve_target(e, named) : NULL)) {
             return false;
         }
         if (!evolve_event(e, k, &events[k - 1])) {
@@ -249,7 +250,9 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
 static void judge(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
+    kept_prefetch_buckets(&a->journal->kept, draft);
     sha256_of(entry->slice, a->draft.hash);
+    kept_prefetch_rows(&a->journal->kept);
 
     const struct school_row *row = schools_get(a->txn, &a->journal->schools, draft->school);
     verdict->school = draft->school;
@@ -257,6 +260,7 @@ static void judge(struct application *a, const struct entry *entry, struct verdi
     memcpy(verdict->school_chain, row->chain.leaf, SHA256_SIZE);
 
     struct decide_state state = state_for(a->txn, a->journal, a->state.level, draft, a->draft.hash);
+    state.is_plain = entry->is_plain;
     a->state.last_stamp_ms = entry->recorded_at_ms;
     if (state.first_index == 0) {
         entries_add(
@@ -443,8 +447,9 @@ int journal_check(struct txn *txn, struct journal *journal, const struct submiss
     if (txn->status == STATUS_OK && level > JOURNAL_LEVEL_MAX) {
         return STATUS_UNIMPLEMENTED;
     }
-    struct decide_state state =
-        state_for(txn, journal, level, submission->draft, submission->draft_hash);
+    uint8_t hash[SHA256_SIZE];
+    sha256_of(submission->slice, hash);
+    struct decide_state state = state_for(txn, journal, level, submission->draft, hash);
     if (txn->status != STATUS_OK) {
         return txn->status;
     }

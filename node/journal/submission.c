@@ -2,6 +2,7 @@
 
 #include "node/journal/form.h"
 #include "proto/civil_day.h"
+#include "proto/decode.h"
 #include "proto/guard.h"
 #include "proto/integer.h"
 #include "proto/wire.h"
@@ -55,11 +56,8 @@ static uint64_t largest(const struct wire_field *wire)
 /* In the .proto files every field that holds a day is named `day` or `*_day`. */
 static bool is_day(const ProtobufCFieldDescriptor *field)
 {
-    static const char SUFFIX[] = "_day";
-    size_t length = strlen(field->name);
-    size_t tail = sizeof SUFFIX - 1;
-    return strcmp(field->name, "day") == 0 ||
-        (length > tail && strcmp(field->name + length - tail, SUFFIX) == 0);
+    const char *gap = strrchr(field->name, '_');
+    return strcmp(gap != NULL ? gap + 1 : field->name, "day") == 0;
 }
 
 /* In the .proto files every fixed64 is an id. */
@@ -88,8 +86,7 @@ static int check_values(
     struct wire_reader reader = wire_reader_of(encoded);
     struct wire_field wire;
     while (status == STATUS_OK && wire_next(&reader, &wire)) {
-        const ProtobufCFieldDescriptor *field =
-            protobuf_c_message_descriptor_get_field(type, wire.number);
+        const ProtobufCFieldDescriptor *field = decode_find_field(type, wire.number);
         if (field == NULL) {
             continue; /* From a newer schema. */
         }
@@ -145,8 +142,7 @@ static size_t count_fields(
     struct wire_reader reader = wire_reader_of(encoded);
     struct wire_field wire;
     while (count <= SUBMISSION_FIELDS_MAX && wire_next(&reader, &wire)) {
-        const ProtobufCFieldDescriptor *field =
-            protobuf_c_message_descriptor_get_field(type, wire.number);
+        const ProtobufCFieldDescriptor *field = decode_find_field(type, wire.number);
         count++;
         if (field != NULL && field->type == PROTOBUF_C_TYPE_MESSAGE && wire.type == WIRE_BYTES) {
             count = count_fields(field->descriptor, wire.bytes, count);
@@ -324,7 +320,6 @@ int submission_decode(
     if (status == STATUS_OK) {
         status = check_bound_parts(submission, err);
     }
-    sha256_of(submission->slice, submission->draft_hash);
     return status;
 }
 

@@ -32,7 +32,6 @@ enum {
 struct submission {
     struct bytes slice;              /* The bytes of the draft. Borrowed from the request. */
     const Zhurnal__V1__Draft *draft; /* The slice decoded, in the arena. */
-    uint8_t draft_hash[SHA256_SIZE]; /* SHA-256 of the slice. */
     const uint8_t *entry_id;         /* ENTRY_ID_SIZE bytes in the draft. */
     Zhurnal__V1__Personal **personal;
     size_t personal_count;

@@ -6,6 +6,9 @@
 
 enum {
     KEY_SIZE = 8,
+    /* In the first byte of a place, above the kind of its row. */
+    HAS_MORE = 0x80,
+    SAME_B = 0x40,
     PLACE_MAX = 1 + 4 * ROW_NUMBER_MAX,
     RUN_MAX = 1 + 3 * ROW_NUMBER_MAX,
     VERDICT_MAX = 1 + SHA256_SIZE + 8 * ROW_NUMBER_MAX, /* Without its runs. */
@@ -13,17 +16,23 @@ enum {
 
 /* ---- places ---- */
 
+static_assert((int)ROW_KINDS <= (int)SAME_B, "a kind and two flags share a byte");
+
 bool verdicts_encode_places(
     const struct verdicts_place *places, size_t count, struct arena *arena, struct bytes *encoded)
 {
     uint8_t *start = arena_take(arena, count * PLACE_MAX);
     uint8_t *at = start;
     for (size_t i = 0; start != NULL && i < count; i++) {
-        at = row_put_number(at, places[i].first);
-        at = row_put_number(at, (uint64_t)places[i].last - places[i].first);
-        at = row_put_u8(at, (uint8_t)places[i].row.kind);
-        at = row_put_number(at, places[i].row.a);
-        at = row_put_number(at, places[i].row.b);
+        const struct verdicts_place *place = &places[i];
+        uint64_t more = (uint64_t)place->last - place->first;
+        bool same_b = i > 0 && place->row.b == places[i - 1].row.b;
+        at = row_put_u8(
+            at, (uint8_t)(place->row.kind | (more > 0 ? HAS_MORE : 0U) | (same_b ? SAME_B : 0U)));
+        at = row_put_number(at, place->first);
+        at = more > 0 ? row_put_number(at, more) : at;
+        at = row_put_number(at, place->row.a);
+        at = same_b ? at : row_put_number(at, place->row.b);
     }
     *encoded = bytes_of(start, (size_t)(at - start));
     return start != NULL;
@@ -34,11 +43,15 @@ bool verdicts_next_place(struct bytes *rest, uint64_t school, uint32_t event, st
     struct row_reader reader = row_reader_of(*rest);
     bool found = false;
     while (!found && reader.rest.size > 0) {
+        uint8_t head = row_get_u8(&reader);
         uint64_t first = row_get_number(&reader);
-        uint64_t last = first + row_get_number(&reader);
-        *row = (struct fact_row){.school = school, .kind = row_get_u8(&reader)};
+        uint64_t last = first + ((head & HAS_MORE) != 0 ? row_get_number(&reader) : 0);
+        row->school = school;
+        row->kind = head & (SAME_B - 1);
         row->a = row_get_number(&reader);
-        row->b = row_get_number(&reader);
+        if ((head & SAME_B) == 0) {
+            row->b = row_get_number(&reader);
+        }
         found = event >= first && event <= last && !reader.malformed;
     }
     *rest = reader.rest;

@@ -3,7 +3,8 @@
  * Table `verdicts`, key: index u64; value: hash of the draft (32) ‖ size of the places ‖ places ‖
  * outcome u8 ‖ school ‖ school_index ‖ school_chain (32) ‖ of refused ones and duplicates: rule,
  * event, about, kind, first_index ‖ number of events ‖ runs.
- * A place is: first event ‖ events after it ‖ row's kind u8 ‖ a ‖ b. Most entries have one.
+ * A place is: row's kind with two flags u8 ‖ first event ‖ events after it, if any ‖ a ‖ b, unless
+ * the place before has the same. Most entries have one; final marks have one each.
  * A run is made of events that have the same verdict and follow each other: its length ‖ timeliness
  * u8 ‖ due_at_ms ‖ warnings. The marks of a lesson are all due at the same moment.
  * Sizes and ids without a type are numbers (row.h). */
@@ -24,7 +25,8 @@ struct verdicts_place {
 bool verdicts_encode_places(
     const struct verdicts_place *places, size_t count, struct arena *arena, struct bytes *encoded);
 
-/* The next row with facts of this event; false at the end. `rest` begins as the encoded places. */
+/* The next row with facts of this event; false at the end. `rest` begins as the encoded places.
+ * `rest` and `row` must be as the call before has left them. */
 bool verdicts_next_place(struct bytes *rest, uint64_t school, uint32_t event, struct fact_row *row);
 
 struct verdicts_draft {

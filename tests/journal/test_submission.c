@@ -103,9 +103,6 @@ static void the_draft_is_the_slice_as_it_came(void **state)
     assert_int_equal(f->submission.slice.size, f->size - 2);
     assert_int_equal(f->submission.draft->school, SCHOOL);
     assert_memory_equal(f->submission.entry_id, f->draft.entry_id, ENTRY_ID_SIZE);
-    uint8_t hash[SHA256_SIZE];
-    sha256_of(f->submission.slice, hash);
-    assert_memory_equal(f->submission.draft_hash, hash, sizeof hash);
 }
 
 static void fields_that_nobody_knows_stay_in_the_slice(void **state)

@@ -477,7 +477,7 @@ static void on_answered(struct rpc_stream *stream, const struct rpc_result *resu
 static void writes_that_have_waited_do_not_hold_up_the_loop(void **state)
 {
     enum { MANY = 50, SIZE = 900 << 10 };
-    static uint8_t part[SIZE];
+    static char text[SIZE + 1];
     struct fixture *f = *state;
     struct write_queue *writes = &f->service.writes;
     struct tls_context *tls = context_of(f, OURS);
@@ -485,12 +485,15 @@ static void writes_that_have_waited_do_not_hold_up_the_loop(void **state)
     unsigned open = MANY;
     Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
     Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    ProtobufCBinaryData parts = {.data = part, .len = sizeof part};
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     const struct rpc_stream_options options = {
         .path = table[0].path, .on_status = on_answered, .user = &open};
     request.draft = &draft;
-    draft.parts = &parts;
-    draft.n_parts = 1;
+    draft.actor = &actor;
+    actor.session = text;
+    for (size_t i = 0; i < SIZE; i++) {
+        text[i] = "№"[i % 3]; /* Such letters are checked one by one. */
+    }
     for (size_t i = 0; i < QUEUE_CALLERS; i++) {
         writes->each[i].bytes = QUEUE_ALONE_BYTES;
     }

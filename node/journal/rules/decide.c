@@ -43,8 +43,22 @@ static uint32_t kind_of(struct bytes event)
     return kinds == 1 ? kind : 0;
 }
 
+/* In plain form the bytes hold nothing but what was decoded. */
+static bool plain_kinds_are_known(struct judge *judge)
+{
+    for (size_t i = 0; i < judge->draft->n_events; i++) {
+        if (!events_known((uint32_t)judge->draft->events[i]->kind_case, judge->state->level)) {
+            return refuse(judge, RULE_KIND_UNKNOWN, i + 1);
+        }
+    }
+    return true;
+}
+
 static bool kinds_are_known(struct judge *judge, struct bytes slice)
 {
+    if (judge->state->is_plain) {
+        return plain_kinds_are_known(judge);
+    }
     size_t k = 0;
     struct wire_reader reader = wire_reader_of(slice);
     struct wire_field field;

@@ -18,7 +18,8 @@ enum { JOURNAL_LEVEL_MAX = 9 };
 struct decide_state {
     uint32_t level;
     uint64_t first_index; /* The first entry under this id in the school; 0: none. */
-    bool same_draft;      /* That entry has the same bytes of the draft. */
+    bool is_plain;   /* The draft is known to be in plain form (proto/decode.h). It saves time. */
+    bool same_draft; /* That entry has the same bytes of the draft. */
 };
 
 /* True if this principal may write this draft. Otherwise verdict names the rule that forbids it. */

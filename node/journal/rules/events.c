@@ -255,6 +255,9 @@ static _Atomic uint8_t places[KINDS_MAX];
 const struct event_row *events_find(uint32_t kind)
 {
     size_t place = kind < KINDS_MAX ? atomic_load_explicit(&places[kind], memory_order_relaxed) : 0;
+    if (place != 0) {
+        return &events_table[place - 1];
+    }
     for (size_t i = 1; place == 0 && i <= events_count; i++) {
         place = events_table[i - 1].kind == kind ? i : 0;
     }

@@ -3,6 +3,7 @@
 #include "node/journal/kind.h"
 #include "node/journal/state/accounts.h"
 #include "node/journal/state/notices.h"
+#include "node/journal/state/people.h"
 
 #include <string.h>
 
@@ -26,24 +27,14 @@ static uint8_t small(uint32_t value)
     return value < UINT8_MAX ? (uint8_t)value : UINT8_MAX;
 }
 
-static const struct fact *in_force(struct fact_list list, uint16_t kind)
-{
-    for (size_t i = list.count; i > 0; i--) {
-        if (list.at[i - 1].kind == kind && list.at[i - 1].gone_index == 0) {
-            return &list.at[i - 1];
-        }
-    }
-    return NULL;
-}
-
 const struct fact *derive_lesson(struct facts *facts, uint64_t lesson)
 {
-    return in_force(facts_of(facts, ROW_LESSON, lesson, 0), KIND(LESSON_HELD));
+    return facts_only(facts_of(facts, ROW_LESSON, lesson, 0), KIND(LESSON_HELD));
 }
 
 const struct fact *derive_work(struct facts *facts, uint64_t work)
 {
-    return in_force(facts_of(facts, ROW_WORK, work, 0), KIND(WORK_SET));
+    return facts_only(facts_of(facts, ROW_WORK, work, 0), KIND(WORK_SET));
 }
 
 /* held: of derive_lesson(); NULL where the lesson is not known, which only level 1 accepts. */
@@ -526,7 +517,8 @@ static bool say_messages(struct derivation *d, const Zhurnal__V1__Event *e)
 
 static uint64_t subject_of(struct derivation *d, uint64_t page)
 {
-    const struct fact *opened = in_force(facts_of(d->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened =
+        people_in_force(facts_of(d->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
     return opened != NULL ? opened->page.subject : 0;
 }
 
@@ -584,7 +576,7 @@ static void say_inspection(struct derivation *d, const Zhurnal__V1__InspectionRe
 static void say_remark(struct derivation *d, uint64_t remark)
 {
     const struct fact *recorded =
-        in_force(facts_of(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+        people_in_force(facts_of(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
     d->fact.remark.remark = remark;
     d->fact.remark.page = recorded != NULL ? recorded->remark.page : 0;
     say(d);
@@ -674,12 +666,16 @@ static void say_credential(struct derivation *d, const Zhurnal__V1__Event *e)
 void derive_facts(struct facts *facts, const struct fact *head, const Zhurnal__V1__Event *event,
     struct derive_target target, derive_cb add, void *arg)
 {
-    struct derivation d = {
-        .facts = facts, .event = event, .target = target, .add = add, .arg = arg};
-    memset(&d.fact, 0, sizeof d.fact); /* Facts are compared and stored by their bytes. */
+    struct derivation d; /* An initializer would clear the fact once more. */
+    d.facts = facts;
+    d.event = event;
+    d.target = target;
+    d.add = add;
+    d.arg = arg;
+    fact_clear(&d.fact);
     memcpy(&d.fact, head, offsetof(struct fact, school));
-    if (!say_school(&d, event) && !say_people(&d, event) && !say_lessons(&d, event) &&
-        !say_entries(&d, event) && !say_messages(&d, event) && !say_finals(&d, event) &&
+    if (!say_entries(&d, event) && !say_lessons(&d, event) && !say_school(&d, event) &&
+        !say_people(&d, event) && !say_messages(&d, event) && !say_finals(&d, event) &&
         !say_inspections(&d, event) && !say_closings(&d, event)) {
         say_node(&d, event);
         say_credential(&d, event);

@@ -13,7 +13,7 @@ struct listing {
 };
 
 /* a 0 means that there is no such row. Who is substituted by himself has one row, not two. */
-static void add(struct listing *l, enum fact_row_kind kind, uint64_t a, uint64_t b)
+static inline void add(struct listing *l, enum fact_row_kind kind, uint64_t a, uint64_t b)
 {
     bool is_new = a != 0;
     for (size_t i = 0; i < l->count && is_new; i++) {
@@ -256,7 +256,7 @@ static void list_control(struct listing *l, const struct fact *fact)
 size_t fact_rows(uint64_t school, const struct fact *fact, struct fact_row rows[FACT_ROWS_MAX])
 {
     struct listing l = {.school = school, .rows = rows};
-    if (!list_set_up(&l, fact) && !list_people(&l, fact) && !list_lessons(&l, fact)) {
+    if (!list_lessons(&l, fact) && !list_people(&l, fact) && !list_set_up(&l, fact)) {
         list_control(&l, fact);
     }
     assert(l.count <= FACT_ROWS_MAX);

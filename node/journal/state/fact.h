@@ -17,6 +17,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 /* What a row is about: its ids are in brackets. */
 enum fact_row_kind {
@@ -262,6 +263,14 @@ struct fact {
 
 static_assert(sizeof(struct fact) <= 96, "a lesson's row holds dozens of them");
 
+/* Facts are compared and stored by their bytes, so the padding is cleared too. */
+static inline void fact_clear(struct fact *fact)
+{
+    /* For all of it at once, gcc takes an instruction that is slow to start. */
+    memset(fact, 0, offsetof(struct fact, ids));
+    memset((char *)fact + offsetof(struct fact, ids), 0, sizeof *fact - offsetof(struct fact, ids));
+}
+
 /* Up to ten days of a page stand together: 2026112 is from the 20th to the 29th. */
 static inline uint32_t fact_ten_days(uint32_t day)
 {
@@ -280,6 +289,21 @@ static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
 {
     return index == 0 ? fact->gone_index == 0
                       : fact->index <= index && (fact->gone_index == 0 || fact->gone_index > index);
+}
+
+static inline bool fact_row_equals(const struct fact_row *a, const struct fact_row *b)
+{
+    return a->a == b->a && a->b == b->b && a->kind == b->kind && a->school == b->school;
+}
+
+/* For tables in memory. Its upper bits are the best. */
+static inline uint64_t fact_row_hash(const struct fact_row *row)
+{
+    enum { HALF = 32 };
+    const uint64_t odd = UINT64_C(0x9E3779B97F4A7C15);
+    uint64_t hash = (row->school ^ row->kind) * odd;
+    hash = (hash ^ hash >> HALF ^ row->a) * odd;
+    return (hash ^ hash >> HALF ^ row->b) * odd;
 }
 
 /* Whether a row of this kind holds its newest fact alone. */

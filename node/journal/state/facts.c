@@ -70,6 +70,15 @@ static struct bytes encode_key(const struct fact_row *row, uint8_t key[FACTS_KEY
     return bytes_of(key, (size_t)(at - key));
 }
 
+/* An entry reads a lesson and its days, and writes them later. Each has a cursor that waits there.
+ */
+static struct checked_table table_of(const struct facts *facts, enum fact_row_kind kind)
+{
+    struct checked_table table = facts->table;
+    table.table.region = kind == ROW_LESSON ? 1 : kind == ROW_DAYS ? 2 : 0;
+    return table;
+}
+
 /* The facts of a stored row. NULL: txn has failed. */
 static struct fact *read_row(
     struct facts *facts, struct arena *arena, const struct fact_row *row, struct bytes packed)
@@ -111,25 +120,25 @@ static uint64_t next_page(const struct facts_page *row, size_t *at)
     return 0;
 }
 
-static void note_read(const struct facts *facts, const struct facts_page *row, struct bytes key)
+static void note_read(const struct facts *facts, const struct facts_page *row)
 {
-    uint8_t page_key[FACTS_KEY_SIZE];
+    uint8_t key[FACTS_KEY_SIZE];
     size_t at = 0;
-    uint64_t page = facts->table.rows != NULL ? next_page(row, &at) : 0;
+    uint64_t page = next_page(row, &at);
     if (page != 0) {
-        cache_note_row(facts->table.rows, encode_page(row->row.school, page, page_key));
+        cache_note_row(facts->table.rows, encode_page(row->row.school, page, key));
     } else if (row->row.kind == ROW_LESSON) {
-        cache_note_search(
-            facts->table.rows, key, 0); /* It may get a page: such a part is not kept. */
+        /* It may get a page: such a part is not kept. */
+        cache_note_search(facts->table.rows, encode_key(&row->row, key), 0);
     } else {
-        cache_note_row(facts->table.rows, key);
+        cache_note_row(facts->table.rows, encode_key(&row->row, key));
     }
 }
 
 /* The table, for a write to this row: where it has pages, these are noted instead. */
 static struct checked_table table_for(const struct facts *facts, const struct facts_page *row)
 {
-    struct checked_table table = facts->table;
+    struct checked_table table = table_of(facts, row->row.kind);
     uint8_t key[FACTS_KEY_SIZE];
     size_t at = 0;
     for (uint64_t page = next_page(row, &at); page != 0; page = next_page(row, &at)) {
@@ -142,20 +151,17 @@ static struct checked_table table_for(const struct facts *facts, const struct fa
 
 /* ---- rows in memory ---- */
 
-/* Rows of pupils, lessons and days are for one entry: the next one asks for those of others. */
+/* Rows of pages, groups, pupils, lessons and days are for one entry: the next one asks for others.
+ */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
-    return kind <= ROW_PERSON ? &facts->shared : &facts->own;
+    return kind <= ROW_CLASS || kind == ROW_PAGES_OF || kind == ROW_PERSON ? &facts->shared
+                                                                           : &facts->own;
 }
 
 static struct facts_page **bucket_of(const struct facts_rows *rows, const struct fact_row *row)
 {
-    enum { HALF = 32 };
-    const uint64_t odd = UINT64_C(0x9E3779B97F4A7C15);
-    uint64_t hash = (row->school ^ row->kind) * odd;
-    hash = (hash ^ hash >> HALF ^ row->a) * odd;
-    hash = (hash ^ hash >> HALF ^ row->b) * odd;
-    return &rows->buckets[hash >> (64 - rows->bucket_bits)];
+    return &rows->buckets[fact_row_hash(row) >> (64 - rows->bucket_bits)];
 }
 
 /* Makes room for one more row. False: no memory. */
@@ -184,45 +190,41 @@ static bool grow_buckets(struct facts_rows *rows)
     return true;
 }
 
-static bool is_row(const struct fact_row *a, const struct fact_row *b)
-{
-    return a->a == b->a && a->b == b->b && a->kind == b->kind && a->school == b->school;
-}
-
 /* Where rows of this kind are kept packed for the next entries; NULL: nowhere. A district has too
  * many pupils to keep the facts of all. */
 static struct kept *kept_of(struct facts *facts, enum fact_row_kind kind)
 {
-    return kind == ROW_PERSON || kind == ROW_PUPIL || kind == ROW_PAGE ? facts->kept : NULL;
+    return kind == ROW_GROUP || kind == ROW_PAGE || kind == ROW_PUPIL ? facts->kept : NULL;
 }
 
-static bool get_row(
-    struct facts *facts, enum fact_row_kind kind, struct bytes key, struct bytes *value)
+/* Notes nothing for the cache. */
+static bool get_row(struct facts *facts, const struct fact_row *row, struct bytes *value)
 {
-    struct kept *kept = kept_of(facts, kind);
-    struct checked_table table = facts->table;
-    table.rows = NULL; /* The caller notes what is read. */
-    if (kept != NULL && kept_find(kept, key, value)) {
+    uint8_t key[FACTS_KEY_SIZE];
+    struct kept *kept = kept_of(facts, row->kind);
+    if (kept != NULL && kept_find(kept, row, value)) {
         return true;
     }
-    bool found = checked_get(facts->txn, table, key, value);
+    struct checked_table table = table_of(facts, row->kind);
+    table.rows = NULL;
+    bool found = checked_get(facts->txn, table, encode_key(row, key), value);
     if (kept != NULL && found) {
-        kept_put(kept, key, *value);
+        kept_put(kept, row, *value);
     }
     return found;
 }
 
 static void load(struct facts *facts, struct facts_page *page)
 {
-    uint8_t room[FACTS_KEY_SIZE];
     struct bytes value;
-    struct bytes key = encode_key(&page->row, room);
-    if (get_row(facts, page->row.kind, key, &value)) {
+    if (get_row(facts, &page->row, &value)) {
         page->list = read_row(facts, page->rows->arena, &page->row, value);
         page->count = page->list != NULL ? packed_count(value) : 0;
         page->capacity = page->count;
     }
-    note_read(facts, page, key);
+    if (facts->table.rows != NULL) {
+        note_read(facts, page);
+    }
 }
 
 /* Counts a shared row when this entry first asks for it. False: txn has failed. */
@@ -243,14 +245,13 @@ static bool note_use(struct facts *facts, struct facts_page *page)
 static struct facts_page *read_page(
     struct facts *facts, struct facts_rows *rows, const struct fact_row *row)
 {
-    struct facts_page *page = arena_alloc(rows->arena, sizeof *page);
+    struct facts_page *page = arena_take(rows->arena, sizeof *page);
     if (page == NULL || !grow_buckets(rows)) {
         txn_fail(facts->txn, rows->arena->status);
         return NULL;
     }
-    page->row = *row;
-    page->rows = rows;
-    page->turn = rows->arena == facts->arena ? facts->turn : 0;
+    *page = (struct facts_page){
+        .row = *row, .rows = rows, .turn = rows->arena == facts->arena ? facts->turn : 0};
     load(facts, page);
     if (facts->txn->status != STATUS_OK) {
         return NULL;
@@ -263,15 +264,13 @@ static struct facts_page *read_page(
 }
 
 /* NULL: txn has failed. */
-static struct facts_page *find_page(struct facts *facts, const struct fact_row *row)
+static struct facts_page *search_page(
+    struct facts *facts, enum fact_row_kind kind, uint64_t school, uint64_t a, uint64_t b)
 {
-    struct facts_page *page = facts->recent[row->kind];
-    if (page != NULL && is_row(&page->row, row)) {
-        return page;
-    }
-    struct facts_rows *rows = rows_of(facts, row->kind);
-    page = rows->buckets != NULL ? *bucket_of(rows, row) : NULL;
-    while (page != NULL && !is_row(&page->row, row)) {
+    const struct fact_row *row = &(struct fact_row){.school = school, .kind = kind, .a = a, .b = b};
+    struct facts_rows *rows = rows_of(facts, kind);
+    struct facts_page *page = rows->buckets != NULL ? *bucket_of(rows, row) : NULL;
+    while (page != NULL && !fact_row_equals(&page->row, row)) {
         page = page->next;
     }
     if (page == NULL) {
@@ -284,40 +283,62 @@ static struct facts_page *find_page(struct facts *facts, const struct fact_row *
     return page;
 }
 
-struct fact_list facts_row(struct facts *facts, const struct fact_row *row)
+/* The same. An entry asks a hundred times, and mostly for the same row as before. The row is passed
+ * on in registers, so that this case needs no memory. */
+static inline struct facts_page *find_page(struct facts *facts, const struct fact_row *row)
 {
-    const struct facts_page *page = find_page(facts, row);
+    struct facts_page *page = facts->recent[row->kind];
+    return page != NULL && fact_row_equals(&page->row, row)
+        ? page
+        : search_page(facts, row->kind, row->school, row->a, row->b);
+}
+
+static struct fact_list list_of(const struct facts_page *page)
+{
     return page != NULL ? (struct fact_list){.at = page->list, .count = page->count}
                         : (struct fact_list){0};
+}
+
+struct fact_list facts_row(struct facts *facts, const struct fact_row *row)
+{
+    return list_of(find_page(facts, row));
 }
 
 struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b)
 {
     const struct fact_row row = {.school = facts->school, .kind = kind, .a = a, .b = b};
-    return facts_row(facts, &row);
+    return list_of(find_page(facts, &row));
 }
 
 bool facts_scan(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, facts_each_cb each, void *arg)
 {
     const struct fact_row row = {.school = facts->school, .kind = kind, .a = a};
-    uint8_t key[FACTS_KEY_SIZE];
     struct bytes value;
-    struct checked_table table = facts->table;
-    table.rows = NULL;
-    if (!checked_get(facts->txn, table, encode_key(&row, key), &value)) {
+    struct arena arena; /* Of its own: the rows of a year would fill the caller's. */
+    if (!get_row(facts, &row, &value)) {
         return facts->txn->status == STATUS_OK;
     }
-    bool ok = true;
-    struct packed_reader reader;
-    packed_open(&reader, &row, value);
-    while (ok && packed_next(&reader)) {
-        ok = each(arg, &reader.fact);
+    struct arena_start start;
+    arena_init_in(&arena, SIZE_MAX, &start);
+    size_t count = packed_count(value);
+    const struct fact *list = read_row(facts, &arena, &row, value);
+    bool ok = list != NULL;
+    for (size_t i = 0; ok && i < count; i++) {
+        ok = each(arg, &list[i]);
     }
-    if (reader.malformed) {
-        checked_fail(facts->txn, facts->table);
+    arena_reset(&arena);
+    return ok;
+}
+
+const struct fact *facts_only(struct fact_list list, uint16_t kind)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == kind && list.at[i].gone_index == 0) {
+            return &list.at[i];
+        }
     }
-    return ok && !reader.malformed;
+    return NULL;
 }
 
 const struct fact *facts_find(
@@ -350,7 +371,7 @@ static bool grow(struct facts *facts, struct facts_page *page)
         return true;
     }
     size_t capacity = page->count + page->count / 2 + ROOM_TO_GROW;
-    struct fact *list = arena_alloc(page->rows->arena, capacity * sizeof *list);
+    struct fact *list = arena_take(page->rows->arena, capacity * sizeof *list);
     if (list == NULL) {
         txn_fail(facts->txn, page->rows->arena->status);
         return false;
@@ -380,7 +401,9 @@ static void insert(struct facts_page *page, const struct fact *fact, size_t at)
 {
     assert(page->count < page->capacity);
 
-    memmove(&page->list[at + 1], &page->list[at], (page->count - at) * sizeof *page->list);
+    if (at < page->count) {
+        memmove(&page->list[at + 1], &page->list[at], (page->count - at) * sizeof *page->list);
+    }
     page->list[at] = *fact;
     page->count++;
 }
@@ -462,7 +485,7 @@ void facts_write(struct facts *facts)
         checked_put(facts->txn, table_for(facts, page), key, bytes_of(packed, size));
         struct kept *kept = kept_of(facts, page->row.kind);
         if (kept != NULL) {
-            kept_put(kept, key, bytes_of(packed, size));
+            kept_drop(kept, &page->row);
         }
         page->is_changed = false;
     }

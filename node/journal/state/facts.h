@@ -48,9 +48,9 @@ struct facts {
     bool until_level_8;
     struct facts_rows own;    /* Of this entry alone. */
     struct facts_rows shared; /* Of all entries: what they ask for again and again. */
-    struct kept *kept;        /* Of all entries: persons and pages, packed. NULL: not kept. */
-    uint64_t turn;            /* Counts the calls of facts_next(). */
-    uint64_t changes;         /* Counts the changes of rows of the school, up to ROW_PUPIL. */
+    struct kept *kept; /* Of all entries: pupils, groups and pages, packed. NULL: not kept. */
+    uint64_t turn;     /* Counts the calls of facts_next(). */
+    uint64_t changes;  /* Counts the changes of rows of the school, up to ROW_PUPIL. */
     /* Of each kind the row that was asked for last, in this entry: it is mostly the next one too.
      */
     struct facts_page *recent[ROW_KINDS];
@@ -81,6 +81,10 @@ struct fact_list {
 struct fact_list facts_row(struct facts *facts, const struct fact_row *row);
 /* The same for a row of the facts' own school. */
 struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
+
+/* The fact in force, of a kind of which a row has only one (fact_clashes()). NULL: there is none.
+ */
+const struct fact *facts_only(struct fact_list list, uint16_t kind);
 
 /* Adds the fact to all its rows, at the end. in_place: right behind what its event has retired
  * there. False where one of them is full: then nothing was added. */

@@ -5,26 +5,37 @@
 #ifndef NODE_JOURNAL_STATE_KEPT_H
 #define NODE_JOURNAL_STATE_KEPT_H
 
+#include "node/journal/state/fact.h"
 #include "proto/arena.h"
 #include "proto/bytes.h"
+#include <zhurnal/v1/entry.pb-c.h>
 
 #include <stdbool.h>
 
-enum { KEPT_BYTES = 4 << 20 };
+enum { KEPT_BYTES = 8 << 20, KEPT_WANTED_MAX = 64 };
 
 struct kept_row;
 
 struct kept {
     struct arena arena;
     struct kept_row **buckets;
+    struct kept_row **wanted[KEPT_WANTED_MAX]; /* Buckets that are being prefetched. */
+    size_t wanted_count;
 };
 
 void kept_init(struct kept *kept);
 void kept_forget(struct kept *kept);
 
-/* *value is borrowed until the next kept_put(). */
-bool kept_find(const struct kept *kept, struct bytes key, struct bytes *value);
-/* Copies the row, in place of an earlier one. Without memory nothing is kept. */
-void kept_put(struct kept *kept, struct bytes key, struct bytes value);
+/* Keys have one id. *value is borrowed until the next kept_put(). */
+bool kept_find(const struct kept *kept, const struct fact_row *key, struct bytes *value);
+/* Copies a row that is not kept yet. Without memory nothing is kept. */
+void kept_put(struct kept *kept, const struct fact_row *key, struct bytes value);
+/* For a row that has changed. It need not be kept. */
+void kept_drop(struct kept *kept, const struct fact_row *key);
+
+/* The rows that an entry will ask for lie anywhere in memory. These let the processor fetch them
+ * side by side, in two steps. The caller does other work after each. They can only save time. */
+void kept_prefetch_buckets(struct kept *kept, const Zhurnal__V1__Draft *draft);
+void kept_prefetch_rows(struct kept *kept);
 
 #endif

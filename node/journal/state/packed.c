@@ -22,25 +22,21 @@ typedef uint64_t __attribute__((may_alias)) fact_word;
 /* What the first fact of a row is compared with. */
 static void make_first(const struct fact_row *row, struct fact *first)
 {
-    memset(first, 0, sizeof *first);
+    fact_clear(first);
     first->ids[0] = row->a;
     first->ids[1] = row->b;
 }
 
 /* Events of an entry stand one behind the other, and many have the same size. So the next fact is
  * expected as far on as the last two are from each other. */
-static void go_on(struct fact *fact, const struct packed_step *step)
+static inline void expect(struct fact *next, const struct fact *last, const struct fact *before)
 {
-    fact->offset += step->offset;
-    fact->event = (uint16_t)(fact->event + step->event);
-}
-
-static struct packed_step step_to(
-    const struct fact *fact, uint64_t index, uint32_t offset, uint16_t event)
-{
-    return fact->index == index
-        ? (struct packed_step){fact->offset - offset, (uint16_t)(fact->event - event)}
-        : (struct packed_step){0};
+    uint32_t of_one_entry = last->index == before->index;
+    uint32_t offset = last->offset + of_one_entry * (last->offset - before->offset);
+    uint32_t event = last->event + of_one_entry * (uint32_t)(last->event - before->event);
+    memcpy(next, last, sizeof *next); /* With its padding. */
+    next->offset = offset;
+    next->event = (uint16_t)event;
 }
 
 /* ---- writing ---- */
@@ -53,7 +49,7 @@ size_t packed_room(size_t count)
 /* Writes all 8 bytes, but those above the size are written again, by what follows. */
 static uint8_t *put_word(uint8_t *at, unsigned number, uint64_t difference)
 {
-    unsigned size = difference != 0 ? WORD - (unsigned)__builtin_clzll(difference) / 8 : 1;
+    unsigned size = WORD - (unsigned)__builtin_clzll(difference | 1) / 8;
     *at = (uint8_t)(number | (size - 1) << SIZE_SHIFT);
     put_u64_le(at + 1, difference);
     return at + 1 + size;
@@ -63,17 +59,20 @@ static uint8_t *put_fact(uint8_t *at, const struct fact *fact, const struct fact
 {
     const fact_word *words = (const fact_word *)fact;
     const fact_word *words_expected = (const fact_word *)expected;
-    uint8_t *last = NULL;
+    unsigned differing =
+        0; /* A bit for each word. A branch for each would often be guessed wrong. */
+#pragma GCC unroll 16
     for (unsigned i = 0; i < WORDS; i++) {
-        if (words[i] != words_expected[i]) {
-            last = at;
-            at = put_word(at, i, words[i] ^ words_expected[i]);
-        }
+        differing |= (unsigned)(words[i] != words_expected[i]) << i;
     }
-    if (last == NULL) { /* It is as expected. */
+    differing |= differing == 0; /* A fact that is as expected has a word too. */
+    uint8_t *last;
+    do {
+        unsigned i = (unsigned)__builtin_ctz(differing);
         last = at;
-        at = put_word(at, 0, 0);
-    }
+        at = put_word(at, i, words[i] ^ words_expected[i]);
+        differing &= differing - 1;
+    } while (differing != 0);
     *last |= LAST;
     return at;
 }
@@ -93,10 +92,8 @@ size_t packed_write(
     *at++ = (uint8_t)(count >> 8);
     for (size_t i = 0; i < count; i++) {
         at = put_fact(at, &facts[i], &expected);
-        struct packed_step step = step_to(&facts[i], before->index, before->offset, before->event);
+        expect(&expected, &facts[i], before);
         before = &facts[i];
-        memcpy(&expected, before, sizeof expected);
-        go_on(&expected, &step);
     }
     return (size_t)(at - out);
 }
@@ -108,79 +105,49 @@ size_t packed_count(struct bytes packed)
     return packed.size >= HEAD_SIZE ? (size_t)(packed.data[0] | packed.data[1] << 8) : 0;
 }
 
-/* The byte before a word, and the word, where less than 8 bytes may follow. False: they are cut
- * off.
- */
-static bool get_last_word(const uint8_t *at, size_t left, unsigned *head, uint64_t *word)
+/* The word at this place, where less than 8 bytes are left. */
+static uint64_t get_last_word(struct bytes packed, size_t at)
 {
-    *head = left > 0 ? at[0] : 0;
-    *word = 0;
-    size_t size = 1 + (*head >> SIZE_SHIFT & SIZE_MASK);
-    for (size_t i = 1; i <= size && i < left; i++) {
-        *word |= (uint64_t)at[i] << 8 * (i - 1);
+    uint64_t word = 0;
+    for (size_t i = packed.size; i > at; i--) {
+        word = word << 8 | packed.data[i - 1];
     }
-    return size < left;
+    return word;
 }
 
-static bool read_fact(struct bytes *rest, struct fact *fact)
+/* Changes the fact that was expected. Returns where the next one begins: behind the end if the row
+ * is malformed. */
+static size_t read_fact(struct bytes packed, size_t at, struct fact *fact)
 {
-    static const uint64_t masks[] = {0xff, 0xffff, 0xffffff, 0xffffffff, 0xffffffffff,
-        0xffffffffffff, 0xffffffffffffff, UINT64_MAX};
     fact_word *words = (fact_word *)fact;
-    const uint8_t *at = rest->data;
-    const uint8_t *end = at + rest->size;
     unsigned head;
     do {
-        uint64_t word;
-        if (end - at > WORD) {
-            head = at[0];
-            word = get_u64_le(at + 1);
-        } else if (!get_last_word(at, (size_t)(end - at), &head, &word)) {
-            return false;
+        if (at >= packed.size || (packed.data[at] & NUMBER) >= WORDS) {
+            return SIZE_MAX;
         }
-        if ((head & NUMBER) >= WORDS) {
-            return false;
-        }
-        words[head & NUMBER] ^= word & masks[head >> SIZE_SHIFT & SIZE_MASK];
-        at += 2 + (head >> SIZE_SHIFT & SIZE_MASK);
+        head = packed.data[at++];
+        unsigned size = 1 + (head >> SIZE_SHIFT & SIZE_MASK);
+        uint64_t word =
+            packed.size - at >= WORD ? get_u64_le(packed.data + at) : get_last_word(packed, at);
+        words[head & NUMBER] ^= word & UINT64_MAX >> 8 * (WORD - size);
+        at += size;
     } while ((head & LAST) == 0);
-    *rest = bytes_of(at, (size_t)(end - at));
-    return true;
-}
-
-void packed_open(struct packed_reader *reader, const struct fact_row *row, struct bytes packed)
-{
-    reader->malformed = packed.size < HEAD_SIZE;
-    reader->left = packed_count(packed);
-    reader->rest =
-        reader->malformed ? packed : bytes_of(packed.data + HEAD_SIZE, packed.size - HEAD_SIZE);
-    reader->step = (struct packed_step){0};
-    make_first(row, &reader->fact);
-}
-
-bool packed_next(struct packed_reader *reader)
-{
-    if (reader->malformed || reader->left == 0) {
-        reader->malformed = reader->malformed || reader->rest.size > 0;
-        return false;
-    }
-    struct fact *fact = &reader->fact;
-    uint64_t index = fact->index;
-    uint32_t offset = fact->offset;
-    uint16_t event = fact->event;
-    reader->left--;
-    go_on(fact, &reader->step);
-    reader->malformed = !read_fact(&reader->rest, fact);
-    reader->step = step_to(fact, index, offset, event);
-    return !reader->malformed;
+    return at;
 }
 
 bool packed_read(const struct fact_row *row, struct bytes packed, struct fact *facts)
 {
-    struct packed_reader reader;
-    packed_open(&reader, row, packed);
-    for (size_t i = 0; packed_next(&reader); i++) {
-        memcpy(&facts[i], &reader.fact, sizeof reader.fact); /* With its padding. */
+    struct fact first;
+    const struct fact *last = &first;
+    const struct fact *before = &first;
+    size_t count = packed_count(packed);
+    size_t at = HEAD_SIZE;
+    make_first(row, &first);
+    for (size_t i = 0; i < count; i++) {
+        expect(&facts[i], last, before);
+        at = read_fact(packed, at, &facts[i]);
+        before = last;
+        last = &facts[i];
     }
-    return !reader.malformed;
+    return at == packed.size;
 }

@@ -21,23 +21,6 @@ size_t packed_room(size_t count);
 size_t packed_write(
     const struct fact_row *row, const struct fact *facts, size_t count, uint8_t *out);
 
-struct packed_step {
-    uint32_t offset;
-    uint16_t event;
-};
-
-/* Reads a row fact by fact. */
-struct packed_reader {
-    struct bytes rest;
-    size_t left;
-    struct packed_step step; /* To the fact that comes next. */
-    struct fact fact;        /* The last one. */
-    bool malformed;
-};
-void packed_open(struct packed_reader *reader, const struct fact_row *row, struct bytes packed);
-/* False at the end, and where the row is malformed. */
-bool packed_next(struct packed_reader *reader);
-
 size_t packed_count(struct bytes packed);
 /* facts: room for packed_count() of them. False: the row is malformed. */
 bool packed_read(const struct fact_row *row, struct bytes packed, struct fact *facts);
