@@ -54,8 +54,8 @@ W += -Wno-format-truncation
 
 # Assertions are on in every variant: never define NDEBUG.
 FLAGS_debug    := -Og -g3
-FLAGS_release  := -O2 -flto=auto -fno-strict-aliasing -g -D_FORTIFY_SOURCE=3 -fstack-protector-strong -fstack-clash-protection \
-                  -fcf-protection -fPIE
+FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
+                  -fstack-protector-strong -fstack-clash-protection -fcf-protection -fPIE
 FLAGS_asan     := -O1 -g3 -fsanitize=address,undefined -fno-sanitize-recover=all \
                   -fno-omit-frame-pointer
 FLAGS_tsan     := -O1 -g3 -fsanitize=thread -fno-omit-frame-pointer

@@ -86,6 +86,7 @@ struct daemon {
     struct memory memory;
     struct backup_schedule backups;
     uv_signal_t terminate, interrupt, hangup;
+    bool gave_early; /* In this turn; the applier is still to be woken. */
     bool woken;
     struct known_members known;
     uint64_t asked_anew_ms; /* When members were last asked who belongs to the cluster. */

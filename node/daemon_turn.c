@@ -5,7 +5,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { ROUNDS_MAX = 16, NS_IN_MS = 1000000 };
+enum {
+    ROUNDS_MAX = 16,
+    NS_IN_MS = 1000000,
+    REBUILD_LOGGED = 2000, /* Fewer entries are no rebuild. */
+};
 
 /* ---- health ---- */
 
@@ -64,7 +68,7 @@ static void log_apply(struct daemon *d, const struct group_status *status)
     }
     if (!logged->rebuilt && status->applied.index >= d->store.rebuild_to) {
         logged->rebuilt = true;
-        if (d->store.applied + APPLY_PIECE_RECORDS < d->store.rebuild_to) {
+        if (d->store.applied + REBUILD_LOGGED < d->store.rebuild_to) {
             log_info("the views are rebuilt: index=%" PRIu64, status->applied.index);
         }
     }
@@ -190,6 +194,11 @@ void daemon_on_turn(uv_prepare_t *prepare)
     }
     if (d->peers != NULL) {
         peers_turn(d->peers);
+    }
+    /* Only now, when the followers have the entries: the thread may take this processor. */
+    if (d->gave_early) {
+        d->gave_early = false;
+        applier_wake(d->applier);
     }
     if (turned) {
         follow(d);

@@ -259,6 +259,7 @@ static void on_judge(void *arg, const struct record *records, size_t count)
 {
     struct daemon *d = arg;
     applier_give_early(d->applier, records, count);
+    d->gave_early = true;
 }
 
 static void on_settle(void *arg, bool committed)

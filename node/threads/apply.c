@@ -261,12 +261,17 @@ static void give(struct applier *a, uint64_t from, uint64_t to, const struct rec
     a->early = early;
     a->settled = NOT_YET;
     worker_unlock(&a->worker);
+}
+
+void applier_wake(struct applier *a)
+{
     worker_wake(&a->worker);
 }
 
 void applier_give(struct applier *a, uint64_t from, uint64_t to)
 {
     give(a, from, to, NULL);
+    applier_wake(a);
 }
 
 void applier_give_early(struct applier *a, const struct record *records, size_t count)

@@ -21,7 +21,8 @@
 
 enum {
     APPLY_PIECE_BYTES = 1 << 20,
-    APPLY_PIECE_RECORDS = 2000,
+    /* A few more usual entries would reach the next limit, and be read in vain. */
+    APPLY_PIECE_RECORDS = 200,
     APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Of txn.takes. Only the last entry may exceed it. */
 };
 
@@ -86,9 +87,11 @@ int applier_start(struct applier **applier, uv_loop_t *loop, const struct applie
 /* Gives the next range to the thread. Only one at a time of all that have this journal: wait for
  * `done` first. */
 void applier_give(struct applier *applier, uint64_t from, uint64_t to);
-/* The same for records that are not committed yet. They are judged at once. applier_settle() then
- * says whether they are committed, and `done` follows. The records are borrowed until then. */
+/* The same for records that are not committed yet. They are judged from applier_wake() on.
+ * applier_settle() then says whether they are committed, and `done` follows. The records are
+ * borrowed until then. */
 void applier_give_early(struct applier *applier, const struct record *records, size_t count);
+void applier_wake(struct applier *applier);
 void applier_settle(struct applier *applier, bool committed);
 /* Waits for the piece under way and ends the thread; `done` is not called for that piece. The loop
  * must run on: it frees applier and then calls closed. */

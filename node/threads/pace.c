@@ -14,11 +14,11 @@ struct attributes {
     uint64_t turn_ns, deadline, period;
 };
 
-static void take_short_turns(void)
+static void take_turns_of(uint64_t turn_ns)
 {
     struct attributes own;
     if (syscall(SYS_sched_getattr, 0, &own, sizeof own, 0) == 0 && own.policy == SCHED_OTHER) {
-        own.turn_ns = PACE_TURN_NS;
+        own.turn_ns = turn_ns;
         (void)syscall(SYS_sched_setattr, 0, &own, 0);
     }
 }
@@ -26,9 +26,10 @@ static void take_short_turns(void)
 void pace_thread(enum pace pace)
 {
     if (pace == PACE_PROMPT) {
-        take_short_turns();
+        take_turns_of(PACE_TURN_NS);
     } else if (pace == PACE_PATIENT) {
         int now = nice(PACE_NICE); /* Linux changes the calling thread alone. */
         (void)now;
+        take_turns_of(PACE_LONG_TURN_NS);
     }
 }

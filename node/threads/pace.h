@@ -3,8 +3,8 @@
  * Linux lets a thread go on for some milliseconds before another one that has just woken. Who asks
  * for short turns waits less, and gets no more time in all. Kernels before 6.12 ignore the wish.
  *
- * A patient thread mostly runs when no other wants the processor. No thread can become less patient
- * again without a privilege. */
+ * A patient thread mostly runs when no other wants the processor. It has long turns, so any other
+ * thread that wakes interrupts it. No thread can become less patient again without a privilege. */
 #ifndef NODE_THREADS_PACE_H
 #define NODE_THREADS_PACE_H
 
@@ -14,7 +14,7 @@ enum pace {
     PACE_PATIENT,
 };
 
-enum { PACE_TURN_NS = 100000, PACE_NICE = 19 };
+enum { PACE_TURN_NS = 100000, PACE_LONG_TURN_NS = 20000000, PACE_NICE = 19 };
 
 /* For the calling thread. */
 void pace_thread(enum pace pace);
