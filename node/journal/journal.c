@@ -323,6 +323,7 @@ void journal_begin(struct txn *txn, struct journal *journal)
 {
     txn_begin_write(txn, &journal->views.env);
     journal->now = journal_state(txn, journal);
+    check_rows(journal, journal->now.index); /* It may be committed without any record. */
 }
 
 int journal_commit(struct txn *txn, struct journal *journal)

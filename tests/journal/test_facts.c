@@ -339,6 +339,40 @@ static void a_kept_part_hears_of_each_mark(void **state)
     assert_false(cache_find(f->journal.cache, &key, &reader, &part));
 }
 
+/* The limit of the entry is reached at the last moment, when its rows are packed. */
+static void an_entry_without_memory_to_be_written_leaves_nothing(void **state)
+{
+    struct fixture *f = *state;
+    next_entry(f);
+    assert_true(add_person(f, 1, 1));
+    f->entry.limit = f->entry.used;
+    facts_write(&f->facts);
+    assert_int_equal(f->txn.status, STATUS_TOO_LARGE);
+    facts_undo(&f->facts);
+    f->txn.status = STATUS_OK;
+    f->entry.limit = LIMIT;
+    next_entry(f);
+    assert_int_equal(count_of(f, 1), 0);
+}
+
+/* There are so many that some share a bucket. */
+static void a_kept_row_follows_each_change(void **state)
+{
+    enum { PUPILS = 2000, MOVES = 3 };
+    struct fixture *f = *state;
+    struct fact moved;
+    fact_clear(&moved);
+    moved.kind = KIND(PUPIL_MOVED);
+    for (size_t i = 0; i < (size_t)PUPILS * MOVES; i++) {
+        moved.move.pupil = 1 + i % PUPILS;
+        next_entry(f);
+        assert_true(facts_add(&f->facts, &moved, false));
+        facts_write(&f->facts);
+        next_entry(f);
+        assert_int_equal(facts_of(&f->facts, ROW_PUPIL, moved.move.pupil, 0).count, 1 + i / PUPILS);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -350,6 +384,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_mark_may_have_another_day_than_its_lesson),
         TEST_WITH_FIXTURE(an_entry_that_could_not_be_written_leaves_nothing),
         TEST_WITH_FIXTURE(a_kept_part_hears_of_each_mark),
+        TEST_WITH_FIXTURE(an_entry_without_memory_to_be_written_leaves_nothing),
+        TEST_WITH_FIXTURE(a_kept_row_follows_each_change),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -194,6 +194,7 @@ static void begin_early(struct early *early, struct fixture *f, uint64_t index)
     assert_int_equal(
         log_read_from(&f->ledger.log, index, 1, APPLY_PIECE_BYTES, &early->records, &count), 0);
     applier_give_early(early->applier, early->records, count);
+    applier_wake(early->applier);
 }
 
 static void end_early(struct early *early)
@@ -238,6 +239,25 @@ static void a_thread_that_ends_leaves_nothing_of_what_it_has_judged(void **state
     assert_int_equal(f->piece.upto, index);
 }
 
+/* The next leader has put a record there that only a newer version applies. */
+static void what_was_called_off_is_not_counted_when_apply_parks(void **state)
+{
+    struct fixture *f = *state;
+    static struct early early;
+    struct apply_judged judged;
+    uint64_t index = add_marks(f, 1);
+    const struct record unknown = {.index = index, .kind = RECORD_ERASED};
+    begin_early(&early, f, index);
+    applier_settle(early.applier, false);
+    uv_run(&early.loop, UV_RUN_DEFAULT);
+    end_early(&early);
+    apply_judge(&judged, &f->journal, &unknown, 1, &f->piece);
+    assert_int_equal(apply_settle(&judged, true), STATUS_UNIMPLEMENTED);
+
+    assert_int_equal(run(f), STATUS_OK);
+    assert_int_equal(f->piece.results[0].verdict.school_index, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -248,6 +268,7 @@ int main(void)
         TEST_WITH_FIXTURE(an_erased_record_stops_apply),
         TEST_WITH_FIXTURE(what_is_judged_early_is_kept_only_if_it_is_committed),
         TEST_WITH_FIXTURE(a_thread_that_ends_leaves_nothing_of_what_it_has_judged),
+        TEST_WITH_FIXTURE(what_was_called_off_is_not_counted_when_apply_parks),
     };
     return cmocka_run_group_tests_name("node/apply", tests, NULL, NULL);
 }

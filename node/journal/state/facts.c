@@ -473,12 +473,11 @@ static uint8_t *take_room(struct facts *facts)
 
 void facts_write(struct facts *facts)
 {
+    uint8_t *packed = take_room(facts);
     if (facts->txn->status != STATUS_OK) {
         return; /* The changes are still to be undone. */
     }
-    uint8_t *packed = take_room(facts);
-    for (struct facts_page *page = facts->changed; packed != NULL && page != NULL;
-         page = page->next_changed) {
+    for (struct facts_page *page = facts->changed; page != NULL; page = page->next_changed) {
         uint8_t room[FACTS_KEY_SIZE];
         struct bytes key = encode_key(&page->row, room);
         size_t size = packed_write(&page->row, page->list, page->count, packed);
