@@ -18,7 +18,6 @@ IDS = ("a1", "a2", "a3")
 NEW = "a4"  # May take the place of one of them.
 WAIT_S = 60
 ANSWER_S = 600  # Of a program that measures.
-TICKS = os.sysconf("SC_CLK_TCK")
 # Below the ports that the kernel gives to callers, so that none is taken while a node is down.
 PORTS = iter(range(21000 + os.getpid() % 5000, 32000))
 
@@ -133,8 +132,7 @@ class Node:
         """0: the node is off."""
         if self.process is None:
             return 0
-        fields = pathlib.Path(f"/proc/{self.process.pid}/stat").read_text(encoding="utf-8").rsplit(")", 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) * 1_000_000 // TICKS
+        return time.clock_gettime_ns(~self.process.pid << 3 | 2) // 1000  # As clock_getcpuclockid(3) names it.
 
     def memory_kib(self):
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text(encoding="utf-8")

@@ -6,14 +6,13 @@ import time
 from clusters import Etcd, Generator, Zhurnal, await_alike, first_entry_ms
 
 
-def in_turns(bench, measure):
+def in_turns(bench, measure, sides=(Zhurnal, Etcd)):
     """Whatever disturbs the machine disturbs both."""
     pairs = []
     for number in range(bench.rounds):
         bench.say(f"  round {number + 1} of {bench.rounds}")
-        kinds = (Zhurnal, Etcd) if number % 2 == 0 else (Etcd, Zhurnal)
-        figures = {kind: measure(bench, kind) for kind in kinds}
-        pairs.append((figures[Zhurnal], figures[Etcd]))
+        figures = {side: measure(bench, side) for side in (sides if number % 2 == 0 else reversed(sides))}
+        pairs.append(tuple(figures[side] for side in sides))
     return pairs
 
 
@@ -59,8 +58,13 @@ def writes(bench):
         cells = [compared(pairs, form, lambda f, load=load, name=name: f[load][name]) for name, form in FIGURES.items()]
         lines.append(f"| {load} | {' | '.join(cells)} |")
     own = medians(pairs, lambda f: f["4 × 64"]["client"])
+    flying = medians(pairs, lambda f: f["10 × 100"]["flying"])
+    ratios = sorted(ours["4 × 64"]["rate"] / theirs["4 × 64"]["rate"] for ours, theirs in pairs)
     flushes = [flush for pair in pairs for figures in pair for flush in figures["flush"]]
-    lines += ["", "CPU is that of the three nodes together. The load generator itself takes another "
+    lines += ["", f"At 4 × 64 the ratios of single rounds lie between {ratios[0]:.1f} and {ratios[-1]:.1f}. At 10 × 100, "
+              f"{flying[0]:.0f} and {flying[1]:.0f} entries are on their way on average.",
+              "", "CPU is that of the three nodes together, until all have applied the entries. The load generator "
+              "itself takes another "
               f"{own[0]:.0f} µs an entry with zhurnal and {own[1]:.0f} µs with etcd (4 × 64). The disk alone "
               f"writes and flushes 4 KiB in {statistics.median(flushes):.2f} ms."]
     chart = [[label, FIGURES[name], *medians(pairs, lambda f, load=load, name=name: f[load][name])]

@@ -2,6 +2,7 @@
 import os
 import shutil
 import statistics
+import struct
 import subprocess
 import time
 
@@ -16,6 +17,7 @@ class Bench:
 
     def __init__(self, home, rounds, say):
         self.home, self.rounds, self.say = home, rounds, say
+        home.mkdir(exist_ok=True)
         self.tls = Certificates(home / "tls", Schools().ids() + FILLING.ids())
 
     def cluster(self, kind):
@@ -25,11 +27,29 @@ class Bench:
 # ---- a long log ----
 
 BATCH, BATCHES = 20000, 50
+TURN = 4000  # Entries that a long and a short log get in turns.
 
 
 def size_of(directory):
     """Returns how many bytes its files take on the disk."""
     return sum(path.stat().st_blocks * 512 for path in directory.rglob("*"))
+
+
+def used_in(directory):
+    """Returns how many of them LMDB uses: the rest does not grow with the log. Its first two pages name the last."""
+    page, at_last_page = os.sysconf("SC_PAGE_SIZE"), 136
+    with next(directory.rglob("data.mdb")).open("rb") as file:
+        return page * (1 + max(struct.unpack_from("Q", file.read(page), at_last_page)[0] for _ in range(2)))
+
+
+def beside_short_log(bench, generator):
+    """Writes the same entries to the generator's cluster and to a new one. Returns the figures of both in pairs."""
+    def turn(each):
+        return each.load(4, 64, TURN) | {"memory": each.cluster.memory_mib()}
+    with Bench(bench.home / "short", bench.rounds, bench.say).cluster(Zhurnal) as cluster, Generator(cluster) as short:
+        generator.set_up()
+        short.set_up()
+        return pairs.in_turns(bench, lambda _, each: turn(each), (generator, short))
 
 
 def start_all(cluster, generator):
@@ -80,19 +100,16 @@ def replaced(cluster, generator):
 
 def million(bench):
     with bench.cluster(Zhurnal) as cluster, Generator(cluster) as generator:
-        generator.set_up()
-        early = generator.load(4, 64, BATCH)["cpu"]
-        small = cluster.memory_mib()
         with Generator(cluster, FILLING) as filling:
             filling.set_up()
             for number in range(BATCHES):
                 filling.load(4, 64, BATCH)
                 bench.say(f"    {(number + 1) * BATCH:,} entries")
-        late = generator.load(4, 64, BATCH)["cpu"]
-        large = cluster.memory_mib()
+        turns = beside_short_log(bench, generator)
         leader = cluster.leader()
         count = leader.metric("zhurnal_applied_index")
-        sizes = {name: size_of(leader.data / name) / count for name in ("log", "views")}
+        used = {name: used_in(leader.data / name) for name in ("log", "views")}
+        fixed = size_of(leader.data) - sum(used.values())
         read = replay(cluster)
         starts = [start_all(cluster, generator) / 1000 for _ in range(min(bench.rounds, 5))]
         rebuilt = rebuild(cluster)
@@ -103,10 +120,13 @@ def million(bench):
         f"| Rebuild of all views | {rebuilt:.1f} s of CPU |",
         f"| Replacement of a dead node, while others write | {copied:.0f} s; p99 of writes **{slower:.2f}** |",
         f"| Replay to an auditor | {count / read:,.0f} entries a second |",
-        f"| Disk an entry | {sizes['log']:.0f} bytes of log, {sizes['views']:.0f} bytes of views |",
-        f"| CPU of a write, compared with a log of {BATCH:,} | **{late / early:.2f}** |",
-        f"| Memory of a node, compared with a log of {BATCH:,} | **{large / small:.2f}** "
-        f"({large:.0f} : {small:.0f} MiB) |"]}
+        f"| Disk an entry | {used['log'] / count:.0f} bytes of log, {used['views'] / count:.0f} bytes of views |",
+        f"| Disk beside that: write-ahead file and reserves | {fixed >> 20} MiB |",
+        f"| CPU of a write, compared with a short log | {pairs.compared(turns, '{:.0f} µs', lambda f: f['cpu'])} |",
+        "| Memory of a node, compared with a short log | "
+        f"{pairs.compared(turns, '{:.0f} MiB', lambda f: f['memory'])} |", "",
+        f"The short log begins with the set-up of five schools. Both logs then get the same {TURN:,} entries in each "
+        "round."]}
 
 
 # ---- a storm ----
