@@ -364,6 +364,7 @@ void txn_begin_write(struct txn *txn, struct env *env)
     if (txn->status == STATUS_OK && env->options.ahead > 0) {
         txn->used = env_used(env);
         txn->status = reserve_extend(&env->reserve, txn->used);
+        reserve_warm(&env->reserve, txn->used);
     }
 }
 

@@ -69,3 +69,18 @@ int reserve_extend(struct reserve *reserve, uint64_t used)
     uint64_t from = follows ? reserve->reserved : used;
     return allocate(reserve, from, used + reserve->ahead);
 }
+
+void reserve_warm(struct reserve *reserve, uint64_t used)
+{
+    /* The kernel may keep a piece together, and write all of it to the disk if one page changes. */
+    enum { PIECE = 32 << 10, DISTANCE = 256 << 10 };
+    static const uint8_t zeros[PIECE];
+    if (reserve->warm < used) {
+        reserve->warm = (used + PIECE - 1) / PIECE * PIECE;
+    }
+    while (reserve->is_mapped && reserve->warm < used + DISTANCE &&
+        reserve->warm + PIECE <= reserve->reserved &&
+        pwrite(reserve->fd, zeros, PIECE, (off_t)reserve->warm) == PIECE) {
+        reserve->warm += PIECE;
+    }
+}

@@ -21,6 +21,7 @@ struct reserve {
     /* The file is written through a memory map. So it has no holes, and its size is what is
      * reserved. Otherwise its size does not change. */
     bool is_mapped;
+    uint64_t warm; /* reserve_warm() has come so far. */
 };
 
 /* The file must exist. ahead 0: RESERVE_AHEAD. Allocates nothing yet. */
@@ -31,5 +32,10 @@ void reserve_close(struct reserve *reserve);
  * of the reserve is allocated behind it. STATUS_FULL: there is no space now; call again later.
  * STATUS_IO. */
 int reserve_extend(struct reserve *reserve, uint64_t used);
+
+/* For a mapped file: brings the next pages behind `used` into memory, by writing zeros to them. The
+ * kernel then makes many pages at once, with half of the work that a fault for each takes. Nothing
+ * behind `used` may be needed, so no transaction may have written yet. It can only save time. */
+void reserve_warm(struct reserve *reserve, uint64_t used);
 
 #endif

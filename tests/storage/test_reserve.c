@@ -47,6 +47,26 @@ static void room_is_allocated_without_growing_the_file(void **state)
     tmpdir_remove(&dir);
 }
 
+static void only_pages_that_are_reserved_and_unused_are_warmed(void **state)
+{
+    (void)state;
+    enum { USED = 3 * PAGE, SMALL = 20 * PAGE };
+    struct tmpdir dir;
+    char last = 'x';
+    tmpdir_make(&dir);
+    struct reserve reserve = {
+        .fd = open(tmpdir_path(&dir, "file"), O_RDWR | O_CREAT | O_CLOEXEC, 0600),
+        .reserved = SMALL,
+        .is_mapped = true};
+    assert_int_equal(pwrite(reserve.fd, &last, 1, USED - 1), 1);
+    reserve_warm(&reserve, USED);
+    assert_in_range(lseek(reserve.fd, 0, SEEK_END), USED + 1, SMALL);
+    assert_int_equal(pread(reserve.fd, &last, 1, USED - 1), 1);
+    assert_int_equal(last, 'x');
+    reserve_close(&reserve);
+    tmpdir_remove(&dir);
+}
+
 struct disk {
     struct tmpdir dir;
     struct log_files files;
@@ -186,6 +206,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(room_is_allocated_without_growing_the_file),
+        cmocka_unit_test(only_pages_that_are_reserved_and_unused_are_warmed),
         cmocka_unit_test(a_full_disk_is_seen_before_a_write_fails_and_recovered_from),
         cmocka_unit_test(a_transaction_through_the_map_finds_room_for_each_page_or_fails),
     };
