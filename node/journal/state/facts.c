@@ -32,6 +32,7 @@ void facts_init(struct facts *facts, struct txn *txn, struct checked_table table
         .arena = arena,
         .school = school,
         .own.arena = arena,
+        .brief.arena = arena,
         .shared.arena = arena};
 }
 
@@ -55,6 +56,8 @@ void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint6
     facts->arena = arena;
     facts->school = school;
     facts->own = (struct facts_rows){.arena = arena};
+    arena_reuse(&facts->kept->unpacked);
+    facts->brief = (struct facts_rows){.arena = &facts->kept->unpacked};
     facts->turn++;
     forget_recent(facts);
 }
@@ -151,12 +154,15 @@ static struct checked_table table_for(const struct facts *facts, const struct fa
 
 /* ---- rows in memory ---- */
 
-/* Rows of pages, groups, pupils, lessons and days are for one entry: the next one asks for others.
- */
+/* Rows of pupils, lessons and days are for one entry: the next one asks for others. So are those of
+ * pages and groups. Older versions shared these, and an entry must reach its limit of memory at the
+ * same place as then. */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
-    return kind <= ROW_CLASS || kind == ROW_PAGES_OF || kind == ROW_PERSON ? &facts->shared
-                                                                           : &facts->own;
+    if (kind == ROW_GROUP || kind == ROW_PAGE) {
+        return &facts->brief;
+    }
+    return kind <= ROW_PERSON ? &facts->shared : &facts->own;
 }
 
 static struct facts_page **bucket_of(const struct facts_rows *rows, const struct fact_row *row)

@@ -47,6 +47,7 @@ struct facts {
     /* For an entry before feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
     struct facts_rows own;    /* Of this entry alone. */
+    struct facts_rows brief;  /* The same, but counted like the next: pages and groups. */
     struct facts_rows shared; /* Of all entries: what they ask for again and again. */
     struct kept *kept; /* Of all entries: pupils, groups and pages, packed. NULL: not kept. */
     uint64_t turn;     /* Counts the calls of facts_next(). */

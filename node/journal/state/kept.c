@@ -18,13 +18,20 @@ void kept_init(struct kept *kept)
 {
     *kept = (struct kept){0};
     arena_init(&kept->arena, SIZE_MAX);
+    arena_init(&kept->unpacked, SIZE_MAX);
 }
 
-void kept_forget(struct kept *kept)
+static void forget_packed(struct kept *kept)
 {
     arena_reset(&kept->arena);
     kept->buckets = NULL;
     kept->wanted_count = 0;
+}
+
+void kept_forget(struct kept *kept)
+{
+    forget_packed(kept);
+    arena_reset(&kept->unpacked);
 }
 
 static struct kept_row **bucket_of(const struct kept *kept, const struct fact_row *key)
@@ -53,14 +60,14 @@ bool kept_find(const struct kept *kept, const struct fact_row *key, struct bytes
 void kept_put(struct kept *kept, const struct fact_row *key, struct bytes value)
 {
     if (kept->arena.held > KEPT_BYTES) {
-        kept_forget(kept);
+        forget_packed(kept);
     }
     if (kept->buckets == NULL) {
         kept->buckets = arena_alloc(&kept->arena, sizeof(struct kept_row *) << BUCKET_BITS);
     }
     struct kept_row *row = arena_take(&kept->arena, sizeof *row + value.size);
     if (kept->buckets == NULL || row == NULL) {
-        kept_forget(kept);
+        forget_packed(kept);
         return;
     }
     struct kept_row **bucket = bucket_of(kept, key);

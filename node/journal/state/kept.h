@@ -18,6 +18,7 @@ struct kept_row;
 
 struct kept {
     struct arena arena;
+    struct arena unpacked; /* For the user: rows that the present entry has unpacked. */
     struct kept_row **buckets;
     struct kept_row **wanted[KEPT_WANTED_MAX]; /* Buckets that are being prefetched. */
     size_t wanted_count;
