@@ -14,22 +14,14 @@ struct attributes {
     uint64_t turn_ns, deadline, period;
 };
 
-static void take_turns_of(uint64_t turn_ns)
-{
-    struct attributes own;
-    if (syscall(SYS_sched_getattr, 0, &own, sizeof own, 0) == 0 && own.policy == SCHED_OTHER) {
-        own.turn_ns = turn_ns;
-        (void)syscall(SYS_sched_setattr, 0, &own, 0);
-    }
-}
-
+/* nice() would not do: deploy/zhurnald.service forbids it. */
 void pace_thread(enum pace pace)
 {
-    if (pace == PACE_PROMPT) {
-        take_turns_of(PACE_TURN_NS);
-    } else if (pace == PACE_PATIENT) {
-        int now = nice(PACE_NICE); /* Linux changes the calling thread alone. */
-        (void)now;
-        take_turns_of(PACE_LONG_TURN_NS);
+    struct attributes own;
+    if (pace != PACE_USUAL && syscall(SYS_sched_getattr, 0, &own, sizeof own, 0) == 0 &&
+        own.policy == SCHED_OTHER) {
+        own.turn_ns = pace == PACE_PROMPT ? PACE_TURN_NS : PACE_LONG_TURN_NS;
+        own.nice += pace == PACE_PATIENT ? PACE_NICE : 0; /* Linux stops at 19. */
+        (void)syscall(SYS_sched_setattr, 0, &own, 0);
     }
 }

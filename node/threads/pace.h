@@ -14,7 +14,13 @@ enum pace {
     PACE_PATIENT,
 };
 
-enum { PACE_TURN_NS = 100000, PACE_LONG_TURN_NS = 20000000, PACE_NICE = 19 };
+enum {
+    PACE_TURN_NS = 100000,
+    PACE_LONG_TURN_NS = 20000000,
+    /* Beside a busy thread, a patient one still gets a tenth of the time. It may hold a lock, or
+     * somebody may have begun to wait for its work. */
+    PACE_NICE = 10,
+};
 
 /* For the calling thread. */
 void pace_thread(enum pace pace);

@@ -25,8 +25,9 @@ static void turns_become_short_and_the_priority_stays(void **state)
 static void who_is_patient_lets_others_go_first(void **state)
 {
     (void)state;
+    int before = getpriority(PRIO_PROCESS, 0);
     pace_thread(PACE_PATIENT);
-    assert_int_equal(getpriority(PRIO_PROCESS, 0), PACE_NICE);
+    assert_int_equal(getpriority(PRIO_PROCESS, 0), before + PACE_NICE);
 }
 
 int main(void)
