@@ -284,14 +284,16 @@ class Generator:
         nodes, leader = self.cluster.nodes, self.cluster.leader()
         before = sum(node.cpu_us() for node in nodes)
         answer = self.ask("load", leader.port, connections, streams, count, events)
-        # Followers apply later, and that is CPU of these entries too.
+        # Followers apply later. That counts as CPU, and as time: otherwise the rate could not be kept up.
+        answered = sum(node.cpu_us() for node in nodes)
         applied = leader.metric(self.cluster.applied)
         for node in nodes:
             if node.process and node.id != NEW:
                 await_applied(node, applied)
-        cpu = sum(node.cpu_us() for node in nodes) - before
+        after = sum(node.cpu_us() for node in nodes)
+        cpu, later = after - before, (after - answered) / 1e6 / os.cpu_count()
         seconds, (p50, p99, longest, waited, own) = float(answer[1]), map(int, answer[2:])
-        return {"rate": count / seconds, "p50": p50 / 1000, "p99": p99 / 1000, "max": longest / 1000,
+        return {"rate": count / (seconds + later), "p50": p50 / 1000, "p99": p99 / 1000, "max": longest / 1000,
                 "cpu": cpu / count, "client": own / count, "flying": waited / 1e6 / seconds}
 
 

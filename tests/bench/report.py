@@ -11,6 +11,9 @@ HEAD = """# Benchmarks
 turns. Both get the same bytes from the same client: entries as teachers write them, each of them once. zhurnal also
 judges every entry by the rules of the school journal, and updates its pages.
 
+All nodes share the processors here, and followers of zhurnal apply entries with a lower priority. What followers still
+have to do after the last answer is added to the time. On three machines the ratios will differ.
+
 A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurnal and of etcd. All are medians; the
 ratio is that of neighbouring rounds. `make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look.
 """
