@@ -31,6 +31,14 @@ void group_judge_early(struct group *g)
     }
 }
 
+uint64_t group_early_deadline(const struct group *g)
+{
+    const struct early *early = &g->early;
+    bool holds_up = early->count > 0 && !early->settled &&
+        driver_status(g->driver).applicable > g->applied.index;
+    return holds_up ? early->since_ms + EARLY_WAIT_MS : UINT64_MAX;
+}
+
 void group_settle_early(struct group *g)
 {
     struct early *early = &g->early;
@@ -40,9 +48,7 @@ void group_settle_early(struct group *g)
     }
     bool leads = status.role == DRIVER_LEADER && status.term == early->term;
     bool committed = leads && status.applicable >= early->records[early->count - 1].index;
-    bool holds_up = status.applicable > g->applied.index &&
-        g->hooks.now_ms(g->world.arg) - early->since_ms >= EARLY_WAIT_MS;
-    if (committed || !leads || holds_up) {
+    if (committed || !leads || g->hooks.now_ms(g->world.arg) >= group_early_deadline(g)) {
         early->settled = true;
         g->world.settle(g->world.arg, committed);
     }

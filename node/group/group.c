@@ -353,7 +353,7 @@ void group_turn(struct group *g)
 uint64_t group_deadline(const struct group *g)
 {
     uint64_t driver_ms = driver_deadline(g->driver);
-    uint64_t apply_ms = apply_from_ms(g);
+    uint64_t apply_ms = g->applying ? group_early_deadline(g) : apply_from_ms(g);
     return apply_ms < driver_ms ? apply_ms : driver_ms;
 }
 

@@ -85,6 +85,8 @@ void group_judge_early(struct group *group);
 /* Says whether they are committed, once that is known. */
 void group_settle_early(struct group *group);
 /* Apply has reported them, or never will. */
+/* When they are called off, because committed ones among them wait. UINT64_MAX: none do. */
+uint64_t group_early_deadline(const struct group *group);
 void group_end_early(struct group *group);
 
 /* compare.c */

@@ -51,8 +51,13 @@ static void a_committed_entry_does_not_wait_long_for_the_next_ones(void **state)
     }
     /* The first was judged alone. The other two are judged together, and the disk hangs between
      * them. */
-    solo.hung = solo.writes->next->next;
+    solo.hung = solo.writes->next;
+    solo_run(&solo, 0);
+    solo.hung = solo.hung->next;
     assert_non_null(solo.hung);
+    solo_run(&solo, 0);
+    assert_int_equal(answers[1].count, 0);
+    assert_true(group_deadline(solo.group) <= solo.now_ms + 50); /* The loop wakes for it. */
     solo_run(&solo, 1000);
     assert_int_equal(answers[1].count, 1);
     assert_int_equal(answers[2].count, 0);
