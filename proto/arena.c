@@ -34,8 +34,8 @@ void arena_init(struct arena *arena, size_t limit)
 void arena_init_in(struct arena *arena, size_t limit, struct arena_start *start)
 {
     arena_init(arena, limit);
-    arena->next = start->bytes;
-    arena->room = sizeof start->bytes;
+    arena->next = (uint8_t *)start;
+    arena->room = sizeof *start;
 }
 
 static void free_blocks(struct arena_block *block)
