@@ -54,6 +54,7 @@ W += -Wno-format-truncation
 
 # Assertions are on in every variant: never define NDEBUG.
 FLAGS_debug    := -Og -g3
+# Messages are filled through their descriptors, with other pointer types than they are read with: no strict aliasing.
 FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
                   -fstack-protector-strong -fstack-clash-protection -fcf-protection -fPIE
 FLAGS_asan     := -O1 -g3 -fsanitize=address,undefined -fno-sanitize-recover=all \
