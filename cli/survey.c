@@ -45,12 +45,14 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
     unsigned count = survey->session.context->endpoint_count;
     uint64_t begun_ms = uv_hrtime() / NS_IN_MS;
     uint64_t committed = 0;
-    for (;;) {
+    for (bool first = true;; first = false) {
         ask_all(survey);
         committed = committed != 0 ? committed : health_committed(survey->nodes, count);
         health_judge(
             &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
-        if (!is_pending(survey, patience, uv_hrtime() / NS_IN_MS - begun_ms)) {
+        /* The first round may have waited long for a silent node, while the others went on. */
+        bool doubts = first && survey->health.behind > 0;
+        if (!doubts && !is_pending(survey, patience, uv_hrtime() / NS_IN_MS - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);
             return;
         }

@@ -103,6 +103,12 @@ class Status(Tests):
         second.status = lambda *_: next(answers, standing(0xa1, id=0xa2))
         result = self.ctl("status")
         self.expect("status: a node may be behind for a moment", result.returncode == 0, result)
+        def slowly():
+            time.sleep(2.1)
+            yield standing(0xa1, id=0xa2, group=number(8, 4))
+        answers = slowly()
+        result = self.ctl("status")
+        self.expect("status: also if asking all nodes takes longer than that moment", result.returncode == 0, result)
         answers = iter([standing(0xa1, id=0xa2, group=number(8, 4), node=number(8, 1))])
         second.status = lambda *_: next(answers, standing(0xa1, id=0xa2, node=number(8, 1)))
         said = self.ctl("status").stdout
