@@ -1,6 +1,7 @@
 """A node gives memory back: ten seconds after a storm of calls its own memory (RssAnon) is hardly
 more than before."""
 import concurrent.futures
+import os
 import pathlib
 import sys
 import tempfile
@@ -47,6 +48,9 @@ def storm(node):
 
 
 def main():
+    if pathlib.Path(os.environ.get("ZHURNAL_BUILD", "")).name == "asan":
+        print("the sanitizer keeps freed memory, to see whether it is used again")
+        return 77
     count = Count()
     with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:
         with node.channel("frontend") as frontend:
