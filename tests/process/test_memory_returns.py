@@ -16,6 +16,7 @@ SMALL, SMALL_BYTES = 2000, 3000
 REPLAYS = 16
 ENTRIES, ENTRY_BYTES = 500, 10000
 WAIT_S = 10
+LEFT_MAX_KIB = 5 << 10  # Entries that were written during the storm, and the pages that they share with freed memory.
 
 
 def anonymous_kib(node):
@@ -62,7 +63,7 @@ def main():
         time.sleep(WAIT_S)
         after = anonymous_kib(node)
         count.expect("the storm uses memory", most > 2 * before, before, most)
-        count.expect("and the node gives it back", after <= 1.5 * before, before, after)
+        count.expect("and the node gives it back", after <= before + LEFT_MAX_KIB, before, after)
     return count.end()
 
 
