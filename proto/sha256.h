@@ -1,23 +1,23 @@
-/* SHA-256 (FIPS 180-4) by the processor's own instructions, or by mbedTLS where it has none. It
- * always succeeds. Any thread. */
+/* SHA-256 (FIPS 180-4) by nettle, which uses the processor's own instructions where there are any.
+ * It always succeeds. Any thread. */
 #ifndef PROTO_SHA256_H
 #define PROTO_SHA256_H
 
 #include "proto/bytes.h"
-#include "proto/sha256_x86.h"
 
-#include <mbedtls/sha256.h>
+#include <nettle/sha2.h>
 
-enum { SHA256_SIZE = 32, SHA256_HELD = 4 * SHA256_BLOCK };
+/* nettle has macros with the names of these functions. */
+#undef sha256_init
+#undef sha256_update
 
-/* Private. */
+enum { SHA256_SIZE = SHA256_DIGEST_SIZE, SHA256_HELD = 4 * SHA256_BLOCK_SIZE };
+
+/* Private. A copy goes on from the same point. */
 struct sha256 {
-    bool by_processor;
-    uint32_t state[8];
-    uint64_t hashed; /* Bytes. */
-    size_t held;     /* Short pieces wait in the buffer, less than SHA256_HELD bytes. */
-    uint8_t buffer[SHA256_HELD + SHA256_BLOCK]; /* With room for the padding. */
-    mbedtls_sha256_context context;             /* Where the processor has no instructions. */
+    struct sha256_ctx context;
+    size_t held; /* Short pieces wait in the buffer, because a call of nettle costs more. */
+    uint8_t buffer[SHA256_HELD];
 };
 
 void sha256_init(struct sha256 *sha);

@@ -55,7 +55,7 @@ static void hash_in_pieces(
     sha256_final(&sha, hash);
 }
 
-/* The hashes are in every log: on a processor with instructions for them they must be the same. */
+/* The hashes are in every log, and older versions made them with mbedTLS. */
 static void every_length_and_cut_gives_the_hash_of_mbedtls(void **state)
 {
     (void)state;
