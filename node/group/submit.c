@@ -57,7 +57,7 @@ static int read_recorded(struct call *call, struct txn *views, struct found *fou
 static bool has_hash(struct bytes draft, const uint8_t hash[SHA256_SIZE])
 {
     uint8_t own[SHA256_SIZE];
-    sha256_of(draft, own);
+    entry_hash_draft(draft, own);
     return memcmp(own, hash, SHA256_SIZE) == 0;
 }
 

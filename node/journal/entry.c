@@ -13,8 +13,6 @@ enum {
     FIELD_RECORDED_AT = 4,
     FIELD_PRINCIPAL = 5,
 
-    DRAFT_ENTRY_ID = 1,
-
     SEALED_SUBJECT = 1,
     SEALED_BASIS = 2,
     SEALED_ALG = 3,
@@ -158,24 +156,6 @@ int64_t entry_recorded_at(struct bytes payload)
     return (int64_t)wire_scalar(payload, FIELD_RECORDED_AT, 0);
 }
 
-struct entry_head entry_head_of(struct bytes payload)
-{
-    struct entry_head head = {
-        .recorded_at_ms = entry_recorded_at(payload), .entry_id = bytes_of("", 0)};
-    struct bytes draft;
-    if (!wire_first(payload, FIELD_DRAFT, &draft)) {
-        return head;
-    }
-    struct wire_reader reader = wire_reader_of(draft);
-    struct wire_field field;
-    while (wire_next(&reader, &field)) {
-        if (field.number == DRAFT_ENTRY_ID && field.type == WIRE_BYTES) {
-            head.entry_id = field.bytes;
-        }
-    }
-    return head;
-}
-
 /* False: the payload has not exactly one draft and one principal. */
 static bool split(struct entry *entry, struct bytes *principal)
 {
@@ -213,6 +193,45 @@ int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry)
     entry->draft = (const Zhurnal__V1__Draft *)draft;
     entry->principal = (const Zhurnal__V1__Principal *)who;
     return status;
+}
+
+/* ---- hashes ---- */
+
+static struct bytes head_of(struct bytes draft, uint8_t room[WIRE_HEAD_MAX])
+{
+    return bytes_of(room, (size_t)(wire_put_head(room, FIELD_DRAFT, draft.size) - room));
+}
+
+void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE])
+{
+    struct sha256 sha;
+    uint8_t room[WIRE_HEAD_MAX];
+    const struct bytes head = head_of(draft, room);
+    sha256_init(&sha);
+    sha256_update(&sha, head.data, head.size);
+    sha256_update(&sha, draft.data, draft.size);
+    sha256_final(&sha, hash);
+}
+
+void entry_hash(
+    const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE])
+{
+    uint8_t room[WIRE_HEAD_MAX];
+    const struct bytes payload = entry->payload;
+    const struct bytes before = bytes_of(payload.data, (size_t)(entry->slice.data - payload.data));
+    if (!bytes_equal(before, head_of(entry->slice, room))) {
+        entry_hash_draft(entry->slice, of_draft); /* protobuf allows other encodings too. */
+        sha256_of(payload, of_payload);
+        return;
+    }
+    struct sha256 sha;
+    size_t common = before.size + entry->slice.size;
+    sha256_init(&sha);
+    sha256_update(&sha, payload.data, common);
+    struct sha256 copy = sha;
+    sha256_final(&copy, of_draft);
+    sha256_update(&sha, payload.data + common, payload.size - common);
+    sha256_final(&sha, of_payload);
 }
 
 /* ---- parts ---- */

@@ -32,13 +32,6 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
 /* Reads this one field. 0 where it is missing. */
 int64_t entry_recorded_at(struct bytes payload);
 
-/* What can be read of an entry without decoding it. */
-struct entry_head {
-    int64_t recorded_at_ms;
-    struct bytes entry_id; /* Empty where it is missing. */
-};
-struct entry_head entry_head_of(struct bytes payload);
-
 /* A decoded entry. draft and principal are in the arena, slice is borrowed from the payload. */
 struct entry {
     struct bytes payload;
@@ -53,6 +46,13 @@ struct entry {
  * submission_check_draft(). STATUS_OK, STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches
  * its limit, or STATUS_NO_MEMORY. */
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
+
+/* The hash by which a repeated draft is known: of its field in an entry, with tag and size. */
+void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
+/* That hash, and the SHA-256 of the payload. A payload begins with its draft, so these bytes are
+ * hashed once for both. */
+void entry_hash(
+    const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE]);
 
 /* True if the submission repeats the recorded entry: the bytes of the draft and all parts are
  * equal. Salts are compared only where the client sent them. */

@@ -141,6 +141,7 @@ struct application {
     struct arena *arena;
     struct journal_state state;
     struct verdicts_draft draft;
+    uint8_t payload_hash[SHA256_SIZE];
 };
 
 static struct decide_state state_for(struct txn *txn, struct journal *journal, uint32_t level,
@@ -251,10 +252,11 @@ static void judge(struct application *a, const struct entry *entry, struct verdi
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
     kept_prefetch_buckets(&a->journal->kept, draft);
-    sha256_of(entry->slice, a->draft.hash);
+    entry_hash(entry, a->draft.hash, a->payload_hash);
     kept_prefetch_rows(&a->journal->kept);
 
     const struct school_row *row = schools_get(a->txn, &a->journal->schools, draft->school);
+    memcpy(a->journal->entry_id, draft->entry_id.data, ENTRY_ID_SIZE);
     verdict->school = draft->school;
     verdict->school_index = row->chain.count + 1;
     memcpy(verdict->school_chain, row->chain.leaf, SHA256_SIZE);
@@ -288,6 +290,8 @@ static void apply_command(struct application *a, struct verdict *verdict)
     } else if (status != STATUS_OK || submission_check_draft(entry.draft, NULL) != STATUS_OK) {
         verdict->outcome = VERDICT_REFUSED;
         verdict->rule = RULE_UNDECODABLE;
+        sha256_of(a->record->payload, a->payload_hash);
+        memset(a->journal->entry_id, 0, ENTRY_ID_SIZE);
     } else {
         judge(a, &entry, verdict);
     }
@@ -359,12 +363,13 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
         apply_command(&a, verdict);
         verdict_hash(verdict, hash);
     } else {
+        sha256_of(record->payload, a.payload_hash);
         sha256_of(bytes_of("", 0), hash);
     }
     if (record->kind == RECORD_MEMBERSHIP) {
         follow_epoch(&a.state, record);
     }
-    leaf_hash(journal->group, record, hash, leaf);
+    leaf_of_hashes(journal->group, record, a.payload_hash, hash, leaf);
     digest_extend(a.state.digest, leaf);
     if (verdict->school_index != 0) {
         struct school_row *row = schools_get(txn, &journal->schools, verdict->school);
@@ -449,7 +454,7 @@ int journal_check(struct txn *txn, struct journal *journal, const struct submiss
         return STATUS_UNIMPLEMENTED;
     }
     uint8_t hash[SHA256_SIZE];
-    sha256_of(submission->slice, hash);
+    entry_hash_draft(submission->slice, hash);
     struct decide_state state = state_for(txn, journal, level, submission->draft, hash);
     if (txn->status != STATUS_OK) {
         return txn->status;

@@ -25,7 +25,7 @@
 #include "storage/views.h"
 
 enum {
-    JOURNAL_SCHEMA = 19, /* The version of all rows. Tables of another one are rebuilt. */
+    JOURNAL_SCHEMA = 20, /* The version of all rows. Tables of another one are rebuilt. */
     /* The limit of the arena for journal_apply(). An entry that needs more is refused, with
      * RULE_TOO_MUCH. So the limit is the same on every node, and no verdict depends on how much
      * memory a machine has. It is several times what 1,000 events of a large school need: a later
@@ -52,6 +52,7 @@ struct journal {
     struct cache *cache; /* Of what is made from facts. */
     /* For the apply thread: after the last record of the transaction that it has open. */
     struct journal_state now;
+    uint8_t entry_id[ENTRY_ID_SIZE]; /* Of the last command; zeros if it does not decode. */
     /* The same: rows of `facts` as they were after the record at rows_index, read or packed. */
     struct facts rows;
     struct arena rows_arena;
@@ -90,7 +91,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
 /* As it was committed last. Any thread. */
 struct journal_state journal_state(struct txn *txn, struct journal *journal);
 
-/* Where the first entry under this id stands, and the hash of its draft. False: the id is free. */
+/* Where the first entry under this id stands, and its entry_hash_draft(). False: the id is free. */
 bool journal_find(struct txn *txn, struct journal *journal, uint64_t school,
     const uint8_t entry_id[ENTRY_ID_SIZE], uint64_t *index, uint8_t draft_hash[SHA256_SIZE]);
 

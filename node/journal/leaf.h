@@ -13,6 +13,10 @@
  * which keep the kind and the payload hash that they had before. */
 void leaf_hash(uint32_t group, const struct record *record, const uint8_t verdict_hash[SHA256_SIZE],
     uint8_t leaf[SHA256_SIZE]);
+/* The same for a caller that has hashed the payload. */
+void leaf_of_hashes(uint32_t group, const struct record *record,
+    const uint8_t payload_hash[SHA256_SIZE], const uint8_t verdict_hash[SHA256_SIZE],
+    uint8_t leaf[SHA256_SIZE]);
 
 /* d_i = SHA-256(d_{i-1} ‖ leaf_i), and d_0 is zeros. Changes digest in place. */
 void digest_extend(uint8_t digest[SHA256_SIZE], const uint8_t leaf[SHA256_SIZE]);

@@ -10,18 +10,15 @@ enum { RESULTS_ARENA_LIMIT = 64 << 20, PIECES = 2 };
 /* ---- one piece ---- */
 
 /* The group finds the call that waits for this record by school and entry id. */
-static int note_result(struct apply_piece *piece, const struct record *record,
-    const struct entry_head *head, const struct verdict *verdict)
+static int note_result(
+    struct apply_piece *piece, const struct journal *journal, const struct verdict *verdict)
 {
     struct apply_result *noted = &piece->results[piece->count];
-    *noted = (struct apply_result){.index = record->index,
+    *noted = (struct apply_result){.index = journal->now.index,
         .school = verdict->school,
-        .recorded_at_ms = head->recorded_at_ms,
+        .recorded_at_ms = journal->now.last_stamp_ms,
         .verdict = *verdict};
-    if (verdict->rule != RULE_UNDECODABLE) {
-        assert(head->entry_id.size == ENTRY_ID_SIZE);
-        memcpy(noted->entry_id, head->entry_id.data, ENTRY_ID_SIZE);
-    }
+    memcpy(noted->entry_id, journal->entry_id, ENTRY_ID_SIZE);
     if (verdict->count > 0) {
         size_t size = verdict->count * sizeof *verdict->events;
         struct event_verdict *events = arena_alloc(&piece->arena, size);
@@ -39,19 +36,14 @@ static int apply_record(
     struct apply_judged *judged, const struct record *record, struct arena *arena)
 {
     struct apply_piece *piece = judged->piece;
-    struct entry_head head = {0};
     struct verdict verdict;
-    bool is_command = record->kind == RECORD_COMMAND;
-    if (is_command) {
-        head = entry_head_of(record->payload);
-    }
     int status = journal_apply(&judged->txn, judged->journal, record, arena, &verdict);
     if (status == STATUS_OK) {
         piece->upto = record->index;
         if (record->index % DIGESTS_STEP == 0) {
             digests_add(&piece->digests, record->index, judged->journal->now.digest);
         }
-        status = is_command ? note_result(piece, record, &head, &verdict) : STATUS_OK;
+        status = record->kind == RECORD_COMMAND ? note_result(piece, judged->journal, &verdict) : STATUS_OK;
     }
     arena_reuse(arena);
     return status;

@@ -115,6 +115,34 @@ static void what_the_judge_reads_is_decoded(void **state)
     assert_int_equal(entry.recorded_at_ms, 1795467601234);
 }
 
+static void assert_hashes(struct fixture *f, struct bytes payload)
+{
+    struct entry entry;
+    uint8_t of_draft[SHA256_SIZE], of_payload[SHA256_SIZE], expected[SHA256_SIZE];
+    assert_int_equal(entry_decode(payload, &f->arena, &entry), STATUS_OK);
+    entry_hash(&entry, of_draft, of_payload);
+    entry_hash_draft(f->submission.slice, expected);
+    assert_memory_equal(of_draft, expected, SHA256_SIZE);
+    sha256_of(payload, expected);
+    assert_memory_equal(of_payload, expected, SHA256_SIZE);
+}
+
+/* Otherwise a repeated entry would count as another one under the same id. */
+static void a_draft_has_one_hash_wherever_it_stands(void **state)
+{
+    enum { LEVEL_TAG = 8 << 3 };
+    struct fixture *f = *state;
+    add_comment(f, "Внимательнее");
+    record(f);
+    assert_hashes(f, payload_of(f));
+
+    uint8_t *moved = arena_alloc(&f->arena, 2 + f->size);
+    assert_non_null(moved);
+    moved[0] = LEVEL_TAG;
+    memcpy(moved + 2, f->payload, f->size);
+    assert_hashes(f, bytes_of(moved, 2 + f->size));
+}
+
 static void used_up_memory_is_told_from_bytes_that_do_not_decode(void **state)
 {
     struct fixture *f = *state;
@@ -281,6 +309,7 @@ int main(void)
         TEST_WITH_FIXTURE(the_drafts_bytes_are_stored_as_they_came),
         TEST_WITH_FIXTURE(the_stamp_stands_beside_the_draft),
         TEST_WITH_FIXTURE(what_the_judge_reads_is_decoded),
+        TEST_WITH_FIXTURE(a_draft_has_one_hash_wherever_it_stands),
         TEST_WITH_FIXTURE(used_up_memory_is_told_from_bytes_that_do_not_decode),
         TEST_WITH_FIXTURE(what_would_decode_to_too_much_is_not_encoded),
         TEST_WITH_FIXTURE(a_part_without_a_salt_gets_one_from_the_leader),
