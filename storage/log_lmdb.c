@@ -336,6 +336,7 @@ static void store(struct txn *txn, const struct log_group *group)
     for (uint64_t i = view->first; i <= view->bounds.last_index; i++) {
         const struct log_item *item = log_item_at(view, i);
         struct log_key key;
+        bytes_prefetch((uintptr_t)(item->data + item->size), 2 * item->size); /* The next ones. */
         txn_append(txn, log->records, log_key_of(i, &key), bytes_of(item->data, item->size));
     }
     put_bounds(txn, log, &view->bounds);

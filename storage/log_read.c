@@ -115,6 +115,8 @@ bool log_holds(struct log_reader *reader, uint64_t to, uint64_t to_term)
 
 /* ---- ranges ---- */
 
+enum { PREFETCH_DISTANCE = 4096, PREFETCH_GAP = 64 };
+
 /* Goes through the records in order, first in LMDB, then in memory. */
 struct walk {
     struct log_reader *reader;
@@ -182,6 +184,8 @@ static void measure(void *arg)
             (range->bytes > range->bytes_max || size > range->bytes_max - range->bytes)) {
             break;
         }
+        /* Records lie one behind the other, and so do most pages of LMDB. */
+        bytes_prefetch((uintptr_t)value.data + PREFETCH_DISTANCE, value.size + PREFETCH_GAP);
         range->bytes += size;
         range->found++;
     }

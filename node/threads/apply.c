@@ -43,7 +43,8 @@ static int apply_record(
         if (record->index % DIGESTS_STEP == 0) {
             digests_add(&piece->digests, record->index, judged->journal->now.digest);
         }
-        status = record->kind == RECORD_COMMAND ? note_result(piece, judged->journal, &verdict) : STATUS_OK;
+        status = record->kind == RECORD_COMMAND ? note_result(piece, judged->journal, &verdict)
+                                                : STATUS_OK;
     }
     arena_reuse(arena);
     return status;
@@ -67,6 +68,9 @@ void apply_judge(struct apply_judged *judged, struct journal *journal, const str
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     for (size_t i = 0;
          i < count && piece->status == STATUS_OK && judged->txn.takes < APPLY_PIECE_ROOM; i++) {
+        if (i + 1 < count) {
+            bytes_prefetch((uintptr_t)records[i + 1].payload.data, records[i + 1].payload.size);
+        }
         piece->status = apply_record(judged, &records[i], &arena);
     }
     arena_reset(&arena);

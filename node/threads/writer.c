@@ -16,6 +16,9 @@ static int64_t newest_stamp(const struct log_write *change)
     int64_t newest = 0;
     for (size_t i = 0; i < change->count; i++) {
         const struct record *record = &change->records[i];
+        if (i + 1 < change->count) { /* Another thread has written it. */
+            bytes_prefetch((uintptr_t)record[1].payload.data, record[1].payload.size);
+        }
         int64_t stamp = record->kind == RECORD_COMMAND ? entry_recorded_at(record->payload) : 0;
         newest = stamp > newest ? stamp : newest;
     }
