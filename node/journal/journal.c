@@ -126,7 +126,7 @@ void journal_distrust(struct journal *journal)
 void journal_close(struct journal *journal, bool broken)
 {
     arena_reset(&journal->rows_arena);
-    kept_forget(&journal->kept);
+    kept_deinit(&journal->kept);
     views_close(&journal->views, broken || journal_is_damaged(journal));
     cache_destroy(journal->cache);
     journal->cache = NULL;
@@ -251,7 +251,7 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
 static void judge(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
-    kept_prefetch_buckets(&a->journal->kept, draft);
+    kept_prefetch_slots(&a->journal->kept, draft);
     entry_hash(entry, a->draft.hash, a->payload_hash);
     kept_prefetch_rows(&a->journal->kept);
 

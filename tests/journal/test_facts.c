@@ -23,7 +23,7 @@ struct fixture {
 static void open_facts(struct fixture *f)
 {
     arena_reset(&f->rows);
-    kept_forget(&f->kept);
+    kept_deinit(&f->kept);
     arena_init(&f->rows, SIZE_MAX);
     kept_init(&f->kept);
     facts_init_judge(&f->facts, f->journal.facts, &f->rows, &f->kept);
@@ -45,7 +45,7 @@ static int tear_down(void **state)
 {
     struct fixture *f = *state;
     txn_abort(&f->txn);
-    kept_forget(&f->kept);
+    kept_deinit(&f->kept);
     arena_reset(&f->rows);
     arena_reset(&f->entry);
     journal_close(&f->journal, false);
@@ -138,6 +138,76 @@ static void the_limit_of_an_entry_counts_rows_that_are_there(void **state)
     assert_int_equal(f->txn.status, STATUS_TOO_LARGE);
     assert_int_equal(f->entry.status, STATUS_TOO_LARGE);
     f->entry.limit = LIMIT;
+}
+
+enum { TEACHER = 7, POSTS = 5 };
+
+static void add_post(struct fixture *f, uint64_t page)
+{
+    struct fact fact;
+    memset(&fact, 0, sizeof fact);
+    fact.kind = KIND(TEACHING_ASSIGNED);
+    fact.index = page;
+    fact.post.person = TEACHER;
+    fact.post.of = page;
+    assert_true(facts_add(&f->facts, &fact, false));
+}
+
+/* 0: there is none. */
+static uint64_t first_post(struct fixture *f)
+{
+    const struct fact *post = facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
+    return post != NULL ? post->post.of : 0;
+}
+
+/* Ends with his row kept, and a new entry. Returns what an entry took that did not find it so. */
+static size_t keep_teacher(struct fixture *f)
+{
+    next_entry(f);
+    assert_true(add_person(f, TEACHER, 1));
+    for (uint64_t page = 1; page <= POSTS; page++) {
+        add_post(f, page);
+    }
+    facts_write(&f->facts);
+    next_entry(f);
+    assert_int_equal(first_post(f), 1);
+    assert_int_equal(f->kept.count, 1);
+    size_t used = f->entry.used;
+    next_entry(f);
+    return used;
+}
+
+static void a_row_that_was_unpacked_in_part_is_whole_for_who_asks_next(void **state)
+{
+    struct fixture *f = *state;
+    size_t used = keep_teacher(f);
+    assert_int_equal(first_post(f), 1);
+    assert_int_equal(f->entry.used, used);
+    const struct fact_list list = facts_of(&f->facts, ROW_PERSON, TEACHER, 0);
+    assert_int_equal(list.count, 1 + POSTS);
+    for (uint64_t page = 1; page <= POSTS; page++) {
+        assert_int_equal(list.at[page].post.of, page);
+    }
+    next_entry(f);
+    assert_null(facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(ROLE_GRANTED)));
+    assert_int_equal(f->txn.status, STATUS_OK);
+}
+
+static void the_first_fact_follows_each_change(void **state)
+{
+    struct fixture *f = *state;
+    (void)keep_teacher(f);
+    for (uint64_t page = 1; page <= POSTS; page++) {
+        const struct fact *post =
+            facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
+        assert_int_equal(post->post.of, page);
+        facts_retire(&f->facts, post, 100, 1);
+        assert_int_equal(first_post(f), page < POSTS ? page + 1 : 0);
+        facts_write(&f->facts);
+        next_entry(f);
+        assert_int_equal(first_post(f), page < POSTS ? page + 1 : 0);
+        next_entry(f);
+    }
 }
 
 static void add_lesson(struct fixture *f, uint64_t page, uint32_t day)
@@ -379,6 +449,8 @@ int main(void)
         TEST_WITH_FIXTURE(an_entry_takes_the_same_memory_whatever_is_there),
         TEST_WITH_FIXTURE(an_entry_that_was_refused_leaves_nothing),
         TEST_WITH_FIXTURE(the_limit_of_an_entry_counts_rows_that_are_there),
+        TEST_WITH_FIXTURE(a_row_that_was_unpacked_in_part_is_whole_for_who_asks_next),
+        TEST_WITH_FIXTURE(the_first_fact_follows_each_change),
         TEST_WITH_FIXTURE(a_page_is_read_day_by_day),
         TEST_WITH_FIXTURE(marks_count_when_their_entry_is_written),
         TEST_WITH_FIXTURE(a_mark_may_have_another_day_than_its_lesson),

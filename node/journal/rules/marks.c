@@ -86,7 +86,7 @@ uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day)
 {
     const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
     const struct fact *formed = enrolled != NULL
-        ? facts_only(facts_of(j->facts, ROW_CLASS, enrolled->move.to, 0), KIND(CLASS_FORMED))
+        ? facts_first(j->facts, ROW_CLASS, enrolled->move.to, KIND(CLASS_FORMED))
         : NULL;
     return formed != NULL ? formed->class_formed.grade : 0;
 }

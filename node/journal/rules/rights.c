@@ -27,6 +27,9 @@ static bool had_post(struct fact_list list, uint16_t kind, uint64_t person)
 
 static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
 {
+    if (role == ROLE(SUBJECT_TEACHER)) { /* Of nearly all entries. */
+        return facts_first(j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) != NULL;
+    }
     const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
     switch (role) {
     case ROLE(HEAD):
@@ -34,8 +37,6 @@ static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
     case ROLE(SECRETARY):
     case ROLE(TECH):
         return people_role(j->facts, person, role, j->today) != NULL;
-    case ROLE(SUBJECT_TEACHER):
-        return had_post(list, KIND(TEACHING_ASSIGNED), person);
     case ROLE(CLASS_TEACHER):
         return had_post(list, KIND(CLASS_TEACHER_ASSIGNED), person);
     case ROLE(SUBSTITUTE):

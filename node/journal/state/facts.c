@@ -9,14 +9,19 @@
 
 struct facts_page {
     struct fact_row row;
-    struct facts_rows *rows; /* The table that it stands in. */
     struct fact *list;
-    size_t count, capacity;
+    uint32_t count, capacity;
     bool is_changed;
+    /* Unless `packed` is empty, the list has only so many facts yet. Borrowed from `kept`. */
+    uint32_t unpacked;
+    struct bytes packed;
     uint64_t turn;                   /* The last entry that asked for it. */
     struct facts_page *next;         /* In its bucket. */
     struct facts_page *next_changed; /* Latest first. */
 };
+
+static_assert(sizeof(void *) != 8 || sizeof(struct facts_page) == 96,
+    "it counts for the limit of an entry, which every version must reach at the same place");
 
 enum {
     ROOM_TO_GROW = 4,
@@ -56,7 +61,7 @@ void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint6
     facts->arena = arena;
     facts->school = school;
     facts->own = (struct facts_rows){.arena = arena};
-    arena_reuse(&facts->kept->unpacked);
+    kept_next(facts->kept);
     facts->brief = (struct facts_rows){.arena = &facts->kept->unpacked};
     facts->turn++;
     forget_recent(facts);
@@ -82,16 +87,22 @@ static struct checked_table table_of(const struct facts *facts, enum fact_row_ki
     return table;
 }
 
-/* The facts of a stored row. NULL: txn has failed. */
-static struct fact *read_row(
-    struct facts *facts, struct arena *arena, const struct fact_row *row, struct bytes packed)
+/* Room for the facts of a stored row. NULL: txn has failed. */
+static struct fact *take_list(struct facts *facts, struct arena *arena, struct bytes packed)
 {
     struct fact *list = arena_take(arena, packed_count(packed) * sizeof(struct fact));
     if (list == NULL) {
         txn_fail(facts->txn, arena->status);
-        return NULL;
     }
-    if (!packed_read(row, packed, list)) {
+    return list;
+}
+
+/* The facts themselves. NULL: the same. */
+static struct fact *read_row(
+    struct facts *facts, struct arena *arena, const struct fact_row *row, struct bytes packed)
+{
+    struct fact *list = take_list(facts, arena, packed);
+    if (list != NULL && !packed_read(row, packed, list)) {
         checked_fail(facts->txn, facts->table);
         return NULL;
     }
@@ -154,15 +165,14 @@ static struct checked_table table_for(const struct facts *facts, const struct fa
 
 /* ---- rows in memory ---- */
 
-/* Rows of pupils, lessons and days are for one entry: the next one asks for others. So are those of
- * pages and groups. Older versions shared these, and an entry must reach its limit of memory at the
- * same place as then. */
+/* Few rows are needed by one entry after the other. Older versions shared all up to ROW_PERSON, and
+ * an entry must reach its limit of memory at the same place as then. */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
-    if (kind == ROW_GROUP || kind == ROW_PAGE) {
-        return &facts->brief;
+    if (kind <= ROW_SUBJECT || kind == ROW_PAGES_OF) {
+        return &facts->shared;
     }
-    return kind <= ROW_PERSON ? &facts->shared : &facts->own;
+    return kind <= ROW_PERSON ? &facts->brief : &facts->own;
 }
 
 static struct facts_page **bucket_of(const struct facts_rows *rows, const struct fact_row *row)
@@ -196,44 +206,58 @@ static bool grow_buckets(struct facts_rows *rows)
     return true;
 }
 
-/* Where rows of this kind are kept packed for the next entries; NULL: nowhere. A district has too
- * many pupils to keep the facts of all. */
+/* Where rows of this kind may be kept packed for the next entries; NULL: nowhere. A district has
+ * too many pupils to keep the facts of all. */
 static struct kept *kept_of(struct facts *facts, enum fact_row_kind kind)
 {
-    return kind == ROW_GROUP || kind == ROW_PAGE || kind == ROW_PUPIL ? facts->kept : NULL;
+    return kind == ROW_PUPIL || rows_of(facts, kind) == &facts->brief ? facts->kept : NULL;
 }
 
 /* Notes nothing for the cache. */
 static bool get_row(struct facts *facts, const struct fact_row *row, struct bytes *value)
 {
     uint8_t key[FACTS_KEY_SIZE];
-    struct kept *kept = kept_of(facts, row->kind);
-    if (kept != NULL && kept_find(kept, row, value)) {
-        return true;
-    }
     struct checked_table table = table_of(facts, row->kind);
     table.rows = NULL;
-    bool found = checked_get(facts->txn, table, encode_key(row, key), value);
-    if (kept != NULL && found) {
-        kept_put(kept, row, *value);
-    }
-    return found;
+    return checked_get(facts->txn, table, encode_key(row, key), value);
 }
 
-static void load(struct facts *facts, struct facts_page *page)
+/* Up to this number of facts. False: txn has failed. */
+static bool unpack(struct facts *facts, struct facts_page *page, uint32_t count)
 {
-    struct bytes value;
-    if (get_row(facts, &page->row, &value)) {
-        page->list = read_row(facts, page->rows->arena, &page->row, value);
-        page->count = page->list != NULL ? packed_count(value) : 0;
-        page->capacity = page->count;
+    if (!packed_read_some(&page->row, &page->packed, page->list, page->unpacked, count) ||
+        (count == page->count) != (page->packed.size == 0)) {
+        checked_fail(facts->txn, facts->table);
+        return false;
     }
+    page->unpacked = count;
+    return true;
+}
+
+/* A row that is kept is not unpacked yet. Rows of persons and classes are kept only for
+ * facts_first(): who reads all of one mostly changes it. */
+static void load(struct facts *facts, struct facts_page *page, struct arena *arena, bool for_first)
+{
+    const struct fact_row *row = &page->row;
+    struct kept *kept = kept_of(facts, row->kind);
+    struct bytes value;
+    if (kept != NULL && kept_find(kept, row, &value)) {
+        page->list = take_list(facts, arena, value);
+        page->packed = packed_facts(value);
+    } else if (get_row(facts, row, &value)) {
+        page->list = read_row(facts, arena, row, value);
+        if (kept != NULL && (for_first || (row->kind != ROW_PERSON && row->kind != ROW_CLASS))) {
+            kept_put(kept, row, value);
+        }
+    }
+    page->capacity = page->count = page->list != NULL ? (uint32_t)packed_count(value) : 0;
     if (facts->table.rows != NULL) {
         note_read(facts, page);
     }
 }
 
-/* Counts a shared row when this entry first asks for it. False: txn has failed. */
+/* Counts a row that is not in its arena, when this entry first asks for it. False: txn has failed.
+ */
 static bool note_use(struct facts *facts, struct facts_page *page)
 {
     if (page->turn == facts->turn) {
@@ -249,16 +273,15 @@ static bool note_use(struct facts *facts, struct facts_page *page)
 
 /* NULL: txn has failed. */
 static struct facts_page *read_page(
-    struct facts *facts, struct facts_rows *rows, const struct fact_row *row)
+    struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool for_first)
 {
     struct facts_page *page = arena_take(rows->arena, sizeof *page);
     if (page == NULL || !grow_buckets(rows)) {
         txn_fail(facts->txn, rows->arena->status);
         return NULL;
     }
-    *page = (struct facts_page){
-        .row = *row, .rows = rows, .turn = rows->arena == facts->arena ? facts->turn : 0};
-    load(facts, page);
+    *page = (struct facts_page){.row = *row, .turn = rows->arena == facts->arena ? facts->turn : 0};
+    load(facts, page, rows->arena, for_first);
     if (facts->txn->status != STATUS_OK) {
         return NULL;
     }
@@ -269,9 +292,9 @@ static struct facts_page *read_page(
     return page;
 }
 
-/* NULL: txn has failed. */
-static struct facts_page *search_page(
-    struct facts *facts, enum fact_row_kind kind, uint64_t school, uint64_t a, uint64_t b)
+/* for_first: as for load(). Some facts of the row may still be packed. NULL: txn has failed. */
+static struct facts_page *search_page(struct facts *facts, enum fact_row_kind kind, uint64_t school,
+    uint64_t a, uint64_t b, bool for_first)
 {
     const struct fact_row *row = &(struct fact_row){.school = school, .kind = kind, .a = a, .b = b};
     struct facts_rows *rows = rows_of(facts, kind);
@@ -280,7 +303,7 @@ static struct facts_page *search_page(
         page = page->next;
     }
     if (page == NULL) {
-        page = read_page(facts, rows, row);
+        page = read_page(facts, rows, row, for_first);
     }
     if (page == NULL || !note_use(facts, page)) {
         return NULL;
@@ -291,12 +314,20 @@ static struct facts_page *search_page(
 
 /* The same. An entry asks a hundred times, and mostly for the same row as before. The row is passed
  * on in registers, so that this case needs no memory. */
-static inline struct facts_page *find_page(struct facts *facts, const struct fact_row *row)
+static inline struct facts_page *reach_page(
+    struct facts *facts, const struct fact_row *row, bool for_first)
 {
     struct facts_page *page = facts->recent[row->kind];
     return page != NULL && fact_row_equals(&page->row, row)
         ? page
-        : search_page(facts, row->kind, row->school, row->a, row->b);
+        : search_page(facts, row->kind, row->school, row->a, row->b, for_first);
+}
+
+/* The same, with all its facts. */
+static inline struct facts_page *find_page(struct facts *facts, const struct fact_row *row)
+{
+    struct facts_page *page = reach_page(facts, row, false);
+    return page == NULL || page->packed.size == 0 || unpack(facts, page, page->count) ? page : NULL;
 }
 
 static struct fact_list list_of(const struct facts_page *page)
@@ -314,6 +345,22 @@ struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t
 {
     const struct fact_row row = {.school = facts->school, .kind = kind, .a = a, .b = b};
     return list_of(find_page(facts, &row));
+}
+
+const struct fact *facts_first(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind)
+{
+    const struct fact_row row = {.school = facts->school, .kind = kind, .a = a};
+    struct facts_page *page = reach_page(facts, &row, true);
+    for (uint32_t i = 0; page != NULL && i < page->count; i++) {
+        if (page->packed.size > 0 && i == page->unpacked && !unpack(facts, page, i + 1)) {
+            return NULL;
+        }
+        if (page->list[i].kind == fact_kind && page->list[i].gone_index == 0) {
+            return &page->list[i];
+        }
+    }
+    return NULL;
 }
 
 bool facts_scan(
@@ -376,10 +423,11 @@ static bool grow(struct facts *facts, struct facts_page *page)
     if (page->count < page->capacity) {
         return true;
     }
-    size_t capacity = page->count + page->count / 2 + ROOM_TO_GROW;
-    struct fact *list = arena_take(page->rows->arena, capacity * sizeof *list);
+    struct arena *arena = rows_of(facts, page->row.kind)->arena;
+    uint32_t capacity = page->count + page->count / 2 + ROOM_TO_GROW;
+    struct fact *list = arena_take(arena, capacity * sizeof *list);
     if (list == NULL) {
-        txn_fail(facts->txn, page->rows->arena->status);
+        txn_fail(facts->txn, arena->status);
         return false;
     }
     if (page->count > 0) {
@@ -501,7 +549,7 @@ void facts_undo(struct facts *facts)
 {
     forget_recent(facts);
     for (; facts->changed != NULL; facts->changed = facts->changed->next_changed) {
-        struct facts_rows *rows = facts->changed->rows;
+        struct facts_rows *rows = rows_of(facts, facts->changed->row.kind);
         struct facts_page **at = bucket_of(rows, &facts->changed->row);
         while (*at != facts->changed) {
             at = &(*at)->next;

@@ -47,11 +47,11 @@ struct facts {
     /* For an entry before feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
     struct facts_rows own;    /* Of this entry alone. */
-    struct facts_rows brief;  /* The same, but counted like the next: pages and groups. */
+    struct facts_rows brief;  /* The same, but counted like the next. */
     struct facts_rows shared; /* Of all entries: what they ask for again and again. */
-    struct kept *kept; /* Of all entries: pupils, groups and pages, packed. NULL: not kept. */
-    uint64_t turn;     /* Counts the calls of facts_next(). */
-    uint64_t changes;  /* Counts the changes of rows of the school, up to ROW_PUPIL. */
+    struct kept *kept;        /* Of all entries: people and pages, packed. NULL: not kept. */
+    uint64_t turn;            /* Counts the calls of facts_next(). */
+    uint64_t changes;         /* Counts the changes of rows of the school, up to ROW_PUPIL. */
     /* Of each kind the row that was asked for last, in this entry: it is mostly the next one too.
      */
     struct facts_page *recent[ROW_KINDS];
@@ -86,6 +86,11 @@ struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t
 /* The fact in force, of a kind of which a row has only one (fact_clashes()). NULL: there is none.
  */
 const struct fact *facts_only(struct fact_list list, uint16_t kind);
+
+/* The oldest fact in force of a kind, as facts_only(facts_of(…)) finds it. The judge unpacks the
+ * row only so far: each entry asks this of long rows, and the answer stands at their beginning. */
+const struct fact *facts_first(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
 
 /* Adds the fact to all its rows, at the end. in_place: right behind what its event has retired
  * there. False where one of them is full: then nothing was added. */

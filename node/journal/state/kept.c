@@ -1,96 +1,151 @@
+/* A hash table with linear probing (Knuth, TAOCP 6.4, algorithm L). A slot says where its row lies,
+ * and has some bits of its hash. So a search reads no other row than the one that it finds. */
 #include "node/journal/state/kept.h"
 
 #include "node/journal/kind.h"
 
-#include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { BUCKET_BITS = 16, CACHE_LINE = 64, LINES_EXPECTED = 3 };
+enum {
+    SLOT_BITS = 17,
+    SLOTS = 1 << SLOT_BITS,
+    ROWS_MAX = SLOTS / 4 * 3,
+    PLACE_BITS = 20, /* The lower bits of a slot: an index in kept_memory.words. */
+    WORD = sizeof(uint64_t),
+    SIZE_EXPECTED = 160, /* Of most rows, with their keys. */
+};
+
+static_assert(KEPT_BYTES / WORD <= 1 << PLACE_BITS, "a slot can name every place");
 
 struct kept_row {
-    struct kept_row *next; /* In its bucket. */
     uint64_t school, a;
-    uint32_t kind, size;
+    uint16_t kind;
+    bool is_dropped; /* Its slot waits for the same key. */
+    uint32_t size;
     uint8_t value[];
+};
+
+/* Only the pages of it that are used take memory. */
+struct kept_memory {
+    uint32_t slots[SLOTS]; /* 0: free. */
+    uint64_t words[KEPT_BYTES / WORD];
 };
 
 void kept_init(struct kept *kept)
 {
     *kept = (struct kept){0};
-    arena_init(&kept->arena, SIZE_MAX);
     arena_init(&kept->unpacked, SIZE_MAX);
 }
 
-static void forget_packed(struct kept *kept)
+void kept_deinit(struct kept *kept)
 {
-    arena_reset(&kept->arena);
-    kept->buckets = NULL;
-    kept->wanted_count = 0;
+    arena_reset(&kept->unpacked);
+    free(kept->memory);
+    kept_init(kept);
 }
 
+/* The block stays. After a free() of this size, glibc would keep more of all memory that is freed.
+ */
 void kept_forget(struct kept *kept)
 {
-    forget_packed(kept);
-    arena_reset(&kept->unpacked);
+    if (kept->count > 0) {
+        memset(kept->memory->slots, 0, sizeof kept->memory->slots);
+    }
+    kept->used = kept->count = 0;
+    kept->is_full = false;
 }
 
-static struct kept_row **bucket_of(const struct kept *kept, const struct fact_row *key)
+void kept_next(struct kept *kept)
+{
+    if (kept->is_full) {
+        kept_forget(kept);
+    }
+    arena_reuse(&kept->unpacked);
+}
+
+/* ---- searching ---- */
+
+static size_t slot_of(uint64_t hash)
+{
+    return (size_t)(hash >> (64 - SLOT_BITS));
+}
+
+/* The bits after those of slot_of(). Never 0. */
+static uint32_t tag_of(uint64_t hash)
+{
+    return (uint32_t)(hash << SLOT_BITS >> (32 + PLACE_BITS)) | 1;
+}
+
+/* Goes on to the first slot whose row may have this hash. NULL: it has come to a free one. */
+static struct kept_row *next_row(const struct kept *kept, uint64_t hash, size_t *slot)
+{
+    for (uint32_t content; (content = kept->memory->slots[*slot]) != 0;
+         *slot = (*slot + 1) % SLOTS) {
+        if (content >> PLACE_BITS == tag_of(hash)) {
+            return (struct kept_row *)&kept->memory->words[content % (1 << PLACE_BITS)];
+        }
+    }
+    return NULL;
+}
+
+/* Also one that was dropped. *slot is then its slot, and otherwise the free one for this key. */
+static struct kept_row *find(const struct kept *kept, const struct fact_row *key, size_t *slot)
 {
     assert(key->b == 0);
-    return &kept->buckets[fact_row_hash(key) >> (64 - BUCKET_BITS)];
-}
 
-static bool has_key(const struct kept_row *row, const struct fact_row *key)
-{
-    return row->a == key->a && row->school == key->school && row->kind == key->kind;
+    uint64_t hash = fact_row_hash(key);
+    for (*slot = slot_of(hash);; *slot = (*slot + 1) % SLOTS) {
+        struct kept_row *row = next_row(kept, hash, slot);
+        if (row == NULL ||
+            (row->a == key->a && row->school == key->school && row->kind == key->kind)) {
+            return row;
+        }
+    }
 }
 
 bool kept_find(const struct kept *kept, const struct fact_row *key, struct bytes *value)
 {
-    const struct kept_row *row = kept->buckets != NULL ? *bucket_of(kept, key) : NULL;
-    while (row != NULL && !has_key(row, key)) {
-        row = row->next;
+    size_t slot;
+    const struct kept_row *row = kept->memory != NULL ? find(kept, key, &slot) : NULL;
+    if (row == NULL || row->is_dropped) {
+        return false;
     }
-    if (row != NULL) {
-        *value = bytes_of(row->value, row->size);
-    }
-    return row != NULL;
+    *value = bytes_of(row->value, row->size);
+    return true;
 }
+
+/* ---- changing ---- */
 
 void kept_put(struct kept *kept, const struct fact_row *key, struct bytes value)
 {
-    if (kept->arena.held > KEPT_BYTES) {
-        forget_packed(kept);
+    size_t size = (sizeof(struct kept_row) + value.size + WORD - 1) / WORD * WORD;
+    kept->is_full = kept->is_full || kept->count == ROWS_MAX || size > KEPT_BYTES - kept->used;
+    if (kept->memory == NULL && (kept->memory = malloc(sizeof *kept->memory)) != NULL) {
+        memset(kept->memory->slots, 0, sizeof kept->memory->slots);
     }
-    if (kept->buckets == NULL) {
-        kept->buckets = arena_alloc(&kept->arena, sizeof(struct kept_row *) << BUCKET_BITS);
-    }
-    struct kept_row *row = arena_take(&kept->arena, sizeof *row + value.size);
-    if (kept->buckets == NULL || row == NULL) {
-        forget_packed(kept);
+    if (kept->memory == NULL || kept->is_full) {
         return;
     }
-    struct kept_row **bucket = bucket_of(kept, key);
-    *row = (struct kept_row){.next = *bucket,
-        .school = key->school,
+    size_t slot;
+    kept->count += find(kept, key, &slot) == NULL;
+    struct kept_row *row = (struct kept_row *)&kept->memory->words[kept->used / WORD];
+    *row = (struct kept_row){.school = key->school,
         .a = key->a,
-        .kind = key->kind,
+        .kind = (uint16_t)key->kind,
         .size = (uint32_t)value.size};
     memcpy(row->value, value.data, value.size);
-    *bucket = row;
+    kept->memory->slots[slot] =
+        tag_of(fact_row_hash(key)) << PLACE_BITS | (uint32_t)(kept->used / WORD);
+    kept->used += size;
 }
 
 void kept_drop(struct kept *kept, const struct fact_row *key)
 {
-    if (kept->buckets == NULL) {
-        return;
-    }
-    struct kept_row **at = bucket_of(kept, key);
-    while (*at != NULL && !has_key(*at, key)) {
-        at = &(*at)->next;
-    }
-    if (*at != NULL) {
-        *at = (*at)->next;
+    size_t slot;
+    struct kept_row *row = kept->memory != NULL ? find(kept, key, &slot) : NULL;
+    if (row != NULL) {
+        row->is_dropped = true;
     }
 }
 
@@ -99,16 +154,21 @@ void kept_drop(struct kept *kept, const struct fact_row *key)
 static void want(struct kept *kept, uint64_t school, enum fact_row_kind kind, uint64_t a)
 {
     if (kept->wanted_count < KEPT_WANTED_MAX) {
-        struct kept_row **bucket =
-            bucket_of(kept, &(struct fact_row){.school = school, .kind = kind, .a = a});
-        kept->wanted[kept->wanted_count++] = bucket;
-        __builtin_prefetch(bucket);
+        uint64_t hash = fact_row_hash(&(struct fact_row){.school = school, .kind = kind, .a = a});
+        kept->wanted[kept->wanted_count++] = hash;
+        __builtin_prefetch(&kept->memory->slots[slot_of(hash)]);
     }
 }
 
-void kept_prefetch_buckets(struct kept *kept, const Zhurnal__V1__Draft *draft)
+void kept_prefetch_slots(struct kept *kept, const Zhurnal__V1__Draft *draft)
 {
-    for (size_t k = 0; kept->buckets != NULL && k < draft->n_events; k++) {
+    if (kept->memory == NULL) {
+        return;
+    }
+    if (draft->actor != NULL) {
+        want(kept, draft->school, ROW_PERSON, draft->actor->person);
+    }
+    for (size_t k = 0; k < draft->n_events; k++) {
         const Zhurnal__V1__Event *event = draft->events[k];
         if (event->kind_case == KIND(MARK_SET)) {
             want(kept, draft->school, ROW_PUPIL, event->mark_set->pupil);
@@ -127,10 +187,9 @@ void kept_prefetch_buckets(struct kept *kept, const Zhurnal__V1__Draft *draft)
 void kept_prefetch_rows(struct kept *kept)
 {
     for (size_t i = 0; i < kept->wanted_count; i++) {
-        uintptr_t row = (uintptr_t)*kept->wanted[i]; /* The processor ignores a wrong address. */
-        for (size_t line = 0; line < LINES_EXPECTED; line++) {
-            __builtin_prefetch((const void *)(row + line * CACHE_LINE));
-        }
+        size_t slot = slot_of(kept->wanted[i]);
+        uintptr_t row = (uintptr_t)next_row(kept, kept->wanted[i], &slot);
+        bytes_prefetch(row, row != 0 ? SIZE_EXPECTED : 0);
     }
     kept->wanted_count = 0;
 }

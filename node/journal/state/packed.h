@@ -25,4 +25,10 @@ size_t packed_count(struct bytes packed);
 /* facts: room for packed_count() of them. False: the row is malformed. */
 bool packed_read(const struct fact_row *row, struct bytes packed, struct fact *facts);
 
+/* The same in steps. *rest begins as packed_facts(), and must be empty after the last fact. Reads
+ * facts[from] … facts[to - 1]; those before them must have been read. */
+struct bytes packed_facts(struct bytes packed);
+bool packed_read_some(
+    const struct fact_row *row, struct bytes *rest, struct fact *facts, size_t from, size_t to);
+
 #endif
