@@ -39,7 +39,14 @@ static size_t limit_of(const struct write_queue *queue, uint64_t now_ms)
 static bool has_room(
     const struct queue_caller *caller, const struct queued_write *write, size_t limit)
 {
-    return caller->bytes == 0 || caller->bytes + cost_of(write) <= limit;
+    return caller->bytes == 0 ||
+        (caller->writes < QUEUE_ALONE_WRITES && caller->bytes + cost_of(write) <= limit);
+}
+
+static void let_in(struct queue_caller *caller, const struct queued_write *write)
+{
+    caller->writes++;
+    caller->bytes += cost_of(write);
 }
 
 bool write_queue_take(struct write_queue *queue, struct queued_write *write, uint64_t now_ms)
@@ -51,31 +58,34 @@ bool write_queue_take(struct write_queue *queue, struct queued_write *write, uin
         queue->shared_ms = now_ms;
     }
     if (caller->first == NULL && has_room(caller, write, limit_of(queue, now_ms))) {
-        caller->bytes += cost_of(write);
+        let_in(caller, write);
         return true;
     }
     *(caller->first == NULL ? &caller->first : &caller->last->next) = write;
     caller->last = write;
     write->next = NULL;
     queue->waiting++;
+    unsigned places = (unsigned)(caller - queue->each) + 1;
+    queue->places = places > queue->places ? places : queue->places;
     return false;
 }
 
 void write_queue_end(const struct queued_write *write)
 {
     assert(write->place->bytes >= cost_of(write));
+    write->place->writes--;
     write->place->bytes -= cost_of(write);
 }
 
 struct queued_write *write_queue_next(struct write_queue *queue, uint64_t now_ms)
 {
     size_t limit = limit_of(queue, now_ms);
-    for (unsigned i = 0; queue->waiting > 0 && i < QUEUE_CALLERS; i++) {
-        struct queue_caller *caller = &queue->each[queue->next++ % QUEUE_CALLERS];
+    for (unsigned i = 0; queue->waiting > 0 && i < queue->places; i++) {
+        struct queue_caller *caller = &queue->each[queue->next++ % queue->places];
         struct queued_write *write = caller->first;
         if (write != NULL && has_room(caller, write, limit)) {
             caller->first = write->next;
-            caller->bytes += cost_of(write);
+            let_in(caller, write);
             queue->waiting--;
             return write;
         }

@@ -11,8 +11,9 @@
 #include <stdint.h>
 
 enum {
-    /* Of one caller, under way. One write may always be. This is room for a thousand small entries,
-     * and more does not make a caller faster. */
+    /* Of one caller, under way. One write may always be. With more writes, those of a batch leave
+     * the processor's cache between one step and the next, and all take longer. */
+    QUEUE_ALONE_WRITES = 256,
     QUEUE_ALONE_BYTES = 2 << 20,
     QUEUE_SHARED_BYTES = 16 << 10, /* While others write too: one to three milliseconds of work. */
     QUEUE_SHARED_MS = 1000,        /* So long after another caller's write. */
@@ -32,10 +33,11 @@ struct queued_write {
 struct write_queue {
     struct queue_caller {
         uint64_t caller;                   /* Whose place it is, while it is in use. */
-        size_t bytes;                      /* Under way. */
+        size_t writes, bytes;              /* Under way. */
         struct queued_write *first, *last; /* They wait. */
     } each[QUEUE_CALLERS];
     size_t waiting;     /* Of all callers. */
+    unsigned places;    /* No write has ever waited in the places from this one on. */
     unsigned next;      /* Whose turn it is. */
     uint64_t newest;    /* Who has sent the newest write. */
     uint64_t shared_ms; /* When a write last came from another caller than the one before. */

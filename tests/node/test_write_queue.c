@@ -48,7 +48,7 @@ static void who_writes_alone_has_many_under_way(void **state)
     write_queue_end(&honest);
     assert_true(take(&honest, GREEDY, ENTRY, NOW_MS));
     write_queue_end(&honest);
-    assert_in_range(send_many(NOW_MS + QUEUE_SHARED_MS), 256, MANY);
+    assert_int_equal(send_many(NOW_MS + QUEUE_SHARED_MS), 256);
 }
 
 static void what_waits_goes_on_in_its_order(void **state)
