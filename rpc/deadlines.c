@@ -5,36 +5,36 @@
 
 enum { CAPACITY_MIN = 64 };
 
-static void put(struct deadlines *d, size_t place, struct deadline *deadline)
+/* The time is here too, so that a comparison reads only the heap. */
+struct deadlines_place {
+    uint64_t at_ms;
+    struct deadline *deadline;
+};
+
+static void put(struct deadlines *d, size_t place, struct deadlines_place content)
 {
-    d->heap[place] = deadline;
-    deadline->place = place;
+    d->heap[place] = content;
+    content.deadline->place = place;
 }
 
-static void sift_up(struct deadlines *d, struct deadline *deadline)
+/* Puts the content where it belongs, above or below this free place. */
+static void sift(struct deadlines *d, size_t place, struct deadlines_place content)
 {
-    size_t place = deadline->place;
-    while (place > 1 && d->heap[place / 2]->at_ms > deadline->at_ms) {
+    while (place > 1 && d->heap[place / 2].at_ms > content.at_ms) {
         put(d, place, d->heap[place / 2]);
         place /= 2;
     }
-    put(d, place, deadline);
-}
-
-static void sift_down(struct deadlines *d, struct deadline *deadline)
-{
-    size_t place = deadline->place;
     for (size_t child = place * 2; child <= d->count; child = place * 2) {
-        if (child < d->count && d->heap[child + 1]->at_ms < d->heap[child]->at_ms) {
+        if (child < d->count && d->heap[child + 1].at_ms < d->heap[child].at_ms) {
             child++;
         }
-        if (d->heap[child]->at_ms >= deadline->at_ms) {
+        if (d->heap[child].at_ms >= content.at_ms) {
             break;
         }
         put(d, place, d->heap[child]);
         place = child;
     }
-    put(d, place, deadline);
+    put(d, place, content);
 }
 
 static void on_timer(uv_timer_t *timer);
@@ -46,7 +46,7 @@ static void arm(struct deadlines *d)
         return;
     }
     uint64_t now = uv_now(d->timer.loop);
-    uint64_t at = d->heap[1]->at_ms;
+    uint64_t at = d->heap[1].at_ms;
     uv_timer_start(&d->timer, on_timer, at > now ? at - now : 0, 0);
 }
 
@@ -54,8 +54,8 @@ static void on_timer(uv_timer_t *timer)
 {
     struct deadlines *d = timer->data;
     uint64_t now = uv_now(timer->loop);
-    while (d->count > 0 && d->heap[1]->at_ms <= now) {
-        struct deadline *first = d->heap[1];
+    while (d->count > 0 && d->heap[1].at_ms <= now) {
+        struct deadline *first = d->heap[1].deadline;
         deadlines_remove(d, first);
         d->passed(d, first);
     }
@@ -79,7 +79,7 @@ static void on_closed(uv_handle_t *handle)
 void deadlines_stop(struct deadlines *deadlines, void (*closed)(struct deadlines *deadlines))
 {
     while (deadlines->count > 0) {
-        deadlines->heap[deadlines->count--]->place = 0;
+        deadlines->heap[deadlines->count--].deadline->place = 0;
     }
     free(deadlines->heap);
     deadlines->heap = NULL;
@@ -94,7 +94,7 @@ static bool make_room(struct deadlines *d)
         return true;
     }
     size_t capacity = d->capacity == 0 ? CAPACITY_MIN : d->capacity * 2;
-    struct deadline **heap = realloc(d->heap, capacity * sizeof *heap);
+    struct deadlines_place *heap = realloc(d->heap, capacity * sizeof *heap);
     if (heap == NULL) {
         return false;
     }
@@ -110,8 +110,9 @@ bool deadlines_add(struct deadlines *deadlines, struct deadline *deadline, uint6
         return false;
     }
     deadline->at_ms = at_ms;
-    put(deadlines, ++deadlines->count, deadline);
-    sift_up(deadlines, deadline);
+    deadlines->count++;
+    sift(deadlines, deadlines->count,
+        (struct deadlines_place){.at_ms = at_ms, .deadline = deadline});
     if (deadline->place == 1) {
         arm(deadlines);
     }
@@ -124,13 +125,11 @@ void deadlines_remove(struct deadlines *deadlines, struct deadline *deadline)
     if (place == 0) {
         return;
     }
-    assert(deadlines->heap[place] == deadline);
-    struct deadline *last = deadlines->heap[deadlines->count--];
+    assert(deadlines->heap[place].deadline == deadline);
+    const struct deadlines_place last = deadlines->heap[deadlines->count--];
     deadline->place = 0;
-    if (last != deadline) {
-        put(deadlines, place, last);
-        sift_up(deadlines, last);
-        sift_down(deadlines, last);
+    if (last.deadline != deadline) {
+        sift(deadlines, place, last);
     }
     /* Do not rearm the timer for the next deadline: one useless wakeup costs less than rearming it
      * for every call that ends in time. */

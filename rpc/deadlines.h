@@ -18,7 +18,7 @@ struct deadline {
 
 struct deadlines {
     uv_timer_t timer;
-    struct deadline **heap; /* The first element is heap[1]. */
+    struct deadlines_place *heap; /* The first element is heap[1]. */
     size_t count, capacity;
     void (*passed)(struct deadlines *deadlines, struct deadline *deadline);
     void (*closed)(struct deadlines *deadlines);
