@@ -290,7 +290,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         digests_add(&g->digests, at->index, at->digest);
         driver_tell_digest(g->driver, at->index, get_u64_be(at->digest));
     }
-    for (size_t i = 0; i < piece->count; i++) {
+    for (size_t i = 0; i < piece->count && g->pending.count > 0; i++) {
         answer_result(g, &piece->results[i]);
     }
     if (status == STATUS_UNIMPLEMENTED) {
