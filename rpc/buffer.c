@@ -1,9 +1,9 @@
 #include "rpc/buffer.h"
 
+#include "proto/spare.h"
 #include "proto/status.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
 enum { CAPACITY_MIN = 256 };
 
@@ -22,7 +22,7 @@ void buffer_init(struct buffer *buffer)
 void buffer_deinit(struct buffer *buffer)
 {
     check(buffer);
-    free(buffer->bytes);
+    spare_free(buffer->bytes);
     *buffer = (struct buffer){0};
 }
 
@@ -48,14 +48,14 @@ static bool grow(struct buffer *buffer, size_t needed)
     while (capacity < needed) {
         capacity *= 2;
     }
-    uint8_t *bytes = malloc(capacity);
+    uint8_t *bytes = spare_malloc(capacity);
     if (bytes == NULL) {
         return false;
     }
     if (buffer->size > 0) {
         memcpy(bytes, buffer->bytes + buffer->begin, buffer->size);
     }
-    free(buffer->bytes);
+    spare_free(buffer->bytes);
     buffer->bytes = bytes;
     buffer->begin = 0;
     buffer->capacity = capacity;

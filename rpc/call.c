@@ -1,4 +1,5 @@
 #include "proto/base64.h"
+#include "proto/spare.h"
 #include "rpc/call_private.h"
 #include "rpc/identity.h"
 #include "rpc/metadata.h"
@@ -6,7 +7,6 @@
 
 #include <assert.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 enum {
     SENTENCE_SIZE = 1536,
@@ -25,7 +25,7 @@ enum {
 struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
     struct http2_connection *connection, struct http2_stream *stream)
 {
-    struct rpc_call *call = calloc(1, sizeof *call);
+    struct rpc_call *call = spare_zeroed(sizeof *call);
     if (call == NULL) {
         return NULL;
     }
@@ -108,7 +108,7 @@ void rpc_call_unref(struct rpc_call *call)
     server_count(call->server, call->caller, call->counted, 0);
     caller_unref(call->caller);
     server_unref(call->server);
-    free(call);
+    spare_free(call);
 }
 
 /* The stream is closed and its reference to the call is dropped. The call may be freed here. */

@@ -1,5 +1,6 @@
 #include "proto/base64.h"
 #include "proto/guard.h"
+#include "proto/spare.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"
 
@@ -79,13 +80,13 @@ static void free_stream(struct rpc_stream *stream)
     framing_deinit(&stream->framing);
     free(stream->details);
     free(stream->path);
-    free(stream);
+    spare_free(stream);
 }
 
 struct rpc_stream *rpc_stream_start(
     struct rpc_channel *channel, const struct rpc_stream_options *options)
 {
-    struct rpc_stream *stream = calloc(1, sizeof *stream);
+    struct rpc_stream *stream = spare_zeroed(sizeof *stream);
     if (stream == NULL) {
         return NULL;
     }

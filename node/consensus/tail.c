@@ -1,5 +1,6 @@
 #include "node/consensus/tail.h"
 
+#include "proto/spare.h"
 #include "proto/status.h"
 
 #include <assert.h>
@@ -8,7 +9,7 @@
 struct payload *payload_create(const void *data, size_t size)
 {
     struct payload *payload =
-        data != NULL ? malloc(sizeof *payload + size) : calloc(1, sizeof *payload + size);
+        data != NULL ? spare_malloc(sizeof *payload + size) : calloc(1, sizeof *payload + size);
     if (payload != NULL) {
         payload->refs = 1;
         payload->size = size;
@@ -33,7 +34,7 @@ void payload_unref(struct payload *payload)
     }
     assert(payload->refs > 0);
     if (--payload->refs == 0) {
-        free(payload);
+        spare_free(payload);
     }
 }
 

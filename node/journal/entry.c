@@ -2,6 +2,7 @@
 
 #include "proto/decode.h"
 #include "proto/guard.h"
+#include "proto/spare.h"
 #include "proto/wire.h"
 
 #include <assert.h>
@@ -134,7 +135,7 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     *size = 0;
     if (seal_all(submission, stamp->salt_key, &arena, &message)) {
         *size = zhurnal__v1__entry__get_packed_size(&message);
-        *payload = malloc(*size);
+        *payload = spare_malloc(*size);
     }
     if (*payload != NULL) {
         size_t packed = zhurnal__v1__entry__pack(&message, *payload);

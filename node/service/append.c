@@ -4,11 +4,11 @@
 #include "node/service/access.h"
 #include "proto/encode.h"
 #include "proto/integer.h"
+#include "proto/spare.h"
 #include "rpc/status_details.h"
 
 #include <assert.h>
 #include <inttypes.h>
-#include <stdlib.h>
 
 enum {
     REPLY_ARENA = 1 << 20, /* Ten times what a verdict of 1,000 events needs. */
@@ -30,12 +30,12 @@ static void end(struct append *append)
 {
     write_queue_end(&append->queued);
     rpc_call_unref(append->call);
-    free(append);
+    spare_free(append);
 }
 
 static struct append *begin(struct service *service, struct rpc_call *call, struct bytes raw)
 {
-    struct append *append = malloc(sizeof *append);
+    struct append *append = spare_malloc(sizeof *append);
     if (append == NULL) {
         const struct error err = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
         rpc_call_fail(call, &err);
