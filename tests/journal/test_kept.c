@@ -83,6 +83,23 @@ static void a_row_that_changes_often_has_one_slot(void **state)
     assert_int_equal(find(7), 1000);
 }
 
+/* A client chooses its ids, and can find many whose slots are neighbours. If all were kept, each
+ * search that begins among them would go through the rest. */
+static void chosen_ids_make_no_long_search(void **state)
+{
+    (void)state;
+    enum { CHOSEN = 2000, CLOSE_BITS = 10 };
+    for (unsigned number = 0, chosen = 0; chosen < CHOSEN; number++) {
+        const struct fact_row key = key_of(number);
+        assert_true(number < (unsigned)CHOSEN << (CLOSE_BITS + 1));
+        if (fact_row_hash(&key) >> (64 - CLOSE_BITS) == 0) {
+            put(number, ++chosen, sizeof chosen);
+            assert_true(find(number) == chosen || find(number) == 0);
+        }
+    }
+    assert_in_range(kept.count, 1, CHOSEN / 10);
+}
+
 /* The entry still reads rows that it has found. */
 static void fill_up(size_t size)
 {
@@ -90,7 +107,7 @@ static void fill_up(size_t size)
     do {
         assert_in_range(++number, 1, KEPT_BYTES);
         put(number, number, size);
-    } while (find(number) == number);
+    } while (!kept.is_full);
     assert_true(kept.used <= KEPT_BYTES);
     assert_int_equal(find(1), 1);
     kept_next(&kept);
@@ -117,6 +134,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(each_row_is_the_newest_of_its_key),
         TEST_WITH_FIXTURE(a_row_that_changes_often_has_one_slot),
+        TEST_WITH_FIXTURE(chosen_ids_make_no_long_search),
         TEST_WITH_FIXTURE(many_rows_are_forgotten_after_the_entry),
         TEST_WITH_FIXTURE(large_rows_are_forgotten_after_the_entry),
     };

@@ -11,6 +11,9 @@ enum {
     SLOT_BITS = 17,
     SLOTS = 1 << SLOT_BITS,
     ROWS_MAX = SLOTS / 4 * 3,
+    /* Clients choose the ids, and could make searches long. So a row is not kept if so many slots
+     * are taken. */
+    PROBES = 64,
     PLACE_BITS = 20, /* The lower bits of a slot: an index in kept_memory.words. */
     WORD = sizeof(uint64_t),
     SIZE_EXPECTED = 160, /* Of most rows, with their keys. */
@@ -28,7 +31,7 @@ struct kept_row {
 
 /* Only the pages of it that are used take memory. */
 struct kept_memory {
-    uint32_t slots[SLOTS]; /* 0: free. */
+    uint32_t slots[SLOTS + PROBES]; /* 0: free. */
     uint64_t words[KEPT_BYTES / WORD];
 };
 
@@ -66,37 +69,44 @@ void kept_next(struct kept *kept)
 
 /* ---- searching ---- */
 
-static size_t slot_of(uint64_t hash)
-{
-    return (size_t)(hash >> (64 - SLOT_BITS));
-}
-
-/* The bits after those of slot_of(). Never 0. */
+/* The bits of the hash after those that choose the slot. Never 0. */
 static uint32_t tag_of(uint64_t hash)
 {
     return (uint32_t)(hash << SLOT_BITS >> (32 + PLACE_BITS)) | 1;
 }
 
-/* Goes on to the first slot whose row may have this hash. NULL: it has come to a free one. */
-static struct kept_row *next_row(const struct kept *kept, uint64_t hash, size_t *slot)
+/* A search looks at these slots. */
+struct probe {
+    uint64_t hash;
+    uint32_t *slot, *end;
+};
+
+static struct probe probe_of(const struct kept *kept, uint64_t hash)
 {
-    for (uint32_t content; (content = kept->memory->slots[*slot]) != 0;
-         *slot = (*slot + 1) % SLOTS) {
-        if (content >> PLACE_BITS == tag_of(hash)) {
-            return (struct kept_row *)&kept->memory->words[content % (1 << PLACE_BITS)];
+    uint32_t *first = &kept->memory->slots[hash >> (64 - SLOT_BITS)];
+    return (struct probe){.hash = hash, .slot = first, .end = first + PROBES};
+}
+
+/* Goes on to the first slot whose row may have the hash. NULL: it stands at a free slot, or at the
+ * end. */
+static struct kept_row *next_row(const struct kept *kept, struct probe *probe)
+{
+    for (; probe->slot < probe->end && *probe->slot != 0; probe->slot++) {
+        if (*probe->slot >> PLACE_BITS == tag_of(probe->hash)) {
+            return (struct kept_row *)&kept->memory->words[*probe->slot % (1 << PLACE_BITS)];
         }
     }
     return NULL;
 }
 
-/* Also one that was dropped. *slot is then its slot, and otherwise the free one for this key. */
-static struct kept_row *find(const struct kept *kept, const struct fact_row *key, size_t *slot)
+/* Also a row that was dropped. *probe stays where the search has ended. */
+static struct kept_row *find(
+    const struct kept *kept, const struct fact_row *key, struct probe *probe)
 {
     assert(key->b == 0);
 
-    uint64_t hash = fact_row_hash(key);
-    for (*slot = slot_of(hash);; *slot = (*slot + 1) % SLOTS) {
-        struct kept_row *row = next_row(kept, hash, slot);
+    for (*probe = probe_of(kept, fact_row_hash(key));; probe->slot++) {
+        struct kept_row *row = next_row(kept, probe);
         if (row == NULL ||
             (row->a == key->a && row->school == key->school && row->kind == key->kind)) {
             return row;
@@ -106,8 +116,8 @@ static struct kept_row *find(const struct kept *kept, const struct fact_row *key
 
 bool kept_find(const struct kept *kept, const struct fact_row *key, struct bytes *value)
 {
-    size_t slot;
-    const struct kept_row *row = kept->memory != NULL ? find(kept, key, &slot) : NULL;
+    struct probe probe;
+    const struct kept_row *row = kept->memory != NULL ? find(kept, key, &probe) : NULL;
     if (row == NULL || row->is_dropped) {
         return false;
     }
@@ -127,23 +137,26 @@ void kept_put(struct kept *kept, const struct fact_row *key, struct bytes value)
     if (kept->memory == NULL || kept->is_full) {
         return;
     }
-    size_t slot;
-    kept->count += find(kept, key, &slot) == NULL;
+    struct probe probe;
+    bool is_new = find(kept, key, &probe) == NULL;
+    if (probe.slot == probe.end) {
+        return;
+    }
     struct kept_row *row = (struct kept_row *)&kept->memory->words[kept->used / WORD];
     *row = (struct kept_row){.school = key->school,
         .a = key->a,
         .kind = (uint16_t)key->kind,
         .size = (uint32_t)value.size};
     memcpy(row->value, value.data, value.size);
-    kept->memory->slots[slot] =
-        tag_of(fact_row_hash(key)) << PLACE_BITS | (uint32_t)(kept->used / WORD);
+    *probe.slot = tag_of(probe.hash) << PLACE_BITS | (uint32_t)(kept->used / WORD);
+    kept->count += is_new;
     kept->used += size;
 }
 
 void kept_drop(struct kept *kept, const struct fact_row *key)
 {
-    size_t slot;
-    struct kept_row *row = kept->memory != NULL ? find(kept, key, &slot) : NULL;
+    struct probe probe;
+    struct kept_row *row = kept->memory != NULL ? find(kept, key, &probe) : NULL;
     if (row != NULL) {
         row->is_dropped = true;
     }
@@ -156,7 +169,7 @@ static void want(struct kept *kept, uint64_t school, enum fact_row_kind kind, ui
     if (kept->wanted_count < KEPT_WANTED_MAX) {
         uint64_t hash = fact_row_hash(&(struct fact_row){.school = school, .kind = kind, .a = a});
         kept->wanted[kept->wanted_count++] = hash;
-        __builtin_prefetch(&kept->memory->slots[slot_of(hash)]);
+        __builtin_prefetch(probe_of(kept, hash).slot);
     }
 }
 
@@ -187,8 +200,8 @@ void kept_prefetch_slots(struct kept *kept, const Zhurnal__V1__Draft *draft)
 void kept_prefetch_rows(struct kept *kept)
 {
     for (size_t i = 0; i < kept->wanted_count; i++) {
-        size_t slot = slot_of(kept->wanted[i]);
-        uintptr_t row = (uintptr_t)next_row(kept, kept->wanted[i], &slot);
+        struct probe probe = probe_of(kept, kept->wanted[i]);
+        uintptr_t row = (uintptr_t)next_row(kept, &probe);
         bytes_prefetch(row, row != 0 ? SIZE_EXPECTED : 0);
     }
     kept->wanted_count = 0;
