@@ -24,7 +24,7 @@ static void on_timer(uv_timer_t *timer)
     struct rpc_server_stats stats;
     rpc_server_stats(memory->server, &stats);
     if (!memory->trimming && stats.held <= HELD_MAX) {
-        spare_keep(SPARE_BYTES); /* Each block that is kept holds a whole page back. */
+        spare_keep(SPARE_BYTES); /* Frees the kept blocks: each holds a whole page back. */
         memory->trimming = true;
         pool_give(memory->pool, &memory->job);
     }

@@ -40,7 +40,7 @@ static bool has_room(
     const struct queue_caller *caller, const struct queued_write *write, size_t limit)
 {
     return caller->bytes == 0 ||
-        (caller->writes < QUEUE_ALONE_WRITES && caller->bytes + cost_of(write) <= limit);
+        (caller->writes < QUEUE_WRITES_MAX && caller->bytes + cost_of(write) <= limit);
 }
 
 static void let_in(struct queue_caller *caller, const struct queued_write *write)
@@ -66,7 +66,7 @@ bool write_queue_take(struct write_queue *queue, struct queued_write *write, uin
     write->next = NULL;
     queue->waiting++;
     unsigned places = (unsigned)(caller - queue->each) + 1;
-    queue->places = places > queue->places ? places : queue->places;
+    queue->places_used = places > queue->places_used ? places : queue->places_used;
     return false;
 }
 
@@ -80,8 +80,9 @@ void write_queue_end(const struct queued_write *write)
 struct queued_write *write_queue_next(struct write_queue *queue, uint64_t now_ms)
 {
     size_t limit = limit_of(queue, now_ms);
-    for (unsigned i = 0; queue->waiting > 0 && i < queue->places; i++) {
-        struct queue_caller *caller = &queue->each[queue->next++ % queue->places];
+    for (unsigned i = 0; queue->waiting > 0 && i < queue->places_used; i++) {
+        struct queue_caller *caller = &queue->each[queue->next];
+        queue->next = (queue->next + 1) % queue->places_used;
         struct queued_write *write = caller->first;
         if (write != NULL && has_room(caller, write, limit)) {
             caller->first = write->next;

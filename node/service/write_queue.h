@@ -11,10 +11,10 @@
 #include <stdint.h>
 
 enum {
-    /* Of one caller, under way. One write may always be. With more writes, those of a batch leave
-     * the processor's cache between one step and the next, and all take longer. */
-    QUEUE_ALONE_WRITES = 256,
-    QUEUE_ALONE_BYTES = 2 << 20,
+    /* Of one caller, under way. With more, a write leaves the processor's cache between one step
+     * and the next, and all take longer. */
+    QUEUE_WRITES_MAX = 256,
+    QUEUE_ALONE_BYTES = 2 << 20,   /* The same in bytes. A single write may be larger. */
     QUEUE_SHARED_BYTES = 16 << 10, /* While others write too: one to three milliseconds of work. */
     QUEUE_SHARED_MS = 1000,        /* So long after another caller's write. */
     QUEUE_WRITE = 512,             /* What a write counts beside its own bytes. */
@@ -36,11 +36,11 @@ struct write_queue {
         size_t writes, bytes;              /* Under way. */
         struct queued_write *first, *last; /* They wait. */
     } each[QUEUE_CALLERS];
-    size_t waiting;     /* Of all callers. */
-    unsigned places;    /* No write has ever waited in the places from this one on. */
-    unsigned next;      /* Whose turn it is. */
-    uint64_t newest;    /* Who has sent the newest write. */
-    uint64_t shared_ms; /* When a write last came from another caller than the one before. */
+    size_t waiting;       /* Of all callers. */
+    unsigned places_used; /* No write has ever waited in the places from this one on. */
+    unsigned next;        /* Whose turn it is. */
+    uint64_t newest;      /* Who has sent the newest write. */
+    uint64_t shared_ms;   /* When a write last came from another caller than the one before. */
 };
 
 /* True: this write is under way. False: it waits, and write_queue_next() will return it. */

@@ -30,9 +30,8 @@ enum {
 struct apply_result {
     uint64_t index;
     uint64_t school;
-    /* If the payload cannot be decoded: zeros, and the time of the entry before it. */
-    uint8_t entry_id[ENTRY_ID_SIZE];
-    int64_t recorded_at_ms;
+    uint8_t entry_id[ENTRY_ID_SIZE]; /* Zeros if the payload cannot be decoded. */
+    int64_t recorded_at_ms;          /* In that case, of the entry before it. */
     struct verdict verdict;
 };
 

@@ -12,11 +12,10 @@ struct facts_page {
     struct fact *list;
     uint32_t count, capacity;
     bool is_changed;
-    /* Unless `packed` is empty, the list has only so many facts yet. Borrowed from `kept`. */
-    uint32_t unpacked;
-    struct bytes packed;
-    uint64_t turn;                   /* The last entry that asked for it. */
-    struct facts_page *next;         /* In its bucket. */
+    uint32_t unpacked;       /* So many facts are in the list, as long as `packed` is not empty. */
+    struct bytes packed;     /* The facts after them. Borrowed from `kept`. */
+    uint64_t turn;           /* The last entry that asked for it. */
+    struct facts_page *next; /* In its bucket. */
     struct facts_page *next_changed; /* Latest first. */
 };
 
@@ -97,7 +96,7 @@ static struct fact *take_list(struct facts *facts, struct arena *arena, struct b
     return list;
 }
 
-/* The facts themselves. NULL: the same. */
+/* The facts of a stored row. NULL: txn has failed. */
 static struct fact *read_row(
     struct facts *facts, struct arena *arena, const struct fact_row *row, struct bytes packed)
 {
@@ -165,8 +164,8 @@ static struct checked_table table_for(const struct facts *facts, const struct fa
 
 /* ---- rows in memory ---- */
 
-/* Few rows are needed by one entry after the other. Older versions shared all up to ROW_PERSON, and
- * an entry must reach its limit of memory at the same place as then. */
+/* Only the shared rows stay unpacked between entries. The others up to ROW_PERSON count as if they
+ * did, as in older versions: an entry must reach its limit of memory at the same place. */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
     if (kind <= ROW_SUBJECT || kind == ROW_PAGES_OF) {
@@ -234,9 +233,11 @@ static bool unpack(struct facts *facts, struct facts_page *page, uint32_t count)
     return true;
 }
 
-/* A row that is kept is not unpacked yet. Rows of persons and classes are kept only for
- * facts_first(): who reads all of one mostly changes it. */
-static void load(struct facts *facts, struct facts_page *page, struct arena *arena, bool for_first)
+/* A row that is found in `kept` stays packed. Persons and classes are put there only if their
+ * beginning alone is asked for. Most other questions are about a pupil or a guardian, and do not
+ * come again soon. */
+static void load(
+    struct facts *facts, struct facts_page *page, struct arena *arena, bool only_beginning)
 {
     const struct fact_row *row = &page->row;
     struct kept *kept = kept_of(facts, row->kind);
@@ -246,7 +247,8 @@ static void load(struct facts *facts, struct facts_page *page, struct arena *are
         page->packed = packed_facts(value);
     } else if (get_row(facts, row, &value)) {
         page->list = read_row(facts, arena, row, value);
-        if (kept != NULL && (for_first || (row->kind != ROW_PERSON && row->kind != ROW_CLASS))) {
+        if (kept != NULL &&
+            (only_beginning || (row->kind != ROW_PERSON && row->kind != ROW_CLASS))) {
             kept_put(kept, row, value);
         }
     }
@@ -273,7 +275,7 @@ static bool note_use(struct facts *facts, struct facts_page *page)
 
 /* NULL: txn has failed. */
 static struct facts_page *read_page(
-    struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool for_first)
+    struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool only_beginning)
 {
     struct facts_page *page = arena_take(rows->arena, sizeof *page);
     if (page == NULL || !grow_buckets(rows)) {
@@ -281,7 +283,7 @@ static struct facts_page *read_page(
         return NULL;
     }
     *page = (struct facts_page){.row = *row, .turn = rows->arena == facts->arena ? facts->turn : 0};
-    load(facts, page, rows->arena, for_first);
+    load(facts, page, rows->arena, only_beginning);
     if (facts->txn->status != STATUS_OK) {
         return NULL;
     }
@@ -292,9 +294,10 @@ static struct facts_page *read_page(
     return page;
 }
 
-/* for_first: as for load(). Some facts of the row may still be packed. NULL: txn has failed. */
+/* only_beginning: as for load(). Some facts of the row may still be packed. NULL: txn has failed.
+ */
 static struct facts_page *search_page(struct facts *facts, enum fact_row_kind kind, uint64_t school,
-    uint64_t a, uint64_t b, bool for_first)
+    uint64_t a, uint64_t b, bool only_beginning)
 {
     const struct fact_row *row = &(struct fact_row){.school = school, .kind = kind, .a = a, .b = b};
     struct facts_rows *rows = rows_of(facts, kind);
@@ -303,7 +306,7 @@ static struct facts_page *search_page(struct facts *facts, enum fact_row_kind ki
         page = page->next;
     }
     if (page == NULL) {
-        page = read_page(facts, rows, row, for_first);
+        page = read_page(facts, rows, row, only_beginning);
     }
     if (page == NULL || !note_use(facts, page)) {
         return NULL;
@@ -315,12 +318,12 @@ static struct facts_page *search_page(struct facts *facts, enum fact_row_kind ki
 /* The same. An entry asks a hundred times, and mostly for the same row as before. The row is passed
  * on in registers, so that this case needs no memory. */
 static inline struct facts_page *reach_page(
-    struct facts *facts, const struct fact_row *row, bool for_first)
+    struct facts *facts, const struct fact_row *row, bool only_beginning)
 {
     struct facts_page *page = facts->recent[row->kind];
     return page != NULL && fact_row_equals(&page->row, row)
         ? page
-        : search_page(facts, row->kind, row->school, row->a, row->b, for_first);
+        : search_page(facts, row->kind, row->school, row->a, row->b, only_beginning);
 }
 
 /* The same, with all its facts. */

@@ -47,9 +47,9 @@ struct facts {
     /* For an entry before feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
     struct facts_rows own;    /* Of this entry alone. */
-    struct facts_rows brief;  /* The same, but counted like the next. */
+    struct facts_rows brief;  /* The same, but counted like `shared`. */
     struct facts_rows shared; /* Of all entries: what they ask for again and again. */
-    struct kept *kept;        /* Of all entries: people and pages, packed. NULL: not kept. */
+    struct kept *kept;        /* Of all entries: stored rows. NULL: none are kept. */
     uint64_t turn;            /* Counts the calls of facts_next(). */
     uint64_t changes;         /* Counts the changes of rows of the school, up to ROW_PUPIL. */
     /* Of each kind the row that was asked for last, in this entry: it is mostly the next one too.

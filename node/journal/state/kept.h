@@ -34,7 +34,7 @@ void kept_next(struct kept *kept);
 bool kept_find(const struct kept *kept, const struct fact_row *key, struct bytes *value);
 /* Copies a row that is not kept yet. Without room it does nothing. */
 void kept_put(struct kept *kept, const struct fact_row *key, struct bytes value);
-/* For a row that has changed. It need not be kept. */
+/* For a row that has changed. Does nothing if it is not kept. */
 void kept_drop(struct kept *kept, const struct fact_row *key);
 
 /* The rows that an entry will ask for lie anywhere in memory. These let the processor fetch them

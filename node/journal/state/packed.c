@@ -18,6 +18,8 @@ enum {
 };
 
 static_assert(sizeof(struct fact) % WORD == 0 && WORDS <= NUMBER + 1, "each word has a number");
+static_assert(offsetof(struct fact, offset) % WORD == 0 && offsetof(struct fact, event) % WORD == 0,
+    "expect() changes the beginnings of their words");
 
 typedef uint64_t __attribute__((may_alias)) fact_word;
 
