@@ -49,7 +49,10 @@ void *spare_malloc(size_t size)
 void *spare_zeroed(size_t size)
 {
     void *block = spare_malloc(size);
-    return block != NULL ? memset(block, 0, size) : NULL;
+    if (block != NULL) {
+        memset(block, 0, size);
+    }
+    return block;
 }
 
 void spare_free(void *block)
