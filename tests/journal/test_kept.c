@@ -71,6 +71,20 @@ static void each_row_is_the_newest_of_its_key(void **state)
     }
 }
 
+/* Ids are separate for each school. Among so many keys, some have the same slot and tag. */
+static void a_school_finds_no_row_of_another(void **state)
+{
+    (void)state;
+    enum { SCHOOLS = 60000 };
+    struct random_stream random = {.state = 4};
+    for (unsigned i = 0; i < SCHOOLS; i++) {
+        const struct fact_row key = {.school = random_next(&random), .kind = ROW_PUPIL, .a = 1};
+        struct bytes value = bytes_of("row", 3);
+        assert_false(kept_find(&kept, &key, &value));
+        kept_put(&kept, &key, value);
+    }
+}
+
 /* Otherwise each search would go through all its older rows. */
 static void a_row_that_changes_often_has_one_slot(void **state)
 {
@@ -133,6 +147,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(each_row_is_the_newest_of_its_key),
+        TEST_WITH_FIXTURE(a_school_finds_no_row_of_another),
         TEST_WITH_FIXTURE(a_row_that_changes_often_has_one_slot),
         TEST_WITH_FIXTURE(chosen_ids_make_no_long_search),
         TEST_WITH_FIXTURE(many_rows_are_forgotten_after_the_entry),
