@@ -126,7 +126,7 @@ def million(bench):
         "| Memory of a node, compared with a short log | "
         f"{pairs.compared(turns, '{:.0f} MiB', lambda f: f['memory'])} |", "",
         f"The short log begins with the set-up of five schools. Both logs then get the same {TURN:,} entries in each "
-        "round."]}
+        f"round. The long log has {FILLING.load[1]} schools more. Their rows stay in a node's memory, up to 8 MiB."]}
 
 
 # ---- a storm ----
