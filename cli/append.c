@@ -37,6 +37,8 @@ struct flight {
     uv_timer_t timer; /* The pause between two attempts. */
     bool busy;
     bool repeated; /* It was sent again. */
+    /* An attempt had an unknown outcome. Only a verdict says more about it, no later error. */
+    bool may_be_recorded;
 };
 
 struct append {
@@ -107,16 +109,21 @@ static void finish(struct flight *flight)
     fill(flight->append);
 }
 
+static bool is_unanswered(enum grpc_code code)
+{
+    return grpc_code_is_of_node(code) || code == GRPC_CANCELLED;
+}
+
 /* Whether to send the request again. RESOURCE_EXHAUSTED: the queue or the disk is full, which may
  * pass, or the request is too large for ever. */
 static bool may_help(const struct append_item *item, enum grpc_code code)
 {
-    return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED || code == GRPC_CANCELLED ||
-        (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
+    return is_unanswered(code) || (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
 }
 
 static void keep_failure(struct flight *flight, const struct rpc_result *result)
 {
+    flight->may_be_recorded |= !result->not_sent && is_unanswered(result->code);
     if (!result->not_sent || flight->code == GRPC_OK) {
         flight->code = result->code;
         snprintf(flight->sentence, sizeof flight->sentence, "%s", result->sentence);
@@ -125,12 +132,18 @@ static void keep_failure(struct flight *flight, const struct rpc_result *result)
 
 static void give_up(struct flight *flight, struct bytes details)
 {
+    struct append_report *report = &flight->append->report;
     struct verdict verdict = {0};
     struct arena arena;
     arena_init(&arena, guard_arena_limit(details.size));
     bool judged = refusal_decode(details, &arena, &verdict);
-    append_report_refusal(&flight->append->report, &flight->item, flight->code, flight->sentence,
-        judged ? &verdict : NULL);
+    if (!judged && (flight->may_be_recorded || is_unanswered(flight->code))) {
+        append_report_unanswered(
+            report, &flight->item, flight->code, flight->sentence, flight->may_be_recorded);
+    } else {
+        append_report_refusal(
+            report, &flight->item, flight->code, flight->sentence, judged ? &verdict : NULL);
+    }
     arena_reset(&arena);
     finish(flight);
 }
@@ -195,8 +208,8 @@ static void send_one(struct flight *flight)
     struct rpc_channel *channel = session_channel(&append->session, flight->endpoint);
     const struct bytes request = bytes_of(flight->item.request, flight->item.size);
     if (channel == NULL || rpc_unary_start_encoded(channel, &options, request) == NULL) {
-        append_report_refusal(&append->report, &flight->item, GRPC_UNAVAILABLE,
-            "the call cannot be made: out of memory, or no such address", NULL);
+        append_report_unanswered(&append->report, &flight->item, GRPC_UNAVAILABLE,
+            "the call cannot be made: out of memory, or no such address", flight->may_be_recorded);
         finish(flight);
     }
 }
@@ -271,6 +284,7 @@ static void fill(struct append *append)
             append->busy++;
             flight->begun_us = now_us();
             flight->code = GRPC_OK;
+            flight->may_be_recorded = false;
             send_one(flight);
         }
     }

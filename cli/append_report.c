@@ -147,9 +147,7 @@ void append_report_answer(struct append_report *report, const struct append_item
 void append_report_refusal(struct append_report *report, const struct append_item *item,
     enum grpc_code code, const char *sentence, const struct verdict *verdict)
 {
-    bool unanswered = code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED;
-    report->unanswered += unanswered;
-    report->refused += !unanswered;
+    report->refused++;
     if (verdict != NULL && verdict->event != 0 && verdict->kind == 0) {
         say("entry %" PRIu64 " is refused by rule %u, event %u: %s", item->number, verdict->rule,
             verdict->event, sentence);
@@ -157,6 +155,19 @@ void append_report_refusal(struct append_report *report, const struct append_ite
         say("entry %" PRIu64 " is refused by rule %u: %s", item->number, verdict->rule, sentence);
     } else {
         say("entry %" PRIu64 ": %s (%s)", item->number, sentence, grpc_code_name((int)code));
+    }
+    show_progress(report, false);
+}
+
+void append_report_unanswered(struct append_report *report, const struct append_item *item,
+    enum grpc_code code, const char *sentence, bool may_be_recorded)
+{
+    char id[ID_TEXT_SIZE];
+    report->unanswered++;
+    say("entry %" PRIu64 ": %s (%s)", item->number, sentence, grpc_code_name((int)code));
+    if (may_be_recorded && !report->check_only) {
+        say("an attempt may have recorded it: send it again with the id %s",
+            hex_encode(item->entry_id, sizeof item->entry_id, id));
     }
     show_progress(report, false);
 }

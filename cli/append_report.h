@@ -28,6 +28,9 @@ void append_report_answer(struct append_report *report, const struct append_item
 /* verdict is NULL if the entry has none. */
 void append_report_refusal(struct append_report *report, const struct append_item *item,
     enum grpc_code code, const char *sentence, const struct verdict *verdict);
+/* code and sentence: the last failure. */
+void append_report_unanswered(struct append_report *report, const struct append_item *item,
+    enum grpc_code code, const char *sentence, bool may_be_recorded);
 void append_report_retry(struct append_report *report);
 
 /* Prints the summary. stopped: the run ended before its source did. Returns the exit code. */

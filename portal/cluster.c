@@ -113,20 +113,13 @@ static void on_paused(uv_timer_t *pause)
     }
 }
 
-/* The fault may be that of the node alone. */
-static bool is_of_node(enum grpc_code code)
-{
-    return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED || code == GRPC_INTERNAL ||
-        code == GRPC_DATA_LOSS;
-}
-
 /* A node that only passes writes on to the leader may fail at reads. So a success does not make it
  * the current one. */
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct call *call = rpc_stream_user(stream);
     struct cluster *cluster = call->cluster;
-    if (is_of_node(result->code)) {
+    if (grpc_code_is_of_node(result->code)) {
         unsigned next = (call->node + 1) % cluster->count;
         cluster->current = cluster->current == call->node ? next : cluster->current;
         call->node = next;
@@ -268,7 +261,7 @@ static void on_watch_end(struct rpc_stream *stream, const struct rpc_result *res
     const struct cluster_answer answer = {
         .code = result->code, .sentence = result->sentence, .details = result->details};
     watch->cluster->watches[watch->node]--;
-    if (is_of_node(result->code)) {
+    if (grpc_code_is_of_node(result->code)) {
         watch->cluster->shunned_until_ms[watch->node] = uv_now(watch->cluster->loop) + SHUNNED_MS;
     }
     watch->events.on_end(watch->events.arg, &answer);

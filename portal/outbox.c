@@ -18,8 +18,7 @@ uint32_t outbox_today(void)
 
 static bool is_unknown(enum grpc_code code)
 {
-    return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED || code == GRPC_UNKNOWN ||
-        code == GRPC_INTERNAL || code == GRPC_RESOURCE_EXHAUSTED;
+    return grpc_code_is_of_node(code) || code == GRPC_UNKNOWN || code == GRPC_RESOURCE_EXHAUSTED;
 }
 
 /* Records the events as SYSTEM. Until the outcome is known, the same bytes are sent again.

@@ -23,3 +23,9 @@ const char *grpc_code_name(int code)
     };
     return code >= GRPC_OK && code <= GRPC_UNAUTHENTICATED ? names[code] : "UNKNOWN";
 }
+
+bool grpc_code_is_of_node(enum grpc_code code)
+{
+    return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED || code == GRPC_INTERNAL ||
+        code == GRPC_DATA_LOSS;
+}

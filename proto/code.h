@@ -3,6 +3,8 @@
 #ifndef PROTO_CODE_H
 #define PROTO_CODE_H
 
+#include <stdbool.h>
+
 enum grpc_code {
     GRPC_OK = 0,
     GRPC_CANCELLED = 1,
@@ -25,5 +27,9 @@ enum grpc_code {
 
 /* "INVALID_ARGUMENT"; static text. "UNKNOWN" for numbers that are no code. */
 const char *grpc_code_name(int code);
+
+/* The fault may be that of the node alone, so another node may answer. The outcome of a write is
+ * unknown then. */
+bool grpc_code_is_of_node(enum grpc_code code);
 
 #endif

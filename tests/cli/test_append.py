@@ -131,6 +131,25 @@ class Append(Tests):
         self.expect("append: it waits while the queue of the node is full",
                     result.returncode == 0 and len(node.asked) == 4, result)
 
+    def a_later_error_does_not_make_an_unknown_outcome_a_refusal(self):
+        (node,) = self.nodes(1)
+        for code in (grpc.StatusCode.RESOURCE_EXHAUSTED, grpc.StatusCode.UNAUTHENTICATED):
+            node.append = fail_first(1, fail_first(1000, None, code, "not now"))
+            result = self.ctl("append", "--delimited", "--retry", 1, given=delimited(request("a")))
+            self.expect(f"append: after an unknown outcome, {code.name} is no refusal",
+                        result.returncode == 3 and b"0 refused, 1 without an answer" in result.stdout, result)
+            self.expect("append: it says that the entry may be recorded, and under which id",
+                        b"an attempt may have recorded it" in result.stderr and
+                        b"a".rjust(16).hex().encode() in result.stderr, result)
+
+    def a_damaged_node_is_passed_over(self):
+        first, second = self.nodes(2)
+        for code in (grpc.StatusCode.INTERNAL, grpc.StatusCode.DATA_LOSS):
+            first.append = fail_first(1000, None, code, "the disk fails")
+            result = self.ctl("append", "--delimited", given=delimited(request("a")))
+            self.expect(f"append: after {code.name} it calls the next endpoint",
+                        result.returncode == 0 and second.asked[-1:] == [request("a")], result)
+
     def what_a_node_says_is_what_is_said(self):
         first, gone = self.nodes(2)
         gone.server.stop(None).wait()
