@@ -347,6 +347,11 @@ static int start(struct daemon *d, struct error *err)
     log_info("the node starts: version=%s node=%s data=%s applied=%" PRIu64 " committed=%" PRIu64,
         zhurnal_version, hex_id(d->store.state.identity.node, id), d->store.path, d->store.applied,
         d->store.rebuild_to);
+    const char *why_dropped = d->store.journal.views.why_dropped;
+    if (why_dropped != NULL) {
+        log_info("the views are dropped, and are computed anew from the log: reason=\"%s\"",
+            why_dropped);
+    }
     if (!d->config->from_file && alone_is(&d->store)) {
         alone_greet(&d->store, d->config->listen[0].host, d->port);
     }

@@ -43,7 +43,7 @@ struct daemon_logged {
     enum driver_role role;
     uint64_t term, leader;
     int parked;
-    bool clock_behind, clock_untrusted, rebuilt, disk_low;
+    bool clock_behind, clock_untrusted, rebuilding, disk_low;
     uint64_t newer_epoch;
     uint64_t damaged_index;
 };

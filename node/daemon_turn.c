@@ -66,11 +66,19 @@ static void log_apply(struct daemon *d, const struct group_status *status)
                 status->applied.index, status_text(status->parked));
         }
     }
-    if (!logged->rebuilt && status->applied.index >= d->store.rebuild_to) {
-        logged->rebuilt = true;
-        if (d->store.applied + REBUILD_LOGGED < d->store.rebuild_to) {
-            log_info("the views are rebuilt: index=%" PRIu64, status->applied.index);
-        }
+}
+
+static void log_rebuild(struct daemon *d, uint64_t applied)
+{
+    struct daemon_logged *logged = &d->logged;
+    if (!logged->rebuilding && applied + REBUILD_LOGGED < d->store.rebuild_to) {
+        logged->rebuilding = true;
+        log_info("the views are being rebuilt, reads are refused until then: index=%" PRIu64
+                 " to=%" PRIu64,
+            applied, d->store.rebuild_to);
+    } else if (logged->rebuilding && applied >= d->store.rebuild_to) {
+        logged->rebuilding = false;
+        log_info("the views are rebuilt: index=%" PRIu64, applied);
     }
 }
 
@@ -148,6 +156,7 @@ static void follow(struct daemon *d)
     follow_health(d, &status);
     log_role(d, &status.driver);
     log_apply(d, &status);
+    log_rebuild(d, status.applied.index);
     log_clock(d, &status);
     log_epoch(d);
     if (d->stage == DAEMON_RUNNING) {

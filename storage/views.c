@@ -138,19 +138,23 @@ static int write_stamp(struct views *views, bool clean)
     return status;
 }
 
-/* Sets views->marked. */
-static bool is_trusted(struct views *views)
+/* NULL: they are trusted. Sets views->marked. */
+static const char *why_untrusted(struct views *views, const struct stamp *now)
 {
     struct stamp found;
-    struct stamp now;
-    if (!read_stamp(views, &found) || !identify(views, &now) || found.schema != now.schema ||
-        found.device != now.device || found.inode != now.inode) {
-        return false;
+    if (!read_stamp(views, &found)) {
+        return "they were left in an unknown state"; /* Also by a kill while they were opened. */
+    }
+    if (found.schema != now->schema) {
+        return "another version of zhurnald made them";
+    }
+    if (found.device != now->device || found.inode != now->inode) {
+        return "they were copied";
     }
     views->marked = found.clean;
     bool same_boot =
-        now.boot_id[0] != 0 && memcmp(found.boot_id, now.boot_id, sizeof now.boot_id) == 0;
-    return found.clean || same_boot;
+        now->boot_id[0] != 0 && memcmp(found.boot_id, now->boot_id, sizeof now->boot_id) == 0;
+    return found.clean || same_boot ? NULL : "the machine went down while they were open";
 }
 
 /* The machine's boot id. Empty if it has none. */
@@ -303,7 +307,12 @@ int views_open(struct views *views, const char *path, const struct views_options
     if (status != STATUS_OK) {
         return status;
     }
-    status = is_trusted(views) ? open_trusted(views, options, index, err) : STATUS_CORRUPT;
+    struct stamp now;
+    status = STATUS_CORRUPT;
+    if (identify(views, &now) && (views->why_dropped = why_untrusted(views, &now)) == NULL) {
+        status = open_trusted(views, options, index, err);
+        views->why_dropped = status == STATUS_CORRUPT ? "they were damaged" : NULL;
+    }
     if (status == STATUS_CORRUPT) {
         status = open_anew(views, options, index, err);
     }

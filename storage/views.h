@@ -37,6 +37,7 @@ struct views {
     uint32_t schema;
     char boot_id[VIEWS_BOOT_ID_SIZE]; /* Empty if the machine has no boot id. */
     bool marked;                      /* The stamp has the clean mark. */
+    const char *why_dropped; /* By views_open(), for the log. Static text. NULL: none were. */
 };
 
 struct views_options {

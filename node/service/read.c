@@ -161,8 +161,7 @@ int read_check_views(const struct service *service, struct error *err)
     return status.driver.loss == 0 && status.applied.index >= service->store->rebuild_to
         ? STATUS_OK
         : error_set(err, STATUS_UNAVAILABLE,
-              "this node rebuilds its views, as after a power cut: use another node, or try again "
-              "soon");
+              "this node rebuilds its views: use another node, or try again soon");
 }
 
 int read_check_room(

@@ -132,10 +132,14 @@ def views_cut_short(count, data):
         node.stop()
     path = data / "views" / "1" / "data.mdb"
     with open(path, "r+b") as file:
-        file.truncate(path.stat().st_size // PAGE // 2 * PAGE)
+        file.truncate(64 * PAGE)  # Not half of it: most of the file is a reserve.
     with Node(data) as node:
         index = append(node.channel("frontend"), node.mark(5)).index
         count.expect("truncated views are rebuilt", index > last, index)
+        node.stop()
+    said = pathlib.Path(f"{data}.log").read_text(encoding="utf-8").split("the node starts")[-1]
+    count.expect("the log says when the rebuild begins, why, and when it ends",
+                 re.search('reason="they were damaged".*views are being rebuilt.*views are rebuilt', said, re.S), said)
 
 
 def read_mark(node):

@@ -96,7 +96,9 @@ static void write_in_a_process_that_is_killed(
 
 static void new_views_begin_at_nothing(void **state)
 {
-    assert_int_equal(open_views(*state, first_boot), 0);
+    struct fixture *f = *state;
+    assert_int_equal(open_views(f, first_boot), 0);
+    assert_null(f->views.why_dropped);
 }
 
 static void views_of_a_killed_process_are_trusted(void **state)
@@ -105,6 +107,7 @@ static void views_of_a_killed_process_are_trusted(void **state)
     write_in_a_process_that_is_killed(f, first_boot, 7);
     assert_int_equal(open_views(f, first_boot), 7);
     assert_true(holds(f, 7));
+    assert_null(f->views.why_dropped);
 }
 
 static void views_of_another_boot_are_dropped(void **state)
@@ -113,6 +116,7 @@ static void views_of_another_boot_are_dropped(void **state)
     write_in_a_process_that_is_killed(f, first_boot, 7);
     assert_int_equal(open_views(f, second_boot), 0);
     assert_false(holds(f, 7));
+    assert_non_null(strstr(f->views.why_dropped, "the machine went down"));
 }
 
 static void views_closed_cleanly_are_trusted_under_another_boot(void **state)
@@ -184,6 +188,7 @@ static void another_schema_is_dropped(void **state)
     write_index(f, 7);
     views_close(&f->views, false);
     assert_int_equal(open_schema(f, first_boot, 2), 0);
+    assert_non_null(strstr(f->views.why_dropped, "another version"));
     assert_false(holds(f, 7));
 }
 
