@@ -62,12 +62,13 @@ def writes(bench):
     ratios = sorted(ours["4 × 64"]["rate"] / theirs["4 × 64"]["rate"] for ours, theirs in pairs)
     flushes = [flush for pair in pairs for figures in pair for flush in figures["flush"]]
     lines += ["", f"At 4 × 64 the ratios of single rounds lie between {ratios[0]:.1f} and {ratios[-1]:.1f}. At 10 × 100, "
-              f"{flying[0]:.0f} and {flying[1]:.0f} entries are on their way on average.",
+              f"on average {flying[0]:.0f} writes wait for an answer of zhurnal, and {flying[1]:.0f} for one of etcd.",
               "", "CPU is that of the three nodes together, until all have applied the entries. The load generator "
               "itself takes another "
               f"{own[0]:.0f} µs an entry with zhurnal and {own[1]:.0f} µs with etcd (4 × 64). The disk alone "
               f"writes and flushes 4 KiB in {statistics.median(flushes):.2f} ms."]
-    chart = [[label, FIGURES[name], *medians(pairs, lambda f, load=load, name=name: f[load][name])]
+    chart = [[label, f"{LOADS[load][0] * LOADS[load][1]:,} at a time", FIGURES[name],
+              *medians(pairs, lambda f, load=load, name=name: f[load][name])]
              for label, load, name in (
                  ("writes a second", "4 × 64", "rate"), ("time of a write", "1 × 1", "p50"),
                  ("CPU of a write", "4 × 64", "cpu"), ("memory of a node", "10 × 100", "memory"))]

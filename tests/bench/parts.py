@@ -118,7 +118,8 @@ def million(bench):
         "| | |", "|---|---|",
         f"| Start of all nodes, until a new entry is recorded | {statistics.median(starts):.2f} s |",
         f"| Rebuild of all views | {rebuilt:.1f} s of CPU |",
-        f"| Replacement of a dead node, while others write | {copied:.0f} s; p99 of writes **{slower:.2f}** |",
+        f"| Replacement of a dead node, while others write | {copied:.0f} s |",
+        f"| p99 of writes meanwhile, compared with usual | **{slower:.2f}** |",
         f"| Replay to an auditor | {count / read:,.0f} entries a second |",
         f"| Disk an entry | {used['log'] / count:.0f} bytes of log, {used['views'] / count:.0f} bytes of views |",
         f"| Disk beside that: write-ahead file and reserves | {fixed >> 20} MiB |",
@@ -126,7 +127,8 @@ def million(bench):
         "| Memory of a node, compared with a short log | "
         f"{pairs.compared(turns, '{:.0f} MiB', lambda f: f['memory'])} |", "",
         f"The short log begins with the set-up of five schools. Both logs then get the same {TURN:,} entries in each "
-        f"round. The long log has {FILLING.load[1]} schools more. Their rows stay in a node's memory, up to 8 MiB."]}
+        f"round. The long log has {FILLING.load[1]} schools more. A node keeps up to 8 MiB of data about pupils, "
+        "teachers and pages in memory."]}
 
 
 # ---- a storm ----
@@ -179,7 +181,7 @@ def storm(bench):
     rows = (f"| {name} | {f['rate']:,.0f} | {f['p50']:.2f} ms | {f['p99']:.1f} ms | {f['max']:.0f} ms |"
             for name, f in (("usually", usual), ("in the storm", stormy)))
     return {"title": "A front end in a storm",
-            "lines": ["With four entries on their way. The attackers: strangers with certificates that are dear to "
+            "lines": ["With four entries on their way. The attackers: strangers with certificates that take long to "
                       f"check ({sum(attempts[:4]):,} attempts), a connection full of PING frames, and a greedy front "
                       "end with 1,000 entries on their way.", "",
                       "| | Entries a second | p50 | p99 | Longest |", "|---|---|---|---|---|", *rows]}

@@ -14,8 +14,11 @@ judges every entry by the rules of the school journal, and updates its pages.
 All nodes share the processors here, and followers of zhurnal apply entries with a lower priority. What followers still
 have to do after the last answer is added to the time. On three machines the ratios will differ.
 
-A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurnal and of etcd. All are medians; the
-ratio is that of neighbouring rounds. `make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look.
+A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurnal and of etcd. Each round
+measures both and gives one ratio. The cell has the median of these ratios, so it may differ a little from the quotient of
+the two other medians.
+
+`make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look.
 """
 
 # Readable on white and on black.
@@ -24,11 +27,12 @@ WIDTH, LEFT, BAR, ROW = 720, 230, 330, 52
 
 
 def chart(rows):
-    """An SVG picture: for each row of (label, form, ours, theirs, ratio) two bars."""
+    """An SVG picture: for each row of (label, load, form, ours, theirs, ratio) two bars."""
     parts = []
-    for number, (label, form, ours, theirs, ratio) in enumerate(rows):
+    for number, (label, load, form, ours, theirs, ratio) in enumerate(rows):
         top = 10 + number * ROW
-        parts.append(f'<text x="{LEFT - 78}" y="{top + 23}" text-anchor="end">{escape(label)}</text>'
+        parts.append(f'<text x="{LEFT - 78}" y="{top + 15}" text-anchor="end">{escape(label)}</text>'
+                     f'<text x="{LEFT - 78}" y="{top + 31}" text-anchor="end" class="load">{escape(load)}</text>'
                      f'<text x="{LEFT - 12}" y="{top + 24}" text-anchor="end" class="ratio">'
                      f"{ratio:.{1 if ratio >= 1 else 2}f} ×</text>")
         for place, (name, value, colour) in enumerate((("zhurnal", ours, OURS), ("etcd", theirs, THEIRS))):
@@ -39,7 +43,8 @@ def chart(rows):
     return (f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{ROW * len(rows) + 10}" '
             f'viewBox="0 0 {WIDTH} {ROW * len(rows) + 10}" role="img">\n'
             f'<title>zhurnal compared with etcd</title>\n<style>text {{ font: 14px sans-serif; fill: {TEXT} }} '
-            f'.ratio {{ font: bold 18px sans-serif; fill: {OURS} }}</style>\n' + "\n".join(parts) + "\n</svg>\n")
+            f'.ratio {{ font: bold 18px sans-serif; fill: {OURS} }} .load {{ font-size: 12px }}</style>\n'
+            + "\n".join(parts) + "\n</svg>\n")
 
 
 def wrapped(line):

@@ -35,8 +35,8 @@ static void write_year(struct bench *b, unsigned parallels)
         .seed = 1, .parallels = parallels, .day = FIRST_DAY, .utc_offset_minutes = 180};
     year_write(&b->year, &options, JOURNAL_LEVEL_MAX);
     b->school = b->year.schools[0];
-    (void)printf("a school year: %" PRIu64 " entries, %" PRIu64 " events\n", b->year.ledger.last,
-        b->year.events);
+    (void)printf("reports on another school: %" PRIu64 " entries, %" PRIu64 " events\n",
+        b->year.ledger.last, b->year.events);
     (void)ledger_open_journal(&b->year.ledger, &b->journal, "views");
     int status = ledger_apply(&b->year.ledger, &b->journal, b->year.ledger.last, BATCH);
     assert(status == STATUS_OK);
