@@ -4,6 +4,7 @@
 
 Each part keeps its result in OUTPUT, so parts can be measured one at a time. The report has all that are there."""
 import datetime
+import functools
 import json
 import os
 import pathlib
@@ -52,7 +53,9 @@ def is_quiet():
     return 1 - (spent[3] + spent[4]) / sum(spent) < QUIET  # Idle, and waiting for the disk.
 
 
+@functools.cache
 def commit():
+    """As it was before the report changed the documentation."""
     done = subprocess.run(["git", "describe", "--always", "--dirty"], capture_output=True, text=True, check=False)
     return done.stdout.strip() or "unknown"
 

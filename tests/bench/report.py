@@ -14,9 +14,9 @@ judges every entry by the rules of the school journal, and updates its pages.
 All nodes share the processors here, and followers of zhurnal apply entries with a lower priority. What followers still
 have to do after the last answer is added to the time. On three machines the ratios will differ.
 
-A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurnal and of etcd. Each round
-measures both and gives one ratio. The cell has the median of these ratios, so it may differ a little from the quotient of
-the two other medians.
+A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurnal and of etcd. Each round measures both
+and gives one ratio. All three numbers are medians of the rounds, so the first may differ a little from the quotient of
+the others.
 
 `make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look.
 """
