@@ -31,8 +31,8 @@ def chart(rows):
     parts = []
     for number, (label, load, form, ours, theirs, ratio) in enumerate(rows):
         top = 10 + number * ROW
-        parts.append(f'<text x="{LEFT - 78}" y="{top + 15}" text-anchor="end">{escape(label)}</text>'
-                     f'<text x="{LEFT - 78}" y="{top + 31}" text-anchor="end" class="load">{escape(load)}</text>'
+        parts.append(f'<text x="{LEFT - 90}" y="{top + 15}" text-anchor="end">{escape(label)}</text>'
+                     f'<text x="{LEFT - 90}" y="{top + 31}" text-anchor="end" class="load">{escape(load)}</text>'
                      f'<text x="{LEFT - 12}" y="{top + 24}" text-anchor="end" class="ratio">'
                      f"{ratio:.{1 if ratio >= 1 else 2}f} ×</text>")
         for place, (name, value, colour) in enumerate((("zhurnal", ours, OURS), ("etcd", theirs, THEIRS))):
