@@ -12,7 +12,7 @@
 #include "node/journal/rules/verdict.h"
 
 /* The highest feature level this software knows. */
-enum { JOURNAL_LEVEL_MAX = 9 };
+enum { JOURNAL_LEVEL_MAX = 10 };
 
 /* What the judge sees of the state. */
 struct decide_state {
