@@ -16,6 +16,7 @@
 enum {
     FORMAT = 1,
     FORMAT_WITH_LOSS = 2,
+    FORMAT_IN_DOUBT = 3,
     AT_MAGIC = 0,
     AT_FORMAT = 8,
     AT_GROUP = 12,
@@ -40,11 +41,20 @@ static uint64_t slot_of(uint64_t sequence)
     return (sequence - 1) % STATE_SLOTS;
 }
 
+/* The oldest format that can say it, so that only versions which would misread it refuse it. */
+static uint32_t format_of(const struct state *state)
+{
+    if (state->in_doubt) {
+        return FORMAT_IN_DOUBT;
+    }
+    return state->loss == STATE_WHOLE ? FORMAT : FORMAT_WITH_LOSS;
+}
+
 static void encode_slot(const struct state *state, uint8_t slot[STATE_SLOT_SIZE])
 {
     memset(slot, 0, STATE_SLOT_SIZE);
     memcpy(slot + AT_MAGIC, magic, sizeof magic);
-    put_u32_le(slot + AT_FORMAT, state->loss == STATE_WHOLE ? FORMAT : FORMAT_WITH_LOSS);
+    put_u32_le(slot + AT_FORMAT, format_of(state));
     put_u32_le(slot + AT_GROUP, state->identity.group);
     put_u64_le(slot + AT_SEQUENCE, state->sequence);
     memcpy(slot + AT_CLUSTER, state->identity.cluster, UUID_SIZE);
@@ -67,7 +77,7 @@ static int decode_slot(const uint8_t slot[STATE_SLOT_SIZE], uint64_t number, str
         return STATUS_CORRUPT;
     }
     uint32_t format = get_u32_le(slot + AT_FORMAT);
-    if (format != FORMAT && format != FORMAT_WITH_LOSS) {
+    if (format < FORMAT || format > FORMAT_IN_DOUBT) {
         return STATUS_UNIMPLEMENTED;
     }
     if (sequence == 0 || slot_of(sequence) != number) {
@@ -82,6 +92,7 @@ static int decode_slot(const uint8_t slot[STATE_SLOT_SIZE], uint64_t number, str
     state->term = get_u64_le(slot + AT_TERM);
     state->vote = get_u64_le(slot + AT_VOTE);
     state->loss = get_u32_le(slot + AT_LOSS);
+    state->in_doubt = format == FORMAT_IN_DOUBT;
     return STATUS_OK;
 }
 
@@ -165,6 +176,7 @@ int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term)
     state->term = term;
     state->vote = 0;
     state->loss = STATE_WHOLE; /* The others, who have the rest, do not belong to it any more. */
+    state->in_doubt = false;
     return write_slots(state);
 }
 
@@ -173,6 +185,24 @@ int state_mark(struct state *state, unsigned loss)
     assert(state->sequence > 0);
 
     state->loss = loss;
+    return write_slots(state);
+}
+
+int state_begin_doubt(struct state *state)
+{
+    assert(state->sequence > 0);
+
+    state->in_doubt = true;
+    state->term++;
+    state->vote = 0;
+    return write_slots(state);
+}
+
+int state_end_doubt(struct state *state)
+{
+    assert(state->sequence > 0);
+
+    state->in_doubt = false;
     return write_slots(state);
 }
 

@@ -13,7 +13,7 @@
  *
  *     offset  size  field
  *          0     8  "zhurnal" and a NUL
- *          8     4  format, 1 or 2
+ *          8     4  format: 1, 2, or 3 while the node is in doubt about the end of its log
  *         12     4  group
  *         16     8  sequence, from 1
  *         24    16  cluster
@@ -22,8 +22,8 @@
  *         64     8  node
  *         72     8  term
  *         80     8  vote
- *         88     4  what was lost (enum state_loss); then format is 2, so that no older version
- *                   takes the log for whole
+ *         88     4  what was lost (enum state_loss); then format is not 1, so that no older
+ *                   version takes the log for whole
  *         92        zeros
  *       4092     4  CRC-32C over all before it
  *
@@ -69,6 +69,7 @@ struct state {
     uint64_t term;
     uint64_t vote; /* 0: none. */
     unsigned loss; /* enum state_loss, combined. */
+    bool in_doubt; /* The log may have lost its last frame. state_mark() leaves this as it is. */
     uint64_t sequence;
 };
 
@@ -114,8 +115,14 @@ int state_save(struct state *state, uint64_t term, uint64_t vote);
 /* The same for what was lost. */
 int state_mark(struct state *state, unsigned loss);
 
-/* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free. Fails
- * as state_save() does. */
+/* Notes that the log may have lost its last frame, and enters the next term, in one write. The old
+ * leader may still count an acknowledgement of that frame. A member that has entered the new term
+ * does not help it to commit. Both fail as state_save() does. */
+int state_begin_doubt(struct state *state);
+int state_end_doubt(struct state *state);
+
+/* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free, and
+ * neither a loss nor a doubt is left. Fails as state_save() does. */
 int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term);
 
 #endif
