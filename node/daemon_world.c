@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MS_IN_S = 1000, NS_IN_MS = 1000000 };
+enum { US_IN_S = 1000000, US_IN_MS = 1000, NS_IN_US = 1000, NS_IN_MS = 1000000 };
 
 /* Ends the process, which systemd starts again. */
 static _Noreturn void start_again(const char *why)
@@ -66,13 +66,18 @@ void daemon_log_damaged(void *arg, uint64_t index, int status)
 
 /* ---- time and chance ---- */
 
-static int64_t read_clock(clockid_t id)
+static int64_t read_clock_us(clockid_t id)
 {
     struct timespec now;
     if (clock_gettime(id, &now) != 0) {
         daemon_fatal(NULL, STATUS_INTERNAL, "the machine has no clock");
     }
-    return (int64_t)now.tv_sec * MS_IN_S + now.tv_nsec / NS_IN_MS;
+    return (int64_t)now.tv_sec * US_IN_S + now.tv_nsec / NS_IN_US;
+}
+
+static int64_t read_clock(clockid_t id)
+{
+    return read_clock_us(id) / US_IN_MS;
 }
 
 static struct clock_reading on_clock(void *arg)
@@ -92,6 +97,12 @@ static int64_t on_wall_clock(void *arg)
 {
     (void)arg;
     return read_clock(CLOCK_REALTIME);
+}
+
+static uint64_t on_boot(void *arg)
+{
+    (void)arg;
+    return (uint64_t)read_clock_us(CLOCK_BOOTTIME);
 }
 
 static void on_random(void *arg, void *out, size_t size)
@@ -304,6 +315,7 @@ void daemon_applied(void *arg, const struct apply_piece *piece, int status)
 const struct driver_hooks daemon_hooks = {
     .now_ms = on_now,
     .wall_clock_ms = on_wall_clock,
+    .boot_us = on_boot,
     .save = on_save,
     .mark = on_mark,
     .restart = on_restart,

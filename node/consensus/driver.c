@@ -133,6 +133,7 @@ int driver_step(struct driver *d, struct raft_event *event, const struct driver_
     }
     if (role != (enum driver_role)d->raft.state || term != d->raft.current_term) {
         d->transfer_until_ms = 0;
+        d->found_index = tail_last(&d->tail);
         driver_forget_cold(d);
     }
     if (outermost) {
@@ -217,6 +218,16 @@ void driver_note_commit(struct driver *d)
         driver_write_marker(d) != STATUS_OK) {
         driver_fail(d, STATUS_NO_MEMORY, "out of memory for the commit marker");
     }
+}
+
+void driver_heartbeat(struct driver *d)
+{
+    assert(d->raft.state == RAFT_LEADER);
+
+    struct raft_event event = {.type = RAFT_TIMEOUT};
+    raft_set_heartbeat_timeout(&d->raft, 0);
+    (void)driver_step(d, &event, &(struct driver_input){0});
+    raft_set_heartbeat_timeout(&d->raft, d->options.heartbeat_ms);
 }
 
 void driver_tick(struct driver *d)

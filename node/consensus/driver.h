@@ -74,6 +74,7 @@ struct driver_write {
 struct driver_hooks {
     uint64_t (*now_ms)(void *arg);       /* Monotonic. */
     int64_t (*wall_clock_ms)(void *arg); /* Sent with each message, to compare clocks. */
+    uint64_t (*boot_us)(void *arg);      /* Monotonic, and goes on while the machine sleeps. */
     /* Returns when term and vote are on stable storage. Any failure is fatal. */
     int (*save)(void *arg, uint64_t term, uint64_t vote);
     /* Writes are carried out in order. Each is answered by driver_written(), in the same order. */
@@ -93,12 +94,15 @@ struct driver_hooks {
     void (*moved)(void *arg);
     /* Notes what this node has lost (enum state_loss, combined) on stable storage. */
     int (*mark)(void *arg, unsigned loss);
+    /* Notes on stable storage that the log is no longer in doubt. */
+    int (*end_doubt)(void *arg);
     /* The process must end and be started again, to get back what it has lost, or because it has it
      * back. `why` is borrowed until the hook returns. */
     void (*restart)(void *arg, const char *why);
     /* The process must end, because going on could lose entries or votes. STATUS_CORRUPT and
-     * STATUS_UNIMPLEMENTED: the log cannot be used, and a restart does not help. `why` is borrowed
-     * until the hook returns. */
+     * STATUS_UNIMPLEMENTED: the log cannot be used, and a restart does not help.
+     * STATUS_PRECONDITION: the leader's log contradicts what is committed here, and this node's
+     * data must be kept. `why` is borrowed until the hook returns. */
     void (*fatal)(void *arg, int status, const char *why);
 };
 
@@ -110,6 +114,7 @@ struct driver_world {
     /* From the state file. Unless it is 0, the driver does not start the core. It fetches the log
      * from the other members and then asks for a restart. The log may be empty. */
     unsigned loss;
+    bool in_doubt;        /* From the state file: the log may have lost its end. */
     struct bytes members; /* The payload of a membership record, for a node with losses. */
     const struct driver_hooks *hooks;
     void *arg; /* Passed to each hook. */
@@ -197,6 +202,25 @@ void driver_tell_applied(struct driver *driver, uint64_t index);
 /* Tells one member that it has computed something else than most; 0: it has not. */
 void driver_tell_difference(struct driver *driver, uint64_t node, uint64_t index);
 
+/* ---- how old this node's data may be ---- */
+
+/* The time by hooks.boot_us. Never 0, and greater with each call. */
+uint64_t driver_stamp(struct driver *driver);
+
+/* Stamps are 0 until a leader has confirmed one. They never fall. */
+struct driver_fresh {
+    /* All that any node acknowledged or showed before this stamp is at or below this index, which
+     * is committed. */
+    uint64_t stamp, index;
+    /* The same for the index of driver_tell_applied(). */
+    uint64_t applied;
+};
+struct driver_fresh driver_fresh(struct driver *driver);
+
+/* Asks to have the present time confirmed without waiting for a heartbeat. hooks.moved announces
+ * the answer. The question may be lost. */
+void driver_hurry(struct driver *driver);
+
 /* ---- how things stand ---- */
 enum driver_role { DRIVER_UNAVAILABLE, DRIVER_FOLLOWER, DRIVER_CANDIDATE, DRIVER_LEADER };
 
@@ -212,6 +236,7 @@ struct driver_status {
     uint64_t membership_index; /* The newest committed membership; 0: not known yet. */
     uint64_t install_to;       /* While entries are fetched in bulk: the last one; else 0. */
     unsigned loss;             /* What this node has lost and is getting back. */
+    bool in_doubt;             /* Its log may have lost its end, so it is careful with its vote. */
     bool accepts;              /* driver_submit() takes entries. */
 };
 struct driver_status driver_status(const struct driver *driver);

@@ -28,6 +28,27 @@ enum driver_hearing {
     DRIVER_UNHEARD, /* It has not answered yet. */
 };
 
+/* All that was acknowledged before the stamp is at or below the index. */
+struct driver_confirmed {
+    uint64_t stamp, index;
+};
+
+/* A stamp of a peer, and this node's own stamp when it came. */
+struct driver_arrival {
+    uint64_t stamp, came;
+};
+
+/* What one start of a peer has said in one term. */
+struct driver_peer_stamps {
+    uint64_t start, term;
+    struct driver_arrival newest;
+    uint64_t echoed; /* The newest stamp of this node that it has seen. */
+    /* For a leader. */
+    struct driver_arrival asked; /* It waits for a majority. Stamp 0: none does. */
+    struct driver_confirmed confirmed;
+    bool hurries;
+};
+
 struct driver_peer {
     uint64_t node;
     struct outbox outbox;
@@ -40,6 +61,8 @@ struct driver_peer {
     unsigned loss;          /* What it says that it has lost. */
     uint64_t applied_index; /* How far it says that it has applied the log. */
     uint64_t question;      /* The last that it asked. */
+    uint64_t commit_told;   /* The commit index in the last AppendEntries to it. */
+    struct driver_peer_stamps stamps;
     /* For driver_refill.c. */
     bool answered;
     uint64_t remembers_term; /* The highest term that it remembers of this node. */
@@ -77,9 +100,11 @@ struct driver {
     struct {
         bool active;
         struct raft_snapshot_metadata metadata;
-        uint64_t position; /* Its entries are on disk up to here. */
-        bool asked;        /* hooks.pull is at work. */
-        bool writing;      /* Entries that it brought are on their way to disk. */
+        uint64_t position;  /* Its entries are on disk up to here. */
+        uint64_t committed; /* So much of this node's log was committed when it began. */
+        bool compared;      /* The entry at `position` is known to be the leader's. */
+        bool asked;         /* hooks.pull is at work. */
+        bool writing;       /* Entries that it brought are on their way to disk. */
         uint64_t retry_ms;
     } install;
     /* Damaged records that are fetched from another member. */
@@ -100,6 +125,14 @@ struct driver {
     unsigned loss;                 /* What is to be got back before the core starts. */
     uint64_t refill_members;       /* The index of the membership by which it is got back. */
     uint64_t refill_committed;     /* Of the log that is being copied, so much is committed. */
+    uint64_t found_index;          /* Where the log ended when this node was elected. */
+    struct {
+        uint64_t last_stamp;
+        struct driver_confirmed newest;
+        struct driver_confirmed awaited; /* An older one, whose index is applied sooner. */
+        uint64_t applied;                /* The newest stamp whose index is applied. */
+    } fresh;
+    bool in_doubt;
     bool failed;
 };
 
@@ -111,6 +144,8 @@ struct driver_input {
     raft_term answered;  /* Term of the received AppendEntries or InstallSnapshot; 0: none. */
     raft_term requested; /* Term of the received vote request; 0: none. */
     bool told_to_stand;  /* A TimeoutNow was received. */
+    /* The received AppendEntries ends below the commit index, at this index. */
+    const uint64_t *short_end;
 };
 
 /* driver.c */
@@ -121,6 +156,8 @@ void driver_fail(struct driver *d, int status, const char *why);
  * reads the payload of memberships only; there may be at most one. */
 int driver_make_batch(struct raft_entry *entries, const struct driver_entry *sources, size_t count);
 void driver_pursue_transfer(struct driver *d);
+/* The leader sends its heartbeats now. */
+void driver_heartbeat(struct driver *d);
 /* Whether this node is the only one that votes. */
 bool driver_is_sole_voter(const struct raft_configuration *c, uint64_t node);
 
@@ -131,6 +168,11 @@ void driver_fail_log(struct driver *d, uint64_t index, int status);
 uint64_t driver_term_of(struct driver *d, uint64_t index);
 /* The same for a caller that can try again later. 0: the disk has damaged the entry. */
 uint64_t driver_term_if_read(struct driver *d, uint64_t index);
+/* Ends the process because the leader has another entry at an index that is committed here. */
+void driver_fail_forked(struct driver *d, uint64_t index);
+/* Whether the committed entry at this index has the leader's term. If it has another one, the
+ * process ends. Also false while the entry cannot be read. */
+bool driver_agrees(struct driver *d, uint64_t index, uint64_t term);
 enum raft_entry_type driver_type_of(enum record_kind kind);
 struct driver_write *driver_make_write(size_t count);
 void driver_free_write(struct driver_write *write);
@@ -205,6 +247,21 @@ bool driver_may_stand(const struct driver *d);
 bool driver_may_vote(
     const struct driver *d, uint64_t candidate, const Zhurnal__Peer__V1__RequestVote *request);
 
+/* driver_doubt.c */
+/* Whether a doubt keeps this node from voting and from standing for election. */
+bool driver_abstains(const struct driver *d);
+/* Ends the doubt if no voter is ahead. */
+void driver_pursue_doubt(struct driver *d);
+void driver_end_doubt(struct driver *d);
+
+/* driver_fresh.c */
+/* Puts the stamps into a frame for this peer. */
+void driver_stamp_frame(
+    struct driver *d, const struct driver_peer *peer, Zhurnal__Peer__V1__Frame *frame);
+/* Takes the stamps of a frame, after the core has had its message. */
+void driver_hear_stamps(
+    struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame);
+
 /* driver_refill.c */
 /* Begins to get back what was lost, instead of starting the core. */
 int driver_begin_refill(struct driver *d, const struct driver_world *world,
@@ -219,8 +276,8 @@ void driver_lose(struct driver *d, unsigned loss, const char *why);
 
 /* driver_send.c */
 Zhurnal__Peer__V1__Frame driver_new_frame(const struct driver *d);
-void driver_put_frame(
-    struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame);
+/* Sends a frame whose message says only the sender's term. */
+void driver_put_carrier(struct driver *d, struct driver_peer *peer, Zhurnal__Peer__V1__Frame frame);
 /* Forgets entries that were read from disk to be sent: in another term they may be others. */
 void driver_forget_cold(struct driver *d);
 void driver_send_message(

@@ -152,17 +152,6 @@ void driver_note_connected(struct driver *d, struct driver_peer *peer, bool conn
     }
 }
 
-/* A message that says only the sender's term, for a question or an answer. */
-static void send(struct driver *d, struct driver_peer *peer, Zhurnal__Peer__V1__Frame frame)
-{
-    Zhurnal__Peer__V1__AppendEntriesResult carrier = ZHURNAL__PEER__V1__APPEND_ENTRIES_RESULT__INIT;
-    carrier.term = d->raft.current_term;
-    carrier.stale = true;
-    frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES_RESULT;
-    frame.append_entries_result = &carrier;
-    driver_put_frame(d, peer, &frame);
-}
-
 /* A member that is ahead is asked all the time, to hear how far its log is. If it does not answer
  * for an election time-out, it does not count any more. */
 void driver_pursue_asking(struct driver *d)
@@ -182,7 +171,7 @@ void driver_pursue_asking(struct driver *d)
         if (asks) {
             Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
             frame.question = d->question;
-            send(d, peer, frame);
+            driver_put_carrier(d, peer, frame);
         }
         if (asks || peer->hearing == DRIVER_AHEAD) {
             d->ask_ms = now_ms + d->options.heartbeat_ms;
@@ -215,7 +204,7 @@ static void answer(struct driver *d, struct driver_peer *peer, uint64_t question
         remembered.membership = (Zhurnal__Peer__V1__Membership *)membership;
     }
     frame.answer = &remembered;
-    send(d, peer, frame);
+    driver_put_carrier(d, peer, frame);
 }
 
 /* ---- answers ---- */

@@ -318,6 +318,7 @@ int driver_receive(
         status = receive_checked(d, from, frame);
     }
     if (status == STATUS_OK) {
+        driver_hear_stamps(d, peer, frame);
         driver_pursue_transfer(d);
     }
     if (d->failed) {

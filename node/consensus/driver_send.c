@@ -23,15 +23,25 @@ static uint8_t *pack(const Zhurnal__Peer__V1__Frame *frame, size_t *size)
     return packed;
 }
 
-void driver_put_frame(
-    struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame)
+static void put_frame(struct driver *d, struct driver_peer *peer, Zhurnal__Peer__V1__Frame *frame)
 {
     size_t size;
+    driver_stamp_frame(d, peer, frame);
     uint8_t *packed = pack(frame, &size);
     if (packed != NULL) { /* Out of memory: the message is lost, which Raft allows. */
         outbox_put(&peer->outbox, packed, size);
         d->hooks->ready(d->arg, peer->node);
     }
+}
+
+void driver_put_carrier(struct driver *d, struct driver_peer *peer, Zhurnal__Peer__V1__Frame frame)
+{
+    Zhurnal__Peer__V1__AppendEntriesResult carrier = ZHURNAL__PEER__V1__APPEND_ENTRIES_RESULT__INIT;
+    carrier.term = d->raft.current_term;
+    carrier.stale = true;
+    frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES_RESULT;
+    frame.append_entries_result = &carrier;
+    put_frame(d, peer, &frame);
 }
 
 Zhurnal__Peer__V1__Frame driver_new_frame(const struct driver *d)
@@ -109,7 +119,7 @@ static void send_append_result(struct driver *d, struct driver_peer *peer,
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
     frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES_RESULT;
     frame.append_entries_result = &message;
-    driver_put_frame(d, peer, &frame);
+    put_frame(d, peer, &frame);
 }
 
 static void send_request_vote(struct driver *d, struct driver_peer *peer,
@@ -132,7 +142,7 @@ static void send_request_vote(struct driver *d, struct driver_peer *peer,
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
     frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_REQUEST_VOTE;
     frame.request_vote = &message;
-    driver_put_frame(d, peer, &frame);
+    put_frame(d, peer, &frame);
 }
 
 static void send_vote(struct driver *d, struct driver_peer *peer,
@@ -151,7 +161,7 @@ static void send_vote(struct driver *d, struct driver_peer *peer,
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
     frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_REQUEST_VOTE_RESULT;
     frame.request_vote_result = &message;
-    driver_put_frame(d, peer, &frame);
+    put_frame(d, peer, &frame);
 }
 
 /* The core gives the index of the membership; its payload is read from the log. */
@@ -173,7 +183,7 @@ static void send_install(
         Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
         frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_INSTALL_SNAPSHOT;
         frame.install_snapshot = &message;
-        driver_put_frame(d, peer, &frame);
+        put_frame(d, peer, &frame);
     }
     int status = log_reader_close(&reader);
     if (status == STATUS_CORRUPT) {
@@ -196,7 +206,7 @@ static void send_timeout_now(
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
     frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_TIMEOUT_NOW;
     frame.timeout_now = &message;
-    driver_put_frame(d, peer, &frame);
+    put_frame(d, peer, &frame);
 }
 
 void driver_send_message(
@@ -232,11 +242,6 @@ void driver_tell_digest(struct driver *d, uint64_t index, uint64_t digest)
 {
     d->digest_index = index;
     d->digest = digest;
-}
-
-void driver_tell_applied(struct driver *d, uint64_t index)
-{
-    d->applied_index = index;
 }
 
 void driver_tell_difference(struct driver *d, uint64_t node, uint64_t index)
@@ -288,8 +293,8 @@ static uint64_t acknowledged_by(const struct driver *d, uint64_t node)
 }
 
 /* NULL: out of memory. The message is lost, which Raft allows. */
-static uint8_t *pack_append(struct driver *d, uint64_t node, const struct outbox_range *range,
-    const struct record *records, size_t count, size_t *size)
+static uint8_t *pack_append(struct driver *d, struct driver_peer *peer,
+    const struct outbox_range *range, const struct record *records, size_t count, size_t *size)
 {
     Zhurnal__Peer__V1__Record **messages = peer_records(records, count);
     if (messages == NULL) {
@@ -303,9 +308,11 @@ static uint8_t *pack_append(struct driver *d, uint64_t node, const struct outbox
     append.leader_commit = d->raft.commit_index; /* Newer than when the range was queued. */
     append.records = messages;
     append.n_records = count;
-    append.acknowledged = acknowledged_by(d, node);
+    append.acknowledged = acknowledged_by(d, peer->node);
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
-    frame.differs_at = driver_find_peer(d, node)->differs_at;
+    driver_stamp_frame(d, peer, &frame);
+    frame.differs_at = peer->differs_at;
+    peer->commit_told = append.leader_commit;
     frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES;
     frame.append_entries = &append;
     uint8_t *packed = pack(&frame, size);
@@ -345,7 +352,7 @@ static bool next_range(struct driver *d, struct driver_peer *peer, const struct 
         bytes += records[i].payload.size;
     }
     size_t size;
-    uint8_t *packed = pack_append(d, peer->node, range, records, n, &size);
+    uint8_t *packed = pack_append(d, peer, range, records, n, &size);
     if (packed != NULL) {
         emit(arg, bytes_of(packed, size));
     }

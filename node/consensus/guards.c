@@ -170,6 +170,9 @@ int guards_check(const struct raft *raft, uint64_t from, const Zhurnal__Peer__V1
     if (!promise_can_be(raft, frame)) {
         return malformed(err, from, "an impossible promise");
     }
+    if (!index_can_be(frame->confirmed_index)) {
+        return malformed(err, from, "the confirmation of an impossible index");
+    }
     if (frame->answer != NULL && !answer_can_be(raft, frame->answer)) {
         return malformed(err, from, "an impossible memory of this node");
     }

@@ -41,6 +41,11 @@ static int64_t hook_wall_clock_ms(void *arg)
     return wall_clock_start_ms + (int64_t)node->sim->now_ms;
 }
 
+static uint64_t hook_boot_us(void *arg)
+{
+    return hook_now_ms(arg) * 1000;
+}
+
 static int hook_save(void *arg, uint64_t term, uint64_t vote)
 {
     struct sim_node *node = arg;
@@ -137,6 +142,7 @@ static void hook_restart(void *arg, const char *why)
 static const struct driver_hooks hooks = {
     .now_ms = hook_now_ms,
     .wall_clock_ms = hook_wall_clock_ms,
+    .boot_us = hook_boot_us,
     .save = hook_save,
     .write = hook_write,
     .ready = hook_ready,

@@ -20,6 +20,11 @@ static uint64_t on_now(void *arg)
     return ((struct solo *)arg)->now_ms;
 }
 
+static uint64_t on_boot(void *arg)
+{
+    return on_now(arg) * 1000;
+}
+
 static int64_t on_wall_clock(void *arg)
 {
     return ((struct solo *)arg)->clock.wall_ms;
@@ -116,6 +121,7 @@ static void on_settle(void *arg, bool committed)
 static const struct driver_hooks hooks = {
     .now_ms = on_now,
     .wall_clock_ms = on_wall_clock,
+    .boot_us = on_boot,
     .save = on_save,
     .write = on_write,
     .ready = on_ready,
