@@ -37,6 +37,7 @@ struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
     call->stream = stream;
     call->timeout_ms = UINT64_MAX;
     call->deadline_ms = UINT64_MAX;
+    call->max_age_ms = RPC_AGE_UNKNOWN;
     const char *peer = http2_connection_peer(connection);
     memcpy(call->peer, peer, strnlen(peer, sizeof call->peer - 1));
     server->call_count++;
@@ -212,7 +213,8 @@ void rpc_call_finish(
     char number[4] = "0";
     char text[SENTENCE_SIZE];
     char base64[BASE64_SIZE(DETAILS_MAX)];
-    nghttp2_nv trailers[3];
+    char age[METADATA_AGE_SIZE];
+    nghttp2_nv trailers[HTTP2_TRAILERS_MAX];
     size_t count = 0;
     size_t size = code == GRPC_OK ? 1 : (size_t)snprintf(number, sizeof number, "%d", (int)code);
     trailers[count++] = NV("grpc-status", number, size);
@@ -223,6 +225,10 @@ void rpc_call_finish(
     if (details.size > 0 && details.size <= DETAILS_MAX) {
         size = base64_encode(details, base64);
         trailers[count++] = NV("grpc-status-details-bin", base64, size);
+    }
+    if (call->age_ms != NULL) {
+        size = metadata_age_encode(call->age_ms(call), age);
+        trailers[count++] = NV(METADATA_AGE, age, size);
     }
     if (send_end(call, trailers, count) == STATUS_OK) {
         end(call, code);
@@ -359,6 +365,18 @@ void call_expire(struct rpc_call *call)
 uint64_t rpc_call_deadline_ms(const struct rpc_call *call)
 {
     return call->deadline_ms;
+}
+
+/* ---- the age of the answer ---- */
+
+uint64_t rpc_call_max_age_ms(const struct rpc_call *call)
+{
+    return call->max_age_ms;
+}
+
+void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct rpc_call *call))
+{
+    call->age_ms = age_ms;
 }
 
 /* ---- who and what ---- */

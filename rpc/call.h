@@ -29,6 +29,9 @@ struct rpc_call;
 
 enum rpc_kind { RPC_UNARY, RPC_SERVER_STREAM, RPC_CLIENT_STREAM, RPC_BIDI_STREAM };
 
+/* The age of data that may be older than any number says. As a limit: there is none. */
+#define RPC_AGE_UNKNOWN UINT64_MAX
+
 struct rpc_method {
     const char *path; /* "/zhurnal.v1.JournalService/Append" */
     enum rpc_kind kind;
@@ -100,6 +103,12 @@ const char *rpc_call_peer(const struct rpc_call *call);
 
 /* The time in uv_now() of the loop when the deadline passes; UINT64_MAX if there is none. */
 uint64_t rpc_call_deadline_ms(const struct rpc_call *call);
+
+/* The header zhurnal-max-age-ms; RPC_AGE_UNKNOWN if there is none. */
+uint64_t rpc_call_max_age_ms(const struct rpc_call *call);
+/* The call gets the trailer zhurnal-age-ms, whoever finishes it. age_ms is called at that moment,
+ * before on_done, and may return RPC_AGE_UNKNOWN. */
+void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct rpc_call *call));
 
 /* Sends the response headers before there is a message, so that the client knows that the call has
  * been accepted. Does nothing if they were sent or the call has ended. */

@@ -65,6 +65,7 @@ struct rpc_call {
     const struct rpc_method *method;
     void *context;
     void *user;
+    uint64_t (*age_ms)(const struct rpc_call *call); /* NULL: the answer states no age. */
     enum call_state state;
     atomic_bool is_open; /* state == CALL_OPEN, for other threads. */
     enum grpc_code code;
@@ -77,8 +78,9 @@ struct rpc_call {
     bool half_closed; /* on_half_close was called. */
     bool delivering;  /* on_message is running. */
     /* From the request's headers. */
-    bool is_post, is_grpc, bad_timeout;
+    bool is_post, is_grpc, bad_timeout, bad_max_age;
     uint64_t timeout_ms; /* UINT64_MAX if there is none. */
+    uint64_t max_age_ms; /* RPC_AGE_UNKNOWN if there is none. */
     struct framing framing;
     size_t unconsumed; /* Bytes received for which the stream's window has not been reopened. */
     struct arena arena;

@@ -45,6 +45,9 @@ void call_on_header(void *user, struct bytes name, struct bytes value)
         call->is_grpc = is_grpc_type(value);
     } else if (is(name, "grpc-timeout")) {
         call->bad_timeout = !metadata_timeout_decode(value, &call->timeout_ms);
+    } else if (is(name, METADATA_MAX_AGE)) {
+        bool is_second = call->max_age_ms != RPC_AGE_UNKNOWN;
+        call->bad_max_age |= is_second || !metadata_age_decode(value, &call->max_age_ms);
     }
 }
 
@@ -135,6 +138,9 @@ void call_on_headers_end(void *user, bool complete)
     if (call->bad_timeout) {
         refuse(call, GRPC_INVALID_ARGUMENT,
             "grpc-timeout is not a number of at most eight digits and a unit");
+    } else if (call->bad_max_age) {
+        refuse(call, GRPC_INVALID_ARGUMENT,
+            METADATA_MAX_AGE " is not a number of milliseconds: send it once, with 1 to 15 digits");
     } else if (!set_deadline(call)) {
         refuse(call, GRPC_RESOURCE_EXHAUSTED, "out of memory");
     } else if (call->method->on_start != NULL) {

@@ -89,6 +89,9 @@ struct rpc_result {
     bool answered;
     /* No handler has seen the request, so it is safe to send it again. */
     bool not_sent;
+    /* The trailer zhurnal-age-ms. Without it, or if it is no number, age_ms is RPC_AGE_UNKNOWN. */
+    bool has_age;
+    uint64_t age_ms;
 };
 
 struct rpc_stream_options {
@@ -99,6 +102,9 @@ struct rpc_stream_options {
      * UNAVAILABLE at once if an attempt to connect fails, or if the channel is in the pause after a
      * failure. */
     bool wait_for_ready;
+    /* The header zhurnal-max-age-ms, of at most 15 digits. */
+    bool has_max_age;
+    uint64_t max_age_ms;
     /* Optional. The server has accepted the call: it has sent response headers without a status. */
     void (*on_taken_up)(struct rpc_stream *stream);
     /* Optional. One message, encoded as received and decoded (NULL if response is NULL). Both are

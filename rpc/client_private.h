@@ -64,7 +64,8 @@ struct rpc_stream {
     size_t unconsumed;
     uint64_t heard_ms;
     /* From the response. */
-    bool is_grpc, has_status, answered;
+    bool is_grpc, has_status, answered, has_age;
+    uint64_t age_ms;
     int http_status;
     enum grpc_code code;
     bool not_sent;

@@ -29,17 +29,29 @@ static uint64_t timeout_unit(uint8_t unit)
     }
 }
 
-bool metadata_timeout_decode(struct bytes text, uint64_t *ms)
+/* False unless text has 1 to `most` decimal digits and nothing else. */
+static bool read_digits(struct bytes text, size_t most, uint64_t *number)
 {
-    if (text.size < 2 || text.size > TIMEOUT_DIGITS_MAX + 1) {
+    if (text.size == 0 || text.size > most) {
         return false;
     }
     uint64_t value = 0;
-    for (size_t i = 0; i + 1 < text.size; i++) {
+    for (size_t i = 0; i < text.size; i++) {
         if (text.data[i] < '0' || text.data[i] > '9') {
             return false;
         }
         value = value * 10 + (uint64_t)(text.data[i] - '0');
+    }
+    *number = value;
+    return true;
+}
+
+bool metadata_timeout_decode(struct bytes text, uint64_t *ms)
+{
+    uint64_t value;
+    if (text.size == 0 ||
+        !read_digits(bytes_of(text.data, text.size - 1), TIMEOUT_DIGITS_MAX, &value)) {
+        return false;
     }
     uint64_t unit = timeout_unit(text.data[text.size - 1]);
     if (unit == 0) {
@@ -58,6 +70,17 @@ size_t metadata_timeout_encode(uint64_t ms, char out[METADATA_TIMEOUT_SIZE])
     int size = snprintf(out, METADATA_TIMEOUT_SIZE, "%" PRIu64 "m", ms);
     assert(size >= 2 && size <= TIMEOUT_DIGITS_MAX + 1);
     return (size_t)size;
+}
+
+bool metadata_age_decode(struct bytes text, uint64_t *ms)
+{
+    return read_digits(text, METADATA_AGE_DIGITS, ms);
+}
+
+size_t metadata_age_encode(uint64_t ms, char out[METADATA_AGE_SIZE])
+{
+    int size = snprintf(out, METADATA_AGE_SIZE, "%" PRIu64, ms);
+    return (size_t)(size < METADATA_AGE_SIZE ? size : snprintf(out, METADATA_AGE_SIZE, "unknown"));
 }
 
 size_t metadata_percent_encode(const char *text, char *out, size_t capacity)
@@ -117,17 +140,9 @@ void metadata_percent_decode(struct bytes text, char *out, size_t capacity)
 
 enum grpc_code metadata_code_decode(struct bytes text)
 {
-    unsigned value = 0;
-    if (text.size == 0 || text.size > 2) {
-        return GRPC_UNKNOWN;
-    }
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9') {
-            return GRPC_UNKNOWN;
-        }
-        value = value * 10 + (unsigned)(text.data[i] - '0');
-    }
-    return value <= GRPC_UNAUTHENTICATED ? (enum grpc_code)value : GRPC_UNKNOWN;
+    uint64_t value;
+    return read_digits(text, 2, &value) && value <= GRPC_UNAUTHENTICATED ? (enum grpc_code)value
+                                                                         : GRPC_UNKNOWN;
 }
 
 enum grpc_code metadata_code_of_http(int http_status)

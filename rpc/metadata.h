@@ -9,13 +9,24 @@
 enum {
     METADATA_TIMEOUT_SIZE = 12,                    /* Including the NUL. */
     METADATA_TIMEOUT_MAX_MS = 1000 * 60 * 60 * 24, /* One day. */
+    METADATA_AGE_DIGITS = 15,
+    METADATA_AGE_SIZE = METADATA_AGE_DIGITS + 1,
 };
+
+#define METADATA_MAX_AGE "zhurnal-max-age-ms" /* A header of a request. */
+#define METADATA_AGE     "zhurnal-age-ms"     /* A trailer. */
 
 /* Reads grpc-timeout, for example "100m". Rounds up to milliseconds and limits the result to
  * METADATA_TIMEOUT_MAX_MS. Returns false if text is invalid. */
 bool metadata_timeout_decode(struct bytes text, uint64_t *ms);
 /* ms is between 1 and METADATA_TIMEOUT_MAX_MS. Returns the length. */
 size_t metadata_timeout_encode(uint64_t ms, char out[METADATA_TIMEOUT_SIZE]);
+
+/* Reads the value of METADATA_MAX_AGE or METADATA_AGE: 1 to METADATA_AGE_DIGITS decimal digits.
+ * Returns false if text is anything else. */
+bool metadata_age_decode(struct bytes text, uint64_t *ms);
+/* An age with more digits, such as UINT64_MAX, becomes "unknown". Returns the length. */
+size_t metadata_age_encode(uint64_t ms, char out[METADATA_AGE_SIZE]);
 
 /* Encodes grpc-message: everything except printable ASCII becomes %XX. Stops when out is full,
  * never inside an escape. Returns the length, without a NUL. */

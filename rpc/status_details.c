@@ -3,6 +3,9 @@
 #include "proto/status.h"
 #include "proto/wire.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -16,8 +19,19 @@ enum {
     BAD_REQUEST_VIOLATIONS = 1,
     VIOLATION_FIELD = 1,
     VIOLATION_DESCRIPTION = 2,
+    INFO_REASON = 1,
+    INFO_DOMAIN = 2,
+    INFO_METADATA = 3,
+    PAIR_KEY = 1,
+    PAIR_VALUE = 2,
     VARINT_MAX = 10,
+    NUMBER_SIZE = 21,
 };
+
+static struct bytes text_of(const char *text)
+{
+    return bytes_of(text, strlen(text));
+}
 
 static size_t varint(uint64_t value, uint8_t out[VARINT_MAX])
 {
@@ -58,7 +72,7 @@ static size_t bytes_field_size(size_t size)
 
 int status_details_add(struct buffer *out, const char *type_url, struct bytes value)
 {
-    struct bytes url = bytes_of(type_url, strlen(type_url));
+    struct bytes url = text_of(type_url);
     int status = put_header(out, STATUS_DETAILS, WIRE_BYTES);
     if (status == STATUS_OK) {
         status = put_varint(out, bytes_field_size(url.size) + bytes_field_size(value.size));
@@ -73,9 +87,9 @@ int status_details_add_text(struct buffer *out, const char *locale, const char *
 {
     struct buffer message;
     buffer_init(&message);
-    int status = put_bytes(&message, TEXT_LOCALE, bytes_of(locale, strlen(locale)));
+    int status = put_bytes(&message, TEXT_LOCALE, text_of(locale));
     if (status == STATUS_OK) {
-        status = put_bytes(&message, TEXT_MESSAGE, bytes_of(text, strlen(text)));
+        status = put_bytes(&message, TEXT_MESSAGE, text_of(text));
     }
     if (status == STATUS_OK) {
         status = status_details_add(out, STATUS_DETAILS_TEXT, buffer_bytes(&message));
@@ -90,9 +104,9 @@ int status_details_add_violation(struct buffer *out, const char *field, const ch
     struct buffer request;
     buffer_init(&violation);
     buffer_init(&request);
-    int status = put_bytes(&violation, VIOLATION_FIELD, bytes_of(field, strlen(field)));
+    int status = put_bytes(&violation, VIOLATION_FIELD, text_of(field));
     if (status == STATUS_OK) {
-        status = put_bytes(&violation, VIOLATION_DESCRIPTION, bytes_of(sentence, strlen(sentence)));
+        status = put_bytes(&violation, VIOLATION_DESCRIPTION, text_of(sentence));
     }
     if (status == STATUS_OK) {
         status = put_bytes(&request, BAD_REQUEST_VIOLATIONS, buffer_bytes(&violation));
@@ -105,6 +119,40 @@ int status_details_add_violation(struct buffer *out, const char *field, const ch
     return status;
 }
 
+static int put_number(struct buffer *out, const struct status_number *number)
+{
+    char digits[NUMBER_SIZE];
+    (void)snprintf(digits, sizeof digits, "%" PRIu64, number->value);
+    int status = put_header(out, INFO_METADATA, WIRE_BYTES);
+    if (status == STATUS_OK) {
+        status = put_varint(
+            out, bytes_field_size(strlen(number->name)) + bytes_field_size(strlen(digits)));
+    }
+    if (status == STATUS_OK) {
+        status = put_bytes(out, PAIR_KEY, text_of(number->name));
+    }
+    return status == STATUS_OK ? put_bytes(out, PAIR_VALUE, text_of(digits)) : status;
+}
+
+int status_details_add_reason(
+    struct buffer *out, const char *reason, const struct status_number *numbers, size_t count)
+{
+    struct buffer info;
+    buffer_init(&info);
+    int status = put_bytes(&info, INFO_REASON, text_of(reason));
+    if (status == STATUS_OK) {
+        status = put_bytes(&info, INFO_DOMAIN, text_of("zhurnal"));
+    }
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        status = put_number(&info, &numbers[i]);
+    }
+    if (status == STATUS_OK) {
+        status = status_details_add(out, STATUS_DETAILS_INFO, buffer_bytes(&info));
+    }
+    buffer_deinit(&info);
+    return status;
+}
+
 int status_details_begin(struct buffer *out, enum grpc_code code, const char *sentence)
 {
     int status = put_header(out, STATUS_CODE, WIRE_VARINT);
@@ -112,7 +160,7 @@ int status_details_begin(struct buffer *out, enum grpc_code code, const char *se
         status = put_varint(out, (uint64_t)code);
     }
     return status == STATUS_OK && sentence != NULL
-        ? put_bytes(out, STATUS_MESSAGE, bytes_of(sentence, strlen(sentence)))
+        ? put_bytes(out, STATUS_MESSAGE, text_of(sentence))
         : status;
 }
 
@@ -126,7 +174,7 @@ static bool any_is(struct bytes any, struct bytes type_url, bool *malformed)
 
 int status_details_find(struct bytes details, const char *type_url, struct bytes *value)
 {
-    struct bytes url = bytes_of(type_url, strlen(type_url));
+    struct bytes url = text_of(type_url);
     struct wire_reader reader = wire_reader_of(details);
     struct wire_field field;
     bool malformed = false;
@@ -147,8 +195,8 @@ int status_details_find(struct bytes details, const char *type_url, struct bytes
 
 int status_details_find_text(struct bytes details, const char *locale, struct bytes *text)
 {
-    struct bytes url = bytes_of(STATUS_DETAILS_TEXT, strlen(STATUS_DETAILS_TEXT));
-    struct bytes wanted = bytes_of(locale, strlen(locale));
+    struct bytes url = text_of(STATUS_DETAILS_TEXT);
+    struct bytes wanted = text_of(locale);
     struct wire_reader reader = wire_reader_of(details);
     struct wire_field field;
     bool malformed = false;
@@ -163,4 +211,38 @@ int status_details_find_text(struct bytes details, const char *locale, struct by
         }
     }
     return malformed || reader.malformed ? STATUS_MALFORMED : STATUS_NOT_FOUND;
+}
+
+/* Sets the number if pair, an element of the metadata, has its name. */
+static void take_number(struct bytes pair, struct status_number *number)
+{
+    struct bytes key;
+    struct bytes value;
+    char digits[NUMBER_SIZE] = "";
+    if (wire_slice(pair, PAIR_KEY, &key) == STATUS_OK && bytes_equal(key, text_of(number->name)) &&
+        wire_slice(pair, PAIR_VALUE, &value) == STATUS_OK && value.size < sizeof digits) {
+        memcpy(digits, value.data, value.size);
+        number->value = strtoull(digits, NULL, 10);
+    }
+}
+
+bool status_details_find_reason(
+    struct bytes details, const char *reason, struct status_number *numbers, size_t count)
+{
+    struct bytes info;
+    struct bytes found;
+    struct wire_field field;
+    if (status_details_find(details, STATUS_DETAILS_INFO, &info) != STATUS_OK ||
+        wire_slice(info, INFO_REASON, &found) != STATUS_OK ||
+        !bytes_equal(found, text_of(reason))) {
+        return false;
+    }
+    struct wire_reader reader = wire_reader_of(info);
+    while (wire_next(&reader, &field)) {
+        bool is_pair = field.number == INFO_METADATA && field.type == WIRE_BYTES;
+        for (size_t i = 0; is_pair && i < count; i++) {
+            take_number(field.bytes, &numbers[i]);
+        }
+    }
+    return true;
 }

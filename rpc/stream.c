@@ -28,7 +28,9 @@ void stream_open(struct rpc_stream *stream)
 {
     struct rpc_channel *channel = stream->channel;
     char timeout[METADATA_TIMEOUT_SIZE];
-    nghttp2_nv headers[] = {
+    char age[METADATA_AGE_SIZE];
+    enum { ALWAYS = 7, OPTIONAL = 2 };
+    nghttp2_nv headers[ALWAYS + OPTIONAL] = {
         NV(":method", "POST"),
         NV(":scheme", channel->options.tls != NULL ? "https" : "http"),
         NV(":path", stream->path),
@@ -36,13 +38,15 @@ void stream_open(struct rpc_stream *stream)
         NV("te", "trailers"),
         NV("content-type", "application/grpc"),
         NV("user-agent", "zhurnal"),
-        NV("grpc-timeout", ""),
     };
-    size_t count = sizeof headers / sizeof headers[0] - 1;
+    size_t count = ALWAYS;
     if (stream->options.timeout_ms > 0) {
-        headers[count].value = (uint8_t *)timeout;
-        headers[count].valuelen = metadata_timeout_encode(left_ms(stream), timeout);
-        count++;
+        (void)metadata_timeout_encode(left_ms(stream), timeout);
+        headers[count++] = NV("grpc-timeout", timeout);
+    }
+    if (stream->options.has_max_age) {
+        (void)metadata_age_encode(stream->options.max_age_ms, age);
+        headers[count++] = NV(METADATA_MAX_AGE, age);
     }
     if (stream->waits) {
         stream->waits = false;
@@ -93,6 +97,7 @@ struct rpc_stream *rpc_stream_start(
     stream->channel = channel;
     stream->options = *options;
     stream->code = GRPC_UNKNOWN;
+    stream->age_ms = RPC_AGE_UNKNOWN;
     stream->heard_ms = uv_now(channel->loop);
     framing_init(&stream->framing, channel->options.reply_max);
     stream->path = strdup(options->path);
@@ -236,6 +241,11 @@ static void on_header(void *user, struct bytes name, struct bytes value)
         metadata_percent_decode(value, stream->sentence, sizeof stream->sentence);
     } else if (is(name, "grpc-status-details-bin")) {
         keep_details(stream, value);
+    } else if (is(name, METADATA_AGE)) {
+        stream->has_age = true;
+        if (!metadata_age_decode(value, &stream->age_ms)) {
+            stream->age_ms = RPC_AGE_UNKNOWN;
+        }
     }
 }
 
@@ -411,7 +421,9 @@ void stream_tell(struct rpc_stream *stream)
         .sentence = stream->sentence,
         .details = bytes_of(stream->details, stream->details_size),
         .answered = stream->answered,
-        .not_sent = stream->not_sent};
+        .not_sent = stream->not_sent,
+        .has_age = stream->has_age,
+        .age_ms = stream->age_ms};
     stream->options.on_status(stream, &result);
     free_stream(stream);
 }

@@ -89,7 +89,14 @@ static void read_metadata(struct bytes value)
     expect(decoded != NULL);
     metadata_percent_decode(value, text, sizeof text);
     expect(!metadata_timeout_decode(value, &ms) || ms <= METADATA_TIMEOUT_MAX_MS);
+    if (metadata_age_decode(value, &ms)) {
+        uint64_t again;
+        size = metadata_age_encode(ms, text);
+        expect(metadata_age_decode(bytes_of(text, size), &again) && again == ms);
+    }
     expect(metadata_code_decode(value) <= GRPC_UNAUTHENTICATED);
+    struct status_number index = {.name = STATUS_TOO_OLD_INDEX};
+    (void)status_details_find_reason(value, STATUS_REASON_TOO_OLD, &index, 1);
     expect(!base64_decode(value, decoded, &size) || size <= value.size);
     free(decoded);
 }

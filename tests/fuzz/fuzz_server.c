@@ -198,6 +198,7 @@ static void put_headers(struct out *out, uint32_t stream, const char *path, bool
     size += put_header(block + size, ":path", path);
     size += put_header(block + size, "content-type", "application/grpc");
     size += timed ? put_header(block + size, "grpc-timeout", "3m") : 0;
+    size += timed ? put_header(block + size, "zhurnal-max-age-ms", "0") : 0;
     put_frame(out, (struct frame){HEADERS, END_HEADERS, stream}, block, size);
 }
 

@@ -1,11 +1,13 @@
 /* gRPC's own headers: deadlines, sentences, details, codes. */
 #include "rpc/metadata.h"
+#include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
 #include <nghttp2/nghttp2.h>
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct bytes text_of(const char *text)
@@ -69,6 +71,46 @@ static void a_time_that_is_written_is_read_as_it_was(void **state)
         size_t size = metadata_timeout_encode(ms, text);
         assert_true(metadata_timeout_decode(bytes_of(text, size), &read));
         assert_int_equal(read, ms);
+    }
+}
+
+/* ---- zhurnal-max-age-ms and zhurnal-age-ms ---- */
+
+static void an_age_is_read_as_it_was_written_or_is_unknown(void **state)
+{
+    struct random_stream random = {1};
+    (void)state;
+    for (unsigned i = 0; i < 100000; i++) {
+        char text[METADATA_AGE_SIZE];
+        uint64_t ms = i == 0 ? UINT64_MAX : random_next(&random) >> random_below(&random, 64);
+        uint64_t read = 0;
+        size_t size = metadata_age_encode(ms, text);
+        assert_int_equal(size, strlen(text));
+        if (ms < UINT64_C(1000000000000000)) {
+            assert_true(metadata_age_decode(bytes_of(text, size), &read));
+            assert_int_equal(read, ms);
+        } else {
+            assert_string_equal(text, "unknown");
+        }
+    }
+}
+
+static void only_digits_are_an_age(void **state)
+{
+    static const char letters[] =
+        "01234567890123456789012345678901234567890123456789 +-.,xem/:\xff";
+    struct random_stream random = {2};
+    (void)state;
+    for (unsigned i = 0; i < 100000; i++) {
+        char text[24] = "";
+        size_t size = random_below(&random, sizeof text);
+        for (size_t k = 0; k < size; k++) {
+            text[k] = letters[random_below(&random, sizeof letters - 1)];
+        }
+        bool is_age = size >= 1 && size <= 15 && strspn(text, "0123456789") == size;
+        uint64_t ms = UINT64_MAX;
+        assert_int_equal(metadata_age_decode(text_of(text), &ms), is_age);
+        assert_int_equal(ms, is_age ? strtoull(text, NULL, 10) : UINT64_MAX);
     }
 }
 
@@ -162,6 +204,8 @@ int main(void)
         cmocka_unit_test(each_unit_of_time_is_read),
         cmocka_unit_test(what_is_no_time_is_none),
         cmocka_unit_test(a_time_that_is_written_is_read_as_it_was),
+        cmocka_unit_test(an_age_is_read_as_it_was_written_or_is_unknown),
+        cmocka_unit_test(only_digits_are_an_age),
         cmocka_unit_test(a_sentence_goes_as_printable_text),
         cmocka_unit_test(a_full_sentence_ends_before_an_escape),
         cmocka_unit_test(what_is_no_escape_stays_as_it_is),

@@ -49,12 +49,30 @@ static void damaged_details_are_no_text(void **state)
     }
 }
 
+static void a_reason_is_found_with_its_numbers(void **state)
+{
+    const struct status_number said[] = {{"index", UINT64_MAX}, {"other", 1}, {"zero", 0}};
+    struct status_number found[] = {{"zero", 7}, {"missing", 7}, {"index", 7}};
+    (void)state;
+    assert_false(status_details_find_reason(buffer_bytes(&details), "WHY", found, 3));
+    assert_int_equal(status_details_add_reason(&details, "WHY", said, 3), STATUS_OK);
+    assert_false(status_details_find_reason(buffer_bytes(&details), "WHY_NOT", found, 3));
+    for (size_t size = 0; size < details.size; size++) {
+        assert_false(status_details_find_reason(bytes_of(details.bytes, size), "WHY", found, 3));
+    }
+    assert_true(status_details_find_reason(buffer_bytes(&details), "WHY", found, 3));
+    assert_int_equal(found[0].value, 0);
+    assert_int_equal(found[1].value, 7);
+    assert_int_equal(found[2].value, UINT64_MAX);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(a_sentence_is_found_by_its_language),
         TEST(damaged_details_are_no_text),
+        TEST(a_reason_is_found_with_its_numbers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

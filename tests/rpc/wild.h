@@ -196,7 +196,8 @@ struct request {
     const char *method;  /* NULL: POST. */
     const char *type;    /* NULL: application/grpc. */
     const char *timeout; /* NULL: none. */
-    bool end;            /* There is no body. */
+    const char *max_ages[2];
+    bool end; /* There is no body. */
 };
 
 static inline bool say_request(struct wild *w, uint32_t stream, const struct request *r)
@@ -209,6 +210,9 @@ static inline bool say_request(struct wild *w, uint32_t stream, const struct req
     put_header(&frame, "content-type", r->type != NULL ? r->type : "application/grpc");
     if (r->timeout != NULL) {
         put_header(&frame, "grpc-timeout", r->timeout);
+    }
+    for (size_t i = 0; i < 2 && r->max_ages[i] != NULL; i++) {
+        put_header(&frame, "zhurnal-max-age-ms", r->max_ages[i]);
     }
     return say_frame(w, &frame, (uint8_t)(END_HEADERS | (r->end ? END_STREAM : 0)));
 }
