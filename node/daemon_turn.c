@@ -1,6 +1,7 @@
 /* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
  * in. Then peers, health and the node's log follow its new state. */
 #include "node/daemon_private.h"
+#include "node/service/read.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -130,11 +131,12 @@ void daemon_note_flush(struct daemon *d, uint64_t took_ms)
 
 /* ---- the turn ---- */
 
-static void arm_timer(struct daemon *d)
+static void arm_timer(struct daemon *d, bool reads_wait)
 {
     uint64_t now = uv_hrtime() / NS_IN_MS;
     uint64_t deadline = group_deadline(d->group);
     uint64_t wait = d->woken || deadline <= now ? 0 : deadline - now;
+    wait = reads_wait && wait > READ_TURN_MS ? READ_TURN_MS : wait;
     uv_update_time(&d->loop);
     (void)uv_timer_start(&d->timer, daemon_on_timer, wait, 0);
 }
@@ -201,6 +203,7 @@ void daemon_on_turn(uv_prepare_t *prepare)
         d->woken = false;
         group_turn(d->group);
     }
+    bool reads_wait = read_turn(&d->service);
     if (d->peers != NULL) {
         peers_turn(d->peers);
     }
@@ -214,7 +217,7 @@ void daemon_on_turn(uv_prepare_t *prepare)
     }
     look_at_disk(d);
     d->woken = d->woken || more;
-    arm_timer(d);
+    arm_timer(d, reads_wait);
 }
 
 void daemon_on_timer(uv_timer_t *timer)

@@ -129,11 +129,21 @@ static int check(
               "backup key, and set recipient under [backup] in the configuration of the nodes");
 }
 
+static void start(struct read *read)
+{
+    read->has_end = true; /* The first block chooses it. */
+    read_use(read);
+    rpc_call_take_up(read->call);       /* The node may be rebuilding its views. */
+    if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
+        read_at(read, group_status(read->service->group).driver.commit_index);
+    }
+    read_release(read);
+}
+
 static void on_save(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     const struct service *service = rpc_call_context(call);
     const Zhurnal__V1__SaveBackupRequest *request = (const void *)message;
-    const struct group_status status = group_status(service->group);
     struct error err;
     (void)encoded;
     if (check(service, rpc_call_identity(call), request->clear, &err) != STATUS_OK) {
@@ -141,9 +151,8 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
         return;
     }
     struct backup_read *backup = read_begin(call, message, &hooks, sizeof *backup);
-    rpc_call_take_up(call);       /* The node may be rebuilding its views. */
-    if (rpc_call_is_open(call)) { /* Otherwise there was no memory, and backup is freed. */
-        read_at(&backup->read, status.driver.commit_index);
+    if (backup != NULL) {
+        read_start(&backup->read, start);
     }
 }
 

@@ -57,6 +57,7 @@ void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const str
             rpc_call_method(call)->path, identity != NULL ? identity->name : "",
             number_of(request, "school"));
     }
+    rpc_call_state_age(call, read_call_age_ms);
     rpc_call_fail(call, err);
 }
 
@@ -111,6 +112,9 @@ static void run(struct read *read)
 {
     /* Rights depend on the day, so a wrong clock of this node must not decide. */
     read->now_ms = group_status(read->service->group).clock_ms;
+    if (!read->has_end) {
+        read_note_age(read); /* Before the views are opened, so they are at least as new. */
+    }
     read->running = true;
     read_use(read);
     pool_give(read->service->pool, &read->job);
@@ -123,9 +127,9 @@ static void on_reached(struct group_watch *watch, bool stopped)
         const struct error err = {
             .status = STATUS_UNAVAILABLE, .text = "this node is stopping: use another node"};
         rpc_call_fail(read->call, &err);
-        return;
+    } else if (read->start == NULL) { /* Otherwise read_turn() goes on. */
+        run(read);
     }
-    run(read);
 }
 
 void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
@@ -152,6 +156,8 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     arena_init(&read->arena, READ_ARENA_LIMIT);
     rpc_call_ref(call);
     rpc_call_set_user(call, read);
+    read_note_age(read);
+    rpc_call_state_age(call, read_call_age_ms);
     return read;
 }
 
@@ -191,7 +197,7 @@ int read_check_room(
 
 bool read_is_busy(const struct read *read)
 {
-    return read->running || read->watch.next != NULL;
+    return read->running || read->watch.next != NULL || read->start != NULL;
 }
 
 void read_at(struct read *read, uint64_t index)
@@ -228,7 +234,7 @@ void read_on_done(struct rpc_call *call)
 {
     struct read *read = rpc_call_user(call);
     if (read != NULL) {
-        group_unwatch(&read->watch);
+        read_end_wait(read);
         read_release(read);
     }
 }
@@ -264,17 +270,22 @@ static void unary_done(struct read *read)
 
 static const struct read_hooks unary_hooks = {.run = run_unary, .done = unary_done};
 
+void read_at_min_index(struct read *read)
+{
+    read_at(read, number_of(read->request, "min_index"));
+}
+
 void read_answer(struct rpc_call *call, const ProtobufCMessage *message)
 {
     struct error err;
     if (read_check_views(rpc_call_context(call), &err) != STATUS_OK) {
-        rpc_call_fail(call, &err);
+        read_fail(call, message, &err);
         return;
     }
     struct unary *unary = read_begin(call, message, &unary_hooks, sizeof *unary);
     if (unary != NULL) {
         unary->method = (const struct read_method *)rpc_call_method(call);
-        read_at(&unary->read, number_of(message, "min_index"));
+        read_start(&unary->read, read_at_min_index);
     }
 }
 

@@ -5,8 +5,9 @@
  *     };
  *
  * read_take() does the rest. It checks that the caller may read the school, waits until this node
- * has applied min_index, runs the function on the pool, and sends its reply. If the call ends
- * before the function has started, the function does not run.
+ * is as fresh as the header zhurnal-max-age-ms demands and has applied min_index, runs the function
+ * on the pool, and sends its reply with its age. If the call ends before the function has started,
+ * the function does not run.
  *
  * struct read is for calls that answer in pieces, such as Replay.
  *
@@ -15,11 +16,13 @@
 #define NODE_SERVICE_READ_H
 
 #include "node/journal/views/view.h"
+#include "node/service/fresh.h"
 #include "node/service/service.h"
 
 enum {
     READ_ARENA_LIMIT = VIEW_ARENA_LIMIT,
     READ_MAX_MS = 300000, /* For a slow client, too. But nobody waits for ever for min_index. */
+    READ_TURN_MS = 100,
 };
 
 /* ---- one request, one answer ---- */
@@ -83,9 +86,17 @@ struct read {
     LIST_ENTRY(read) open; /* For calls that stay open: in one of the service's lists. */
     unsigned users;
     int64_t now_ms; /* As the nodes agree. */
+    uint64_t fresh; /* Its data has all that was acknowledged before this stamp. 0: unknown. */
+    /* While it waits in read_start(). */
+    void (*start)(struct read *read);
+    LIST_ENTRY(read) waiting;
+    struct fresh_wish wish;
+    uint64_t promised; /* What fresh will be when watch.index is applied. 0: not known yet. */
     bool running;
     int status;
     /* For the functions of struct read_hooks. */
+    bool
+        has_end; /* Set it when the last index to send is chosen: later runs bring nothing newer. */
     struct service *service;
     struct rpc_call *call;
     /* A copy for the pool: the connection may be closed while the function runs. */
@@ -105,9 +116,16 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
 int read_check_room(
     const struct read_list *open, unsigned most, const struct rpc_call *call, struct error *err);
 
+/* Calls start when this node's data is as new as the call's header zhurnal-max-age-ms demands: at
+ * once if there is none. Otherwise the call fails. The read may be freed when this returns. Call it
+ * after read_begin(), and look at no index of this node before start. */
+void read_start(struct read *read, void (*start)(struct read *read));
+
 /* Calls hooks->run when this node has applied index. Do not call it again while read_is_busy(). */
 void read_at(struct read *read, uint64_t index);
-/* True while it waits for an index or runs. */
+/* The same with the request's min_index: a start for read_start(). */
+void read_at_min_index(struct read *read);
+/* True while it waits or runs. */
 bool read_is_busy(const struct read *read);
 
 /* What was read stays in memory until the client has taken it, so it counts towards the caller's
@@ -120,5 +138,20 @@ void read_release(struct read *read);
 
 /* Must be on_done of every method that uses struct read. */
 void read_on_done(struct rpc_call *call);
+
+/* ---- the age of the data: read_age.c ---- */
+
+/* The views that hooks->run saw last have all that was acknowledged so long before now. With
+ * has_end, this holds of the log up to that end. RPC_AGE_UNKNOWN: no leader has confirmed any. */
+uint64_t read_age_ms(const struct read *read);
+
+/* For each turn of the loop, after the group's: lets waiting reads go on, or refuses them. If it
+ * returns true, some still wait, and the next turn must come within READ_TURN_MS. */
+bool read_turn(struct service *service);
+
+/* For read.c. */
+void read_note_age(struct read *read);
+uint64_t read_call_age_ms(const struct rpc_call *call);
+void read_end_wait(struct read *read);
 
 #endif

@@ -67,7 +67,7 @@ static void on_run(struct rpc_call *call, const ProtobufCMessage *message, struc
     }
     struct report_read *report = read_begin(call, message, &hooks, sizeof *report);
     if (report != NULL) {
-        read_at(&report->read, request->min_index);
+        read_start(&report->read, read_at_min_index);
     }
 }
 

@@ -71,6 +71,9 @@ struct service {
     const uint8_t *backup_recipient; /* Backups are encrypted for this key. NULL: for nobody. */
     size_t forwards; /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
+    struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */
+    uint64_t started_stamp;   /* Of driver_stamp(): the first turn of the loop. */
+    uint64_t asked_stamp;     /* The last question for these reads. */
     struct quotas quotas;
     struct write_queue writes;
 };

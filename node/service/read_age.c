@@ -1,0 +1,153 @@
+/* How old the data of a read is, and the reads that wait until it is new enough. */
+#include "node/service/read.h"
+#include "rpc/status_details.h"
+
+#include <assert.h>
+
+/* A question or its answer may be lost, or a new leader may have been elected. */
+enum { ASK_AGAIN_US = READ_TURN_MS * FRESH_US_IN_MS };
+
+static_assert(RPC_AGE_UNKNOWN == UINT64_MAX, "as in fresh.h");
+
+/* ---- the age ---- */
+
+void read_note_age(struct read *read)
+{
+    uint64_t applied = driver_fresh(group_driver(read->service->group)).applied;
+    read->fresh = applied > read->fresh ? applied : read->fresh;
+}
+
+uint64_t read_age_ms(const struct read *read)
+{
+    return fresh_age_ms(read->fresh, driver_stamp(group_driver(read->service->group)));
+}
+
+uint64_t read_call_age_ms(const struct rpc_call *call)
+{
+    const struct read *read = rpc_call_user(call);
+    if (read != NULL) {
+        return read_age_ms(read);
+    }
+    const struct service *service = rpc_call_context(call);
+    struct driver *driver = group_driver(service->group);
+    uint64_t applied = driver_fresh(driver).applied;
+    return fresh_age_ms(applied, driver_stamp(driver));
+}
+
+/* ---- waiting ---- */
+
+static struct fresh_node look(struct service *service)
+{
+    struct driver *driver = group_driver(service->group);
+    struct fresh_node node = {.fresh = driver_fresh(driver)};
+    node.now = driver_stamp(driver);
+    if (service->started_stamp == 0) {
+        service->started_stamp = node.now;
+    }
+    node.started = service->started_stamp;
+    return node;
+}
+
+/* The details let a client that finds no better node choose among the bad ones. */
+static void refuse(struct read *read, const struct journal_state *applied, const char *sentence)
+{
+    const struct status_number numbers[] = {{STATUS_TOO_OLD_INDEX, applied->index},
+        {STATUS_TOO_OLD_NEWEST, (uint64_t)applied->last_stamp_ms}};
+    struct buffer details;
+    buffer_init(&details);
+    if (status_details_begin(&details, GRPC_UNAVAILABLE, sentence) != STATUS_OK ||
+        status_details_add_reason(&details, STATUS_REASON_TOO_OLD, numbers,
+            sizeof numbers / sizeof *numbers) != STATUS_OK) {
+        buffer_clear(&details);
+    }
+    read_note_age(read);
+    rpc_call_finish(read->call, GRPC_UNAVAILABLE, sentence, buffer_bytes(&details));
+    buffer_deinit(&details);
+}
+
+void read_end_wait(struct read *read)
+{
+    if (read->start != NULL) {
+        read->start = NULL;
+        LIST_REMOVE(read, waiting);
+    }
+    group_unwatch(&read->watch);
+}
+
+static void go_on(struct read *read)
+{
+    void (*start)(struct read * read) = read->start;
+    read_end_wait(read);
+    read_note_age(read);
+    start(read);
+}
+
+/* True: the read waits for a confirmation. It may be freed when this returns. */
+static bool step(struct read *read, const struct fresh_node *node, const struct group_status *group)
+{
+    enum fresh_step next = fresh_step(node, read->wish);
+    /* The first confirmation is kept: on a busy node the newest may never be applied yet. */
+    if (next == FRESH_APPLY && read->promised == 0) {
+        read->promised = node->fresh.stamp;
+        read->watch.index = node->fresh.index;
+        group_watch(read->service->group, &read->watch); /* So a follower applies at once. */
+    }
+    if (read->promised != 0 && read->watch.index <= group->applied.index) {
+        read->fresh = read->promised;
+        go_on(read);
+    } else if (next == FRESH_GO_ON) {
+        go_on(read);
+    } else if (read->promised != 0 && (next == FRESH_REFUSE || group->parked != STATUS_OK)) {
+        refuse(read, &group->applied,
+            "this node is behind the others, and its data is older than zhurnal-max-age-ms "
+            "allows: use another node");
+    } else if (next == FRESH_REFUSE) {
+        refuse(read, &group->applied,
+            "this node has no contact with a majority, and its data may be older than "
+            "zhurnal-max-age-ms allows: use another node");
+    } else {
+        return next == FRESH_ASK;
+    }
+    return false;
+}
+
+void read_start(struct read *read, void (*start)(struct read *read))
+{
+    assert(!read_is_busy(read) && rpc_call_is_open(read->call));
+
+    struct service *service = read->service;
+    uint64_t max_age_ms = rpc_call_max_age_ms(read->call);
+    if (max_age_ms == RPC_AGE_UNKNOWN) {
+        start(read);
+        return;
+    }
+    const struct fresh_node node = look(service);
+    const struct group_status group = group_status(service->group);
+    read->wish = fresh_wish(node.now, max_age_ms);
+    read->start = start;
+    LIST_INSERT_HEAD(&service->waiting, read, waiting);
+    (void)step(read, &node, &group);
+}
+
+bool read_turn(struct service *service)
+{
+    if (LIST_EMPTY(&service->waiting) && service->started_stamp != 0) {
+        return false;
+    }
+    const struct fresh_node node = look(service);
+    const struct group_status group = group_status(service->group);
+    bool asks = false;
+    struct read *next;
+    for (struct read *read = LIST_FIRST(&service->waiting); read != NULL; read = next) {
+        next = LIST_NEXT(read, waiting);
+        asks |= step(read, &node, &group);
+    }
+    /* One question at a time. It serves all reads that came before it. */
+    if (asks &&
+        (node.fresh.stamp >= service->asked_stamp ||
+            node.now >= service->asked_stamp + ASK_AGAIN_US)) {
+        service->asked_stamp = node.now;
+        driver_hurry(group_driver(service->group));
+    }
+    return !LIST_EMPTY(&service->waiting);
+}
