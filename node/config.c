@@ -1,5 +1,6 @@
 #include "node/config.h"
 
+#include "proto/duration.h"
 #include "proto/endpoint.h"
 #include "proto/hex.h"
 
@@ -278,25 +279,6 @@ static int on_metrics(struct reading *reading, const char *name, const char *val
         : refuse(reading, "metrics need one address and port, such as 127.0.0.1:7401, not", value);
 }
 
-/* A number and a unit, such as 24 h. */
-static bool parse_duration(const char *text, int64_t *ms)
-{
-    static const struct {
-        const char *name;
-        int64_t ms;
-    } units[] = {{"s", 1000}, {"min", 60000}, {"h", 3600000}, {"d", 86400000}};
-    enum { DIGITS_MAX = 5 };
-    size_t digits = strspn(text, "0123456789");
-    const char *unit = text + digits + strspn(text + digits, " ");
-    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
-        if (digits > 0 && digits <= DIGITS_MAX && strcmp(unit, units[i].name) == 0) {
-            *ms = (int64_t)strtoul(text, NULL, 10) * units[i].ms;
-            return *ms > 0;
-        }
-    }
-    return false;
-}
-
 static int on_backup(struct reading *reading, const char *name, const char *value)
 {
     enum { KEEP_MAX = 1000 };
@@ -306,7 +288,7 @@ static int on_backup(struct reading *reading, const char *name, const char *valu
         return set_path(reading, backup->directory, value);
     }
     if (strcmp(name, "every") == 0) {
-        return parse_duration(value, &backup->every_ms)
+        return duration_parse(value, &backup->every_ms)
             ? 1
             : refuse(reading, "every needs a time such as 24 h, 30 min or 7 d, not", value);
     }
