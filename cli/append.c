@@ -109,21 +109,16 @@ static void finish(struct flight *flight)
     fill(flight->append);
 }
 
-static bool is_unanswered(enum grpc_code code)
-{
-    return grpc_code_is_of_node(code) || code == GRPC_CANCELLED;
-}
-
 /* Whether to send the request again. RESOURCE_EXHAUSTED: the queue or the disk is full, which may
  * pass, or the request is too large for ever. */
 static bool may_help(const struct append_item *item, enum grpc_code code)
 {
-    return is_unanswered(code) || (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
+    return outcome_is_left_open(code) || (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
 }
 
 static void keep_failure(struct flight *flight, const struct rpc_result *result)
 {
-    flight->may_be_recorded |= !result->not_sent && is_unanswered(result->code);
+    flight->may_be_recorded |= !result->not_sent && outcome_is_left_open(result->code);
     if (!result->not_sent || flight->code == GRPC_OK) {
         flight->code = result->code;
         snprintf(flight->sentence, sizeof flight->sentence, "%s", result->sentence);
@@ -137,7 +132,7 @@ static void give_up(struct flight *flight, struct bytes details)
     struct arena arena;
     arena_init(&arena, guard_arena_limit(details.size));
     bool judged = refusal_decode(details, &arena, &verdict);
-    if (!judged && (flight->may_be_recorded || is_unanswered(flight->code))) {
+    if (!judged && (flight->may_be_recorded || outcome_is_left_open(flight->code))) {
         append_report_unanswered(
             report, &flight->item, flight->code, flight->sentence, flight->may_be_recorded);
     } else {

@@ -101,37 +101,40 @@ static void add(struct batch *batch, const struct import_item *item, size_t size
 }
 
 /* The verdict names the event at fault, if it is one. */
-static void say_line(const struct batch *batch, struct rpc_answer *answer)
+static void say_line(const struct batch *batch, bool is_unknown, struct rpc_answer *answer)
 {
     struct verdict verdict = {0};
     bool is_known = refusal_decode(answer->details, &answer->arena, &verdict) &&
         verdict.event > 0 && verdict.event <= batch->draft.n_events;
     const struct roster_row *row = batch->items[is_known ? verdict.event - 1 : 0]->row;
-    say("%s:%u%s: not recorded:", row->file, row->line, is_known ? "" : " and what follows");
+    say("%s:%u%s: %s:", row->file, row->line, is_known ? "" : " and what follows",
+        is_unknown ? "perhaps recorded. Import the same again, that adds only what is missing"
+                   : "not recorded");
 }
 
-static enum grpc_code append(
-    struct import *import, const struct batch *batch, struct rpc_answer *answer)
+static enum grpc_code append(struct import *import, const struct batch *batch,
+    struct outcome *outcome, struct rpc_answer *answer)
 {
     const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
         .response = &zhurnal__v1__append_response__descriptor};
-    return session_call(&import->session, &call, &batch->request.base, answer);
+    return session_call_again(&import->session, &call, &batch->request.base, outcome, answer);
 }
 
 /* Sends the same bytes until a node answers. */
 static int record(struct import *import, struct batch *batch)
 {
     struct rpc_answer answer;
+    struct outcome outcome = outcome_of(&batch->request.base);
     enum grpc_code code = GRPC_UNAVAILABLE;
     int result = EXIT_OK;
     for (unsigned tries = 0; code == GRPC_UNAVAILABLE && tries < RETRIES; tries++) {
         uv_sleep(tries > 0 ? PAUSE_MS : 0);
-        code = append(import, batch, &answer);
+        code = append(import, batch, &outcome, &answer);
         if (import->found && code == GRPC_ALREADY_EXISTS) {
             code = GRPC_OK; /* The node that is_founded() has asked was behind. */
         }
         if (code != GRPC_OK && (code != GRPC_UNAVAILABLE || tries + 1 == RETRIES)) {
-            say_line(batch, &answer);
+            say_line(batch, outcome.is_unknown, &answer);
             result = say_failure(code, answer.sentence);
         }
         rpc_answer_deinit(&answer);
@@ -211,7 +214,8 @@ static bool is_founded(struct import *import, const struct import_item *item)
     begin(import, &batch, item);
     add(&batch, item, 0);
     batch.request.check_only = true;
-    enum grpc_code code = append(import, &batch, &answer);
+    struct outcome outcome = outcome_of(&batch.request.base);
+    enum grpc_code code = append(import, &batch, &outcome, &answer);
     rpc_answer_deinit(&answer);
     return code == GRPC_ALREADY_EXISTS;
 }

@@ -58,17 +58,28 @@ static enum grpc_code send_to_leader(struct cluster *cluster,
     return session_call_at(&cluster->session, cluster->leader, &call, &request->base, answer);
 }
 
+/* ChangeMember has no verdict. But with these codes the leader has compared the change with the
+ * newest membership, which an earlier attempt would have changed. */
+static bool is_judged(enum grpc_code code)
+{
+    return code == GRPC_INVALID_ARGUMENT || code == GRPC_NOT_FOUND || code == GRPC_ALREADY_EXISTS ||
+        code == GRPC_FAILED_PRECONDITION;
+}
+
 /* Sends the change until the leader takes or refuses it. The leader may be new, or busy with the
  * change before. Returns the exit code. */
 static int change(struct cluster *cluster, const Zhurnal__V1__ChangeMemberRequest *request)
 {
     uint64_t until_ms = uv_hrtime() / NS_IN_MS + cluster->context.timeout_s * MS_IN_S;
+    struct outcome outcome = outcome_of(&request->base);
     for (bool again = false;; again = true) {
         struct rpc_answer answer = {.code = GRPC_UNAVAILABLE};
         bool late = uv_hrtime() / NS_IN_MS >= until_ms;
         if (!cluster_look(cluster)) {
             if (late) {
-                return cluster_say_silence(cluster);
+                int silent = cluster_say_silence(cluster);
+                return outcome.is_unknown ? say_failure(GRPC_UNAVAILABLE, outcome.sentence)
+                                          : silent;
             }
             uv_sleep(PAUSE_MS);
             continue;
@@ -77,10 +88,16 @@ static int change(struct cluster *cluster, const Zhurnal__V1__ChangeMemberReques
             return EXIT_OK;
         }
         enum grpc_code code = send_to_leader(cluster, request, &answer);
-        if (code == GRPC_ALREADY_EXISTS && cluster_look(cluster) && is_done(cluster, request)) {
-            rpc_answer_deinit(&answer);
-            return EXIT_OK; /* The same command was given before. */
+        if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_judged(code))) &&
+            cluster_look(cluster)) {
+            if (is_done(cluster, request)) {
+                rpc_answer_deinit(&answer);
+                return EXIT_OK; /* By an earlier attempt, or the same command was given before. */
+            }
+            outcome.is_unknown = false;
         }
+        outcome_note_answer(&outcome, &answer);
+        code = answer.code;
         int exit = code == GRPC_OK ? EXIT_OK : EXIT_REFUSED;
         if (code != GRPC_OK && (code != GRPC_UNAVAILABLE || late)) {
             exit = say_failure(code, answer.sentence);

@@ -67,6 +67,7 @@ struct method_run {
     const struct method_taker *taker;
     unsigned answers;
     int code; /* The exit code of the last take(). */
+    struct outcome outcome;
     struct rpc_result result;
     char sentence[RPC_SENTENCE_MAX];
 };
@@ -106,8 +107,8 @@ static void on_message(
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct method_run *run = rpc_stream_user(stream);
-    run->result = *result;
-    snprintf(run->sentence, sizeof run->sentence, "%s", result->sentence);
+    run->result = outcome_note(&run->outcome, result);
+    snprintf(run->sentence, sizeof run->sentence, "%s", run->result.sentence);
     uv_stop(&run->session->loop);
 }
 
@@ -141,10 +142,11 @@ int method_call(
 int method_call_with(struct session *session, const struct method *method,
     const ProtobufCMessage *request, const struct method_taker *taker)
 {
-    struct method_run run = {.session = session, .taker = taker};
+    struct method_run run = {.session = session, .taker = taker, .outcome = outcome_of(request)};
     for (unsigned tries = 0; tries < session->context->endpoint_count; tries++) {
         if (!call_once(&run, method, request)) {
-            return EXIT_REFUSED;
+            return run.outcome.is_unknown ? say_failure(run.result.code, run.sentence)
+                                          : EXIT_REFUSED;
         }
         if (run.code != EXIT_OK || run.result.code == GRPC_OK) {
             return run.code;

@@ -85,7 +85,7 @@ enum grpc_code session_call_at(struct session *session, unsigned endpoint,
     struct rpc_channel *channel = session_channel(session, endpoint);
     struct rpc_stream_options options = *call;
     if (channel == NULL) {
-        *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE};
+        *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE, .not_sent = true};
         arena_init(&answer->arena, 0);
         return answer->code;
     }
@@ -123,11 +123,19 @@ void session_find(struct session *session)
 enum grpc_code session_call(struct session *session, const struct rpc_stream_options *call,
     const ProtobufCMessage *request, struct rpc_answer *answer)
 {
+    struct outcome outcome = outcome_of(request);
+    return session_call_again(session, call, request, &outcome, answer);
+}
+
+enum grpc_code session_call_again(struct session *session, const struct rpc_stream_options *call,
+    const ProtobufCMessage *request, struct outcome *outcome, struct rpc_answer *answer)
+{
     char said[RPC_SENTENCE_MAX] = ""; /* The sentence of a node that was reached. */
     for (unsigned tries = 1;; tries++) {
-        enum grpc_code code = session_call_at(session, session->current, call, request, answer);
-        if (code != GRPC_UNAVAILABLE) {
-            return code;
+        (void)session_call_at(session, session->current, call, request, answer);
+        outcome_note_answer(outcome, answer);
+        if (answer->code != GRPC_UNAVAILABLE) {
+            return answer->code;
         }
         if (!answer->not_sent) {
             snprintf(said, sizeof said, "%s", answer->sentence);

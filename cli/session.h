@@ -5,7 +5,7 @@
 #define CLI_SESSION_H
 
 #include "cli/credentials.h"
-#include "rpc/client.h"
+#include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 struct session {
@@ -41,9 +41,12 @@ enum grpc_code session_call_at(struct session *session, unsigned endpoint,
 const Zhurnal__V1__StatusResponse *session_status(
     struct session *session, unsigned endpoint, struct rpc_answer *answer);
 /* Calls the current endpoint, and if it does not answer the others. If none succeeds, answer has
- * the sentence of a node that was reached rather than "connection refused". Call
- * rpc_answer_deinit() in every case. */
+ * the sentence of a node that was reached rather than "connection refused". A write whose outcome
+ * is unknown ends as outcome_note() says. Call rpc_answer_deinit() in every case. */
 enum grpc_code session_call(struct session *session, const struct rpc_stream_options *call,
     const ProtobufCMessage *request, struct rpc_answer *answer);
+/* The same for a request that may have been sent before. */
+enum grpc_code session_call_again(struct session *session, const struct rpc_stream_options *call,
+    const ProtobufCMessage *request, struct outcome *outcome, struct rpc_answer *answer);
 
 #endif

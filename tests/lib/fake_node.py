@@ -48,7 +48,7 @@ def delimited(*requests):
 
 
 class Fake:
-    """append, replay, page, backup and status answer the calls. asked has all requests."""
+    """append, replay, page, backup, status and change_member answer the calls. asked has all requests."""
 
     def __init__(self, tls):
         self.append = lambda request, context: number(1, 5)
@@ -56,6 +56,7 @@ class Fake:
         self.page = lambda request, context: b""
         self.backup = lambda request, context: iter(())
         self.status = lambda request, context: standing(0xa1)
+        self.change_member = lambda request, context: b""
         self.asked = []
         read = lambda name: (tls / name).read_bytes()
         credentials = grpc.ssl_server_credentials(
@@ -67,7 +68,9 @@ class Fake:
                 GetPage=grpc.unary_unary_rpc_method_handler(
                     lambda *call: self.keep(self.page, *call))),
             self.service("ClusterService", Status=grpc.unary_unary_rpc_method_handler(
-                lambda *call: self.keep(self.status, *call))),
+                lambda *call: self.keep(self.status, *call)),
+                ChangeMember=grpc.unary_unary_rpc_method_handler(
+                    lambda *call: self.keep(self.change_member, *call))),
             self.service("LogService", Replay=grpc.unary_stream_rpc_method_handler(
                 lambda *call: self.keep(self.replay, *call))),
             self.service("BackupService", SaveBackup=grpc.unary_stream_rpc_method_handler(
