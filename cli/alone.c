@@ -1,6 +1,7 @@
 #include "cli/alone.h"
 
 #include "proto/uuid.h"
+#include "proto/wire.h"
 #include "storage/members.h"
 
 #include <inttypes.h>
@@ -8,6 +9,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
+
+enum { MEMBERSHIP_EPOCH = 2, MEMBERSHIP_CERTAIN_INDEX = 8 }; /* zhurnal.peer.v1.Membership */
 
 uint64_t alone_epoch(uint64_t before, int64_t now_ms)
 {
@@ -30,6 +33,23 @@ bool alone_find_membership(struct log_reader *reader, struct record *newest)
         }
     }
     return found;
+}
+
+uint64_t alone_epoch_in(const struct record *membership)
+{
+    return wire_scalar(membership->payload, MEMBERSHIP_EPOCH, 0);
+}
+
+uint64_t alone_certain_in(const struct record *membership)
+{
+    return wire_scalar(membership->payload, MEMBERSHIP_CERTAIN_INDEX, 0);
+}
+
+void alone_explain(const struct alone *alone)
+{
+    printf("The new epoch is %" PRIu64
+           ". Programs that follow the log are right up to index %" PRIu64 ".\n",
+        alone->epoch, alone->certain_index);
 }
 
 /* NULL: it was no member. */
@@ -64,6 +84,7 @@ static int make_payload(const struct record *present, const struct alone *alone,
     const struct members_alone next = {.node = alone->node,
         .address = alone->address != NULL ? alone->address : address_of(membership, alone->node),
         .epoch = alone->epoch,
+        .certain_index = alone->certain_index,
         .who = alone->who != NULL ? alone->who : user_name(user),
         .why = alone->why};
     int status = next.address != NULL

@@ -31,6 +31,8 @@ static struct {
     char views[CLI_PATH_SIZE];
     struct founding_site site;
     struct log_bounds bounds; /* Of what is written. */
+    struct alone alone;
+    uint64_t epoch; /* Of the newest membership in the backup, restored or not. */
 } restore;
 
 /* ---- the end ---- */
@@ -110,10 +112,26 @@ static int check_terms(const struct record *records, size_t count, struct error 
     return STATUS_OK;
 }
 
+/* A recovery may have kept a tail that its epoch had never committed. If that recovery is left out,
+ * nothing else in the log says so. */
+static void follow_epoch(const struct record *record)
+{
+    if (record->kind != RECORD_MEMBERSHIP || alone_epoch_in(record) == restore.epoch) {
+        return;
+    }
+    restore.epoch = alone_epoch_in(record);
+    if (record->index > restore.until && alone_certain_in(record) < restore.alone.certain_index) {
+        restore.alone.certain_index = alone_certain_in(record);
+    }
+}
+
 static int write_records(void *arg, const struct record *records, size_t count, struct error *err)
 {
     struct log_bounds *bounds = &restore.bounds;
     (void)arg;
+    for (size_t i = 0; i < count; i++) {
+        follow_epoch(&records[i]);
+    }
     while (count > 0 && records[count - 1].index > restore.until) {
         count--;
     }
@@ -154,15 +172,20 @@ static void remove_views(void)
     }
 }
 
-static int judge_and_write(struct backup *backup, const struct alone *alone, struct error *err)
+static int judge_and_write(struct backup *backup, struct error *err)
 {
     const struct backup_pass pass = {.take = write_records};
     int status = directory_make(restore.views, err);
     if (status == STATUS_OK) {
         status = backup_judge(backup, &pass, restore.views, err);
     }
+    /* The node that made the backup had not come to its own recovery, which may doubt any record.
+     */
+    if (restore.epoch != backup->head.epoch) {
+        restore.alone.certain_index = 0;
+    }
     if (status == STATUS_OK) {
-        status = alone_append(&restore.site.log, alone, err);
+        status = alone_append(&restore.site.log, &restore.alone, err);
     }
     if (status != STATUS_OK || restore.until < backup->head.last_index) {
         remove_views();
@@ -174,7 +197,7 @@ static int judge_and_write(struct backup *backup, const struct alone *alone, str
 
 static int make_site(struct backup *backup, struct error *err)
 {
-    char why[2 * MOMENT_SIZE + 64];
+    static char why[2 * MOMENT_SIZE + 64];
     char made[MOMENT_SIZE];
     const struct backup_head *head = &backup->head;
     const struct backup_options *options = restore.options;
@@ -183,18 +206,20 @@ static int make_site(struct backup *backup, struct error *err)
         .group = head->group};
     (void)snprintf(why, sizeof why, "restored from the backup of %s, up to index %" PRIu64,
         moment_text(head->made_at_ms, made), restore.until);
-    const struct alone alone = {.node = identity.node,
+    restore.alone = (struct alone){.node = identity.node,
         .epoch = identity.epoch,
+        .certain_index = restore.until,
         .term = head->last_term + 1,
         .address = options->address,
         .who = options->by,
         .why = options->why != NULL ? options->why : why};
     memcpy(identity.cluster, head->cluster, UUID_SIZE);
-    int status = founding_begin(&restore.site, options->data, &identity, alone.term, 0, err);
+    int status =
+        founding_begin(&restore.site, options->data, &identity, restore.alone.term, 0, err);
     if (status != STATUS_OK) {
         return status;
     }
-    status = judge_and_write(backup, &alone, err);
+    status = judge_and_write(backup, err);
     if (status != STATUS_OK) {
         founding_abandon(&restore.site);
         return status;
@@ -247,8 +272,9 @@ static int report(const struct backup_head *head)
     uint64_t left_out = head->last_index - restore.until;
     (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
     if (restore.context->json) {
-        printf("{\"node\":\"%s\",\"records\":%" PRIu64 ",\"left_out\":%" PRIu64 "}\n", id,
-            restore.until, left_out);
+        printf("{\"node\":\"%s\",\"records\":%" PRIu64 ",\"left_out\":%" PRIu64
+               ",\"epoch\":\"%" PRIu64 "\",\"certain_index\":%" PRIu64 "}\n",
+            id, restore.until, left_out, restore.alone.epoch, restore.alone.certain_index);
         return EXIT_OK;
     }
     printf("%s: node %s has %" PRIu64 " records, and is the only member of its cluster.\n", data,
@@ -256,6 +282,7 @@ static int report(const struct backup_head *head)
     if (left_out > 0) {
         printf("%" PRIu64 " later records of the backup are left out.\n", left_out);
     }
+    alone_explain(&restore.alone);
     puts("Start it: zhurnald --config FILE. Then add the others: zhurnalctl member add");
     return EXIT_OK;
 }

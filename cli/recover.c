@@ -27,6 +27,7 @@ struct found {
     int64_t certain_ms, newest_ms; /* When the last entries were recorded. 0: there is none. */
     char others[NODES_SIZE];       /* "a2, a3" */
     unsigned other_voters;
+    bool has_own_epoch; /* The log has the first record of the epoch that the node is in. */
 };
 
 /* When the last entry up to this index was recorded. */
@@ -71,6 +72,7 @@ static int look(struct found *found, struct error *err)
     found->newest_ms = time_at(&reader, found->bounds.last_index);
     if (alone_find_membership(&reader, &membership)) {
         name_others(&membership, found);
+        found->has_own_epoch = alone_epoch_in(&membership) == recover.node.state.identity.epoch;
     }
     int status = log_reader_close(&reader);
     return status == STATUS_OK ? STATUS_OK : log_explain(&recover.node.log, 0, status, err);
@@ -123,33 +125,47 @@ static bool is_confirmed(void)
 
 /* ---- the command ---- */
 
-/* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only
- * be recovered again. The other way round it would lead alone in the old epoch. A node that had
- * lost its terms and votes may have an older term than its log. */
-static int go_alone(const struct log_bounds *bounds, struct error *err)
+/* The tail that is kept may differ from what the others have committed, so only the commit marker
+ * is certain. A node that was still copying the log of an earlier recovery has marked such a tail
+ * as committed, and does not know where it began.
+ *
+ * A node that had lost its terms and votes may have an older term than its log. */
+static struct alone plan(const struct found *found)
 {
-    struct state *state = &recover.node.state;
+    const struct state *state = &recover.node.state;
+    const struct log_bounds *bounds = &found->bounds;
     uint64_t newest = bounds->last_term > state->term ? bounds->last_term : state->term;
-    const struct alone alone = {.node = state->identity.node,
+    return (struct alone){.node = state->identity.node,
         .epoch = alone_epoch(state->identity.epoch, wall_clock_ms()),
+        .certain_index = found->has_own_epoch ? bounds->committed : 0,
         .term = newest + 1,
         .who = recover.by,
         .why = recover.why != NULL ? recover.why : "recovered: a majority was lost for good"};
-    int status = state_begin_epoch(state, alone.epoch, alone.term);
-    return status == STATUS_OK ? alone_append(&recover.node.log, &alone, err)
+}
+
+/* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only
+ * be recovered again. The other way round it would lead alone in the old epoch. */
+static int go_alone(const struct alone *alone, struct error *err)
+{
+    int status = state_begin_epoch(&recover.node.state, alone->epoch, alone->term);
+    return status == STATUS_OK ? alone_append(&recover.node.log, alone, err)
                                : error_set(err, status, "%s/state cannot be written: %s",
                                      recover.data, status_text(status));
 }
 
-static int report(const struct context *context, const struct found *found)
+static int report(
+    const struct context *context, const struct found *found, const struct alone *alone)
 {
-    uint64_t node = recover.node.state.identity.node;
+    uint64_t node = alone->node;
     if (context->json) {
-        printf("{\"node\":\"%" PRIx64 "\",\"certain\":%" PRIu64 ",\"kept\":%" PRIu64 "}\n", node,
-            found->bounds.committed, found->bounds.last_index);
+        printf("{\"node\":\"%" PRIx64 "\",\"certain\":%" PRIu64 ",\"kept\":%" PRIu64
+               ",\"epoch\":\"%" PRIu64 "\",\"certain_index\":%" PRIu64 "}\n",
+            node, found->bounds.committed, found->bounds.last_index, alone->epoch,
+            alone->certain_index);
     } else {
-        printf("\nNode %" PRIx64
-               " is the only member now. Start it, and then add others: zhurnalctl "
+        puts("");
+        alone_explain(alone);
+        printf("Node %" PRIx64 " is the only member now. Start it, and then add others: zhurnalctl "
                "member add\n",
             node);
     }
@@ -175,10 +191,11 @@ static int recover_data(const struct context *context)
         say("nothing was changed");
         return EXIT_REFUSED;
     }
-    if (go_alone(&found.bounds, &err) != STATUS_OK) {
+    const struct alone alone = plan(&found);
+    if (go_alone(&alone, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    return report(context, &found);
+    return report(context, &found, &alone);
 }
 
 static int refuse(const struct error *err)

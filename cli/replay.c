@@ -3,6 +3,7 @@
 #include "cli/replay_count.h"
 #include "cli/replay_show.h"
 #include "cli/session.h"
+#include "rpc/epoch_changed.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -25,6 +26,8 @@ struct replay {
     const char *raw_name;
     FILE *raw;
     uint64_t from, limit, shown;
+    uint64_t epoch;       /* Of the records before `from`. 0: not known. */
+    uint64_t given_epoch; /* By --epoch. */
     uint64_t schools[SCHOOLS_MAX];
     size_t school_count;
     Zhurnal__V1__RecordKind kinds[KINDS_MAX];
@@ -34,9 +37,21 @@ struct replay {
     enum grpc_code code;
     bool not_sent;
     char sentence[RPC_SENTENCE_MAX];
-    int failed;      /* An exit code: a record could not be shown. */
-    bool unwritable; /* Standard output does not take any more. main() says why. */
+    struct epoch_changed changed; /* Its epoch is 0, unless the call ended for that. */
+    int failed;                   /* An exit code: a record could not be shown. */
+    bool unwritable;              /* Standard output does not take any more. main() says why. */
 };
+
+/* Without --follow the lines of two nodes are equal, so that they can be compared. */
+static int show_json(
+    const struct replay *replay, const Zhurnal__V1__ReplayResponse *record, struct error *err)
+{
+    Zhurnal__V1__ReplayResponse shown = *record;
+    if (!replay->follow) {
+        shown.age_case = ZHURNAL__V1__REPLAY_RESPONSE__AGE__NOT_SET;
+    }
+    return replay_show_json(&shown, stdout, err);
+}
 
 /* Returns EXIT_OK, or an exit code after it has said why. */
 static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record)
@@ -55,7 +70,7 @@ static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record
         replay_show_id(record, stdout);
     } else if (!replay->json) {
         replay_show_line(record, stdout);
-    } else if (replay_show_json(record, stdout, &err) != STATUS_OK) {
+    } else if (show_json(replay, record, &err) != STATUS_OK) {
         return say_error(&err);
     }
     return EXIT_OK;
@@ -79,6 +94,7 @@ static void on_message(
     }
     replay->failed = show(replay, record);
     replay->from = record->index + 1;
+    replay->epoch = record->epoch != 0 ? record->epoch : replay->epoch; /* Older nodes send none. */
     replay->shown++;
     if (replay->follow) {
         (void)fflush(stdout);
@@ -95,6 +111,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     replay->stream = NULL;
     replay->code = result->code;
     replay->not_sent = result->not_sent;
+    (void)epoch_changed_decode(result->details, &replay->changed);
     snprintf(replay->sentence, sizeof replay->sentence, "%s", result->sentence);
     uv_stop(&replay->session.loop);
 }
@@ -110,6 +127,7 @@ static bool start(struct replay *replay)
         .user = replay};
     request.actor = replay->actor.person != 0 || replay->actor.role != 0 ? &replay->actor : NULL;
     request.from_index = replay->from;
+    request.epoch = replay->epoch;
     request.follow = replay->follow;
     request.limit = replay->limit > 0 ? replay->limit - replay->shown : 0;
     request.schools = replay->schools;
@@ -150,6 +168,29 @@ static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost
         (replay->shown > 0 || !session_is_untrusted(&replay->session));
 }
 
+/* The cluster was restored or recovered. False: records that were read may be gone, and only who
+ * has them can take them back. */
+static bool enter_epoch(struct replay *replay)
+{
+    const struct epoch_changed *changed = &replay->changed;
+    if (replay->from - 1 <= changed->certain_index) {
+        say("the cluster was restored or recovered, and has all that was read. This goes on in "
+            "epoch %" PRIu64,
+            changed->epoch);
+        replay->epoch = changed->epoch;
+        return true;
+    }
+    say("the cluster was restored or recovered. What was read is right up to index %" PRIu64
+        ": forget the rest, and go on with --epoch %" PRIu64 " --from %" PRIu64,
+        changed->certain_index, changed->epoch, changed->certain_index + 1);
+    /* A script that knows nothing of epochs expects a record in each line. */
+    if (replay->json && replay->given_epoch != 0) {
+        printf("{\"epochChanged\":{\"epoch\":\"%" PRIu64 "\",\"certainIndex\":\"%" PRIu64 "\"}}\n",
+            changed->epoch, changed->certain_index);
+    }
+    return false;
+}
+
 /* After a lost connection it continues behind the last record. The time-out begins anew after each
  * call that had reached its node. */
 static int replay_all(struct replay *replay)
@@ -168,10 +209,15 @@ static int replay_all(struct replay *replay)
         uint64_t now = now_ms();
         bool reached = !replay->not_sent && now - begun_ms > REACHED_MS;
         reached_at_ms = reached || replay->shown > shown ? now : reached_at_ms;
-        if (!may_go_on(replay, replay->shown > shown, now - reached_at_ms)) {
+        if (replay->changed.epoch != 0 && replay->changed.epoch != replay->epoch) {
+            if (!enter_epoch(replay)) {
+                return EXIT_REFUSED;
+            }
+        } else if (!may_go_on(replay, replay->shown > shown, now - reached_at_ms)) {
             return say_failure(replay->code, replay->sentence);
+        } else {
+            session_next(&replay->session);
         }
-        session_next(&replay->session);
         uv_sleep(PAUSE_MS);
     }
 }
@@ -297,11 +343,13 @@ static int run(const struct context *context, int argc, char **argv)
 {
     (void)argc, (void)argv;
     replay.json = context->json;
+    replay.epoch = replay.given_epoch;
     return check_form(&replay) ? replay_with(&replay, context) : EXIT_WRONG_USE;
 }
 
 static const struct option_row options[] = {
     {"from", .number = &replay.from, .low = 1},
+    {"epoch", .number = &replay.given_epoch, .low = 1},
     {"follow", .flag = &replay.follow},
     {"limit", .number = &replay.limit, .low = 1},
     {"school", .take = take_school},
@@ -316,12 +364,15 @@ static const struct option_row options[] = {
 const struct command replay_command = {
     .name = "replay",
     .summary = "shows the log",
-    .help = "zhurnalctl replay [--from INDEX] [--follow] [--limit N] [--school ID...]\n"
-            "                  [--kind command|barrier|membership|erased|all]\n"
+    .help = "zhurnalctl replay [--from INDEX] [--epoch N] [--follow] [--limit N]\n"
+            "                  [--school ID...] [--kind command|barrier|membership|erased|all]\n"
             "                  [--ids | --raw FILE | --summary]\n"
             "                  [--person ID --role ROLE]\n"
             "    For auditors, operators, and front ends of the schools. A front end names\n"
-            "    the person for whom it reads.\n"
+            "    the person for whom it reads, and gets the whole school whoever that is.\n"
+            "  --epoch N   of the records before --from: record.epoch of -o json, or\n"
+            "              status.epoch of status -o json. If a restore may have lost some of\n"
+            "              them, replay ends with 1, and says up to which index they are right\n"
             "  --follow    waits for new records until Ctrl-C. If a node is lost, replay\n"
             "              continues at the next endpoint\n"
             "  -o json     prints a line of JSON for each record: as it came, and decoded\n"

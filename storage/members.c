@@ -229,7 +229,8 @@ static int begin(
         return error_set(err, STATUS_CORRUPT, "the present membership cannot be read");
     }
     draft->next = *present;
-    draft->next.level = 0; /* Of index 1 alone. */
+    draft->next.level = 0;         /* Of index 1 alone. */
+    draft->next.certain_index = 0; /* Of the first record of an epoch alone. */
     draft->next.members = draft->members;
     for (size_t i = 0; i < MEMBERS_MAX; i++) {
         draft->members[i] = &draft->copies[i];
@@ -300,6 +301,7 @@ int members_alone(struct bytes present, const struct members_alone *alone, uint8
         draft.next.n_members = 1;
         draft.next.n_removed = 0;
         draft.next.epoch = alone->epoch;
+        draft.next.certain_index = alone->certain_index;
         status = finish(&draft, alone->who, alone->why, payload, size, err);
     }
     free(draft.removed);

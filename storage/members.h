@@ -60,8 +60,9 @@ int members_next(struct bytes present, const struct members_change *change, uint
 /* One node that goes on alone: after a restore, or when most of the others are lost. */
 struct members_alone {
     uint64_t node;
-    const char *address; /* host:port */
-    uint64_t epoch;      /* Another one than before, so that the other nodes are refused. */
+    const char *address;    /* host:port */
+    uint64_t epoch;         /* Another one than before, so that the other nodes are refused. */
+    uint64_t certain_index; /* Up to here the log is what the epoch before had committed. */
     const char *who, *why;
 };
 

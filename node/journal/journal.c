@@ -6,6 +6,7 @@
 #include "node/journal/rules/lessons.h"
 #include "node/journal/rules/means.h"
 #include "node/journal/state/entries.h"
+#include "node/journal/state/epochs.h"
 #include "node/journal/verdicts.h"
 #include "proto/wire.h"
 
@@ -15,6 +16,7 @@ enum {
     TABLES = 5,
     MEMBERSHIP_EPOCH = 2, /* Fields of zhurnal.peer.v1.Membership. */
     MEMBERSHIP_LEVEL = 6,
+    MEMBERSHIP_CERTAIN_INDEX = 8,
     VERDICT_ROOM = 1 << 20, /* The part of the arena that is left for the verdict. */
     ROWS_KEPT = 2 << 20,    /* Bytes of rows that stay in memory for the next entries. */
 };
@@ -307,14 +309,21 @@ static uint32_t first_level(const struct record *record)
     return level == 0 ? 1 : level < UINT32_MAX ? (uint32_t)level : UINT32_MAX;
 }
 
-/* A cluster that was restored goes on in a new epoch. */
-static void follow_epoch(struct journal_state *state, const struct record *record)
+/* A cluster that was restored goes on in a new epoch. Older releases copy the certain index into
+ * later memberships, so it counts only where the epoch changes. */
+static void follow_epoch(struct application *a)
 {
-    uint64_t epoch = wire_scalar(record->payload, MEMBERSHIP_EPOCH, state->epoch);
-    if (epoch != state->epoch) {
-        state->epoch = epoch;
-        state->epoch_index = record->index;
+    const struct record *record = a->record;
+    uint64_t epoch = wire_scalar(record->payload, MEMBERSHIP_EPOCH, a->state.epoch);
+    if (epoch == a->state.epoch) {
+        return;
     }
+    if (a->state.epoch != 0) {
+        epochs_end(a->txn, a->journal->state, a->state.epoch, record->index,
+            wire_scalar(record->payload, MEMBERSHIP_CERTAIN_INDEX, 0));
+    }
+    a->state.epoch = epoch;
+    a->state.epoch_index = record->index;
 }
 
 static bool is_known(const struct journal_state *state, const struct record *record)
@@ -367,7 +376,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
         sha256_of(bytes_of("", 0), hash);
     }
     if (record->kind == RECORD_MEMBERSHIP) {
-        follow_epoch(&a.state, record);
+        follow_epoch(&a);
     }
     leaf_of_hashes(journal->group, record, a.payload_hash, hash, leaf);
     digest_extend(a.state.digest, leaf);

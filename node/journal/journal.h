@@ -3,6 +3,7 @@
  *
  *     table      key → value
  *     state      how far the journal is; feature level, clock epoch (state/progress.h)
+ *                and what each recovery has kept                   (state/epochs.h)
  *     entries    school, entry id → index                          (state/entries.h)
  *     schools    school → number of commands, leaf of the last     (state/schools.h)
  *     verdicts   index → what became of the command                (verdicts.h)
@@ -25,7 +26,7 @@
 #include "storage/views.h"
 
 enum {
-    JOURNAL_SCHEMA = 20, /* The version of all rows. Tables of another one are rebuilt. */
+    JOURNAL_SCHEMA = 21, /* The version of all rows. Tables of another one are rebuilt. */
     /* The limit of the arena for journal_apply(). An entry that needs more is refused, with
      * RULE_TOO_MUCH. So the limit is the same on every node, and no verdict depends on how much
      * memory a machine has. It is several times what 1,000 events of a large school need: a later

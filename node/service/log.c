@@ -1,6 +1,7 @@
 /* Replay sends the log in pieces. The next piece is read when the client has taken the last one. So
  * a replay holds at most one piece in memory, and none while it waits for new entries. */
 #include "node/service/access.h"
+#include "node/service/epoch.h"
 #include "node/service/read.h"
 #include <zhurnal/v1/log.pb-c.h>
 
@@ -157,7 +158,9 @@ static void send_piece(struct replay *replay)
 {
     struct rpc_call *call = replay->read.call;
     while (replay->sent < replay->count && replay->left > 0 && rpc_call_writable(call)) {
-        if (rpc_call_send(call, &replay->responses[replay->sent].base) != STATUS_OK) {
+        Zhurnal__V1__ReplayResponse *response = &replay->responses[replay->sent];
+        response->epoch = epoch_of(replay->read.service);
+        if (rpc_call_send(call, &response->base) != STATUS_OK) {
             return;
         }
         replay->sent++;
@@ -214,8 +217,8 @@ void service_log_stop(struct service *service)
     }
 }
 
-static int check(const struct service *service, struct rpc_call *call,
-    const Zhurnal__V1__ReplayRequest *request, uint64_t end, struct error *err)
+static int check(
+    struct rpc_call *call, const Zhurnal__V1__ReplayRequest *request, struct error *err)
 {
     const struct identity *identity = rpc_call_identity(call);
     bool is_operator = identity != NULL && identity->kind == IDENTITY_OPERATOR;
@@ -229,6 +232,12 @@ static int check(const struct service *service, struct rpc_call *call,
         return error_set(err, STATUS_INVALID, "one replay may name at most %d schools and %d kinds",
             (int)SCHOOLS_MAX, (int)KINDS_MAX);
     }
+    return STATUS_OK;
+}
+
+static int check_place(const struct service *service, struct rpc_call *call,
+    const Zhurnal__V1__ReplayRequest *request, uint64_t end, struct error *err)
+{
     if (!request->follow && request->from_index > end + 1) {
         return error_set(err, STATUS_OUT_OF_RANGE,
             "the log of this node ends at index %" PRIu64 ": start there, or set follow", end);
@@ -263,7 +272,12 @@ static void on_replay(struct rpc_call *call, const ProtobufCMessage *message, st
     uint64_t end = status.driver.commit_index > status.applied.index ? status.driver.commit_index
                                                                      : status.applied.index;
     struct error err;
-    if (check(service, call, request, end, &err) == STATUS_OK) {
+    bool is_valid = check(call, request, &err) == STATUS_OK;
+    /* The epoch goes first: after a restore the reader's index may be behind the end. */
+    if (is_valid && !epoch_admit(call, request->epoch)) {
+        return;
+    }
+    if (is_valid && check_place(service, call, request, end, &err) == STATUS_OK) {
         start(call, request, end);
     } else {
         read_fail(call, message, &err);

@@ -2,6 +2,7 @@
  * applied, sends what the actor may know of it, and waits for the next. */
 #include "node/journal/views/changes.h"
 #include "node/service/access.h"
+#include "node/service/epoch.h"
 #include "node/service/read.h"
 
 #include <assert.h>
@@ -52,13 +53,20 @@ static void drop_piece(struct watch *watch)
     (void)rpc_call_use(watch->read.call, 0);
 }
 
+static int send_next(struct watch *watch)
+{
+    Zhurnal__V1__WatchChangesResponse *response = &watch->responses[watch->sent];
+    response->epoch = epoch_of(watch->read.service);
+    return rpc_call_send(watch->read.call, &response->base);
+}
+
 /* Sends the piece, then waits for the next entry. If the client is slow, on_writable goes on. */
 static void go_on(struct read *read)
 {
     struct watch *watch = (struct watch *)read;
     read_use(read);
     while (watch->sent < watch->count && rpc_call_writable(read->call) &&
-        rpc_call_send(read->call, &watch->responses[watch->sent].base) == STATUS_OK) {
+        send_next(watch) == STATUS_OK) {
         watch->sent++;
     }
     if (!rpc_call_is_open(read->call)) {
@@ -113,6 +121,9 @@ static void on_watch(struct rpc_call *call, const ProtobufCMessage *message, str
     struct error err;
     if (check(service, call, request, &err) != STATUS_OK) {
         read_fail(call, message, &err);
+        return;
+    }
+    if (!epoch_admit(call, request->epoch)) {
         return;
     }
     struct watch *watch = read_begin(call, message, &hooks, sizeof *watch);

@@ -184,7 +184,7 @@ start_node a2
 expect 1 "after an interrupted recover, the node does not lead" zhurnalctl status --wait-leader 3
 stop_cluster
 expect 0 "recover again" zhurnalctl recover --data a2/data --yes "$cluster" -o json
-shows '^\{"node":"a2","certain":[0-9]+,"kept":[0-9]+\}$'
+shows '^\{"node":"a2","certain":[0-9]+,"kept":[0-9]+,"epoch":"[0-9]+","certain_index":[0-9]+\}$'
 start_node a2
 expect 0 "then it leads" zhurnalctl status --wait-leader 30
 

@@ -1,0 +1,21 @@
+/* zhurnal.v1.EpochChanged in the details of a status: the reader of a feed has named another epoch
+ * than the cluster's. Any thread. */
+#ifndef RPC_EPOCH_CHANGED_H
+#define RPC_EPOCH_CHANGED_H
+
+#include "proto/bytes.h"
+#include "rpc/buffer.h"
+
+struct epoch_changed {
+    uint64_t epoch;         /* Of the cluster. Never 0. */
+    uint64_t certain_index; /* The reader is right up to here. */
+};
+
+/* Appends the whole google.rpc.Status, with FAILED_PRECONDITION. STATUS_OK or STATUS_NO_MEMORY. */
+int epoch_changed_encode(
+    const struct epoch_changed *changed, const char *sentence, struct buffer *out);
+
+/* False: the details say no such thing. */
+bool epoch_changed_decode(struct bytes details, struct epoch_changed *changed);
+
+#endif
