@@ -261,6 +261,7 @@ static int create_group(struct daemon *d, struct error *err)
         .term = store->state.term,
         .vote = store->state.vote,
         .loss = store->state.loss,
+        .in_doubt = store->state.in_doubt,
         .members = bytes_of(store->members.payload, store->members.size)};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
     if (status == STATUS_OK) {

@@ -24,7 +24,8 @@ void daemon_fatal(void *arg, int status, const char *why)
         store_lose(&d->store, STATE_LOG_LOST | STATE_LOG_DAMAGED)) {
         start_again(why);
     }
-    if (status == STATUS_CORRUPT || status == STATUS_UNIMPLEMENTED) {
+    if (status == STATUS_CORRUPT || status == STATUS_UNIMPLEMENTED ||
+        status == STATUS_PRECONDITION) {
         log_error("the node ends, and a new start would not help: %s", why);
         _exit(DAEMON_REFUSED);
     }
@@ -126,6 +127,13 @@ static int on_mark(void *arg, unsigned loss)
 {
     struct daemon *d = arg;
     return state_mark(&d->store.state, loss);
+}
+
+static int on_end_doubt(void *arg)
+{
+    struct daemon *d = arg;
+    log_info("the end of the log is no longer in doubt: this node votes as usual");
+    return state_end_doubt(&d->store.state);
 }
 
 static void on_restart(void *arg, const char *why)
@@ -318,6 +326,7 @@ const struct driver_hooks daemon_hooks = {
     .boot_us = on_boot,
     .save = on_save,
     .mark = on_mark,
+    .end_doubt = on_end_doubt,
     .restart = on_restart,
     .write = on_write,
     .ready = on_ready,

@@ -113,7 +113,7 @@ int driver_step(struct driver *d, struct raft_event *event, const struct driver_
 
     int status = step_core(d, event, &update, input);
     if (status == STATUS_CORRUPT) {
-        driver_fail(d, STATUS_INTERNAL, "a peer's log contradicts what is committed here");
+        driver_fail_forked(d, commit);
     } else if (status == STATUS_NO_MEMORY && event->type != RAFT_SUBMIT) {
         driver_fail(d, STATUS_NO_MEMORY, "out of memory in consensus");
     }
@@ -470,6 +470,7 @@ struct driver_status driver_status(const struct driver *d)
         .membership_index = memberships_committed(&d->memberships),
         .install_to = d->install.active ? d->install.metadata.index : 0,
         .loss = d->loss,
+        .in_doubt = d->in_doubt,
     };
     if (d->loss != 0) { /* The core has not started. */
         status.role = DRIVER_UNAVAILABLE;

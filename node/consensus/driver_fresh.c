@@ -93,15 +93,31 @@ static void send_stamps(struct driver *d, struct driver_peer *peer, bool hurry)
     driver_put_carrier(d, peer, frame);
 }
 
-/* The oldest stamp waits until it is confirmed. If each new one took its place, none ever would. */
+static void confirm_arrival(
+    struct driver *d, struct driver_peer *peer, struct driver_arrival arrival)
+{
+    if (arrival.stamp > peer->stamps.confirmed.stamp && may_confirm(d, arrival.came, peer)) {
+        peer->stamps.confirmed =
+            (struct driver_confirmed){.stamp = arrival.stamp, .index = d->raft.commit_index};
+    }
+}
+
+/* With five voters the newest stamp is seldom confirmed before the next one comes. So an older one
+ * is kept until it is. */
 static void confirm_peer(struct driver *d, struct driver_peer *peer)
 {
     struct driver_peer_stamps *s = &peer->stamps;
-    while (s->asked.stamp != 0 && may_confirm(d, s->asked.came, peer)) {
-        s->confirmed =
-            (struct driver_confirmed){.stamp = s->asked.stamp, .index = d->raft.commit_index};
-        s->asked = s->newest.stamp > s->asked.stamp ? s->newest : (struct driver_arrival){0};
+    confirm_arrival(d, peer, s->newest);
+    confirm_arrival(d, peer, s->hurried);
+    confirm_arrival(d, peer, s->kept);
+    if (s->kept.stamp <= s->confirmed.stamp) {
+        s->kept = s->newest;
     }
+}
+
+static bool waits_in_a_hurry(const struct driver_peer *peer)
+{
+    return peer->stamps.hurried.stamp > peer->stamps.confirmed.stamp;
 }
 
 /* A follower cannot apply the confirmed index before it knows that it is committed. */
@@ -110,8 +126,8 @@ static void answer_the_hurried(struct driver *d)
     bool untold = false;
     for (unsigned i = 0; i < d->peer_count; i++) {
         struct driver_peer *peer = &d->peers[i];
-        if (peer->stamps.hurries && peer->stamps.asked.stamp == 0) {
-            peer->stamps.hurries = false;
+        if (peer->stamps.hurried.stamp != 0 && !waits_in_a_hurry(peer)) {
+            peer->stamps.hurried.stamp = 0;
             untold |= peer->commit_told < peer->stamps.confirmed.index;
             send_stamps(d, peer, false);
         }
@@ -124,15 +140,14 @@ static void answer_the_hurried(struct driver *d)
 static void hear_follower(struct driver *d, struct driver_peer *peer, bool hurry)
 {
     bool moved = false;
-    if (peer->stamps.asked.stamp == 0) {
-        peer->stamps.asked = peer->stamps.newest;
+    if (hurry) {
+        peer->stamps.hurried = peer->stamps.newest;
     }
-    peer->stamps.hurries |= hurry;
     for (unsigned i = 0; i < d->peer_count; i++) {
         moved |= confirm_own(d, d->peers[i].stamps.echoed);
         confirm_peer(d, &d->peers[i]);
     }
-    if (hurry && peer->stamps.asked.stamp != 0) {
+    if (hurry && waits_in_a_hurry(peer)) {
         driver_hurry(d);
     }
     answer_the_hurried(d);

@@ -14,9 +14,11 @@ void driver_begin_install(struct driver *d, const struct raft_update *update)
     assert(!d->install.active);
 
     driver_stop_mending(d);
+    d->install.committed = driver_present_commit(d);
     d->install.active = true;
     d->install.metadata = update->snapshot.metadata;
     d->install.position = d->marker;
+    d->install.compared = false;
     d->install.asked = false;
     d->install.writing = false;
     d->install.retry_ms = d->hooks->now_ms(d->arg);
@@ -67,6 +69,7 @@ void driver_pulled_piece_written(struct driver *d, const struct driver_write *wr
 {
     d->install.writing = false;
     d->install.position = write->last;
+    d->install.compared = true;
     if (d->install.position == d->install.metadata.index) {
         if (d->loss != 0) {
             driver_finish_refill(d);
@@ -80,6 +83,14 @@ void driver_pulled_piece_written(struct driver *d, const struct driver_write *wr
 
 /* ---- fetching entries ---- */
 
+/* The first piece begins with an entry that is committed here. Otherwise nothing would show that
+ * the leader's log goes on from this one. */
+static uint64_t first_wanted(const struct driver *d)
+{
+    bool compares = !d->install.compared && d->install.position > 0;
+    return compares ? d->install.position : d->install.position + 1;
+}
+
 void driver_pursue_install(struct driver *d)
 {
     if (!d->install.active || d->install.asked || d->queue_head != NULL ||
@@ -92,8 +103,7 @@ void driver_pursue_install(struct driver *d)
     }
     tail_restart(&d->tail, tail_last(&d->tail) + 1);
     d->install.asked = true;
-    d->hooks->pull(
-        d->arg, d->install.position + 1, d->install.metadata.index, d->install.metadata.term);
+    d->hooks->pull(d->arg, first_wanted(d), d->install.metadata.index, d->install.metadata.term);
 }
 
 uint64_t driver_wants_pull(const struct driver *d)
@@ -101,7 +111,7 @@ uint64_t driver_wants_pull(const struct driver *d)
     if (!d->install.active) {
         return d->mend.writing ? 0 : d->mend.next;
     }
-    return d->install.asked && !d->install.writing ? d->install.position + 1 : 0;
+    return d->install.asked && !d->install.writing ? first_wanted(d) : 0;
 }
 
 void driver_pull_failed(struct driver *d)
@@ -123,8 +133,8 @@ bool driver_is_whole(const struct record *record)
 
 static bool pulled_is_sane(struct driver *d, const struct record *records, size_t count)
 {
-    uint64_t index = d->install.position + 1;
-    uint64_t term = driver_term_of(d, d->install.position);
+    uint64_t index = first_wanted(d);
+    uint64_t term = index > d->install.position ? driver_term_of(d, d->install.position) : 0;
     for (size_t i = 0; i < count; i++, index++) {
         bool sane = records[i].index == index && records[i].term >= term &&
             records[i].term <= d->install.metadata.term && driver_is_whole(&records[i]);
@@ -188,6 +198,9 @@ int driver_pulled(struct driver *d, const struct record *records, size_t count)
         return STATUS_MALFORMED;
     }
     size_t known = pulled_known(d, records, count);
+    if (!d->failed && known < count && records[known].index <= d->install.committed) {
+        driver_fail_forked(d, records[known].index);
+    }
     if (d->failed) {
         return STATUS_INTERNAL;
     }

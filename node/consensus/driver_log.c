@@ -2,6 +2,7 @@
 #include "node/consensus/driver_private.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <stdlib.h>
 
 /* ---- reading ---- */
@@ -53,6 +54,26 @@ uint64_t driver_term_if_read(struct driver *d, uint64_t index)
         driver_fail_log(d, index, status);
     }
     return term;
+}
+
+void driver_fail_forked(struct driver *d, uint64_t index)
+{
+    struct error err;
+    error_set(&err, STATUS_PRECONDITION,
+        "the leader has another entry at index %" PRIu64 " than is committed here, so the other "
+        "nodes have lost acknowledged entries. Keep the data of this node: it may have the only "
+        "copy of them. See \"The logs contradict each other\" in OPERATING.md",
+        index);
+    driver_fail(d, err.status, err.text);
+}
+
+bool driver_agrees(struct driver *d, uint64_t index, uint64_t term)
+{
+    uint64_t own = index > 0 ? driver_term_if_read(d, index) : 0;
+    if (own != 0 && own != term) {
+        driver_fail_forked(d, index);
+    }
+    return own == term;
 }
 
 enum raft_entry_type driver_type_of(enum record_kind kind)

@@ -45,7 +45,8 @@ struct driver_peer *driver_meet(struct driver *d, uint64_t node)
     if (peer == NULL) {
         peer = make_room(d);
         if (peer != NULL) {
-            *peer = (struct driver_peer){.node = node};
+            *peer = (struct driver_peer){
+                .node = node, .hearing = d->in_doubt ? DRIVER_UNHEARD : DRIVER_HEARD};
             outbox_init(&peer->outbox, &d->options.outbox);
         }
     }

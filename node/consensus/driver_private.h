@@ -44,9 +44,9 @@ struct driver_peer_stamps {
     struct driver_arrival newest;
     uint64_t echoed; /* The newest stamp of this node that it has seen. */
     /* For a leader. */
-    struct driver_arrival asked; /* It waits for a majority. Stamp 0: none does. */
+    struct driver_arrival kept;    /* An older one that waits for a majority. */
+    struct driver_arrival hurried; /* The one for which a reader waits. Stamp 0: none. */
     struct driver_confirmed confirmed;
-    bool hurries;
 };
 
 struct driver_peer {
@@ -250,6 +250,8 @@ bool driver_may_vote(
 /* driver_doubt.c */
 /* Whether a doubt keeps this node from voting and from standing for election. */
 bool driver_abstains(const struct driver *d);
+/* Whether the peer's answer does not count, because it hides where its log ends. */
+bool driver_asks_again(const struct driver *d, const struct driver_peer *peer);
 /* Ends the doubt if no voter is ahead. */
 void driver_pursue_doubt(struct driver *d);
 void driver_end_doubt(struct driver *d);
@@ -258,7 +260,7 @@ void driver_end_doubt(struct driver *d);
 /* Puts the stamps into a frame for this peer. */
 void driver_stamp_frame(
     struct driver *d, const struct driver_peer *peer, Zhurnal__Peer__V1__Frame *frame);
-/* Takes the stamps of a frame, after the core has had its message. */
+/* Takes the stamps of a frame before the core gets its message, so that the answer echoes them. */
 void driver_hear_stamps(
     struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame);
 

@@ -99,9 +99,14 @@ bool driver_takes_part(const struct driver *d)
     return true;
 }
 
+static bool may_elect(const struct driver *d)
+{
+    return driver_takes_part(d) && !driver_abstains(d);
+}
+
 bool driver_may_stand(const struct driver *d)
 {
-    return driver_takes_part(d) && is_newest(d, d->flushed.last_term, d->flushed.last_index);
+    return may_elect(d) && is_newest(d, d->flushed.last_term, d->flushed.last_index);
 }
 
 bool driver_may_vote(
@@ -109,8 +114,7 @@ bool driver_may_vote(
 {
     bool again = request->term == d->raft.current_term && d->raft.voted_for == candidate;
     bool spent = !request->pre_vote && request->term <= d->spent_term && !again;
-    return !spent && driver_takes_part(d) &&
-        is_newest(d, request->last_log_term, request->last_log_index);
+    return !spent && may_elect(d) && is_newest(d, request->last_log_term, request->last_log_index);
 }
 
 /* ---- asking ---- */
@@ -171,6 +175,7 @@ void driver_pursue_asking(struct driver *d)
         if (asks) {
             Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
             frame.question = d->question;
+            frame.in_doubt = d->in_doubt;
             driver_put_carrier(d, peer, frame);
         }
         if (asks || peer->hearing == DRIVER_AHEAD) {
@@ -252,6 +257,9 @@ static void take_answer(
     if (has_lost(d, peer->node, &remembered) || peer->hearing != DRIVER_UNHEARD) {
         return;
     }
+    if (d->in_doubt && peer->newest.term < d->raft.current_term) {
+        return; /* It may still commit with a forgotten acknowledgement. It is asked again. */
+    }
     peer->hearing = DRIVER_AHEAD;
     d->ask_ms = d->hooks->now_ms(d->arg) + d->options.heartbeat_ms;
     if (peer->newest.term > d->spent_term) {
@@ -276,6 +284,7 @@ void driver_note_leader(struct driver *d, uint64_t leader)
             d->peers[i].hearing = DRIVER_HEARD;
         }
     }
+    driver_end_doubt(d);
 }
 
 void driver_hear(struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame)
@@ -288,14 +297,18 @@ void driver_hear(struct driver *d, struct driver_peer *peer, const Zhurnal__Peer
     peer->loss = frame->loss;
     peer->applied_index = frame->applied_index;
     remember(peer, &peer->newest);
+    if (frame->in_doubt && d->loss == 0 && frame->promised_term > d->raft.current_term) {
+        enter_term(d, peer->node, frame->promised_term);
+    }
     if (frame->question != 0) {
         answer(d, peer, frame->question);
     }
     if (frame->answer != NULL && frame->answer->question == d->question) {
         take_answer(d, peer, frame->answer);
     }
-    if (peer->hearing == DRIVER_AHEAD &&
+    if (peer->hearing == DRIVER_AHEAD && !driver_asks_again(d, peer) &&
         !is_behind(d->flushed.last_term, d->flushed.last_index, &peer->newest)) {
         peer->hearing = DRIVER_HEARD;
     }
+    driver_pursue_doubt(d);
 }

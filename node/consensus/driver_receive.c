@@ -13,6 +13,7 @@ struct append {
     uint64_t prev_index, prev_term;
     Zhurnal__Peer__V1__Record *const *records;
     size_t count;
+    const uint64_t *short_end; /* As in struct driver_input. */
 };
 
 static struct raft_message from_peer(enum raft_message_type type, uint64_t from)
@@ -47,7 +48,8 @@ static int receive_entries(struct driver *d, const struct append *append,
     const struct driver_input input = {.entries = entries,
         .sources = sources,
         .count = append->count,
-        .answered = append->message->term};
+        .answered = append->message->term,
+        .short_end = append->short_end};
     if (append->count > 0) {
         int status = driver_make_batch(entries, sources, append->count);
         if (status != STATUS_OK) {
@@ -87,18 +89,43 @@ static int receive_piece(struct driver *d, const struct append *append)
     return status;
 }
 
-static void cut_below(struct driver *d, struct append *append)
+/* Guard BELOW. The core does not see what is cut off, so its last entry is compared here. False:
+ * the message must not be answered. */
+static bool cut_below(struct driver *d, struct append *append)
 {
     bool below;
     size_t known =
         guards_below(&d->raft, append->message->term, append->prev_index, append->count, &below);
-    if (below && !(d->options.guards_off & GUARD_BELOW)) {
-        append->prev_index = d->raft.commit_index;
-        append->prev_term = driver_term_of(d, append->prev_index);
-        append->records += known;
-        append->count -= known;
-        assert(append->prev_term > 0 || d->failed);
+    if (!below || (d->options.guards_off & GUARD_BELOW)) {
+        return true;
     }
+    uint64_t term = known > 0 ? append->records[known - 1]->term : append->prev_term;
+    if (!driver_agrees(d, append->prev_index + known, term)) {
+        return false;
+    }
+    append->prev_index = d->raft.commit_index;
+    append->prev_term = driver_term_of(d, append->prev_index);
+    append->records += known;
+    append->count -= known;
+    assert(append->prev_term > 0 || d->failed);
+    return true;
+}
+
+/* The message ends below the commit index, and says nothing of the leader's entries after its end.
+ * The core got it as if it reached the commit index, and would acknowledge that much: now, and
+ * after the next flush. */
+static int receive_short(struct driver *d, struct append *append, uint64_t end)
+{
+    bool same_leader =
+        d->raft.state == RAFT_FOLLOWER && d->raft.current_term == append->message->term;
+    uint64_t compared = same_leader ? d->raft.follower_state.match : 0;
+    append->short_end = &end;
+    int status = receive_piece(d, append);
+    append->short_end = NULL;
+    if (status == STATUS_OK && d->raft.state == RAFT_FOLLOWER) {
+        d->raft.follower_state.match = compared > end ? compared : end;
+    }
+    return status;
 }
 
 /* Guard SPLIT. A leader sends a second membership only when the first is committed. This proves
@@ -110,6 +137,29 @@ static void confirm_older_change(struct driver *d, const struct append *append)
     if (ours && memberships_unconfirmed(&d->memberships) == proven) {
         driver_confirm_membership(d);
     }
+}
+
+static int receive_pieces(struct driver *d, struct append *append)
+{
+    bool split = !(d->options.guards_off & GUARD_SPLIT);
+    size_t left = append->count;
+    do {
+        append->count = split ? guards_split(append->records, left) : left;
+        if (split && append->count > 0 && append->records[0]->kind == RECORD_MEMBERSHIP) {
+            confirm_older_change(d, append);
+        }
+        int status = d->failed ? STATUS_INTERNAL : receive_piece(d, append);
+        if (status != STATUS_OK) {
+            return status;
+        }
+        if (append->count > 0) {
+            append->prev_index += append->count;
+            append->prev_term = append->records[append->count - 1]->term;
+            append->records += append->count;
+            left -= append->count;
+        }
+    } while (left > 0 && !d->failed);
+    return STATUS_OK;
 }
 
 /* An entry that was acknowledged in a term is replaced by none of that term's messages. So if the
@@ -144,29 +194,17 @@ static int receive_append(
         .prev_term = message->prev_log_term,
         .records = message->records,
         .count = message->n_records};
-    cut_below(d, &append);
-    bool split = !(d->options.guards_off & GUARD_SPLIT);
-    size_t left = append.count;
-    do {
-        append.count = split ? guards_split(append.records, left) : left;
-        if (split && append.count > 0 && append.records[0]->kind == RECORD_MEMBERSHIP) {
-            confirm_older_change(d, &append);
-        }
-        int status = d->failed ? STATUS_INTERNAL : receive_piece(d, &append);
-        if (status != STATUS_OK) {
-            return status;
-        }
-        if (append.count > 0) {
-            append.prev_index += append.count;
-            append.prev_term = append.records[append.count - 1]->term;
-            append.records += append.count;
-            left -= append.count;
-        }
-    } while (left > 0 && !d->failed);
-    if (d->raft.state == RAFT_FOLLOWER && message->term == d->raft.current_term) {
+    if (!cut_below(d, &append)) {
+        return STATUS_OK; /* The leader sends it again, unless the process ends. */
+    }
+    uint64_t end = message->prev_log_index + message->n_records;
+    int status =
+        end < append.prev_index ? receive_short(d, &append, end) : receive_pieces(d, &append);
+    if (status == STATUS_OK && d->raft.state == RAFT_FOLLOWER &&
+        message->term == d->raft.current_term) {
         driver_note_leader(d, from);
     }
-    return STATUS_OK;
+    return status;
 }
 
 static int receive_append_result(
@@ -237,6 +275,12 @@ static int receive_install(
 {
     if (!driver_takes_part(d)) {
         return STATUS_OK; /* The leader asks again. */
+    }
+    /* The core acknowledges a snapshot that is older than its own without comparing it. */
+    bool below = install->term >= d->raft.current_term && !d->install.active &&
+        install->last_index <= driver_present_commit(d);
+    if (below && !driver_agrees(d, install->last_index, install->last_term)) {
+        return STATUS_OK;
     }
     struct raft_message message = from_peer(RAFT_INSTALL_SNAPSHOT, from);
     message.install_snapshot.version = (unsigned char)install->version;
@@ -314,11 +358,11 @@ int driver_receive(
         return error_set(err, STATUS_BUSY, "%" PRIx64 " is one node too many", from);
     }
     driver_hear(d, peer, frame);
+    driver_hear_stamps(d, peer, frame);
     if (d->loss == 0 && !d->failed) {
         status = receive_checked(d, from, frame);
     }
     if (status == STATUS_OK) {
-        driver_hear_stamps(d, peer, frame);
         driver_pursue_transfer(d);
     }
     if (d->failed) {

@@ -158,6 +158,8 @@ static bool find_term(const struct driver *d, uint64_t *term)
 static void copy_from(struct driver *d, const Zhurnal__Peer__V1__Remembered *log)
 {
     d->refill_committed = log->committed;
+    d->install.committed = d->marker;
+    d->install.compared = false;
     d->install.active = true;
     d->install.metadata.index = log->last_index;
     d->install.metadata.term = log->last_term;
@@ -184,7 +186,10 @@ void driver_refill_answered(
     if (busy || !find_term(d, &term) || !enter(d, term)) {
         return;
     }
-    bool leads = answer->last_index > 0 && peer->newest.term >= term;
+    /* A log that ends below the marker lacks committed entries. It is compared when it has grown.
+     */
+    bool leads =
+        answer->last_index > 0 && answer->last_index >= d->marker && peer->newest.term >= term;
     if (leads && enter(d, peer->newest.term)) {
         copy_from(d, answer);
     }
@@ -193,6 +198,10 @@ void driver_refill_answered(
 void driver_finish_refill(struct driver *d)
 {
     d->install.active = false;
+    driver_end_doubt(d);
+    if (d->failed) {
+        return;
+    }
     if (d->hooks->mark(d->arg, STATE_WHOLE) != STATUS_OK) {
         driver_fail(d, STATUS_IO, "it cannot be noted that the log is complete");
         return;

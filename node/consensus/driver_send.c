@@ -110,6 +110,9 @@ static void send_append_result(struct driver *d, struct driver_peer *peer,
     message.last_log_index = result->rejected > 0
         ? last_that_may_match(d, result->rejected, result->last_log_index)
         : result->last_log_index;
+    if (input->short_end != NULL && message.last_log_index > *input->short_end) {
+        message.last_log_index = *input->short_end;
+    }
     if (!(d->options.guards_off & GUARD_STALE) &&
         guards_stale_answer(result->term, input->answered)) {
         message.stale = true;

@@ -54,6 +54,7 @@ int group_create(struct group **group, const struct group_options *options,
         .term = options->term,
         .vote = options->vote,
         .loss = options->loss,
+        .in_doubt = options->in_doubt,
         .members = options->members,
         .hooks = &g->hooks,
         .arg = world->arg};

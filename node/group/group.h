@@ -57,7 +57,8 @@ struct group_options {
     struct journal *journal;
     uint64_t applied; /* The index that journal_open() gave. */
     uint64_t term, vote;
-    unsigned loss; /* With members as in struct driver_world. */
+    unsigned loss; /* With in_doubt and members as in struct driver_world. */
+    bool in_doubt;
     struct bytes members;
     uint64_t behind_max; /* 0: GROUP_BEHIND_MAX. For tests. */
 };

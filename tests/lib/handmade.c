@@ -47,6 +47,24 @@ struct handmade *make_answer(
     return made;
 }
 
+struct handmade *make_snapshot(struct handmade *made, uint64_t term, uint64_t last_index,
+    uint64_t last_term, struct bytes members)
+{
+    zhurnal__peer__v1__frame__init(&made->frame);
+    zhurnal__peer__v1__install_snapshot__init(&made->install);
+    made->frame.group = SIM_GROUP;
+    made->frame.message_case = ZHURNAL__PEER__V1__FRAME__MESSAGE_INSTALL_SNAPSHOT;
+    made->frame.install_snapshot = &made->install;
+    made->install.version = 1;
+    made->install.term = term;
+    made->install.last_index = last_index;
+    made->install.last_term = last_term;
+    made->install.membership_index = 1;
+    made->install.membership.data = (uint8_t *)members.data;
+    made->install.membership.len = members.size;
+    return made;
+}
+
 size_t encode_members(unsigned count, uint8_t **payload)
 {
     struct founding founding = {.epoch = 1};

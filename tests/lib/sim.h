@@ -105,6 +105,7 @@ struct sim_entry {
     uint64_t term;
     uint64_t digest;
     bool command;
+    uint64_t committed_us; /* In sim->committed alone: when, by sim_true_us(). */
 };
 
 struct sim_log {
@@ -140,9 +141,10 @@ struct sim_node {
     unsigned life; /* Counts starts. Events of an earlier life are ignored. */
     struct driver *driver;
     char fatal[256]; /* Why the driver wants the process to end. */
-    bool restarts;   /* It only wants to be started again. */
-    bool lost;       /* The test has taken something from its disk that it had flushed. */
-    bool restored;   /* An old copy was put back. A slow member may say so long after. */
+    int fatal_status;
+    bool restarts; /* It only wants to be started again. */
+    bool lost;     /* The test has taken something from its disk that it had flushed. */
+    bool restored; /* An old copy was put back. A slow member may say so long after. */
 
     struct sim_file file;
     struct state state;
@@ -171,10 +173,11 @@ struct sim_node {
     bool pulling, pull_due;
     bool pull_unanswered; /* The peer that was asked does not answer. */
     uint64_t pull_to, pull_to_term;
-    unsigned pull_next; /* The peer to ask next. */
-    uint64_t led_term;  /* The newest term that it has led. */
-    uint64_t checked;   /* Since its start, committed entries were checked up to here. */
-    uint64_t applied;   /* Since its start, entries were applied up to here. */
+    unsigned pull_next;      /* The peer to ask next. */
+    uint64_t led_term;       /* The newest term that it has led. */
+    uint64_t checked;        /* Since its start, committed entries were checked up to here. */
+    uint64_t applied;        /* Since its start, entries were applied up to here. */
+    uint64_t boot_offset_us; /* By so much the clock of this start is ahead of the true time. */
     struct sim_pending *pending;
     size_t pending_count;
 };
@@ -235,6 +238,7 @@ struct sim {
     const struct sim_app *app;
     struct random_stream random;
     uint64_t now_ms;
+    uint64_t true_us; /* The last value of sim_true_us(). */
     uint64_t order;
     bool quiet;      /* The faults have ended. */
     unsigned absent; /* Bits: nodes that stay off, or whose disks do. */
@@ -271,6 +275,7 @@ struct sim {
         uint64_t entries_sent; /* In AppendEntries. */
         uint64_t cold_reads;
         uint64_t losses, refills, damaged;
+        uint64_t ages; /* That nodes have claimed, and that were checked. */
     } count;
 };
 
@@ -352,6 +357,20 @@ void sim_change_members(struct sim *sim);
 /* A new node takes the place of the member that has burned, or is one more. It is a violation if it
  * does not vote in the end. */
 void sim_replace_the_dead(struct sim *sim);
+
+/* ---- sim_fresh.c ---- */
+/* The true time, greater with each call. */
+uint64_t sim_true_us(struct sim *sim);
+/* Each start has a clock of its own, which may be behind that of the start before. */
+void sim_boot(struct sim_node *node);
+uint64_t sim_boot_us(struct sim_node *node);
+/* A reader waits at this node for the newest data. */
+void sim_hurry(struct sim_node *node);
+/* It is a violation if the node takes its data for newer than it is. */
+void sim_check_fresh(struct sim_node *node);
+/* Runs until each member knows that it has all that was committed before this call. It is a
+ * violation if that takes longer than ten election time-outs. */
+void sim_await_fresh(struct sim *sim);
 
 /* ---- sim_pull.c ---- */
 /* Reads the log for the event. */

@@ -26,6 +26,7 @@ void sim_check_reset(struct sim *sim)
     }
     sim->ack_count = 0;
     sim->written = 0;
+    sim->true_us = 0;
     sim->violation[0] = '\0';
 }
 
@@ -330,6 +331,7 @@ static void check_commit(struct sim_node *node, const struct driver_status *stat
         sim_violation(sim, "node %" PRIu64 " commits %" PRIu64 ", which no majority has on disk",
             node->id, index);
     }
+    entry.committed_us = sim_true_us(sim);
     sim_log_set(&sim->committed, index, entry);
 }
 

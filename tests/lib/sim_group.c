@@ -275,6 +275,9 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
         .journal = &m->journal,
         .term = world->term,
         .vote = world->vote,
+        .loss = world->loss,
+        .in_doubt = world->in_doubt,
+        .members = world->members,
         .behind_max = g->behind_max};
     struct driver_hooks hooks = *world->hooks;
     hooks.wall_clock_ms = on_wall_clock;

@@ -43,7 +43,7 @@ static int64_t hook_wall_clock_ms(void *arg)
 
 static uint64_t hook_boot_us(void *arg)
 {
-    return hook_now_ms(arg) * 1000;
+    return sim_boot_us(arg);
 }
 
 static int hook_save(void *arg, uint64_t term, uint64_t vote)
@@ -114,8 +114,8 @@ static void hook_moved(void *arg)
 static void hook_fatal(void *arg, int status, const char *why)
 {
     struct sim_node *node = arg;
-    (void)status;
     if (!ends(node)) {
+        node->fatal_status = status;
         (void)snprintf(node->fatal, sizeof node->fatal, "%s", why);
     }
 }
@@ -130,6 +130,12 @@ static int hook_mark(void *arg, unsigned loss)
     node->lost = loss != STATE_WHOLE;
     sim->count.refills += loss == STATE_WHOLE;
     return state_mark(&node->state, loss);
+}
+
+static int hook_end_doubt(void *arg)
+{
+    struct sim_node *node = arg;
+    return state_end_doubt(&node->state);
 }
 
 static void hook_restart(void *arg, const char *why)
@@ -151,6 +157,7 @@ static const struct driver_hooks hooks = {
     .moved = hook_moved,
     .fatal = hook_fatal,
     .mark = hook_mark,
+    .end_doubt = hook_end_doubt,
     .restart = hook_restart,
 };
 
@@ -188,6 +195,7 @@ void sim_start(struct sim_node *node)
     node->restarts = false;
     node->pending_count = 0;
     node->applied = 0;
+    sim_boot(node);
     load_promise(node);
     sim_check_started(node);
     const struct driver_options options = {.node = node->id,
@@ -209,6 +217,7 @@ void sim_start(struct sim_node *node)
         .term = node->state.term,
         .vote = node->state.vote,
         .loss = node->state.loss,
+        .in_doubt = node->state.in_doubt,
         .members = bytes_of(sim->founding, sim->founding_size),
         .hooks = &hooks,
         .arg = node};
@@ -438,6 +447,9 @@ static void apply(struct sim_node *node)
         }
     }
     (void)log_reader_close(&reader);
+    if (sim->app->create == NULL) { /* A group tells its driver itself. */
+        driver_tell_applied(node->driver, node->applied);
+    }
 }
 
 void sim_settle(struct sim_node *node)
@@ -450,6 +462,7 @@ void sim_settle(struct sim_node *node)
             sim_check_node(node);
         }
         apply(node);
+        sim_check_fresh(node);
         if (sim->app->write == NULL) {
             answer_clients(node);
         }

@@ -1,5 +1,6 @@
 /* Invalid messages from other nodes. The first one ends the stream and changes nothing. */
 #include "node/consensus/guards.h"
+#include "storage/founding.h"
 #include "tests/lib/handmade.h"
 #include "tests/lib/sim_fixture.h"
 #include "tests/lib/test.h"
@@ -366,15 +367,17 @@ static void a_pull_without_memory_leaves_nothing_behind(void **state)
     make_install(&install, 2, three, size);
     install.last_index = 3;
     assert_int_equal(check(&f->sim, 2, &frame), STATUS_OK);
-    assert_int_equal(driver_wants_pull(node->driver), 2);
+    assert_int_equal(driver_wants_pull(node->driver), 1);
 
-    const struct record too_large[] = {
+    const struct record first =
+        pulled_record(1, FOUNDING_TERM, RECORD_MEMBERSHIP, bytes_of(three, size));
+    const struct record too_large[] = {first,
         pulled_record(2, 2, RECORD_MEMBERSHIP, bytes_of(four, size_four)),
         pulled_record(3, 2, RECORD_COMMAND, bytes_of("a", PTRDIFF_MAX - 1000))};
-    assert_int_equal(driver_pulled(node->driver, too_large, 2), STATUS_NO_MEMORY);
-    const struct record right[] = {pulled_record(2, 2, RECORD_COMMAND, bytes_of("a", 1)),
+    assert_int_equal(driver_pulled(node->driver, too_large, 3), STATUS_NO_MEMORY);
+    const struct record right[] = {first, pulled_record(2, 2, RECORD_COMMAND, bytes_of("a", 1)),
         pulled_record(3, 2, RECORD_COMMAND, bytes_of("b", 1))};
-    assert_int_equal(driver_pulled(node->driver, right, 2), STATUS_OK);
+    assert_int_equal(driver_pulled(node->driver, right, 3), STATUS_OK);
     sim_flush(node);
     assert_int_equal(node->bounds.committed, 3);
     assert_int_equal(node->bounds.membership_index, 1);

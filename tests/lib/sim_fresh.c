@@ -1,0 +1,84 @@
+/* What nodes say of the age of their data, held against the true time of each commit. */
+#include "tests/lib/sim.h"
+
+#include <inttypes.h>
+
+enum { US_IN_MS = 1000, OFFSET_MAX_US = 4000000, FRESH_ELECTIONS = 10 };
+
+uint64_t sim_true_us(struct sim *sim)
+{
+    uint64_t now_us = sim->now_ms * US_IN_MS;
+    sim->true_us = now_us > sim->true_us ? now_us : sim->true_us + 1;
+    return sim->true_us;
+}
+
+/* The seed of the life is left alone: the clock must not change what else happens. */
+void sim_boot(struct sim_node *node)
+{
+    struct random_stream random = {.state = node->sim->random.state ^ node->id};
+    node->boot_offset_us = random_below(&random, OFFSET_MAX_US);
+}
+
+uint64_t sim_boot_us(struct sim_node *node)
+{
+    return sim_true_us(node->sim) + node->boot_offset_us;
+}
+
+void sim_hurry(struct sim_node *node)
+{
+    if (node->up) {
+        driver_hurry(node->driver);
+        sim_settle(node);
+    }
+}
+
+/* The node says that nothing after the index was committed before its stamp. */
+static void check_claim(struct sim_node *node, uint64_t stamp, uint64_t index)
+{
+    struct sim *sim = node->sim;
+    if (stamp == 0 || index >= sim->committed.last) {
+        return;
+    }
+    uint64_t next_us = sim_log_at(&sim->committed, index + 1).committed_us + node->boot_offset_us;
+    if (next_us < stamp) {
+        sim_violation(sim,
+            "node %" PRIu64 " understates the age of index %" PRIu64 " by %" PRIu64 " us", node->id,
+            index, stamp - next_us);
+    }
+    sim->count.ages++;
+}
+
+void sim_check_fresh(struct sim_node *node)
+{
+    const struct driver_fresh fresh = driver_fresh(node->driver);
+    if (fresh.index > node->sim->committed.last) {
+        sim_violation(node->sim, "node %" PRIu64 " awaits %" PRIu64 ", which is not committed",
+            node->id, fresh.index);
+    }
+    check_claim(node, fresh.stamp, fresh.index);
+    check_claim(node, fresh.applied, node->applied);
+}
+
+static struct sim_node *find_older(struct sim *sim, uint64_t than_us)
+{
+    for (unsigned i = 0; i < sim->options.nodes; i++) {
+        struct sim_node *node = &sim->nodes[i];
+        if (sim_has_all(sim, i) &&
+            (!node->up || driver_fresh(node->driver).stamp < than_us + node->boot_offset_us)) {
+            return node;
+        }
+    }
+    return NULL;
+}
+
+void sim_await_fresh(struct sim *sim)
+{
+    uint64_t began_us = sim_true_us(sim);
+    uint64_t end_ms = sim->now_ms + FRESH_ELECTIONS * (uint64_t)sim->options.election_ms;
+    while (sim->violation[0] == '\0' && find_older(sim, began_us) != NULL) {
+        if (!sim_step(sim, end_ms)) {
+            sim_violation(sim, "node %" PRIu64 " does not learn how old its data is",
+                find_older(sim, began_us)->id);
+        }
+    }
+}
