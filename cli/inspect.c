@@ -34,6 +34,14 @@ static int judge(const struct log *log, struct error *err)
     if (status != STATUS_OK || damaged > 0) {
         return log_explain(log, damaged, damaged > 0 ? STATUS_CORRUPT : status, err);
     }
+    if (log_bad_copies(log) > 0) {
+        printf("%" PRIu64 " blocks of the write-ahead file have one bad copy: check the disk\n",
+            log_bad_copies(log));
+    }
+    status = log_check_end(log, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
     printf("log %" PRIu32 " is whole: it ends at index %" PRIu64 " of term %" PRIu64
            ", committed to %" PRIu64 "\n",
         log->group, bounds.last_index, bounds.last_term, bounds.committed);

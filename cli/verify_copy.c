@@ -76,7 +76,10 @@ static int open_directory(struct opened *opened, const struct verify_copy *copy,
     if (status == STATUS_OK) {
         status = log_files_open(&opened->files, path, &options, err);
     }
-    return status == STATUS_OK ? log_open(&opened->log, &opened->files, copy->group, err) : status;
+    if (status == STATUS_OK) {
+        status = log_open(&opened->log, &opened->files, copy->group, err);
+    }
+    return status == STATUS_OK ? log_check_end(&opened->log, err) : status;
 }
 
 static void close_directory(struct opened *opened)

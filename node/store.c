@@ -208,7 +208,7 @@ static int check_applied(
 /* A full disk keeps no node from starting: it can still be read, and hands leadership over. */
 static int renew(struct store *store, struct error *err)
 {
-    int status = log_renew(&store->log);
+    int status = log_resume(&store->log, &store->state);
     const char *what = "log";
     if (status == STATUS_OK || status == STATUS_FULL || status == STATUS_MAP_FULL) {
         status = state_renew(&store->state);
@@ -273,7 +273,10 @@ static int open_data(struct store *store, const struct store_options *options, s
         log_files_close(&store->log_files);
         return status;
     }
-    status = check_applied(store, &bounds, err);
+    status = store_check_end(store, err);
+    if (status == STATUS_OK) {
+        status = check_applied(store, &bounds, err);
+    }
     if (status == STATUS_OK) {
         status = renew(store, err);
     }
@@ -299,6 +302,17 @@ static unsigned loss_of(const struct store *store, int status)
     return status == STATUS_PRECONDITION ? STATE_LOG_LOST | STATE_PROMISES_LOST : STATE_WHOLE;
 }
 
+/* A doubt needs a term above all in which the node has promised anything. A node that has lost its
+ * promises knows none, so it counts the end of its log as lost. */
+static int lose_end(struct store *store, struct error *err)
+{
+    int status = state_mark(&store->state, store->state.loss | STATE_LOG_LOST);
+    return status == STATUS_OK
+        ? renew(store, err)
+        : error_set(err, status, "cannot write %s/state: %s. Restart the node when the disk works",
+              store->path, status_text(status));
+}
+
 /* The log may be empty or incomplete, and nothing of it is known to be right. */
 static int open_incomplete(
     struct store *store, const struct store_options *options, struct error *err)
@@ -310,7 +324,10 @@ static int open_incomplete(
     if (status != STATUS_OK) {
         return status;
     }
-    status = open_views(store, options->views_map, err);
+    status = log_in_doubt(&store->log) ? lose_end(store, err) : STATUS_OK;
+    if (status == STATUS_OK) {
+        status = open_views(store, options->views_map, err);
+    }
     if (status != STATUS_OK) {
         log_files_close(&store->log_files);
     }

@@ -10,6 +10,7 @@
  * A node that has lost its state has forgotten what it promised to the others, and does not start.
  * A node that has lost its log, or whose log is damaged, starts with an incomplete one if it has
  * other members: state.loss is then not 0, and node/consensus/driver_refill.c fetches the log.
+ * A node that may have lost only the end of its log keeps the log: state.in_doubt is then true.
  *
  * Threads: the loop. The log and the journal have their own rules. */
 #ifndef NODE_STORE_H
@@ -56,6 +57,9 @@ int store_open(struct store *store, const struct store_options *options, struct 
 /* Notes what was lost, so that the node gets it back from the other members. Returns false if there
  * are none, or if nothing was lost. */
 bool store_lose(struct store *store, unsigned loss);
+/* Says in the node's log what is wrong with the write-ahead file. STATUS_DENIED: the end of the log
+ * is in doubt, and no other voter can settle that. */
+int store_check_end(const struct store *store, struct error *err);
 /* Renames a damaged log, so that a new one can be made in its place. */
 int store_set_log_aside(struct store *store, struct error *err);
 /* Puts the file `identity` in the place of a lost state: the node knows who it is, but not what it

@@ -1,4 +1,4 @@
-/* What is done with the files when a log was lost, and the file `members`.
+/* What is done with the files when a log was lost or is in doubt, and the file `members`.
  *
  * DIR/members names the members as this node knew them last: a CRC-32C (u32, little-endian) over
  * the rest, then the payload of the newest membership record. Nothing depends on it while the log
@@ -10,6 +10,7 @@
 #include "storage/crc32c.h"
 
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -75,24 +76,74 @@ static bool read_file(struct store *store)
     return store->members.payload != NULL;
 }
 
-/* Another voter may have what this node has lost. */
-static bool has_other_voters(struct store *store)
+/* payload is that of a membership record. Sets *epoch to its epoch. */
+static bool names_other_voters(struct bytes payload, uint64_t own, uint64_t *epoch)
 {
-    if (!read_file(store)) {
-        return false;
-    }
-    const struct state_identity *own = &store->state.identity;
     Zhurnal__Peer__V1__Membership *membership =
-        zhurnal__peer__v1__membership__unpack(NULL, store->members.size, store->members.payload);
+        zhurnal__peer__v1__membership__unpack(NULL, payload.size, payload.data);
     bool others = false;
     for (size_t i = 0; membership != NULL && i < membership->n_members; i++) {
         const Zhurnal__Peer__V1__Member *member = membership->members[i];
-        others |= member->node != own->node &&
+        others |= member->node != own &&
             member->role == ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER;
     }
-    bool ours = membership != NULL && membership->epoch == own->epoch;
+    *epoch = membership != NULL ? membership->epoch : 0;
     zhurnal__peer__v1__membership__free_unpacked(membership, NULL);
-    return others && ours;
+    return others;
+}
+
+/* Another voter may have what this node has lost. */
+static bool has_other_voters(struct store *store)
+{
+    const struct state_identity *own = &store->state.identity;
+    uint64_t epoch;
+    return read_file(store) &&
+        names_other_voters(
+            bytes_of(store->members.payload, store->members.size), own->node, &epoch) &&
+        epoch == own->epoch;
+}
+
+/* ---- doubting ---- */
+
+/* The log is asked, and not the file `members`: the node waits for the voters that its log names.
+ */
+static int check_doubt(const struct store *store, struct error *err)
+{
+    struct log_reader reader;
+    struct record newest;
+    uint64_t epoch; /* An older one while a new node catches up. */
+    log_reader_open(&reader, &store->log);
+    uint64_t last = log_bounds(&reader).last_index;
+    bool others = log_find_membership(&reader, &newest) &&
+        names_other_voters(newest.payload, store->state.identity.node, &epoch);
+    int status = log_reader_close(&reader);
+    if (status != STATUS_OK) {
+        return log_explain(&store->log, 0, status, err);
+    }
+    if (!others) {
+        return error_set(err, STATUS_DENIED,
+            "the end of the log cannot be read: entries after index %" PRIu64
+            " may be lost, and no other member votes. After a power cut in a write, nobody was "
+            "told "
+            "of them. Keep a copy of the data directory. To go on without them: zhurnalctl recover "
+            "--data %s",
+            last, store->path);
+    }
+    log_warn("the end of the log is in doubt, so this node does not vote until all other voters "
+             "have answered, or a leader has brought it up to date: last_index=%" PRIu64,
+        last);
+    return STATUS_OK;
+}
+
+int store_check_end(const struct store *store, struct error *err)
+{
+    uint64_t bad = log_bad_copies(&store->log);
+    if (bad > 0) {
+        log_warn("blocks of the write-ahead file have one bad copy. The other one was used. Check "
+                 "the disk: file=%s/log/ahead blocks=%" PRIu64,
+            store->path, bad);
+    }
+    return log_in_doubt(&store->log) || store->state.in_doubt ? check_doubt(store, err) : STATUS_OK;
 }
 
 /* ---- losing ---- */

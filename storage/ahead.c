@@ -1,6 +1,7 @@
 #include "storage/ahead.h"
 
 #include "proto/integer.h"
+#include "storage/ahead_private.h"
 #include "storage/crc32c.h"
 #include "storage/directory.h"
 
@@ -12,19 +13,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum {
-    FORMAT = 1,
-    AT_CRC = 0,
-    AT_NUMBER = 4,
-    AT_CONTENT = 12,
-    CONTENT_SIZE = AHEAD_BLOCK_SIZE - AT_CONTENT,
-    /* Before the data of a frame. */
-    SIZE_SIZE = 4,
-    FORMAT_SIZE = 4,
-    /* The blocks that are written at once. */
-    BUFFER_BLOCKS = 256,
-    PAGE_SIZE = AHEAD_PAGE_BLOCKS * AHEAD_BLOCK_SIZE,
-};
 static_assert(BUFFER_BLOCKS % AHEAD_PAGE_BLOCKS == 0, "a frame ends with whole pages");
 
 /* ---- blocks ---- */
@@ -35,53 +23,43 @@ static void seal(uint8_t *block, uint64_t number)
     put_u32_le(block + AT_CRC, crc32c(0, block + AT_NUMBER, AHEAD_BLOCK_SIZE - AT_NUMBER));
 }
 
-static bool is_sound(const uint8_t *block)
+/* Fills the buffer with blocks that belong to no frame. */
+static void seal_blanks(struct ahead *ahead)
 {
-    return get_u32_le(block + AT_CRC) == crc32c(0, block + AT_NUMBER, AHEAD_BLOCK_SIZE - AT_NUMBER);
-}
-
-/* Blocks before the end of the file. The others of `count` are at its start. */
-static uint64_t before_end(const struct ahead *ahead, uint64_t number, uint64_t count)
-{
-    uint64_t left = ahead->blocks - number % ahead->blocks;
-    return count < left ? count : left;
-}
-
-static int write_blocks(
-    const struct ahead *ahead, uint64_t number, const uint8_t *data, uint64_t count)
-{
-    const struct file_io *io = &ahead->io;
-    uint64_t first = before_end(ahead, number, count);
-    int status = io->write(
-        io->arg, number % ahead->blocks * AHEAD_BLOCK_SIZE, data, first * AHEAD_BLOCK_SIZE);
-    if (status != STATUS_OK || first == count) {
-        return status;
+    memset(ahead->buffer, 0, (size_t)BUFFER_BLOCKS * AHEAD_BLOCK_SIZE);
+    for (uint64_t i = 0; i < BUFFER_BLOCKS; i++) {
+        seal(ahead->buffer + i * AHEAD_BLOCK_SIZE, 0);
     }
-    return io->write(
-        io->arg, 0, data + first * AHEAD_BLOCK_SIZE, (count - first) * AHEAD_BLOCK_SIZE);
 }
 
-static int read_blocks(const struct ahead *ahead, uint64_t number, uint8_t *data, uint64_t count)
+/* Writes both copies of the first blocks of the buffer. */
+static int write_blocks(struct ahead *ahead, uint64_t number, uint64_t count)
 {
-    const struct file_io *io = &ahead->io;
-    uint64_t first = before_end(ahead, number, count);
-    int status = io->read(
-        io->arg, number % ahead->blocks * AHEAD_BLOCK_SIZE, data, first * AHEAD_BLOCK_SIZE);
-    if (status != STATUS_OK || first == count) {
-        return status;
+    assert(ahead->copies == AHEAD_COPIES);
+
+    int status = STATUS_OK;
+    for (uint64_t done = 0, part = 0; done < count && status == STATUS_OK; done += part) {
+        const uint64_t offsets[AHEAD_COPIES] = {
+            ahead_offset(ahead, number + done, 0), ahead_offset(ahead, number + done, 1)};
+        part = ahead_before_end(ahead, number + done, count - done);
+        status = write_twice(&ahead->twice, &ahead->io, offsets,
+            ahead->buffer + done * AHEAD_BLOCK_SIZE, part * AHEAD_BLOCK_SIZE);
     }
-    return io->read(
-        io->arg, 0, data + first * AHEAD_BLOCK_SIZE, (count - first) * AHEAD_BLOCK_SIZE);
+    return status;
 }
 
 /* ---- opening ---- */
 
 static int open_any(struct ahead *ahead, uint64_t size)
 {
-    assert(size > 0 && size % ((uint64_t)AHEAD_PAGE_BLOCKS * AHEAD_BLOCK_SIZE) == 0);
+    assert(size > 0 && size % ((uint64_t)AHEAD_COPIES * PAGE_SIZE) == 0);
 
     ahead->blocks = size / AHEAD_BLOCK_SIZE;
-    ahead->buffer = aligned_alloc(PAGE_SIZE, (size_t)BUFFER_BLOCKS * AHEAD_BLOCK_SIZE);
+    ahead->copies = AHEAD_COPIES;
+    ahead->spoiled = calloc(size / PAGE_SIZE, sizeof *ahead->spoiled);
+    if (ahead->spoiled != NULL) {
+        ahead->buffer = aligned_alloc(PAGE_SIZE, (size_t)BUFFER_BLOCKS * AHEAD_BLOCK_SIZE);
+    }
     return ahead->buffer != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
@@ -156,7 +134,9 @@ int ahead_open(struct ahead *ahead, const char *path, uint64_t size, bool no_flu
 
 void ahead_close(struct ahead *ahead)
 {
+    write_twice_close(&ahead->twice);
     free(ahead->buffer);
+    free(ahead->spoiled);
     if (ahead->io.arg == &ahead->fd && ahead->fd >= 0) {
         (void)close(ahead->fd);
     }
@@ -171,13 +151,9 @@ bool ahead_is_open(const struct ahead *ahead)
 int ahead_format(struct ahead *ahead)
 {
     int status = STATUS_OK;
-    memset(ahead->buffer, 0, (size_t)BUFFER_BLOCKS * AHEAD_BLOCK_SIZE);
-    for (uint64_t i = 0; i < BUFFER_BLOCKS; i++) {
-        seal(ahead->buffer + i * AHEAD_BLOCK_SIZE, 0);
-    }
-    for (uint64_t i = 0; i < ahead->blocks && status == STATUS_OK; i += BUFFER_BLOCKS) {
-        uint64_t left = ahead->blocks - i;
-        status = write_blocks(ahead, i, ahead->buffer, left < BUFFER_BLOCKS ? left : BUFFER_BLOCKS);
+    seal_blanks(ahead);
+    for (uint64_t i = 0; i < ahead_ring(ahead) && status == STATUS_OK; i += BUFFER_BLOCKS) {
+        status = write_blocks(ahead, i, ahead_before_end(ahead, i, BUFFER_BLOCKS));
     }
     ahead->next = 0;
     return status == STATUS_OK ? ahead->io.flush(ahead->io.arg) : status;
@@ -185,33 +161,56 @@ int ahead_format(struct ahead *ahead)
 
 /* Past the page cache, which costs more and helps nobody here. Not every file system can do so with
  * pages of 4 KiB, so it is tried by reading one. */
-static void write_directly(const struct ahead *ahead)
+static void write_directly(struct ahead *ahead)
 {
+    /* Each direct write would have to drop the pages that the start has read. */
+    (void)posix_fadvise(ahead->fd, 0, 0, POSIX_FADV_DONTNEED);
     bool can = fcntl(ahead->fd, F_SETFL, O_DIRECT) == 0 &&
         pread(ahead->fd, ahead->buffer, PAGE_SIZE, 0) == PAGE_SIZE;
     if (!can) {
         (void)fcntl(ahead->fd, F_SETFL, 0);
+    } else if (ahead->io.flush != skip_flush && ahead->twice.context == 0) {
+        write_twice_open(&ahead->twice, ahead->fd);
     }
 }
 
 void ahead_skip(struct ahead *ahead)
 {
     ahead->next += ahead->blocks;
+    ahead->copies = AHEAD_COPIES;
     if (ahead->fd >= 0) {
         write_directly(ahead);
     }
 }
 
-/* ---- writing ---- */
-
-static uint64_t blocks_of(uint64_t content)
+int ahead_blank(struct ahead *ahead)
 {
-    return (content + CONTENT_SIZE - 1) / CONTENT_SIZE;
+    const struct file_io *io = &ahead->io;
+    uint64_t pages = ahead->blocks / AHEAD_PAGE_BLOCKS;
+    if (memchr(ahead->spoiled, true, pages) == NULL) {
+        return STATUS_OK;
+    }
+    int status = STATUS_OK;
+    seal_blanks(ahead);
+    for (uint64_t page = 0; page < pages && status == STATUS_OK; page++) {
+        if (ahead->spoiled[page]) {
+            status = io->write(io->arg, page * PAGE_SIZE, ahead->buffer, PAGE_SIZE);
+        }
+    }
+    if (status == STATUS_OK) {
+        status = io->flush(io->arg);
+    }
+    if (status == STATUS_OK) {
+        memset(ahead->spoiled, false, pages);
+    }
+    return status;
 }
+
+/* ---- writing ---- */
 
 uint64_t ahead_blocks(size_t size)
 {
-    uint64_t blocks = blocks_of((uint64_t)SIZE_SIZE + FORMAT_SIZE + size);
+    uint64_t blocks = ahead_blocks_of((uint64_t)SIZE_SIZE + FORMAT_SIZE + size);
     return (blocks + AHEAD_PAGE_BLOCKS - 1) / AHEAD_PAGE_BLOCKS * AHEAD_PAGE_BLOCKS;
 }
 
@@ -220,10 +219,12 @@ static void write_buffer(struct ahead *ahead)
 {
     uint64_t count = ahead->used / CONTENT_SIZE;
     for (uint64_t i = 0; i < count; i++) {
-        seal(ahead->buffer + i * AHEAD_BLOCK_SIZE, ahead->next + i);
+        uint64_t number = ahead->next + i;
+        uint64_t mark = number == ahead->first ? AHEAD_FIRST_MARK : 0;
+        seal(ahead->buffer + i * AHEAD_BLOCK_SIZE, number | mark);
     }
     if (ahead->status == STATUS_OK) {
-        ahead->status = write_blocks(ahead, ahead->next, ahead->buffer, count);
+        ahead->status = write_blocks(ahead, ahead->next, count);
     }
     ahead->next += count;
     ahead->used = 0;
@@ -237,6 +238,7 @@ void ahead_begin(struct ahead *ahead, size_t size)
     uint8_t head[SIZE_SIZE + FORMAT_SIZE];
     put_u32_le(head, (uint32_t)(FORMAT_SIZE + size));
     put_u32_le(head + SIZE_SIZE, FORMAT);
+    ahead->first = ahead->next;
     ahead->used = 0;
     ahead->status = STATUS_OK;
     ahead_put(ahead, head, sizeof head);
@@ -271,75 +273,4 @@ int ahead_end(struct ahead *ahead)
         write_buffer(ahead);
     }
     return ahead->status == STATUS_OK ? ahead->io.flush(ahead->io.arg) : ahead->status;
-}
-
-/* ---- reading ---- */
-
-/* A block that verifies but has another number was never overwritten: the frame is torn, whatever
- * its other blocks look like. */
-static int check_blocks(const uint8_t *blocks, uint64_t number, uint64_t count)
-{
-    int status = STATUS_OK;
-    for (uint64_t i = 0; i < count; i++) {
-        const uint8_t *block = blocks + i * AHEAD_BLOCK_SIZE;
-        if (!is_sound(block)) {
-            status = STATUS_CORRUPT;
-        } else if (get_u64_le(block + AT_NUMBER) != number + i) {
-            return STATUS_NOT_FOUND;
-        }
-    }
-    return status;
-}
-
-/* Sets *count to the number of blocks of the frame at ahead->next, without the zeros at its end. */
-static int measure(const struct ahead *ahead, uint64_t *count)
-{
-    uint8_t block[AHEAD_BLOCK_SIZE];
-    int status = read_blocks(ahead, ahead->next, block, 1);
-    if (status == STATUS_OK) {
-        status = check_blocks(block, ahead->next, 1);
-    }
-    if (status != STATUS_OK) {
-        return status;
-    }
-    uint32_t size = get_u32_le(block + AT_CONTENT);
-    *count = blocks_of((uint64_t)SIZE_SIZE + size);
-    return size >= FORMAT_SIZE && *count <= ahead->blocks ? STATUS_OK : STATUS_CORRUPT;
-}
-
-static int read_frame(const struct ahead *ahead, uint8_t *buffer, uint64_t count)
-{
-    int status = read_blocks(ahead, ahead->next, buffer, count);
-    if (status == STATUS_OK) {
-        status = check_blocks(buffer, ahead->next, count);
-    }
-    for (uint64_t i = 0; i < count && status == STATUS_OK; i++) {
-        memmove(
-            buffer + i * CONTENT_SIZE, buffer + i * AHEAD_BLOCK_SIZE + AT_CONTENT, CONTENT_SIZE);
-    }
-    if (status == STATUS_OK && get_u32_le(buffer + SIZE_SIZE) != FORMAT) {
-        return STATUS_UNIMPLEMENTED;
-    }
-    return status;
-}
-
-int ahead_read(struct ahead *ahead, uint8_t **data, struct bytes *bytes)
-{
-    uint64_t count = 0;
-    *data = NULL;
-    int status = measure(ahead, &count);
-    if (status != STATUS_OK) {
-        return status;
-    }
-    uint8_t *buffer = malloc(count * AHEAD_BLOCK_SIZE);
-    status = buffer != NULL ? read_frame(ahead, buffer, count) : STATUS_NO_MEMORY;
-    if (status != STATUS_OK) {
-        free(buffer);
-        return status;
-    }
-    size_t size = get_u32_le(buffer) - FORMAT_SIZE;
-    *data = buffer;
-    *bytes = bytes_of(buffer + SIZE_SIZE + FORMAT_SIZE, size);
-    ahead->next += ahead_blocks(size);
-    return STATUS_OK;
 }

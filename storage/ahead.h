@@ -1,23 +1,31 @@
 /* The write-ahead file. Each batch of the log is written here and flushed once, before LMDB gets
  * it. This module knows blocks and frames. storage/log_frame.c knows what is in a frame.
  *
- * The file is a ring of blocks of 512 bytes, little-endian:
+ * Each half of the file is the same ring of blocks of 512 bytes, little-endian:
  *
  *     offset  size  field
  *          0     4  CRC-32C over the rest of the block
- *          4     8  number
+ *          4     8  number. Its top bit marks the first block of a frame
  *         12   500  content
  *
- * Blocks have increasing numbers. Block N is at place N modulo the number of blocks. A new file is
- * filled with blocks numbered 0, so a block that does not verify is always damaged.
+ * Blocks have increasing numbers. Block N is at place N modulo the size of the ring. It counts if
+ * either copy has the right checksum and number. With one copy, a write that the disk has lost
+ * would look exactly like a power cut. A new file is filled with blocks numbered 0.
  *
  * A frame is the content of consecutive blocks: u32 size of what follows, u32 format 1, the data,
  * and zeros up to a multiple of 8 blocks, one page of 4 KiB. So every frame begins at such a
- * multiple. It may run on from the end of the file to its start.
+ * multiple. It may run on from the end of the ring to its start.
  *
- * The last frame may be torn by a power cut. Then some of its blocks are still older ones, which
- * verify but have other numbers. A flipped bit never looks like that. This is how the end of the
- * log is told from damage, and it needs numbers that are never used twice: ahead_skip().
+ * A frame is begun only after the one before it was flushed, and numbers are never used twice
+ * (ahead_skip()). So the first frame that is not whole means one of three things:
+ *
+ *     Damage   The file has a sound, marked block with a higher number.
+ *     The end  Or else a missing block has a sound copy with another number: it was not written.
+ *     Doubt    Or else all copies of the missing blocks are garbage. A power cut can do that to a
+ *              frame that nobody has acknowledged, and a bad disk to one that was acknowledged.
+ *
+ * An older layout has one ring over the whole file, and no marks. There garbage is damage. Such a
+ * file is only read, and has today's layout from ahead_skip() on.
  *
  * Threads: one at a time. */
 #ifndef STORAGE_AHEAD_H
@@ -25,20 +33,34 @@
 
 #include "proto/bytes.h"
 #include "proto/status.h"
-#include "storage/file_io.h"
+#include "storage/write_twice.h"
 
-enum { AHEAD_BLOCK_SIZE = 512, AHEAD_PAGE_BLOCKS = 8, AHEAD_SIZE = 64 << 20 };
+enum { AHEAD_BLOCK_SIZE = 512, AHEAD_PAGE_BLOCKS = 8, AHEAD_COPIES = 2, AHEAD_SIZE = 64 << 20 };
 
 struct ahead {
     struct file_io io;
     int fd;
+    struct write_twice twice;
     uint64_t blocks; /* In the file. */
+    unsigned copies; /* Of each block. The caller sets it to 1 to read the older layout. */
     uint64_t next;   /* The number of the next frame's first block. */
     /* The blocks that are being filled. The first one gets the number `next`. */
     uint8_t *buffer;
-    size_t used; /* So many bytes of content. */
-    int status;  /* The first failure of this frame. */
+    uint64_t first; /* The number of this frame's first block. */
+    size_t used;    /* So many bytes of content. */
+    int status;     /* The first failure of this frame. */
+    /* What ahead_read() has found. */
+    bool in_doubt;
+    uint64_t bad_copies;      /* In the frames before the last one, which were flushed. */
+    uint64_t bad_copies_last; /* In the last one, where a power cut may be the cause. */
+    bool *spoiled;            /* For each page of the file: it has garbage. */
 };
+
+/* The number of blocks in the ring. */
+static inline uint64_t ahead_ring(const struct ahead *ahead)
+{
+    return ahead->blocks / ahead->copies;
+}
 
 /* Opens an existing file, flushes it, and forgets what the page cache has of it: a process that was
  * killed may have left a frame that is not on the disk yet. size must be the size that it was made
@@ -55,9 +77,13 @@ int ahead_create(struct ahead *ahead, const char *path, uint64_t size, bool no_f
 /* Fills the file with blocks numbered 0 and flushes it. The next frame begins a round later. */
 int ahead_format(struct ahead *ahead);
 
-/* Moves on by one round. No frame may be needed any more. To be called before the first frame of a
- * process: it may not use the numbers of a torn frame again. */
+/* Moves on by the size of the file. No frame may be needed any more. To be called before the first
+ * frame of a process: it may not use the numbers of a torn frame again. */
 void ahead_skip(struct ahead *ahead);
+
+/* Overwrites the garbage that ahead_read() has found, so that no later start doubts because of it.
+ * No frame may be needed any more, and a doubt must be noted elsewhere. Flushed when it returns. */
+int ahead_blank(struct ahead *ahead);
 
 /* So many blocks are needed for a frame with `size` bytes of data. */
 uint64_t ahead_blocks(size_t size);
@@ -70,8 +96,8 @@ void ahead_put(struct ahead *ahead, const void *data, size_t size);
 int ahead_end(struct ahead *ahead);
 
 /* Reads the frame at ahead->next and goes on to the next one. *data is the caller's to free; bytes
- * are its contents. STATUS_NOT_FOUND: there is none, the log ends here. STATUS_CORRUPT: it is
- * damaged. STATUS_UNIMPLEMENTED: a newer version wrote it. */
+ * are its contents. STATUS_NOT_FOUND: there is none, the log ends here, and in_doubt is set or
+ * cleared. STATUS_CORRUPT: it is damaged. STATUS_UNIMPLEMENTED: a newer version wrote it. */
 int ahead_read(struct ahead *ahead, uint8_t **data, struct bytes *bytes);
 
 #endif

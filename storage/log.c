@@ -96,6 +96,16 @@ uint64_t log_size(const struct log *log)
     return env_used(&log->files->log_env);
 }
 
+bool log_in_doubt(const struct log *log)
+{
+    return log->files->ahead.in_doubt;
+}
+
+uint64_t log_bad_copies(const struct log *log)
+{
+    return log->files->ahead.bad_copies;
+}
+
 int log_set_aside(const char *path, struct error *err)
 {
     char aside[DIRECTORY_PATH_SIZE];
@@ -136,6 +146,21 @@ int log_explain(const struct log *log, uint64_t index, int status, struct error 
         return error_set(err, status, "log %" PRIu32 " cannot be read%s: %s", log->group, where,
             status_text(status));
     }
+}
+
+int log_check_end(const struct log *log, struct error *err)
+{
+    struct log_bounds bounds;
+    int status = log_flushed(log, &bounds);
+    if (status != STATUS_OK || !log_in_doubt(log)) {
+        return status == STATUS_OK ? STATUS_OK : log_explain(log, 0, status, err);
+    }
+    return error_set(err, STATUS_CORRUPT,
+        "log %" PRIu32 " is in doubt after index %" PRIu64
+        ": its write-ahead file does not verify there. A power cut in a write can do this, and so "
+        "can a bad disk. A node that has other voters asks them when it starts. Without them it "
+        "needs zhurnalctl recover",
+        log->group, bounds.last_index);
 }
 
 void log_fail(const struct log *log, uint64_t index, int status,
@@ -185,6 +210,7 @@ int log_open(struct log *log, struct log_files *files, uint32_t group, struct er
     *log = log->state->log;
     if (log->state->is_new) {
         /* A new log is on stable storage before anything is written to it. */
+        files->fills_due = LOG_FILLS_AT_START;
         status = log_settle(files);
         log->state->is_new = status != STATUS_OK;
     }

@@ -23,6 +23,7 @@
 #include "storage/env.h"
 #include "storage/record.h"
 #include "storage/reserve.h"
+#include "storage/state.h"
 
 #include <pthread.h>
 
@@ -104,10 +105,25 @@ void log_files_close(struct log_files *files);
  * err says what to do. */
 int log_open(struct log *log, struct log_files *files, uint32_t group, struct error *err);
 
+/* True if the write-ahead file ends with garbage in both copies: the log may have lost its last
+ * batch, and that may have been acknowledged. It can be read, but until log_resume() a write fails
+ * with STATUS_PRECONDITION, because it would erase the only sign of this. */
+bool log_in_doubt(const struct log *log);
+/* For a tool that judges a log. STATUS_CORRUPT: it is in doubt, and err says what that means. */
+int log_check_end(const struct log *log, struct error *err);
+
+/* How many blocks of the write-ahead file were found with one bad copy, although they had been
+ * flushed. Nothing is lost, but the disk has failed. */
+uint64_t log_bad_copies(const struct log *log);
+
 /* Writes what only the write-ahead file holds to the database. After a flush that failed it may
  * stand in the page cache alone: the node would act on it, and a power cut would take it. So this
  * is due before the node acts on the log. Fails as log_write() does. */
 int log_renew(struct log *log);
+/* log_renew() for a node's start. A doubt is noted first, by state_begin_doubt(). Then the database
+ * is filled, and then the garbage is blanked. So wherever the process ends, the next start learns
+ * of the doubt from one of the two files. */
+int log_resume(struct log *log, struct state *state);
 
 /* Renames the directory of a closed database, so that a new one can be made in its place and the
  * old one examined. The new name is path.damaged-1, or the first higher number that is free.
@@ -162,8 +178,8 @@ struct log_batch {
 /* STATUS_FULL, STATUS_MAP_FULL: the disk or the database has no space for a batch. Nothing was
  * begun; try again later. After any other failure the process must end. */
 int log_batch_begin(struct log_batch *batch, struct log_files *files);
-/* False: the batch is full and did not take the change. An empty batch takes any change, up to half
- * of the write-ahead file. */
+/* False: the batch is full and did not take the change. An empty batch takes any change, up to a
+ * quarter of the write-ahead file. */
 bool log_batch_add(struct log_batch *batch, const struct log *log, const struct log_write *write);
 /* Writes and flushes the batch. STATUS_MAP_FULL: nothing was written; try again later. After any
  * other failure nobody knows what is in the file: the process must end, and start from what is
@@ -211,6 +227,10 @@ struct log_bounds log_bounds(struct log_reader *reader);
  * that only a newer version knows, makes the reader fail with the status of record_decode().
  * record->payload is valid until the reader is closed. */
 bool log_read(struct log_reader *reader, uint64_t index, struct record *record);
+
+/* The newest membership of the log, committed or not. False: there is none, or the reader failed.
+ */
+bool log_find_membership(struct log_reader *reader, struct record *newest);
 
 /* The term of the record at index. 0 if there is none. */
 uint64_t log_term(struct log_reader *reader, uint64_t index);

@@ -302,8 +302,12 @@ int log_recover(struct log_files *files, uint32_t group, struct error *err)
     struct txn txn;
     txn_begin_read(&txn, &files->log_env);
     files->filled = 0;
-    bool found = log_find_next(&txn, files, &files->filled);
+    unsigned copies = 0;
+    bool found = log_find_next(&txn, files, &files->filled, &copies);
     txn_abort(&txn);
+    if (txn.status == STATUS_UNIMPLEMENTED) {
+        return refuse_frame(files, txn.status, err);
+    }
     if (txn.status != STATUS_OK) {
         return error_set(err, txn.status,
             "the log does not say where its write-ahead file begins: %s. %s",
@@ -320,5 +324,6 @@ int log_recover(struct log_files *files, uint32_t group, struct error *err)
         return status;
     }
     files->ahead.next = files->filled;
+    files->ahead.copies = copies;
     return read_frames(files, err);
 }

@@ -8,7 +8,7 @@
  *
  *     bounds                                       next frame
  *     offset  size  field                          offset  size  field
- *          0     4  format, 2                           0     4  format, 1
+ *          0     4  format, 2                           0     4  format, 2
  *          4     8  last_index                          4     8  number
  *         12     8  last_term                          12     4  CRC-32C over all before it
  *         20     8  committed
@@ -18,7 +18,10 @@
  *         52     4  CRC-32C over group u32 and all before it
  *
  * Versions without a write-ahead file wrote format 1. They refuse format 2, because they would lose
- * what only the write-ahead file has. */
+ * what only the write-ahead file has.
+ *
+ * Format 1 of the next frame says that the write-ahead file has one copy of each block. Such a file
+ * is read once, and the first fill writes format 2. */
 #include "proto/integer.h"
 #include "storage/crc32c.h"
 #include "storage/damage.h"
@@ -140,7 +143,7 @@ static bool find_bounds(struct txn *txn, const struct log *log, struct log_bound
 
 /* ---- the next frame ---- */
 
-enum { NEXT_FORMAT = 1, NEXT_AT_NUMBER = 4, NEXT_AT_CRC = 12, NEXT_SIZE = 16 };
+enum { NEXT_FORMAT_OLD = 1, NEXT_FORMAT = 2, NEXT_AT_NUMBER = 4, NEXT_AT_CRC = 12, NEXT_SIZE = 16 };
 
 static struct bytes next_key(void)
 {
@@ -149,6 +152,8 @@ static struct bytes next_key(void)
 
 static void put_next(struct txn *txn, const struct log_files *files, uint64_t next)
 {
+    assert(files->ahead.copies == AHEAD_COPIES);
+
     uint8_t value[NEXT_SIZE];
     put_u32_le(value, NEXT_FORMAT);
     put_u64_le(value + NEXT_AT_NUMBER, next);
@@ -156,7 +161,7 @@ static void put_next(struct txn *txn, const struct log_files *files, uint64_t ne
     txn_put(txn, files->bounds, next_key(), bytes_of(value, sizeof value));
 }
 
-bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *next)
+bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *next, unsigned *copies)
 {
     struct bytes value;
     if (!txn_get(txn, files->bounds, next_key(), &value)) {
@@ -168,12 +173,15 @@ bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *nex
         txn_fail(txn, STATUS_CORRUPT);
         return false;
     }
-    if (value.size != NEXT_SIZE || get_u32_le(at) != NEXT_FORMAT) {
+    uint32_t format = get_u32_le(at);
+    if (value.size != NEXT_SIZE || (format != NEXT_FORMAT && format != NEXT_FORMAT_OLD)) {
         txn_fail(txn, STATUS_UNIMPLEMENTED);
         return false;
     }
     *next = get_u64_le(at + NEXT_AT_NUMBER);
-    return true;
+    *copies = format == NEXT_FORMAT ? AHEAD_COPIES : 1;
+    txn_fail(txn, *next % AHEAD_PAGE_BLOCKS == 0 ? STATUS_OK : STATUS_CORRUPT);
+    return txn->status == STATUS_OK;
 }
 
 /* ---- damaged records ---- */

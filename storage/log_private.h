@@ -36,9 +36,11 @@ uint64_t log_count_mended(struct txn *txn, const struct log *log);
  * STATUS_NOT_FOUND: there is no such log, and err is not set. */
 int log_load(struct log_group *group, struct error *err);
 
-/* The number of the first frame that LMDB lacks. False if there is none, or txn failed: the
- * directory is new, or an older version wrote it. */
-bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *next);
+/* The number of the first frame that LMDB lacks, and how many copies each block has in the
+ * write-ahead file. False if there is none, or txn failed: the directory is new, or an older
+ * version wrote it. */
+bool log_find_next(
+    struct txn *txn, const struct log_files *files, uint64_t *next, unsigned *copies);
 
 /* Commits all that is staged to LMDB, with `next`. Memory lets go of the records when they are
  * published. STATUS_MAP_FULL: nothing was written. */
@@ -82,8 +84,8 @@ void log_ahead_path(const struct log_files *files, char path[DIRECTORY_PATH_SIZE
 /* The space that a change takes in LMDB. */
 size_t log_room(const struct log_write *write);
 
-/* Makes the write-ahead file if it is missing, skips numbers that a torn frame may have, and
- * fills LMDB as often as is due. After it frames may be written.
+/* Makes the write-ahead file if it is missing, skips numbers that a torn frame may have, fills
+ * LMDB as often as is due, and blanks garbage. After it frames may be written.
  *
  * LMDB has two meta pages and no checksum on them. If the newer one is damaged, LMDB goes back by
  * one transaction without a word. So both must know the number of the next frame. The same errors

@@ -102,6 +102,20 @@ uint64_t log_mended(const struct log *log)
     return mended.count;
 }
 
+bool log_find_membership(struct log_reader *reader, struct record *newest)
+{
+    const struct log_bounds bounds = log_bounds(reader);
+    bool found = log_read(reader, bounds.membership_index, newest);
+    for (uint64_t i = bounds.committed + 1; i <= bounds.last_index; i++) {
+        struct record record;
+        if (log_read(reader, i, &record) && record.kind == RECORD_MEMBERSHIP) {
+            *newest = record;
+            found = true;
+        }
+    }
+    return found;
+}
+
 uint64_t log_term(struct log_reader *reader, uint64_t index)
 {
     struct record record;

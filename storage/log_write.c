@@ -75,13 +75,19 @@ static int fill(struct log_files *files)
 
 int log_settle(struct log_files *files)
 {
-    int status = make_ahead(files);
+    int status = files->ahead.in_doubt ? STATUS_PRECONDITION : make_ahead(files);
     if (status == STATUS_OK) {
         ahead_skip(&files->ahead);
     }
     while (files->fills_due > 0 && status == STATUS_OK) {
         status = fill(files);
         files->fills_due -= status == STATUS_OK;
+    }
+    if (status == STATUS_OK && ahead_is_open(&files->ahead)) {
+        status = ahead_blank(&files->ahead);
+    }
+    if (status != STATUS_OK) {
+        files->fills_due = LOG_FILLS_AT_START; /* The next attempt skips again. */
     }
     return status;
 }
@@ -91,15 +97,23 @@ int log_renew(struct log *log)
     return log->files->fills_due > 0 ? log_settle(log->files) : STATUS_OK;
 }
 
+int log_resume(struct log *log, struct state *state)
+{
+    if (log_in_doubt(log) && state_begin_doubt(state) != STATUS_OK) {
+        return STATUS_IO; /* Also on a full disk, because nothing is known of the state. */
+    }
+    log->files->ahead.in_doubt = false;
+    return log_renew(log);
+}
+
 /* ---- batches ---- */
 
-/* The frames that LMDB lacks take at most half of the write-ahead file. So those of the other half
- * are still there if LMDB goes back by one transaction. LMDB is filled when they take a quarter,
- * and a frame takes at most another one. A single change may take half, after LMDB was filled for
- * it. */
+/* The frames that LMDB lacks take at most half of the ring. So those of the other half are still
+ * there if LMDB goes back by one transaction. LMDB is filled when they take a quarter, and a frame
+ * takes at most another one. A single change may take half, after LMDB was filled for it. */
 static uint64_t quarter(const struct log_files *files)
 {
-    return files->ahead.blocks / 4;
+    return files->ahead.blocks / AHEAD_COPIES / 4;
 }
 
 static uint64_t frame_blocks(size_t room)

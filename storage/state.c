@@ -176,7 +176,6 @@ int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term)
     state->term = term;
     state->vote = 0;
     state->loss = STATE_WHOLE; /* The others, who have the rest, do not belong to it any more. */
-    state->in_doubt = false;
     return write_slots(state);
 }
 

@@ -69,7 +69,7 @@ struct state {
     uint64_t term;
     uint64_t vote; /* 0: none. */
     unsigned loss; /* enum state_loss, combined. */
-    bool in_doubt; /* The log may have lost its last frame. state_mark() leaves this as it is. */
+    bool in_doubt; /* The log may have lost its last frame. Only state_end_doubt() clears it. */
     uint64_t sequence;
 };
 
@@ -121,8 +121,8 @@ int state_mark(struct state *state, unsigned loss);
 int state_begin_doubt(struct state *state);
 int state_end_doubt(struct state *state);
 
-/* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free, and
- * neither a loss nor a doubt is left. Fails as state_save() does. */
+/* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free. Fails
+ * as state_save() does. */
 int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term);
 
 #endif

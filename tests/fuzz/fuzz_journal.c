@@ -11,7 +11,7 @@
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/notice.pb-c.h>
 
-enum { PARTS_MAX = 200, AHEAD = 2 << 20, READ = 0x80, AUDITOR = 0x40, QUERY_MAX = 64 << 10 };
+enum { PARTS_MAX = 200, AHEAD = 4 << 20, READ = 0x80, AUDITOR = 0x40, QUERY_MAX = 64 << 10 };
 
 #define CALL(view, message)                                    \
     {                                                          \

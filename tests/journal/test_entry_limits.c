@@ -29,6 +29,7 @@ struct fixture {
 static int set_up(void **state)
 {
     static struct fixture f;
+    ledger_ahead_size = AHEAD_SIZE; /* These entries are larger than any that a node takes. */
     ledger_open(&f.ledger);
     (void)ledger_open_journal(&f.ledger, &f.journal, "views");
     f.payload = malloc(PAYLOAD_MAX);

@@ -20,8 +20,8 @@ struct ledger {
     struct school_draft *draft;
 };
 
-/* The size of the write-ahead file in ledgers that are opened from now on. It must hold four of the
- * largest entries, and takes time to make. */
+/* The size of the write-ahead file in ledgers that are opened from now on. It must hold eight of
+ * the largest entries, and takes time to make. */
 extern uint64_t ledger_ahead_size;
 void ledger_open(struct ledger *ledger);
 void ledger_close(struct ledger *ledger);

@@ -28,11 +28,12 @@ static uint64_t number_of(const uint8_t *page)
     return number;
 }
 
-/* Where LMDB has the record. NULL: it is still in memory, or cannot be read. */
+/* Where LMDB has the end of the record's header: an empty payload may point to the next page.
+ * NULL: it is still in memory, or cannot be read. */
 static const uint8_t *place_of(struct log_reader *reader, uint64_t index)
 {
     struct record record;
-    return index < reader->view.first && log_read(reader, index, &record) ? record.payload.data
+    return index < reader->view.first && log_read(reader, index, &record) ? record.payload.data - 1
                                                                           : NULL;
 }
 

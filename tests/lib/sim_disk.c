@@ -15,7 +15,7 @@ enum {
     QUIET_DISK_MS = 3,
     MAP_SIZE = 256 << 20,
     PATH_SIZE = 600,
-    AHEAD_USUAL = 4 << 20,
+    AHEAD_USUAL = 8 << 20,
     AHEAD_MAX = 64 << 20,
     STEPS_OF_A_WRITE = 30,
 };

@@ -16,7 +16,7 @@ enum {
     PROGRESS_ELECTIONS = 10,
     SUBMIT_MAX = 8,
     MENDED_MS = 10000,
-    AHEAD_SMALL = 256 << 10, /* It is full after some writes. */
+    AHEAD_SMALL = 512 << 10, /* It is full after some writes. */
 };
 
 /* ---- files ---- */

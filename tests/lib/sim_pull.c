@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-enum { PULL_PER_AHEAD = 8, PULL_SILENCE_MS = 1000 };
+enum { PULL_PER_AHEAD = 16, PULL_SILENCE_MS = 1000 };
 
 void sim_read(struct sim_node *node, struct sim_event *event)
 {

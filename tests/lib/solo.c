@@ -153,7 +153,7 @@ static void found(struct solo *solo, unsigned voters)
 static void start(struct solo *solo)
 {
     struct error err = {0};
-    const struct log_options options = {.map_size = MAP, .ahead_size = 1 << 20, .no_flush = true};
+    const struct log_options options = {.map_size = MAP, .ahead_size = 2 << 20, .no_flush = true};
     int status = state_open(&solo->state, tmpdir_path(&solo->dir, "node/state"), &err);
     assert(status == STATUS_OK);
     status = log_files_open(&solo->files, tmpdir_path(&solo->dir, "node/log"), &options, &err);

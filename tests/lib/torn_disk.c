@@ -31,6 +31,21 @@ static int disk_read(void *arg, uint64_t offset, void *data, size_t size)
     return STATUS_OK;
 }
 
+static void add_range(struct torn_ranges *ranges, size_t from, size_t to)
+{
+    size_t most = sizeof ranges->range / sizeof *ranges->range;
+    size_t i = 0;
+    while (i < ranges->count && i + 1 < most && ranges->range[i].to != from) {
+        i++;
+    }
+    if (i == ranges->count) {
+        ranges->range[ranges->count].from = ranges->range[ranges->count].to = from;
+        ranges->count++;
+    }
+    ranges->range[i].from = from < ranges->range[i].from ? from : ranges->range[i].from;
+    ranges->range[i].to = to > ranges->range[i].to ? to : ranges->range[i].to;
+}
+
 /* A process that is killed in the middle of a write leaves some of it. */
 static int disk_write(void *arg, uint64_t offset, const void *data, size_t size)
 {
@@ -38,11 +53,7 @@ static int disk_write(void *arg, uint64_t offset, const void *data, size_t size)
     assert(offset + size <= disk->size && offset % SECTOR == 0 && size % SECTOR == 0);
 
     bool fails = fault_next(disk->fault);
-    if (disk->dirty_from == disk->dirty_to) {
-        disk->dirty_from = disk->dirty_to = offset;
-    }
-    disk->dirty_from = offset < disk->dirty_from ? offset : disk->dirty_from;
-    disk->dirty_to = offset + size > disk->dirty_to ? offset + size : disk->dirty_to;
+    add_range(&disk->dirty, offset, offset + size);
     for (size_t at = 0; at < size; at += SECTOR) {
         if (!fails || random_below(disk->random, 2) == 0) {
             memcpy(disk->written + offset + at, (const uint8_t *)data + at, SECTOR);
@@ -59,14 +70,15 @@ static int disk_flush(void *arg)
     }
     if (disk->flush_fails) {
         disk->flush_fails = false;
-        disk->lost_from = disk->dirty_from;
-        disk->lost_to = disk->dirty_to;
-        disk->dirty_from = disk->dirty_to = 0;
+        disk->lost = disk->dirty;
+        disk->dirty.count = 0;
         return STATUS_IO;
     }
-    memcpy(disk->flushed + disk->dirty_from, disk->written + disk->dirty_from,
-        disk->dirty_to - disk->dirty_from);
-    disk->dirty_from = disk->dirty_to = 0;
+    for (size_t i = 0; i < disk->dirty.count; i++) {
+        size_t from = disk->dirty.range[i].from;
+        memcpy(disk->flushed + from, disk->written + from, disk->dirty.range[i].to - from);
+    }
+    disk->dirty.count = 0;
     return STATUS_OK;
 }
 
@@ -76,27 +88,29 @@ struct file_io torn_disk_io(struct torn_disk *disk)
         .read = disk_read, .write = disk_write, .flush = disk_flush, .arg = disk};
 }
 
-static void tear(struct torn_disk *disk, size_t from, size_t to)
+static void tear(struct torn_disk *disk, struct torn_ranges *ranges)
 {
-    for (size_t at = from; at < to; at += SECTOR) {
-        if (random_below(disk->random, 2) == 0) {
-            memcpy(disk->flushed + at, disk->written + at, SECTOR);
-        } else {
-            memcpy(disk->written + at, disk->flushed + at, SECTOR);
+    for (size_t i = 0; i < ranges->count; i++) {
+        for (size_t at = ranges->range[i].from; at < ranges->range[i].to; at += SECTOR) {
+            if (random_below(disk->random, 2) == 0) {
+                memcpy(disk->flushed + at, disk->written + at, SECTOR);
+            } else {
+                memcpy(disk->written + at, disk->flushed + at, SECTOR);
+            }
         }
     }
+    ranges->count = 0;
 }
 
 void torn_disk_cut_power(struct torn_disk *disk)
 {
-    tear(disk, disk->dirty_from, disk->dirty_to);
-    tear(disk, disk->lost_from, disk->lost_to);
-    disk->dirty_from = disk->dirty_to = disk->lost_from = disk->lost_to = 0;
+    tear(disk, &disk->dirty);
+    tear(disk, &disk->lost);
 }
 
 void torn_disk_forget(struct torn_disk *disk)
 {
-    disk->dirty_from = disk->dirty_to = disk->lost_from = disk->lost_to = 0;
+    disk->dirty.count = disk->lost.count = 0;
     disk->flush_fails = false;
 }
 

@@ -7,15 +7,23 @@
 #include "tests/lib/fault.h"
 #include "tests/lib/random.h"
 
+/* Parts of the file. If there are more, the last one covers the others. */
+struct torn_ranges {
+    struct {
+        size_t from, to;
+    } range[8];
+    size_t count;
+};
+
 struct torn_disk {
     uint8_t *written; /* As the process sees it. */
     uint8_t *flushed; /* What is certain to survive. */
     size_t size;
-    size_t dirty_from, dirty_to; /* The two may differ here. */
+    struct torn_ranges dirty; /* The two may differ here. */
     /* The next flush fails. The kernel then forgets that these parts were not flushed, so a second
      * flush succeeds and saves nothing. */
     bool flush_fails;
-    size_t lost_from, lost_to;
+    struct torn_ranges lost;
     struct random_stream *random;
     struct fault *fault; /* Counts the operations. */
 };

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MAP = 128 << 20, AHEAD = 32 << 20, GROUP = 1, WRITES = 200 };
+enum { MAP = 128 << 20, AHEAD = 64 << 20, GROUP = 1, WRITES = 200 };
 
 struct fixture {
     struct tmpdir dir;

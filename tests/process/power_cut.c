@@ -14,13 +14,16 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <linux/aio_abi.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -273,6 +276,31 @@ ssize_t pwrite64(int fd, const void *data, size_t size, off_t offset)
 ssize_t pwritev64(int fd, const struct iovec *parts, int count, off_t offset)
 {
     return pwritev(fd, parts, count, offset);
+}
+
+/* libc has no function for io_submit(2). Its writes are noted as soon as the kernel takes them. */
+long syscall(long number, ...)
+{
+    static long (*real_syscall)(long number, ...);
+    va_list list;
+    va_start(list, number);
+    long a[6];
+    for (size_t i = 0; i < sizeof a / sizeof *a; i++) {
+        a[i] = va_arg(list, long);
+    }
+    va_end(list);
+    if (real_syscall == NULL) {
+        *(void **)&real_syscall = dlsym(RTLD_NEXT, "syscall");
+    }
+    struct iocb **writes = (struct iocb **)a[2];
+    if (number == SYS_io_submit) {
+        changes_file((int)writes[0]->aio_fildes);
+    }
+    long result = real_syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+    for (long i = 0; number == SYS_io_submit && i < result; i++) {
+        wrote((int)writes[i]->aio_fildes, writes[i]->aio_offset, (ssize_t)writes[i]->aio_nbytes);
+    }
+    return result;
 }
 
 int fdatasync(int fd)

@@ -18,7 +18,6 @@ from alone import page_pb2, school_pb2
 from cluster import wait_for
 
 PAGE = 4096
-BLOCK, AHEAD_SIZE = 512, 64 << 20
 ENTRIES = 30000  # More than a node reads of its log when it starts.
 DAMAGED = 5000
 WAIT_S = 60
@@ -80,32 +79,8 @@ def at_the_end(count, data):
         node.stop()
 
 
-def newest_frame(data):
-    """Returns the number of the newest frame in the write-ahead file."""
-    said = subprocess.run(["zhurnalctl", "inspect", data], capture_output=True, text=True, check=True).stdout
-    return int([line.split()[1] for line in said.splitlines() if line.startswith("frame ")][-1])
-
-
-def write_ahead_file(count, data):
+def no_write_ahead_file(count, data):
     with Node(data) as node:
-        kept = append(node.channel("frontend"), node.mark(5)).index
-        node.kill()
-    at = newest_frame(data) * BLOCK % AHEAD_SIZE + 100
-    with open(data / "log" / "ahead", "r+b") as file:
-        file.seek(at)
-        byte = file.read(1)[0]
-        file.seek(at)
-        file.write(bytes([byte ^ 1]))
-    for _ in range(2):
-        code, said = start_and_end(data)
-        count.expect("with a flipped bit in the write-ahead file, the node does not start", code == 1, code)
-        count.expect("the message says after which index and what to do",
-                     "log 1 is damaged after index" in said and ADVICE in said, said)
-    with open(data / "log" / "ahead", "r+b") as file:
-        file.seek(at)
-        file.write(bytes([byte]))
-    with Node(data) as node:
-        count.expect("with the right bit, the entry is there", kept in {record.index for record in node.replay()})
         node.stop()
     (data / "log" / "ahead").unlink()
     code, said = start_and_end(data)
@@ -231,8 +206,8 @@ def restored_state(count, data):
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as here:
-        for case in (in_the_middle, at_the_end, write_ahead_file, cut_short, views_cut_short, flipped_mark, flipped_member,
-                     unreadable_views, disk_that_fails, restored_state):
+        for case in (in_the_middle, at_the_end, no_write_ahead_file, cut_short, views_cut_short, flipped_mark,
+                     flipped_member, unreadable_views, disk_that_fails, restored_state):
             case(count, pathlib.Path(here) / case.__name__)
     return count.end()
 

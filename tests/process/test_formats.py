@@ -13,6 +13,7 @@ ENTRIES = 40
 BLOCK, CONTENT, FIRST_FRAME, FRAME_STEP = 512, 500, 131072, 8
 GROUP = 1
 COMMAND = 1
+FIRST_MARK = 1 << 63
 
 
 def crc_table():
@@ -50,10 +51,14 @@ def read_ahead(path):
     records, number = {}, FIRST_FRAME
 
     def block(which):
-        at = which % (len(file) // BLOCK) * BLOCK
+        half = len(file) // 2
+        at = which * BLOCK % half
         crc, found = struct.unpack_from("<IQ", file, at)
         assert crc == crc32c(file[at + 4:at + BLOCK])
-        return file[at + 12:at + BLOCK] if found == which else None
+        if found % FIRST_MARK != which:
+            return None
+        assert (found >= FIRST_MARK) == (which == number) and file[half + at:half + at + BLOCK] == file[at:at + BLOCK]
+        return file[at + 12:at + BLOCK]
 
     while (content := block(number)) is not None:
         size, form = struct.unpack_from("<II", content)

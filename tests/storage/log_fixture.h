@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-enum { GROUP = 3, MAP_SIZE = 32 << 20, SMALL_AHEAD = 256 << 10 };
+enum { GROUP = 3, MAP_SIZE = 32 << 20, SMALL_AHEAD = 512 << 10 };
 
 struct fixture {
     struct tmpdir dir;

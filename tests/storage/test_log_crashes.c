@@ -178,7 +178,7 @@ static void set_fault(struct life *l)
 static void live(struct life *l)
 {
     l->random.state = l->seed;
-    size_t size = (size_t)PAGE << (4 + random_below(&l->random, 4));
+    size_t size = (size_t)PAGE << (5 + random_below(&l->random, 4));
     tmpdir_make(&l->dir);
     torn_disk_open(&l->disk, size, &l->random, &l->fault);
     l->io = torn_disk_io(&l->disk);
@@ -228,7 +228,7 @@ static void what_is_acknowledged_survives_any_crash(void **state)
  * finds it in the page cache. */
 static void what_only_the_page_cache_holds_is_written_again(void **state)
 {
-    enum { SEEDS = 20, FRAMES = 32 };
+    enum { SEEDS = 20, FRAMES = 64 };
     (void)state;
     static struct life l;
     for (l.seed = 1; l.seed <= SEEDS; l.seed++) {

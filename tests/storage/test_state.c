@@ -216,11 +216,6 @@ static void a_doubt_is_remembered_until_it_ends(void **state)
     s = load(&disk);
     assert_true(!s.in_doubt && s.term == 5 && s.vote == 7);
     assert_int_equal(get_u32_le(disk.flushed + AT_FORMAT), 1);
-    assert_int_equal(state_begin_doubt(&s), STATUS_OK);
-    assert_int_equal(state_begin_epoch(&s, 77, 9), STATUS_OK);
-    struct file_io io = io_of(&disk);
-    assert_int_equal(state_load(&s, &io), STATUS_OK);
-    assert_false(s.in_doubt);
 }
 
 /* In either slot: the other one may hold an older promise. */
