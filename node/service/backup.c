@@ -85,6 +85,10 @@ static void go_on(struct backup_read *backup)
     }
     response.block.data = backup->block;
     response.block.len = backup->size;
+    response.age_ms = read_age_ms(&backup->read);
+    response.age_case = response.age_ms != RPC_AGE_UNKNOWN
+        ? ZHURNAL__V1__SAVE_BACKUP_RESPONSE__AGE_AGE_MS
+        : ZHURNAL__V1__SAVE_BACKUP_RESPONSE__AGE__NOT_SET;
     read_use(&backup->read);
     int status = rpc_call_send(call, &response.base);
     drop_block(backup);

@@ -160,6 +160,10 @@ static void send_piece(struct replay *replay)
     while (replay->sent < replay->count && replay->left > 0 && rpc_call_writable(call)) {
         Zhurnal__V1__ReplayResponse *response = &replay->responses[replay->sent];
         response->epoch = epoch_of(replay->read.service);
+        response->age_ms = read_age_ms(&replay->read);
+        response->age_case = response->age_ms != RPC_AGE_UNKNOWN
+            ? ZHURNAL__V1__REPLAY_RESPONSE__AGE_AGE_MS
+            : ZHURNAL__V1__REPLAY_RESPONSE__AGE__NOT_SET;
         if (rpc_call_send(call, &response->base) != STATUS_OK) {
             return;
         }
@@ -217,8 +221,8 @@ void service_log_stop(struct service *service)
     }
 }
 
-static int check(
-    struct rpc_call *call, const Zhurnal__V1__ReplayRequest *request, struct error *err)
+static int check(const struct service *service, struct rpc_call *call,
+    const Zhurnal__V1__ReplayRequest *request, struct error *err)
 {
     const struct identity *identity = rpc_call_identity(call);
     bool is_operator = identity != NULL && identity->kind == IDENTITY_OPERATOR;
@@ -232,56 +236,54 @@ static int check(
         return error_set(err, STATUS_INVALID, "one replay may name at most %d schools and %d kinds",
             (int)SCHOOLS_MAX, (int)KINDS_MAX);
     }
-    return STATUS_OK;
-}
-
-static int check_place(const struct service *service, struct rpc_call *call,
-    const Zhurnal__V1__ReplayRequest *request, uint64_t end, struct error *err)
-{
-    if (!request->follow && request->from_index > end + 1) {
-        return error_set(err, STATUS_OUT_OF_RANGE,
-            "the log of this node ends at index %" PRIu64 ": start there, or set follow", end);
-    }
     return read_check_room(&service->replays, SERVICE_REPLAYS_MAX, call, err);
 }
 
-static void start(struct rpc_call *call, const Zhurnal__V1__ReplayRequest *request, uint64_t end)
+static void start(struct read *read)
 {
-    struct replay *replay = read_begin(call, &request->base, &hooks, sizeof *replay);
-    if (replay == NULL) {
+    struct replay *replay = (struct replay *)read;
+    const Zhurnal__V1__ReplayRequest *request = replay->request;
+    const struct group_status status = group_status(read->service->group);
+    /* The replay ends with the entries that are committed now, even if this node has yet to apply
+     * them. */
+    uint64_t end = status.driver.commit_index > status.applied.index ? status.driver.commit_index
+                                                                     : status.applied.index;
+    /* The epoch goes first: after a restore the reader's index may be behind the end. */
+    if (!epoch_admit(read->call, request->epoch)) {
         return;
     }
-    struct service *service = replay->read.service;
-    replay->request = request;
-    replay->hides_schools = rpc_call_identity(call)->kind == IDENTITY_OPERATOR;
-    replay->next = request->from_index > 0 ? request->from_index : 1;
+    if (!request->follow && request->from_index > end + 1) {
+        struct error err;
+        error_set(&err, STATUS_OUT_OF_RANGE,
+            "the log of this node ends at index %" PRIu64 ": start there, or set follow", end);
+        rpc_call_fail(read->call, &err);
+        return;
+    }
+    read->has_end = !request->follow;
     replay->end = request->follow ? UINT64_MAX : end;
-    replay->left = request->limit > 0 ? request->limit : UINT64_MAX;
-    LIST_INSERT_HEAD(&service->replays, &replay->read, open);
-    go_on(&replay->read);
+    go_on(read);
 }
 
 static void on_replay(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     (void)encoded;
-    const struct service *service = rpc_call_context(call);
+    struct service *service = rpc_call_context(call);
     const Zhurnal__V1__ReplayRequest *request = (const Zhurnal__V1__ReplayRequest *)message;
-    const struct group_status status = group_status(service->group);
-    /* The replay ends with the entries that are committed now, even if this node has yet to apply
-     * them. */
-    uint64_t end = status.driver.commit_index > status.applied.index ? status.driver.commit_index
-                                                                     : status.applied.index;
     struct error err;
-    bool is_valid = check(call, request, &err) == STATUS_OK;
-    /* The epoch goes first: after a restore the reader's index may be behind the end. */
-    if (is_valid && !epoch_admit(call, request->epoch)) {
+    if (check(service, call, request, &err) != STATUS_OK) {
+        read_fail(call, message, &err);
         return;
     }
-    if (is_valid && check_place(service, call, request, end, &err) == STATUS_OK) {
-        start(call, request, end);
-    } else {
-        read_fail(call, message, &err);
+    struct replay *replay = read_begin(call, message, &hooks, sizeof *replay);
+    if (replay == NULL) {
+        return;
     }
+    replay->request = request;
+    replay->hides_schools = rpc_call_identity(call)->kind == IDENTITY_OPERATOR;
+    replay->next = request->from_index > 0 ? request->from_index : 1;
+    replay->left = request->limit > 0 ? request->limit : UINT64_MAX;
+    LIST_INSERT_HEAD(&service->replays, &replay->read, open);
+    read_start(&replay->read, start);
 }
 
 static void on_writable(struct rpc_call *call)

@@ -27,13 +27,23 @@ static int run_report(struct read *read, const struct journal_reader *reader)
         &read->arena, &report->answer, &read->err);
 }
 
+static int send_next(struct report_read *report)
+{
+    Zhurnal__V1__RunReportResponse *part = &report->answer.parts[report->sent];
+    part->age_ms = read_age_ms(&report->read);
+    part->age_case = part->age_ms != RPC_AGE_UNKNOWN
+        ? ZHURNAL__V1__RUN_REPORT_RESPONSE__AGE_AGE_MS
+        : ZHURNAL__V1__RUN_REPORT_RESPONSE__AGE__NOT_SET;
+    return rpc_call_send(report->read.call, &part->base);
+}
+
 /* Sends what the client takes now; on_writable goes on. */
 static void send_parts(struct report_read *report)
 {
     struct rpc_call *call = report->read.call;
     read_use(&report->read);
     while (report->sent < report->answer.count && rpc_call_writable(call) &&
-        rpc_call_send(call, &report->answer.parts[report->sent].base) == STATUS_OK) {
+        send_next(report) == STATUS_OK) {
         report->sent++;
     }
     if (report->sent == report->answer.count && rpc_call_is_open(call)) {

@@ -57,6 +57,10 @@ static int send_next(struct watch *watch)
 {
     Zhurnal__V1__WatchChangesResponse *response = &watch->responses[watch->sent];
     response->epoch = epoch_of(watch->read.service);
+    response->age_ms = read_age_ms(&watch->read);
+    response->age_case = response->age_ms != RPC_AGE_UNKNOWN
+        ? ZHURNAL__V1__WATCH_CHANGES_RESPONSE__AGE_AGE_MS
+        : ZHURNAL__V1__WATCH_CHANGES_RESPONSE__AGE__NOT_SET;
     return rpc_call_send(watch->read.call, &response->base);
 }
 
@@ -113,6 +117,25 @@ static int check(const struct service *service, struct rpc_call *call,
                                : status;
 }
 
+static void start(struct read *read)
+{
+    struct watch *watch = (struct watch *)read;
+    if (!epoch_admit(read->call, watch->request->epoch)) {
+        return;
+    }
+    uint64_t after = watch->request->after_index != 0
+        ? watch->request->after_index
+        : group_status(read->service->group).applied.index;
+    watch->next = after < UINT64_MAX ? after + 1 : UINT64_MAX;
+    read->watch.is_patient = true;
+    read_use(read);
+    rpc_call_take_up(read->call);       /* There may be nothing to send for hours. */
+    if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
+        go_on(read);
+    }
+    read_release(read);
+}
+
 static void on_watch(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     (void)encoded;
@@ -123,23 +146,13 @@ static void on_watch(struct rpc_call *call, const ProtobufCMessage *message, str
         read_fail(call, message, &err);
         return;
     }
-    if (!epoch_admit(call, request->epoch)) {
-        return;
-    }
     struct watch *watch = read_begin(call, message, &hooks, sizeof *watch);
     if (watch == NULL) {
         return;
     }
     watch->request = request;
-    watch->read.watch.is_patient = true;
-    uint64_t after = request->after_index != 0 ? request->after_index
-                                               : group_status(service->group).applied.index;
-    watch->next = after < UINT64_MAX ? after + 1 : UINT64_MAX;
     LIST_INSERT_HEAD(&service->watches, &watch->read, open);
-    rpc_call_take_up(call);       /* There may be nothing to send for hours. */
-    if (rpc_call_is_open(call)) { /* Otherwise there was no memory, and watch is freed. */
-        go_on(&watch->read);
-    }
+    read_start(&watch->read, start);
 }
 
 static void on_writable(struct rpc_call *call)
