@@ -48,6 +48,19 @@ def others_are_refused(count, node, frontend):
     count.expect("and no person", lines != [] and not any("actor" in line for line in lines), lines)
 
 
+def replay_is_of_the_whole_school(count, node, frontend):
+    """Programs rely on it, so the actor must never narrow it. GetDiary refuses the same actor."""
+    whole = [(record.index, record.entry) for record in node.replay(schools=[node.school])]
+    marks = [event for _, entry in whole for event in entry_pb2.Draft.FromString(entry_pb2.Entry.FromString(entry).draft).events
+             if event.mark_set.pupil == PUPIL]
+    for name, person in (("another pupil", SECOND_PUPIL), ("a person whom the school does not know", 999)):
+        records = node.replay("frontend", actor=entry_pb2.Actor(person=person), schools=[node.school])
+        count.expect(f"Replay gives a front end its whole school, also for {name}",
+                     marks and [(record.index, record.entry) for record in records] == whole)
+    answer = refused(list, node.replay("frontend", actor=entry_pb2.Actor(person=TEACHER), schools=[node.school + 1]))
+    count.expect_refused("but no other school", grpc.StatusCode.PERMISSION_DENIED, "not for school", answer)
+
+
 def changes_are_told(count, node, frontend):
     stream, other = watch(frontend, node, PUPIL), watch(frontend, node, SECOND_PUPIL)
     index = append(frontend, node.mark(4)).index
@@ -98,6 +111,7 @@ def main():
         frontend = node.channel("frontend")
         family_reads(count, node, frontend)
         others_are_refused(count, node, frontend)
+        replay_is_of_the_whole_school(count, node, frontend)
         changes_are_told(count, node, frontend)
         one_caller_leaves_room(count, node, frontend)
         stop_under_a_watcher(count, node, frontend)
