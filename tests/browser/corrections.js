@@ -1,6 +1,6 @@
 // node corrections.js OUTPUT: a page of the journal on which something stands already. OUTPUT is what make run has printed.
 const assert = require('node:assert/strict');
-const {open, run} = require('./lib.js');
+const {open, run, settled, hold} = require('./lib.js');
 
 const TODAY = 20261217,
 	YESTERDAY = 20261216,
@@ -9,23 +9,20 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ready, state, ask, errors} = school;
-	const [teacher, deputy, colleague] = await Promise.all(['teacher', 'deputy', 'class-teacher'].map(who => visit(who)));
-	await ready(teacher);
-	const [today, other] = (await ask(teacher, 'GetTimetable', {fromDay: TODAY, toDay: TODAY})).body.lessons,
-		{page} = today.page,
-		place = `page/${page}/${TODAY}/12`;
-	// Another node may show an entry a moment later.
-	let minIndex = 0;
-	const read = async (id = page) =>
-			(await ask(teacher, 'GetPage', {page: id, fromDay: TODAY - 100, toDay: TODAY, minIndex})).body,
-		{pupils, results} = await read(),
-		lesson = '240518168577';
+	const {visit, go, state, ask} = school;
+	let teacher, today, other, page, pupils, results, lesson;
+	const read = async (id = page) => (await ask(teacher, 'GetPage', {page: id, fromDay: TODAY - 100, toDay: TODAY})).body;
+	async function setUp() {
+		teacher = await visit('teacher');
+		if (pupils) return;
+		[today, other] = (await ask(teacher, 'GetTimetable', {fromDay: TODAY, toDay: TODAY})).body.lessons;
+		({page} = today.page);
+		({pupils, results} = await read());
+	}
 	// As from another window, or by somebody else.
 	const record = async (event, p = teacher, role = TEACHER) => {
 		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
 		assert.equal(status, 200, body.ru);
-		minIndex = body.index;
 	};
 	const given = async () => (await read()).lessons.find(l => l.lesson === lesson).homework,
 		press = async (...keys) => {
@@ -33,15 +30,26 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		};
 	// What the next act of this teacher sends.
 	const sent = async act => {
-		const [answer] = await Promise.all([teacher.waitForResponse(/Append$/), act()]);
-		minIndex = (await answer.json()).index;
+		const events = await school.sends(teacher, act);
 		await state(teacher, 'Всё записано');
-		return answer.request().postDataJSON().draft.events;
+		return events;
 	};
-	const look = async () => {
-		await go(teacher, 'today');
-		await go(teacher, place);
-	};
+	const look = () => go(teacher, `page/${page}/${TODAY}/12`),
+		// A day without a lesson.
+		homework = {text: '§ 15', dueDay: 20270131},
+		atLesson = async (has = {homework}) => {
+			lesson = await school.atLesson(teacher, page, 12, has);
+		};
+	// The window of a colleague who has the teacher's other lesson of today.
+	let isSent = false;
+	async function substitute() {
+		const colleague = await visit('class-teacher'),
+			ids = {absent: await school.person(teacher), substitute: await school.person(colleague)},
+			substitutionSet = {...ids, page: other.page.page, slot: other.slot, fromDay: TODAY, toDay: TODAY};
+		if (!isSent) await record({substitutionSet}, await visit('deputy'), 'ROLE_DEPUTY');
+		isSent = true;
+		return colleague;
+	}
 	const row = n => teacher.locator('tbody tr').nth(n),
 		cell = n => row(n).locator('td.today').last();
 
@@ -71,12 +79,11 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'a form that nobody has touched follows the journal: homework of another window stays',
 			async () => {
-				await record({lessonHeld: {lesson, page, slot: 12, topic: 'Дроби'}});
-				await look();
+				await atLesson({exceptions: null});
 				await teacher.focus('.topic');
-				// A day without a lesson.
-				const homeworkSet = {lesson, text: '§ 15', dueDay: 20270131};
-				await Promise.all([teacher.waitForResponse(/GetPage$/), record({homeworkSet})]);
+				await record({homeworkSet: {lesson, ...homework}});
+				await school.hears(teacher);
+				await settled(teacher);
 				await sent(() => press('Control+Enter', 'Enter'));
 				assert.equal((await given())[0]?.text, '§ 15');
 			}
@@ -84,6 +91,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'the day for which homework is due can be changed alone',
 			async () => {
+				await atLesson();
 				await teacher.click('text=Исправить тему или задание');
 				const due = teacher.locator('.lessonbox .line select');
 				assert.equal(await due.inputValue(), '20270131', 'what is recorded is chosen');
@@ -98,8 +106,9 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'homework that was refused stays in its field, a roll call can still be read',
 			async () => {
+				await atLesson();
 				const elsewhere = await school.page(teacher.context()),
-					{attendanceRef, homework} = (await read()).lessons.find(l => l.lesson === lesson),
+					{attendanceRef, homework: [first]} = (await read()).lessons.find(l => l.lesson === lesson),
 					bad = teacher.locator('.lessonbox .bad'),
 					instead = (replaces, event) => record({replaces, correctionReason: 'CORRECTION_REASON_SLIP', ...event}, elsewhere);
 				await go(elsewhere, 'today');
@@ -108,7 +117,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 				await teacher.fill('.hw', '§ 16');
 				await press('Control+Enter', 'y');
 				await state(teacher, 'Нет сети');
-				await instead(homework[0].ref, {homeworkSet: {lesson, text: '§ 17', dueDay: homework[0].dueDay}});
+				await instead(first.ref, {homeworkSet: {lesson, text: '§ 17', dueDay: first.dueDay}});
 				await instead(attendanceRef, {attendanceTaken: {lesson, exceptions: []}});
 				await elsewhere.close();
 				await teacher.unroute('**/api/**');
@@ -126,9 +135,8 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'a lesson that is refused keeps its topic, homework and roll call, and can be sent again',
 			async () => {
-				await teacher.click('.panel summary >> text=/рок сегодня/');
-				await teacher.selectOption('[aria-label="Номер урока"]', '9');
-				await teacher.click('text=Начать урок');
+				await look();
+				await school.begin(teacher, 9);
 				await press('y');
 				await teacher.fill('.topic', 'Проценты');
 				await teacher.fill('.hw', '§ 20');
@@ -150,9 +158,8 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 			'what is begun for a lesson stays when another window records the lesson first',
 			async () => {
 				const id = '240518168579';
-				await teacher.click('.panel summary >> text=/рок сегодня/');
-				await teacher.selectOption('[aria-label="Номер урока"]', '11');
-				await teacher.click('text=Начать урок');
+				await look();
+				await school.begin(teacher, 11);
 				await press('y');
 				await teacher.fill('.hw', 'Начато здесь');
 				await record({lessonHeld: {lesson: id, page, slot: 11, topic: 'Записана там'}});
@@ -160,20 +167,19 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 				// This window has heard of the roll call too.
 				await teacher.waitForSelector('th.work.here:not(.open)');
 				await sent(() => press('Control+Enter'));
-				const {topic, homework, attendance} = (await read()).lessons.find(l => l.lesson === id);
-				assert.deepEqual([topic, homework[0].text, attendance.length], ['Записана там', 'Начато здесь', 1]);
+				const held = (await read()).lessons.find(l => l.lesson === id);
+				assert.deepEqual([held.topic, held.homework[0].text, held.attendance.length], ['Записана там', 'Начато здесь', 1]);
 			}
 		],
 		[
 			'the roll call alone closes no form in which homework is written',
 			async () => {
-				await teacher.click('.panel summary >> text=/рок сегодня/');
-				await teacher.selectOption('[aria-label="Номер урока"]', '10');
-				await teacher.click('text=Начать урок');
+				await look();
+				await school.begin(teacher, 10);
 				assert.match(await teacher.textContent('.keys'), /Esc\sне\sзаписывать.*Delete\sстереть\sзапись/);
 				await teacher.fill('.topic', 'Доли');
 				await teacher.fill('.hw', '§ 18');
-				await Promise.all([teacher.waitForResponse(/Append$/), teacher.click('.roll >> text=Все на месте')]);
+				await school.sends(teacher, () => teacher.click('.roll >> text=Все на месте'));
 				await teacher.waitForSelector('.roll .dim >> text=записана');
 				await state(teacher, 'Черновик урока');
 				assert.equal(await teacher.inputValue('.hw'), '§ 18');
@@ -185,6 +191,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'every correction has a reason: without a network it may arrive on another day',
 			async () => {
+				await atLesson();
 				await cell(0).click();
 				await sent(() => press('3', 'Enter', 'ArrowUp'));
 				const [event] = await sent(() => press('4', 'Enter'));
@@ -197,28 +204,23 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 		[
 			'what changes while the page is being read is shown too',
 			async () => {
+				await atLesson();
 				const markSet = {lesson, slot: 1, mark: mark(2)};
-				let hold = true;
-				await teacher.route('**/GetPage', async route => {
-					const response = await route.fetch();
-					if (hold) {
-						hold = false;
-						await record({markSet: {...markSet, pupil: pupils[2].person}});
-						await new Promise(done => {
-							setTimeout(done, 2000);
-						});
-					}
-					await route.fulfill({response});
-				});
+				const reads = await hold(teacher, '**/GetPage');
 				await record({markSet: {...markSet, pupil: pupils[1].person}});
+				const slow = await reads.next(),
+					response = await slow.fetch();
+				await record({markSet: {...markSet, pupil: pupils[2].person}});
+				await school.hears(teacher);
+				await reads.end();
+				await slow.fulfill({response});
 				for (const n of [1, 2]) await cell(n).locator('b >> text=2').waitFor();
-				await teacher.unroute('**/GetPage');
 			}
 		],
 		[
 			'who holds the page corrects what a substitute wrote, and says why',
 			async () => {
-				const ids = {absent: await school.person(teacher), substitute: await school.person(colleague)},
+				const colleague = await substitute(),
 					their = {page: other.page.page, slot: other.slot},
 					{pupils: all, lessons} = await read(their.page),
 					{marks = []} = lessons.find(l => l.lesson === other.lesson),
@@ -227,9 +229,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 						.locator('tr', {has: teacher.locator(`th[title="${name}"]`)})
 						.locator('td.today')
 						.first();
-				const substitutionSet = {...ids, ...their, fromDay: TODAY, toDay: TODAY},
-					markSet = {lesson: other.lesson, pupil: person, slot: 1, mark: mark(2)};
-				await record({substitutionSet}, deputy, 'ROLE_DEPUTY');
+				const markSet = {lesson: other.lesson, pupil: person, slot: 1, mark: mark(2)};
 				await record({markSet}, colleague, 'ROLE_SUBSTITUTE');
 				await record({homeworkSet: {lesson: other.lesson, text: 'Упр. 7', dueDay: 20261218}}, colleague, 'ROLE_SUBSTITUTE');
 				await go(teacher, `page/${their.page}/${TODAY}/${their.slot}`);
@@ -250,23 +250,22 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 			async () => {
 				const daysOf = async p => {
 					await go(p, `page/${other.page.page}/${TODAY}/${other.slot}`);
-					await p.click('text=Исправить тему или задание');
+					await p.click('.lessonbox .do button');
 					return p.locator('.lessonbox .line option').allTextContents();
 				};
 				const days = await daysOf(teacher);
 				assert.ok(days.length > 3);
-				await ask(colleague, 'GetAccess', {minIndex});
-				assert.deepEqual(await daysOf(colleague), days);
+				assert.deepEqual(await daysOf(await substitute()), days);
 			}
 		],
 		[
 			'a new teacher writes in the lessons before her first day too',
 			async () => {
-				const teachingAssigned = {teacher: await school.person(colleague), page, fromDay: TODAY};
+				const [colleague, deputy] = await Promise.all([visit('class-teacher'), visit('deputy')]),
+					teachingAssigned = {teacher: await school.person(colleague), page, fromDay: TODAY};
 				await record({teachingAssigned}, deputy, 'ROLE_DEPUTY');
-				await ask(colleague, 'GetAccess', {minIndex});
-				await colleague.reload();
-				await go(colleague, place);
+				await school.reload(colleague);
+				await go(colleague, `page/${page}`);
 				const free = colleague.locator('tbody td:not(.today, .future, .avg, .final):empty').last();
 				await free.click();
 				await colleague.keyboard.press('5');
@@ -276,7 +275,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

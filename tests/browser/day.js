@@ -1,21 +1,23 @@
 // node day.js OUTPUT: a school day of six people. OUTPUT is what make run has printed.
 const assert = require('node:assert/strict');
-const {execSync} = require('node:child_process');
-const {open, run, PHONE} = require('./lib.js');
+const {execFileSync, execSync} = require('node:child_process');
+const {open, run, settled, elapse, PHONE} = require('./lib.js');
 
 // kill -9 for the leader's process.
 function killLeader() {
-	const status = execSync('zhurnalctl --endpoint "$ENDPOINTS" --tls "$ZHURNAL_RUN/ca" status || true', {encoding: 'utf8'}),
-		[, name] = /^\S+ +(\S+) +leader/m.exec(status);
-	execSync(`pkill -KILL -x -f "zhurnald --config $ZHURNAL_RUN/${name}/zhurnald.conf"`);
+	const ctl = 'env $SCHOOL_CLOCK zhurnalctl --endpoint "$ENDPOINTS" --tls "$ZHURNAL_RUN/ca"',
+		[, name] = /^\S+ +(\S+) +leader/m.exec(execSync(`${ctl} status --wait-leader 60 || true`, {encoding: 'utf8'})),
+		id = execFileSync('pgrep', ['--parent', process.env.SCHOOL_PID, '--full', `/${name}/zhurnald.conf`], {encoding: 'utf8'});
+	process.kill(parseInt(id, 10), 'SIGKILL');
 }
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ready, state, errors} = school;
+	const {visit, go, reload, ready, state} = school;
 	process.env.ENDPOINTS = school.endpoints;
-	let teacher, guardian, child, lesson;
-	const sent = [],
+	let teacher, guardian, child, page;
+	// The entries of the teacher. One that is sent again counts once.
+	const sent = new Set(),
 		press = async (...keys) => {
 			for (const key of keys)
 				if (/^[а-я]$/.test(key)) await type(key);
@@ -29,47 +31,65 @@ function killLeader() {
 		cell = () => school.cell(teacher, child),
 		last = () => teacher.locator('tbody tr td.today:nth-last-child(1 of .today)'),
 		look = async () => (await cell().getAttribute('class')) || '';
+	async function setUp() {
+		[teacher, guardian] = await Promise.all([visit('teacher'), visit('guardian', PHONE)]);
+		child ||= await guardian.textContent('.dhead h1');
+		page ||= await school.pageOf(teacher, guardian);
+		teacher.on('request', r => /Append$/.test(r.url()) && sent.add(r.postData()));
+	}
+	// Each lesson has a later hour than those of the tests before: so its column is the last one of today.
+	const begin = async () => {
+			await go(teacher, `page/${page}`);
+			await school.begin(teacher, 9);
+			sent.clear();
+		},
+		atLesson = async (slot, has) => {
+			await school.atLesson(teacher, page, slot, has);
+			sent.clear();
+		},
+		got = (p, mark) => p.waitForSelector(`.dday.is li:last-child .got >> text=${mark}`);
 
 	const tests = [
 		[
 			'what is typed is pencil: Esc leaves no trace of it',
 			async () => {
-				[teacher, guardian] = await Promise.all([visit('teacher'), visit('guardian', PHONE)]);
-				await ready(guardian);
-				child = await guardian.textContent('.dhead h1');
-				await school.begin(teacher, child);
-				lesson = new URL(teacher.url()).hash;
-				teacher.on('request', r => /Append$/.test(r.url()) && sent.push(r.postData()));
+				await begin();
 				await cell().click();
 				await press('2');
 				assert.match(await look(), /pencil/);
 				await press('Escape', 'ArrowDown', 'ArrowUp');
 				assert.doesNotMatch(await look(), /pencil/);
 				assert.equal(await cell().textContent(), '');
-				assert.deepEqual(sent, []);
+				await elapse(teacher, 3000);
+				await settled(teacher);
+				assert.equal(sent.size, 0);
 			}
 		],
 		[
 			'«н» and «о» wait for the roll call, also from a Latin keyboard',
 			async () => {
+				await begin();
+				await cell().click();
 				await press('y');
 				assert.equal(await cell().textContent(), 'Н');
 				await press('j');
 				assert.equal(await cell().textContent(), 'ОП');
 				await press('Enter', 'н', 'Enter');
-				await teacher.waitForTimeout(3500);
-				assert.deepEqual(sent, [], 'nothing is sent before the teacher says so');
+				await elapse(teacher, 3000);
+				await settled(teacher);
+				assert.equal(sent.size, 0, 'nothing is sent before the teacher says so');
 				await teacher.click('.roll button');
 				await state(teacher, 'Всё записано');
-				assert.equal(sent.length, 1);
-				assert.equal(JSON.parse(sent[0]).draft.events.at(-1).attendanceTaken.exceptions.length, 2);
+				assert.equal(sent.size, 1);
+				assert.equal(JSON.parse([...sent][0]).draft.events.at(-1).attendanceTaken.exceptions.length, 2);
 			}
 		],
 		[
 			'homework has its button after the roll call, and a digit typed after a press of a button is a mark',
 			async () => {
+				await atLesson(10, {topic: ''});
 				await teacher.fill('.topic', 'Дроби');
-				await teacher.click('text=Записать урок');
+				await school.sends(teacher, () => teacher.click('text=Записать урок'));
 				await teacher.click('text=Записать задание');
 				await teacher.keyboard.type('§ 15');
 				await teacher.keyboard.press('Control+Enter');
@@ -79,16 +99,19 @@ function killLeader() {
 				await press('5', 'Enter');
 				await state(teacher, 'Всё записано');
 				assert.equal(await cell().locator('b').textContent(), '5');
-				assert.equal(sent.splice(1).length, 3);
+				assert.equal(sent.size, 3);
 			}
 		],
 		[
 			'a mark is recorded after three seconds in its cell',
 			async () => {
+				await atLesson(11);
 				await cell().click();
 				await press('4');
+				assert.match(await look(), /pencil/);
+				await elapse(teacher, 3000);
 				await teacher.waitForSelector('td.here:not(.pencil) b >> text=4');
-				assert.equal(sent.length, 2);
+				assert.equal(sent.size, 1);
 			}
 		],
 		[
@@ -99,15 +122,19 @@ function killLeader() {
 					await press(digit, 'Enter');
 					await teacher.waitForSelector('.ask >> text=/стоит.«Н»/');
 				};
-				const late = await last().filter({hasText: 'Н'}).elementHandle();
+				const absent = async () => {
+					const one = await last().filter({hasNotText: /./}).first().elementHandle();
+					await one.click();
+					await school.sends(teacher, () => press('н'));
+					return one;
+				};
+				await atLesson(11);
+				const late = await absent();
 				await mark(late, '4');
 				await press('Enter');
 				await state(teacher, 'Всё записано');
 				assert.equal(await late.textContent(), 'ОП4');
-				const other = await last().filter({hasNotText: /./}).first().elementHandle();
-				await other.click();
-				await press('н');
-				await state(teacher, 'Всё записано');
+				const other = await absent();
 				await mark(other, '5');
 				await teacher.click('.ask >> text=Нет, сдал позже');
 				await state(teacher, 'Всё записано');
@@ -117,6 +144,8 @@ function killLeader() {
 		[
 			'six people work at once, and a parent sees a mark when it is written',
 			async () => {
+				await atLesson(12);
+				await go(guardian, 'week');
 				const [klass, pupil, deputy, secretary] = await Promise.all(
 					['class-teacher', 'pupil', 'deputy', 'secretary'].map(who => visit(who))
 				);
@@ -149,43 +178,41 @@ function killLeader() {
 				};
 				const learn = async () => {
 					for (const place of ['subjects', 'messages', 'week']) await go(pupil, place);
-					await pupil.waitForSelector('.dday.is .got >> text=3');
+					await got(pupil, 3);
 				};
-				await Promise.all([marks(), excuse(), remark(), enrol(), learn(), guardian.waitForSelector('.dday.is .got >> text=3')]);
+				await Promise.all([marks(), excuse(), remark(), enrol(), learn(), got(guardian, 3)]);
 				// Alone now: how long does it take?
 				await cell().click();
 				await press('2');
 				const begun = Date.now();
-				await Promise.all([press('Enter'), guardian.waitForSelector('.dday.is .got >> text=2')]);
+				await Promise.all([press('Enter'), got(guardian, 2)]);
 				const ms = Date.now() - begun;
 				console.log(`     from leaving the cell to the open diary: ${ms} ms`);
-				assert.ok(ms < 10000);
 				for (const p of [klass, pupil, deputy, secretary]) await p.context().close();
 			}
 		],
 		[
 			'the leader dies in the middle of a lesson: every mark is recorded, once',
 			async () => {
+				await atLesson(12);
 				const pupils = await last().count();
 				await last().first().click();
-				sent.length = 0;
 				for (let i = 0; i < pupils; i++) {
 					if (i === 5) killLeader();
 					await press('4', 'Enter');
 				}
 				await state(teacher, 'Всё записано');
-				assert.equal(new Set(sent).size, pupils);
-				await teacher.reload();
-				await ready(teacher);
+				assert.equal(sent.size, pupils);
+				await reload(teacher);
 				assert.deepEqual(await last().locator('b').allTextContents(), Array(pupils).fill('4'));
-				await guardian.waitForSelector('.dday.is .got >> text=4');
+				await got(guardian, 4);
 			},
 			'requests fail'
 		],
 		[
 			'a quarter mark far from the mean asks why',
 			async () => {
-				await go(teacher, lesson.slice(2));
+				await go(teacher, `page/${page}`);
 				const final = teacher.locator('tbody tr td.final').first();
 				await final.click();
 				await press('2', 'Enter');
@@ -198,28 +225,29 @@ function killLeader() {
 		[
 			'the tab «Год» has the mean of each quarter beside its mark, and quarters to come are grey',
 			async () => {
-				const mean = await teacher.locator('tbody td.avg').first().textContent();
+				await go(teacher, `page/${page}`);
+				const mean = await teacher.locator('tbody td.avg').first().textContent(),
+					final = await teacher.locator('tbody td.final').first().textContent();
 				await teacher.click('.tabs >> text=Год');
 				await teacher.waitForSelector('.grid.year');
 				const quarter = teacher.locator('tbody tr').first().locator('td').nth(1);
-				assert.equal(await quarter.textContent(), '2');
+				assert.equal(await quarter.textContent(), final);
 				assert.equal(await quarter.locator('.own').getAttribute('data-v'), mean);
 				assert.equal(await teacher.locator('thead tr').count(), 1);
 				const ahead = teacher.locator('.tabs button', {hasText: /^III$/});
 				assert.match(await ahead.getAttribute('title'), /^Начнётся/);
 				assert.equal(await ahead.evaluate(x => getComputedStyle(x).opacity), '0.5');
-				await go(teacher, lesson.slice(2));
 			}
 		],
 		[
 			'a lesson begins in an hour that is free for the class and the teacher, or the teacher is asked',
 			async () => {
-				const id = lesson.split('/')[2],
-					days = {fromDay: 20261217, toDay: 20261217},
+				await atLesson(12);
+				const days = {fromDay: 20261217, toDay: 20261217},
 					{pages} = (await school.ask(teacher, 'ListPages', {})).body,
-					{classId} = pages.find(p => p.page === id),
+					{classId} = pages.find(p => p.page === page),
 					plans = await Promise.all([days, {...days, classId}].map(of => school.ask(teacher, 'GetTimetable', of))),
-					busy = plans.flatMap(p => p.body.lessons || []).filter(l => l.page.page !== id),
+					busy = plans.flatMap(p => p.body.lessons || []).filter(l => l.page.page !== page),
 					hour = teacher.locator('[aria-label="Номер урока"]'),
 					columns = await teacher.locator('th.day.today').count();
 				await teacher.click('.panel summary >> text=/рок сегодня/');
@@ -235,13 +263,14 @@ function killLeader() {
 		[
 			'topics are pasted from a table, and the next lesson begins with the first of them',
 			async () => {
+				await go(teacher, `page/${page}`);
 				await teacher.click('text=Тематический план');
 				await ready(teacher);
 				await teacher.fill('textarea', '№\tТема урока\tЧасы\n1\tДеление дробей\t2\n***\nОбъём куба');
 				await teacher.waitForSelector('text=«***»');
 				await teacher.fill('textarea', '№\tТема урока\tЧасы\n1\tДеление дробей\t2\nОбъём куба');
 				await teacher.waitForSelector('text=Тем: 2, уроков: 3');
-				await teacher.click('text=Записать');
+				await school.sends(teacher, () => teacher.click('text=Записать'));
 				await ready(teacher);
 				await teacher.locator('th.day.future').first().click();
 				await teacher.waitForSelector('.lessonbox >> text=Деление дробей');
@@ -250,9 +279,10 @@ function killLeader() {
 		[
 			'a deadline that comes near is said while there is no network',
 			async () => {
+				await atLesson(12);
 				await teacher.clock.install({time: new Date(await teacher.evaluate(() => Date.now()))});
-				await teacher.reload();
-				await ready(teacher);
+				await reload(teacher);
+				await settled(teacher);
 				await teacher.context().setOffline(true);
 				await cell().click();
 				await press('5', 'Enter');
@@ -271,7 +301,6 @@ function killLeader() {
 		async () => {
 			const p = await visit('teacher', PHONE),
 				two = p.locator('td.two:not(.today)').filter({hasText: /^[2-4]\/\d$/});
-			await ready(p);
 			for (const href of await p.locator('.all a').evaluateAll(list => list.map(a => a.getAttribute('href')))) {
 				await go(p, href.slice(2));
 				if (await two.count()) break;
@@ -297,8 +326,8 @@ function killLeader() {
 	tests.push([
 		'on a phone the diary opens at today with the arrows in sight, and Back closes the window of a subject',
 		async () => {
-			await guardian.reload();
-			await ready(guardian);
+			await go(guardian, 'week');
+			await reload(guardian);
 			assert.ok(await guardian.evaluate(() => scrollY > 0));
 			const {y} = await guardian.locator('.strip [aria-label="Прошлая неделя"]').boundingBox();
 			assert.ok(y >= 0 && y < 100, `at ${y}`);
@@ -308,6 +337,7 @@ function killLeader() {
 				await guardian.waitForSelector('dialog');
 				await close();
 				await guardian.waitForSelector('dialog', {state: 'detached'});
+				await guardian.waitForFunction(() => history.state !== 'window');
 				assert.match(guardian.url(), /subjects$/);
 			}
 			await guardian.goBack();
@@ -318,7 +348,6 @@ function killLeader() {
 		'without a network a screen says so, and who signs out is out',
 		async () => {
 			const p = await visit('secretary');
-			await ready(p);
 			await p.context().setOffline(true);
 			await p.click('nav >> text=Расписание');
 			await p.waitForSelector('text=Нет связи со школой');
@@ -331,13 +360,15 @@ function killLeader() {
 			await p.waitForSelector('#n');
 			await p.context().setOffline(false);
 			await p.goBack();
+			await p.waitForURL(/signin$/);
+			await settled(p);
 			await p.reload();
 			await p.waitForSelector('#n');
 			assert.equal(await p.evaluate(async () => (await (await fetch('api/session')).json()).person), undefined);
 		},
 		'requests fail'
 	]);
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

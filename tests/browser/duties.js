@@ -1,13 +1,14 @@
 // node duties.js OUTPUT: what head, deputies and secretary record a few times a year. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
-const {open, flaws, run, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, settled, PHONE} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ask, record, errors} = school;
-	const head = await visit('head'),
-		deputy = await visit('deputy'),
-		secretary = await visit('secretary');
+	const {visit, go, ask, record} = school;
+	let head, deputy, secretary;
+	async function setUp() {
+		[head, deputy, secretary] = await Promise.all(['head', 'deputy', 'secretary'].map(who => visit(who)));
+	}
 	// Who teaches the mathematics of 5А on a day.
 	const teachersOf = async day => {
 		const {pages} = (await ask(head, 'ListPages', {classId: 51, day})).body;
@@ -15,16 +16,11 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 	};
 	// The fields of a step that is done already.
 	const step = async title => {
-		await go(head, 'account'); // Else the list may still be drawn anew after the last entry.
 		await go(head, 'start');
 		await head.click(`.steps li:has-text("${title}") button`);
 	};
 	const plain = text => text.replace(/[\s\u2060]+/g, ' ');
-	const sends = async (p, text) => {
-		const [answer] = await Promise.all([p.waitForResponse('**/Append'), p.click(text)]);
-		assert.equal(answer.status(), 200, await answer.text());
-		return answer.request().postDataJSON().draft.events;
-	};
+	const sends = (p, text) => school.sends(p, () => p.click(text));
 	const picture = name =>
 		process.env.PICTURES && head.screenshot({path: `${process.env.PICTURES}/${name}.png`, fullPage: true});
 	const FIRST = 'Магомадова Луиза Ахмедовна',
@@ -51,6 +47,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a page gets a second teacher, and one who was named by mistake goes without a trace',
 			async () => {
+				needs('a teacher leaves');
 				await step('Учителя');
 				await head.selectOption('.teaching p select', {label: 'Математика'});
 				await head.fill('.teaching p input', 'Исаев Магомед');
@@ -60,6 +57,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await step('Учителя');
 				await head.fill('.teaching .dayfield', '17.11.2026');
 				await head.keyboard.press('Tab');
+				await settled(head);
 				await head.locator('.teaching label:has-text("Математика") input').nth(1).fill('');
 				const events = await sends(head, '.steps >> text=Записать');
 				assert.deepEqual(Object.keys(events[0]), ['day', 'entryVoided']);
@@ -97,6 +95,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 	tests.push([
 		'a class in quarantine has no lessons on these days, and the others have',
 		async () => {
+			needs('days that are past');
 			const lessons = async classId => {
 				const week = {classId, fromDay: 20261116, toDay: 20261120};
 				return (await ask(head, 'GetTimetable', week)).body.lessons.filter(l => +l.page.classId).map(l => l.day);
@@ -178,6 +177,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a code for somebody on the telephone stands on the screen, without a printer',
 			async () => {
+				await card(secretary, 'Дадаев Ислам');
 				await secretary.click('text=Код входа');
 				await secretary.click('text=Показать на экране');
 				await secretary.waitForSelector('.slip .code');
@@ -207,6 +207,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a pupil is exempt from a subject',
 			async () => {
+				await card(deputy, 'Дадаев Ислам');
 				await deed(deputy, 'Освободить от предмета', {Предмет: 'Математика', Документ: 'Справка № 6'});
 				await deputy.waitForSelector('.moves >> text=/Освобождение: Математика/');
 			}
@@ -257,6 +258,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a role that has ended leaves the card, and the same role is given and ended again',
 			async () => {
+				needs('a role is given');
 				const role = head.locator('.moves li', {hasText: 'завуч'}),
 					end = async day => {
 						await role.locator('button').click();
@@ -368,7 +370,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 			assert.deepEqual(wrong, []);
 		}
 	]);
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

@@ -1,13 +1,14 @@
 // node families.js OUTPUT: what passes between school and home. It is Monday, 16 November 2026, in the second quarter.
 const assert = require('node:assert/strict');
-const {open, flaws, run} = require('./lib.js');
+const {open, flaws, run, needs} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ready, ask, record, errors} = school;
-	const [teacher, english, head, guardian, secretary] = await Promise.all(
-		['teacher', 'english', 'head', 'guardian', 'secretary'].map(x => visit(x))
-	);
+	const {visit, go, reload, ask, record} = school;
+	let teacher, head, guardian;
+	async function setUp() {
+		[teacher, head, guardian] = await Promise.all(['teacher', 'head', 'guardian'].map(x => visit(x)));
+	}
 	const plain = text => text.replace(/[\s\u2060]+/g, ' ');
 	// A lesson of mathematics in 5А, which pupil 101 misses.
 	const miss = async (day, exceptions = [{pupil: '101', code: 'ATTENDANCE_CODE_ABSENT'}]) => {
@@ -28,8 +29,6 @@ const {open, flaws, run} = require('./lib.js');
 	};
 	const reads = async text => {
 		await go(guardian, 'messages');
-		await guardian.reload();
-		await ready(guardian);
 		return guardian.locator(`.msg p >> text=${text}`).count();
 	};
 	const tests = [
@@ -44,7 +43,9 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'an older one is found by its quarter, and another class by its name',
 			async () => {
+				needs('an absence of the last quarter');
 				await miss(20260902);
+				await go(teacher, 'absences');
 				await teacher.selectOption('[aria-label="Дни"]', {label: 'I четверть'});
 				await teacher.waitForSelector('.talks li >> nth=1');
 				assert.deepEqual(await absences(), ['21 октября, 1 урок', '2 сентября, 1 урок']);
@@ -65,7 +66,8 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'a teacher writes to the families of all whom he teaches',
 			async () => {
-				const group = '5 классы, английский, группа 1',
+				const english = await visit('english'),
+					group = '5 классы, английский, группа 1',
 					names = await write(english, group, 'Возьмите словари');
 				assert.deepEqual(names, ['5Б', group, 'Соколова Амина Игоревна']);
 				assert.equal(await reads('Возьмите словари'), 1);
@@ -84,8 +86,7 @@ const {open, flaws, run} = require('./lib.js');
 				await guardian.fill('main textarea', 'До какого дня?');
 				await guardian.click('text="Отправить"');
 				await guardian.waitForSelector('.msg p >> text=До какого дня?');
-				await head.reload();
-				await ready(head);
+				await reload(head);
 				assert.match(plain(await head.textContent('.msg')), /карантин.*До какого дня/);
 				await write(head, '5А', 'Собрание в среду');
 				assert.equal(await reads('Собрание в среду'), 1);
@@ -94,6 +95,9 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'a message says which child or class it is about',
 			async () => {
+				needs('a teacher writes');
+				needs('the head writes');
+				await go(guardian, 'messages');
 				const title = async (p, text) => plain(await p.textContent(`.msg:has-text("${text}") h2`));
 				assert.match(await title(guardian, 'Собрание в среду'), /: 5А, \S+$/);
 				assert.match(await title(guardian, 'Завтра контрольная'), /: 5Б, \S+$/);
@@ -112,15 +116,15 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'the family and the teacher see the marks of another school',
 			async () => {
-				const {subject} = (await ask(head, 'ListPages', {pupil: 101})).body.pages.find(p => p.subjectName === 'Математика'),
+				const secretary = await visit('secretary'),
+					{subject} = (await ask(head, 'ListPages', {pupil: 101})).body.pages.find(p => p.subjectName === 'Математика'),
 					{facts} = (await ask(head, 'GetSchool', {})).body,
 					{period} = facts.map(f => f.event.periodDefined).find(p => p?.firstDay <= 20261116 && p.number === 2),
 					marks = [5, 4].map(number => ({markKind: 'MARK_KIND_NUMBER', number})),
 					marksBrought = {pupil: '101', subject, period, marks};
 				assert.equal((await record(secretary, 'ROLE_SECRETARY', {day: 20261116, marksBrought})).status, 200);
 				await go(guardian, 'subjects/101');
-				await guardian.reload();
-				await ready(guardian);
+				await reload(guardian);
 				await guardian.waitForSelector('tr:has-text("Математика") >> text=/5 4, из.другой школы/');
 				await guardian.click('tbody >> text=Математика');
 				await guardian.waitForSelector('dialog >> text=/5 4, из.другой школы/');
@@ -130,7 +134,7 @@ const {open, flaws, run} = require('./lib.js');
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

@@ -2,18 +2,15 @@
 const assert = require('node:assert/strict');
 const {randomBytes} = require('node:crypto');
 const {readFileSync} = require('node:fs');
-const {chromium} = require('playwright-core');
+const {needs, run} = require('./runner.js');
+const {elapse, hold, launch, settled} = require('./windows.js');
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
-const quiet = [
-	'--disable-background-networking',
-	'--disable-component-update',
-	'--disable-sync',
-	'--no-first-run',
-	'--disable-quic'
-];
 const PASSWORD = 'длинный пароль';
 const PHONE = {viewport: {width: 360, height: 740}, hasTouch: true, isMobile: true};
+// In the lifelike school: see school.sh.
+const TODAY = 20261217;
+const TRIES = 60;
 
 // output: what make run has printed, with the address and the codes.
 async function open(output) {
@@ -21,76 +18,145 @@ async function open(output) {
 	const address = /http:\/\/[\d.:]+\//.exec(text)[0];
 	const codes = new Map([...text.matchAll(/^ {2}(\S+) +(\d{4}-\d{4}-\d{4})$/gm)].map(m => [m[1], m[2]]));
 	const people = [...codes.keys()];
-	const browser = await chromium.launch({executablePath: '/usr/bin/chromium', args: quiet});
-	const errors = [];
+	const windows = await launch();
+	const page = context => context.newPage();
 
-	async function page(context) {
-		const p = await context.newPage();
-		p.setDefaultTimeout(30000);
-		p.on('pageerror', e => errors.push(e.stack));
-		p.on('console', m => m.type() === 'error' && errors.push(`${m.text()} ${m.location().url}`));
-		return p;
+	// The portal reads from any node, and a follower applies an entry a moment after the leader. A window knows the indexes of
+	// its own entries alone. So before a test looks, it waits until that node has the entries of all windows.
+	let newest = 0,
+		applied = 0,
+		reading = Promise.resolve();
+	const knows = index => {
+		newest = Math.max(newest, +index);
+	};
+	function note(answer) {
+		if (!answer.ok() || !answer.url().endsWith('/Append')) return;
+		const read = answer.json().then(body => knows(body.index));
+		reading = Promise.allSettled([reading, read]);
 	}
+	async function catchUp(p) {
+		await reading;
+		const minIndex = newest;
+		if (minIndex <= applied) return;
+		const answer = await p.request.post(`${address}api/JournalService/GetAccess`, {data: {minIndex}});
+		if (answer.ok()) applied = Math.max(applied, minIndex);
+	}
+
 	async function signIn(p, who) {
 		await p.fill('#n', who);
 		await p.fill('#s', codes.get(who) || PASSWORD);
 		await p.click('button[type=submit]');
-		if (codes.delete(who)) {
+		if (codes.has(who)) {
 			await p.waitForSelector('text=Придумайте пароль');
 			await p.fill('#s', PASSWORD);
 			await p.fill('#a', PASSWORD);
 			await p.click('button[type=submit]');
 		}
 		await p.waitForSelector('header.bar nav a');
+		codes.delete(who);
+		await ready(p);
 	}
-	// A browser window of this person, signed in.
+	// A browser window of this person, signed in, with the first screen.
 	async function visit(who, options = {}) {
-		const context = await browser.newContext({viewport: {width: 1366, height: 768}, locale: 'en-US', ...options}),
-			p = await page(context);
+		const p = await windows.open(options);
+		p.context().on('response', note);
 		await p.goto(address);
 		await signIn(p, who);
 		return p;
 	}
+	// Opens the screen anew, also where it is open.
 	const go = async (p, place) => {
-		await p.goto(`${address}#/${place}`);
+		await catchUp(p);
+		if (p.url().startsWith(address))
+			await p.evaluate(hash => {
+				delete document.querySelector('main')?.dataset.ready;
+				if (location.hash === hash) dispatchEvent(new HashChangeEvent('hashchange'));
+				else location.hash = hash;
+			}, `#/${place}`);
+		else await p.goto(`${address}#/${place}`);
+		await ready(p);
+	};
+	const reload = async p => {
+		await settled(p);
+		await catchUp(p);
+		await p.reload();
 		await ready(p);
 	};
 	// A screen is there when nothing says any more that it is being opened.
 	const ready = p => p.waitForFunction(() => document.querySelector('main')?.dataset.ready === location.hash);
 	const state = (p, text) =>
-		p.waitForFunction(t => document.querySelector('.state').textContent.replace(/\s/g, ' ').includes(t), text);
-	// The teacher begins the last lesson of today in a class that this pupil is in. Its column is the last one of today.
-	async function begin(teacher, pupil) {
-		await ready(teacher);
-		const links = await teacher.locator('.all a').evaluateAll(list => list.map(a => a.getAttribute('href')));
-		for (const href of links) {
-			await go(teacher, href.slice(2));
-			if (await teacher.locator(`th[title="${pupil}"]`).count()) break;
-		}
+		p.waitForFunction(t => document.querySelector('.state')?.textContent.replace(/\s/g, ' ').includes(t), text);
+	// Waits until the open screen is told of the newest entry, which must be about it.
+	const hears = async p => {
+		await reading;
+		await p.waitForFunction(index => window.probe.heard >= index, newest);
+	};
+	// The events that act() records, when the screen has been drawn anew after them.
+	async function sends(p, act) {
+		const [answer] = await Promise.all([p.waitForResponse(r => r.url().endsWith('/Append') && r.status() < 500), act()]);
+		assert.equal(answer.status(), 200, await answer.text());
+		await settled(p);
+		return answer.request().postDataJSON().draft.events;
+	}
+	// The teacher begins a lesson of today on the open page. The column of lesson 12 is the last one of today.
+	async function begin(teacher, slot = 12) {
 		if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
-		await teacher.locator('[aria-label="Номер урока"]').selectOption('12');
+		await teacher.selectOption('[aria-label="Номер урока"]', String(slot));
 		await teacher.click('text=Начать урок');
 	}
-	// The pupil's cell in that column.
+	// The pupil's cell in the last column of today.
 	const cell = (p, pupil) =>
 		p
 			.locator('tr', {has: p.locator(`th[title="${pupil}"]`)})
 			.locator('td.today')
 			.last();
 	// As a script in the page would ask: {status, body}.
-	const ask = (p, call, request) =>
-		p.evaluate(
+	const ask = async (p, call, request) => {
+		await catchUp(p);
+		return p.evaluate(
 			async ([path, body]) => {
 				const answer = await fetch(`/api/${path}`, {method: 'POST', headers: {'Content-Type': 'application/json'}, body});
 				return {status: answer.status, body: await answer.json()};
 			},
 			[`JournalService/${call}`, JSON.stringify(request)]
 		);
-	// personal: texts about persons, which the event names by their number.
-	const record = (p, role, event, personal = []) => {
-		const entryId = randomBytes(16).toString('base64');
-		return ask(p, 'Append', {draft: {entryId, actor: {role}, events: [event]}, personal});
 	};
+	// personal: texts about persons, which the event names by their number. While the outcome is unknown, it is sent again.
+	const record = async (p, role, event, personal = []) => {
+		const request = {draft: {entryId: randomBytes(16).toString('base64'), actor: {role}, events: [event]}, personal};
+		for (let tries = 1; ; tries++) {
+			const answer = await ask(p, 'Append', request);
+			if (answer.status === 200) knows(answer.body.index);
+			if (answer.status < 500 || tries === TRIES) return answer;
+			await p.waitForTimeout(1000);
+		}
+	};
+	// The first page of the teacher on which the guardian's child is.
+	async function pageOf(teacher, guardian) {
+		const [{pupil}] = (await ask(guardian, 'GetAccess', {})).body.grants;
+		for (const {page} of (await ask(teacher, 'ListPages', {})).body.pages) {
+			const {pupils} = (await ask(teacher, 'GetPage', {page, fromDay: TODAY, toDay: TODAY})).body;
+			if (pupils.some(p => p.person === pupil)) return page;
+		}
+		return assert.fail('the teacher does not teach this child');
+	}
+	// Records what a lesson of today still lacks: itself, this homework, and the roll call unless exceptions is null. Opens
+	// it, and gives its id.
+	async function atLesson(teacher, page, slot, {topic = 'Дроби', exceptions = [], homework} = {}) {
+		const {lessons = []} = (await ask(teacher, 'GetPage', {page, fromDay: TODAY, toDay: TODAY})).body,
+			held = lessons.find(l => l.slot === slot),
+			lesson = held?.lesson || `7000000${slot}`;
+		for (const event of [
+			!held && {lessonHeld: {lesson, page, slot, topic}},
+			exceptions && !held?.attendanceTaken && {attendanceTaken: {lesson, exceptions}},
+			homework && !held?.homework && {homeworkSet: {lesson, ...homework}}
+		].filter(Boolean)) {
+			const {status, body} = await record(teacher, 'ROLE_SUBJECT_TEACHER', {day: TODAY, ...event});
+			assert.equal(status, 200, body.message);
+		}
+		await go(teacher, `page/${page}/${TODAY}/${slot}`);
+		return lesson;
+	}
 	// The id of who is signed in there.
 	const person = p => p.evaluate(async () => (await (await fetch('/api/session')).json()).person);
 	// What a role's first page takes: [{who, bytes, ms, busy}]. bytes: unpacked, without answers of the journal. ms: from the
@@ -127,29 +193,37 @@ async function open(output) {
 	}
 	const endpoints = /ZHURNAL_ENDPOINTS=(\S+)/.exec(text)?.[1];
 	return {
-		browser,
+		windows,
 		address,
 		endpoints,
-		errors,
 		visit,
 		page,
 		signIn,
 		go,
+		reload,
 		ready,
 		state,
+		knows,
+		catchUp,
+		hears,
+		sends,
 		begin,
+		pageOf,
+		atLesson,
 		cell,
 		ask,
 		record,
 		person,
 		firstPages,
-		close: () => browser.close()
+		close: windows.close
 	};
 }
 
 // What is wrong for people with a screen reader, a keyboard alone or weak eyes; and what is wider than the screen.
 async function flaws(p) {
-	await p.evaluate(axe);
+	await p.waitForLoadState();
+	await settled(p);
+	if (!(await p.evaluate(() => 'axe' in window))) await p.evaluate(axe);
 	const found = await p.evaluate(() =>
 		window.axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'best-practice']})
 	);
@@ -166,25 +240,4 @@ async function flaws(p) {
 	];
 }
 
-// Runs the tests in their order and counts them as tests/run wants it. Chromium reports each request that fails: only the
-// tests that want this say so, with a third value.
-async function run(tests, errors) {
-	let passed = 0,
-		failed = 0;
-	for (const [name, test, isRough] of tests) {
-		try {
-			await test();
-			const left = errors.splice(0).filter(text => !isRough || !text.startsWith('Failed to load resource'));
-			assert.deepEqual(left, [], 'errors in the browser');
-			passed++;
-			console.log(`ok   ${name}`);
-		} catch (error) {
-			failed++;
-			errors.length = 0;
-			console.log(`FAIL ${name}\n${error.stack}`);
-		}
-	}
-	console.log(`${passed} passed, ${failed} failed`);
-	return failed === 0;
-}
-module.exports = {open, flaws, run, PHONE, PASSWORD};
+module.exports = {open, flaws, run, needs, settled, elapse, hold, PHONE, PASSWORD};

@@ -1,17 +1,19 @@
-// node next_year.js OUTPUT: the class teacher of 5Б has been that of 6Б since September.
+// node next_year.js OUTPUT: the class teacher of 5Б has been that of 6Б since September. It is 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, run} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ready, errors} = school;
+	const {visit, go} = school;
 	let teacher, head;
+	async function setUp() {
+		[teacher, head] = await Promise.all([visit('teacher'), visit('head')]);
+	}
 	const tests = [
 		[
 			'the pages of this year alone',
 			async () => {
-				teacher = await visit('teacher');
-				await ready(teacher);
+				await go(teacher, 'today');
 				assert.equal(await teacher.locator('.all a').count(), 2);
 			}
 		],
@@ -44,7 +46,6 @@ const {open, run} = require('./lib.js');
 		[
 			'the places of the head',
 			async () => {
-				head = await visit('head');
 				for (const place of ['control', 'report', 'signoff', 'plan', 'people', 'messages', 'start']) {
 					await go(head, place);
 					assert.doesNotMatch(await head.textContent('main'), /5[АБ]/);
@@ -57,14 +58,14 @@ const {open, run} = require('./lib.js');
 				await go(head, 'people');
 				await head.click('tr:has-text("кл. прошлых лет") button');
 				await head.click('text=Отчислить');
-				await head.fill('.acts .dayfield', `31.05.${new Date().getFullYear()}`);
+				await head.fill('.acts .dayfield', '31.05.2026');
 				await head.fill('.acts [placeholder^="Приказ"]', '№ 80');
 				await head.click('.acts .go');
 				await head.waitForSelector('text=Выбытие из кл. прошлых лет');
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

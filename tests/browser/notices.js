@@ -1,22 +1,24 @@
 // node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails. Prints «code» and reads the code that has arrived.
 const assert = require('node:assert/strict');
 const {createInterface} = require('node:readline');
-const {open, flaws, run, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, PHONE} = require('./lib.js');
 
 const [, , output, address] = process.argv;
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
 (async () => {
 	const school = await open(output);
-	const {visit, go, errors} = school;
+	const {visit, go} = school;
 	const says = text => parent.waitForSelector(`text=${text}`);
 	let parent;
+	async function setUp() {
+		parent = await visit('parent', PHONE);
+		await go(parent, 'notices');
+	}
 	const tests = [
 		[
 			'a parent types an address, and the code that came there',
 			async () => {
-				parent = await visit('parent', PHONE);
-				await go(parent, 'notices');
 				await parent.fill('input[type=email]', address);
 				await parent.uncheck('text=домашние задания');
 				await parent.click('text=Подписаться');
@@ -35,8 +37,8 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 		[
 			'the subscription is there the next time, and its topics change without a code',
 			async () => {
-				await parent.reload();
-				await go(parent, 'notices');
+				needs('a parent types an address');
+				await school.reload(parent);
 				assert.equal(await parent.inputValue('input[type=email]'), address);
 				assert.equal(await parent.isChecked('text=домашние задания'), false);
 				await parent.check('text=домашние задания');
@@ -47,7 +49,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 		],
 		['everybody can use the screen', async () => assert.deepEqual(await flaws(parent), [])]
 	];
-	await run(tests, errors);
+	await run(tests, school.windows, setUp);
 	await school.close();
 	process.stdin.destroy();
 })();

@@ -1,11 +1,14 @@
 // node office.js OUTPUT: the office at work: timetable, groups, codes, the end of a period, and what is printed.
 const assert = require('node:assert/strict');
-const {open, flaws, run, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ready, errors} = school;
+	const {visit, go, reload, ready, sends} = school;
 	let deputy, secretary;
+	async function setUp() {
+		[deputy, secretary] = await Promise.all([visit('deputy'), visit('secretary')]);
+	}
 	const plain = text => text.replace(/[\s\u2060]+/g, ' ');
 	// Some pages have remarks, and some have none.
 	const signAll = async p => {
@@ -25,32 +28,38 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 			lessonsOf = async teacher => (await school.ask(deputy, 'GetTimetable', {teacher, fromDay, toDay})).body.lessons || [];
 		return Promise.all(persons.map(async ({person}) => ({person, lessons: await lessonsOf(person)})));
 	};
+	// The index of the entry that registers a paper.
+	const registered = async paper => {
+		const [index] = /\d+/.exec(await paper.textContent('.bar:has([autofocus]) span'));
+		await paper.waitForLoadState();
+		school.knows(index);
+		return index;
+	};
 	const isFree = (p, l) => !p.lessons.some(x => x.day === l.day && x.slot === l.slot);
 	const tests = [
 		[
 			'a screen that opens late does not appear on the next one',
 			async () => {
-				let release;
-				const held = new Promise(resolve => {
-						release = resolve;
-					}),
-					show = place =>
-						deputy.evaluate(to => {
-							location.hash = to;
-						}, `#/${place}`);
-				deputy = await visit('deputy');
-				await ready(deputy);
-				await deputy.route('**/ListPages', async route => {
-					await held;
-					await route.continue();
-				});
-				await Promise.all([deputy.waitForRequest('**/ListPages'), show('plan')]);
-				await show('report');
-				await ready(deputy);
-				// The timetable asks for its lessons when it has drawn its head.
-				await Promise.all([deputy.waitForResponse('**/GetTimetable'), release()]);
-				assert.deepEqual(await deputy.locator('main h1').allTextContents(), ['Отчёты']);
-				await deputy.unroute('**/ListPages');
+				const [{page}] = (await school.ask(deputy, 'GetControl', {})).body.pages;
+				await go(deputy, 'account');
+				await settled(deputy);
+				for (const [place, call] of [
+					['plan', 'ListPages'],
+					['page', 'ListPages'],
+					[`page/${page.page}`, 'GetPage']
+				]) {
+					const calls = await hold(deputy, `**/${call}`);
+					await deputy.evaluate(hash => {
+						location.hash = hash;
+					}, `#/${place}`);
+					const slow = await calls.next();
+					await go(deputy, 'account');
+					await calls.end();
+					await slow.continue();
+					await settled(deputy);
+					assert.deepEqual((await deputy.locator('h1').allTextContents()).map(plain), ['Вход и пароль'], place);
+					assert.match(deputy.url(), /account$/);
+				}
 			}
 		],
 		[
@@ -69,11 +78,8 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await missed.first().waitFor();
 				const count = await missed.count();
 				assert.equal(count, ill.lessons.filter(l => l.day === 20261218).length);
-				const [sent] = await Promise.all([
-						deputy.waitForRequest('**/Append'),
-						missed.first().locator('text=Назначить').click()
-					]),
-					{absent, substitute: teacher, slot} = sent.postDataJSON().draft.events[0].substitutionSet,
+				const [{substitutionSet}] = await sends(deputy, () => missed.first().locator('text=Назначить').click()),
+					{absent, substitute: teacher, slot} = substitutionSet,
 					{lessons = []} = (await school.ask(deputy, 'GetTimetable', {teacher, fromDay: 20261218, toDay: 20261218})).body;
 				await deputy.waitForSelector('.talks >> text=замена:');
 				assert.equal(await missed.count(), count - 1);
@@ -136,8 +142,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					[ill, able] = plans.filter(p => p.lessons.length && isFree(p, at)),
 					staffAway = {person: ill.person, fromDay: day, toDay: day};
 				assert.match(plain(await lesson.textContent()), /^21 декабря, урок 1 /);
-				const {body} = await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway});
-				await school.ask(deputy, 'GetAccess', {minIndex: body.index});
+				await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway});
 				for (const [{person}, why] of [
 					[busy, 'Учитель занят'],
 					[ill, 'самого в эти дни нет']
@@ -173,6 +178,9 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a lesson is moved for one time to an hour that its teacher has free, and comes back',
 			async () => {
+				await go(deputy, 'plan');
+				await deputy.click('[aria-label="Следующая неделя"]');
+				await ready(deputy);
 				const at = slot => deputy.locator('.week td button', {hasText: `23 декабря, урок ${slot}`}),
 					subject = await at(1).locator('b').textContent();
 				await at(1).click();
@@ -199,7 +207,6 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a lesson that is recorded or has a substitute stays as it is when the other ones are given to somebody else',
 			async () => {
-				secretary = await visit('secretary');
 				const plans = await plansOf(20261217, 20261218),
 					isOpen = l => !+l.lesson,
 					absent = plans.find(p => !p.lessons.every(isOpen) && p.lessons.filter(isOpen).length > 2),
@@ -209,9 +216,8 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					substitute = await school.person(secretary);
 				for (const {day, slot, page} of [held, given]) {
 					const at = {page: page.page, slot, fromDay: day, toDay: day},
-						substitutionSet = {absent: absent.person, substitute, ...at},
-						{body} = await school.record(deputy, 'ROLE_DEPUTY', {day, substitutionSet});
-					await school.ask(deputy, 'GetAccess', {minIndex: body.index});
+						substitutionSet = {absent: absent.person, substitute, ...at};
+					await school.record(deputy, 'ROLE_DEPUTY', {day, substitutionSet});
 				}
 				// Nobody signs in again, also not who had no lesson before.
 				await go(secretary, 'today');
@@ -253,14 +259,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await deputy.locator('.writing input').nth(1).fill(String(other.slot));
 				await deputy.click('.writing >> text=Перенести');
 				await deputy.waitForSelector(`.writing .bad >> text=/уже.есть.*${other.page.subjectName.split(' ')[0]}/`);
-				const sent = async () => {
-					const [answer] = await Promise.all([
-						deputy.waitForResponse(r => r.url().endsWith('Append') && r.ok()),
-						deputy.locator('.writing button.go').first().click()
-					]);
-					await at(24, lesson.slot).waitFor();
-					return answer.request().postDataJSON().draft.events[0];
-				};
+				const sent = async () => (await sends(deputy, () => deputy.locator('.writing button.go').first().click()))[0];
 				assert.equal((await sent()).lessonMoved.toSlot, other.slot);
 				// From Thursday on the page of the other lesson has a new teacher.
 				const {page} = other.page,
@@ -272,10 +271,8 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				]) {
 					const {status, body} = await school.record(deputy, 'ROLE_DEPUTY', {day: 20261217, ...event});
 					assert.equal(status, 200, JSON.stringify(body));
-					await school.ask(deputy, 'GetAccess', {minIndex: body.index});
 				}
-				await deputy.reload();
-				await ready(deputy);
+				await reload(deputy);
 				await at(24, other.slot).click();
 				await deputy.locator('.act', {hasText: other.page.subjectName}).locator('text=Замена').click();
 				const free = staff.find(p => p.lessons.length && isFree(p, other) && ![old, next, teacher].includes(p.person));
@@ -302,12 +299,12 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				for (const i of [1, 0]) await deputy.locator('.writing .dayfield').nth(i).fill('20.12.2026');
 				await send();
 				await deputy.waitForSelector('text=Замена записана');
-				await go(deputy, 'plan');
 			}
 		],
 		[
 			'the bells are written as a list of times',
 			async () => {
+				await go(deputy, 'plan');
 				await deputy.click('text=Изменить звонки');
 				await deputy.fill('textarea', '8:00–8:40\n8:50–9:3');
 				await deputy.click('text=Записать');
@@ -320,6 +317,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a group is made, and a pupil is in it',
 			async () => {
+				await go(deputy, 'plan');
 				await deputy.click('text=Учебные группы');
 				await ready(deputy);
 				const own = await deputy.locator('.week tbody tr').count();
@@ -331,10 +329,8 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await deputy.click('text=Создать группу');
 				const tick = deputy.locator(`input[aria-label$="${name}"]`).first();
 				await tick.check();
-				await deputy.click('text=Записать состав');
-				await deputy.waitForFunction(n => document.querySelector(`input[aria-label$="${n}"]`)?.checked, name);
-				await deputy.reload();
-				await ready(deputy);
+				await sends(deputy, () => deputy.click('text=Записать состав'));
+				await reload(deputy);
 				assert.ok(await tick.isChecked());
 			}
 		],
@@ -346,7 +342,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await boxes.first().waitFor();
 				assert.equal(await secretary.locator('main :checked:not(option)').count(), 0, 'a new code ends the former one');
 				await secretary.click('text=Отметить всех без пароля');
-				for (let n = await boxes.count(); n > 3; n--) await boxes.nth(n - 1).uncheck();
+				await boxes.evaluateAll(all => all.slice(3).forEach(box => box.checked && box.click()));
 				await secretary.click('text=Напечатать коды');
 				await secretary.waitForSelector('text=Напечатать ещё раз');
 				assert.equal(await secretary.isVisible('.slip'), false, 'nobody who looks at the screen sees a code');
@@ -354,7 +350,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					const all = [...document.querySelector('.slip').querySelectorAll('dd')].map(x => x.textContent);
 					return [all[1], all[2]];
 				});
-				const other = await school.page(await school.browser.newContext());
+				const other = await school.windows.open();
 				await other.goto(school.address);
 				await other.fill('#n', login);
 				await other.fill('#s', code);
@@ -393,6 +389,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 		[
 			'a pupil who is in no group is a gap of his own kind, beside the way to the groups',
 			async () => {
+				needs('a class list is pasted');
 				await go(deputy, 'control');
 				await deputy.click('summary >> text=Ученик не в группе');
 				await deputy.locator('tr', {hasText: 'Яндиев'}).locator('text=Учебные группы').first().click();
@@ -468,7 +465,6 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				// The groups of the old class have ended. Only a deputy may take the pupil out of this one.
 				const stays = await secretary.textContent('.panel p >> text=/остаётся.в.учебных.группах/');
 				assert.ok(plain(stays).includes(groupName), stays);
-				await go(teacher, 'today');
 				await go(teacher, `page/${old.page}`);
 				assert.match(plain(await row.locator('th').textContent()), /до 16 декабря/, 'though there are marks of the 17th');
 				await go(teacher, `page/${next.page}`);
@@ -493,8 +489,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					absenceExcused = {pupil, fromDay: 20261101, absenceReason: 'ABSENCE_REASON_NOT_VALID'};
 				const {status, body} = await school.record(teacher, 'ROLE_CLASS_TEACHER', {day: 20261101, absenceExcused});
 				assert.equal(status, 200, JSON.stringify(body));
-				await teacher.reload();
-				await ready(teacher);
+				await reload(teacher);
 				assert.equal(await asked.filter({hasText: name}).count(), 0);
 				await teacher.context().close();
 			}
@@ -509,9 +504,8 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					{facts} = (await school.ask(teacher, 'GetSchool', {})).body,
 					other = facts.map(f => f.event.classFormed).find(c => c && c.classId !== classId),
 					pupilMoved = {pupil, fromClass: classId, toClass: other.classId, orderNumber: '142'};
-				const {status, body} = await school.record(secretary, 'ROLE_SECRETARY', {day: 20261217, pupilMoved});
+				const {status} = await school.record(secretary, 'ROLE_SECRETARY', {day: 20261217, pupilMoved});
 				assert.equal(status, 200);
-				await school.ask(teacher, 'GetAccess', {minIndex: body.index});
 				await go(teacher, 'absences');
 				await teacher.context().close();
 			}
@@ -535,12 +529,13 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await secretary.click('.writing >> text=Записать');
 				await secretary.waitForSelector('text=/2.дневника.ждут/');
 				const [paper] = await Promise.all([secretary.context().waitForEvent('page'), secretary.click('text=Напечатать все')]);
-				await paper.waitForSelector('text=/запись \\d+/');
+				await registered(paper);
 				assert.equal(await paper.locator('article').count(), 2);
 				assert.ok((await paper.textContent('main')).includes(child));
 				await paper.close();
 				// Back in the list, the week is settled, and the single request is gone.
 				await secretary.bringToFront();
+				await school.catchUp(secretary);
 				await secretary.evaluate(() => dispatchEvent(new Event('focus')));
 				await secretary.waitForSelector('text=Печатать нечего');
 				assert.equal(await secretary.locator('tbody tr').count(), 1);
@@ -557,8 +552,7 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 				await sheet.waitForSelector('table.sheet');
 				assert.deepEqual(await flaws(sheet), []);
 				await sheet.click('text=Записать в реестр');
-				const said = await sheet.textContent('.bar span');
-				const index = /\d+/.exec(said)[0];
+				const index = await registered(sheet);
 				assert.ok((await sheet.content()).includes(`Запись ${index} от`));
 				await sheet.close();
 				await go(deputy, 'report/documents');
@@ -602,14 +596,14 @@ const {open, flaws, run, PHONE} = require('./lib.js');
 					for (const place of places)
 						for (const width of [PHONE.viewport.width, 1920]) {
 							await p.setViewportSize({width, height: 800});
-							await go(p, place);
+							if (width === PHONE.viewport.width) await go(p, place);
 							wrong.push(...(await flaws(p)).map(x => `${place}, ${width}: ${x}`));
 						}
 				assert.deepEqual(wrong, []);
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

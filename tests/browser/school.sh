@@ -1,27 +1,29 @@
 # Starts the lifelike school with its portal, as make run does. The scripts in this folder source this file.
 
-if ! { command -v chromium && command -v pdftotext && node -e 'require("playwright-core")'; } >/dev/null 2>&1; then
+if ! { command -v chromium && command -v faketime && command -v pdftotext && node -e 'require("playwright-core")'; } >/dev/null 2>&1; then
     echo "no browser, or no npm packages: make test-browser installs them"
     exit 77
 fi
 
-# It is always a Thursday in December there: schools have no lessons in July. Every process gets the same offset, and
-# the browser goes by the portal's clock.
-school_time="2026-12-17 11:00"
+# It is always a Thursday in December there, at 14:00 of the school: schools have no lessons in July. Every process gets the
+# same offset, and the browser goes by the portal's clock.
+school_time="2026-12-17 11:00 UTC"
 
-# start_school: sets output, the file with the address and the codes. The school stops when the script ends.
+# start_school: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
+# its nodes starts by `env $SCHOOL_CLOCK`: by another clock their certificates may have expired.
 start_school() {
-    local demo
+    local demo offset
     demo=$(dirname "${BASH_SOURCE[0]}")/../demo
+    printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
+    export SCHOOL_CLOCK="LD_PRELOAD=/usr/\$LIB/faketime/libfaketimeMT.so.1 FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
     export ZHURNAL_RUN=$TMPDIR/run
     output=$TMPDIR/output
-    faketime -f "$(($(date -d "$school_time" +%s) - $(date +%s)))s" bash "$demo/run.sh" >"$output" 2>&1 &
-    school=$!
-    # faketime runs the school as its child, and does not pass signals on.
-    trap 'pkill -TERM -P $school; wait $school || true' EXIT
-    for _ in $(seq 1200); do
+    env $SCHOOL_CLOCK bash "$demo/run.sh" >"$output" 2>&1 &
+    export SCHOOL_PID=$!
+    trap 'kill -TERM $SCHOOL_PID 2>/dev/null && wait $SCHOOL_PID || true' EXIT
+    for _ in $(seq 2400); do
         grep -qs 'Three nodes run' "$output" && return
-        kill -0 $school 2>/dev/null || break
+        kill -0 $SCHOOL_PID 2>/dev/null || break
         sleep 0.25
     done
     cat "$output"

@@ -1,22 +1,20 @@
 // node second_year.js OUTPUT: in August the head opens the next school year in the portal. It is 10 August 2027.
 const assert = require('node:assert/strict');
-const {open, run} = require('./lib.js');
+const {open, run, needs} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, ask, signIn, errors} = school;
-	const head = await visit('head');
+	const {visit, go, ask, signIn} = school;
+	let head;
+	async function setUp() {
+		head = await visit('head');
+		await go(head, 'start');
+	}
 	const step = title => head.waitForSelector(`.steps .now h2 >> text=${title}`);
-	const records = async () => {
-		const before = await head.$('.steps > :first-child'),
-			[answer] = await Promise.all([head.waitForResponse('**/Append'), head.click('.steps >> text=Записать')]);
-		assert.equal(answer.status(), 200, await answer.text());
-		await head.waitForFunction(old => !old.isConnected, before); // Then all steps are drawn anew.
-		return answer.request().postDataJSON().draft.events;
-	};
+	const sends = text => school.sends(head, () => head.click(text)),
+		records = () => sends('.steps >> text=Записать');
 	// The teachers of 6А, which has some already.
 	const openTeachers = async () => {
-		await go(head, 'account');
 		await go(head, 'start');
 		await head.click('.steps li:has-text("Учителя") button');
 		await head.waitForSelector('.teaching p.line');
@@ -25,19 +23,19 @@ const {open, run} = require('./lib.js');
 		[
 			'after the last day of a year the next step is the next year',
 			async () => {
-				await go(head, 'start');
 				await step('Учебный год');
 				assert.equal(await head.inputValue('.term input'), '01.09.2027');
-				await head.click('text=Открыть год');
+				await sends('text=Открыть год');
 			}
 		],
 		[
 			'as many classes as there were, a grade higher, with the teachers that they had',
 			async () => {
+				needs('after the last day');
 				await step('Классы');
 				const counts = await head.locator('.grades input').evaluateAll(all => all.map(x => x.value).join(''));
 				assert.equal(counts, '00000200000');
-				await head.click('text=Записать классы');
+				await sends('text=Записать классы');
 				await step('Учителя');
 				assert.notEqual(await head.inputValue('.teaching label:has-text("Математика") input'), '');
 				await head.fill('.teaching label:has-text("Английский") input', 'Гайрбекова Зара Исаевна');
@@ -47,6 +45,7 @@ const {open, run} = require('./lib.js');
 		[
 			'weeks before the year begins its class teachers are known, and a new teacher is one person in all classes',
 			async () => {
+				needs('as many classes');
 				await openTeachers();
 				const leader = '.teaching label:has-text("Классный руководитель") input';
 				assert.notEqual(await head.inputValue(leader), '');
@@ -63,6 +62,7 @@ const {open, run} = require('./lib.js');
 		[
 			'classes go up as a whole, on the first day of the year',
 			async () => {
+				needs('as many classes');
 				await step('Ученики');
 				await head.fill('.now input', '№ 100');
 				await head.click('.now >> text=/^Перевести$/');
@@ -75,6 +75,7 @@ const {open, run} = require('./lib.js');
 		[
 			'the timetable of the next year is made before it begins',
 			async () => {
+				needs('as many classes');
 				await go(head, 'plan');
 				assert.match(await head.textContent('main'), /6А/);
 				assert.match(await head.textContent('.week thead'), /1/);
@@ -92,6 +93,7 @@ const {open, run} = require('./lib.js');
 		[
 			'whoever comes in summer comes into a class of the next year, on its first day',
 			async () => {
+				needs('as many classes');
 				const secretary = await visit('secretary');
 				await go(secretary, 'people');
 				await secretary.click('text=Новые люди');
@@ -108,6 +110,7 @@ const {open, run} = require('./lib.js');
 		[
 			'last year is one choice away',
 			async () => {
+				needs('after the last day');
 				await go(head, 'start');
 				await head.selectOption('.steps select', {label: '2026/27'});
 				await head.waitForSelector('text=/Можно.вести: 5А/');
@@ -116,6 +119,8 @@ const {open, run} = require('./lib.js');
 		[
 			'whoever signs in next in this window begins with the year of today',
 			async () => {
+				needs('classes go up');
+				await go(head, 'start');
 				await head.selectOption('.steps select', {label: '2027/28'});
 				await head.waitForSelector('text=/Можно.вести: 6А/');
 				await go(head, 'plan');
@@ -128,7 +133,7 @@ const {open, run} = require('./lib.js');
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();

@@ -9,9 +9,14 @@ start_school
 read -ra of <"$ZHURNAL_RUN/school"
 read -r id page _ class subject < <(school_day --part show "${of[@]}")
 endpoints=$(sed -nE 's/.*ZHURNAL_ENDPOINTS=([^ ]+) .*/\1/p' "$output")
-ctl() { zhurnalctl --endpoint "$endpoints" --tls "$ZHURNAL_RUN/ca" "$@"; }
+# The browser that makes the PDF keeps the machine's clock.
+mkdir "$TMPDIR/bin"
+printf '#!/bin/sh\nexec env -u LD_PRELOAD %s --disable-component-update --no-first-run "$@"\n' "$(command -v chromium)" \
+    >"$TMPDIR/bin/chromium"
+chmod +x "$TMPDIR/bin/chromium"
+ctl() { PATH=$TMPDIR/bin:$PATH env $SCHOOL_CLOCK zhurnalctl --endpoint "$endpoints" --tls "$ZHURNAL_RUN/ca" "$@"; }
 # A follower applies an entry a moment after the leader. Both prints must show the same entries.
-for _ in $(seq 100); do
+for _ in $(seq 600); do
     [ "$(ctl status | awk '$1 ~ /^127/ { print $6 }' | sort -u | wc -l)" = 1 ] && break
     sleep 0.1
 done

@@ -1,14 +1,18 @@
-// node year_end.js OUTPUT: grade 9 in the last days of its school year. The pages: 911 and 912 mathematics of the two classes,
-// 913 a group's English, 914 one pupil's subject that is passed or not.
+// node year_end.js OUTPUT: grade 9 on Monday, 24 May 2027, two days before its year ends. The pages: 911 and 912 mathematics of
+// the two classes, 913 a group's English, 914 one pupil's subject that is passed or not.
 const assert = require('node:assert/strict');
-const {open, flaws, run} = require('./lib.js');
+const {open, flaws, run, needs} = require('./lib.js');
+
+const TODAY = 20270524;
 
 (async () => {
 	const school = await open(process.argv[2]);
-	const {visit, go, state, errors} = school;
+	const {visit, go, state} = school;
 	let teacher, colleague, head;
-	const today = p => p.evaluate(() => import('/dates.js').then(m => m.today())),
-		row = (p, i) => p.locator('tbody tr').nth(i),
+	async function setUp() {
+		[teacher, colleague, head] = await Promise.all(['teacher', 'colleague', 'head'].map(who => visit(who)));
+	}
+	const row = (p, i) => p.locator('tbody tr').nth(i),
 		// What stands in a pupil's line, with the mean.
 		texts = (p, i) => row(p, i).locator('td').allTextContents(),
 		press = async (p, ...keys) => {
@@ -19,12 +23,11 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'the head says when the exams are',
 			async () => {
-				head = await visit('head');
 				await go(head, 'start');
 				const exams = head.locator('.steps li', {hasText: 'Экзамены'});
 				await exams.locator('text=Добавить').click();
 				const first = exams.locator('.dayfield').first();
-				for (let i = 0; i < 4; i++) await first.press('ArrowDown'); // Today: they begin with the last lessons.
+				for (let i = 0; i < 3; i++) await first.press('ArrowDown'); // Today: they begin with the last lessons.
 				await exams.locator('.go').click();
 				await head.waitForSelector('text=/9.кл.*11.кл/');
 			}
@@ -32,6 +35,7 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'and adds a subject that is passed or not',
 			async () => {
+				await go(head, 'start');
 				const subjects = head.locator('.steps li', {hasText: 'Предметы'});
 				await subjects.locator('text=Добавить').click();
 				await subjects.locator('textarea').fill('Физика\nПроект, зачёт');
@@ -45,7 +49,8 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'the tab «Год» has the marks of the quarters and their mean',
 			async () => {
-				[teacher, colleague] = await Promise.all(['teacher', 'colleague'].map(who => visit(who)));
+				needs('the head says when');
+				await school.reload(teacher);
 				const {body} = await school.ask(teacher, 'GetSchool', {}),
 					quarters = body.facts.map(f => f.event.periodDefined).filter(p => p?.periodKind === 'PERIOD_KIND_QUARTER');
 				for (const [pupil, marks] of [
@@ -55,7 +60,7 @@ const {open, flaws, run} = require('./lib.js');
 					for (const [i, number] of marks.entries()) {
 						const {period, lastDay} = quarters[i],
 							set = {pupil, page: '911', period, mark: {markKind: 'MARK_KIND_NUMBER', number}},
-							day = Math.min(lastDay, await today(teacher));
+							day = Math.min(lastDay, TODAY);
 						const answer = await school.record(teacher, 'ROLE_SUBJECT_TEACHER', {day, finalMarkSet: set});
 						assert.equal(answer.status, 200, JSON.stringify(answer));
 					}
@@ -70,6 +75,8 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'a year mark is written by keyboard, and one that is far from the mean wants a reason',
 			async () => {
+				needs('the tab «Год»');
+				await go(teacher, 'page/911/year');
 				await press(teacher, '4', 'Enter');
 				await teacher.keyboard.press('5');
 				await teacher.keyboard.press('Enter');
@@ -82,6 +89,8 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'it is corrected with a reason, and exam and overall mark stand beside it',
 			async () => {
+				needs('a year mark is written');
+				await go(teacher, 'page/911/year');
 				await row(teacher, 1).locator('td').nth(5).click();
 				await teacher.keyboard.press('3');
 				await teacher.keyboard.press('Enter');
@@ -89,8 +98,7 @@ const {open, flaws, run} = require('./lib.js');
 				await press(teacher, 'Enter');
 				await row(teacher, 0).locator('td').nth(6).click();
 				await press(teacher, '5', 'ArrowRight', '5', 'ArrowDown');
-				await teacher.reload();
-				await teacher.waitForSelector('td.final');
+				await school.reload(teacher);
 				assert.deepEqual((await texts(teacher, 0)).slice(5), ['4', '5', '5']);
 				assert.deepEqual((await texts(teacher, 1)).slice(5), ['3', '', '']);
 			}
@@ -98,6 +106,7 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'the family sees the year',
 			async () => {
+				needs('it is corrected');
 				const pupil = await visit('pupil');
 				await go(pupil, 'subjects');
 				await pupil.click('.tabs >> text=Год');
@@ -109,8 +118,10 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'then the year can be signed, and the head reads the page first',
 			async () => {
+				needs('a year mark is written');
 				await go(head, 'signoff');
 				await head.selectOption('[aria-label="Период"]', {label: 'Год'});
+				await school.ready(head);
 				const ready = head.locator('[aria-label="Страницы без замечаний"]');
 				await ready.locator('text=9А, Математика').click();
 				await head.waitForSelector('text=Только чтение');
@@ -121,7 +132,7 @@ const {open, flaws, run} = require('./lib.js');
 				await ready.locator('tr:has-text("9А, Математика") button').click();
 				await head.click('.act .go');
 				await head.waitForSelector('h2 >> text=Открыты для исправления');
-				await teacher.reload();
+				await go(teacher, 'page/911/year');
 				await teacher.waitForSelector('text=Период подписан');
 			}
 		],
@@ -131,7 +142,7 @@ const {open, flaws, run} = require('./lib.js');
 				const remarks = [{remark: '7', page: '912', dueDay: 20990101, textPart: 1}],
 					inspectionRecorded = {pages: ['912'], remarks},
 					text = {subject: '201', basis: 'BASIS_LAW', text: 'Нет тем'},
-					answer = await school.record(head, 'ROLE_HEAD', {day: await today(head), inspectionRecorded}, [text]);
+					answer = await school.record(head, 'ROLE_HEAD', {day: TODAY, inspectionRecorded}, [text]);
 				assert.equal(answer.status, 200, JSON.stringify(answer));
 				await go(head, 'control');
 				await head.click('.talks >> text=9Б, Математика');
@@ -160,10 +171,9 @@ const {open, flaws, run} = require('./lib.js');
 		[
 			'a subject without digits is passed or not',
 			async () => {
+				await go(colleague, 'page/914');
 				const cell = row(colleague, 0).locator('td.today').last();
-				if (!(await colleague.isVisible('text=Начать урок'))) await colleague.click('.panel summary >> text=/рок сегодня/');
-				await colleague.locator('[aria-label="Номер урока"]').selectOption('12');
-				await colleague.click('text=Начать урок');
+				await school.begin(colleague);
 				await colleague.keyboard.press('4');
 				await colleague.waitForSelector('.tip >> text=/зачёт.*незачёт/');
 				assert.equal(await cell.textContent(), '');
@@ -177,7 +187,7 @@ const {open, flaws, run} = require('./lib.js');
 			}
 		]
 	];
-	const good = await run(tests, errors);
+	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);
 })();
