@@ -46,25 +46,28 @@ struct sim_options {
     unsigned window; /* With fifo: messages in flight on a link; 0: any number. */
     /* The disk. */
     unsigned disk_max_ms;
-    unsigned read_ms;         /* 0: a few. */
-    unsigned pull_records;    /* At most so many at once; 0: all. */
-    unsigned fail_permille;   /* Reads and fetches that fail. */
-    unsigned tear_permille;   /* Writes of the state file during which the node crashes. */
-    unsigned flush_permille;  /* Flushes of the log that fail. The process must end. */
-    unsigned flip_permille;   /* Crashes after which one bit of the state file is flipped. */
-    unsigned lie_permille;    /* Crashes after which the newest flushed entry is gone. */
-    unsigned forget_permille; /* Writes of the state file that are reported but not done. */
-    bool members;             /* Nodes join, leave, move, burn and are replaced. */
-    bool damage;              /* Old records of the logs cannot be read any more. */
-    bool forget;              /* Nodes lose their logs, or get old copies of their directories. */
-    bool lose_some;           /* When the faults end, a minority stays off at first. */
+    unsigned read_ms;          /* 0: a few. */
+    unsigned pull_records;     /* At most so many at once; 0: all. */
+    unsigned fail_permille;    /* Reads and fetches that fail. */
+    unsigned tear_permille;    /* Writes of the state file during which the node crashes. */
+    unsigned flush_permille;   /* Flushes of the log that fail. The process must end. */
+    unsigned flip_permille;    /* Crashes after which one bit of the state file is flipped. */
+    unsigned lie_permille;     /* Crashes after which the newest flushed entry is gone. */
+    unsigned forget_permille;  /* Writes of the state file that are reported but not done. */
+    unsigned garbage_permille; /* Sectors in flight that a power cut leaves as garbage. */
+    bool sectors;              /* Blocks of the write-ahead files lose one copy. */
+    unsigned bad_disk;         /* On this node they may lose both. 0: on none. */
+    bool members;              /* Nodes join, leave, move, burn and are replaced. */
+    bool damage;               /* Old records of the logs cannot be read any more. */
+    bool forget;               /* Nodes lose their logs, or get old copies of their directories. */
+    bool lose_some;            /* When the faults end, a minority stays off at first. */
     bool fill_some; /* Disks are full or hang, those of a minority longer than the faults. */
     /* Options of the driver. */
     unsigned election_ms, heartbeat_ms;
     unsigned inflight_entries, snapshot_each;
     size_t tail_bytes, outbox_items, flight_bytes;
     unsigned guards_off;
-    size_t ahead_size; /* Of the log's write-ahead file. 0: 4 MiB. */
+    size_t ahead_size; /* Of the log's write-ahead file. 0: 8 MiB. */
 };
 
 /* What uses the log. Functions may be NULL. */
@@ -120,6 +123,14 @@ struct sim_damage {
     uint64_t hole; /* The page of LMDB that cannot be read. 0: a bit has flipped. */
 };
 
+/* Where a block of the write-ahead file loses both copies. Each is one frame further back. */
+enum sim_block_loss {
+    SIM_NO_BLOCK,
+    SIM_BEHIND_LAST_FRAME,
+    SIM_IN_LAST_FRAME,
+    SIM_IN_EARLIER_FRAME,
+};
+
 /* A client's write that a leader has taken and not answered. */
 struct sim_pending {
     uint64_t index, term, digest;
@@ -156,7 +167,8 @@ struct sim_node {
     struct torn_disk ahead; /* Its write-ahead file. */
     size_t ahead_size;
     struct file_io ahead_io;
-    struct fault fault; /* Where a crash interrupts a write of the log. */
+    enum sim_block_loss block_loss; /* With options.sectors: what its next start finds. */
+    struct fault fault;             /* Where a crash interrupts a write of the log. */
     struct driver_write *queue_head, *queue_tail;
     size_t batch;   /* So many of them are being written. */
     size_t durable; /* So many of them are on disk but not reported. */
@@ -274,7 +286,7 @@ struct sim {
         uint64_t steps, acknowledged, crashes, installs, messages, bytes, elections, changes;
         uint64_t entries_sent; /* In AppendEntries. */
         uint64_t cold_reads;
-        uint64_t losses, refills, damaged;
+        uint64_t losses, refills, damaged, sectors, doubts;
         uint64_t ages; /* That nodes have claimed, and that were checked. */
     } count;
 };
@@ -292,6 +304,8 @@ void sim_end(struct sim *sim);
  * until_ms. */
 bool sim_step(struct sim *sim, uint64_t until_ms);
 void sim_run(struct sim *sim, uint64_t for_ms);
+/* The same while the faults pause. This is not counted as a part of the life. */
+void sim_rest(struct sim *sim, uint64_t for_ms);
 
 /* True in so many of a thousand calls. Always false when the faults have ended. */
 bool sim_strikes(struct sim *sim, unsigned permille);
@@ -304,6 +318,8 @@ struct sim_options sim_chaos_of_members(uint64_t seed, unsigned nodes);
 struct sim_options sim_chaos_of_losses(uint64_t seed, unsigned nodes);
 /* Disks damage old records, and each record stays whole on the other nodes. */
 struct sim_options sim_chaos_of_damage(uint64_t seed, unsigned nodes);
+/* Power cuts leave garbage, and sectors of the write-ahead files are lost or misplaced. */
+struct sim_options sim_chaos_of_sectors(uint64_t seed, unsigned nodes);
 /* Runs so many steps with faults. Then the faults end, and everything is checked. False: see
  * sim->violation. */
 bool sim_live(
@@ -388,6 +404,8 @@ void sim_disk_clear(struct sim_node *node);
 void sim_disk_format(struct sim_node *node);
 /* Opens the files of the node's log, in this directory. */
 void sim_disk_open(struct sim_node *node, const char *path);
+/* Opens them again. After a failure nothing but this may be done with them. */
+int sim_disk_reopen(struct sim_node *node);
 /* The disk has lost the newest entry that it had reported as flushed, and the log still opens. The
  * node must be down. False: there is none, or it is known to be committed. */
 bool sim_disk_lose(struct sim_node *node);
@@ -420,6 +438,16 @@ void sim_lose_state(struct sim_node *node);
 /* Takes a copy of some node, puts one back, or loses a log or a state file. Most nodes keep what
  * they have. */
 void sim_forget_some(struct sim *sim);
+
+/* ---- sim_sectors.c: options.sectors ---- */
+/* Damages the write-ahead file of a node that is about to start. */
+void sim_spoil_sectors(struct sim_node *node);
+/* Entries are committed without some followers, and the power fails. The leader returns last. */
+void sim_cut_power_of_all(struct sim *sim);
+/* Nodes in doubt wait for one that has given up its log, and the others are no majority. */
+bool sim_needs_operator(const struct sim *sim);
+/* It is a violation if a member is in doubt. */
+void sim_check_no_doubt(struct sim *sim);
 
 /* ---- sim_damage.c ---- */
 /* Damages old records of some node. */

@@ -116,19 +116,9 @@ static void take_copy(struct sim *sim, struct sim_node *node)
     sim->copied_after = starts_of_others(sim, node);
 }
 
-/* Faults pause. This is not counted as a part of the life. */
-static void rest(struct sim *sim, uint64_t for_ms)
-{
-    uint64_t before = sim->count.steps;
-    sim->quiet = true;
-    sim_run(sim, for_ms);
-    sim->quiet = false;
-    sim->rested += sim->count.steps - before;
-}
-
 static void rest_for_elections(struct sim *sim, unsigned elections)
 {
-    rest(sim, elections * (uint64_t)sim->options.election_ms);
+    sim_rest(sim, elections * (uint64_t)sim->options.election_ms);
 }
 
 /* Returns NULL if there is none after a while. */
@@ -209,7 +199,7 @@ static bool let_them_talk(struct sim *sim, const struct amnesia *amnesia)
         if (link->answers > before) {
             return true;
         }
-        rest(sim, 1);
+        sim_rest(sim, 1);
     }
     return false;
 }

@@ -108,7 +108,7 @@ struct sim_entry sim_log_at(const struct sim_log *log, uint64_t index)
 
 /* ---- the log ---- */
 
-static void open_files(struct sim_node *node)
+static int try_files(struct sim_node *node, struct error *err)
 {
     const struct log_options options = {.map_size = MAP_SIZE,
         .ahead_size = node->ahead_size,
@@ -116,15 +116,31 @@ static void open_files(struct sim_node *node)
         .no_flush = true,
         .fault = fault_on_env_op,
         .fault_arg = &node->fault};
+    int status = log_files_open(&node->files, node->path, &options, err);
+    if (status == STATUS_OK) {
+        status = log_open(&node->log, &node->files, SIM_GROUP, err);
+    }
+    if (status == STATUS_OK) {
+        sim_damage_remains(node);
+    }
+    return status;
+}
+
+static void open_files(struct sim_node *node)
+{
     struct error err = {0};
-    int status = log_files_open(&node->files, node->path, &options, &err);
-    assert(status == STATUS_OK);
-    status = log_open(&node->log, &node->files, SIM_GROUP, &err);
+    int status = try_files(node, &err);
     if (status != STATUS_OK) {
         (void)fprintf(stderr, "node %u: %s\n", (unsigned)node->id, err.text);
     }
     assert(status == STATUS_OK);
-    sim_damage_remains(node);
+}
+
+int sim_disk_reopen(struct sim_node *node)
+{
+    struct error err = {0};
+    log_files_close(&node->files);
+    return try_files(node, &err);
 }
 
 void sim_disk_open(struct sim_node *node, const char *path)
@@ -166,6 +182,10 @@ void sim_disk_clear(struct sim_node *node)
     torn_disk_forget(&node->ahead);
     node->ahead_size =
         node->sim->options.ahead_size > 0 ? node->sim->options.ahead_size : AHEAD_USUAL;
+    node->ahead.garbage_permille = node->sim->options.garbage_permille;
+    if (node->sim->options.sectors) {
+        torn_disk_wipe(&node->ahead, node->ahead_size);
+    }
     open_files(node);
 }
 

@@ -71,6 +71,7 @@ static void found(struct sim_node *node)
     node->promised_term = FOUNDING_TERM;
     node->promised_vote = 0;
     node->lost = node->restored = false;
+    node->block_loss = SIM_NO_BLOCK;
     sim_disk_format(node);
 }
 
@@ -204,6 +205,15 @@ void sim_run(struct sim *sim, uint64_t for_ms)
     }
 }
 
+void sim_rest(struct sim *sim, uint64_t for_ms)
+{
+    uint64_t before = sim->count.steps;
+    sim->quiet = true;
+    sim_run(sim, for_ms);
+    sim->quiet = false;
+    sim->rested += sim->count.steps - before;
+}
+
 /* ---- faults ---- */
 
 bool sim_strikes(struct sim *sim, unsigned permille)
@@ -265,6 +275,18 @@ struct sim_options sim_chaos_of_damage(uint64_t seed, unsigned nodes)
 {
     struct sim_options options = sim_chaos(seed, seed % 3 == 0 ? nodes + 2 : nodes);
     options.damage = true;
+    options.lose_some = false;
+    return options;
+}
+
+/* The connections are as in sim_chaos_of_losses(), because a node may really lose entries. */
+struct sim_options sim_chaos_of_sectors(uint64_t seed, unsigned nodes)
+{
+    struct random_stream random = {.state = seed ^ 0x5ec7};
+    struct sim_options options = sim_chaos(seed, seed % 4 == 0 ? nodes + 2 : nodes);
+    options.sectors = options.fifo = true;
+    options.garbage_permille = ONE_OF(&random, 0, 333, 900);
+    options.bad_disk = ONE_OF(&random, 0, 1, 2);
     options.lose_some = false;
     return options;
 }
@@ -352,10 +374,12 @@ static void crash_some(struct sim *sim)
 
 /* How often each action is taken, of a thousand. */
 enum {
+    UPTO_POWER = 30,
     UPTO_FORGET = 60,
     UPTO_CHANGE = 150,
     UPTO_CLOCK = 160,
-    UPTO_SUBMIT = 850,
+    UPTO_SUBMIT = 800,
+    UPTO_HURRY = 850,
     UPTO_CRASH = 865,
     UPTO_CRASH_ALL = 870,
     UPTO_CUT_LINK = 905,
@@ -371,6 +395,8 @@ static void act(struct sim *sim)
     struct sim_node *node = &sim->nodes[random_below(&sim->random, sim->options.nodes)];
     if (dice < UPTO_CHANGE && sim->options.members) {
         sim_change_members(sim);
+    } else if (dice < UPTO_POWER && sim->options.sectors) {
+        sim_cut_power_of_all(sim);
     } else if (dice < UPTO_FORGET && sim->options.damage) {
         sim_damage_some(sim);
     } else if (dice < UPTO_FORGET && sim->options.forget) {
@@ -379,6 +405,8 @@ static void act(struct sim *sim)
         sim->app->set_clock(sim->app->arg, node);
     } else if (dice < UPTO_SUBMIT) {
         submit_somewhere(sim);
+    } else if (dice < UPTO_HURRY) {
+        sim_hurry(node);
     } else if (dice < UPTO_CRASH) {
         crash_some(sim);
     } else if (dice < UPTO_CRASH_ALL) {
@@ -530,6 +558,13 @@ static void await_mended(struct sim *sim)
     }
 }
 
+/* A node may learn of its loss only from the answers of the others. */
+static bool stays_stopped(struct sim *sim)
+{
+    sim_run(sim, faults_end_ms(sim) - sim->now_ms + 2 * (uint64_t)sim->options.election_ms);
+    return sim_needs_operator(sim);
+}
+
 /* The machine of the leader burns, and another one takes its place. */
 static void lose_the_leader(struct sim *sim)
 {
@@ -567,7 +602,15 @@ bool sim_live(
     if (sim->violation[0] == '\0') {
         sim_heal(sim);
         await_mended(sim);
+    }
+    if (sim->violation[0] == '\0' && sim->options.sectors && stays_stopped(sim)) {
+        sim_end(sim);
+        return sim->violation[0] == '\0';
+    }
+    if (sim->violation[0] == '\0') {
         sim_await_progress(sim);
+        sim_await_fresh(sim);
+        sim_check_no_doubt(sim);
     }
     if (sim->violation[0] == '\0' && sim->options.members) {
         lose_the_leader(sim);

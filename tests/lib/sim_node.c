@@ -135,6 +135,7 @@ static int hook_mark(void *arg, unsigned loss)
 static int hook_end_doubt(void *arg)
 {
     struct sim_node *node = arg;
+    node->lost = node->state.loss != STATE_WHOLE;
     return state_end_doubt(&node->state);
 }
 
@@ -172,7 +173,7 @@ static void load_promise(struct sim_node *node)
         status = state_mark(&node->state, STATE_LOG_LOST);
     }
     if (status == STATUS_OK) {
-        status = log_renew(&node->log);
+        status = log_resume(&node->log, &node->state);
     }
     if (status == STATUS_OK) {
         status = state_renew(&node->state);
@@ -196,6 +197,7 @@ void sim_start(struct sim_node *node)
     node->pending_count = 0;
     node->applied = 0;
     sim_boot(node);
+    sim_spoil_sectors(node);
     load_promise(node);
     sim_check_started(node);
     const struct driver_options options = {.node = node->id,

@@ -10,16 +10,18 @@ void torn_disk_open(
 {
     *disk = (struct torn_disk){.written = calloc(1, size),
         .flushed = calloc(1, size),
+        .replaced = calloc(1, size),
         .size = size,
         .random = random,
         .fault = fault};
-    assert(disk->written != NULL && disk->flushed != NULL);
+    assert(disk->written != NULL && disk->flushed != NULL && disk->replaced != NULL);
 }
 
 void torn_disk_close(struct torn_disk *disk)
 {
     free(disk->written);
     free(disk->flushed);
+    free(disk->replaced);
     *disk = (struct torn_disk){0};
 }
 
@@ -76,7 +78,9 @@ static int disk_flush(void *arg)
     }
     for (size_t i = 0; i < disk->dirty.count; i++) {
         size_t from = disk->dirty.range[i].from;
-        memcpy(disk->flushed + from, disk->written + from, disk->dirty.range[i].to - from);
+        size_t size = disk->dirty.range[i].to - from;
+        memcpy(disk->replaced + from, disk->flushed + from, size);
+        memcpy(disk->flushed + from, disk->written + from, size);
     }
     disk->dirty.count = 0;
     return STATUS_OK;
@@ -88,11 +92,31 @@ struct file_io torn_disk_io(struct torn_disk *disk)
         .read = disk_read, .write = disk_write, .flush = disk_flush, .arg = disk};
 }
 
+static void fill_with_garbage(struct torn_disk *disk, uint8_t *sector)
+{
+    for (size_t i = 0; i < SECTOR; i += sizeof(uint64_t)) {
+        uint64_t garbage = random_next(disk->random);
+        memcpy(sector + i, &garbage, sizeof garbage);
+    }
+}
+
+/* A range may cover sectors that were not written, or were flushed since. */
+static bool becomes_garbage(struct torn_disk *disk, size_t at)
+{
+    return disk->garbage_permille > 0 &&
+        memcmp(disk->written + at, disk->flushed + at, SECTOR) != 0 &&
+        random_below(disk->random, 1000) < disk->garbage_permille;
+}
+
 static void tear(struct torn_disk *disk, struct torn_ranges *ranges)
 {
     for (size_t i = 0; i < ranges->count; i++) {
         for (size_t at = ranges->range[i].from; at < ranges->range[i].to; at += SECTOR) {
-            if (random_below(disk->random, 2) == 0) {
+            bool garbage = becomes_garbage(disk, at);
+            if (garbage) {
+                fill_with_garbage(disk, disk->written + at);
+            }
+            if (garbage || random_below(disk->random, 2) == 0) {
                 memcpy(disk->flushed + at, disk->written + at, SECTOR);
             } else {
                 memcpy(disk->written + at, disk->flushed + at, SECTOR);
@@ -119,4 +143,28 @@ void torn_disk_flip(struct torn_disk *disk, size_t bit)
     assert(bit < disk->size * 8);
     disk->written[bit / 8] ^= (uint8_t)(1U << (bit % 8));
     disk->flushed[bit / 8] ^= (uint8_t)(1U << (bit % 8));
+}
+
+void torn_disk_wipe(struct torn_disk *disk, size_t size)
+{
+    memset(disk->written, 0, size);
+    memset(disk->flushed, 0, size);
+    memset(disk->replaced, 0, size);
+}
+
+void torn_disk_spoil(struct torn_disk *disk, size_t offset, enum torn_fault fault, size_t file_size)
+{
+    uint8_t *sector = disk->written + offset;
+    if (fault == TORN_LOST) {
+        memcpy(sector, disk->replaced + offset, SECTOR);
+    } else if (fault == TORN_MISPLACED) {
+        size_t other = random_below(disk->random, (unsigned)(file_size / SECTOR));
+        memmove(sector, disk->written + other * SECTOR, SECTOR);
+    } else if (fault == TORN_FLIPPED) {
+        sector[random_below(disk->random, SECTOR)] ^=
+            (uint8_t)(1U << random_below(disk->random, 8));
+    } else {
+        fill_with_garbage(disk, sector);
+    }
+    memcpy(disk->flushed + offset, sector, SECTOR);
 }

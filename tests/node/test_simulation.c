@@ -47,6 +47,8 @@ static void report(const struct sim *sim, const struct lives *lives, double seco
         sim->count.acknowledged, sim->count.elections, sim->count.crashes, sim->count.installs,
         sim->count.losses, sim->count.refills, sim->count.changes, sim->count.cold_reads,
         sim->count.messages, seconds);
+    printf("%" PRIu64 " ages checked, %" PRIu64 " bad sectors, %" PRIu64 " doubts\n",
+        sim->count.ages, sim->count.sectors, sim->count.doubts);
 }
 
 static double now_s(void)
@@ -102,6 +104,11 @@ static void live_with_members(struct lives *lives, const char *directory)
 static void live_with_damage(struct lives *lives, const char *directory)
 {
     live_with(lives, directory, sim_chaos_of_damage);
+}
+
+static void live_with_sectors(struct lives *lives, const char *directory)
+{
+    live_with(lives, directory, sim_chaos_of_sectors);
 }
 
 static void live_with_losses(struct lives *lives, const char *directory)
@@ -214,6 +221,12 @@ static void disks_damage_old_records_under_every_fault(void **state)
     assert_int_equal(violations_of(3, live_with_damage), 0);
 }
 
+static void sectors_of_write_ahead_files_go_bad_under_every_fault(void **state)
+{
+    (void)state;
+    assert_int_equal(violations_of(3, live_with_sectors), 0);
+}
+
 static void members_come_go_and_burn_under_every_fault(void **state)
 {
     (void)state;
@@ -239,6 +252,7 @@ int main(void)
         cmocka_unit_test(five_nodes_keep_every_promise_under_every_fault),
         cmocka_unit_test(nodes_lose_data_and_get_it_back_under_every_fault),
         cmocka_unit_test(disks_damage_old_records_under_every_fault),
+        cmocka_unit_test(sectors_of_write_ahead_files_go_bad_under_every_fault),
         cmocka_unit_test(members_come_go_and_burn_under_every_fault),
         cmocka_unit_test(clients_of_three_nodes_are_answered_once_and_truly),
         cmocka_unit_test(clients_of_five_nodes_are_answered_once_and_truly),
