@@ -76,6 +76,7 @@ static int run(const struct context *context, int argc, char **argv)
         print_lines(&survey.health, HEALTH_PROBLEM, "UNKNOWN: ");
     } else {
         code = report(&survey);
+        survey_write_notices(&survey, "NOTICE: ");
     }
     survey_end(&survey);
     return code;
@@ -86,7 +87,7 @@ const struct command check_command = {
     .summary = "says OK, WARNING or CRITICAL, for Nagios and cron",
     .help = "zhurnalctl check\n"
             "    Judges the cluster as status does, and prints a line for each problem, the\n"
-            "    worst first.\n"
+            "    worst first. Notices come last, and change no exit code.\n"
             "    Exit 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.\n",
     .wrong_use = CHECK_UNKNOWN,
     .run = run,

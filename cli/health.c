@@ -29,13 +29,6 @@ void health_add(struct health *health, enum health_level level, const char *form
     }
 }
 
-/* NULL: the node does not answer, or belongs to the cluster as it was before a recovery. */
-static const group_status *group_of(const struct health_node *node)
-{
-    bool counts = node->status != NULL && !node->is_old && node->status->n_groups > 0;
-    return counts ? node->status->groups[0] : NULL;
-}
-
 /* NULL: it has not answered. */
 static const struct health_node *find(
     const struct health_node *nodes, unsigned count, uint64_t node)
@@ -57,8 +50,7 @@ static size_t count_voters(const group_status *group)
     return voters;
 }
 
-/* Whether all members that a node names have answered. */
-static bool all_members_answer(const struct health_node *nodes, unsigned count)
+bool health_all_members_answer(const struct health_node *nodes, unsigned count)
 {
     unsigned named = 0;
     for (unsigned i = 0; i < count; i++) {
@@ -419,7 +411,7 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
     *health = (struct health){
         .leader = common_leader(nodes, count), .leads = majority_leader(nodes, count)};
     health->problems = health->leader == 0 && health->leads == 0;
-    bool complete = all_members_answer(nodes, count);
+    bool complete = health_all_members_answer(nodes, count);
     const group_status *leading = group_that_leads(health, nodes, count);
     judge_epochs(health, nodes, count);
     judge_writes(health, nodes, count, leading);

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400 };
+enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 32 };
 
 struct health_node {
     const char *endpoint;
@@ -23,6 +23,12 @@ enum health_level {
     HEALTH_CRITICAL, /* Writes are refused, a node's journal cannot be trusted, or both are near. */
 };
 
+/* Worth knowing, but no fault: it changes no exit code. */
+struct health_notice {
+    const char *kind; /* For programs: "mixed-versions". */
+    char text[HEALTH_LINE_SIZE];
+};
+
 struct health {
     unsigned answers;
     uint64_t leader;   /* All nodes that answer name this one. 0: there is none. */
@@ -33,6 +39,8 @@ struct health {
     char lines[HEALTH_LINES_MAX][HEALTH_LINE_SIZE];
     enum health_level levels[HEALTH_LINES_MAX]; /* Of each line. */
     unsigned line_count;
+    struct health_notice notices[HEALTH_NOTICES_MAX];
+    unsigned notice_count;
 };
 
 /* The highest index that a node knows to be committed. */
@@ -44,5 +52,8 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
 
 /* Adds warnings about what is missing for bad days. A cluster may be well without it. */
 void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* Finds the notices. Call it after health_judge(). */
+void health_notice(struct health *health, const struct health_node *nodes, unsigned count);
 
 #endif

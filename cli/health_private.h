@@ -1,4 +1,5 @@
-/* Shared by health.c, which judges the cluster, and health_node.c, which judges each node. */
+/* Shared by health.c, which judges the cluster, health_node.c, which judges each node, and
+ * health_notice.c. */
 #ifndef CLI_HEALTH_PRIVATE_H
 #define CLI_HEALTH_PRIVATE_H
 
@@ -6,6 +7,16 @@
 
 typedef Zhurnal__V1__StatusResponse node_status;
 typedef Zhurnal__V1__GroupStatus group_status;
+
+/* NULL: the node does not answer, or belongs to the cluster as it was before a recovery. */
+static inline const group_status *group_of(const struct health_node *node)
+{
+    bool counts = node->status != NULL && !node->is_old && node->status->n_groups > 0;
+    return counts ? node->status->groups[0] : NULL;
+}
+
+/* Whether all members that a node names have answered. */
+bool health_all_members_answer(const struct health_node *nodes, unsigned count);
 
 /* Adds a line, unless it is there. */
 void health_add(struct health *health, enum health_level level, const char *format, ...)

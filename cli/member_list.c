@@ -25,10 +25,22 @@ struct row {
     int64_t certificate_ends_ms;
 };
 
+/* A cluster always has a voter. So a node that names none is of the first release, whose answer
+ * does not say who votes: there all members do. */
+static bool votes(const Zhurnal__V1__GroupStatus *group, const Zhurnal__V1__MemberStatus *member)
+{
+    for (size_t i = 0; i < group->n_members; i++) {
+        if (group->members[i]->voter) {
+            return member->voter;
+        }
+    }
+    return true;
+}
+
 static const char *role_of(
     const Zhurnal__V1__GroupStatus *group, const Zhurnal__V1__MemberStatus *member)
 {
-    return member->node == group->leader ? "leader" : member->voter ? "voter" : "joining";
+    return member->node == group->leader ? "leader" : votes(group, member) ? "voter" : "joining";
 }
 
 /* Asks the member itself, because the leader does not know all of this. */

@@ -99,6 +99,7 @@ static int show_table(const struct survey *survey)
     int status = table_write(&table, stdout);
     table_deinit(&table);
     summarize(survey, stdout);
+    survey_write_notices(survey, "Notice: ");
     return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 
@@ -117,12 +118,29 @@ static json_t *node_to_json(const struct health_node *node)
         leader_of(status) != 0 ? leader : NULL, "status", json_of(&status->base));
 }
 
-/* Programs read standard output, so problems go to standard error. */
+/* NULL: out of memory. */
+static json_t *notices_to_json(const struct health *health)
+{
+    json_t *notices = json_array();
+    for (unsigned i = 0; i < health->notice_count; i++) {
+        const struct health_notice *notice = &health->notices[i];
+        json_t *one = json_pack("{ss ss}", "kind", notice->kind, "text", notice->text);
+        if (json_array_append_new(notices, one) != 0) {
+            json_decref(notices);
+            return NULL;
+        }
+    }
+    return notices;
+}
+
+/* Programs count on one line for each endpoint, so each line has the notices of the whole cluster.
+ * They read standard output, so problems go to standard error. */
 static int show_json(const struct survey *survey)
 {
     for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
         json_t *line = node_to_json(&survey->nodes[i]);
-        char *text = json_line(line);
+        bool whole = json_object_set_new(line, "notices", notices_to_json(&survey->health)) == 0;
+        char *text = whole ? json_line(line) : NULL;
         json_decref(line);
         if (text == NULL) {
             say("%s: its answer cannot be shown as JSON", survey->nodes[i].endpoint);
@@ -163,13 +181,14 @@ const struct command status_command = {
     .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS]\n"
             "    Asks every endpoint, and says in words what is wrong. Exit 0 if it\n"
             "    says \"All is well\" or \"The journal works, but:\"; 1 if anything else is\n"
-            "    wrong; 3 if no node answers.\n"
+            "    wrong; 3 if no node answers. Notices, such as that the nodes run different\n"
+            "    versions, come last and change no exit code.\n"
             "  --wait SECONDS         asks again until all is well\n"
             "  --wait-leader SECONDS  asks again until all nodes that answer know one leader,\n"
             "                         and then exits with 0 whatever else is wrong\n"
             "  -o json                a line for each endpoint: endpoint, node and leader\n"
             "                         (hexadecimal ids) and status, the message as it came;\n"
-            "                         or endpoint and error\n",
+            "                         or endpoint and error. Each also has the notices\n",
     .options = options,
     .run = run,
 };

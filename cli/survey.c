@@ -1,5 +1,9 @@
 #include "cli/survey.h"
 
+#include "cli/text.h"
+
+#include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 enum { PAUSE_MS = 100, MS_IN_S = 1000, NS_IN_MS = 1000000 };
@@ -54,6 +58,7 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
         bool doubts = first && survey->health.behind > 0;
         if (!doubts && !is_pending(survey, patience, uv_hrtime() / NS_IN_MS - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);
+            health_notice(&survey->health, survey->nodes, count);
             return;
         }
         forget_answers(survey);
@@ -69,6 +74,16 @@ int survey_take(
         ask(survey, patience);
     }
     return code;
+}
+
+void survey_write_notices(const struct survey *survey, const char *word)
+{
+    for (unsigned i = 0; i < survey->health.notice_count; i++) {
+        const char *text = survey->health.notices[i].text;
+        (void)fputs(word, stdout);
+        text_write(text, strlen(text), stdout);
+        (void)fputc('\n', stdout);
+    }
 }
 
 void survey_end(struct survey *survey)

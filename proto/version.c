@@ -4,4 +4,5 @@
 #define ZHURNAL_COMMIT ""
 #endif
 
-const char zhurnal_version[] = "0.1.0" ZHURNAL_COMMIT;
+/* Each release has its own number: status tells by it that an upgrade is not finished. */
+const char zhurnal_version[] = "0.2.0" ZHURNAL_COMMIT;

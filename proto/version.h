@@ -2,7 +2,7 @@
 #ifndef PROTO_VERSION_H
 #define PROTO_VERSION_H
 
-/* "0.1.0", and in a release that was built from a git repository also the commit: "0.1.0-g1a2b3c4"
+/* "0.2.0", and in a release that was built from a git repository also the commit: "0.2.0-g1a2b3c4"
  */
 extern const char zhurnal_version[];
 

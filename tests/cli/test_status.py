@@ -9,6 +9,19 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from fake_node import Tests, fixed64, nested, number, run, standing
 
 
+def cluster(tests, *releases, level):
+    """Nodes a1, a2 and so on, each with its version and the level that this knows. a1 leads."""
+    nodes = tests.nodes(len(releases))
+    members = b"".join(nested(13, fixed64(1, 0xa1 + i) + nested(2, node.address.encode()))
+                       for i, node in enumerate(nodes))
+    saves = number(14, 86400000) + number(15, int(time.time() * 1000))
+    for i, (node, (version, knows)) in enumerate(zip(nodes, releases)):
+        status = standing(0xa1, role=1 if i else 3, id=0xa1 + i, group=number(10, level) + members,
+                          node=nested(5, version) + number(9, knows) + saves)
+        node.status = lambda *_, it=status: it
+    return nodes
+
+
 class Status(Tests):
     def status_asks_every_node(self):
         first, second, gone = self.nodes(3)
@@ -117,6 +130,60 @@ class Status(Tests):
         second.status = lambda *_: next(answers, standing(0xa1, id=0xa2))
         result = self.ctl("status", "--wait", 20)
         self.expect("status --wait: it waits until all is well", result.returncode == 0, result)
+
+    def notices_change_no_exit_code(self):
+        first, second, new = (b"0.1.0", 1), (b"0.1.0", 9), (b"0.2.0", 10)
+        for releases, level, kinds, words in (
+                ((new, new, new), 10, [], "All is well."),
+                ((second, new, new), 9, ["mixed-versions"], "a1 has 0.1.0 (level 9), a2 has 0.2.0 (level 10), a3"),
+                ((first, second, first), 1, ["mixed-versions"], "a1 has 0.1.0 (level 1), a2 has 0.1.0 (level 9)"),
+                ((new, new, (b"0.2.1", 10)), 10, ["mixed-versions"], "a3 has 0.2.1"),
+                ((new, new, new), 9, ["low-level"], "feature level 9, and all nodes know level 10"),
+                ((new, second, new), 1, ["mixed-versions", "low-level"], "level 1, and all nodes know level 9")):
+            cluster(self, *releases, level=level)
+            table, check, lines = self.ctl("status"), self.ctl("check"), self.ctl("status", "-o", "json")
+            notices = [json.loads(line)["notices"] for line in lines.stdout.splitlines()]
+            texts = [notice["text"] for notice in notices[0]]
+            self.expect(f"status -o json: each line has the notices {kinds}", lines.returncode == 0 and
+                        [[notice["kind"] for notice in each] for each in notices] == [kinds] * 3, lines)
+            self.expect("status: they follow the summary", table.returncode == 0 and words in table.stdout.decode() and
+                        table.stdout.decode().splitlines()[4:] ==
+                        ["a1 leads. 3 of 3 nodes answer. All is well."] + [f"Notice: {text}" for text in texts], table)
+            self.expect("check: they follow the OK", check.returncode == 0 and check.stdout.decode().splitlines() ==
+                        ["OK: a1 leads, and 3 of 3 nodes answer"] + [f"NOTICE: {text}" for text in texts], check)
+        cluster(self, new, new, second, level=9)[2].server.stop(None).wait()
+        result = self.ctl("status")
+        self.expect("status: the level is not low while a member is silent", b"Notice" not in result.stdout, result)
+
+    def level_raise_asks_every_member(self):
+        old, new = (b"0.1.0", 1), (b"9.0.0", 99)
+        for name, releases, level, code, steps, words in (
+                ("an old node leads", (old, new, new), 1, 1, 0, "The newest is 99.\na1 knows only level 1: upgrade it."),
+                ("an old node follows", (new, new, old), 1, 1, 0, "a3 knows only level 1: upgrade it."),
+                ("it goes as far as all know", ((b"0.1.0", 3), new, new), 1, 1, 2, "This raises the level to 3."),
+                ("all nodes are older than zhurnalctl", (old, old, old), 1, 0, 0, "upgrade the nodes and restart them"),
+                ("all nodes are newer", (new, new, new), 98, 0, 1, "99  see the manual of the nodes' version")):
+            nodes = cluster(self, *releases, level=level)
+            appended = []
+            for node in nodes:
+                node.append = lambda request, _, to=appended: to.append(request) or number(1, 5)
+            shown = self.ctl("level")
+            self.expect(f"level: {name}: it prints one line, and records nothing",
+                        shown.returncode == 0 and shown.stdout.count(b"\n") == 1 and not appended, shown)
+            result = self.ctl("level", "raise")
+            self.expect(f"level raise: {name}", result.returncode == code and len(appended) == steps and
+                        words in result.stdout.decode() and b"Nothing" not in result.stdout, result)
+        cluster(self, old, old, new, level=1)[2].server.stop(None).wait()
+        result = self.ctl("level", "raise")
+        self.expect("level raise: an old node leads, and the new one is off", result.returncode == 1 and
+                    b"a3 does not answer" in result.stdout and b"Nothing" not in result.stdout, result)
+
+    def member_list_knows_voters_of_the_first_release(self):
+        cluster(self, *[(b"0.1.0", 1)] * 3, level=1)
+        result = self.ctl("member", "list", "-o", "json")
+        self.expect("member list: where no member is named as a voter, all vote",
+                    [json.loads(line)["role"] for line in result.stdout.splitlines()] == ["leader", "voter", "voter"],
+                    result)
 
     def check_speaks_as_monitors_expect(self):
         first, second = self.nodes(2)
