@@ -365,14 +365,15 @@ const struct command replay_command = {
     .name = "replay",
     .summary = "shows the log",
     .help = "zhurnalctl replay [--from INDEX] [--epoch N] [--follow] [--limit N]\n"
-            "                  [--school ID...] [--kind command|barrier|membership|erased|all]\n"
+            "                  [--school ID...]\n"
+            "                  [--kind command|barrier|membership|erased|all]\n"
             "                  [--ids | --raw FILE | --summary]\n"
             "                  [--person ID --role ROLE]\n"
             "    For auditors, operators, and front ends of the schools. A front end names\n"
             "    the person for whom it reads, and gets the whole school whoever that is.\n"
             "  --epoch N   of the records before --from: record.epoch of -o json, or\n"
             "              status.epoch of status -o json. If a restore may have lost some of\n"
-            "              them, replay ends with 1, and says up to which index they are right\n"
+            "              them, replay ends with 1, and says up to where they are right\n"
             "  --follow    waits for new records until Ctrl-C. If a node is lost, replay\n"
             "              continues at the next endpoint\n"
             "  -o json     prints a line of JSON for each record: as it came, and decoded\n"
