@@ -3,10 +3,12 @@
 #include "storage/damage.h"
 
 #include <assert.h>
+#include <execinfo.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <setjmp.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +16,7 @@
 
 static const char *program_name = "zhurnal";
 static bool heals;
+static _Thread_local const char *blamed;
 static _Thread_local sigjmp_buf *way_out; /* NULL: this thread is not inside bad_page_try(). */
 
 bool bad_page_try(void (*work)(void *arg), void *arg)
@@ -28,6 +31,13 @@ bool bad_page_try(void (*work)(void *arg), void *arg)
     work(arg);
     way_out = NULL;
     return true;
+}
+
+const char *bad_page_blame(const char *directory)
+{
+    const char *before = blamed;
+    blamed = directory;
+    return before;
 }
 
 /* Everything below may run in a signal handler. It may call only what POSIX allows there, so it
@@ -118,14 +128,27 @@ static void mark_log(char path[PATH_MAX])
     }
 }
 
-static _Noreturn void end(char path[PATH_MAX])
+/* LMDB writes its lock file through a map. btrfs and ZFS need new room for each such write. The
+ * file holds no data, so nothing is damaged, and a node tries again. */
+static _Noreturn void end_in_lock_file(const char *path)
+{
+    say(program_name);
+    say(": cannot write ");
+    say(path);
+    say(": the disk is full, or it fails. No data is damaged. Make room on the disk");
+    say(heals ? ", and the next start goes on\n" : ", and try again\n");
+    _exit(heals ? BAD_PAGE_AGAIN : BAD_PAGE_REFUSED);
+}
+
+/* The message is: before, the path, after, and what happens next. */
+static _Noreturn void end(const char *before, char path[PATH_MAX], const char *after)
 {
     bool is_log = ends_with(path, "/log/data.mdb");
     bool is_views = !is_log && ends_with(path, "/data.mdb") && strstr(path, "/views/") != NULL;
     say(program_name);
-    say(": cannot read ");
+    say(before);
     say(path[0] != 0 ? path : "a file in memory");
-    say(": the disk fails or the file is damaged. ");
+    say(after);
     if (heals && is_log) {
         say("The next start looks if the log can be used\n");
         mark_log(path);
@@ -142,6 +165,11 @@ static _Noreturn void end(char path[PATH_MAX])
     _exit(BAD_PAGE_REFUSED);
 }
 
+static _Noreturn void end_unread(char path[PATH_MAX])
+{
+    end(": cannot read ", path, ": the disk fails or the file is damaged. ");
+}
+
 _Noreturn void bad_page_found(const char *path)
 {
     static char copy[PATH_MAX];
@@ -149,27 +177,91 @@ _Noreturn void bad_page_found(const char *path)
         siglongjmp(*way_out, 1);
     }
     snprintf(copy, sizeof copy, "%s", path);
-    end(copy);
+    end_unread(copy);
 }
 
-static void on_bus_error(int number, siginfo_t *info, void *context)
+/* ---- signals ---- */
+
+enum { FRAMES_MAX = 32 };
+
+static const int caught[] = {SIGBUS, SIGSEGV, SIGABRT, SIGFPE};
+static struct sigaction earlier[NSIG]; /* The default, or the handler of a sanitizer. */
+
+/* Two threads may meet the same page. The first one ends the process, and owns the static memory.
+ */
+static void be_the_first(void)
+{
+    static atomic_flag taken = ATOMIC_FLAG_INIT;
+    static _Thread_local bool is_mine;
+    while (!is_mine && atomic_flag_test_and_set(&taken)) {
+        (void)pause();
+    }
+    is_mine = true;
+}
+
+static _Noreturn void end_at(const void *address)
 {
     static char path[PATH_MAX];
+    be_the_first();
+    (void)signal(SIGBUS, SIG_DFL);
+    find_file((uintptr_t)address, path);
+    if (ends_with(path, "/lock.mdb")) {
+        end_in_lock_file(path);
+    }
+    end_unread(path);
+}
+
+/* The cause may also be a fault of this program. So the calls are named, for a report. */
+static _Noreturn void end_blaming(int number, const char *directory)
+{
+    static char path[PATH_MAX];
+    void *frames[FRAMES_MAX];
+    be_the_first();
+    blamed = NULL;
+    size_t size = strnlen(directory, PATH_MAX - sizeof "/data.mdb");
+    memcpy(path, directory, size);
+    memcpy(path + size, "/data.mdb", sizeof "/data.mdb");
+    backtrace_symbols_fd(frames, backtrace(frames, FRAMES_MAX), STDERR_FILENO);
+    end(number == SIGABRT ? ": a check has failed while it worked on "
+                          : ": crashed while it worked on ",
+        path, ": the file may be damaged. ");
+}
+
+static void on_signal(int number, siginfo_t *info, void *context)
+{
     (void)context;
-    if (way_out != NULL) {
+    bool is_fault = info->si_code > 0; /* Otherwise some process has sent it. */
+    bool is_own = is_fault || (info->si_code == SI_TKILL && info->si_pid == getpid());
+    if (is_fault && way_out != NULL) {
         siglongjmp(*way_out, 1);
     }
-    (void)signal(number, SIG_DFL);
-    find_file((uintptr_t)info->si_addr, path);
-    end(path);
+    if (is_fault && number == SIGBUS) {
+        end_at(info->si_addr);
+    }
+    if (is_own && heals && blamed != NULL) {
+        end_blaming(number, blamed);
+    }
+    (void)sigaction(number, &earlier[number], NULL);
+    if (!is_fault) { /* A fault comes again by itself, with its address. */
+        (void)raise(number);
+    }
 }
 
 /* The handler may be left by a jump, so the signal is not blocked meanwhile. */
 void bad_page_catch(const char *program, bool is_node)
 {
     const struct sigaction action = {
-        .sa_sigaction = on_bus_error, .sa_flags = (int)(SA_SIGINFO | SA_NODEFER)};
+        .sa_sigaction = on_signal, .sa_flags = (int)(SA_SIGINFO | SA_NODEFER)};
+    void *frame;
     program_name = program;
     heals = is_node;
-    (void)sigaction(SIGBUS, &action, NULL);
+    if (is_node) {
+        (void)backtrace(&frame, 1); /* Its first call loads a library, which a handler may not. */
+    }
+    for (size_t i = 0; i < sizeof caught / sizeof *caught; i++) {
+        struct sigaction before;
+        if (sigaction(caught[i], &action, &before) == 0 && before.sa_sigaction != on_signal) {
+            earlier[caught[i]] = before;
+        }
+    }
 }

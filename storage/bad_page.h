@@ -6,13 +6,21 @@
  * says which file does not read. A node prepares its next start:
  *  - it deletes views, which are then rebuilt;
  *  - beside a log it makes the file BAD_PAGE_MARK. The next start reads the whole file to see if it
- *    can be used (node/store.c). */
+ *    can be used. It gives the log up at the second such end (node/store.c).
+ *
+ * Other damage makes LMDB crash, by SIGSEGV, SIGABRT or SIGFPE. So a node that crashes inside a
+ * write transaction or a scan ends in the same way. Any other crash, and a signal that another
+ * process has sent, goes to the handler from before: the default, or that of a sanitizer.
+ *
+ * SIGBUS in LMDB's lock file is no damage: the disk is full. A node ends to be started again. */
 #ifndef STORAGE_BAD_PAGE_H
 #define STORAGE_BAD_PAGE_H
 
 #include <stdbool.h>
 
 #define BAD_PAGE_MARK "unreadable"
+/* The mark gets this name when a start tries the log again, until that start has written it. */
+#define BAD_PAGE_TRIED "tried"
 
 enum bad_page_end {
     BAD_PAGE_REFUSED = 1, /* Somebody must act. */
@@ -26,6 +34,10 @@ void bad_page_catch(const char *program, bool is_node);
 /* Calls work(arg). False: it met a page that cannot be read, and was left there. So it may hold
  * nothing that must be given back, unless arg knows of it. Not inside itself. */
 bool bad_page_try(void (*work)(void *arg), void *arg);
+
+/* From here on, a crash of this thread counts as damage of the database in that directory. NULL: of
+ * none. The text is borrowed until the next call. Returns the one from before. */
+const char *bad_page_blame(const char *directory);
 
 /* LMDB has found a damaged page in this file: the same happens as with one that cannot be read. */
 _Noreturn void bad_page_found(const char *path);

@@ -20,6 +20,10 @@ enum {
      * for the page above it, and one more if the row finds no room. What pages higher up take, and
      * the list of free pages, finds room in the reserve. */
     CHANGE_PAGES = 3,
+    /* A commit without a flush takes less time than reading a longer list of free pages. Its
+     * checksum then waits for env_close(). */
+    NOTED_PAGES_MAX = 8,
+    TABLE_OF_TABLES = 1, /* Its MDB_dbi. */
 };
 
 static int status_from_mdb(int rc)
@@ -43,6 +47,11 @@ static int status_from_mdb(int rc)
     case MDB_INVALID:
     case MDB_VERSION_MISMATCH:
     case MDB_INCOMPATIBLE:
+    /* No call here can cause these in a sound file. */
+    case MDB_BAD_TXN:
+    case MDB_BAD_VALSIZE:
+    case MDB_PAGE_FULL:
+    case MDB_CURSOR_FULL:
         return STATUS_CORRUPT;
     case ENOMEM:
         return STATUS_NO_MEMORY;
@@ -160,70 +169,54 @@ static int open_mdb(struct env *env, const char *path)
     if (rc == MDB_SUCCESS) {
         rc = mdb_env_stat(env->mdb, &stat);
         env->page_size = stat.ms_psize;
+        env->free_list.file =
+            (struct pages_file){.fd = env->reserve.fd, .page_size = env->page_size};
+    }
+    if (rc == MDB_SUCCESS) {
+        rc = mdb_env_get_path(env->mdb, &env->free_list.directory);
     }
     return rc;
 }
 
 /* ---- is the file whole? ---- */
 
-/* In a list of free pages the first number is how many follow. Returns how many of them are >=
- * first. */
-static uint64_t count_from(struct bytes list, uint64_t first)
+static int check_free_list(struct env *env, uint64_t present, uint64_t *missing)
 {
-    const size_t *numbers = (const void *)list.data;
-    size_t room = list.size / sizeof *numbers;
-    uint64_t count = 0;
-    for (size_t i = 1; i < room && i <= numbers[0]; i++) {
-        count += numbers[i] >= first;
+    MDB_txn *txn; /* Another process may be writing. */
+    int status = status_from_mdb(mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, &txn));
+    if (status == STATUS_OK) {
+        status = free_list_check(&env->free_list, mdb_txn_id(txn), present, missing);
+        mdb_txn_abort(txn);
     }
-    return count;
-}
-
-/* Counts the free pages from `first` on. */
-static int count_free(struct env *env, uint64_t first, uint64_t *count)
-{
-    static const struct table free_pages = {.dbi = 0};
-    struct txn txn;
-    struct cursor cursor;
-    struct bytes key;
-    struct bytes list;
-    *count = 0;
-    txn_begin_read(&txn, env);
-    cursor_open(&cursor, &txn, free_pages);
-    while (cursor_next(&cursor, &key, &list)) {
-        *count += count_from(list, first);
-    }
-    cursor_close(&cursor);
-    txn_abort(&txn);
-    return txn.status;
+    env->is_free_list_damaged = status == STATUS_CORRUPT;
+    return env->is_free_list_damaged ? STATUS_OK : status;
 }
 
 /* Reading a page behind the end of the file ends the process with SIGBUS, and LMDB does not check
  * the length. A file may be shorter than LMDB's meta page says and still be whole: LMDB never
  * writes a page that was taken and freed in one transaction. So a short file is damaged only if
- * pages that are in use are missing. To read the list of free pages safely, the file is first
- * extended to its full length.
+ * pages that are in use are missing.
  *
  * length: what the file had before it was opened; 0: it is new. It gets that back, with the reserve
  * that it ends with. It may be longer: an earlier start may have failed before this. */
-static int check_length(struct env *env, uint64_t length)
+static int check_file(struct env *env, uint64_t length)
 {
-    int fd = env->reserve.fd;
     uint64_t used = env_used(env);
     uint64_t present = length / env->page_size;
-    uint64_t free_pages;
-    bool is_whole = length == 0 || length >= used ||
-        (ftruncate(fd, (off_t)used) == 0 && count_free(env, present, &free_pages) == STATUS_OK &&
-            free_pages == used / env->page_size - present);
-    if (is_whole && length < used) {
+    uint64_t free_pages = 0;
+    int status = check_free_list(env, present, &free_pages);
+    bool is_short = length > 0 && length < used;
+    if (status == STATUS_OK && is_short &&
+        (env->is_free_list_damaged || free_pages != used / env->page_size - present)) {
+        status = STATUS_CORRUPT;
+    }
+    if (status == STATUS_OK && length < used) {
         length = used;
     } else if (length > used + env->options.ahead) {
         length = used + env->options.ahead;
     }
-    if ((!is_whole || env->reserve.is_mapped) && ftruncate(fd, (off_t)length) != 0) {
-        return STATUS_IO;
-    }
-    return is_whole ? STATUS_OK : STATUS_CORRUPT;
+    bool changes = env->reserve.is_mapped || (is_short && status == STATUS_OK);
+    return changes && ftruncate(env->reserve.fd, (off_t)length) != 0 ? STATUS_IO : status;
 }
 
 int env_open(
@@ -232,7 +225,8 @@ int env_open(
     assert(options->map_size > 0);
     assert(options->tables_max > 0);
 
-    *env = (struct env){.options = *options, .reserve.ahead = options->ahead};
+    *env =
+        (struct env){.options = *options, .reserve.ahead = options->ahead, .free_list.note_fd = -1};
     int status = directory_make(path, err);
     if (status == STATUS_OK) {
         status = check_room(path, err);
@@ -241,13 +235,15 @@ int env_open(
         return status;
     }
     uint64_t length = examine_file(env, path);
+    const char *blamed = bad_page_blame(path);
     int rc = open_mdb(env, path);
+    (void)bad_page_blame(blamed);
     if (rc != MDB_SUCCESS) {
         env_close(env);
         return error_set(
             err, status_from_mdb(rc), "cannot open the database %s: %s", path, mdb_strerror(rc));
     }
-    status = check_length(env, length);
+    status = check_file(env, length);
     if (status != STATUS_OK) {
         env_close(env);
         return error_set(err, status, "the database %s %s", path,
@@ -265,6 +261,10 @@ int env_open(
 void env_close(struct env *env)
 {
     if (env->mdb != NULL) {
+        if (env->last_commit != 0 && !env->options.sync) {
+            free_list_note(&env->free_list, env->last_commit, UINT64_MAX);
+        }
+        free_list_close(&env->free_list);
         mdb_env_close(env->mdb);
         env->mdb = NULL;
     }
@@ -347,9 +347,20 @@ static void txn_begin(struct txn *txn, struct env *env, unsigned flags)
 {
     assert(env->mdb != NULL);
 
+    uint64_t progress = atomic_load(&env->progress);
     *txn = (struct txn){.env = env, .status = ask_fault(env, ENV_OP_BEGIN)};
+    if (flags != MDB_RDONLY && env->is_free_list_damaged) {
+        txn_fail(txn, STATUS_CORRUPT);
+    }
     if (txn->status == STATUS_OK) {
         txn->status = status_from_mdb(mdb_txn_begin(env->mdb, NULL, flags, &txn->mdb));
+    }
+    txn->writes = txn->status == STATUS_OK && flags != MDB_RDONLY;
+    if (txn->writes) {
+        (void)bad_page_blame(env->free_list.directory);
+    }
+    if (txn->status == STATUS_OK && env->guard != NULL) {
+        env->guard(env->guard_arg, txn, progress);
     }
 }
 
@@ -475,6 +486,16 @@ bool txn_get(struct txn *txn, struct table table, struct bytes key, struct bytes
     return false;
 }
 
+void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct bytes to)
+{
+    const struct table tables = {.dbi = TABLE_OF_TABLES};
+    struct bytes record;
+    if (txn_get(txn, tables, bytes_of(name, strlen(name)), &record) &&
+        record.size == PAGES_TREE_SIZE) {
+        pages_read_ahead(txn->env->free_list.file, pages_tree_of(record.data), from, to);
+    }
+}
+
 uint64_t txn_number(const struct txn *txn)
 {
     return txn->mdb != NULL ? mdb_txn_id(txn->mdb) : 0;
@@ -522,6 +543,25 @@ static void forget_cursors(struct txn *txn)
     }
 }
 
+static void txn_end(struct txn *txn)
+{
+    txn->mdb = NULL;
+    if (txn->writes) {
+        (void)bad_page_blame(NULL);
+    }
+}
+
+/* LMDB gives no number to a commit that changes nothing. So it is asked for the last one. */
+static void note_commit(struct env *env)
+{
+    MDB_envinfo info;
+    if (mdb_env_info(env->mdb, &info) == MDB_SUCCESS) {
+        env->last_commit = info.me_last_txnid;
+        free_list_note(
+            &env->free_list, env->last_commit, env->options.sync ? UINT64_MAX : NOTED_PAGES_MAX);
+    }
+}
+
 int txn_commit(struct txn *txn)
 {
     if (txn->status == STATUS_OK) {
@@ -534,7 +574,10 @@ int txn_commit(struct txn *txn)
     assert(txn->mdb != NULL);
     forget_cursors(txn);
     txn->status = status_of_commit(txn->env, mdb_txn_commit(txn->mdb));
-    txn->mdb = NULL;
+    txn_end(txn);
+    if (txn->writes && txn->status == STATUS_OK) {
+        note_commit(txn->env);
+    }
     return txn->status;
 }
 
@@ -543,7 +586,7 @@ void txn_abort(struct txn *txn)
     if (txn->mdb != NULL) {
         forget_cursors(txn);
         mdb_txn_abort(txn->mdb);
-        txn->mdb = NULL;
+        txn_end(txn);
     }
 }
 

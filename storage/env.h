@@ -10,6 +10,9 @@
  * to read much, copy at most 1 MiB, end the transaction, and continue at the next key. A process
  * opens an environment only once.
  *
+ * A database whose list of free pages is damaged (free_list.h) can be read, but not written. A
+ * crash inside a write transaction counts as damage of the file (bad_page.h).
+ *
  * Threads: there is one write transaction at a time, which ends on the thread that has begun it. A
  * read transaction may be used on any one thread at a time (MDB_NOTLS). */
 #ifndef STORAGE_ENV_H
@@ -17,9 +20,12 @@
 
 #include "proto/bytes.h"
 #include "proto/status.h"
+#include "storage/free_list.h"
 #include "storage/reserve.h"
 
 #include <lmdb.h>
+
+#include <stdatomic.h>
 
 enum env_op { ENV_OP_BEGIN, ENV_OP_PUT, ENV_OP_COMMIT, ENV_OP_SYNC };
 
@@ -39,11 +45,22 @@ struct env_options {
     void *fault_arg;
 };
 
+struct txn;
+
 struct env {
     MDB_env *mdb;
     struct env_options options;
     struct reserve reserve; /* Used if options.ahead is not 0. */
     size_t page_size;
+    struct free_list free_list; /* It also has the path of the directory. */
+    bool is_free_list_damaged;  /* txn_begin_write() fails with STATUS_CORRUPT. */
+    uint64_t last_commit;       /* Of this process; 0: none. */
+    /* Sees each transaction that has begun before its caller does, and may make it fail. NULL:
+     * none. `progress` is what the owner of the guard had stored here before the transaction began.
+     */
+    void (*guard)(void *arg, struct txn *txn, uint64_t progress);
+    void *guard_arg;
+    _Atomic uint64_t progress;
 };
 
 /* A named table of an environment. */
@@ -59,6 +76,7 @@ enum { ENV_CURSORS = 8 };
 struct txn {
     struct env *env;
     MDB_txn *mdb;
+    bool writes;
     int status;     /* The first failure, or STATUS_OK. */
     uint64_t used;  /* env_used() when it began to write. */
     uint64_t takes; /* By so much its changes may extend the file, at most. */
@@ -108,6 +126,10 @@ void txn_clear(struct txn *txn, struct table table);
 /* False if there is no such key, or txn failed. *value points into the map: it is valid until
  * the transaction ends or writes. */
 bool txn_get(struct txn *txn, struct table table, struct bytes key, struct bytes *value);
+
+/* Asks the kernel to read the pages with the keys from `from` up to `to` in the table of this name,
+ * and does not wait for them. An empty `to` is the end of the table. */
+void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct bytes to);
 
 /* Transactions that write are numbered. One that reads has the number of the last one that it sees.
  * 0: it failed to begin. */

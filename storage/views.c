@@ -22,6 +22,9 @@ enum {
     AT_BOOT_ID = 36,
     AT_CRC = AT_BOOT_ID + VIEWS_BOOT_ID_SIZE,
     STAMP_SIZE = AT_CRC + 4,
+    /* The row of the table `stamp` begins with the index. */
+    ROW_AT_TXN = 8,
+    ROW_SIZE = 16,
 };
 
 static const uint8_t magic[8] = "zhviews";
@@ -177,7 +180,7 @@ static void read_boot_id(char out[VIEWS_BOOT_ID_SIZE])
 static int drop(struct views *views, struct error *err)
 {
     static const char *const names[] = {
-        "stamp", "stamp.new", "stamp.aside", "data.mdb", "lock.mdb"};
+        "stamp", "stamp.new", "stamp.aside", "data.mdb", "lock.mdb", FREE_LIST_NOTE};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         char path[DIRECTORY_PATH_SIZE];
         int status = directory_join(path, views->path, names[i]);
@@ -192,6 +195,8 @@ static int drop(struct views *views, struct error *err)
     return STATUS_OK;
 }
 
+/* The row also has the number of its transaction. If that is not the last one, the disk has lost a
+ * write of the page that names all tables. They may look sound, but stand on free pages. */
 static int read_index(struct views *views, uint64_t *index, struct error *err)
 {
     struct txn txn;
@@ -199,7 +204,7 @@ static int read_index(struct views *views, uint64_t *index, struct error *err)
     *index = 0;
     txn_begin_read(&txn, &views->env);
     if (txn_get(&txn, views->stamp, index_key, &value)) {
-        if (value.size == sizeof *index) {
+        if (value.size == ROW_SIZE && get_u64_le(value.data + ROW_AT_TXN) == txn_number(&txn)) {
             *index = get_u64_le(value.data);
         } else {
             txn_fail(&txn, STATUS_CORRUPT);
@@ -223,6 +228,10 @@ static int open_env(
         .ahead = VIEWS_AHEAD,
     };
     int status = env_open(&views->env, views->path, &env_options, err);
+    if (status == STATUS_OK && views->env.is_free_list_damaged) {
+        status =
+            error_set(err, STATUS_CORRUPT, "the list of free pages in %s is damaged", views->path);
+    }
     if (status == STATUS_OK) {
         status = env_table(&views->env, "stamp", &views->stamp, err);
     }
@@ -338,8 +347,9 @@ void views_stamp(struct txn *txn, struct views *views, uint64_t index)
     if (views->marked && txn->status == STATUS_OK) {
         txn_fail(txn, write_stamp(views, false));
     }
-    uint8_t value[sizeof index];
+    uint8_t value[ROW_SIZE];
     put_u64_le(value, index);
+    put_u64_le(value + ROW_AT_TXN, txn_number(txn));
     txn_put(txn, views->stamp, index_key, bytes_of(value, sizeof value));
 }
 

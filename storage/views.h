@@ -15,6 +15,7 @@
  * the database, in the table `stamp`.
  *
  *     data.mdb, lock.mdb   the database
+ *     free.sum             the checksum of its list of free pages (free_list.h)
  *     stamp                "zhviews" and a NUL, then little-endian: format u32 = 1, schema u32,
  *                          device u64, inode u64, clean u32, boot id 40 bytes, CRC-32C u32
  *

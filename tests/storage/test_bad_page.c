@@ -1,17 +1,22 @@
-/* A page of a mapped file that cannot be read ends the process with a sentence. */
+/* A page of a mapped file that cannot be read ends the process with a sentence. So does a crash
+ * inside a write transaction. */
 #include "storage/bad_page.h"
+#include "storage/env.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
 #include <fcntl.h>
+#include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { PAGE = 4096, SAID = 1024 };
+enum { PAGE = 4096, SAID = 16384, BY_HANDLER = 7 };
 
 /* A page of the file that is behind its end. */
 static const volatile char *map_behind_the_end(const char *path)
@@ -22,17 +27,21 @@ static const volatile char *map_behind_the_end(const char *path)
 }
 
 /* In a child. */
-static void read_behind_the_end(const char *path, int said, bool is_node)
+static void read_behind_the_end(const char *path)
 {
     const volatile char *map = map_behind_the_end(path);
-    if (map == NULL || dup2(said, STDERR_FILENO) < 0) {
-        _exit(2);
-    }
-    bad_page_catch("zhurnald", is_node);
-    _exit(map[0] == 0 ? 4 : 5);
+    _exit(map == NULL ? 2 : map[0] == 0 ? 4 : 5);
 }
 
-static int run(const char *path, bool is_node, char said[SAID])
+static void handler_from_before(int number)
+{
+    (void)number;
+    _exit(BY_HANDLER);
+}
+
+/* The child's exit code, or minus its signal. */
+static int run_child(
+    void (*work)(const char *path), const char *path, bool is_node, char said[SAID])
 {
     int ends[2];
     int status;
@@ -40,7 +49,14 @@ static int run(const char *path, bool is_node, char said[SAID])
     pid_t child = fork();
     assert_true(child >= 0);
     if (child == 0) {
-        read_behind_the_end(path, ends[1], is_node);
+        (void)dup2(ends[1], STDERR_FILENO);
+        (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0});
+        (void)signal(SIGBUS, SIG_DFL);
+        (void)signal(SIGABRT, SIG_DFL);
+        (void)signal(SIGSEGV, handler_from_before);
+        bad_page_catch("zhurnald", is_node);
+        work(path);
+        _exit(0);
     }
     (void)close(ends[1]);
     size_t total = 0;
@@ -52,6 +68,11 @@ static int run(const char *path, bool is_node, char said[SAID])
     (void)close(ends[0]);
     assert_int_equal(waitpid(child, &status, 0), child);
     return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+}
+
+static int run(const char *path, bool is_node, char said[SAID])
+{
+    return run_child(read_behind_the_end, path, is_node, said);
 }
 
 static void assert_says(const char *said, const char *words)
@@ -126,12 +147,128 @@ static void who_tries_goes_on(void **state)
     tmpdir_remove(&dir);
 }
 
+/* ---- crashes ---- */
+
+/* What the child does with its database. */
+static struct {
+    enum { READING, WRITING, AFTER_COMMIT, AFTER_ABORT } when;
+    void (*happen)(void);
+} crash;
+
+static void touch_nothing(void)
+{
+    const volatile char *map = mmap(NULL, PAGE, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    (void)map[0];
+}
+
+static void crash_in(const char *path)
+{
+    static struct env env;
+    static struct txn txn;
+    if (env_open(&env, path, &(struct env_options){.map_size = 1 << 20, .tables_max = 1}, NULL)) {
+        _exit(2);
+    }
+    (crash.when == READING ? txn_begin_read : txn_begin_write)(&txn, &env);
+    if (crash.when == AFTER_COMMIT) {
+        (void)txn_commit(&txn);
+    } else if (crash.when == AFTER_ABORT) {
+        txn_abort(&txn);
+    }
+    crash.happen();
+}
+
+static void a_crash_inside_a_write_transaction_blames_its_file(void **state)
+{
+    struct tmpdir dir;
+    char said[SAID];
+    (void)state;
+    for (int i = 0; i < 2; i++) {
+        crash.when = WRITING;
+        crash.happen = i == 0 ? touch_nothing : abort;
+        tmpdir_make(&dir);
+        assert_int_equal(run_child(crash_in, tmpdir_path(&dir, "log"), true, said), BAD_PAGE_AGAIN);
+        assert_says(said, "/log/data.mdb: the file may be damaged");
+        assert_true(exists(&dir, "log/data.mdb") && exists(&dir, "log/" BAD_PAGE_MARK));
+        assert_int_equal(
+            run_child(crash_in, tmpdir_path(&dir, "views/1"), true, said), BAD_PAGE_AGAIN);
+        assert_false(exists(&dir, "views/1/data.mdb"));
+        tmpdir_remove(&dir);
+    }
+}
+
+static void assert_blames_nothing(bool is_node, int end)
+{
+    struct tmpdir dir;
+    char said[SAID];
+    tmpdir_make(&dir);
+    assert_int_equal(run_child(crash_in, tmpdir_path(&dir, "log"), is_node, said), end);
+    assert_string_equal(said, "");
+    assert_false(exists(&dir, "log/" BAD_PAGE_MARK));
+    tmpdir_remove(&dir);
+}
+
+static void any_other_crash_goes_to_the_handler_from_before(void **state)
+{
+    (void)state;
+    for (crash.when = READING; crash.when <= AFTER_ABORT; crash.when++) {
+        bool is_node = crash.when != WRITING; /* A tool heals nothing. */
+        crash.happen = touch_nothing;
+        assert_blames_nothing(is_node, BY_HANDLER);
+        crash.happen = abort;
+        assert_blames_nothing(is_node, -SIGABRT);
+    }
+}
+
+static int sent;
+
+static void get_killed(void)
+{
+    pid_t victim = getpid();
+    if (fork() == 0) {
+        _exit(kill(victim, sent));
+    }
+    for (;;) {
+        (void)pause();
+    }
+}
+
+/* systemd's watchdog sends SIGABRT. */
+static void a_kill_never_counts(void **state)
+{
+    const int numbers[] = {SIGKILL, SIGABRT, SIGBUS, SIGSEGV};
+    (void)state;
+    crash.when = WRITING;
+    crash.happen = get_killed;
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+        sent = numbers[i];
+        assert_blames_nothing(true, sent == SIGSEGV ? BY_HANDLER : -sent);
+    }
+}
+
+/* On btrfs a page of a map that finds no room gives the same signal as one behind the end. */
+static void a_fault_in_a_lock_file_is_a_full_disk(void **state)
+{
+    struct tmpdir dir;
+    char said[SAID];
+    (void)state;
+    tmpdir_make(&dir);
+    assert_int_equal(run(tmpdir_path(&dir, "lock.mdb"), true, said), BAD_PAGE_AGAIN);
+    assert_says(said, "/lock.mdb: the disk is full");
+    assert_int_equal(run(tmpdir_path(&dir, "lock.mdb"), false, said), BAD_PAGE_REFUSED);
+    assert_says(said, "Make room on the disk, and try again");
+    tmpdir_remove(&dir);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_file_and_what_to_do_are_named),
         cmocka_unit_test(a_node_deletes_its_views_and_never_its_log),
         cmocka_unit_test(who_tries_goes_on),
+        cmocka_unit_test(a_crash_inside_a_write_transaction_blames_its_file),
+        cmocka_unit_test(any_other_crash_goes_to_the_handler_from_before),
+        cmocka_unit_test(a_kill_never_counts),
+        cmocka_unit_test(a_fault_in_a_lock_file_is_a_full_disk),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
