@@ -7,6 +7,7 @@
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <assert.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -138,6 +139,57 @@ static int read_bounds(struct store *store, struct log_bounds *bounds, struct er
     return status == STATUS_OK ? check_promises(store, bounds, err) : status;
 }
 
+static bool can_be_read(const char *path)
+{
+    static uint8_t piece[1 << 20];
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    ssize_t size = fd >= 0 ? 1 : -1;
+    while (size > 0) {
+        size = read(fd, piece, sizeof piece);
+    }
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return size == 0;
+}
+
+/* The process before has ended in a page of the log (storage/bad_page.h). The disk or the memory
+ * may have failed only for a moment, so the log is tried once more. */
+static int check_last_end(const struct store *store, struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    char mark[DIRECTORY_PATH_SIZE];
+    char tried[DIRECTORY_PATH_SIZE];
+    if (!has(store, "log/" BAD_PAGE_MARK) ||
+        directory_join(path, store->path, "log/data.mdb") != STATUS_OK ||
+        directory_join(mark, store->path, "log/" BAD_PAGE_MARK) != STATUS_OK ||
+        directory_join(tried, store->path, "log/" BAD_PAGE_TRIED) != STATUS_OK) {
+        return STATUS_OK;
+    }
+    if (has(store, "log/" BAD_PAGE_TRIED)) {
+        return error_set(err, STATUS_CORRUPT,
+            "%s is damaged: the node has crashed in it twice in a row. %s", path,
+            DAMAGED_LOG_ADVICE);
+    }
+    if (!can_be_read(path)) {
+        return error_set(err, STATUS_CORRUPT, "the disk does not read %s any more. %s", path,
+            DAMAGED_LOG_ADVICE);
+    }
+    return rename(mark, tried) == 0
+        ? STATUS_OK
+        : error_set(err, STATUS_IO, "cannot rename %s: %s", mark, strerrordesc_np(errno));
+}
+
+/* This start has filled LMDB, so the next crash is a first one again. */
+static void forget_last_end(const struct store *store)
+{
+    char tried[DIRECTORY_PATH_SIZE];
+    if (directory_join(tried, store->path, "log/" BAD_PAGE_TRIED) == STATUS_OK &&
+        unlink(tried) == 0) {
+        (void)directory_sync_parent(tried);
+    }
+}
+
 /* bounds NULL: the log is to be filled. */
 static int open_log(
     struct store *store, size_t map_size, struct log_bounds *bounds, struct error *err)
@@ -148,11 +200,17 @@ static int open_log(
     if (directory_join(path, store->path, "log") != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", store->path);
     }
-    int status = log_files_open(&store->log_files, path, &options, err);
+    int status = check_last_end(store, err);
+    if (status == STATUS_OK) {
+        status = log_files_open(&store->log_files, path, &options, err);
+    }
     if (status != STATUS_OK) {
         return status;
     }
-    status = log_open(&store->log, &store->log_files, store->state.identity.group, err);
+    status = store->log_files.log_env.is_free_list_damaged
+        ? error_set(err, STATUS_CORRUPT, "the list of free pages in %s/data.mdb is damaged. %s",
+              path, DAMAGED_LOG_ADVICE)
+        : log_open(&store->log, &store->log_files, store->state.identity.group, err);
     if (status == STATUS_OK && bounds != NULL) {
         status = read_bounds(store, bounds, err);
     }
@@ -210,6 +268,12 @@ static int renew(struct store *store, struct error *err)
 {
     int status = log_resume(&store->log, &store->state);
     const char *what = "log";
+    if (status == STATUS_CORRUPT) {
+        return log_explain(&store->log, 0, status, err);
+    }
+    if (status == STATUS_OK) {
+        forget_last_end(store);
+    }
     if (status == STATUS_OK || status == STATUS_FULL || status == STATUS_MAP_FULL) {
         status = state_renew(&store->state);
         what = "state";
@@ -218,39 +282,6 @@ static int renew(struct store *store, struct error *err)
         ? STATUS_OK
         : error_set(err, status, "cannot write %s/%s: %s. Restart the node when the disk works",
               store->path, what, status_text(status));
-}
-
-static bool can_be_read(const char *path)
-{
-    static uint8_t piece[1 << 20];
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t size = fd >= 0 ? 1 : -1;
-    while (size > 0) {
-        size = read(fd, piece, sizeof piece);
-    }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return size == 0;
-}
-
-/* A page of the log could not be read, and the node could not go on without it
- * (storage/bad_page.h). The disk may have failed only for a moment. */
-static int check_readable(const struct store *store, struct error *err)
-{
-    char path[DIRECTORY_PATH_SIZE];
-    char mark[DIRECTORY_PATH_SIZE];
-    if (!has(store, "log/" BAD_PAGE_MARK) ||
-        directory_join(path, store->path, "log/data.mdb") != STATUS_OK ||
-        directory_join(mark, store->path, "log/" BAD_PAGE_MARK) != STATUS_OK) {
-        return STATUS_OK;
-    }
-    if (!can_be_read(path)) {
-        return error_set(err, STATUS_CORRUPT, "the disk does not read %s any more. %s", path,
-            DAMAGED_LOG_ADVICE);
-    }
-    (void)unlink(mark);
-    return STATUS_OK;
 }
 
 /* Writes `state` last, when everything else is checked. What looks like damage may be a read error
@@ -339,10 +370,7 @@ static int open_or_refill(
 {
     int status = STATUS_OK;
     if (store->state.loss == STATE_WHOLE) {
-        status = check_readable(store, err);
-        if (status == STATUS_OK) {
-            status = open_data(store, options, err);
-        }
+        status = open_data(store, options, err);
         if (status == STATUS_OK || !store_lose(store, loss_of(store, status))) {
             return status;
         }

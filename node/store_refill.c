@@ -177,7 +177,8 @@ bool store_lose(struct store *store, unsigned loss)
  * another they would fill the disk. */
 static int put_away(const char *path, struct error *err)
 {
-    static const char *const files[] = {"data.mdb", "lock.mdb", "ahead", BAD_PAGE_MARK};
+    static const char *const files[] = {
+        "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_MARK, BAD_PAGE_TRIED};
     char first[DIRECTORY_PATH_SIZE];
     char file[DIRECTORY_PATH_SIZE];
     struct stat st;

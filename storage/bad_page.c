@@ -235,7 +235,8 @@ static void on_signal(int number, siginfo_t *info, void *context)
     if (is_fault && way_out != NULL) {
         siglongjmp(*way_out, 1);
     }
-    if (is_fault && number == SIGBUS) {
+    /* A wild pointer may give SIGBUS too, but without an address. */
+    if (is_fault && number == SIGBUS && info->si_addr != NULL) {
         end_at(info->si_addr);
     }
     if (is_own && heals && blamed != NULL) {

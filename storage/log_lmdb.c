@@ -362,6 +362,9 @@ int log_fill(struct log_files *files, uint64_t next)
         put_next(&txn, files, next);
     }
     int status = txn_commit(&txn);
+    if (status == STATUS_EXISTS || status == STATUS_NOT_FOUND) {
+        return STATUS_CORRUPT; /* The table does not end where it did: a page was used twice. */
+    }
     if (status != STATUS_OK) {
         /* A disk that fills up during a commit: nobody knows what was written. */
         return status == STATUS_FULL ? STATUS_IO : status;
