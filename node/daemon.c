@@ -274,6 +274,7 @@ static int create_group(struct daemon *d, struct error *err)
         return error_set(err, status, "the system gives no thread");
     }
     d->log_check = (struct log_check){.log = &store->log, .damaged = daemon_log_damaged, .arg = d};
+    d->views_check = (struct views_check){.journal = &store->journal};
     admission_init(&d->admission, &store->state.identity,
         tls_context_identity(d->certificates.server), daemon_denied, d);
     status = group_create(&d->group, &options, &world, err);

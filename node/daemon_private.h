@@ -14,6 +14,7 @@
 #include "node/service/service.h"
 #include "node/slow_flush.h"
 #include "node/threads/writer.h"
+#include "node/views_check.h"
 #include "rpc/health.h"
 #include "rpc/tls.h"
 
@@ -96,6 +97,7 @@ struct daemon {
     struct daemon_logged logged;
     struct slow_flush flushes;
     struct log_check log_check;
+    struct views_check views_check;
     bool serving;
     enum daemon_stage stage;
     bool parted; /* The streams of other nodes are closed. */

@@ -187,6 +187,7 @@ static void look_at_disk(struct daemon *d)
         disk_space_look(&d->service.disk, &d->pool, d->store.path, now_ms);
         log_disk(d);
         log_check_look(&d->log_check, &d->pool, now_ms);
+        views_check_look(&d->views_check, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
         d->service.mended_records = d->log_check.mended;
         d->service.backup_ms = d->backups.newest_ms;

@@ -1,5 +1,6 @@
 #include "node/journal/checked.h"
 
+#include "node/journal/sums.h"
 #include "proto/integer.h"
 #include "storage/crc32c.h"
 
@@ -21,34 +22,58 @@ int checked_open(struct checked_table *table, struct env *env, const char *name,
 
 /* ---- writing ---- */
 
+static void before_use(struct txn *txn, struct checked_table table, struct bytes key)
+{
+    if (table.sums != NULL) {
+        sums_check_first(txn, table.sums, key);
+    }
+}
+
+/* Takes the row out of its sum as it is found, not as it should be. */
+static void before_change(struct txn *txn, struct checked_table table, struct bytes key)
+{
+    struct cursor cursor;
+    struct bytes found;
+    struct bytes row;
+    before_use(txn, table, key);
+    cache_note_change(table.cache, key, txn_number(txn));
+    if (table.sums == NULL || table.sums->only_grows) {
+        return;
+    }
+    cursor_open(&cursor, txn, table.table);
+    bool is_there = cursor_seek(&cursor, key, &found, &row) && bytes_equal(found, key);
+    cursor_close(&cursor);
+    if (is_there && row.size >= CHECKSUM_SIZE) {
+        sums_subtract(txn, table.sums, key, get_u32_le(row.data + row.size - CHECKSUM_SIZE));
+    }
+}
+
 uint8_t *checked_append_room(
     struct txn *txn, struct checked_table table, struct bytes key, size_t size)
 {
-    cache_note_change(table.cache, key, txn_number(txn));
+    before_change(txn, table, key);
     return txn_append_room(txn, table.table, key, size + CHECKSUM_SIZE);
 }
 
-void checked_seal(struct bytes key, uint8_t *value, size_t size)
+void checked_seal(
+    struct txn *txn, struct checked_table table, struct bytes key, uint8_t *value, size_t size)
 {
     put_u32_be(value + size, checksum(key, bytes_of(value, size)));
+    if (table.sums != NULL) {
+        sums_add(txn, table.sums, key, checked_checksum(bytes_of(value, size)));
+    }
 }
 
 void checked_put(struct txn *txn, struct checked_table table, struct bytes key, struct bytes value)
 {
-    cache_note_change(table.cache, key, txn_number(txn));
+    before_change(txn, table, key);
     uint8_t *room = txn_put_room(txn, table.table, key, value.size + CHECKSUM_SIZE);
     if (room != NULL) {
         if (value.size > 0) {
             memcpy(room, value.data, value.size);
         }
-        checked_seal(key, room, value.size);
+        checked_seal(txn, table, key, room, value.size);
     }
-}
-
-void checked_delete(struct txn *txn, struct checked_table table, struct bytes key)
-{
-    cache_note_change(table.cache, key, txn_number(txn));
-    txn_delete(txn, table.table, key);
 }
 
 /* ---- reading ---- */
@@ -60,6 +85,11 @@ void checked_fail(struct txn *txn, struct checked_table table)
         txn->status = STATUS_VIEWS_DAMAGED;
         atomic_store(table.damaged, true);
     }
+}
+
+uint32_t checked_checksum(struct bytes value)
+{
+    return get_u32_le(value.data + value.size);
 }
 
 /* After a read that found nothing. */
@@ -105,17 +135,22 @@ static bool begins_with(struct bytes key, struct bytes prefix)
 }
 
 /* Where the row itself is missing, a row beside the gap may be it, with a damaged key. So both are
- * verified: the one before here, and the one after it by checked_walk_next(). */
+ * verified: the one before here, and the one after it by checked_walk_next(). And the key must
+ * lie between them: a wrong key in a page above leads to another gap. */
 void checked_walk_seek(struct checked_walk *walk, struct bytes from)
 {
     struct txn *txn = walk->cursor.txn;
     struct bytes key;
     struct bytes row;
     struct bytes value;
+    before_use(txn, walk->table, from);
     bool is_there = cursor_seek(&walk->cursor, from, &walk->key, &walk->row);
     if (!is_there || !begins_with(walk->key, from)) {
         bool has_before = is_there ? cursor_previous(&walk->cursor, &key, &row)
                                    : cursor_last(&walk->cursor, &key, &row);
+        if ((has_before && !key_is_less(key, from)) || (is_there && key_is_less(walk->key, from))) {
+            checked_fail(txn, walk->table);
+        }
         if (has_before && verify(txn, walk->table, key, row, &value) && is_there) {
             (void)cursor_next(&walk->cursor, &key, &row);
         }

@@ -4,7 +4,8 @@
  *     stored value: value ‖ CRC-32C u32 over key and value
  *
  * A row with a damaged key is not found under its own key. So where nothing is found, the rows on
- * both sides of the gap are verified too.
+ * both sides of the gap are verified too, and the key must lie between theirs. A row that is stale
+ * or missing shows in the sums (sums.h).
  *
  * A read that finds damage fails its transaction with STATUS_VIEWS_DAMAGED and sets the flag that
  * the table was opened with. The owner of the flag has all tables rebuilt from the log.
@@ -18,8 +19,11 @@
 
 #include <stdatomic.h>
 
+struct sums;
+
 struct checked_table {
     struct table table;
+    struct sums *sums; /* NULL: none are kept. */
     atomic_bool *damaged;
     struct cache *cache;     /* Hears of each write; NULL: none. */
     struct cache_rows *rows; /* Notes what is read through this copy; NULL: nobody wants to know. */
@@ -29,18 +33,21 @@ struct checked_table {
 int checked_open(struct checked_table *table, struct env *env, const char *name,
     atomic_bool *damaged, struct error *err);
 
-/* As txn_put() and txn_delete(). */
+/* As txn_put(). No row is ever deleted. */
 void checked_put(struct txn *txn, struct checked_table table, struct bytes key, struct bytes value);
-void checked_delete(struct txn *txn, struct checked_table table, struct bytes key);
 
 /* As txn_append_room(). The caller writes the value, and then calls checked_seal(). */
 uint8_t *checked_append_room(
     struct txn *txn, struct checked_table table, struct bytes key, size_t size);
-void checked_seal(struct bytes key, uint8_t *value, size_t size);
+void checked_seal(
+    struct txn *txn, struct checked_table table, struct bytes key, uint8_t *value, size_t size);
 
 /* As txn_get(). */
 bool checked_get(
     struct txn *txn, struct checked_table table, struct bytes key, struct bytes *value);
+
+/* A number made of the checksum that stands behind this value, which a read has given. */
+uint32_t checked_checksum(struct bytes value);
 
 /* For a reader that misses a row, or cannot decode one. Keeps an earlier failure of txn. */
 void checked_fail(struct txn *txn, struct checked_table table);

@@ -9,11 +9,13 @@
 #include "node/journal/state/epochs.h"
 #include "node/journal/verdicts.h"
 #include "proto/wire.h"
+#include "storage/bad_page.h"
 
 #include <assert.h>
 
 enum {
-    TABLES = 5,
+    TABLES = JOURNAL_SUMMED + 1,
+    VERDICTS_PART_BITS = 16,
     MEMBERSHIP_EPOCH = 2, /* Fields of zhurnal.peer.v1.Membership. */
     MEMBERSHIP_LEVEL = 6,
     MEMBERSHIP_CERTAIN_INDEX = 8,
@@ -49,23 +51,50 @@ static uint64_t last_txn(struct journal *journal)
     return number;
 }
 
+/* One page names all tables. If it is stale, they have all gone back together with their sums, and
+ * only this process knows better. */
+static void guard(void *arg, struct txn *txn, uint64_t committed)
+{
+    struct journal *journal = arg;
+    for (size_t i = 0; txn->writes && i < JOURNAL_SUMMED; i++) {
+        sums_begin(&journal->sums[i]);
+    }
+    if (journal_is_damaged(journal) || journal_state(txn, journal).index < committed) {
+        checked_fail(txn, journal->state);
+    }
+}
+
 static int open_tables(struct journal *journal, struct error *err)
 {
     const struct {
         const char *name;
         struct checked_table *table;
+        unsigned shift;
+        bool only_grows;
     } tables[TABLES] = {
-        {"state", &journal->state},
-        {"verdicts", &journal->verdicts},
-        {"entries", &journal->entries},
-        {"schools", &journal->schools.table},
-        {"facts", &journal->facts},
+        /* They are scanned in this order. The event loop reads the first ones for each write. */
+        {"state", &journal->state, 0, false},
+        {"entries", &journal->entries, 0, true},
+        {"verdicts", &journal->verdicts, VERDICTS_PART_BITS, true},
+        {"schools", &journal->schools.table, SUMS_ONE_PART, false},
+        {"facts", &journal->facts, 0, false},
     };
     int status = STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < TABLES; i++) {
         status = checked_open(
             tables[i].table, &journal->views.env, tables[i].name, &journal->damaged, err);
     }
+    for (uint8_t i = 0; i < JOURNAL_SUMMED; i++) {
+        journal->sums[i] = (struct sums){.name = tables[i + 1].name,
+            .rows = *tables[i + 1].table,
+            .state = journal->state,
+            .number = i,
+            .shift = tables[i + 1].shift,
+            .only_grows = tables[i + 1].only_grows};
+        tables[i + 1].table->sums = &journal->sums[i];
+    }
+    journal->views.env.guard = guard;
+    journal->views.env.guard_arg = journal;
     journal->cache = status == STATUS_OK ? cache_create(last_txn(journal)) : NULL;
     journal->facts.cache = journal->cache;
     return status;
@@ -90,12 +119,16 @@ static int open_views(struct journal *journal, const char *path,
     return status;
 }
 
-/* The views and the journal each say how far they are. */
-static bool stands_at(struct journal *journal, uint64_t index)
+/* The views and the journal each say how far they are. What they hold is not checked yet. */
+static bool resume_at(struct journal *journal, uint64_t index)
 {
     struct txn txn;
     txn_begin_read(&txn, &journal->views.env);
     uint64_t applied = journal_state(&txn, journal).index;
+    for (size_t i = 0; index > 0 && i < JOURNAL_SUMMED; i++) {
+        sums_open(&txn, &journal->sums[i]);
+    }
+    atomic_store(&journal->views.env.progress, index);
     int status = txn.status;
     txn_abort(&txn);
     return status == STATUS_OK && applied == index;
@@ -107,11 +140,17 @@ int journal_open(struct journal *journal, const char *path, uint32_t group,
     *journal = (struct journal){.group = group};
     arena_init(&journal->rows_arena, SIZE_MAX);
     kept_init(&journal->kept);
+    const char *blamed = bad_page_blame(path);
     int status = open_views(journal, path, options, index, err);
-    if (status == STATUS_OK && !stands_at(journal, *index)) {
+    if (status == STATUS_OK && !resume_at(journal, *index)) {
         journal_close(journal, true);
-        status = open_views(journal, path, options, index, err);
+        status = STATUS_CORRUPT;
     }
+    if (status == STATUS_CORRUPT) { /* They were closed as broken ones. */
+        status = open_views(journal, path, options, index, err);
+        journal->views.why_dropped = "they were damaged";
+    }
+    (void)bad_page_blame(blamed);
     return status;
 }
 
@@ -129,6 +168,9 @@ void journal_close(struct journal *journal, bool broken)
 {
     arena_reset(&journal->rows_arena);
     kept_deinit(&journal->kept);
+    for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
+        sums_close(&journal->sums[i]);
+    }
     views_close(&journal->views, broken || journal_is_damaged(journal));
     cache_destroy(journal->cache);
     journal->cache = NULL;
@@ -342,9 +384,19 @@ void journal_begin(struct txn *txn, struct journal *journal)
 int journal_commit(struct txn *txn, struct journal *journal)
 {
     schools_write(txn, &journal->schools);
+    for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
+        sums_write(txn, &journal->sums[i]);
+    }
     progress_put(txn, journal->state, &journal->now);
     views_stamp(txn, &journal->views, journal->now.index);
-    return txn_commit(txn);
+    if (journal_is_damaged(
+            journal)) { /* Another thread has seen it: these verdicts may be wrong. */
+        checked_fail(txn, journal->state);
+    }
+    if (txn_commit(txn) == STATUS_OK) {
+        atomic_store(&journal->views.env.progress, journal->now.index);
+    }
+    return txn->status;
 }
 
 int journal_apply(struct txn *txn, struct journal *journal, const struct record *record,

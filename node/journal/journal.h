@@ -4,6 +4,7 @@
  *     table      key → value
  *     state      how far the journal is; feature level, clock epoch (state/progress.h)
  *                and what each recovery has kept                   (state/epochs.h)
+ *                and the sums of the other tables                  (sums.h)
  *     entries    school, entry id → index                          (state/entries.h)
  *     schools    school → number of commands, leaf of the last     (state/schools.h)
  *     verdicts   index → what became of the command                (verdicts.h)
@@ -11,6 +12,10 @@
  *
  * All tables are derived from the log alone. Nodes that have applied the same index hold the same
  * rows. So nothing here reads a clock, random bytes, the environment or a floating-point number.
+ *
+ * Each transaction on views.env first reads how far the journal is. It fails with
+ * STATUS_VIEWS_DAMAGED if that is less than this process has committed, or if anybody has seen
+ * damage.
  *
  * Threads: journal_apply() on the apply thread, in its write transaction. Calls that only read take
  * a transaction of any thread. */
@@ -21,6 +26,7 @@
 #include "node/journal/state/facts.h"
 #include "node/journal/state/progress.h"
 #include "node/journal/state/schools.h"
+#include "node/journal/sums.h"
 #include "proto/uuid.h"
 #include "storage/log.h"
 #include "storage/views.h"
@@ -36,6 +42,7 @@ enum {
     /* The same for journal_check(), which runs on the event loop: some milliseconds of work. There
      * RULE_TOO_MUCH does not say what the entry would get. */
     JOURNAL_CHECK_LIMIT = 8 << 20,
+    JOURNAL_SUMMED = 4, /* So many tables have sums: all but `state`. */
 };
 
 struct journal_options {
@@ -49,6 +56,7 @@ struct journal {
     uint32_t group;
     struct checked_table state, verdicts, entries, facts;
     struct schools schools;
+    struct sums sums[JOURNAL_SUMMED];
     atomic_bool damaged; /* See journal_is_damaged(). */
     struct cache *cache; /* Of what is made from facts. */
     /* For the apply thread: after the last record of the transaction that it has open. */
@@ -65,8 +73,8 @@ struct journal {
 int journal_open(struct journal *journal, const char *path, uint32_t group,
     const struct journal_options *options, uint64_t *index, struct error *err);
 
-/* True once a read has found a damaged row. Its caller got STATUS_VIEWS_DAMAGED. The process must
- * then call journal_distrust() and start again. Any thread. */
+/* True once a read or a scan has found damage. Its caller got STATUS_VIEWS_DAMAGED. The process
+ * must then call journal_distrust() and start again. Any thread. */
 bool journal_is_damaged(const struct journal *journal);
 
 /* Makes the next journal_open() rebuild all tables from the log. Open transactions go on. */

@@ -124,7 +124,7 @@ void verdicts_add(struct txn *txn, struct checked_table table, uint64_t index,
         at = row_put(row_put(at, size, size_size), draft->places.data, draft->places.size);
         at = row_put(at, start, rest);
         assert(at == row + row_size);
-        checked_seal(bytes_of(key, sizeof key), row, row_size);
+        checked_seal(txn, table, bytes_of(key, sizeof key), row, row_size);
     }
 }
 

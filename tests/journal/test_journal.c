@@ -360,16 +360,14 @@ static void assert_same_verdict(struct fixture *f, struct journal *other, uint64
     arena_init(&arena, 1 << 20);
     uint8_t hashes[2][SHA256_SIZE];
     struct journal *journals[2] = {&f->journal, other};
-    bool found[2];
     for (size_t i = 0; i < 2; i++) {
         struct verdict verdict = {0};
         struct txn txn;
         txn_begin_read(&txn, &journals[i]->views.env);
-        found[i] = journal_verdict(&txn, journals[i], index, &arena, &verdict);
+        assert_true(journal_verdict(&txn, journals[i], index, &arena, &verdict));
         verdict_hash(&verdict, hashes[i]);
         txn_abort(&txn);
     }
-    assert_int_equal(found[0], found[1]);
     assert_memory_equal(hashes[0], hashes[1], SHA256_SIZE);
     arena_reset(&arena);
 }
@@ -381,9 +379,15 @@ static void assert_same_journal(struct fixture *f, struct journal *other)
     assert_int_equal(a.index, b.index);
     assert_int_equal(a.last_stamp_ms, b.last_stamp_ms);
     assert_memory_equal(a.digest, b.digest, SHA256_SIZE);
-    for (uint64_t i = 1; i <= a.index; i++) {
-        assert_same_verdict(f, other, i);
+    struct log_reader reader;
+    struct record record;
+    log_reader_open(&reader, &f->ledger.log);
+    for (uint64_t i = 1; i <= a.index && log_read(&reader, i, &record); i++) {
+        if (record.kind == RECORD_COMMAND) {
+            assert_same_verdict(f, other, i);
+        }
     }
+    assert_int_equal(log_reader_close(&reader), STATUS_OK);
 }
 
 /* Every row of every table. */

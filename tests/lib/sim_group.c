@@ -3,6 +3,7 @@
 #include "proto/integer.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/sim_school.h"
+#include "tests/lib/sim_views.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -303,24 +304,9 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
     return status;
 }
 
-static void clear_views(struct journal *journal)
-{
-    const struct table tables[] = {journal->state.table, journal->verdicts.table,
-        journal->entries.table, journal->schools.table.table, journal->facts.table,
-        journal->views.stamp};
-    struct txn txn;
-    txn_begin_write(&txn, &journal->views.env);
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
-        txn_clear(&txn, tables[i]);
-    }
-    int status = txn_commit(&txn);
-    assert(status == STATUS_OK);
-    (void)status;
-}
-
 void sim_group_lose_views(struct sim_group *g, const struct sim_node *node)
 {
-    clear_views(&g->members[node->id - 1].journal);
+    sim_views_clear(&g->members[node->id - 1].journal);
 }
 
 static void on_destroy(void *arg, struct sim_node *node)
@@ -331,7 +317,7 @@ static void on_destroy(void *arg, struct sim_node *node)
     group_destroy(m->group);
     m->group = NULL;
     if (strikes(g, VIEWS_LOST_PERCENT)) {
-        clear_views(&m->journal);
+        sim_views_clear(&m->journal);
     }
 }
 
@@ -650,7 +636,7 @@ void sim_group_reset(struct sim_group *g, uint64_t seed)
 {
     static const unsigned lags[] = {0, 5, 100, 1000};
     for (unsigned i = 0; i < SIM_NODES_MAX; i++) {
-        clear_views(&g->members[i].journal);
+        sim_views_clear(&g->members[i].journal);
         g->members[i].jump_ms = 0;
     }
     g->random.state = seed ^ 0x67726f7570U;

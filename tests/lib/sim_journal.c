@@ -1,6 +1,7 @@
 #include "tests/lib/sim_journal.h"
 
 #include "tests/lib/sim_school.h"
+#include "tests/lib/sim_views.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -46,19 +47,8 @@ static void begin(struct sim_views *views)
 
 static void clear(struct sim_views *views)
 {
-    struct journal *journal = &views->journal;
-    const struct table tables[] = {journal->state.table, journal->verdicts.table,
-        journal->entries.table, journal->schools.table.table, journal->facts.table,
-        journal->views.stamp};
-    struct txn txn;
     commit(views);
-    txn_begin_write(&txn, &journal->views.env);
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
-        txn_clear(&txn, tables[i]);
-    }
-    int status = txn_commit(&txn);
-    assert(status == STATUS_OK);
-    (void)status;
+    sim_views_clear(&views->journal);
     views->index = 0;
 }
 

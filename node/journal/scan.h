@@ -1,0 +1,29 @@
+/* Looks for damage in the tables of a journal, part by part (sums.h). What it finds shows in
+ * journal_is_damaged().
+ *
+ * Threads: any. A struct scan belongs to one at a time. */
+#ifndef NODE_JOURNAL_SCAN_H
+#define NODE_JOURNAL_SCAN_H
+
+#include "node/journal/journal.h"
+
+/* Begins as zeros. */
+struct scan {
+    uint64_t rounds; /* That are complete. */
+    unsigned table;  /* Private, like the next field. */
+    uint64_t part;
+};
+
+/* True if every part was checked since the journal was opened. */
+bool scan_has_checked_all(const struct journal *journal);
+
+/* Checks one of the parts that were not. Returns the bytes that it has read. */
+uint64_t scan_unchecked(struct journal *journal);
+
+/* Checks the next part of the round. Returns the bytes that it has read. */
+uint64_t scan_next(struct scan *scan, struct journal *journal);
+
+/* One whole round. False: the journal is damaged. */
+bool scan_all(struct journal *journal);
+
+#endif
