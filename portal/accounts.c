@@ -68,6 +68,7 @@ struct check {
     char secret[VAULT_SECRET_MAX + 1]; /* The same as a code or password, whichever it must be. */
     bool has_secret;
     bool is_newest; /* No node knows a newer credential. */
+    bool has_age;   /* The node that answered knew how old its data is, so no other knows better. */
     bool by_proxy;
     bool is_known; /* Somebody has signed in by this login in this browser, or at this address. */
     char hash[VAULT_HASH_SIZE];
@@ -177,10 +178,11 @@ static void end_check(struct check *check, enum grpc_code code)
 
 static void ask_again(void *arg, uint64_t index);
 
-/* The password may have been changed a moment ago, and the node that was asked lags behind. */
+/* The password may have been changed a moment ago. A node of an older version may lag behind
+ * without saying so. */
 static void end_unless_newer(struct check *check)
 {
-    if (check->is_newest) {
+    if (check->is_newest || check->has_age) {
         end_check(check, GRPC_UNAUTHENTICATED);
     } else {
         cluster_newest(check->portal->cluster, ask_again, check);
@@ -235,7 +237,8 @@ static void on_credential(void *arg, const struct cluster_answer *answer)
         end_check(check, answer->code);
         return;
     }
-    check->found = (struct accounts_found){0};
+    check->found = (struct accounts_found){.as_of_ms = answer->as_of_ms};
+    check->has_age = answer->has_age;
     arena_init(&arena, ARENA_LIMIT);
     const void *credential = answer->code == GRPC_OK
         ? guard_decode(
@@ -265,8 +268,8 @@ static void ask(struct check *check, uint64_t min_index)
     request.login_hmac.data = check->login;
     request.login_hmac.len = sizeof check->login;
     request.min_index = min_index;
-    cluster_call(check->portal->cluster, "/zhurnal.v1.AccountService/GetCredential", &request.base,
-        on_credential, check);
+    cluster_call(
+        check->portal->cluster, CLUSTER_GET_CREDENTIAL, &request.base, on_credential, check);
 }
 
 static void ask_again(void *arg, uint64_t index)

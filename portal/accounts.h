@@ -13,7 +13,8 @@ struct accounts_found {
     uint64_t person;
     bool one_time;
     uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
-    unsigned wait_s; /* Too many attempts have failed: so long none is made. Otherwise 0. */
+    unsigned wait_s;  /* Too many attempts have failed: so long none is made. Otherwise 0. */
+    int64_t as_of_ms; /* As in struct cluster_answer. */
 };
 typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found);
 

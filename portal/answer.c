@@ -10,11 +10,12 @@
 
 #include <jansson.h>
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { OWN_HEADERS = 4, DETAILS_ARENA = 4 << 20, NUMBER_SIZE = 16, MS_IN_S = 1000 };
+enum { OWN_HEADERS = 4, DETAILS_ARENA = 4 << 20, NUMBER_SIZE = 24, MS_IN_S = 1000 };
 
 /* ---- codes ---- */
 
@@ -59,6 +60,8 @@ static void send_text(struct http_request *request, unsigned status, const char 
 {
     const char *takes = http_header(request, "Accept-Encoding");
     struct bytes body = bytes_of(text, strlen(text));
+    char as_of[NUMBER_SIZE];
+    snprintf(as_of, sizeof as_of, "%" PRId64, request->as_of_ms);
     struct buffer packed;
     buffer_init(&packed);
     bool is_packed = body.size >= PACK_WORTHWHILE && takes != NULL &&
@@ -66,7 +69,9 @@ static void send_text(struct http_request *request, unsigned status, const char 
     const struct http_answer answer = {.status = status,
         .body = is_packed ? buffer_bytes(&packed) : body,
         .headers = {{"Content-Encoding", is_packed ? "gzip" : NULL}, {"Cache-Control", "no-store"},
-            {"X-Content-Type-Options", "nosniff"}, fields[0], fields[1], fields[2], fields[3]}};
+            {"X-Content-Type-Options", "nosniff"},
+            {"Data-As-Of", request->as_of_ms != 0 ? as_of : NULL}, fields[0], fields[1], fields[2],
+            fields[3]}};
     http_answer(request, &answer);
     buffer_deinit(&packed);
 }

@@ -1,35 +1,15 @@
-#include "portal/cluster.h"
-
-#include "proto/endpoint.h"
-#include "proto/uuid.h"
-#include "rpc/client.h"
-#include "rpc/tls.h"
+/* One call: to which nodes it goes, and in which order. */
+#include "portal/cluster_private.h"
+#include "rpc/buffer.h"
 #include <zhurnal/v1/cluster.pb-c.h>
-#include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    PATH_SIZE = 128,
-    CONNECT_TIMEOUT_MS = 3000,
-    PAUSE_MS = 500,
-    SHUNNED_MS = 60000,
-    SURVEY_MS = 1000
-};
+enum { PATH_SIZE = 128, PAUSE_MS = 500, SURVEY_MS = 1000 };
 
-struct cluster {
-    uv_loop_t *loop;
-    struct tls_context *tls;
-    struct rpc_channel *channels[CONFIG_NODES_MAX];
-    struct rpc_channel *watch_channels[CONFIG_NODES_MAX]; /* So that watches keep no call out. */
-    unsigned watches[CONFIG_NODES_MAX];
-    uint64_t shunned_until_ms[CONFIG_NODES_MAX]; /* By new watches: one has failed there. */
-    unsigned count;
-    unsigned current; /* The node that is asked first. When it fails, it is the next one. */
-    bool is_closed;
-};
+static const char APPEND[] = "/zhurnal.v1.JournalService/Append";
 
 struct call {
     struct cluster *cluster;
@@ -38,7 +18,12 @@ struct call {
     size_t request_size;
     struct buffer reply;
     bool is_too_large;
-    unsigned node, tries;
+    uint64_t min_index;
+    unsigned node;  /* The one that is asked. */
+    unsigned tried; /* A bit for each node. */
+    bool has_old;
+    struct old_node old;     /* The best of those that have refused as too old. */
+    int64_t as_of_ms;        /* Not 0: that node is asked again, without a limit of age. */
     uint64_t again_until_ms; /* After a pause all nodes are asked again. */
     uv_timer_t pause;
     cluster_cb done;
@@ -51,6 +36,8 @@ static const struct cluster_answer stopping = {
     .code = GRPC_UNAVAILABLE, .sentence = "the portal is stopping"};
 static const struct cluster_answer no_memory = {
     .code = GRPC_RESOURCE_EXHAUSTED, .sentence = "out of memory"};
+static const struct cluster_answer too_old = {.code = GRPC_UNAVAILABLE,
+    .sentence = "the nodes that answer have no contact with a majority, and their data is too old"};
 
 static void on_closed(uv_handle_t *pause)
 {
@@ -87,30 +74,98 @@ static uint64_t patience_ms(const struct call *call)
     return is_report ? CLUSTER_TIMEOUT_MS : CLUSTER_TIMEOUT_MS / call->cluster->count;
 }
 
-static void try_node(struct call *call)
+static bool asks_for_fresh(const struct call *call)
+{
+    return call->as_of_ms == 0 && strcmp(call->path, APPEND) != 0;
+}
+
+static void try_node(struct call *call, unsigned node)
 {
     const struct rpc_stream_options options = {.path = call->path,
         .timeout_ms = patience_ms(call),
+        .has_max_age = asks_for_fresh(call),
+        .max_age_ms = strcmp(call->path, CLUSTER_GET_CREDENTIAL) == 0 ? 0 : CLUSTER_MAX_AGE_MS,
         .on_message = on_message,
         .on_status = on_status,
         .user = call};
     buffer_clear(&call->reply);
-    call->tries++;
-    if (rpc_unary_start_encoded(call->cluster->channels[call->node], &options,
+    call->node = node;
+    call->tried |= 1U << node;
+    if (rpc_unary_start_encoded(call->cluster->nodes[node].channel, &options,
             bytes_of(call->request, call->request_size)) == NULL) {
         end(call, &no_memory);
     }
 }
 
+/* Asks the next node that has not been asked. False: there is none. */
+static bool try_next(struct call *call, bool also_silent)
+{
+    const struct cluster *cluster = call->cluster;
+    for (unsigned i = 0; i < cluster->count; i++) {
+        unsigned node = (cluster->current + i) % cluster->count;
+        if ((call->tried & 1U << node) == 0 &&
+            (also_silent || cluster->nodes[node].standing != STANDING_SILENT)) {
+            try_node(call, node);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reads the old data of the node that knows most. False: there is none that may be read. */
+static bool try_old(struct call *call)
+{
+    if (!call->has_old || call->old.index < call->min_index ||
+        !cluster_may_read(call->cluster, &call->old)) {
+        return false;
+    }
+    call->cluster->old_reads++;
+    call->as_of_ms = cluster_as_of_ms(&call->old);
+    try_node(call, call->old.node);
+    return true;
+}
+
+/* Silent nodes come last, or each page would wait for machines that are off. */
+static bool try_any(struct call *call)
+{
+    return try_next(call, false) || try_old(call) || try_next(call, true);
+}
+
 static void on_paused(uv_timer_t *pause)
 {
     struct call *call = pause->data;
-    call->tries = 0;
-    if (call->cluster->is_closed) {
+    call->tried = 0;
+    if (call->cluster->is_closed || !try_any(call)) {
         end(call, &stopping);
-    } else {
-        try_node(call);
     }
+}
+
+static void note_old(struct call *call, const struct rpc_result *result)
+{
+    struct old_node old = {.node = call->node};
+    if (cluster_is_too_old(result, &old) &&
+        (!call->has_old || old.index > call->old.index ||
+            (old.index == call->old.index && old.age_ms < call->old.age_ms))) {
+        call->old = old;
+        call->has_old = true;
+    }
+}
+
+/* After a failure of the node. False: the call is given up. */
+static bool go_on(struct call *call)
+{
+    struct cluster *cluster = call->cluster;
+    if (cluster->current == call->node) {
+        cluster->current = (call->node + 1) % cluster->count;
+    }
+    if (cluster->is_closed || call->as_of_ms != 0) {
+        return false;
+    }
+    if (try_any(call)) {
+        return true;
+    }
+    return uv_now(cluster->loop) < call->again_until_ms &&
+        uv_timer_start(&call->pause, on_paused, PAUSE_MS, 0) == 0;
 }
 
 /* A node that only passes writes on to the leader may fail at reads. So a success does not make it
@@ -118,29 +173,38 @@ static void on_paused(uv_timer_t *pause)
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct call *call = rpc_stream_user(stream);
-    struct cluster *cluster = call->cluster;
-    if (grpc_code_is_of_node(result->code)) {
-        unsigned next = (call->node + 1) % cluster->count;
-        cluster->current = cluster->current == call->node ? next : cluster->current;
-        call->node = next;
-        if (call->tries < cluster->count && !cluster->is_closed) {
-            try_node(call);
-            return;
-        }
-        if (uv_now(cluster->loop) < call->again_until_ms && !cluster->is_closed) {
-            (void)uv_timer_start(&call->pause, on_paused, PAUSE_MS, 0);
-            return;
-        }
+    bool has_failed = grpc_code_is_of_node(result->code);
+    if (asks_for_fresh(call)) {
+        cluster_note_read(&call->cluster->nodes[call->node], result);
+        note_old(call, result);
+    }
+    if (has_failed && go_on(call)) {
+        return;
     }
     struct cluster_answer answer = {.code = result->code,
         .sentence = result->sentence,
         .details = result->details,
-        .reply = buffer_bytes(&call->reply)};
+        .reply = buffer_bytes(&call->reply),
+        .has_age = result->has_age,
+        .as_of_ms = has_failed ? 0 : call->as_of_ms};
     if (call->is_too_large) {
         answer.code = GRPC_RESOURCE_EXHAUSTED;
         answer.sentence = "the answer is too large: ask for less";
+    } else if (has_failed && call->has_old && call->as_of_ms == 0) {
+        answer = too_old;
     }
     end(call, &answer);
+}
+
+static uint64_t min_index_of(const ProtobufCMessage *request)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "min_index");
+    uint64_t index = 0;
+    if (field != NULL) {
+        memcpy(&index, (const char *)request + field->offset, sizeof index);
+    }
+    return index;
 }
 
 static void begin(struct cluster *cluster, const char *path, const ProtobufCMessage *request,
@@ -152,7 +216,7 @@ static void begin(struct cluster *cluster, const char *path, const ProtobufCMess
         return;
     }
     call->cluster = cluster;
-    call->node = cluster->current;
+    call->min_index = min_index_of(request);
     call->again_until_ms = uv_now(cluster->loop) + again_ms;
     (void)uv_timer_init(cluster->loop, &call->pause);
     call->pause.data = call;
@@ -166,7 +230,7 @@ static void begin(struct cluster *cluster, const char *path, const ProtobufCMess
         return;
     }
     (void)protobuf_c_message_pack(request, call->request);
-    try_node(call);
+    (void)try_any(call); /* A configuration has at least one node. */
 }
 
 void cluster_call(struct cluster *cluster, const char *path, const ProtobufCMessage *request,
@@ -178,7 +242,7 @@ void cluster_call(struct cluster *cluster, const char *path, const ProtobufCMess
 void cluster_append(
     struct cluster *cluster, const ProtobufCMessage *request, cluster_cb done, void *arg)
 {
-    begin(cluster, "/zhurnal.v1.JournalService/Append", request, CLUSTER_APPEND_MS, done, arg);
+    begin(cluster, APPEND, request, CLUSTER_APPEND_MS, done, arg);
 }
 
 /* ---- the newest index ---- */
@@ -233,145 +297,7 @@ void cluster_newest(struct cluster *cluster, cluster_newest_cb done, void *arg)
         .on_status = on_question_end,
         .user = survey};
     for (unsigned i = 0; i < cluster->count; i++) {
-        survey->open += rpc_unary_start(cluster->channels[i], &options, &request.base) != NULL;
+        survey->open += rpc_unary_start(cluster->nodes[i].channel, &options, &request.base) != NULL;
     }
     end_question(survey);
-}
-
-/* ---- WatchChanges ---- */
-
-struct cluster_watch {
-    struct cluster *cluster;
-    struct rpc_stream *stream;
-    unsigned node;
-    struct cluster_watch_events events;
-};
-
-static void on_watch_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
-{
-    const struct cluster_watch *watch = rpc_stream_user(stream);
-    (void)encoded;
-    watch->events.on_message(watch->events.arg, message);
-}
-
-static void on_watch_end(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    struct cluster_watch *watch = rpc_stream_user(stream);
-    const struct cluster_answer answer = {
-        .code = result->code, .sentence = result->sentence, .details = result->details};
-    watch->cluster->watches[watch->node]--;
-    if (grpc_code_is_of_node(result->code)) {
-        watch->cluster->shunned_until_ms[watch->node] = uv_now(watch->cluster->loop) + SHUNNED_MS;
-    }
-    watch->events.on_end(watch->events.arg, &answer);
-    free(watch);
-}
-
-/* 0: not connected; 1: watches have failed there; 2: works. */
-static unsigned state_of(const struct cluster *cluster, unsigned node)
-{
-    bool is_connected = rpc_channel_state(cluster->watch_channels[node]) == RPC_CHANNEL_READY;
-    bool is_shunned = uv_now(cluster->loop) < cluster->shunned_until_ms[node];
-    return is_connected ? 2 - is_shunned : 0;
-}
-
-/* The node with fewest watches among those in the best state. */
-static unsigned choose_node(const struct cluster *cluster)
-{
-    unsigned chosen = 0;
-    for (unsigned i = 1; i < cluster->count; i++) {
-        unsigned state = state_of(cluster, i);
-        unsigned best = state_of(cluster, chosen);
-        if (state > best || (state == best && cluster->watches[i] < cluster->watches[chosen])) {
-            chosen = i;
-        }
-    }
-    return chosen;
-}
-
-struct cluster_watch *cluster_watch(struct cluster *cluster, const ProtobufCMessage *request,
-    const struct cluster_watch_events *events)
-{
-    unsigned node = choose_node(cluster);
-    const bool is_full = cluster->is_closed || cluster->watches[node] >= CLUSTER_WATCHES_MAX;
-    struct cluster_watch *watch = is_full ? NULL : malloc(sizeof *watch);
-    if (watch == NULL) {
-        return NULL;
-    }
-    *watch = (struct cluster_watch){.cluster = cluster, .node = node, .events = *events};
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.JournalService/WatchChanges",
-        .response = &zhurnal__v1__watch_changes_response__descriptor,
-        .on_message = on_watch_message,
-        .on_status = on_watch_end,
-        .user = watch};
-    watch->stream = rpc_unary_start(cluster->watch_channels[node], &options, request);
-    if (watch->stream == NULL) {
-        free(watch);
-        return NULL;
-    }
-    cluster->watches[node]++;
-    return watch;
-}
-
-void cluster_watch_cancel(struct cluster_watch *watch)
-{
-    rpc_stream_cancel(watch->stream);
-}
-
-/* ---- the cluster ---- */
-
-static int connect_to(struct cluster *cluster, uv_loop_t *loop, const char *node, struct error *err)
-{
-    char host[CONFIG_TEXT_SIZE];
-    int port;
-    (void)endpoint_split(node, host, sizeof host, &port); /* The configuration has only such. */
-    const struct rpc_channel_options options = {
-        .host = host, .port = port, .tls = cluster->tls, .connect_timeout_ms = CONNECT_TIMEOUT_MS};
-    unsigned i = cluster->count++;
-    int status = rpc_channel_open(&cluster->channels[i], loop, &options, err);
-    return status == STATUS_OK ? rpc_channel_open(&cluster->watch_channels[i], loop, &options, err)
-                               : status;
-}
-
-int cluster_open(
-    struct cluster **out, uv_loop_t *loop, const struct config *config, struct error *err)
-{
-    const struct tls_files files = {.authority = config->authority,
-        .certificate = config->certificate,
-        .key = config->certificate_key};
-    struct cluster *cluster = calloc(1, sizeof *cluster);
-    if (cluster == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
-    }
-    *out = cluster;
-    cluster->loop = loop;
-    int status = tls_context_load(&cluster->tls, TLS_CLIENT, &files, err);
-    for (unsigned i = 0; i < config->node_count && status == STATUS_OK; i++) {
-        status = connect_to(cluster, loop, config->nodes[i], err);
-    }
-    cluster->current = cluster->count > 0 ? (unsigned)(random_id() % cluster->count) : 0;
-    return status;
-}
-
-void cluster_close(struct cluster *cluster)
-{
-    if (cluster->is_closed) {
-        return;
-    }
-    cluster->is_closed = true;
-    for (unsigned i = 0; i < cluster->count; i++) {
-        if (cluster->channels[i] != NULL) {
-            rpc_channel_close(cluster->channels[i], NULL, NULL);
-        }
-        if (cluster->watch_channels[i] != NULL) {
-            rpc_channel_close(cluster->watch_channels[i], NULL, NULL);
-        }
-    }
-}
-
-void cluster_free(struct cluster *cluster)
-{
-    tls_context_destroy(cluster->tls);
-    free(cluster);
 }

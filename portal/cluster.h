@@ -1,6 +1,10 @@
 /* Calls to the cluster. A call that one node cannot take is made at the next one: all calls of a
- * portal may be repeated, since an entry is recorded once however often it is sent. Threads: the
- * loop's. */
+ * portal may be repeated, since an entry is recorded once however often it is sent.
+ *
+ * A read asks for data that is at most CLUSTER_MAX_AGE_MS old, and a read of a password for the
+ * newest. A node that cannot promise that refuses, and the next one is asked.
+ *
+ * Threads: the loop's. */
 #ifndef PORTAL_CLUSTER_H
 #define PORTAL_CLUSTER_H
 
@@ -17,7 +21,10 @@ enum {
      */
     CLUSTER_TIMEOUT_MS = 30000,
     CLUSTER_APPEND_MS = 20000,
+    CLUSTER_MAX_AGE_MS = 2000,
 };
+
+#define CLUSTER_GET_CREDENTIAL "/zhurnal.v1.AccountService/GetCredential"
 
 struct cluster;
 
@@ -29,12 +36,20 @@ struct cluster_answer {
     /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
      * with all their repeated fields. */
     struct bytes reply;
+    bool has_age; /* False: the node is of an older version, and may lag without saying so. */
+    /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
+    int64_t as_of_ms;
 };
 typedef void (*cluster_cb)(void *arg, const struct cluster_answer *answer);
 
 /* Begins to connect to all nodes. */
 int cluster_open(
     struct cluster **out, uv_loop_t *loop, const struct config *config, struct error *err);
+/* From now on all nodes are probed regularly. While none is fresh, reads go to the one that knows
+ * most, for as long as config allows. Without this call they fail. */
+void cluster_take_old_data(struct cluster *cluster, const struct config *config);
+/* How many reads have gone to such a node. */
+uint64_t cluster_old_reads(const struct cluster *cluster);
 /* Open calls end with CANCELLED. Run the loop until it is empty, then call cluster_free(). */
 void cluster_close(struct cluster *cluster);
 void cluster_free(struct cluster *cluster);
@@ -66,7 +81,8 @@ struct cluster_watch_events {
     void (*on_end)(void *arg, const struct cluster_answer *answer); /* Once, as the last. */
     void *arg;
 };
-/* NULL: there are too many. No function of events runs inside this one. */
+/* It ends when its node is found to be cut off. NULL: there are too many. No function of events
+ * runs inside this one. */
 struct cluster_watch *cluster_watch(struct cluster *cluster, const ProtobufCMessage *request,
     const struct cluster_watch_events *events);
 void cluster_watch_cancel(struct cluster_watch *watch); /* on_end still comes. */

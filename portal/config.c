@@ -1,5 +1,6 @@
 #include "portal/config.h"
 
+#include "proto/duration.h"
 #include "proto/endpoint.h"
 
 #include <ini.h>
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DECIMAL = 10, RETRY_S = 60, RETRY_MAX_S = 3600 };
+enum { DECIMAL = 10, RETRY_S = 60, RETRY_MAX_S = 3600, OLD_DATA_MS = 72 * 3600 * 1000 };
 
 /* ---- values ---- */
 
@@ -90,6 +91,10 @@ static int on_line(void *arg, const char *section, const char *name, const char 
     if (strcmp(section, "cluster") == 0 && strcmp(name, "node") == 0) {
         return add_node(config, value);
     }
+    if (strcmp(section, "cluster") == 0 && strcmp(name, "old_data") == 0) {
+        config->old_data_ms = 0;
+        return strcmp(value, "0") == 0 || duration_parse(value, &config->old_data_ms);
+    }
     return set_text(config, section, name, value);
 }
 
@@ -135,7 +140,7 @@ static int check(const struct config *config, const char *path, struct error *er
 
 int config_read(struct config *config, const char *path, struct error *err)
 {
-    *config = (struct config){.retry_s = RETRY_S};
+    *config = (struct config){.retry_s = RETRY_S, .old_data_ms = OLD_DATA_MS};
     int line = ini_parse(path, on_line, config);
     if (line < 0) {
         return error_set(err, STATUS_INVALID, "cannot read the configuration %s: %s", path,

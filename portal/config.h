@@ -31,6 +31,7 @@ struct config {
 
     char nodes[CONFIG_NODES_MAX][CONFIG_TEXT_SIZE]; /* HOST:PORT */
     unsigned node_count;
+    int64_t old_data_ms; /* So long it reads from nodes that are cut off. 0: not at all. */
     char authority[CONFIG_TEXT_SIZE], certificate[CONFIG_TEXT_SIZE],
         certificate_key[CONFIG_TEXT_SIZE];
 };

@@ -118,6 +118,7 @@ static void on_answer(void *arg, const struct cluster_answer *answer)
     struct visit *visit = arg;
     struct arena arena;
     char *text = NULL;
+    visit->request->as_of_ms = answer->as_of_ms;
     if (answer->code != GRPC_OK) {
         answer_refusal(visit->request, answer);
         free(visit);

@@ -29,6 +29,7 @@ struct http_request {
     const char *method; /* "GET" */
     const char *path;   /* "/api/JournalService/GetPage", without the query. */
     struct bytes body;
+    int64_t as_of_ms; /* The handler's own: not 0 if its answer is made from old data (answer.c). */
 };
 
 /* Valid as long as the request; NULL: there is none. */

@@ -17,6 +17,8 @@
 
 /* ---- requests ---- */
 
+static const char API[] = "/api/";
+
 /* A page of another site can send a form, but no JSON, without being allowed to. */
 static bool is_json(const struct http_request *request)
 {
@@ -39,8 +41,9 @@ static void take_call(struct portal *portal, struct http_request *request, const
     }
 }
 
-static void take_api(struct portal *portal, struct http_request *request, const char *name)
+static void take_api(struct portal *portal, struct http_request *request)
 {
+    const char *name = request->path + sizeof API - 1;
     bool is_post = strcmp(request->method, "POST") == 0;
     if (is_post && !is_json(request)) {
         answer_error(request,
@@ -66,13 +69,12 @@ static void take_api(struct portal *portal, struct http_request *request, const 
 
 static void on_request(void *arg, struct http_request *request)
 {
-    static const char api[] = "/api/";
     static const char paper[] = "/paper/";
     struct portal *portal = arg;
-    if (strncmp(request->path, api, sizeof api - 1) == 0) {
-        take_api(portal, request, request->path + sizeof api - 1);
+    if (strncmp(request->path, API, sizeof API - 1) == 0) {
+        signin_confirm(portal, request, take_api);
     } else if (strncmp(request->path, paper, sizeof paper - 1) == 0) {
-        print_take(portal, request);
+        signin_confirm(portal, request, print_take);
     } else {
         files_take(request, portal->config.web);
     }
@@ -110,8 +112,13 @@ int portal_open(struct portal *portal, const char *config, struct error *err)
     if (status == STATUS_OK && uv_loop_init(&portal->loop) != 0) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    return status == STATUS_OK ? cluster_open(&portal->cluster, &portal->loop, &portal->config, err)
-                               : status;
+    if (status == STATUS_OK) {
+        status = cluster_open(&portal->cluster, &portal->loop, &portal->config, err);
+    }
+    if (status == STATUS_OK) {
+        cluster_take_old_data(portal->cluster, &portal->config);
+    }
+    return status;
 }
 
 void portal_close(struct portal *portal)

@@ -160,6 +160,9 @@ static void on_answer(void *arg, const struct cluster_answer *answer)
 {
     struct print *print = arg;
     struct error err;
+    if (answer->as_of_ms != 0) {
+        print->request->as_of_ms = paper_note_old(print->paper, answer->as_of_ms);
+    }
     if (answer->code != GRPC_OK) {
         if (!paper_take_refusal(print->paper, answer->code)) {
             refuse(print, answer);

@@ -38,7 +38,10 @@ struct session {
      */
     uint8_t credential[SHA256_SIZE];
     uint64_t checked_ms; /* When this was last asked. */
-    int64_t began_ms;    /* Since 1970 UTC. */
+    /* cluster_old_reads() before the last answer that it holds. If there have been more since, the
+     * portal was cut off, and the password may have ended meanwhile. */
+    uint64_t old_reads;
+    int64_t began_ms; /* Since 1970 UTC. */
     uint64_t seen_ms;
     uint8_t token_sha256[SHA256_SIZE];
     TAILQ_ENTRY(session) bucket; /* Those with similar tokens. */

@@ -34,6 +34,8 @@ static const char *login_by_proxy(const struct portal *portal, const struct http
 struct recheck {
     struct portal *portal;
     struct session of;
+    struct http_request *request;
+    signin_then then;
 };
 
 static void on_rechecked(void *arg, const struct accounts_found *found)
@@ -48,22 +50,43 @@ static void on_rechecked(void *arg, const struct accounts_found *found)
     if (!holds && session != NULL &&
         memcmp(session->credential, of->credential, sizeof of->credential) == 0) {
         sessions_end(&recheck->portal->sessions, session);
+    } else if (session != NULL && found->code == GRPC_OK) {
+        session->old_reads = of->old_reads;
+    }
+    if (recheck->request != NULL) {
+        recheck->then(recheck->portal, recheck->request);
     }
     free(recheck);
 }
 
-/* Asks beside the request whether the password still holds. */
-static void recheck_now_and_then(struct portal *portal, struct session *session)
+/* Asks whether the password still holds. request NULL: nothing waits for the answer. False: out of
+ * memory. */
+static bool check_again(
+    struct portal *portal, struct session *session, struct http_request *request, signin_then then)
 {
-    uint64_t now_ms = uv_now(&portal->loop);
-    struct recheck *recheck =
-        now_ms - session->checked_ms >= RECHECK_MS ? malloc(sizeof *recheck) : NULL;
-    if (recheck != NULL) {
-        session->checked_ms = now_ms;
-        *recheck = (struct recheck){.portal = portal, .of = *session};
-        const struct accounts_attempt attempt = {
-            .login = recheck->of.login, .by_proxy = recheck->of.by_proxy};
-        accounts_check(portal, &attempt, on_rechecked, recheck);
+    struct recheck *recheck = malloc(sizeof *recheck);
+    if (recheck == NULL) {
+        return false;
+    }
+    *recheck = (struct recheck){.portal = portal, .of = *session, .request = request, .then = then};
+    recheck->of.old_reads = cluster_old_reads(portal->cluster);
+    session->checked_ms = uv_now(&portal->loop);
+    const struct accounts_attempt attempt = {
+        .login = recheck->of.login, .by_proxy = recheck->of.by_proxy};
+    accounts_check(portal, &attempt, on_rechecked, recheck);
+    return true;
+}
+
+void signin_confirm(struct portal *portal, struct http_request *request, signin_then then)
+{
+    struct session *session =
+        sessions_find(&portal->sessions, http_cookie(request, COOKIE), uv_now(&portal->loop));
+    bool signs_out =
+        strcmp(request->method, "DELETE") == 0 && strcmp(request->path, "/api/session") == 0;
+    if (session == NULL || signs_out || session->old_reads == cluster_old_reads(portal->cluster)) {
+        then(portal, request);
+    } else if (!check_again(portal, session, request, then)) {
+        answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
     }
 }
 
@@ -86,7 +109,9 @@ struct session *signin_session(struct portal *portal, const struct http_request 
         (login != NULL && strcmp(login, session->login) != 0) || shows_another(request, session)) {
         return NULL; /* Somebody else has signed in meanwhile, or nobody is any more. */
     }
-    recheck_now_and_then(portal, session);
+    if (uv_now(&portal->loop) - session->checked_ms >= RECHECK_MS) {
+        (void)check_again(portal, session, NULL, NULL); /* Otherwise with the next request. */
+    }
     return session;
 }
 
@@ -215,6 +240,7 @@ void signin_keep_out(struct http_request *request, const struct accounts_found *
 static void on_checked(void *arg, const struct accounts_found *found)
 {
     struct entrance *entrance = arg;
+    entrance->request->as_of_ms = found->as_of_ms;
     if (found->code == GRPC_OK) {
         begin_session(entrance, found);
     } else {
@@ -236,6 +262,7 @@ static void sign_in(
     entrance->request = request;
     entrance->session.school = portal->config.school;
     entrance->session.by_proxy = secret == NULL;
+    entrance->session.old_reads = cluster_old_reads(portal->cluster);
     entrance->session.began_ms = signin_now_ms();
     snprintf(entrance->session.login, SESSION_LOGIN_SIZE, "%s", login);
     copy_plain(entrance->session.agent, SESSION_AGENT_SIZE, http_header(request, "User-Agent"));

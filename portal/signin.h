@@ -11,6 +11,11 @@ struct accounts_found;
 /* The browser's session; NULL: it has none. */
 struct session *signin_session(struct portal *portal, const struct http_request *request);
 
+/* Calls then, perhaps at once. If old data has been read since the browser's session was checked,
+ * it is checked first. So a password that ended while the portal was cut off opens nothing new. */
+typedef void (*signin_then)(struct portal *portal, struct http_request *request);
+void signin_confirm(struct portal *portal, struct http_request *request, signin_then then);
+
 /* /api/session */
 void signin_take(struct portal *portal, struct http_request *request);
 

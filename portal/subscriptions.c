@@ -81,6 +81,7 @@ static void on_list(void *arg, const struct cluster_answer *answer)
 {
     struct listing *listing = arg;
     struct arena arena;
+    listing->request->as_of_ms = answer->as_of_ms;
     arena_init(&arena, ARENA_LIMIT);
     const Zhurnal__V1__ListSubscriptionsResponse *reply = answer->code == GRPC_OK
         ? (const void *)guard_decode(

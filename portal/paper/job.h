@@ -52,6 +52,7 @@ struct paper {
     char *style;                 /* Once all is written. */
     uint64_t index;
     int64_t recorded_at_ms;
+    int64_t old_ms;    /* Of paper_note_old(); 0: all replies were fresh. */
     uint32_t revision; /* Of a summary sheet. */
     bool is_revision_known;
     bool is_again; /* Its entry was recorded before. */

@@ -124,6 +124,18 @@ static void write_footer(const struct paper *paper, size_t i, FILE *out)
         hex_encode(paper->documents[i].sha256, SHA256_SIZE, hash));
 }
 
+/* Over each document, and at the top of each sheet. It is no part of the text that is hashed. */
+static void write_old(const struct paper *paper, FILE *out)
+{
+    char moment[WORDS_SIZE];
+    char line[WORDS_NAME_SIZE];
+    snprintf(line, sizeof line, "Нет связи с журналом. Данные на %s",
+        words_moment(paper->old_ms, paper_school_offset(paper, paper->old_ms), moment));
+    (void)fprintf(out,
+        "article::before { content: \"%s\"; }\n@page { @top-right { content: \"%s\"; } }\n", line,
+        line);
+}
+
 static int finish(struct paper *paper)
 {
     size_t size;
@@ -134,6 +146,9 @@ static int finish(struct paper *paper)
     (void)fputs(paper_css, out);
     for (size_t i = 0; i < paper->document_count; i++) {
         write_footer(paper, i, out);
+    }
+    if (paper->old_ms != 0) {
+        write_old(paper, out);
     }
     paper->call = (struct paper_call){0};
     return fclose(out) == 0 && html_close(&paper->html) ? STATUS_OK : STATUS_NO_MEMORY;
@@ -494,6 +509,14 @@ int paper_take(struct paper *paper, struct bytes reply, struct error *err)
     int status = paper->take(paper, message, err);
     return status == STATUS_OK || err->status == status ? status
                                                         : error_set(err, status, "out of memory");
+}
+
+int64_t paper_note_old(struct paper *paper, int64_t as_of_ms)
+{
+    if (paper->old_ms == 0 || as_of_ms < paper->old_ms) {
+        paper->old_ms = as_of_ms;
+    }
+    return paper->old_ms;
 }
 
 /* ---- a finished paper ---- */

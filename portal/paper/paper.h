@@ -68,6 +68,9 @@ const struct paper_call *paper_next(const struct paper *paper);
 int paper_take(struct paper *paper, struct bytes reply, struct error *err);
 /* Whether the paper goes on although the last call was refused. */
 bool paper_take_refusal(struct paper *paper, enum grpc_code code);
+/* The reply that is taken next shows the journal at this time since 1970 UTC, and the journal
+ * cannot be reached. Each sheet will name the earliest such time, which is returned. */
+int64_t paper_note_old(struct paper *paper, int64_t as_of_ms);
 
 /* ---- a finished paper ---- */
 

@@ -25,6 +25,9 @@ async function post(path, text, method, signal = AbortSignal.timeout(MINUTE)) {
 	}
 	const date = Date.parse(answer.headers.get('Date'));
 	if (date) setServerTime(date);
+	// Old data is never shown without the line that says so.
+	const asOf = +answer.headers.get('Data-As-Of');
+	if (asOf && path !== 'api/session') (await import('./old.js')).default(asOf);
 	return answer;
 }
 async function read(answer) {
@@ -127,6 +130,8 @@ export function watch(request, f) {
 			const began = Date.now();
 			const error = await listen().catch(x => x);
 			if (stopped || error?.code === 16) return;
+			// The portal ends a watch when it is cut off. Only a read tells.
+			if (!error) call('GetAccess').catch(() => {});
 			if (Date.now() - began > 60000) wait = 1000;
 			if (!document.hidden) await pause(error?.code === 8 ? 30000 : wait);
 			if (error?.code === 8 && !stopped) f(0);

@@ -65,8 +65,8 @@ class Broken(grpc.GenericRpcHandler):
             return grpc.unary_unary_rpc_method_handler(lambda request, _: call(self.leader, APPEND, request))
         return grpc.unary_unary_rpc_method_handler(self.fail)
 
-    def fail(self, _, context):
-        self.reads += 1
+    def fail(self, request, context):
+        self.reads += bytes(32) not in request  # The portal's probes ask for a login of zeros.
         context.abort(grpc.StatusCode.DATA_LOSS, "this node cannot read the data")
 
 

@@ -42,6 +42,18 @@ static void a_whole_configuration_is_read(void **state)
     assert_string_equal(config.login_header, "X-Remote-User");
 }
 
+static void old_data_is_read_for_72_hours_or_as_long_as_it_says(void **state)
+{
+    (void)state;
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER), STATUS_OK);
+    assert_int_equal(config.old_data_ms, 72 * 3600 * 1000);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 7 d\n"), STATUS_OK);
+    assert_int_equal(config.old_data_ms, 7 * 24 * 3600 * 1000);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 0\n"), STATUS_OK);
+    assert_int_equal(config.old_data_ms, 0);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 72\n"), STATUS_INVALID);
+}
+
 static void what_is_missing_or_wrong_is_named(void **state)
 {
     static const struct {
@@ -76,6 +88,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_whole_configuration_is_read),
+        cmocka_unit_test(old_data_is_read_for_72_hours_or_as_long_as_it_says),
         cmocka_unit_test(what_is_missing_or_wrong_is_named),
         cmocka_unit_test(nothing_unsafe_is_accepted),
     };

@@ -1,0 +1,63 @@
+/* What cluster.c, cluster_nodes.c and cluster_watch.c share. */
+#ifndef PORTAL_CLUSTER_PRIVATE_H
+#define PORTAL_CLUSTER_PRIVATE_H
+
+#include "portal/cluster.h"
+#include "rpc/client.h"
+
+#include <sys/queue.h>
+
+/* What the last probe has found. */
+enum standing {
+    STANDING_FRESH,   /* Also before the first probe. */
+    STANDING_REFUSES, /* Its data is too old, or it cannot read it. It says so at once. */
+    STANDING_SILENT,  /* A call there would wait. */
+};
+
+struct cluster_node {
+    struct cluster *cluster;
+    struct rpc_channel *channel;
+    struct rpc_channel *watch_channel; /* So that watches keep no call out. */
+    enum standing standing;
+    bool is_probed; /* A probe is under way. */
+    LIST_HEAD(, cluster_watch) watches;
+    unsigned watch_count;
+    uint64_t shunned_until_ms; /* By new watches: one has failed there. */
+};
+
+struct cluster {
+    uv_loop_t *loop;
+    struct tls_context *tls;
+    struct cluster_node nodes[CONFIG_NODES_MAX];
+    unsigned count;
+    unsigned current; /* The node that is asked first. When it fails, it is the next one. */
+    bool is_closed;
+    uv_timer_t probes;
+    uint64_t school;
+    uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
+    uint64_t fresh_ms;    /* The last fresh answer, by CLOCK_BOOTTIME. 0: none since the start. */
+    uint64_t old_reads;
+};
+
+/* A node that has refused a read because its data is too old. */
+struct old_node {
+    unsigned node;
+    uint64_t index;    /* How far it has applied the log. */
+    uint64_t age_ms;   /* May be RPC_AGE_UNKNOWN. */
+    int64_t newest_ms; /* The time of its newest entry. */
+};
+
+/* cluster_nodes.c */
+/* Notes the result of a read that had a limit of age. */
+void cluster_note_read(struct cluster_node *node, const struct rpc_result *result);
+/* False if the result is anything but such a refusal. Leaves old->node alone. */
+bool cluster_is_too_old(const struct rpc_result *result, struct old_node *old);
+/* Since 1970 UTC, and never 0: the node has all that was acknowledged before. */
+int64_t cluster_as_of_ms(const struct old_node *old);
+/* Whether the setting old_data still allows to read there. */
+bool cluster_may_read(const struct cluster *cluster, const struct old_node *old);
+
+/* cluster_watch.c */
+void cluster_end_watches(struct cluster_node *node);
+
+#endif
