@@ -195,9 +195,9 @@ $(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
 	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
 
-# Loaded into the nodes of a test: a disk that forgets what was not flushed.
-POWER_CUT := $(B)/power_cut.so
-$(POWER_CUT): tests/process/power_cut.c Makefile
+# Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB.
+PRELOADS := $(B)/power_cut.so $(B)/crash.so
+$(PRELOADS): $(B)/%.so: tests/process/%.c Makefile
 	$(call say,LD,$@)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
@@ -211,22 +211,26 @@ $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(B)/li
 	$$(call say,LD,$$@)
 	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
 .PHONY: test-$(1)
-test-$(1): $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)) $(if $(wildcard tests/$(1)/test_*.sh tests/$(1)/test_*.py),all $(TOOLS) $(POWER_CUT) $(if $(filter interop browser,$(1)),try-npm))
+test-$(1): $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)) $(if $(wildcard tests/$(1)/test_*.sh tests/$(1)/test_*.py),all $(TOOLS) $(PRELOADS) $(if $(filter interop browser,$(1)),try-npm))
 	$(Q)V=1 NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)) $(wildcard tests/$(1)/test_*.sh tests/$(1)/test_*.py)
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 
-test: $(TESTS) all $(TOOLS) $(POWER_CUT) deps-test $(if $(wildcard tests/interop/test_*),try-npm)
+test: $(TESTS) all $(TOOLS) $(PRELOADS) deps-test $(if $(wildcard tests/interop/test_*),try-npm)
 	$(Q)V=$(V) NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(TESTS) $(SCRIPTS)
 
 # Takes long: LIVES random runs of the simulated cluster, then KILLS kills and power cuts of real nodes. SEED=n sets
-# the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far.
+# the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far. Before them come
+# FAULTS random faults in the views, and every bit of a list of free pages.
 LIVES ?= 20000
 KILLS ?= 100
+FAULTS ?= 10000
 .PHONY: campaign
-campaign: $(B)/tests/node/test_simulation all $(TOOLS) $(POWER_CUT)
+campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
+	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
+	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
 	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
 	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
 	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_CUTS=$(KILLS) tests/run $(B) tests/process/test_power_cut.py
