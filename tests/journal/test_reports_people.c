@@ -21,6 +21,25 @@ static void who_could_not_write_before_has_no_extension(void **state)
         report_count(report_run(f, &call), " | 1 | 0 | 0 | 0 | 1 | 0 | 0,00 | 0 | 0"), 1);
 }
 
+/* Late entries and lessons that are not recorded count together. Исаева is before Магомадов by
+ * name.
+ */
+static void who_is_most_behind_comes_first(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct report_call call = {
+        .name = "timeliness", .arguments = {{"from", MONDAY}, {"to", WEDNESDAY}}};
+    report_set_timetable(f, OTHER_PAGE, SET_UP_DAY, 1);
+    rules_wait_until(f, WEDNESDAY, AT(9, 0));
+    rules_hold_lesson(f, LESSON, MONDAY, 5);
+    const char *rows = report_run(f, &call);
+    assert_non_null(strstr(rows, "\nИсаева | 0 | 0 | 0 | 0 | 0 | 0 |  | 1 | 0\nМагомадов | 1 | "));
+    rules_hold_lesson(f, LESSON + 1, MONDAY, 6);
+    rows = report_run(f, &call);
+    assert_non_null(
+        strstr(rows, "\nМагомадов | 2 | 0 | 0 | 0 | 0 | 2 | 100,00 | 0 | 0\nИсаева | "));
+}
+
 /* ---- groups and plans ---- */
 
 enum { GROUP = 2000, GROUP_PAGE, ENGLISH, OWN_PAGE, LAST_DAY = 20270531 };
@@ -218,6 +237,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(who_could_not_write_before_has_no_extension),
+        TEST(who_is_most_behind_comes_first),
         TEST(a_pupil_without_a_group_is_a_gap_unless_he_is_exempt),
         TEST(who_has_left_is_on_no_page_and_returns_to_no_group),
         TEST(who_has_a_plan_of_his_own_is_not_on_the_page_of_the_class),

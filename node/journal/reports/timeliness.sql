@@ -61,4 +61,4 @@ SELECT name(t.actor) AS "Учитель", ifnull(c.entries, 0) AS "Записе�
        (SELECT count(*) FROM ahead a WHERE a.actor = t.actor) AS "Неверное время сервера"
 FROM (SELECT actor FROM counted UNION SELECT actor FROM missing) t
 LEFT JOIN counted c USING (actor) LEFT JOIN extended x USING (actor) LEFT JOIN missing m USING (actor)
-ORDER BY 7 + 9 DESC, 1 COLLATE ru;
+ORDER BY "Поздно" + "Уроков не записано" DESC, 1 COLLATE ru;
