@@ -73,17 +73,29 @@ static const char *or_dash(const char *text)
     return text[0] != '\0' ? text : "–";
 }
 
+/* "2", or "1, 10+" for an event that the levels between do not know. */
+static const char *list_levels(const struct event_row *row, char out[TEXT_SIZE])
+{
+    if (row->gap_until != 0) {
+        (void)snprintf(out, TEXT_SIZE, "%u, %u+", row->level, row->gap_until + 1U);
+    } else {
+        (void)snprintf(out, TEXT_SIZE, "%u", row->level);
+    }
+    return out;
+}
+
 /* ---- for a terminal ---- */
 
 int events_table_write(FILE *out)
 {
     struct table table;
     char by[TEXT_SIZE];
+    char levels[TEXT_SIZE];
     table_init(&table, ">NO.\tEVENT\tLEVEL\tRECORDED BY");
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = &events_table[i];
-        table_add(&table, "%u\t%s\t%u%s\t%s", row->kind, events_name(row->kind), row->level,
-            row->last_level != 0 ? " only" : "", list_who(row, by));
+        table_add(&table, "%u\t%s\t%s\t%s", row->kind, events_name(row->kind),
+            list_levels(row, levels), list_who(row, by));
     }
     int status = table_write(&table, out);
     table_deinit(&table);
@@ -108,10 +120,11 @@ int events_table_write_json(FILE *out)
     char fields[TEXT_SIZE];
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = &events_table[i];
-        json_t *object = json_pack("{si ss si si so ss ss ss ss}", "number", row->kind, "event",
-            events_name(row->kind), "level", row->level, "last_level", row->last_level,
-            "recorded_by", names_of(row), "fields", list_fields(row, fields), "limit",
-            limits[row->limit], "needs", row->needs, "meaning", row->meaning);
+        /* The newest level knows every event, so none has a last one. */
+        json_t *object = json_pack("{si ss si si si so ss ss ss ss}", "number", row->kind, "event",
+            events_name(row->kind), "level", row->level, "last_level", 0, "gap_until",
+            row->gap_until, "recorded_by", names_of(row), "fields", list_fields(row, fields),
+            "limit", limits[row->limit], "needs", row->needs, "meaning", row->meaning);
         char *line = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
         json_decref(object);
         if (line == NULL) {
@@ -178,14 +191,14 @@ int events_table_write_markdown(FILE *out)
 {
     char fields[TEXT_SIZE];
     char by[TEXT_SIZE];
+    char levels[TEXT_SIZE];
     (void)fputs(INTRODUCTION, out);
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = &events_table[i];
         begin_section(row->kind, out);
-        (void)fprintf(out, "| %u | %s | %s | %u%s | %s | %s | %s | %s |\n", row->kind,
-            events_name(row->kind), list_fields(row, fields), row->level,
-            row->last_level != 0 ? " only" : "", list_who(row, by), limits[row->limit],
-            or_dash(row->needs), row->meaning);
+        (void)fprintf(out, "| %u | %s | %s | %s | %s | %s | %s | %s |\n", row->kind,
+            events_name(row->kind), list_fields(row, fields), list_levels(row, levels),
+            list_who(row, by), limits[row->limit], or_dash(row->needs), row->meaning);
     }
     return ferror(out) ? STATUS_IO : STATUS_OK;
 }

@@ -6,6 +6,8 @@
 
 enum { BLOCK_SIZE = 16 << 10, KEPT_MAX = 256 << 10, ROOM_FIRST = 16 };
 
+static_assert(ARENA_ALIGNMENT % alignof(max_align_t) == 0, "memory is aligned for any type");
+
 struct arena_block {
     struct arena_block *next;
     size_t size;
@@ -130,11 +132,11 @@ bool arena_charge(struct arena *arena, size_t size)
     return true;
 }
 
-bool arena_make_room(struct arena *arena, size_t size)
+bool arena_make_room(struct arena *arena, size_t size, size_t counted)
 {
     assert(arena->allocator.allocator_data == arena);
 
-    if (!arena_allows(arena, size)) {
+    if (!arena_allows(arena, counted)) {
         return fail(arena, STATUS_TOO_LARGE);
     }
     struct arena_block *block = size < SIZE_MAX / 2 ? add_block(arena, arena_aligned(size)) : NULL;
@@ -146,10 +148,15 @@ bool arena_make_room(struct arena *arena, size_t size)
     return true;
 }
 
+void *arena_alloc_as(struct arena *arena, size_t size, size_t counted)
+{
+    void *result = arena_take_as(arena, size, counted);
+    return result != NULL ? memset(result, 0, size) : NULL;
+}
+
 void *arena_alloc(struct arena *arena, size_t size)
 {
-    void *result = arena_take(arena, size);
-    return result != NULL ? memset(result, 0, size) : NULL;
+    return arena_alloc_as(arena, size, size);
 }
 
 char *arena_copy(struct arena *arena, const void *data, size_t size)
@@ -167,11 +174,17 @@ char *arena_copy(struct arena *arena, const void *data, size_t size)
 
 void *arena_grow(struct arena *arena, void *items, size_t count, size_t item_size, size_t *room)
 {
+    return arena_grow_as(arena, items, count, item_size, item_size, room);
+}
+
+void *arena_grow_as(struct arena *arena, void *items, size_t count, size_t item_size,
+    size_t item_counted, size_t *room)
+{
     if (count < *room) {
         return items;
     }
     size_t wanted = *room > 0 ? 2 * *room : ROOM_FIRST;
-    void *grown = arena_alloc(arena, wanted * item_size);
+    void *grown = arena_alloc_as(arena, wanted * item_size, wanted * item_counted);
     if (grown == NULL) {
         return NULL;
     }

@@ -14,11 +14,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Each allocation is rounded up to this, on every machine: verdicts depend on the sum. */
+enum { ARENA_ALIGNMENT = 16 };
+
 struct arena_block;
 
 struct arena {
     size_t limit;
-    size_t used; /* Bytes that were allocated from the arena. */
+    size_t used; /* Bytes that count against the limit. */
     size_t held; /* Bytes that the arena has allocated from the system. */
     /* Why the first allocation failed: STATUS_TOO_LARGE, because of the limit, or STATUS_NO_MEMORY,
      * because the system has none. STATUS_OK if none failed. */
@@ -58,6 +61,13 @@ static inline void *arena_take(struct arena *arena, size_t size);
  * there is room, 0 at first. NULL: no memory, and nothing has changed. */
 void *arena_grow(struct arena *arena, void *items, size_t count, size_t item_size, size_t *room);
 
+/* The same three, but `counted` bytes count against the limit in place of the real size. So the
+ * limit is reached at the same place although a struct has grown. */
+void *arena_alloc_as(struct arena *arena, size_t size, size_t counted);
+static inline void *arena_take_as(struct arena *arena, size_t size, size_t counted);
+void *arena_grow_as(struct arena *arena, void *items, size_t count, size_t item_size,
+    size_t item_counted, size_t *room);
+
 /* Takes back all that was allocated and counted since the mark. */
 struct arena_mark {
     struct arena_block *block;
@@ -77,7 +87,7 @@ char *arena_copy(struct arena *arena, const void *data, size_t size);
 /* ---- private: decoding an entry allocates dozens of times, so arena_take() is inline ---- */
 
 /* Adds a block. False: arena->status says why not. */
-bool arena_make_room(struct arena *arena, size_t size);
+bool arena_make_room(struct arena *arena, size_t size, size_t counted);
 
 static inline bool arena_allows(const struct arena *arena, size_t size)
 {
@@ -86,19 +96,25 @@ static inline bool arena_allows(const struct arena *arena, size_t size)
 
 static inline size_t arena_aligned(size_t size)
 {
-    return (size + alignof(max_align_t) - 1) / alignof(max_align_t) * alignof(max_align_t);
+    return (size + ARENA_ALIGNMENT - 1) / ARENA_ALIGNMENT * ARENA_ALIGNMENT;
 }
 
-static inline void *arena_take(struct arena *arena, size_t size)
+static inline void *arena_take_as(struct arena *arena, size_t size, size_t counted)
 {
-    if ((size >= arena->room || !arena_allows(arena, size)) && !arena_make_room(arena, size)) {
+    if ((size >= arena->room || !arena_allows(arena, counted)) &&
+        !arena_make_room(arena, size, counted)) {
         return NULL;
     }
     uint8_t *taken = arena->next;
     arena->next += arena_aligned(size);
     arena->room -= arena_aligned(size);
-    arena->used += arena_aligned(size);
+    arena->used += arena_aligned(counted);
     return taken;
+}
+
+static inline void *arena_take(struct arena *arena, size_t size)
+{
+    return arena_take_as(arena, size, size);
 }
 
 #endif

@@ -1,10 +1,12 @@
 #include "proto/decode.h"
 
+#include "proto/frozen.h"
 #include "proto/guard.h"
 #include "proto/integer.h"
 #include "proto/json_field.h"
 #include "proto/wire.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum {
@@ -19,6 +21,7 @@ enum {
 struct decoder {
     struct arena *arena;
     unsigned messages, depth;
+    bool is_frozen; /* Each descriptor is that of a struct frozen_type. */
 };
 
 static ProtobufCMessage *take_message(
@@ -97,6 +100,14 @@ WIRE_INLINE bool take_value(struct decoder *d, const ProtobufCFieldDescriptor *f
 }
 
 /* ---- lists ---- */
+
+static_assert(sizeof(void *) == 8 && sizeof(ProtobufCBinaryData) == 16,
+    "zhurnal needs a machine with 64 bits: the items of lists count as frozen.h says");
+
+size_t decode_item_size(ProtobufCType type)
+{
+    return json_value_size(type);
+}
 
 /* Room for the items of a repeated field. NULL: count is 0, or there is no memory. */
 static uint8_t *make_list(
@@ -220,15 +231,13 @@ WIRE_INLINE size_t take_field(struct decoder *d, uint8_t *message,
 }
 
 /* What protobuf-c would take for its notes. */
-static bool charge_notes(struct arena *arena, size_t members)
+size_t decode_notes_size(size_t members)
 {
-    size_t notes = 2 * (size_t)NOTES_FIRST;
-    for (size_t room = NOTES_FIRST; members > room; room += notes, notes *= 2) {
-        if (!arena_charge(arena, notes * NOTE_SIZE)) {
-            return false;
-        }
+    size_t room = NOTES_FIRST;
+    for (size_t more = 2 * (size_t)NOTES_FIRST; members > room; more *= 2) {
+        room += more;
     }
-    return true;
+    return (room - NOTES_FIRST) * NOTE_SIZE;
 }
 
 static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *type, uint8_t *message,
@@ -253,17 +262,19 @@ static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *typ
         seen |= bit;
         members += taken;
     }
-    return charge_notes(d->arena, members);
+    return members <= NOTES_FIRST || arena_charge(d->arena, decode_notes_size(members));
 }
 
 static ProtobufCMessage *take_message(
     struct decoder *d, const ProtobufCMessageDescriptor *type, struct bytes encoded)
 {
     if (d->depth > GUARD_DEPTH_MAX || ++d->messages > GUARD_MESSAGES_MAX ||
-        type->n_fields > FIELDS_MAX) {
+        (type->n_fields > FIELDS_MAX && !d->is_frozen)) {
         return NULL;
     }
-    ProtobufCMessage *message = arena_take(d->arena, type->sizeof_message);
+    size_t size = type->sizeof_message;
+    ProtobufCMessage *message = arena_take_as(
+        d->arena, size, d->is_frozen ? ((const struct frozen_type *)type)->size : size);
     if (message == NULL) {
         return NULL;
     }
@@ -274,14 +285,26 @@ static ProtobufCMessage *take_message(
     return ok ? message : NULL;
 }
 
+static ProtobufCMessage *take_whole(
+    struct decoder d, const ProtobufCMessageDescriptor *type, struct bytes encoded)
+{
+    struct arena_mark mark = arena_mark(d.arena);
+    ProtobufCMessage *message = take_message(&d, type, encoded);
+    if (message == NULL) {
+        arena_return(d.arena, &mark);
+    }
+    return message;
+}
+
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena)
 {
-    struct decoder d = {.arena = arena};
-    struct arena_mark mark = arena_mark(arena);
-    ProtobufCMessage *message = take_message(&d, type, encoded);
-    if (message == NULL) {
-        arena_return(arena, &mark);
-    }
-    return message;
+    return take_whole((struct decoder){.arena = arena}, type, encoded);
+}
+
+ProtobufCMessage *decode_plain_frozen(
+    const struct frozen_type *type, struct bytes encoded, struct arena *arena)
+{
+    return take_whole(
+        (struct decoder){.arena = arena, .is_frozen = true}, &type->descriptor, encoded);
 }

@@ -9,13 +9,22 @@
 #include "proto/arena.h"
 #include "proto/bytes.h"
 
+struct frozen_type;
+
 /* NULL: the message has another form, is damaged, or breaks a limit of guard.h or of the arena.
  * Ask guard_decode(), which calls this function first. The arena is then as it was before.
  *
  * Otherwise the message is the one that guard_decode() would get from protobuf-c, and takes as much
- * of the arena's limit. So all versions judge an entry alike, however large it is. */
+ * of the arena's limit. */
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
+
+/* For frozen.h: the same by its sizes; what an item of a list counts; and what a message counts for
+ * having so many members on the wire. */
+ProtobufCMessage *decode_plain_frozen(
+    const struct frozen_type *type, struct bytes encoded, struct arena *arena);
+size_t decode_item_size(ProtobufCType type);
+size_t decode_notes_size(size_t members);
 
 /* As protobuf_c_message_descriptor_get_field(). Most messages number their fields from 1 without
  * gaps, and then this is one comparison. */

@@ -75,9 +75,7 @@ bool guard_is_text(struct bytes text)
     return true;
 }
 
-/* The wire type of a field in the schema. Repeated numbers may also be packed into one WIRE_BYTES.
- */
-static enum wire_type expected_wire_type(const ProtobufCFieldDescriptor *field)
+enum wire_type guard_wire_type(const ProtobufCFieldDescriptor *field)
 {
     switch (field->type) {
     case PROTOBUF_C_TYPE_SFIXED32:
@@ -116,7 +114,7 @@ static int check_field(struct walk *walk, const ProtobufCMessageDescriptor *type
     if (field == NULL) {
         return STATUS_OK; /* An unknown field, from a newer schema. */
     }
-    enum wire_type expected = expected_wire_type(field);
+    enum wire_type expected = guard_wire_type(field);
     bool packed = field->label == PROTOBUF_C_LABEL_REPEATED && expected != WIRE_BYTES &&
         wire->type == WIRE_BYTES;
     if (wire->type != expected && !packed) {

@@ -9,6 +9,7 @@
 #include "proto/arena.h"
 #include "proto/bytes.h"
 #include "proto/status.h"
+#include "proto/wire.h"
 
 #include <stdbool.h>
 
@@ -31,6 +32,10 @@ static inline size_t guard_arena_limit(size_t encoded)
 
 /* Whether it is UTF-8 without NUL characters. */
 bool guard_is_text(struct bytes text);
+
+/* The wire type of a field in the schema. Repeated numbers may also be packed into one WIRE_BYTES.
+ */
+enum wire_type guard_wire_type(const ProtobufCFieldDescriptor *field);
 
 /* Returns STATUS_OK, or STATUS_MALFORMED with a sentence. err may be NULL. */
 int guard_check(const ProtobufCMessageDescriptor *type, struct bytes encoded, struct error *err);

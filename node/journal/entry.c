@@ -1,6 +1,6 @@
 #include "node/journal/entry.h"
 
-#include "proto/decode.h"
+#include "proto/frozen.h"
 #include "proto/guard.h"
 #include "proto/spare.h"
 #include "proto/wire.h"
@@ -13,6 +13,7 @@ enum {
     FIELD_SEALED = 3,
     FIELD_RECORDED_AT = 4,
     FIELD_PRINCIPAL = 5,
+    FIELD_LEVEL = 8,
 
     SEALED_SUBJECT = 1,
     SEALED_BASIS = 2,
@@ -24,11 +25,9 @@ enum {
 
 /* ---- messages ---- */
 
-static int decode(const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena,
-    ProtobufCMessage **message)
+static int status_of(const void *decoded, const struct arena *arena)
 {
-    *message = guard_decode(type, encoded, arena, NULL);
-    if (*message != NULL) {
+    if (decoded != NULL) {
         return STATUS_OK;
     }
     return arena->status != STATUS_OK ? arena->status : STATUS_MALFORMED;
@@ -100,12 +99,12 @@ static int check_principal(struct bytes payload)
 {
     struct arena arena;
     struct bytes encoded;
-    ProtobufCMessage *principal;
     struct arena_start start;
     arena_init_in(&arena, ENTRY_ARENA_LIMIT - SUBMISSION_ARENA_LIMIT, &start);
     int status = wire_slice(payload, FIELD_PRINCIPAL, &encoded);
     if (status == STATUS_OK) {
-        status = decode(&zhurnal__v1__principal__descriptor, encoded, &arena, &principal);
+        status = status_of(
+            guard_decode(&zhurnal__v1__principal__descriptor, encoded, &arena, NULL), &arena);
     }
     arena_reset(&arena);
     return status;
@@ -157,6 +156,11 @@ int64_t entry_recorded_at(struct bytes payload)
     return (int64_t)wire_scalar(payload, FIELD_RECORDED_AT, 0);
 }
 
+bool entry_is_of_level_1(struct bytes payload)
+{
+    return wire_scalar(payload, FIELD_LEVEL, 1) <= 1;
+}
+
 /* False: the payload has not exactly one draft and one principal. */
 static bool split(struct entry *entry, struct bytes *principal)
 {
@@ -182,18 +186,30 @@ int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry)
     if (!split(entry, &principal)) {
         return STATUS_MALFORMED;
     }
-    ProtobufCMessage *draft = decode_plain(&zhurnal__v1__draft__descriptor, entry->slice, arena);
-    ProtobufCMessage *who = NULL;
-    entry->is_plain = draft != NULL;
-    int status = entry->is_plain
-        ? STATUS_OK
-        : decode(&zhurnal__v1__draft__descriptor, entry->slice, arena, &draft);
-    if (status == STATUS_OK) {
-        status = decode(&zhurnal__v1__principal__descriptor, principal, arena, &who);
+    entry->draft =
+        (const void *)guard_decode(&zhurnal__v1__draft__descriptor, entry->slice, arena, NULL);
+    if (entry->draft != NULL) {
+        entry->principal =
+            (const void *)guard_decode(&zhurnal__v1__principal__descriptor, principal, arena, NULL);
     }
-    entry->draft = (const Zhurnal__V1__Draft *)draft;
-    entry->principal = (const Zhurnal__V1__Principal *)who;
-    return status;
+    return status_of(entry->principal, arena);
+}
+
+int entry_decode_as(
+    const struct entry_types *types, struct bytes payload, struct arena *arena, struct entry *entry)
+{
+    *entry = (struct entry){.payload = payload};
+    struct bytes principal = {0};
+    bool is_plain;
+    if (!split(entry, &principal)) {
+        return STATUS_MALFORMED;
+    }
+    entry->draft = (const void *)frozen_decode(types->draft, entry->slice, arena, &entry->is_plain);
+    if (entry->draft != NULL) {
+        entry->principal =
+            (const void *)frozen_decode(types->principal, principal, arena, &is_plain);
+    }
+    return status_of(entry->principal, arena);
 }
 
 /* ---- hashes ---- */

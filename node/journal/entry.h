@@ -11,6 +11,8 @@ enum {
     ENTRY_ARENA_LIMIT = 32 << 20,
 };
 
+struct frozen_type;
+
 /* What the leader adds. */
 struct entry_stamp {
     int64_t recorded_at_ms;
@@ -32,6 +34,10 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
 /* Reads this one field. 0 where it is missing. */
 int64_t entry_recorded_at(struct bytes payload);
 
+/* By the level that its leader stamped. That may be older than the one that judged it, but an entry
+ * is not on its way while several levels are raised. */
+bool entry_is_of_level_1(struct bytes payload);
+
 /* A decoded entry. draft and principal are in the arena, slice is borrowed from the payload. */
 struct entry {
     struct bytes payload;
@@ -39,13 +45,21 @@ struct entry {
     const Zhurnal__V1__Draft *draft;
     const Zhurnal__V1__Principal *principal;
     int64_t recorded_at_ms;
-    bool is_plain; /* The draft has the plain form of proto/decode.h. */
+    bool is_plain; /* The draft is known to have the plain form of proto/decode.h. */
 };
 
 /* Decodes what the rules read. Does not decode sealed parts, and does not check the limits of
  * submission_check_draft(). STATUS_OK, STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches
  * its limit, or STATUS_NO_MEMORY. */
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
+
+/* The same for the judge: as one feature level knows the messages, and by their frozen sizes
+ * (levels.h). */
+struct entry_types {
+    const struct frozen_type *draft, *principal;
+};
+int entry_decode_as(const struct entry_types *types, struct bytes payload, struct arena *arena,
+    struct entry *entry);
 
 /* The hash by which a repeated draft is known: of its field in an entry, with tag and size. */
 void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);

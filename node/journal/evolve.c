@@ -1,5 +1,6 @@
 #include "node/journal/evolve.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/kind.h"
 #include "node/journal/rules/judge.h"
 #include "node/journal/state/derive.h"
@@ -22,14 +23,15 @@ static void find_offsets(struct evolution *e)
     size_t k = 0;
     struct wire_reader reader = wire_reader_of(e->entry->slice);
     struct wire_field field;
-    e->offsets = arena_alloc(e->arena, e->entry->draft->n_events * sizeof *e->offsets);
+    size_t count = e->entry->draft->n_events;
+    e->offsets = arena_alloc_as(e->arena, count * sizeof *e->offsets, count * COST_EVENT_OFFSET);
     if (e->offsets == NULL) {
         txn_fail(e->txn, e->arena->status);
         return;
     }
     while (wire_next(&reader, &field)) {
         if (field.number == DRAFT_EVENTS) {
-            assert(k < e->entry->draft->n_events);
+            assert(k < count);
             e->offsets[k++] = (uint32_t)(field.whole.data - start);
         }
     }
@@ -47,6 +49,7 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
         .index = at->index,
         .level = at->level};
     facts->until_level_8 = at->level < LEVEL_OF_PRESENCE;
+    facts->counts_reads = at->level >= LEVEL_OF_PROMISES;
     find_offsets(e);
 }
 
@@ -60,8 +63,8 @@ static void note_place(struct evolution *e, uint16_t event, const struct fact_ro
         last->last = event;
         return;
     }
-    struct verdicts_place *places =
-        arena_grow(e->arena, e->places, e->place_count, sizeof *places, &e->place_room);
+    struct verdicts_place *places = arena_grow_as(
+        e->arena, e->places, e->place_count, sizeof *places, COST_PLACE, &e->place_room);
     if (places == NULL) {
         txn_fail(e->txn, e->arena->status);
         return;
@@ -240,8 +243,8 @@ static void make_head(
     head->recorded_at_ms = e->entry->recorded_at_ms;
     head->author = draft->actor != NULL ? draft->actor->person : 0;
     head->offset = e->offsets[k - 1];
-    head->day = draft->events[k - 1]->day;
-    head->kind = (uint16_t)draft->events[k - 1]->kind_case;
+    head->day = e->event->day;
+    head->kind = (uint16_t)e->event->kind_case;
     head->event = (uint16_t)k;
     head->timeliness = verdict->timeliness;
 }
@@ -261,8 +264,7 @@ static void add_fact(void *arg, const struct fact *fact)
     if (fact_rows(e->facts->school, fact, rows) == 0) {
         return;
     }
-    bool corrects = e->entry->draft->events[fact->event - 1]->replaces != NULL;
-    if (!facts_add(e->facts, fact, corrects && e->level >= LEVEL_OF_PLACES)) {
+    if (!facts_add(e->facts, fact, e->event->replaces != NULL && e->level >= LEVEL_OF_PLACES)) {
         e->is_full = true;
         return;
     }
@@ -299,10 +301,20 @@ static bool correct_value(struct fact *fact, const Zhurnal__V1__EntryCorrected *
     }
 }
 
+/* An EntryCorrected has only the new text of homework. So its fact leads to the rest. */
+static void lead_to_whole(struct fact *fact, const struct fact *old)
+{
+    if (old->kind == KIND(HOMEWORK_SET)) {
+        bool is_whole = old->text.whole_index == 0;
+        fact->text.whole_index = is_whole ? old->index : old->text.whole_index;
+        fact->text.whole_offset = is_whole ? old->offset : old->text.whole_offset;
+    }
+}
+
 /* Level 1: the fact as it was, with the value that the correction gives. */
 static void correct(struct evolution *e, size_t k, const struct event_verdict *verdict)
 {
-    const Zhurnal__V1__EntryCorrected *corrected = e->entry->draft->events[k - 1]->entry_corrected;
+    const Zhurnal__V1__EntryCorrected *corrected = e->event->entry_corrected;
     const struct fact *found = evolve_target(e, corrected->ref);
     if (found == NULL) {
         return;
@@ -318,6 +330,7 @@ static void correct(struct evolution *e, size_t k, const struct event_verdict *v
     if (!correct_value(&fact, corrected)) {
         return;
     }
+    lead_to_whole(&fact, &old);
     facts_retire(e->facts, &old, e->index, (uint32_t)k);
     add_fact(e, &fact);
     if (fact.kind == KIND(ATTENDANCE_TAKEN)) {
@@ -330,7 +343,7 @@ static void correct(struct evolution *e, size_t k, const struct event_verdict *v
 
 static void void_event(struct evolution *e, size_t k)
 {
-    const Zhurnal__V1__EntryVoided *voided = e->entry->draft->events[k - 1]->entry_voided;
+    const Zhurnal__V1__EntryVoided *voided = e->event->entry_voided;
     const struct fact *found = evolve_target(e, voided->ref);
     if (found == NULL) {
         return;
@@ -352,12 +365,58 @@ static bool makes_no_head(const struct evolution *e, const Zhurnal__V1__Event *e
         (int)e->entry->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER;
 }
 
+static bool changes_nothing(const struct evolution *e, const Zhurnal__V1__Event *event)
+{
+    return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && events_is_idle(event));
+}
+
+/* Of derive_facts(). A lesson keeps the number that level 1 recorded, through all corrections. */
+static void add_lesson(void *arg, const struct fact *fact)
+{
+    struct evolution *e = arg;
+    struct fact lesson = *fact;
+    if (e->level == 1) {
+        lesson.lesson.number = e->event->lesson_held->number;
+    } else {
+        const struct fact *old = evolve_target(e, e->event->replaces);
+        lesson.lesson.number = old != NULL ? old->lesson.number : 0;
+    }
+    add_fact(e, &lesson);
+}
+
+/* The same, for homework that an EntryCorrected gave. */
+static void add_restated_homework(void *arg, const struct fact *fact)
+{
+    struct evolution *e = arg;
+    struct fact homework = *fact;
+    const struct fact *old = evolve_target(e, e->event->replaces);
+    if (old != NULL) {
+        lead_to_whole(&homework, old);
+    }
+    add_fact(e, &homework);
+}
+
+static derive_cb adder_of(const struct evolution *e, size_t k)
+{
+    switch ((int)e->event->kind_case) {
+    case KIND(TEACHING_ENDED):
+    case KIND(CLASS_TEACHER_ENDED):
+        return e->level >= LEVEL_OF_LEAVERS ? add_end : add_fact;
+    case KIND(LESSON_HELD):
+        return e->level == 1 || e->event->replaces != NULL ? add_lesson : add_fact;
+    case KIND(HOMEWORK_SET):
+        return e->event != e->entry->draft->events[k - 1] ? add_restated_homework : add_fact;
+    default:
+        return add_fact;
+    }
+}
+
 /* From level 9 on a pupil leaves the groups of his former class with it. */
 static void leave_groups(
     struct evolution *e, const struct fact *head, const Zhurnal__V1__PupilMoved *moved)
 {
     const struct fact_list list = facts_of(e->facts, ROW_PUPIL, moved->pupil, 0);
-    struct fact *left = arena_alloc(e->arena, list.count * sizeof *left);
+    struct fact *left = arena_alloc_as(e->arena, list.count * sizeof *left, list.count * COST_FACT);
     size_t count = 0;
     if (left == NULL) {
         txn_fail(e->txn, e->arena->status);
@@ -390,8 +449,8 @@ static struct derive_target find_message(struct evolution *e, const Zhurnal__V1_
 
 static void set_event(struct evolution *e, size_t k, const struct event_verdict *verdict)
 {
-    const Zhurnal__V1__Event *event = e->entry->draft->events[k - 1];
-    if (makes_no_head(e, event)) {
+    const Zhurnal__V1__Event *event = e->event;
+    if (changes_nothing(e, event)) {
         return;
     }
     const Zhurnal__V1__EventRef *refers_to = NULL;
@@ -404,25 +463,25 @@ static void set_event(struct evolution *e, size_t k, const struct event_verdict 
         refers_to != NULL ? find_message(e, refers_to) : (struct derive_target){0};
     struct fact head;
     make_head(e, k, verdict, &head);
-    bool is_end = head.kind == KIND(TEACHING_ENDED) || head.kind == KIND(CLASS_TEACHER_ENDED);
     if (e->level > 1 && event->replaces != NULL) {
         retire_event(e, event->replaces, k);
     }
-    derive_facts(e->facts, &head, event, target,
-        is_end && e->level >= LEVEL_OF_LEAVERS ? add_end : add_fact, e);
+    derive_facts(e->facts, &head, event, target, adder_of(e, k), e);
     if (head.kind == KIND(PUPIL_MOVED) && e->level >= LEVEL_OF_PRESENCE) {
         leave_groups(e, &head, event->pupil_moved);
     }
 }
 
-bool evolve_event(struct evolution *e, size_t k, const struct event_verdict *verdict)
+bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
+    const struct event_verdict *verdict)
 {
     assert(k >= 1 && k <= e->entry->draft->n_events);
 
     if (e->txn->status != STATUS_OK) {
         return true;
     }
-    switch ((int)e->entry->draft->events[k - 1]->kind_case) {
+    e->event = event;
+    switch ((int)event->kind_case) {
     case KIND(ENTRY_CORRECTED):
         correct(e, k, verdict);
         break;

@@ -4,7 +4,7 @@
  *     evolve_begin()  →  for each event: judge it, evolve_event()  →  accepted: evolve_end();
  * refused: nothing to do
  *
- * Corrections and voids of both feature levels end here as well: a fact in force is retired, and
+ * Corrections and voids of all feature levels end here as well: a fact in force is retired, and
  * from level 2 on a voided lesson or work takes along what was recorded for it.
  *
  * Threads: those of the transaction. Failures are the transaction's. */
@@ -24,7 +24,8 @@ struct evolution {
     const struct entry *entry;
     uint64_t index;
     uint32_t level;
-    uint32_t *offsets; /* Of each event in the payload. */
+    const Zhurnal__V1__Event *event; /* The one that is carried out now. */
+    uint32_t *offsets;               /* Of each event in the payload. */
     struct verdicts_place *places;
     size_t place_count, place_room;
     bool is_full; /* A row took no more facts. */
@@ -48,8 +49,10 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
  * place now. NULL: there is none. */
 const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
 
-/* Event number k, from 1, is accepted. False: a row is full, and the entry is to be refused. */
-bool evolve_event(struct evolution *e, size_t k, const struct event_verdict *verdict);
+/* Event number k, from 1, is accepted. event: as it was judged (state/restate.h). False: a row is
+ * full, and the entry is to be refused. */
+bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
+    const struct event_verdict *verdict);
 
 /* Writes all facts. *places: for verdicts_add(), in the arena. */
 void evolve_end(struct evolution *e, struct bytes *places);

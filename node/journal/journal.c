@@ -151,6 +151,12 @@ int journal_open(struct journal *journal, const char *path, uint32_t group,
         journal->views.why_dropped = "they were damaged";
     }
     (void)bad_page_blame(blamed);
+    if (status == STATUS_OK &&
+        levels_init(&journal->levels, &zhurnal__v1__draft__descriptor, levels_messages) !=
+            STATUS_OK) {
+        journal_close(journal, false);
+        status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    }
     return status;
 }
 
@@ -168,6 +174,7 @@ void journal_close(struct journal *journal, bool broken)
 {
     arena_reset(&journal->rows_arena);
     kept_deinit(&journal->kept);
+    levels_deinit(&journal->levels);
     for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
         sums_close(&journal->sums[i]);
     }
@@ -203,6 +210,8 @@ static struct decide_state state_for(struct txn *txn, struct journal *journal, u
 static const Zhurnal__V1__EventRef *named_by(const Zhurnal__V1__Event *event)
 {
     switch ((int)event->kind_case) {
+    case ZHURNAL__V1__EVENT__KIND_ENTRY_CORRECTED:
+        return event->entry_corrected->ref;
     case ZHURNAL__V1__EVENT__KIND_ENTRY_VOIDED:
         return event->entry_voided->ref;
     case ZHURNAL__V1__EVENT__KIND_MESSAGE_READ:
@@ -233,11 +242,12 @@ static bool judge_events(struct evolution *e, struct verdict *verdict)
     }
     for (size_t k = 1; k <= draft->n_events && e->txn->status == STATUS_OK; k++) {
         j.result = &events[k - 1];
-        const Zhurnal__V1__EventRef *named = named_by(draft->events[k - 1]);
+        j.event = draft->events[k - 1];
+        const Zhurnal__V1__EventRef *named = named_by(j.event);
         if (e->level > 1 && !judge_event(&j, k, named != NULL ? evolve_target(e, named) : NULL)) {
             return false;
         }
-        if (!evolve_event(e, k, &events[k - 1])) {
+        if (!evolve_event(e, k, j.event, &events[k - 1])) {
             return judge_refuse(&j, RULE_ROW_FULL);
         }
     }
@@ -328,7 +338,8 @@ static void apply_command(struct application *a, struct verdict *verdict)
 {
     struct entry entry;
     a->arena->limit = JOURNAL_ARENA_LIMIT - VERDICT_ROOM;
-    int status = entry_decode(a->record->payload, a->arena, &entry);
+    int status = entry_decode_as(
+        &a->journal->levels.at[a->state.level], a->record->payload, a->arena, &entry);
     if (status == STATUS_NO_MEMORY) {
         txn_fail(a->txn, STATUS_NO_MEMORY);
     } else if (status != STATUS_OK || submission_check_draft(entry.draft, NULL) != STATUS_OK) {
@@ -493,6 +504,16 @@ bool journal_node(
 static int check(struct txn *txn, struct journal *journal, const struct entry *entry,
     uint32_t level, struct arena *arena, struct verdict *verdict)
 {
+    uint8_t hash[SHA256_SIZE];
+    entry_hash_draft(entry->slice, hash);
+    struct decide_state state = state_for(txn, journal, level, entry->draft, hash);
+    if (txn->status != STATUS_OK) {
+        return txn->status;
+    }
+    txn_fail(txn, decide(&state, entry->slice, entry->draft, entry->principal, arena, verdict));
+    if (refuse_too_much(txn, arena, verdict) || verdict->outcome != VERDICT_ACCEPTED) {
+        return txn->status;
+    }
     struct evolution e;
     struct facts facts;
     const struct evolve_at at = place_at(journal, journal_state(txn, journal).index + 1, level);
@@ -514,21 +535,20 @@ int journal_check(struct txn *txn, struct journal *journal, const struct submiss
     if (txn->status == STATUS_OK && level > JOURNAL_LEVEL_MAX) {
         return STATUS_UNIMPLEMENTED;
     }
-    uint8_t hash[SHA256_SIZE];
-    entry_hash_draft(submission->slice, hash);
-    struct decide_state state = state_for(txn, journal, level, submission->draft, hash);
     if (txn->status != STATUS_OK) {
         return txn->status;
     }
-    txn_fail(
-        txn, decide(&state, submission->slice, submission->draft, as->principal, arena, verdict));
-    if (refuse_too_much(txn, arena, verdict) || verdict->outcome != VERDICT_ACCEPTED) {
-        return txn->status;
-    }
-    const struct entry entry = {.payload = submission->slice,
+    /* The submission has fields that the level may not know yet. */
+    struct arena decoded;
+    struct entry entry = {.payload = submission->slice,
         .slice = submission->slice,
-        .draft = submission->draft,
         .principal = as->principal,
         .recorded_at_ms = as->recorded_at_ms};
-    return check(txn, journal, &entry, level, arena, verdict);
+    arena_init(&decoded, JOURNAL_ARENA_LIMIT);
+    entry.draft = (const void *)frozen_decode(
+        journal->levels.at[level].draft, entry.slice, &decoded, &entry.is_plain);
+    int status =
+        entry.draft != NULL ? check(txn, journal, &entry, level, arena, verdict) : STATUS_NO_MEMORY;
+    arena_reset(&decoded);
+    return status;
 }

@@ -22,6 +22,7 @@
 #ifndef NODE_JOURNAL_JOURNAL_H
 #define NODE_JOURNAL_JOURNAL_H
 
+#include "node/journal/levels.h"
 #include "node/journal/rules/decide.h"
 #include "node/journal/state/facts.h"
 #include "node/journal/state/progress.h"
@@ -35,9 +36,8 @@ enum {
     JOURNAL_SCHEMA = 21, /* The version of all rows. Tables of another one are rebuilt. */
     /* The limit of the arena for journal_apply(). An entry that needs more is refused, with
      * RULE_TOO_MUCH. So the limit is the same on every node, and no verdict depends on how much
-     * memory a machine has. It is several times what 1,000 events of a large school need: a later
-     * version may use a little more or less memory, and no verdict of an honest entry may depend on
-     * that. */
+     * memory a machine has. Every version counts alike (costs.h). It is several times what 1,000
+     * events of a large school need. */
     JOURNAL_ARENA_LIMIT = 256 << 20,
     /* The same for journal_check(), which runs on the event loop: some milliseconds of work. There
      * RULE_TOO_MUCH does not say what the entry would get. */
@@ -56,6 +56,7 @@ struct journal {
     uint32_t group;
     struct checked_table state, verdicts, entries, facts;
     struct schools schools;
+    struct levels levels;
     struct sums sums[JOURNAL_SUMMED];
     atomic_bool damaged; /* See journal_is_damaged(). */
     struct cache *cache; /* Of what is made from facts. */

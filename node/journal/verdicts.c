@@ -1,5 +1,6 @@
 #include "node/journal/verdicts.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/row.h"
 
 #include <assert.h>
@@ -21,7 +22,7 @@ static_assert((int)ROW_KINDS <= (int)SAME_B, "a kind and two flags share a byte"
 bool verdicts_encode_places(
     const struct verdicts_place *places, size_t count, struct arena *arena, struct bytes *encoded)
 {
-    uint8_t *start = arena_take(arena, count * PLACE_MAX);
+    uint8_t *start = arena_take_as(arena, count * PLACE_MAX, count * COST_STORED_PLACE);
     uint8_t *at = start;
     for (size_t i = 0; start != NULL && i < count; i++) {
         const struct verdicts_place *place = &places[i];
@@ -110,7 +111,8 @@ void verdicts_add(struct txn *txn, struct checked_table table, uint64_t index,
     uint8_t key[KEY_SIZE];
     uint8_t size[ROW_NUMBER_MAX];
     size_t size_size = (size_t)(row_put_number(size, draft->places.size) - size);
-    uint8_t *start = arena_take(arena, VERDICT_MAX + verdict->count * RUN_MAX);
+    uint8_t *start = arena_take_as(arena, VERDICT_MAX + verdict->count * RUN_MAX,
+        COST_STORED_VERDICT + verdict->count * COST_STORED_EVENT_VERDICT);
     if (start == NULL) {
         txn_fail(txn, STATUS_NO_MEMORY);
         return;

@@ -343,6 +343,9 @@ static void complete(struct school *s, struct school_draft *draft, size_t column
     case KIND(MESSAGE_READ):
         event->message_read->ref = rules_ref(draft, &s->message);
         break;
+    case KIND(ENTRY_CORRECTED):
+        event->entry_corrected->ref = rules_ref(draft, voidable(s, column));
+        break;
     case KIND(ENTRY_VOIDED):
         event->entry_voided->ref = rules_ref(draft, voidable(s, column));
         break;

@@ -31,6 +31,7 @@ static Zhurnal__V1__RoleGranted *grant(
 static void each_role_has_one_who_gives_it(void **state)
 {
     struct rules_fixture *f = *state;
+    enum rule follows = f->ledger.level < LEVEL_OF_PROMISES ? RULE_ROLE_FOLLOWS : 0;
     const struct {
         Zhurnal__V1__Role role;
         enum rule by_founder, by_head;
@@ -40,11 +41,11 @@ static void each_role_has_one_who_gives_it(void **state)
         {ROLE(DEPUTY), RULE_ROLE_MAY_NOT, 0, 0},
         {ROLE(SECRETARY), RULE_ROLE_MAY_NOT, 0, 0},
         {ROLE(TECH), RULE_ROLE_MAY_NOT, 0, 0},
-        {ROLE(SUBJECT_TEACHER), RULE_ROLE_FOLLOWS, RULE_ROLE_FOLLOWS, 111},
-        {ROLE(CLASS_TEACHER), RULE_ROLE_FOLLOWS, RULE_ROLE_FOLLOWS, 112},
-        {ROLE(SUBSTITUTE), RULE_ROLE_FOLLOWS, RULE_ROLE_FOLLOWS, 125},
-        {ROLE(PUPIL), RULE_ROLE_FOLLOWS, RULE_ROLE_FOLLOWS, 118},
-        {ROLE(GUARDIAN), RULE_ROLE_FOLLOWS, RULE_ROLE_FOLLOWS, 121},
+        {ROLE(SUBJECT_TEACHER), follows, follows, 111},
+        {ROLE(CLASS_TEACHER), follows, follows, 112},
+        {ROLE(SUBSTITUTE), follows, follows, 125},
+        {ROLE(PUPIL), follows, follows, 118},
+        {ROLE(GUARDIAN), follows, follows, 121},
         {ROLE(AUDITOR), RULE_VALUE_MISSING, RULE_VALUE_MISSING, 0},
         {ROLE(SYSTEM), RULE_VALUE_MISSING, RULE_VALUE_MISSING, 0},
     };
@@ -54,7 +55,7 @@ static void each_role_has_one_who_gives_it(void **state)
         assert_int_equal(rules_end_as(f, &ledger_founder), cases[i].by_founder);
         grant(as_head(f), NEW + i, cases[i].role);
         assert_int_equal(rules_end(f), cases[i].by_head);
-        assert_int_equal(f->verdict.about, cases[i].follows_from);
+        assert_int_equal(f->verdict.about, follows != 0 ? cases[i].follows_from : 0);
     }
 }
 
@@ -533,6 +534,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         RULES_TEST(each_role_has_one_who_gives_it),
+        cmocka_unit_test_setup_teardown(
+            each_role_has_one_who_gives_it, rules_set_up_at_level_4, rules_tear_down),
         RULES_TEST(a_role_ends_with_its_last_day),
         RULES_TEST(a_role_is_given_to_somebody),
         RULES_TEST(a_person_acts_in_a_role),

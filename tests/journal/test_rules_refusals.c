@@ -163,20 +163,6 @@ static void a_mark_is_of_the_subjects_scale(void **state)
 
 /* ---- corrections ---- */
 
-/* EntryCorrected is of feature level 1. */
-static void a_correction_says_the_fact_anew(void **state)
-{
-    struct rules_fixture *f = *state;
-    rules_hold_lesson(f, LESSON, MONDAY, 1);
-    struct rules_event lesson = rules_event(f, 1);
-    struct school_draft *draft = begin(f);
-    Zhurnal__V1__EntryCorrected *corrected = DRAFT_ADD(draft, entry_corrected, ENTRY_CORRECTED);
-    corrected->ref = rules_ref(draft, &lesson);
-    corrected->value_case = ZHURNAL__V1__ENTRY_CORRECTED__VALUE_TOPIC;
-    corrected->topic = draft_text(draft, "Доли");
-    assert_int_equal(rules_end(f), RULE_KIND_UNKNOWN);
-}
-
 /* An unlock is what opens a page that was signed off. */
 static void a_sign_off_is_neither_corrected_nor_voided(void **state)
 {
@@ -214,7 +200,6 @@ int main(void)
         TEST(another_day_than_the_lessons),
         TEST(a_pupil_of_grade_1_has_no_marks),
         TEST(a_mark_is_of_the_subjects_scale),
-        TEST(a_correction_says_the_fact_anew),
         TEST(a_sign_off_is_neither_corrected_nor_voided),
     };
     return cmocka_run_group_tests_name("journal/rules/refusals", tests, NULL, NULL);

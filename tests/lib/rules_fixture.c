@@ -264,6 +264,10 @@ static void open_year(struct school_draft *draft)
     year->first_day = SET_UP_DAY;
     year->last_day = 20270531;
     year->week_days = 5;
+}
+
+static void define_quarter(struct school_draft *draft)
+{
     rules_define_period(
         draft, QUARTER, ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER, 20261105, 20261230)
         ->number = 2;
@@ -318,6 +322,9 @@ static void form_school(struct rules_fixture *f)
 {
     struct school_draft *draft = rules_begin(f, DEPUTY, ROLE(DEPUTY), SET_UP_DAY);
     open_year(draft);
+    if (f->ledger.level > 1) {
+        define_quarter(draft);
+    }
     form_class(draft, CLASS, "А");
     form_class(draft, OTHER_CLASS, "Б");
     open_page(draft, PAGE, SUBJECT, TEACHER);
@@ -385,6 +392,24 @@ int rules_set_up_at_level_1(void **state)
 {
     *state = open_school(1);
     return 0;
+}
+
+int rules_set_up_whole_at_level_1(void **state)
+{
+    return set_up(state, 1);
+}
+
+void rules_raise_level(struct rules_fixture *f, uint32_t to)
+{
+    while (f->ledger.level < to) {
+        struct school_draft *draft = ledger_begin(&f->ledger, 0);
+        draft->draft.school = 0;
+        Zhurnal__V1__FeatureLevelRaised *raised =
+            DRAFT_ADD(draft, feature_level_raised, FEATURE_LEVEL_RAISED);
+        raised->level = f->ledger.level + 1;
+        assert_int_equal(rules_end_as(f, &ledger_operator), 0);
+        f->ledger.level++;
+    }
 }
 
 int rules_tear_down(void **state)

@@ -53,6 +53,10 @@ int rules_tear_down(void **state);
 int rules_set_up_at_level_4(void **state);
 /* The school is registered at feature level 1, and nothing else. */
 int rules_set_up_at_level_1(void **state);
+/* The same school as above at feature level 1, which knows no QUARTER. */
+int rules_set_up_whole_at_level_1(void **state);
+/* The operator raises the level, step by step. */
+void rules_raise_level(struct rules_fixture *f, uint32_t to);
 
 /* A draft whose events have this day. */
 struct school_draft *rules_begin(

@@ -5,6 +5,7 @@
 #include "node/journal/kind.h"
 #include "node/journal/reports/catalogue.h"
 #include "node/journal/reports/fill_private.h"
+#include "node/journal/rules/events.h"
 #include "proto/civil_day.h"
 #include "proto/wire.h"
 
@@ -222,6 +223,9 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
     if (table == NULL) {
         return; /* A later version knows it, and fills its own tables. */
     }
+    if (!fill->is_of_level_1 && events_is_idle(event)) {
+        return;
+    }
     head->day = event->day;
     head->replaces = event->replaces != NULL ? fill_find_row(fill, event->replaces) : 0;
     head->correction_reason = event->correction_reason != 0
@@ -236,7 +240,7 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
     if (head->replaces != 0) {
         (void)fill_check(fill, rows_retire(&fill->rows, table, head->replaces, head->id));
     }
-    if (fill->may_clash) {
+    if (fill->is_of_level_1) {
         fill_retire_clashing(fill, table, head->id);
     }
     if (event->kind_case == KIND(ENTRY_VOIDED)) {
@@ -344,9 +348,8 @@ void fill_add(struct fill *fill, const struct record *record, const struct verdi
         int64_t offset_minutes = fill_ask(fill, fill->find_offset);
         add_entry(fill, record, &entry, verdict, moment_of(entry.recorded_at_ms, offset_minutes));
         if (verdict->outcome == VERDICT_ACCEPTED) {
-            /* The leader may have stamped an older level than the one that judged, and then nothing
-             * clashes. */
-            fill->may_clash = wire_scalar(record->payload, ENTRY_LEVEL, 1) <= 1;
+            /* If a later level judged it all the same, nothing clashes. */
+            fill->is_of_level_1 = entry_is_of_level_1(record->payload);
             add_events(fill, record, &entry, verdict, offset_minutes);
         }
         if (fill->with_texts) {

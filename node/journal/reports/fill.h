@@ -29,9 +29,9 @@ struct fill {
     sqlite3 *db;
     uint64_t school;
     bool with_texts;
-    bool may_clash;   /* The entry is of level 1, which accepts what stands already. */
-    uint64_t upto;    /* The last index that was read. */
-    uint64_t derived; /* The last index that the tables of derived.sql know. */
+    bool is_of_level_1; /* The entry is. That level accepts what stands already. */
+    uint64_t upto;      /* The last index that was read. */
+    uint64_t derived;   /* The last index that the tables of derived.sql know. */
     struct schema schema;
     struct rows rows;
     sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_offset;

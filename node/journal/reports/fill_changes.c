@@ -82,7 +82,7 @@ static void retire_along(
     }
 }
 
-/* ---- level 1 ---- */
+/* ---- level 1, and EntryCorrected ---- */
 
 /* At level 1 a reference to a corrected event means what it is now. NULL: it was voided, or there
  * is no such row. */
@@ -195,8 +195,8 @@ static const char *sql_for_value(
         return table->kind == KIND(LESSON_HELD) ? FROM_CORRECTION("lesson_held", "topic") : NULL;
     case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_HOMEWORK:
         return table->kind == KIND(HOMEWORK_SET)
-            ? "UPDATE homework_set_all SET text = (SELECT homework FROM entry_corrected_all WHERE "
-              "id = ?2) WHERE id = ?1"
+            ? "UPDATE homework_set_all SET text_part = 0, text = (SELECT homework FROM "
+              "entry_corrected_all WHERE id = ?2) WHERE id = ?1"
             : NULL;
     case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_TEXT_PART:
         return table->kind == KIND(COMMENT_ADDED) ? FROM_CORRECTION("comment_added", "text_part")
@@ -234,4 +234,7 @@ void fill_correct(
     }
     run_with(fill, sql, (const int64_t[]){head->id, head->id}, 2);
     (void)fill_check(fill, rows_retire(&fill->rows, table, id, head->id));
+    if (!fill->is_of_level_1) { /* It stands once, as a correction by Event.replaces does. */
+        run_with(fill, "DELETE FROM entry_corrected_all WHERE id = ?1", &head->id, 1);
+    }
 }

@@ -66,6 +66,12 @@ bool corrections_check(struct judgement *j, const struct fact *named)
     return is_void || check_correction(j, named);
 }
 
+/* One that has a reference and a value is judged as the whole event, and never comes here. */
+bool rule_entry_corrected(struct judgement *j)
+{
+    return judge_refuse(j, RULE_VALUE_MISSING);
+}
+
 /* ---- who may ---- */
 
 static bool has_reason(const Zhurnal__V1__Event *event)

@@ -1,5 +1,6 @@
 #include "node/journal/rules/decide.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/rules/events.h"
 #include "proto/wire.h"
 
@@ -195,7 +196,8 @@ static bool is_first(struct judge *judge)
 static int accept(struct judge *judge, struct arena *arena)
 {
     size_t count = judge->draft->n_events;
-    struct event_verdict *events = arena_alloc(arena, count * sizeof *events);
+    struct event_verdict *events =
+        arena_alloc_as(arena, count * sizeof *events, count * COST_EVENT_VERDICT);
     if (events == NULL) {
         return arena->status;
     }

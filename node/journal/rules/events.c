@@ -80,7 +80,7 @@ const struct event_row events_table[] = {
         "new names; parts left at 0 stay as they were", "Изменение личной карточки"},
     {KIND(ROLE_GRANTED), 1, 0, BY_HEAD | BY_FOUNDER, LIMIT_NONE, OFFICE, rule_role_granted, "",
         "a role (роль): HEAD by the founder; DEPUTY, SECRETARY and TECH by the head; all others "
-        "follow from events",
+        "follow from events, and granting them changes nothing",
         "Роль"},
     {KIND(ROLE_REVOKED), 1, 0, BY_HEAD | BY_FOUNDER, LIMIT_NONE, OFFICE, rule_role_revoked,
         "the role", "its last day; a role that begins later stays", "Снятие роли"},
@@ -166,8 +166,11 @@ const struct event_row events_table[] = {
     {KIND(DIARY_ACKNOWLEDGED), 2, 0, BY_GUARDIAN, LIMIT_NONE, ACT | KEPT, rule_diary_acknowledged,
         "the pupil", "the parent's signature under the week that `day` is in",
         "Подпись в дневнике"},
-    {KIND(ENTRY_CORRECTED), 1, 1, BY_TEACHER, LIMIT_NONE, ACT | KEPT, NULL, "the event",
-        "a correction of level 1; from level 2 on Event.replaces says it", "Исправление"},
+    {KIND(ENTRY_CORRECTED), 1, 9, BY_TEACHER, LIMIT_NONE, ACT | KEPT | LESSON, rule_entry_corrected,
+        "the event, in force",
+        "a correction (исправление) that gives only the new value; judged as the same one by "
+        "Event.replaces",
+        "Исправление"},
     {KIND(ENTRY_VOIDED), 1, 0, BY_ALL_WHO_RECORD, LIMIT_NONE, ACT | KEPT, rule_entry_voided,
         "the event, in force and no longer referred to",
         "an event is taken back (аннулирование); to undo that, set the fact anew", "Отмена записи"},
@@ -270,7 +273,31 @@ const struct event_row *events_find(uint32_t kind)
 bool events_known(uint32_t kind, uint32_t level)
 {
     const struct event_row *row = events_find(kind);
-    return row != NULL && row->level <= level && (row->last_level == 0 || level <= row->last_level);
+    return row != NULL && row->level <= level && (level > row->gap_until || level == row->level);
+}
+
+uint16_t events_giving(uint32_t role)
+{
+    switch (role) {
+    case ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER:
+        return KIND(TEACHING_ASSIGNED);
+    case ZHURNAL__V1__ROLE__ROLE_CLASS_TEACHER:
+        return KIND(CLASS_TEACHER_ASSIGNED);
+    case ZHURNAL__V1__ROLE__ROLE_SUBSTITUTE:
+        return KIND(SUBSTITUTION_SET);
+    case ZHURNAL__V1__ROLE__ROLE_PUPIL:
+        return KIND(PUPIL_ENROLLED);
+    case ZHURNAL__V1__ROLE__ROLE_GUARDIAN:
+        return KIND(GUARDIAN_LINKED);
+    default:
+        return 0;
+    }
+}
+
+bool events_is_idle(const Zhurnal__V1__Event *event)
+{
+    return event->kind_case == KIND(ROLE_GRANTED) &&
+        events_giving((uint32_t)event->role_granted->role) != 0;
 }
 
 const char *events_name(uint32_t kind)

@@ -2,8 +2,9 @@
  * it, and at which feature level it began. The judge reads it; `zhurnalctl events` and
  * docs/EVENTS.md are printed from it.
  *
- * An event is added by its message in proto/zhurnal/v1, a row here, its rule, and a test of each. A
- * row's level never changes: old logs are judged by it again. Pure; any thread. */
+ * An event is added by its message in proto/zhurnal/v1, a row here and in message_costs.def, its
+ * rule, and a test of each. A row's level never changes: old logs are judged by it again. Pure; any
+ * thread. */
 #ifndef NODE_JOURNAL_RULES_EVENTS_H
 #define NODE_JOURNAL_RULES_EVENTS_H
 
@@ -62,7 +63,7 @@ struct judgement;
 struct event_row {
     uint16_t kind;                     /* Its field in zhurnal.v1.Event. */
     uint16_t level;                    /* The first feature level that knows it. */
-    uint16_t last_level;               /* The last one; 0: still known. */
+    uint16_t gap_until;                /* Later levels up to this one do not; 0: all do. */
     uint16_t by;                       /* enum events_by. */
     uint8_t limit;                     /* enum events_limit. */
     uint8_t flags;                     /* enum events_flag. */
@@ -80,6 +81,11 @@ const struct event_row *events_find(uint32_t kind);
 
 /* Whether the level knows the event. */
 bool events_known(uint32_t kind, uint32_t level);
+
+/* The event that gives a role which nobody grants; 0: none does. */
+uint16_t events_giving(uint32_t role);
+/* Whether it grants such a role. From level 10 on that is accepted, and changes nothing. */
+bool events_is_idle(const Zhurnal__V1__Event *event);
 
 /* "MarkSet"; static. */
 const char *events_name(uint32_t kind);

@@ -1,9 +1,11 @@
 #include "node/journal/rules/judge.h"
 
+#include "node/journal/kind.h"
 #include "node/journal/rules/corrections.h"
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/rights.h"
 #include "node/journal/state/people.h"
+#include "node/journal/state/restate.h"
 
 #include <assert.h>
 
@@ -67,6 +69,10 @@ bool judge_event(struct judgement *j, size_t k, const struct fact *named)
 
     j->number = k;
     j->event = j->entry->draft->events[k - 1];
+    if (j->event->kind_case == KIND(ENTRY_CORRECTED) && j->event->replaces == NULL) {
+        const Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
+        j->event = whole != NULL ? whole : j->event;
+    }
     j->row = events_find((uint32_t)j->event->kind_case);
     j->named = named;
     assert(j->row != NULL); /* The kinds were checked before. */

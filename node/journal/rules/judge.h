@@ -39,6 +39,10 @@ enum { LEVEL_OF_LEAVERS = 8 };
  * of the former class, a plan without an end is for its school year, and an id names one person,
  * class or group. */
 enum { LEVEL_OF_PRESENCE = 9 };
+/* From this one on programs of level 1 work again: EntryCorrected is judged as the same correction
+ * by Event.replaces, and a role that follows from other events may be granted, without effect. And
+ * all that the judge reads counts against its limit. */
+enum { LEVEL_OF_PROMISES = 10 };
 
 struct judgement {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */
@@ -51,11 +55,11 @@ struct judgement {
     struct lessons_found *found; /* Of rules/lessons.h. */
 
     /* Of the event that is judged now. */
-    size_t number; /* From 1. */
-    const Zhurnal__V1__Event *event;
+    size_t number;                   /* From 1. */
+    const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: state/restate.h. */
     const struct event_row *row;
-    /* The first fact of the event that this one names: by Event.replaces, in an EntryVoided, or as
-     * the message that it answers or has read. NULL: there is none. */
+    /* The first fact of the event that this one names: by Event.replaces, in an EntryCorrected
+     * or EntryVoided, or as the message that it answers or has read. NULL: there is none. */
     const struct fact *named;
     /* The same where this event corrects or voids it, and it is in force. */
     const struct fact *replaced;

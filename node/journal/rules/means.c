@@ -1,5 +1,6 @@
 #include "node/journal/rules/means.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/kind.h"
 #include "node/journal/state/derive.h"
 
@@ -30,9 +31,9 @@ static uint32_t weight_of(void *arg, const struct fact *mark)
 }
 
 /* In the entry's arena. NULL: the facts' transaction has failed. */
-static void *allocate(struct question *q, size_t size)
+static void *allocate(struct question *q, size_t count, size_t size, size_t cost)
 {
-    void *memory = arena_alloc(q->facts->arena, size);
+    void *memory = arena_alloc_as(q->facts->arena, count * size, count * cost);
     if (memory == NULL) {
         txn_fail(q->facts->txn, q->facts->arena->status);
     }
@@ -43,7 +44,7 @@ static void *allocate(struct question *q, size_t size)
 static struct means_sums **bucket_of(struct question *q, uint64_t page)
 {
     if (q->means->sums == NULL) {
-        q->means->sums = allocate(q, BUCKETS * sizeof *q->means->sums);
+        q->means->sums = allocate(q, BUCKETS, sizeof *q->means->sums, COST_BUCKET);
     }
     uint64_t hash = (page ^ q->period->period.first_day) * UINT64_C(0x9E3779B97F4A7C15);
     return q->means->sums != NULL ? &q->means->sums[hash >> HASH_SHIFT] : NULL;
@@ -63,7 +64,7 @@ static const struct means_sums *add_up(struct question *q, uint64_t page)
     if (sums != NULL || bucket == NULL) {
         return sums;
     }
-    sums = allocate(q, sizeof *sums);
+    sums = allocate(q, 1, sizeof *sums, COST_MEANS_SUMS);
     if (sums == NULL) {
         return NULL;
     }
@@ -89,8 +90,8 @@ static void count_page(struct question *q, uint64_t page)
 
 static bool add_page(struct question *q, struct means_pupil *pupil, const struct fact *opened)
 {
-    struct means_page *pages =
-        arena_grow(q->facts->arena, pupil->pages, pupil->count, sizeof *pages, &pupil->room);
+    struct means_page *pages = arena_grow_as(
+        q->facts->arena, pupil->pages, pupil->count, sizeof *pages, COST_MEANS_PAGE, &pupil->room);
     if (pages == NULL) {
         txn_fail(q->facts->txn, q->facts->arena->status);
         return false;
@@ -131,7 +132,7 @@ static int by_number(const void *left, const void *right)
 static bool find_pages(struct question *q, struct means_pupil *pupil)
 {
     const struct fact_list list = facts_of(q->facts, ROW_PUPIL, q->pupil, 0);
-    uint64_t *owners = allocate(q, (list.count + 1) * sizeof *owners);
+    uint64_t *owners = allocate(q, list.count + 1, sizeof *owners, COST_MEANS_OWNER);
     size_t count = 0;
     if (owners == NULL) {
         return false;
@@ -158,7 +159,7 @@ static const struct means_pupil *pages_of(struct question *q)
     if (pupil != NULL) {
         return pupil;
     }
-    pupil = allocate(q, sizeof *pupil);
+    pupil = allocate(q, 1, sizeof *pupil, COST_MEANS_PUPIL);
     if (pupil == NULL) {
         return NULL;
     }

@@ -41,25 +41,6 @@ bool rule_person_updated(struct judgement *j)
 
 /* ---- roles ---- */
 
-/* The event that gives a role which nobody grants; 0: none does. */
-static uint16_t event_that_gives(uint32_t role)
-{
-    switch (role) {
-    case ROLE(SUBJECT_TEACHER):
-        return KIND(TEACHING_ASSIGNED);
-    case ROLE(CLASS_TEACHER):
-        return KIND(CLASS_TEACHER_ASSIGNED);
-    case ROLE(SUBSTITUTE):
-        return KIND(SUBSTITUTION_SET);
-    case ROLE(PUPIL):
-        return KIND(PUPIL_ENROLLED);
-    case ROLE(GUARDIAN):
-        return KIND(GUARDIAN_LINKED);
-    default:
-        return 0;
-    }
-}
-
 /* The founder appoints heads; the head appoints the office. */
 static bool check_granter(struct judgement *j, uint32_t role)
 {
@@ -73,8 +54,8 @@ static bool check_granter(struct judgement *j, uint32_t role)
     case ROLE(TECH):
         return !is_founder || judge_refuse(j, RULE_ROLE_MAY_NOT);
     default:
-        return event_that_gives(role) != 0
-            ? judge_refuse_about(j, RULE_ROLE_FOLLOWS, event_that_gives(role))
+        return events_giving(role) != 0
+            ? judge_refuse_about(j, RULE_ROLE_FOLLOWS, events_giving(role))
             : judge_refuse(j, RULE_VALUE_MISSING);
     }
 }
@@ -84,6 +65,9 @@ bool rule_role_granted(struct judgement *j)
 {
     const Zhurnal__V1__RoleGranted *granted = j->event->role_granted;
     uint32_t role = (uint32_t)granted->role;
+    if (j->level >= LEVEL_OF_PROMISES && events_is_idle(j->event)) {
+        return true;
+    }
     if (!check_granter(j, role) || !known_days(j, granted->from_day, granted->to_day)) {
         return false;
     }

@@ -49,6 +49,7 @@ bool rule_guardian_linked(struct judgement *j);
 bool rule_guardian_unlinked(struct judgement *j);
 
 /* corrections.c */
+bool rule_entry_corrected(struct judgement *j);
 bool rule_entry_voided(struct judgement *j);
 
 /* lessons.c */

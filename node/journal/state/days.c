@@ -1,5 +1,6 @@
 #include "node/journal/state/days.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/kind.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
@@ -35,7 +36,7 @@ static struct fact_list keep_day(struct facts *facts, struct fact_list row, uint
     for (size_t i = 0; i < row.count; i++) {
         wanted += is_on(&row.at[i], day);
     }
-    struct fact *list = arena_alloc(facts->arena, wanted * sizeof *list);
+    struct fact *list = arena_alloc_as(facts->arena, wanted * sizeof *list, wanted * COST_FACT);
     if (list == NULL) {
         txn_fail(facts->txn, facts->arena->status);
         return (struct fact_list){0};

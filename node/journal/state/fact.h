@@ -153,6 +153,7 @@ struct fact {
         struct {
             uint64_t lesson, page;
             uint32_t plan_number;
+            uint32_t number; /* With which level 1 recorded it. 0: the page counts it. */
         } lesson;
         /* LessonCancelled, LessonMoved. */
         struct {
@@ -186,6 +187,9 @@ struct fact {
         struct {
             uint64_t lesson, page, pupil;
             uint32_t due_day; /* Of homework alone. */
+            /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the rest. */
+            uint32_t whole_offset;
+            uint64_t whole_index;
         } text;
         /* WorkSet, WrittenWorkChecked. */
         struct {

@@ -1,5 +1,6 @@
 #include "node/journal/state/facts.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/kind.h"
 #include "node/journal/row.h"
 #include "node/journal/state/packed.h"
@@ -19,12 +20,11 @@ struct facts_page {
     struct facts_page *next_changed; /* Latest first. */
 };
 
-static_assert(sizeof(void *) != 8 || sizeof(struct facts_page) == 96,
-    "it counts for the limit of an entry, which every version must reach at the same place");
-
 enum {
+    /* The limit of an entry depends on these two, so they never change. */
     ROOM_TO_GROW = 4,
     BUCKET_BITS_FIRST = 6,
+
     KIND_PREFIX = 8 + 1, /* Of a key: school and kind. */
 };
 
@@ -89,7 +89,8 @@ static struct checked_table table_of(const struct facts *facts, enum fact_row_ki
 /* Room for the facts of a stored row. NULL: txn has failed. */
 static struct fact *take_list(struct facts *facts, struct arena *arena, struct bytes packed)
 {
-    struct fact *list = arena_take(arena, packed_count(packed) * sizeof(struct fact));
+    size_t count = packed_count(packed);
+    struct fact *list = arena_take_as(arena, count * sizeof *list, count * COST_FACT);
     if (list == NULL) {
         txn_fail(facts->txn, arena->status);
     }
@@ -188,7 +189,8 @@ static bool grow_buckets(struct facts_rows *rows)
     }
     struct facts_rows wide = *rows;
     wide.bucket_bits = count > 0 ? rows->bucket_bits + 1 : BUCKET_BITS_FIRST;
-    wide.buckets = arena_alloc(rows->arena, sizeof(struct facts_page *) << wide.bucket_bits);
+    wide.buckets = arena_alloc_as(rows->arena, sizeof(struct facts_page *) << wide.bucket_bits,
+        (size_t)COST_BUCKET << wide.bucket_bits);
     if (wide.buckets == NULL) {
         return false;
     }
@@ -258,26 +260,31 @@ static void load(
     }
 }
 
-/* Counts a row that is not in its arena, when this entry first asks for it. False: txn has failed.
- */
-static bool note_use(struct facts *facts, struct facts_page *page)
+/* Counts a row of so many facts that is not in the entry's arena. False: txn has failed. */
+static bool charge_row(struct facts *facts, size_t count)
 {
-    if (page->turn == facts->turn) {
-        return true;
-    }
-    page->turn = facts->turn;
-    if (arena_charge(facts->arena, sizeof *page + page->count * sizeof *page->list)) {
+    if (arena_charge(facts->arena, COST_ROW + count * COST_FACT)) {
         return true;
     }
     txn_fail(facts->txn, facts->arena->status);
     return false;
 }
 
+/* Such a row counts when this entry first asks for it. */
+static bool note_use(struct facts *facts, struct facts_page *page)
+{
+    if (page->turn == facts->turn) {
+        return true;
+    }
+    page->turn = facts->turn;
+    return charge_row(facts, page->count);
+}
+
 /* NULL: txn has failed. */
 static struct facts_page *read_page(
     struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool only_beginning)
 {
-    struct facts_page *page = arena_take(rows->arena, sizeof *page);
+    struct facts_page *page = arena_take_as(rows->arena, sizeof *page, COST_ROW);
     if (page == NULL || !grow_buckets(rows)) {
         txn_fail(facts->txn, rows->arena->status);
         return NULL;
@@ -375,9 +382,12 @@ bool facts_scan(
     if (!get_row(facts, &row, &value)) {
         return facts->txn->status == STATUS_OK;
     }
+    size_t count = packed_count(value);
+    if (facts->counts_reads && !charge_row(facts, count)) {
+        return false;
+    }
     struct arena_start start;
     arena_init_in(&arena, SIZE_MAX, &start);
-    size_t count = packed_count(value);
     const struct fact *list = read_row(facts, &arena, &row, value);
     bool ok = list != NULL;
     for (size_t i = 0; ok && i < count; i++) {
@@ -428,7 +438,7 @@ static bool grow(struct facts *facts, struct facts_page *page)
     }
     struct arena *arena = rows_of(facts, page->row.kind)->arena;
     uint32_t capacity = page->count + page->count / 2 + ROOM_TO_GROW;
-    struct fact *list = arena_take(arena, capacity * sizeof *list);
+    struct fact *list = arena_take_as(arena, capacity * sizeof *list, (size_t)capacity * COST_FACT);
     if (list == NULL) {
         txn_fail(facts->txn, arena->status);
         return false;
@@ -521,7 +531,8 @@ static uint8_t *take_room(struct facts *facts)
     for (struct facts_page *page = facts->changed; page != NULL; page = page->next_changed) {
         count = page->count > count ? page->count : count;
     }
-    uint8_t *room = arena_take(facts->arena, packed_room(count));
+    uint8_t *room =
+        arena_take_as(facts->arena, packed_room(count), COST_STORED_ROW + count * COST_STORED_FACT);
     if (room == NULL) {
         txn_fail(facts->txn, facts->arena->status);
     }
@@ -592,7 +603,7 @@ static bool step(struct facts_walk *walk, struct fact_row *row)
     row->a = row_get_u64(&reader);
     row->b = reader.rest.size > 0 ? row_get_u64(&reader) : 0;
     walk->row = *row;
-    return true;
+    return !walk->facts->counts_reads || charge_row(walk->facts, 0);
 }
 
 bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row)

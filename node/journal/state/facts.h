@@ -22,8 +22,8 @@
 
 enum {
     FACTS_KEY_SIZE = 8 + 1 + 8 + 8, /* At most. */
-    /* Facts in one row. The judge refuses what would make it longer. No honest entry comes near it,
-     * so another JOURNAL_SCHEMA may divide facts into other rows. */
+    /* Facts in one row. The judge refuses what would make it longer, and counts the rows that it
+     * reads. So which facts stand together changes only with a feature level. */
     FACTS_ROW_MAX = 4000,
 };
 
@@ -46,6 +46,9 @@ struct facts {
     uint64_t as_of;
     /* For an entry before feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
+    /* For an entry from feature level 10 on: rows that are read and not kept count against the
+     * arena's limit too. So no entry can keep the judge busy for long. */
+    bool counts_reads;
     struct facts_rows own;    /* Of this entry alone. */
     struct facts_rows brief;  /* The same, but counted like `shared`. */
     struct facts_rows shared; /* Of all entries: what they ask for again and again. */

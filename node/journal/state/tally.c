@@ -1,5 +1,6 @@
 #include "node/journal/state/tally.h"
 
+#include "node/journal/costs.h"
 #include "node/journal/kind.h"
 #include "node/journal/state/days.h"
 #include <zhurnal/v1/entry.pb-c.h>
@@ -59,8 +60,8 @@ static struct tally *tally_for(struct counting *c, uint64_t pupil)
     if (found != NULL) {
         return found;
     }
-    struct tally *list =
-        arena_grow(c->facts->arena, c->list.at, c->list.n_at, sizeof *list, &c->room);
+    struct tally *list = arena_grow_as(
+        c->facts->arena, c->list.at, c->list.n_at, sizeof *list, COST_TALLY, &c->room);
     if (list == NULL) {
         txn_fail(c->facts->txn, c->facts->arena->status);
         return NULL;

@@ -30,29 +30,6 @@ static uint32_t corrections_of(struct fact_list list, const struct fact *fact)
 
 /* ---- homework ---- */
 
-/* A correction of level 1 says only the new text; all else stands in the event that it corrected.
- */
-static const Zhurnal__V1__HomeworkSet *whole_homework(
-    struct source *source, const struct fact *fact, const char **text)
-{
-    const Zhurnal__V1__Event *event = source_event(source, fact);
-    const struct fact_list list = facts_of(&source->facts, ROW_LESSON, fact->text.lesson, 0);
-    *text = NULL;
-    for (size_t i = list.count; i > 0 && event->kind_case == KIND(ENTRY_CORRECTED); i--) {
-        const struct fact *before = &list.at[i - 1];
-        if (before->gone_index == fact->index && before->gone_event == fact->event) {
-            *text = *text == NULL ? event->entry_corrected->homework : *text;
-            fact = before;
-            event = source_event(source, fact);
-        }
-    }
-    if (event->kind_case != KIND(HOMEWORK_SET)) {
-        return NULL;
-    }
-    *text = *text == NULL ? event->homework_set->text : *text;
-    return event->homework_set;
-}
-
 Zhurnal__V1__PageHomework *view_homework(struct source *source, const struct fact *fact)
 {
     Zhurnal__V1__PageHomework *homework = arena_alloc(source->arena, sizeof *homework);
@@ -60,15 +37,15 @@ Zhurnal__V1__PageHomework *view_homework(struct source *source, const struct fac
         return NULL;
     }
     zhurnal__v1__page_homework__init(homework);
-    const char *text;
-    const Zhurnal__V1__HomeworkSet *set = whole_homework(source, fact, &text);
+    const Zhurnal__V1__Event *event = source_event(source, fact);
     homework->ref = source_ref(source, fact);
     homework->recorded_at_ms = fact->recorded_at_ms;
-    if (set == NULL) {
+    if (event->kind_case != KIND(HOMEWORK_SET)) {
         return homework->ref != NULL ? homework : NULL;
     }
-    homework->text =
-        set->text_part != 0 ? source_part(source, fact, set->text_part) : source_copy(source, text);
+    const Zhurnal__V1__HomeworkSet *set = event->homework_set;
+    homework->text = set->text_part != 0 ? source_part(source, fact, set->text_part)
+                                         : source_copy(source, set->text);
     homework->due_day = set->due_day;
     homework->n_pupils = set->n_pupils;
     homework->pupils = set->pupils;
@@ -277,9 +254,7 @@ static bool add_comment(struct viewing *v, const struct fact *fact)
         return false;
     }
     const Zhurnal__V1__Event *event = source_event(v->source, fact);
-    uint32_t part = event->kind_case == KIND(COMMENT_ADDED) ? event->comment_added->text_part
-        : event->kind_case == KIND(ENTRY_CORRECTED)         ? event->entry_corrected->text_part
-                                                            : 0;
+    uint32_t part = event->kind_case == KIND(COMMENT_ADDED) ? event->comment_added->text_part : 0;
     zhurnal__v1__page_comment__init(comment);
     comment->pupil = fact->text.pupil;
     /* Readers who share the lesson leave out comments, or read it anew. */
@@ -336,12 +311,11 @@ static bool fill_lesson(struct viewing *v, const struct fact *held)
     if (event->kind_case == KIND(LESSON_HELD)) {
         topic = event->lesson_held->topic;
         lesson->plan_number = event->lesson_held->plan_number;
-    } else if (event->kind_case == KIND(ENTRY_CORRECTED)) {
-        topic = event->entry_corrected->topic;
     }
     lesson->lesson = held->lesson.lesson;
     lesson->day = held->day;
     lesson->slot = held->slot;
+    lesson->number = held->lesson.number;
     lesson->index = held->index;
     lesson->author = held->author;
     lesson->recorded_at_ms = held->recorded_at_ms;

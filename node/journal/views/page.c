@@ -219,13 +219,19 @@ static bool add_not_called(
     return lesson->not_called != NULL;
 }
 
+/* A lesson of level 1 has the number with which it was recorded. The others count on. */
+static uint32_t number_of(const struct fact *held, uint32_t before)
+{
+    return held->lesson.number != 0 ? held->lesson.number : before + 1;
+}
+
 static int add_lesson(struct reading *r, struct lessons *lessons, const struct fact *held)
 {
     Zhurnal__V1__PageLesson *lesson = view_lesson(r->source, held, r->opened, 0);
     if (!SOURCE_ADD(r->source, r->page, lessons, lesson) || !add_not_called(r, held, lesson)) {
         return view_no_memory(r->view);
     }
-    lesson->number = ++lessons->number;
+    lesson->number = lessons->number = number_of(held, lessons->number);
     int status = view_cut_at(r->view, &lessons->cut, held->day, &lesson->base, &r->page->n_lessons);
     r->page->next_day = lessons->cut.next_day;
     return status;
@@ -269,29 +275,30 @@ static void open_days(struct reading *r, uint32_t from, uint32_t to, struct days
     days_open(days, &r->source->facts, r->id, from > first ? from : first, to < last ? to : last);
 }
 
-/* The page's lessons before the first day that was asked for. */
-static uint32_t count_before(struct reading *r)
+/* Of the page's last lesson before the first day that was asked for; 0: there is none. */
+static uint32_t number_before(struct reading *r)
 {
     struct days days;
     struct fact_list list;
     uint32_t day;
-    uint32_t count = 0;
+    uint32_t number = 0;
     if (r->days.from == 0) {
         return 0;
     }
     open_days(r, 0, r->days.from - 1, &days);
     while (days_next(&days, &day, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            count += list.at[i].kind == KIND(LESSON_HELD) && source_holds(r->source, &list.at[i]);
+        for (const struct fact *held = next_lesson(r, list, NULL); held != NULL;
+             held = next_lesson(r, list, held)) {
+            number = number_of(held, number);
         }
     }
     days_close(&days);
-    return count;
+    return number;
 }
 
 static int read_lessons(struct reading *r)
 {
-    struct lessons lessons = {.number = count_before(r), .cut = {.reply = &r->page->base}};
+    struct lessons lessons = {.number = number_before(r), .cut = {.reply = &r->page->base}};
     if (r->source->arena->used > VIEW_REPLY_MAX &&
         zhurnal__v1__get_page_response__get_packed_size(r->page) > VIEW_REPLY_MAX) {
         return error_set(r->view->err, STATUS_TOO_LARGE,

@@ -86,7 +86,7 @@ Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bo
     }
     quote->ref = source_ref(source, fact);
     /* The cast is safe: the message is only encoded. */
-    quote->event = (Zhurnal__V1__Event *)(uintptr_t)source_event(source, fact);
+    quote->event = (Zhurnal__V1__Event *)(uintptr_t)source_shown_event(source, fact);
     /* By the hash of a password somebody could guess it. The address of a subscription is read
      * by its subscriber and its deliverer alone. */
     bool is_secret = fact->kind == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET ||

@@ -44,8 +44,20 @@ static bool read_event(struct reading *r, uint64_t index, struct bytes places, u
     return ok;
 }
 
-static bool read_entry(struct reading *r, const Zhurnal__V1__Draft *draft)
+/* The event that this one takes out of force; NULL: none. What an EntryCorrected of level 1 names
+ * may be an older version, or stay in force. */
+static const Zhurnal__V1__EventRef *gone_by(
+    const struct entry *entry, const Zhurnal__V1__Event *event)
 {
+    if (event->kind_case == KIND(ENTRY_CORRECTED) && !entry_is_of_level_1(entry->payload)) {
+        return event->entry_corrected->ref;
+    }
+    return event->kind_case == KIND(ENTRY_VOIDED) ? event->entry_voided->ref : event->replaces;
+}
+
+static bool read_entry(struct reading *r, const struct entry *entry)
+{
+    const Zhurnal__V1__Draft *draft = entry->draft;
     struct bytes places;
     struct bytes gone_places;
     bool ok = true;
@@ -54,10 +66,8 @@ static bool read_entry(struct reading *r, const Zhurnal__V1__Draft *draft)
         return true;
     }
     for (r->k = 1; ok && r->k <= draft->n_events; r->k++) {
-        const Zhurnal__V1__Event *event = draft->events[r->k - 1];
         ok = read_event(r, r->index, places, r->k);
-        const Zhurnal__V1__EventRef *gone =
-            event->kind_case == KIND(ENTRY_VOIDED) ? event->entry_voided->ref : event->replaces;
+        const Zhurnal__V1__EventRef *gone = gone_by(entry, draft->events[r->k - 1]);
         uint64_t index =
             ok && gone != NULL ? source_find_entry(r->source, gone->entry_id, &gone_places) : 0;
         ok = ok && (index == 0 || read_event(r, index, gone_places, gone->event));
@@ -79,5 +89,5 @@ bool recorded_each(struct source *source, uint64_t index, recorded_cb each, void
         verdict.outcome != VERDICT_ACCEPTED) {
         return source->arena->status == STATUS_OK; /* Otherwise the entry could not be read. */
     }
-    return read_entry(&r, entry.draft);
+    return read_entry(&r, &entry);
 }

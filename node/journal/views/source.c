@@ -3,6 +3,7 @@
 #include "node/journal/entry.h"
 #include "node/journal/kind.h"
 #include "node/journal/state/entries.h"
+#include "node/journal/state/restate.h"
 #include "node/journal/verdicts.h"
 #include "proto/guard.h"
 #include "proto/wire.h"
@@ -157,14 +158,15 @@ static struct bytes entry_id(struct source *source, uint64_t index)
     return entry->entry_id;
 }
 
-const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact)
+static const Zhurnal__V1__Event empty = ZHURNAL__V1__EVENT__INIT;
+
+static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index, uint32_t offset)
 {
-    static const Zhurnal__V1__Event empty = ZHURNAL__V1__EVENT__INIT;
-    if (!open_entry(source, fact->index) || source->entry->payload.size <= fact->offset) {
+    if (!open_entry(source, index) || source->entry->payload.size <= offset) {
         return &empty;
     }
-    struct wire_reader reader = wire_reader_of(bytes_of(
-        source->entry->payload.data + fact->offset, source->entry->payload.size - fact->offset));
+    struct wire_reader reader = wire_reader_of(
+        bytes_of(source->entry->payload.data + offset, source->entry->payload.size - offset));
     struct wire_field field;
     if (!wire_next(&reader, &field) || field.type != WIRE_BYTES) {
         return &empty;
@@ -172,6 +174,41 @@ const Zhurnal__V1__Event *source_event(struct source *source, const struct fact 
     const ProtobufCMessage *event =
         guard_decode(&zhurnal__v1__event__descriptor, field.bytes, source->arena, NULL);
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
+}
+
+/* The fact of source_find_event() has no kind, and says nothing that the event could take over. */
+static const Zhurnal__V1__Event *make_whole(
+    struct source *source, const struct fact *fact, const Zhurnal__V1__Event *event)
+{
+    if (event->kind_case != KIND(ENTRY_CORRECTED) || fact->kind == 0) {
+        return event;
+    }
+    Zhurnal__V1__Event *whole = restate(&source->facts, event, fact);
+    if (whole == NULL || whole->kind_case != KIND(HOMEWORK_SET)) {
+        return whole != NULL ? whole : &empty;
+    }
+    const Zhurnal__V1__Event *first =
+        event_at(source, fact->text.whole_index, fact->text.whole_offset);
+    if (first->kind_case != KIND(HOMEWORK_SET)) {
+        return &empty; /* Nobody knows whom it was for. */
+    }
+    *whole->homework_set = *first->homework_set;
+    whole->homework_set->text = event->entry_corrected->homework;
+    whole->homework_set->text_part = 0;
+    return whole;
+}
+
+const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact)
+{
+    return make_whole(source, fact, event_at(source, fact->index, fact->offset));
+}
+
+const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact)
+{
+    const Zhurnal__V1__Event *event = event_at(source, fact->index, fact->offset);
+    return event->kind_case == KIND(ENTRY_CORRECTED) && entry_is_of_level_1(source->entry->payload)
+        ? event
+        : make_whole(source, fact, event);
 }
 
 bool source_find_event(struct source *source, uint64_t index, uint32_t event, struct fact *fact)

@@ -87,8 +87,11 @@ const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day);
 
 /* The event of the fact. Never NULL: an event that cannot be read, because it was erased or there
- * is no memory, is empty. Of a fact that was corrected at level 1 it is the EntryCorrected. */
+ * is no memory, is empty. An EntryCorrected is given as the whole event (state/restate.h). */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
+/* The same, for answers that show the event itself. An EntryCorrected of level 1 was judged by no
+ * rule, so it is given as it was recorded. */
+const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact);
 /* Any event by its place in the log, as if it were a fact: for those that leave none. False: it is
  * not there, or was erased. */
 bool source_find_event(struct source *source, uint64_t index, uint32_t event, struct fact *fact);

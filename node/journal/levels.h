@@ -1,0 +1,24 @@
+/* The messages of an entry as each feature level knows them: made from message_costs.def.
+ * Threads: any, once they are made. */
+#ifndef NODE_JOURNAL_LEVELS_H
+#define NODE_JOURNAL_LEVELS_H
+
+#include "node/journal/rules/decide.h"
+#include "proto/frozen.h"
+
+/* The rows of message_costs.def. */
+extern const struct frozen_list levels_messages;
+
+/* Must not move. */
+struct levels {
+    struct arena arena;
+    struct entry_types at[JOURNAL_LEVEL_MAX + 1]; /* By level, from 1. */
+};
+
+/* draft: the descriptor of zhurnal.v1.Draft. STATUS_OK, or STATUS_NO_MEMORY: then there is nothing
+ * to deinit. */
+int levels_init(
+    struct levels *levels, const ProtobufCMessageDescriptor *draft, struct frozen_list list);
+void levels_deinit(struct levels *levels);
+
+#endif
