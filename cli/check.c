@@ -30,7 +30,8 @@ static bool has(const struct health *health, enum health_level level)
     return false;
 }
 
-/* Many monitors show only the first line, so the worst stands there. */
+/* Many monitors show only the first line, so the worst stands there. Notices are left out: cron
+ * mails each line that does not begin with OK. */
 static int report(const struct survey *survey)
 {
     const struct health *health = &survey->health;
@@ -76,7 +77,6 @@ static int run(const struct context *context, int argc, char **argv)
         print_lines(&survey.health, HEALTH_PROBLEM, "UNKNOWN: ");
     } else {
         code = report(&survey);
-        survey_write_notices(&survey, "NOTICE: ");
     }
     survey_end(&survey);
     return code;
@@ -87,7 +87,7 @@ const struct command check_command = {
     .summary = "says OK, WARNING or CRITICAL, for Nagios and cron",
     .help = "zhurnalctl check\n"
             "    Judges the cluster as status does, and prints a line for each problem, the\n"
-            "    worst first. Notices come last, and change no exit code.\n"
+            "    worst first. It leaves out the notices of status.\n"
             "    Exit 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.\n",
     .wrong_use = CHECK_UNKNOWN,
     .run = run,

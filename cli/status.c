@@ -99,7 +99,12 @@ static int show_table(const struct survey *survey)
     int status = table_write(&table, stdout);
     table_deinit(&table);
     summarize(survey, stdout);
-    survey_write_notices(survey, "Notice: ");
+    for (unsigned i = 0; i < survey->health.notice_count; i++) {
+        const char *text = survey->health.notices[i].text;
+        (void)fputs("Notice: ", stdout);
+        text_write(text, strlen(text), stdout);
+        (void)fputc('\n', stdout);
+    }
     return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 

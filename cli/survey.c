@@ -1,9 +1,5 @@
 #include "cli/survey.h"
 
-#include "cli/text.h"
-
-#include <stdio.h>
-#include <string.h>
 #include <time.h>
 
 enum { PAUSE_MS = 100, MS_IN_S = 1000, NS_IN_MS = 1000000 };
@@ -74,16 +70,6 @@ int survey_take(
         ask(survey, patience);
     }
     return code;
-}
-
-void survey_write_notices(const struct survey *survey, const char *word)
-{
-    for (unsigned i = 0; i < survey->health.notice_count; i++) {
-        const char *text = survey->health.notices[i].text;
-        (void)fputs(word, stdout);
-        text_write(text, strlen(text), stdout);
-        (void)fputc('\n', stdout);
-    }
 }
 
 void survey_end(struct survey *survey)

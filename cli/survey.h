@@ -24,7 +24,4 @@ int survey_take(
     struct survey *survey, const struct context *context, const struct survey_patience *patience);
 void survey_end(struct survey *survey);
 
-/* Prints a line for each notice. It begins with this word. */
-void survey_write_notices(const struct survey *survey, const char *word);
-
 #endif

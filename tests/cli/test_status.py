@@ -149,8 +149,8 @@ class Status(Tests):
             self.expect("status: they follow the summary", table.returncode == 0 and words in table.stdout.decode() and
                         table.stdout.decode().splitlines()[4:] ==
                         ["a1 leads. 3 of 3 nodes answer. All is well."] + [f"Notice: {text}" for text in texts], table)
-            self.expect("check: they follow the OK", check.returncode == 0 and check.stdout.decode().splitlines() ==
-                        ["OK: a1 leads, and 3 of 3 nodes answer"] + [f"NOTICE: {text}" for text in texts], check)
+            self.expect("check: it stays OK, and gives cron nothing to mail", check.returncode == 0 and
+                        check.stdout == b"OK: a1 leads, and 3 of 3 nodes answer\n", check)
         cluster(self, new, new, second, level=9)[2].server.stop(None).wait()
         result = self.ctl("status")
         self.expect("status: the level is not low while a member is silent", b"Notice" not in result.stdout, result)
