@@ -219,6 +219,12 @@ $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 test: $(TESTS) all $(TOOLS) $(PRELOADS) deps-test $(if $(wildcard tests/interop/test_*),try-npm)
 	$(Q)V=$(V) NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(TESTS) $(SCRIPTS)
 
+# Builds each released commit from the git history, and upgrades a cluster of it.
+.PHONY: test-upgrade
+test-upgrade: all deps-test
+	$(Q)tests/releases/build.sh $(O)/releases
+	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
+
 # Takes long: LIVES random runs of the simulated cluster, then KILLS kills and power cuts of real nodes. SEED=n sets
 # the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far. Before them come
 # FAULTS random faults in the views, and every bit of a list of free pages.
@@ -292,8 +298,11 @@ lint-cppcheck: deps-lint
 	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
 	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal portal/paper cli
 
+# The contract of the newest release has all that the older ones had.
+RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)
 lint-proto: $(NPM) deps-lint
 	$(Q)$(O)/npm/node_modules/.bin/buf lint proto --path proto/zhurnal
+	$(Q)$(O)/npm/node_modules/.bin/buf breaking proto --against $(RELEASED)
 
 # banned.h is left out here, because it could hide a missing include. gcc's analyzer finds most at -Og. Neither
 # analyzer checks tests: they do not know that a failed cmocka assertion ends the function.

@@ -1,0 +1,45 @@
+"""Where an answer may differ from the recorded one, each with its reason. Everything else that differs is a broken
+promise: mend the program, and add no row here."""
+import collections
+
+# What may differ: the whole value, the order of a list, or a time of the day in a text.
+VALUE, ORDER, TIME = "value", "order", "time"
+# formats: empty for all. path: a regular expression for the name of the call, and the fields that lead to the value.
+Difference = collections.namedtuple("Difference", "formats what path")
+
+PAGE = r"(GetPage\.messages|zhurnalctl page\.lines)"
+
+ALWAYS = [
+    # A read says how far the node has applied its log, and the node adds a record at each start.
+    Difference([], VALUE, r"((Get|List|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
+    # The marks of one lesson have no promised order, and format 2 gave them another one.
+    Difference([1], ORDER, PAGE + r"\.lessons\.marks"),
+
+    # ---- Wrong results that were corrected ----
+    # The page of a pupil who is taught alone did not say whose it is.
+    Difference([1], VALUE, PAGE + r"\.className"),
+    # The report was sorted by a constant. The teachers with most late and missing entries stand first.
+    Difference([2], ORDER, r"RunReport timeliness\.messages\.rows"),
+]
+
+# A restore records that it was made, and this command prints the log to its end.
+RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines")]
+
+RAISED = [Difference([], VALUE, r"GetAccess\.messages\.level")]
+
+# The same request is recorded at the newest level, and at another place and time.
+RECORDED_ANEW = RAISED + [
+    Difference([], VALUE, r".*\.(index|recordedAtMs)|Append\.messages\.verdict\.schoolChain"),
+    # Level 1 judges no time limits.
+    Difference([1], VALUE, r"Append\.messages\.verdict\.events\.(timeliness|dueAtMs)"),
+]
+
+# All requests are recorded anew, and nothing else is: no level is raised, and nobody uses a portal.
+NEW_CLUSTER = RECORDED_ANEW + [
+    Difference([], VALUE, r"Append\.messages\.verdict\.schoolIndex|ListPersons\.messages\.persons\.hasPassword"),
+    Difference([], TIME, r"RunReport (corrections|readiness)\.messages\.rows\.values\.text"),
+    # From level 2 on a page counts its lessons. The front end had numbered them from a September that it did not send.
+    Difference([1], VALUE, PAGE + r"\.lessons\.number"),
+    # From level 7 on a correction stands in the place of the mark that it corrects.
+    Difference([2], ORDER, PAGE + r"\.lessons\.marks"),
+]

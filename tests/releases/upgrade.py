@@ -1,0 +1,240 @@
+"""make test-upgrade: three nodes of each release are upgraded one by one, while the writer and the portal of that
+release go on. ZHURNAL_RELEASES is the directory into which build.sh has built the releases."""
+import datetime
+import json
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import tempfile
+
+from release import HERE, WAIT_S, Programs, await_port, delimited, folders, free_port, portal_configuration
+from release import start_portal, wait_for
+
+sys.path.insert(0, str(HERE.parent / "portal"))
+from test_portal import PASSWORD, Browser, Count  # noqa: E402
+
+# The evening of a school day, so that the front end has something to write whenever the test runs.
+MOMENT = datetime.datetime(2023, 12, 22, 14, tzinfo=datetime.timezone.utc).timestamp()
+SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
+IDS = ("a1", "a2", "a3")
+BATCH = 20  # So many entries are sent during each step, and as many after it.
+
+
+def framed(message):
+    size, length = len(message), b""
+    while size >= 0x80:
+        size, length = size >> 7, length + bytes([size & 0x7f | 0x80])
+    return length + bytes([size]) + message
+
+
+class Upgrade:
+    def __init__(self, count, folder, here):
+        self.count, self.folder, self.here, self.tls = count, folder, here, here / "tls"
+        built = pathlib.Path(os.environ["ZHURNAL_RELEASES"]) / (folder / "commit").read_text().strip() / "build/debug"
+        assert (built / "zhurnald").exists(), f"{built} is not built: run make test-upgrade"
+        self.old, self.new = Programs(built, MOMENT), Programs(None, MOMENT)
+        self.ports, self.nodes = {node: free_port() for node in IDS}, {}
+        self.endpoints = ["--endpoint", ",".join(f"127.0.0.1:{port}" for port in self.ports.values()), "--tls", self.tls]
+        self.acknowledged, self.sent, self.browser = here / "acknowledged", 0, None
+        # The first release counts --days forwards from the date, the later ones backwards.
+        self.school = [*SCHOOL, "--date", 20231218]
+        self.school_id, self.page = self.school_day("show").decode().split()[:2]
+        self.entries = list(delimited(self.school_day("day", "--days", 5)))
+
+    def expect(self, name, good, *what):
+        self.count.expect(f"{self.folder.name}: {name}", good, *([] if good else what))
+
+    def school_day(self, part, *options):
+        return self.old.run("school_day", "--part", part, *self.school, *options).stdout
+
+    def ctl(self, programs, *arguments, **options):
+        return programs.run("zhurnalctl", *self.endpoints, *arguments, check=False, **options)
+
+    # ---- the nodes ----
+
+    def found(self):
+        def old(*arguments):
+            self.old.run("zhurnalctl", *arguments)
+        old("cert", "init", "--tls", self.tls)
+        for who in (["--founder", "district"], ["--operator", "duty"], ["--auditor", "ministry"],
+                    ["--frontend", "portal", "--school", self.school_id]):
+            old("cert", "issue", "--tls", self.tls, *who)
+        members = [f"--found={node}=127.0.0.1:{port}" for node, port in self.ports.items()]
+        old("init", "--tls", self.tls, *members, "-o", self.here / "founding")
+        for node, port in self.ports.items():
+            data = self.here / node
+            old("init", "--data", data, "--founding", self.here / "founding", "--node", node)
+            old("cert", "issue", "--tls", self.tls, "--node", node, "--address", "127.0.0.1", "--out", data / "tls")
+            data.with_suffix(".conf").write_text(f"[node]\ndata = {data}\nlisten = 127.0.0.1:{port}\n")
+            self.start(node, self.old)
+        self.settle()
+        for who, part in (("founder", "founding"), ("frontend", "setup")):
+            result = self.ctl(self.old, "--as", who, "append", "--delimited", input=self.school_day(part))
+            assert result.returncode == 0, result
+
+    def start(self, node, programs):
+        output = self.here / f"{node}.log"
+        self.nodes[node] = programs.start(output, "zhurnald", "--config", self.here / f"{node}.conf")
+        await_port(self.nodes[node], self.ports[node], output)
+
+    def restart(self, node, programs, how=signal.SIGTERM):
+        self.nodes[node].send_signal(how)
+        self.nodes[node].wait(WAIT_S)
+        self.start(node, programs)
+
+    def settle(self):
+        """Waits as the manual says. Returns the lines of today's status."""
+        def lines():
+            result = self.ctl(self.new, "status", "-o", "json")
+            return result.returncode == 0 and [json.loads(line) for line in result.stdout.splitlines()]
+        return wait_for(lines, "status does not end with 0")
+
+    def notices(self):
+        return [notice["kind"] for notice in self.settle()[0]["notices"]]
+
+    def lead_by(self, wanted):
+        """Restarts whoever else leads. Old and new nodes must both lead once while the versions are mixed."""
+        for _ in range(30):
+            leader = self.settle()[0]["leader"]
+            if leader in wanted:
+                return
+            self.restart(leader, self.new if leader in self.upgraded else self.old)
+        raise TimeoutError(f"none of {wanted} is elected")
+
+    # ---- the programs of the release ----
+
+    def send(self):
+        assert self.sent + BATCH <= len(self.entries), "the school has too few entries"
+        self.writer.stdin.write(b"".join(map(framed, self.entries[self.sent:self.sent + BATCH])))
+        self.writer.stdin.flush()
+        self.sent += BATCH
+
+    def all_are_acknowledged(self):
+        assert self.writer.poll() is None, (self.here / "writer.log").read_text()
+        return self.acknowledged.exists() and self.acknowledged.read_text().count("\n") == self.sent
+
+    def open_portal(self):
+        shipped = self.folder / "zhurnal-portal.conf"
+        if not shipped.exists():
+            return
+        self.old.run("zhurnal-portal", "init", self.tls / "portal.key")
+        config = self.here / "portal.conf"
+        port = portal_configuration(shipped.read_text(), config, self.ports.values(), self.tls, self.school_id)
+        self.nodes["portal"] = start_portal(self.old, config, port)
+        teacher = dict(map(str.split, self.school_day("people").decode().splitlines()))["teacher"]
+        code = self.old.run("zhurnal-portal", "code", "--config", config, teacher, "teacher").stdout.decode().strip()
+        self.browser, self.password = Browser(port), PASSWORD
+        self.browser.headers_sent = {"X-Forwarded-For": "127.0.0.1"}
+        self.browser.sign_in("teacher", code)
+        assert self.browser.ask("POST", "/api/session/password", {"password": PASSWORD})[0] == 200
+
+    def old_programs_work(self, when):
+        self.send()
+        wait_for(self.all_are_acknowledged, f"{when}: an entry is not acknowledged: see {self.here}/writer.log")
+        self.settle()
+        results = [self.ctl(self.old, "status", "--wait-leader", WAIT_S // 2),
+                   self.ctl(self.old, "--as", "auditor", "page", "--school", self.school_id, "--page", self.page)]
+        self.expect(f"{when}: the old zhurnalctl writes and reads", all(each.returncode == 0 for each in results), results)
+        if self.browser:
+            before, self.password = self.password, self.password + "!"
+            answers = [self.browser.call("JournalService/GetPage", actor={"role": "ROLE_SUBJECT_TEACHER"}, page=self.page),
+                       self.browser.ask("POST", "/api/session/password", {"old": before, "password": self.password}),
+                       self.browser.sign_in("teacher", self.password)]
+            self.expect(f"{when}: the old portal reads, writes and signs in", {each[0] for each in answers} == {200}, answers)
+
+    # ---- the upgrade ----
+
+    def upgrade(self, node, how):
+        self.send()
+        self.restart(node, self.new, how)
+        self.upgraded.append(node)
+        self.old_programs_work(f"{node} is upgraded")
+
+    def an_old_node_leads(self):
+        self.lead_by(set(IDS) - set(self.upgraded))
+        self.old_programs_work("an old node leads")
+        self.expect("the mixed versions are a notice", self.notices() == ["mixed-versions"], self.settle()[0]["notices"])
+        result = self.ctl(self.new, "--as", "operator", "level", "raise")
+        self.expect("level raise names the old nodes, and fails", result.returncode == 1 and b"Nothing" not in result.stdout
+                    and result.stdout.count(b"upgrade it") == len(IDS) - len(self.upgraded), result)
+        roles = [json.loads(line)["role"] for line in self.ctl(self.new, "member", "list", "-o", "json").stdout.splitlines()]
+        self.expect("member list knows that all vote", sorted(roles) == ["leader", "voter", "voter"], roles)
+
+    def no_way_back(self, node):
+        """An old version must not read half of what a new one has written."""
+        self.nodes[node].terminate()
+        self.nodes[node].wait(WAIT_S)
+        result = self.old.run("zhurnald", "--config", self.here / f"{node}.conf", check=False)
+        self.expect("the old version refuses the data of the new one",
+                    result.returncode == 1 and b"newer zhurnald" in result.stderr, result)
+        self.start(node, self.new)
+
+    def raise_level(self):
+        self.expect("the low level is a notice", self.notices() == ["low-level"], self.settle()[0]["notices"])
+        result = self.ctl(self.new, "--as", "operator", "level", "raise")
+        self.expect("the level is raised, and no notice is left", result.returncode == 0 and not self.notices(), result)
+        while self.sent + 2 * BATCH <= len(self.entries):
+            self.send()
+        self.old_programs_work("the level is raised")
+
+    def nothing_is_lost(self):
+        self.writer.stdin.close()
+        self.expect("no entry of the old writer was refused", self.writer.wait(WAIT_S) == 0,
+                    (self.here / "writer.log").read_text())
+        self.settle()
+        wanted = sorted(line.split() for line in self.acknowledged.read_text().splitlines())
+        ids = {entry_id for _, entry_id, _ in wanted}
+        for node, port in self.ports.items():
+            lines = self.new.run("zhurnalctl", "--endpoint", f"127.0.0.1:{port}", "--tls", self.tls, "--as", "auditor",
+                                 "replay", "--ids").stdout.decode().splitlines()
+            found = sorted(words[:3] for words in map(str.split, lines) if words[1] in ids and words[3] == "accepted")
+            self.expect(f"{node} has each of {self.sent} acknowledged entries once, at its index",
+                        found == wanted and len(ids) == self.sent, len(found), len(wanted))
+        result = self.ctl(self.new, "--as", "auditor", "verify")
+        self.expect("the logs of all nodes verify", result.returncode == 0, result)
+
+    def run(self):
+        self.found()
+        self.open_portal()
+        self.upgraded = []
+        self.writer = self.old.start(self.here / "writer.log", "zhurnalctl", *self.endpoints, "--as", "frontend", "append",
+                                     "--delimited", "--rate", 20, "--retry", WAIT_S, "--acknowledged", self.acknowledged,
+                                     stdin=subprocess.PIPE)
+        self.old_programs_work("before the upgrade")
+        self.upgrade("a1", signal.SIGTERM)
+        self.an_old_node_leads()
+        self.upgrade("a2", signal.SIGKILL)
+        self.lead_by(self.upgraded)
+        self.old_programs_work("a new node leads")
+        self.send()
+        self.restart("a3", self.old)
+        self.old_programs_work("an old node has caught up with new ones")
+        self.upgrade("a3", signal.SIGTERM)
+        self.no_way_back("a1")
+        self.raise_level()
+        self.nothing_is_lost()
+
+
+def main():
+    count = Count()
+    for folder in folders():
+        with tempfile.TemporaryDirectory() as temporary:
+            upgrade = Upgrade(count, folder, pathlib.Path(temporary))
+            try:
+                upgrade.run()
+            except BaseException:
+                print(upgrade.ctl(upgrade.new, "--timeout", 2, "status").stdout.decode())
+                for log in sorted(upgrade.here.glob("*.log")):
+                    print(log.name, *log.read_text().splitlines()[-10:], sep="\n  ")
+                raise
+            finally:
+                for process in upgrade.nodes.values():
+                    process.kill()
+                    process.wait()
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
