@@ -62,6 +62,8 @@ static void send_text(struct http_request *request, unsigned status, const char 
     struct bytes body = bytes_of(text, strlen(text));
     char as_of[NUMBER_SIZE];
     snprintf(as_of, sizeof as_of, "%" PRId64, request->as_of_ms);
+    char epoch[NUMBER_SIZE];
+    snprintf(epoch, sizeof epoch, "%" PRIu64, request->epoch);
     struct buffer packed;
     buffer_init(&packed);
     bool is_packed = body.size >= PACK_WORTHWHILE && takes != NULL &&
@@ -70,7 +72,8 @@ static void send_text(struct http_request *request, unsigned status, const char 
         .body = is_packed ? buffer_bytes(&packed) : body,
         .headers = {{"Content-Encoding", is_packed ? "gzip" : NULL}, {"Cache-Control", "no-store"},
             {"X-Content-Type-Options", "nosniff"},
-            {"Data-As-Of", request->as_of_ms != 0 ? as_of : NULL}, fields[0], fields[1], fields[2],
+            {"Data-As-Of", request->as_of_ms != 0 ? as_of : NULL},
+            {"Epoch", request->epoch != 0 ? epoch : NULL}, fields[0], fields[1], fields[2],
             fields[3]}};
     http_answer(request, &answer);
     buffer_deinit(&packed);
@@ -191,7 +194,9 @@ json_t *answer_describe(const struct cluster_answer *refusal)
     if (status_details_find_text(refusal->details, "ru", &text) == STATUS_OK) {
         russian = arena_copy(&arena, text.data, text.size);
     }
-    json_t *object = error_object(refusal->code, refusal->sentence, russian);
+    json_t *object = error_object(refusal->code, refusal->sentence,
+        refusal->is_unknown ? "Неизвестно, записано ли это. Повторите запрос чуть позже."
+                            : russian);
     add_verdict(object, refusal->details, &arena);
     add_fields(object, refusal->details);
     arena_reset(&arena);

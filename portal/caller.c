@@ -1,6 +1,7 @@
 #include "portal/caller.h"
 
 #include "proto/guard.h"
+#include "rpc/status_details.h"
 
 #include <stdio.h>
 
@@ -67,6 +68,9 @@ struct call {
 static void on_answer(void *arg, const struct cluster_answer *answer)
 {
     struct call *call = arg;
+    struct bytes verdict;
+    call->caller->has_verdict =
+        status_details_find(answer->details, STATUS_DETAILS_VERDICT, &verdict) == STATUS_OK;
     call->is_done = true;
     call->code = answer->code;
     if (answer->sentence != NULL) {

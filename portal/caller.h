@@ -17,6 +17,7 @@ struct caller {
     struct cluster *cluster;
     atomic_bool is_stopped;
     char sentence[CALLER_SENTENCE_SIZE]; /* What the cluster said to the last call, or "". */
+    bool has_verdict;                    /* The journal itself has refused it. */
 };
 
 int caller_open(struct caller *caller, const struct config *config, struct error *err);

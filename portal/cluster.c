@@ -1,6 +1,7 @@
 /* One call: to which nodes it goes, and in which order. */
 #include "portal/cluster_private.h"
 #include "rpc/buffer.h"
+#include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdio.h>
@@ -13,6 +14,9 @@ static const char APPEND[] = "/zhurnal.v1.JournalService/Append";
 
 struct call {
     struct cluster *cluster;
+    LIST_ENTRY(call) open;
+    struct rpc_stream *stream; /* NULL between two attempts. */
+    struct outcome outcome;
     char path[PATH_SIZE];
     uint8_t *request;
     size_t request_size;
@@ -46,7 +50,12 @@ static void on_closed(uv_handle_t *pause)
 
 static void end(struct call *call, const struct cluster_answer *answer)
 {
-    call->done(call->arg, answer);
+    const struct cluster_answer unknown = {
+        .code = answer->code == GRPC_DEADLINE_EXCEEDED ? answer->code : GRPC_UNAVAILABLE,
+        .sentence = call->outcome.sentence,
+        .is_unknown = true};
+    LIST_REMOVE(call, open);
+    call->done(call->arg, call->outcome.is_unknown ? &unknown : answer);
     buffer_deinit(&call->reply);
     free(call->request);
     uv_close((uv_handle_t *)&call->pause, on_closed);
@@ -91,8 +100,9 @@ static void try_node(struct call *call, unsigned node)
     buffer_clear(&call->reply);
     call->node = node;
     call->tried |= 1U << node;
-    if (rpc_unary_start_encoded(call->cluster->nodes[node].channel, &options,
-            bytes_of(call->request, call->request_size)) == NULL) {
+    call->stream = rpc_unary_start_encoded(
+        call->cluster->nodes[node].channel, &options, bytes_of(call->request, call->request_size));
+    if (call->stream == NULL) {
         end(call, &no_memory);
     }
 }
@@ -173,7 +183,8 @@ static bool go_on(struct call *call)
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct call *call = rpc_stream_user(stream);
-    bool has_failed = grpc_code_is_of_node(result->code);
+    call->stream = NULL;
+    bool has_failed = grpc_code_is_of_node(outcome_note(&call->outcome, result).code);
     if (asks_for_fresh(call)) {
         cluster_note_read(&call->cluster->nodes[call->node], result);
         note_old(call, result);
@@ -216,6 +227,8 @@ static void begin(struct cluster *cluster, const char *path, const ProtobufCMess
         return;
     }
     call->cluster = cluster;
+    LIST_INSERT_HEAD(&cluster->calls, call, open);
+    call->outcome = outcome_of(request);
     call->min_index = min_index_of(request);
     call->again_until_ms = uv_now(cluster->loop) + again_ms;
     (void)uv_timer_init(cluster->loop, &call->pause);
@@ -243,6 +256,17 @@ void cluster_append(
     struct cluster *cluster, const ProtobufCMessage *request, cluster_cb done, void *arg)
 {
     begin(cluster, APPEND, request, CLUSTER_APPEND_MS, done, arg);
+}
+
+void cluster_end_waiting_reads(struct cluster *cluster)
+{
+    const struct call *call;
+    LIST_FOREACH(call, &cluster->calls, open)
+    {
+        if (call->min_index != 0 && call->stream != NULL) {
+            rpc_stream_cancel(call->stream);
+        }
+    }
 }
 
 /* ---- the newest index ---- */

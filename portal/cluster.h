@@ -36,6 +36,9 @@ struct cluster_answer {
     /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
      * with all their repeated fields. */
     struct bytes reply;
+    /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
+     * outcome_note() in rpc/outcome.h. */
+    bool is_unknown;
     bool has_age; /* False: the node is of an older version, and may lag without saying so. */
     /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
     int64_t as_of_ms;
@@ -50,6 +53,9 @@ int cluster_open(
 void cluster_take_old_data(struct cluster *cluster, const struct config *config);
 /* How many reads have gone to such a node. */
 uint64_t cluster_old_reads(const struct cluster *cluster);
+/* Another one after each restore or recovery. An index of another epoch may name another record, or
+ * none. When it changes, reads with a min_index end with CANCELLED. 0: no node has answered yet. */
+uint64_t cluster_epoch(const struct cluster *cluster);
 /* Open calls end with CANCELLED. Run the loop until it is empty, then call cluster_free(). */
 void cluster_close(struct cluster *cluster);
 void cluster_free(struct cluster *cluster);

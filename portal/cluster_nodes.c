@@ -40,6 +40,7 @@ static bool is_fresh(const struct rpc_result *result)
 void cluster_note_read(struct cluster_node *node, const struct rpc_result *result)
 {
     if (is_fresh(result)) {
+        cluster_follow_epoch(node);
         node->cluster->fresh_ms = boot_ms();
         node->standing = STANDING_FRESH;
     }
@@ -140,6 +141,7 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
 {
     struct cluster_node *node = rpc_channel_user(channel);
     (void)why;
+    cluster_follow_epoch(node);
     if (state == RPC_CHANNEL_READY && channel == node->channel &&
         node->standing == STANDING_SILENT) {
         node->standing = STANDING_REFUSES;

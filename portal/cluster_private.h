@@ -1,4 +1,4 @@
-/* What cluster.c, cluster_nodes.c and cluster_watch.c share. */
+/* What cluster.c and the files cluster_*.c share. */
 #ifndef PORTAL_CLUSTER_PRIVATE_H
 #define PORTAL_CLUSTER_PRIVATE_H
 
@@ -20,6 +20,8 @@ struct cluster_node {
     struct rpc_channel *watch_channel; /* So that watches keep no call out. */
     enum standing standing;
     bool is_probed; /* A probe is under way. */
+    bool is_asked_for_epoch;
+    uint64_t epoch; /* As it has said on this connection. 0: it has not. */
     LIST_HEAD(, cluster_watch) watches;
     unsigned watch_count;
     uint64_t shunned_until_ms; /* By new watches: one has failed there. */
@@ -37,6 +39,8 @@ struct cluster {
     uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
     uint64_t fresh_ms;    /* The last fresh answer, by CLOCK_BOOTTIME. 0: none since the start. */
     uint64_t old_reads;
+    uint64_t epoch;
+    LIST_HEAD(, call) calls;
 };
 
 /* A node that has refused a read because its data is too old. */
@@ -46,6 +50,15 @@ struct old_node {
     uint64_t age_ms;   /* May be RPC_AGE_UNKNOWN. */
     int64_t newest_ms; /* The time of its newest entry. */
 };
+
+/* cluster.c */
+/* Cancels the calls that have a min_index: the log may never come to it. */
+void cluster_end_waiting_reads(struct cluster *cluster);
+
+/* cluster_epoch.c */
+/* Call it when the state of the node's channel changes, and now and then in case that has failed.
+ */
+void cluster_follow_epoch(struct cluster_node *node);
 
 /* cluster_nodes.c */
 /* Notes the result of a read that had a limit of age. */

@@ -136,8 +136,21 @@ static void on_answer(void *arg, const struct cluster_answer *answer)
     free(visit);
 }
 
+/* After a restore the log may never come to the index that a browser has seen before. The answer's
+ * header tells it the new epoch. */
+static void drop_old_index(const struct http_request *request, ProtobufCMessage *message)
+{
+    enum { DECIMAL = 10 };
+    const char *epoch = http_header(request, "Epoch");
+    uint64_t *min_index = field_of(message, "min_index");
+    if (min_index != NULL && epoch != NULL && epoch[0] != '\0' && request->epoch != 0 &&
+        strtoull(epoch, NULL, DECIMAL) != request->epoch) {
+        *min_index = 0;
+    }
+}
+
 static void call(struct portal *portal, struct http_request *request,
-    const struct door_method *method, const ProtobufCMessage *message)
+    const struct door_method *method, ProtobufCMessage *message)
 {
     struct visit *visit = malloc(sizeof *visit);
     if (visit == NULL) {
@@ -145,6 +158,7 @@ static void call(struct portal *portal, struct http_request *request,
         return;
     }
     *visit = (struct visit){.request = request, .reply = method->descriptor->output};
+    drop_old_index(request, message);
     cluster_call(portal->cluster, method->path, message, on_answer, visit);
 }
 

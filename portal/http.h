@@ -18,7 +18,7 @@ enum {
     HTTP_BODY_MAX = 4 << 20,    /* The largest entry, 2 MiB, as JSON. */
     HTTP_BODY_SMALL = 16 << 10, /* Anybody may send so much. */
     HTTP_OVERS_MAX = 2,
-    HTTP_HEADERS_MAX = 8,
+    HTTP_HEADERS_MAX = 9,
     HTTP_CONNECTIONS_MAX = 4000,
     HTTP_IDLE_S = 60,
 };
@@ -30,6 +30,7 @@ struct http_request {
     const char *path;   /* "/api/JournalService/GetPage", without the query. */
     struct bytes body;
     int64_t as_of_ms; /* The handler's own: not 0 if its answer is made from old data (answer.c). */
+    uint64_t epoch;   /* The same: the cluster's when the request came. 0: not known. */
 };
 
 /* Valid as long as the request; NULL: there is none. */

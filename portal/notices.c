@@ -59,6 +59,18 @@ static void drop(struct notices *n, struct batch *batch)
     free(batch);
 }
 
+static void drop_all(struct notices *n)
+{
+    struct batch *next;
+    for (struct batch *batch = TAILQ_FIRST(&n->batches); batch != NULL; batch = next) {
+        next = TAILQ_NEXT(batch, next);
+        drop(n, batch);
+    }
+    for (int i = 0; i < COURIER_CHANNELS; i++) {
+        n->channels[i].open = 0;
+    }
+}
+
 static void end_if_finished(struct notices *n, struct batch *batch)
 {
     if (batch->open == 0 && outbox_report(&n->outbox, batch)) {
@@ -79,15 +91,17 @@ static void wait_after_refusal(struct notices *n, enum grpc_code code)
 
 /* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
  */
-static void begin_batch(struct notices *n, const struct spool_batch *spool)
+static void begin_batch(struct notices *n, const struct spool_batch *spool, bool is_again)
 {
-    enum grpc_code code = outbox_take_over(&n->outbox, spool);
+    enum grpc_code code = outbox_take_over(&n->outbox, spool, is_again);
     if (code == GRPC_CANCELLED) {
         return;
     }
     if (code != GRPC_OK) {
         spool_remove(spool);
-        wait_after_refusal(n, code);
+        if (!is_again) { /* Otherwise a restore may have lost the batch's entries. */
+            wait_after_refusal(n, code);
+        }
         return;
     }
     struct batch *batch = calloc(1, sizeof *batch);
@@ -110,7 +124,7 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool)
 /* Of spool_each(). */
 static void resume(void *arg, const struct spool_batch *spool)
 {
-    begin_batch(arg, spool);
+    begin_batch(arg, spool, true);
 }
 
 /* ---- looking for more ---- */
@@ -123,7 +137,7 @@ static void take(struct notices *n, uint64_t from, uint64_t through)
         .deliverer = n->deliverer};
     uuid7((int64_t)time(NULL) * MS_IN_S, spool.entry_id);
     if (spool_create(&n->spool, &spool)) {
-        begin_batch(n, &spool);
+        begin_batch(n, &spool, false);
     } else {
         (void)fprintf(stderr, "zhurnal-portal: notices wait: the spool cannot be written\n");
         (void)caller_wait(&n->outbox.caller, PAUSE_MAX_MS);
@@ -252,7 +266,7 @@ static bool is_wanted_still(struct notices *n, struct batch *batch, struct item 
     } else if (code != GRPC_OK) {
         (void)caller_wait(&n->outbox.caller, POLL_MS);
     }
-    return code == GRPC_OK;
+    return code == GRPC_OK && !outbox_is_outdated(&n->outbox);
 }
 
 static void hand_over(struct notices *n, struct batch *batch, struct item *item)
@@ -285,6 +299,16 @@ static void hand_over(struct notices *n, struct batch *batch, struct item *item)
 
 /* ---- the thread ---- */
 
+/* After a restore no index in memory counts, and a notice that waits may be of a fact that is gone.
+ * So all goes on as after a start: the journal says which batches of the spool it still has. */
+static void begin_anew(struct notices *n)
+{
+    drop_all(n);
+    outbox_renew(&n->outbox);
+    n->seen_index = 0;
+    spool_each(&n->spool, resume, n);
+}
+
 static void run(void *arg)
 {
     struct notices *n = arg;
@@ -292,17 +316,15 @@ static void run(void *arg)
     while (!is_stopped(n)) {
         struct batch *batch;
         struct item *item = find_due(n, &batch);
-        if (item != NULL) {
+        if (outbox_is_outdated(&n->outbox)) {
+            begin_anew(n);
+        } else if (item != NULL) {
             hand_over(n, batch, item);
         } else if (!look_for_more(n)) {
             (void)caller_wait(&n->outbox.caller, POLL_MS);
         }
     }
-    struct batch *next;
-    for (struct batch *batch = TAILQ_FIRST(&n->batches); batch != NULL; batch = next) {
-        next = TAILQ_NEXT(batch, next);
-        drop(n, batch);
-    }
+    drop_all(n);
 }
 
 static bool is_wanted(const struct config *config)

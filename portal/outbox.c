@@ -3,10 +3,28 @@
 #include "proto/civil_day.h"
 #include "proto/hex.h"
 #include "proto/sha256.h"
+#include "rpc/outcome.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <string.h>
 #include <time.h>
+
+/* ---- restores ---- */
+
+bool outbox_is_outdated(struct outbox *outbox)
+{
+    uint64_t epoch = cluster_epoch(outbox->caller.cluster);
+    if (outbox->epoch == 0) {
+        outbox->epoch = epoch;
+    }
+    return outbox->epoch != epoch;
+}
+
+void outbox_renew(struct outbox *outbox)
+{
+    outbox->epoch = cluster_epoch(outbox->caller.cluster);
+    outbox->min_index = 0;
+}
 
 /* ---- recording ---- */
 
@@ -16,15 +34,18 @@ uint32_t outbox_today(void)
     return civil_day_of_number((int64_t)time(NULL) / S_IN_A_DAY);
 }
 
-static bool is_unknown(enum grpc_code code)
+/* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */
+static bool stays_unknown(const struct outbox *outbox, bool was_unknown, enum grpc_code code)
 {
-    return grpc_code_is_of_node(code) || code == GRPC_UNKNOWN || code == GRPC_RESOURCE_EXHAUSTED;
+    bool is_settled =
+        code == GRPC_OK || code == GRPC_INVALID_ARGUMENT || outbox->caller.has_verdict;
+    return !is_settled && (was_unknown || outcome_is_left_open(code));
 }
 
 /* Records the events as SYSTEM. Until the outcome is known, the same bytes are sent again.
  * GRPC_CANCELLED: stopped before that. */
 static enum grpc_code record(struct outbox *outbox, const uint8_t entry_id[UUID_SIZE],
-    Zhurnal__V1__Event **events, size_t count, uint64_t *index)
+    Zhurnal__V1__Event **events, size_t count, bool is_unknown, uint64_t *index)
 {
     Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
     Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
@@ -38,6 +59,7 @@ static enum grpc_code record(struct outbox *outbox, const uint8_t entry_id[UUID_
     draft.events = events;
     request.draft = &draft;
     enum grpc_code code;
+    bool must_repeat;
     do {
         struct arena arena;
         const void *reply;
@@ -48,11 +70,14 @@ static enum grpc_code record(struct outbox *outbox, const uint8_t entry_id[UUID_
             *index = ((const Zhurnal__V1__AppendResponse *)reply)->index;
         }
         arena_reset(&arena);
-    } while (is_unknown(code) && caller_wait(&outbox->caller, OUTBOX_PAUSE_MS));
-    return is_unknown(code) ? GRPC_CANCELLED : code;
+        is_unknown = stays_unknown(outbox, is_unknown, code);
+        must_repeat = is_unknown || code == GRPC_RESOURCE_EXHAUSTED;
+    } while (must_repeat && caller_wait(&outbox->caller, OUTBOX_PAUSE_MS));
+    return must_repeat ? GRPC_CANCELLED : code;
 }
 
-enum grpc_code outbox_take_over(struct outbox *outbox, const struct spool_batch *spool)
+enum grpc_code outbox_take_over(
+    struct outbox *outbox, const struct spool_batch *spool, bool is_again)
 {
     Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
     Zhurnal__V1__NoticeProgress progress = ZHURNAL__V1__NOTICE_PROGRESS__INIT;
@@ -63,7 +88,7 @@ enum grpc_code outbox_take_over(struct outbox *outbox, const struct spool_batch 
     progress.deliverer = spool->deliverer;
     progress.from_index = spool->from_index;
     progress.through_index = spool->through_index;
-    return record(outbox, spool->entry_id, events, 1, &outbox->min_index);
+    return record(outbox, spool->entry_id, events, 1, is_again, &outbox->min_index);
 }
 
 /* ---- what has become of a batch ---- */
@@ -74,12 +99,12 @@ static bool has_outcome(const struct item *item)
 }
 
 /* The event and its message. */
-union outcome {
+union fate {
     Zhurnal__V1__NoticeFailed failed;
     Zhurnal__V1__NoticeDelivered delivered;
 };
 
-static void fill_outcome(const struct item *item, Zhurnal__V1__Event *event, union outcome *outcome)
+static void fill_outcome(const struct item *item, Zhurnal__V1__Event *event, union fate *outcome)
 {
     zhurnal__v1__event__init(event);
     event->day = outbox_today();
@@ -105,7 +130,7 @@ bool outbox_report(struct outbox *outbox, const struct batch *batch)
 {
     enum { EVENTS_MAX = 500 };
     static _Thread_local Zhurnal__V1__Event events[EVENTS_MAX];
-    static _Thread_local union outcome outcomes[EVENTS_MAX];
+    static _Thread_local union fate outcomes[EVENTS_MAX];
     Zhurnal__V1__Event *list[EVENTS_MAX];
     uint8_t entry_id[UUID_SIZE];
     enum grpc_code code = GRPC_OK;
@@ -120,7 +145,7 @@ bool outbox_report(struct outbox *outbox, const struct batch *batch)
         if (count == EVENTS_MAX || (count > 0 && i + 1 == batch->count)) {
             uint64_t index;
             entry_id[UUID_SIZE - 1]++;
-            code = record(outbox, entry_id, list, count, &index);
+            code = record(outbox, entry_id, list, count, false, &index);
             count = 0;
         }
     }
@@ -210,6 +235,9 @@ bool outbox_read(struct outbox *outbox, struct batch *batch)
     uint64_t after = batch->spool.from_index;
     while (after != 0 && after < batch->spool.through_index) {
         const void *message;
+        if (outbox_is_outdated(outbox)) {
+            return false; /* The log may never come to these indexes. */
+        }
         enum grpc_code code = outbox_list(outbox, after, &batch->arena, &message);
         const Zhurnal__V1__ListNoticesResponse *reply = message;
         if (code == GRPC_OK && add_items(outbox, batch, reply)) {

@@ -15,6 +15,7 @@ struct outbox {
     const struct config *config;
     const struct vault *vault;
     uint64_t min_index; /* Of our last NoticeProgress: a node that lags does not know it. */
+    uint64_t epoch;     /* Of all indexes that the notices keep in memory. 0: not known yet. */
 };
 
 struct item {
@@ -35,17 +36,24 @@ struct batch {
 
 enum { OUTBOX_ARENA_LIMIT = 64 << 20, OUTBOX_PAUSE_MS = 1000 };
 
+/* True if the cluster was restored or recovered since the notices began, or since outbox_renew().
+ */
+bool outbox_is_outdated(struct outbox *outbox);
+void outbox_renew(struct outbox *outbox);
+
 /* What stands after this entry; 0: after the newest NoticeProgress. *reply is a
  * ListNoticesResponse in the arena. */
 enum grpc_code outbox_list(
     struct outbox *outbox, uint64_t after, struct arena *arena, const void **reply);
 
-/* Records the batch's NoticeProgress. May be called again after a restart. GRPC_ABORTED: somebody
- * else has these notices. GRPC_CANCELLED: nobody knows, since the caller was stopped. */
-enum grpc_code outbox_take_over(struct outbox *outbox, const struct spool_batch *spool);
+/* Records the batch's NoticeProgress. is_again: an attempt before a restart may have done it.
+ * GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody knows, since the caller was
+ * stopped. */
+enum grpc_code outbox_take_over(
+    struct outbox *outbox, const struct spool_batch *spool, bool is_again);
 
 /* Fills in the items of a batch that was taken over, without those that the spool has as done.
- * False: the caller was stopped. */
+ * False: the caller was stopped, or the outbox is outdated. */
 bool outbox_read(struct outbox *outbox, struct batch *batch);
 
 /* Whether the notice is still to be sent: the subscription holds with this address, and the

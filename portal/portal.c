@@ -71,6 +71,7 @@ static void on_request(void *arg, struct http_request *request)
 {
     static const char paper[] = "/paper/";
     struct portal *portal = arg;
+    request->epoch = cluster_epoch(portal->cluster);
     if (strncmp(request->path, API, sizeof API - 1) == 0) {
         signin_confirm(portal, request, take_api);
     } else if (strncmp(request->path, paper, sizeof paper - 1) == 0) {

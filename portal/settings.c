@@ -51,7 +51,11 @@ static void on_renewed(void *arg, const struct cluster_answer *answer)
     struct renewal *renewal = arg;
     struct session *session =
         sessions_of_same(&renewal->portal->sessions, &renewal->of, renewal->of.id);
-    if (answer->code == GRPC_PERMISSION_DENIED) {
+    if (answer->is_unknown) {
+        refuse(renewal->request, answer->code,
+            "Неизвестно, сменился ли пароль. Запомните оба: если прежний не подойдёт, войдите с "
+            "новым.");
+    } else if (answer->code == GRPC_PERMISSION_DENIED) {
         refuse(renewal->request, answer->code,
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
     } else if (answer->code != GRPC_OK) {
@@ -191,6 +195,9 @@ static void on_issued(void *arg, const struct cluster_answer *answer)
     if (answer->code == GRPC_OK) {
         answer_json(issue->request,
             json_pack("{s:s, s:s}", "login", issue->login, "code", issue->code), NULL);
+    } else if (answer->is_unknown) {
+        refuse(issue->request, answer->code,
+            "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
     } else {
         answer_refusal(issue->request, answer);
     }

@@ -2,11 +2,14 @@
 
 #include "portal/answer.h"
 #include "proto/json.h"
+#include "rpc/epoch_changed.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { SILENCE_MS = 25000, RETRY_S = 30 };
+enum { SILENCE_MS = 25000, RETRY_S = 30, LINE_SIZE = 128 };
 
 /* A browser and its stream from the cluster. Either may end first; the other follows. */
 struct watch {
@@ -60,8 +63,16 @@ static void on_message(void *arg, const ProtobufCMessage *message)
 static void on_end(void *arg, const struct cluster_answer *answer)
 {
     struct watch *watch = arg;
-    (void)answer; /* The browser asks again, from the last index on. */
+    struct epoch_changed changed;
     watch->stream = NULL;
+    /* After any other end the browser asks again, from the last index on. */
+    if (epoch_changed_decode(answer->details, &changed)) {
+        char line[LINE_SIZE];
+        (void)snprintf(line, sizeof line,
+            "{\"epochChanged\":{\"epoch\":\"%" PRIu64 "\",\"certainIndex\":\"%" PRIu64 "\"}}",
+            changed.epoch, changed.certain_index);
+        send_line(watch, line);
+    }
     if (watch->feed != NULL) {
         http_feed_end(watch->feed);
     }

@@ -8,23 +8,40 @@ export class Failure extends Error {
 		Object.assign(this, {code, offline, ru, rule});
 	}
 }
-// Outcomes that gRPC calls unknown: CANCELLED, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE, DATA_LOSS.
-const UNKNOWN = new Set([1, 4, 13, 14, 15]);
+// Outcomes that gRPC calls unknown: CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE, DATA_LOSS.
+const UNKNOWN = new Set([1, 2, 4, 13, 14, 15]);
 
 // Whom this window shows. After a sign-in in another tab the server takes nothing from here.
 let person = '';
+// The newest entry that this window knows of. Every answer has to show it. An index holds only within its epoch.
+let newest = 0,
+	epoch = '';
+const restores = new Set();
+/** @param {() => void} f is called when the journal was restored: all that was read may be gone. */
+export const onRestore = f => restores.add(f);
+/** @param {?string} said the epoch of an answer */
+function enter(said) {
+	const isRestored = epoch && said && said !== epoch;
+	epoch = said || epoch;
+	if (!isRestored) return;
+	newest = 0;
+	restores.forEach(f => f());
+	import('./restored.js').catch(() => {});
+}
 
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
 async function post(path, text, method, signal = AbortSignal.timeout(MINUTE)) {
 	let answer;
 	try {
-		answer = await fetch(path, {method, body: text, signal, headers: {Person: person, 'Content-Type': 'application/json'}});
+		const headers = {Person: person, Epoch: epoch, 'Content-Type': 'application/json'};
+		answer = await fetch(path, {method, body: text, signal, headers});
 	} catch {
 		throw new Failure({message: 'Нет сети'}, true);
 	}
 	const date = Date.parse(answer.headers.get('Date'));
 	if (date) setServerTime(date);
+	enter(answer.headers.get('Epoch'));
 	// Old data is never shown without the line that says so.
 	const asOf = +answer.headers.get('Data-As-Of');
 	if (asOf && path !== 'api/session') (await import('./old.js')).default(asOf);
@@ -68,8 +85,6 @@ export const session = {
 	}
 };
 addEventListener('online', () => localStorage.leaving && session.end().catch(() => {}));
-// The newest entry that this window knows of. Every answer has to show it.
-let newest = 0;
 export const knows = index => {
 	newest = Math.max(newest, +index);
 };
@@ -94,7 +109,13 @@ export async function whole(method, request) {
 // Browsers keep few connections to a server, so only the visible tab has this one.
 export function watch(request, f) {
 	let stopped = false,
-		listening = null;
+		listening = null,
+		isLost = false;
+	const lose = () => {
+		isLost = true;
+		listening?.abort();
+		f(0);
+	};
 	const turned = () =>
 		new Promise(done => {
 			document.addEventListener('visibilitychange', done, {once: true});
@@ -107,8 +128,16 @@ export function watch(request, f) {
 			setTimeout(done, ms);
 		});
 	async function listen() {
+		// The index comes first and then the reading, so that nothing falls between them.
+		if (isLost) {
+			request.afterIndex = (await call('GetAccess')).index;
+			isLost = false;
+			if (stopped) return;
+			f(0);
+		}
 		listening = new AbortController();
-		const answer = await post('api/JournalService/WatchChanges', JSON.stringify(request), 'POST', listening.signal);
+		const text = JSON.stringify({...request, epoch: epoch || 0}),
+			answer = await post('api/JournalService/WatchChanges', text, 'POST', listening.signal);
 		if (!answer.ok) await read(answer);
 		const lines = answer.body.pipeThrough(new TextDecoderStream()).getReader();
 		for (let rest = ''; ;) {
@@ -117,6 +146,7 @@ export function watch(request, f) {
 			const parts = (rest + value).split('\n');
 			rest = parts.pop();
 			for (const change of parts.filter(Boolean).map(line => JSON.parse(line))) {
+				if (change.epochChanged || isLost) return;
 				request.afterIndex = change.index;
 				if (!change.changes || stopped) continue;
 				knows(change.index);
@@ -130,7 +160,7 @@ export function watch(request, f) {
 			const began = Date.now();
 			const error = await listen().catch(x => x);
 			if (stopped || error?.code === 16) return;
-			// The portal ends a watch when it is cut off. Only a read tells.
+			// The portal ends a watch when it is cut off, or after a restore. Only a read tells.
 			if (!error) call('GetAccess').catch(() => {});
 			if (Date.now() - began > 60000) wait = 1000;
 			if (!document.hidden) await pause(error?.code === 8 ? 30000 : wait);
@@ -138,8 +168,10 @@ export function watch(request, f) {
 		}
 	})();
 	document.addEventListener('visibilitychange', hide);
+	onRestore(lose);
 	return () => {
 		stopped = true;
+		restores.delete(lose);
 		document.removeEventListener('visibilitychange', hide);
 		if (listening) listening.abort();
 	};

@@ -72,7 +72,10 @@ export function ownPassword(done, old) {
 		again = password('a', true);
 	const save = async form => {
 		if (secret.value !== again.value) throw Error('Пароли не совпали.');
-		await done(await api.session.setPassword({password: secret.value, ...(old && {old: old.value})}));
+		const changed = await api.session.setPassword({password: secret.value, ...(old && {old: old.value})}).catch(error => {
+			throw error.offline && !error.ru ? Error('Нет связи. Пароль мог смениться: запомните и прежний, и новый.') : error;
+		});
+		await done(changed);
 		form.reset();
 	};
 	return h(

@@ -5,7 +5,7 @@ import * as vault from './vault.js';
 import {now, today} from './dates.js';
 import {me} from './me.js';
 
-// An entry: {id, n, path text of the request, events, personal, role, what, due, page, state, why, index}
+// An entry: {id, n, path text of the request, events, personal, role, what, due, page, state, why, index, isUnknown}
 // state: saving (on its way), waiting (no network), recorded (a majority has it), refused.
 const list = [],
 	watchers = new Set();
@@ -110,7 +110,9 @@ async function sendOne(entry) {
 		await vault.remove(entry.id).catch(() => {});
 	} else {
 		status.signedOut ||= answer.code === 16;
-		if (status.signedOut || answer.offline || answer.code === 8) {
+		// Only a verdict says what became of an earlier attempt. A wrong form (3) was never recorded.
+		entry.isUnknown = answer.offline || (entry.isUnknown && !answer.rule && answer.code !== 3);
+		if (status.signedOut || entry.isUnknown || answer.code === 8) {
 			pause();
 			return false;
 		}
@@ -145,6 +147,10 @@ export function settle(page, index) {
 	for (let i = list.length - 1; i >= 0; i--)
 		if (list[i].page === page && list[i].state === 'recorded' && +list[i].index <= +index) list.splice(i, 1);
 }
+// After a restore only the journal knows what is recorded.
+api.onRestore(() => {
+	for (const entry of having('recorded')) list.splice(list.indexOf(entry), 1);
+});
 // What somebody has written in an entry.
 export const textsIn = ({events, personal}) => [
 	...events.map(({homeworkSet, lessonHeld}) => homeworkSet?.text || lessonHeld?.topic),
@@ -174,7 +180,8 @@ export async function signedIn(person, key) {
 	await vault.unlock(person, key);
 	const kept = await vault.mine().catch(() => []);
 	for (const entry of [...kept, ...old.filter(o => !kept.some(k => k.id === o.id))].sort((a, b) => a.n - b.n))
-		if (entry.state !== 'recorded') list.push({...entry, state: entry.state === 'refused' ? 'refused' : 'waiting'});
+		if (entry.state !== 'recorded')
+			list.push({...entry, isUnknown: true, state: entry.state === 'refused' ? 'refused' : 'waiting'});
 	tell();
 	send();
 }
