@@ -21,20 +21,6 @@ uint64_t alone_epoch(uint64_t before, int64_t now_ms)
     return epoch > before ? epoch : before + 1 + (some >> 32);
 }
 
-bool alone_find_membership(struct log_reader *reader, struct record *newest)
-{
-    const struct log_bounds bounds = log_bounds(reader);
-    bool found = log_read(reader, bounds.membership_index, newest);
-    for (uint64_t i = bounds.committed + 1; i <= bounds.last_index; i++) {
-        struct record record;
-        if (log_read(reader, i, &record) && record.kind == RECORD_MEMBERSHIP) {
-            *newest = record;
-            found = true;
-        }
-    }
-    return found;
-}
-
 uint64_t alone_epoch_in(const struct record *membership)
 {
     return wire_scalar(membership->payload, MEMBERSHIP_EPOCH, 0);
@@ -121,7 +107,7 @@ int alone_append(const struct log *log, const struct alone *alone, struct error 
     size_t size = 0;
     log_reader_open(&reader, log);
     uint64_t last = log_bounds(&reader).last_index;
-    int status = alone_find_membership(&reader, &present)
+    int status = log_find_membership(&reader, &present)
         ? make_payload(&present, alone, &payload, &size, err)
         : log_explain(log, 0, STATUS_CORRUPT, err);
     int closed = log_reader_close(&reader);

@@ -23,9 +23,6 @@ struct alone {
 /* A new epoch: greater than the one before, and greater than those that began earlier. */
 uint64_t alone_epoch(uint64_t before, int64_t now_ms);
 
-/* The newest membership of the log, committed or not. False: the log cannot be read. */
-bool alone_find_membership(struct log_reader *reader, struct record *newest);
-
 /* What a membership record says of its epoch. */
 uint64_t alone_epoch_in(const struct record *membership);
 uint64_t alone_certain_in(const struct record *membership);

@@ -1,4 +1,5 @@
-/* zhurnalctl recover: lets one node go on alone after a majority was lost for good. */
+/* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
+ * the end of its log. */
 #include "cli/alone.h"
 #include "cli/command.h"
 #include "cli/moment.h"
@@ -70,7 +71,7 @@ static int look(struct found *found, struct error *err)
     found->bounds = log_bounds(&reader);
     found->certain_ms = time_at(&reader, found->bounds.committed);
     found->newest_ms = time_at(&reader, found->bounds.last_index);
-    if (alone_find_membership(&reader, &membership)) {
+    if (log_find_membership(&reader, &membership)) {
         name_others(&membership, found);
         found->has_own_epoch = alone_epoch_in(&membership) == recover.node.state.identity.epoch;
     }
@@ -85,15 +86,28 @@ static void explain(const struct found *found)
     char certain[MOMENT_SIZE];
     char newest[MOMENT_SIZE];
     const struct log_bounds *bounds = &found->bounds;
-    printf("%s is the data of node %" PRIx64 ". The other members that vote are %s.\n"
-           "\n"
-           "Certain:     records 1 to %" PRIu64 ". The last entry is of %s.\n",
-        recover.data, recover.node.state.identity.node, found->others, bounds->committed,
+    printf("%s is the data of node %" PRIx64 ". ", recover.data, recover.node.state.identity.node);
+    if (found->other_voters > 0) {
+        printf("The other members that vote are %s.\n\n", found->others);
+    } else {
+        printf("No other member votes.\n\n");
+    }
+    printf("Certain:     records 1 to %" PRIu64 ". The last entry is of %s.\n", bounds->committed,
         moment_text(found->certain_ms, certain));
     if (bounds->last_index > bounds->committed) {
         printf("Kept too:    records %" PRIu64 " to %" PRIu64 ". The last entry is of %s.\n"
                "             Nobody knows any more if they were confirmed to their writers.\n",
             bounds->committed + 1, bounds->last_index, moment_text(found->newest_ms, newest));
+    }
+    if (stopped_in_doubt(&recover.node)) {
+        printf(
+            "In doubt:    the last write of this node, after record %" PRIu64 ", cannot be read.\n"
+            "             If the power failed during it, this node had not confirmed it. If the\n"
+            "             disk has destroyed it later, confirmed entries may be lost.\n",
+            bounds->last_index);
+    }
+    if (found->other_voters == 0) {
+        return;
     }
     printf("May be lost: what %s recorded later, without this node. If this node was up to\n"
            "             date when they were lost, that is nothing.\n"
@@ -144,11 +158,20 @@ static struct alone plan(const struct found *found)
 }
 
 /* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only
- * be recovered again. The other way round it would lead alone in the old epoch. */
+ * be recovered again. The other way round it would lead alone in the old epoch. A doubt ends last,
+ * so that a node without other voters does not start in between either. */
 static int go_alone(const struct alone *alone, struct error *err)
 {
-    int status = state_begin_epoch(&recover.node.state, alone->epoch, alone->term);
-    return status == STATUS_OK ? alone_append(&recover.node.log, alone, err)
+    struct state *state = &recover.node.state;
+    int status = state_begin_epoch(state, alone->epoch, alone->term);
+    if (status == STATUS_OK) {
+        status = alone_append(&recover.node.log, alone, err);
+        if (status != STATUS_OK || !state->in_doubt) {
+            return status;
+        }
+        status = state_end_doubt(state);
+    }
+    return status == STATUS_OK ? STATUS_OK
                                : error_set(err, status, "%s/state cannot be written: %s",
                                      recover.data, status_text(status));
 }
@@ -179,7 +202,8 @@ static int recover_data(const struct context *context)
     if (look(&found, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    if (found.other_voters == 0) {
+    bool in_doubt = stopped_in_doubt(&recover.node);
+    if (found.other_voters == 0 && !in_doubt) {
         say("%" PRIx64 " is the only member that votes, so nothing is to be recovered: start it",
             recover.node.state.identity.node);
         return EXIT_REFUSED;
@@ -190,6 +214,9 @@ static int recover_data(const struct context *context)
     if (!is_confirmed()) {
         say("nothing was changed");
         return EXIT_REFUSED;
+    }
+    if (in_doubt && stopped_accept_end(&recover.node, recover.data, &err) != STATUS_OK) {
+        return say_error(&err);
     }
     const struct alone alone = plan(&found);
     if (go_alone(&alone, &err) != STATUS_OK) {
@@ -240,6 +267,8 @@ const struct command recover_command = {
             "    For a node that is stopped. Says which entries are certainly there, and what\n"
             "    may be lost. When you confirm, the node becomes the only member of its\n"
             "    cluster, and the others are refused. Then start it, and add new members.\n"
+            "    It also lets a node without other voters go on if the end of its log is in\n"
+            "    doubt.\n"
             "  --yes CLUSTER  confirms for a script: eight or more digits of the cluster's id\n"
             "  --by NAME, --why TEXT  who recovers, and the reason, for the log\n",
     .options = options,

@@ -4,6 +4,11 @@
 #include "storage/directory.h"
 #include "storage/founding.h"
 
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
 int stopped_open(struct stopped *stopped, const char *data, struct error *err)
 {
     char state_path[CLI_PATH_SIZE];
@@ -33,6 +38,35 @@ int stopped_open(struct stopped *stopped, const char *data, struct error *err)
     return status == STATUS_OK
         ? log_open(&stopped->log, &stopped->files, stopped->state.identity.group, err)
         : status;
+}
+
+bool stopped_in_doubt(const struct stopped *stopped)
+{
+    return stopped->state.in_doubt || log_in_doubt(&stopped->log);
+}
+
+/* Views without their stamp are dropped by the next start (storage/views.h). */
+static int drop_views(const char *data, uint32_t group)
+{
+    char name[sizeof "views/4294967295/stamp"];
+    char path[DIRECTORY_PATH_SIZE];
+    (void)snprintf(name, sizeof name, "views/%" PRIu32 "/stamp", group);
+    int status = directory_join(path, data, name);
+    if (status == STATUS_OK && unlink(path) != 0) {
+        return errno == ENOENT ? STATUS_OK : STATUS_IO;
+    }
+    return status == STATUS_OK ? directory_sync_parent(path) : status;
+}
+
+int stopped_accept_end(struct stopped *stopped, const char *data, struct error *err)
+{
+    int status = drop_views(data, stopped->state.identity.group);
+    if (status == STATUS_OK) {
+        status = log_resume(&stopped->log, &stopped->state);
+    }
+    return status == STATUS_OK
+        ? STATUS_OK
+        : error_set(err, status, "cannot write in %s: %s", data, status_text(status));
 }
 
 void stopped_close(struct stopped *stopped)
