@@ -117,6 +117,9 @@ static void judge_log(struct health *health, const char *name, const group_statu
             "from an older one, with zhurnalctl backup mend",
             name, group->damaged_index);
     }
+    if (group->doubt != NULL && group->doubt[0] != '\0') {
+        problem(health, "%s %s", name, group->doubt);
+    }
     if (group->mended_records > 0) {
         warning(health,
             "the disk of %s has damaged %" PRIu64 " records, which were copied again: replace it",

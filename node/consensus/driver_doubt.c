@@ -18,13 +18,17 @@ bool driver_asks_again(const struct driver *d, const struct driver_peer *peer)
     return d->in_doubt && peer->newest.last_term == 0;
 }
 
+bool driver_lacks_answer(const struct driver *d, const struct driver_peer *peer)
+{
+    bool answered = peer->hearing == DRIVER_HEARD ||
+        (peer->hearing == DRIVER_AHEAD && !driver_asks_again(d, peer));
+    return !answered && driver_is_voter(d, peer->node);
+}
+
 bool driver_abstains(const struct driver *d)
 {
     for (unsigned i = 0; d->in_doubt && i < d->peer_count; i++) {
-        const struct driver_peer *peer = &d->peers[i];
-        bool answered = peer->hearing == DRIVER_HEARD ||
-            (peer->hearing == DRIVER_AHEAD && !driver_asks_again(d, peer));
-        if (!answered && driver_is_voter(d, peer->node)) {
+        if (driver_lacks_answer(d, &d->peers[i])) {
             return true;
         }
     }

@@ -248,6 +248,8 @@ bool driver_may_vote(
     const struct driver *d, uint64_t candidate, const Zhurnal__Peer__V1__RequestVote *request);
 
 /* driver_doubt.c */
+/* Whether this is a voter whose answer a node in doubt still needs. */
+bool driver_lacks_answer(const struct driver *d, const struct driver_peer *peer);
 /* Whether a doubt keeps this node from voting and from standing for election. */
 bool driver_abstains(const struct driver *d);
 /* Whether the peer's answer does not count, because it hides where its log ends. */
@@ -271,7 +273,7 @@ int driver_begin_refill(struct driver *d, const struct driver_world *world,
 void driver_refill_answered(
     struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Remembered *answer);
 void driver_finish_refill(struct driver *d);
-/* Whether a member must be heard before the refill can begin. */
+/* Whether a member must be heard before the refill can begin, or a node in doubt votes. */
 bool driver_awaits(const struct driver *d, uint64_t node);
 /* Notes a loss on disk and ends the process. The next start gets the data back. */
 void driver_lose(struct driver *d, unsigned loss, const char *why);

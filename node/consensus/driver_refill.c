@@ -120,6 +120,9 @@ int driver_begin_refill(struct driver *d, const struct driver_world *world,
 bool driver_awaits(const struct driver *d, uint64_t node)
 {
     const struct driver_peer *peer = driver_find_peer((struct driver *)d, node);
+    if (d->loss == 0) {
+        return d->in_doubt && peer != NULL && driver_lacks_answer(d, peer);
+    }
     return (d->loss & STATE_PROMISES_LOST) && peer != NULL && !peer->answered &&
         driver_is_voter(d, node);
 }

@@ -4,6 +4,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 static Zhurnal__V1__NodeRole role_of(enum driver_role role)
 {
@@ -109,32 +110,41 @@ struct answer {
     char refused[CONFIG_REFUSED_MAX][IDENTITY_NAME_SIZE + 16], *refuses[CONFIG_REFUSED_MAX];
 };
 
-/* Names the members without which the node cannot go on. */
-static void fill_refill(struct answer *answer, unsigned member_count)
+/* Ends the sentence with the members without which the node cannot go on, or else with `rest`. */
+static void name_awaited(const struct answer *answer, const char *rest, char text[REFILL_SIZE])
 {
-    const struct driver_status *driver = &answer->status.driver;
-    char *text = answer->refill;
-    if (driver->loss == 0) {
-        return;
-    }
-    answer->group.refill = text;
-    if (driver->install_to > 0) {
-        (void)snprintf(text, REFILL_SIZE,
-            "has lost data and copies it from the other members: %" PRIu64 " of %" PRIu64
-            " entries",
-            driver->stored_index, driver->install_to);
-        return;
-    }
-    int used = snprintf(text, REFILL_SIZE, "has lost data and waits for");
-    int begun = used;
-    for (unsigned i = 0; i < member_count && used < REFILL_SIZE; i++) {
+    size_t begun = strlen(text);
+    size_t used = begun;
+    for (size_t i = 0; i < answer->group.n_members && used < REFILL_SIZE; i++) {
         if (answer->known[i].awaited) {
-            used += snprintf(text + used, (size_t)(REFILL_SIZE - used), "%s %" PRIx64,
+            used += (size_t)snprintf(text + used, REFILL_SIZE - used, "%s %" PRIx64,
                 used > begun ? "," : "", answer->known[i].node);
         }
     }
     if (used == begun) {
-        (void)snprintf(text + used, (size_t)(REFILL_SIZE - used), " a leader to copy it from");
+        (void)snprintf(text + used, REFILL_SIZE - used, " %s", rest);
+    }
+}
+
+/* A doubt is not worth a word beside a loss. */
+static void fill_refill(struct answer *answer)
+{
+    const struct driver_status *driver = &answer->status.driver;
+    char *text = answer->refill;
+    if (driver->loss != 0 && driver->install_to > 0) {
+        (void)snprintf(text, REFILL_SIZE,
+            "has lost data and copies it from the other members: %" PRIu64 " of %" PRIu64
+            " entries",
+            driver->stored_index, driver->install_to);
+        answer->group.refill = text;
+    } else if (driver->loss != 0) {
+        (void)snprintf(text, REFILL_SIZE, "has lost data and waits for");
+        name_awaited(answer, "a leader to copy it from", text);
+        answer->group.refill = text;
+    } else if (driver->in_doubt) {
+        (void)snprintf(text, REFILL_SIZE, "is in doubt about the end of its log and waits for");
+        name_awaited(answer, "a leader to bring it up to date", text);
+        answer->group.doubt = text;
     }
 }
 
@@ -147,7 +157,7 @@ static void fill_members(const struct service *service, struct answer *answer)
     }
     answer->group.n_members = count;
     answer->group.members = answer->member_list;
-    fill_refill(answer, count);
+    fill_refill(answer);
 }
 
 static void fill_digests(struct answer *answer)

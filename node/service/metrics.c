@@ -76,6 +76,9 @@ static void write_log(FILE *out, const struct group_status *status)
             ? (double)(driver->commit_index - status->applied.index)
             : 0);
     gauge(out, "parked", "1 if committed entries are not applied", status->parked != STATUS_OK);
+    gauge(out, "log_in_doubt",
+        "1 if the log may have lost its end, and the node is careful with its vote",
+        status->driver.in_doubt);
     gauge(out, "waiting_writes", "writes without an answer", (double)status->waiting);
     durations(out, "commit_seconds", "from the stamp of a write to its verdict, on the leader",
         status->commits);

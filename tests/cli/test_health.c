@@ -321,6 +321,17 @@ static void a_leader_without_a_majority_that_records_is_critical(void **state)
     assert_null(strstr(cluster.health.lines[0], "no write is confirmed"));
 }
 
+static void a_node_in_doubt_says_whom_it_waits_for(void **state)
+{
+    (void)state;
+    static char doubt[] = "is in doubt about the end of its log and waits for a3";
+    cluster.group[1].doubt = doubt;
+    judge();
+    assert_string_equal(
+        cluster.health.lines[0], "a2 is in doubt about the end of its log and waits for a3");
+    assert_int_equal(cluster.health.line_count, 1);
+}
+
 /* One hypervisor was put back to a snapshot, with two of three nodes. */
 static void a_majority_that_lost_data_does_not_heal(void **state)
 {
@@ -568,6 +579,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_node_that_is_behind_is_a_problem),
         TEST_WITH_FIXTURE(a_full_disk_is_a_problem),
         TEST_WITH_FIXTURE(a_leader_without_a_majority_that_records_is_critical),
+        TEST_WITH_FIXTURE(a_node_in_doubt_says_whom_it_waits_for),
         TEST_WITH_FIXTURE(a_majority_that_lost_data_does_not_heal),
         TEST_WITH_FIXTURE(a_slow_disk_is_only_a_warning),
         TEST_WITH_FIXTURE(an_old_backup_is_a_problem),
