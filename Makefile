@@ -225,11 +225,12 @@ test-upgrade: all deps-test
 	$(Q)tests/releases/build.sh $(O)/releases
 	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
 
-# Takes long: LIVES random runs of the simulated cluster, then KILLS kills and power cuts of real nodes. SEED=n sets
-# the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far. Before them come
+# Takes long: LIVES random runs of the simulated cluster, then KILLS kills and CUTS power cuts of real nodes. SEED=n
+# sets the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far. Before them come
 # FAULTS random faults in the views, and every bit of a list of free pages.
 LIVES ?= 20000
 KILLS ?= 100
+CUTS ?= 1000
 FAULTS ?= 10000
 .PHONY: campaign
 campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
@@ -239,7 +240,7 @@ campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/test
 	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
 	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
 	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
-	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_CUTS=$(KILLS) tests/run $(B) tests/process/test_power_cut.py
+	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
 
 # Puts known bugs back, one at a time, and counts the lives until the simulation finds each.
 .PHONY: sim-plants

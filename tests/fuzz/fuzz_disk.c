@@ -3,6 +3,7 @@
 #include "node/config.h"
 #include "node/journal/entry.h"
 #include "proto/integer.h"
+#include "storage/ahead.h"
 #include "storage/backup.h"
 #include "storage/crc32c.h"
 #include "storage/founding.h"
@@ -14,7 +15,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { RECORD, ENTRY, STATE, FOUNDING, CONFIG, BACKUP, KINDS };
+enum { RECORD, ENTRY, STATE, FOUNDING, CONFIG, BACKUP, AHEAD, KINDS };
 enum { ARENA_LIMIT = 8 << 20, GROUP = 1, INDEX = 5, PATH_SIZE = 32 };
 
 static void read_entry(struct bytes payload)
@@ -60,6 +61,57 @@ static void read_state(struct bytes file)
     const struct file_io io = {
         .read = read_slot, .write = write_slot, .flush = flush_slots, .arg = &file};
     (void)state_load(&state, &io);
+}
+
+enum { AHEAD_BLOCKS = 64, AHEAD_FIRST = 2 * AHEAD_BLOCKS, AT_NUMBER = 4, AT_CONTENT = 12 };
+enum { MARKED = 1, GARBAGE = 2 };
+
+/* Each block has a byte for its place, one for its number, one of flags, and its content. */
+static void put_block(uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE], struct input *input)
+{
+    enum { CONTENT_SIZE = AHEAD_BLOCK_SIZE - AT_CONTENT };
+    uint8_t *block = file[input_byte(input) % AHEAD_BLOCKS];
+    uint64_t number = input_byte(input);
+    uint64_t flags = input_byte(input);
+    size_t size;
+    uint8_t *content = input_piece(input, &size);
+    put_u64_le(block + AT_NUMBER, number | (flags & MARKED) << 63);
+    if (size > 0) {
+        memcpy(block + AT_CONTENT, content, size < CONTENT_SIZE ? size : CONTENT_SIZE);
+    }
+    uint32_t crc = crc32c(0, block + AT_NUMBER, AHEAD_BLOCK_SIZE - AT_NUMBER);
+    put_u32_le(block, flags & GARBAGE ? ~crc : crc);
+    free(content);
+}
+
+/* The first byte chooses the layout. Places that get no block have garbage. */
+static void read_ahead(struct bytes blocks)
+{
+    static uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE];
+    struct bytes bytes = bytes_of(file, sizeof file);
+    const struct file_io io = {
+        .read = read_slot, .write = write_slot, .flush = flush_slots, .arg = &bytes};
+    struct input input = input_of(blocks.data, blocks.size);
+    struct ahead ahead;
+    expect(ahead_open_io(&ahead, &io, sizeof file) == STATUS_OK);
+    ahead.copies = 1 + input_byte(&input) % AHEAD_COPIES;
+    ahead.next = AHEAD_FIRST;
+    memset(file, 0, sizeof file);
+    while (!input_is_over(&input)) {
+        put_block(file, &input);
+    }
+    int status = STATUS_OK;
+    while (status == STATUS_OK) {
+        uint8_t *data;
+        struct bytes frame;
+        status = ahead_read(&ahead, &data, &frame);
+        (void)(status == STATUS_OK ? crc32c(0, frame.data, frame.size) : 0);
+        free(data);
+    }
+    expect(
+        status == STATUS_NOT_FOUND || status == STATUS_CORRUPT || status == STATUS_UNIMPLEMENTED);
+    expect(!ahead.in_doubt || (status == STATUS_NOT_FOUND && ahead.copies == AHEAD_COPIES));
+    ahead_close(&ahead);
 }
 
 static void add(int fd, const void *data, size_t size)
@@ -153,6 +205,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         break;
     case STATE:
         read_state(rest);
+        break;
+    case AHEAD:
+        read_ahead(rest);
         break;
     default:
         read_file(rest, kind);

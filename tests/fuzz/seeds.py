@@ -271,6 +271,9 @@ def write_files(node):
         if path.suffix == ".pem":
             write("identity", ssl.PEM_cert_to_DER_cert(text.decode()))
     write("disk", b"\x02" + (node.data / "state").read_bytes())
+    # A write-ahead file as fuzz_disk.c builds it: a frame of two blocks, one of them from the second copy, and the end.
+    head = (600).to_bytes(4, "little") + (1).to_bytes(4, "little")
+    write("disk", b"\x06\x01" + piece([0, 128, 1], head) + piece([33, 129, 0], b"") + piece([8, 104, 1], b""))
     configuration = pathlib.Path(__file__).resolve().parents[2] / "deploy" / "zhurnald.conf"
     write("disk", b"\x04" + configuration.read_bytes())
     write("disk", b"\x03[cluster]\nid = " + b"01" * 16 + b"\nepoch = 1\n[member a1]\naddress = host:1\n")

@@ -1,14 +1,17 @@
 /* A disk that forgets what was not flushed, for real nodes. Loaded with LD_PRELOAD.
  *
  *   POWER_CUT_DATA=dir  the data directory of the node
- *   POWER_CUT_DISK=dir  what is on the disk, on the same file system
+ *   POWER_CUT_DISK=dir  for the notes of this disk, on the same file system
  *   POWER_CUT_AT=n      the process is killed before its n-th write or flush; 0: never
+ *   POWER_CUT_REFUSE=s  the system call with this name fails: io_setup or io_submit
  *
- * The node's files hold what it has written. At each flush the ranges that were written since the
- * last one are copied to the disk: the file DISK/INODE. A flush of a directory notes its names in
- * DISK/INODE.names. Writes of a file that was opened with O_DSYNC are on disk at once. After a
- * kill, tests/process/test_power_cut.py makes the directory that the next start finds. */
-#include <assert.h>
+ * The node's files hold what it has written. Before each write, what stood there is added to
+ * DISK/INODE.undo: three u64 (offset, size, size of the file) and the bytes. A flush empties that
+ * file. A flush of a directory notes its names in DISK/INODE.names. Writes of a file that was
+ * opened with O_DSYNC are on disk at once. The views are left out, because a power cut drops them.
+ *
+ * As soon as DISK/now exists, the process is killed before its next flush. DISK/submitted says that
+ * io_submit(2) has written. After a kill, tests/lib/power.py makes what the next start finds. */
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
@@ -19,6 +22,7 @@
 #include <signal.h>
 #include <stdarg.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,24 +31,17 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-enum { FILES_MAX = 256, RANGES_MAX = 1024, PIECE = 1 << 16 };
-
-struct range {
-    off_t from, to;
-};
+enum { FILES_MAX = 256 };
 
 struct file {
     ino_t inode;
-    bool ours; /* In the data directory. */
-    int disk, data;
-    struct range dirty[RANGES_MAX]; /* If there are more, the last one covers the others. */
-    unsigned count;
+    int data, undo;
 };
 
 static struct file files[FILES_MAX];
 static unsigned file_count;
 static unsigned long changes, kill_at;
-static const char *data_path, *disk_path;
+static const char *data_path, *disk_path, *refused;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
 static ssize_t (*real_write)(int fd, const void *data, size_t size);
@@ -58,6 +55,7 @@ __attribute__((constructor)) static void begin(void)
     const char *at = getenv("POWER_CUT_AT");
     data_path = getenv("POWER_CUT_DATA");
     disk_path = getenv("POWER_CUT_DISK");
+    refused = getenv("POWER_CUT_REFUSE");
     /* NOLINTEND(concurrency-mt-unsafe) */
     kill_at = at != NULL ? strtoul(at, NULL, 10) : 0;
     *(void **)&real_write = dlsym(RTLD_NEXT, "write");
@@ -85,25 +83,38 @@ static bool is_in_data(int fd, char path[PATH_MAX])
     }
     path[n] = '\0';
     size_t size = strlen(data_path);
-    return strncmp(path, data_path, size) == 0 && (path[size] == '/' || path[size] == '\0');
+    return strncmp(path, data_path, size) == 0 && (path[size] == '/' || path[size] == '\0') &&
+        strncmp(path + size, "/views", strlen("/views")) != 0;
+}
+
+static const char *note_path(char path[PATH_MAX], ino_t inode, const char *ending)
+{
+    (void)snprintf(path, PATH_MAX, "%s/%lu.%s", disk_path, (unsigned long)inode, ending);
+    return path;
 }
 
 /* The second name keeps the file, so its inode is not used again. */
-static void open_on_disk(struct file *file, int fd)
+static void keep(int directory, const char *name, ino_t inode)
 {
-    char link[64];
     char path[PATH_MAX];
-    (void)snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    (void)snprintf(path, sizeof path, "%s/%lu.data", disk_path, (unsigned long)file->inode);
-    if (linkat(AT_FDCWD, link, AT_FDCWD, path, AT_SYMLINK_FOLLOW) != 0 && errno != EEXIST) {
+    if (linkat(directory, name, AT_FDCWD, note_path(path, inode, "data"), AT_SYMLINK_FOLLOW) != 0 &&
+        errno != EEXIST) {
         fail(path);
     }
-    file->data = open(path, O_RDONLY | O_CLOEXEC);
-    (void)snprintf(path, sizeof path, "%s/%lu", disk_path, (unsigned long)file->inode);
-    file->disk = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (file->data < 0 || file->disk < 0) {
+}
+
+static void open_notes(struct file *file, int fd)
+{
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+    keep(AT_FDCWD, path, file->inode);
+    file->data = open(note_path(path, file->inode, "data"), O_RDONLY | O_CLOEXEC);
+    file->undo =
+        open(note_path(path, file->inode, "undo"), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+    if (file->data < 0 || file->undo < 0) {
         fail(path);
     }
+    (void)posix_fadvise(file->data, 0, 0, POSIX_FADV_RANDOM);
 }
 
 /* NULL: it is no file of the data directory. */
@@ -116,19 +127,19 @@ static struct file *find(int fd)
     }
     for (unsigned i = 0; i < file_count; i++) {
         if (files[i].inode == st.st_ino) {
-            return files[i].ours ? &files[i] : NULL;
+            return &files[i];
         }
+    }
+    if (!is_in_data(fd, path)) {
+        return NULL;
     }
     if (file_count == FILES_MAX) {
         errno = ENFILE;
         fail("too many files");
     }
     struct file *file = &files[file_count++];
-    *file = (struct file){.inode = st.st_ino, .ours = is_in_data(fd, path)};
-    if (!file->ours) {
-        return NULL;
-    }
-    open_on_disk(file, fd);
+    file->inode = st.st_ino;
+    open_notes(file, fd);
     return file;
 }
 
@@ -141,42 +152,31 @@ static void count_change(void)
     }
 }
 
-static void copy(const struct file *file, struct range range)
-{
-    static char piece[PIECE];
-    while (range.from < range.to) {
-        size_t size = range.to - range.from < PIECE ? (size_t)(range.to - range.from) : PIECE;
-        ssize_t n = pread(file->data, piece, size, range.from);
-        if (n == 0) {
-            return; /* The file was cut. */
-        }
-        if (n < 0 || real_pwrite(file->disk, piece, (size_t)n, range.from) != n) {
-            fail("a flush");
-        }
-        range.from += n;
-    }
-}
-
-static void note(struct file *file, off_t from, off_t to)
-{
-    struct range *last = file->count > 0 ? &file->dirty[file->count - 1] : NULL;
-    if (last != NULL && (file->count == RANGES_MAX || last->to == from)) {
-        last->from = from < last->from ? from : last->from;
-        last->to = to > last->to ? to : last->to;
-    } else {
-        file->dirty[file->count++] = (struct range){from, to};
-    }
-}
-
-static void flush(struct file *file)
+static void save_old(const struct file *file, off_t offset, size_t size)
 {
     struct stat st;
-    for (unsigned i = 0; i < file->count; i++) {
-        copy(file, file->dirty[i]);
+    uint64_t head[3] = {(uint64_t)offset, size};
+    char *old = calloc(1, size);
+    if (old == NULL || fstat(file->data, &st) != 0 || pread(file->data, old, size, offset) < 0) {
+        fail("the old content");
     }
-    file->count = 0;
-    if (fstat(file->data, &st) != 0 || ftruncate(file->disk, st.st_size) != 0) {
-        fail("the size of a file");
+    head[2] = (uint64_t)st.st_size;
+    const struct iovec parts[] = {{head, sizeof head}, {old, size}};
+    if (real_writev(file->undo, parts, 2) != (ssize_t)(sizeof head + size)) {
+        fail("the note of a write");
+    }
+    free(old);
+}
+
+static void flush(const struct file *file)
+{
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/now", disk_path);
+    if (access(path, F_OK) == 0) {
+        (void)kill(getpid(), SIGKILL);
+    }
+    if (ftruncate(file->undo, 0) != 0) {
+        fail("a flush");
     }
 }
 
@@ -186,8 +186,7 @@ static void note_names(int fd, const char *path)
     char name[PATH_MAX];
     char fresh[PATH_MAX + 8];
     DIR *stream = fstat(fd, &st) == 0 ? opendir(path) : NULL;
-    (void)snprintf(name, sizeof name, "%s/%lu.names", disk_path, (unsigned long)st.st_ino);
-    (void)snprintf(fresh, sizeof fresh, "%s.new", name);
+    (void)snprintf(fresh, sizeof fresh, "%s.new", note_path(name, st.st_ino, "names"));
     FILE *names = fopen(fresh, "we");
     if (stream == NULL || names == NULL) {
         fail(path);
@@ -195,6 +194,7 @@ static void note_names(int fd, const char *path)
     struct dirent *entry;
     while ((entry = readdir(stream)) != NULL) { // NOLINT(concurrency-mt-unsafe): it is ours alone
         if (entry->d_type == DT_REG) {
+            keep(dirfd(stream), entry->d_name, entry->d_ino);
             (void)fprintf(names, "%lu %s\n", (unsigned long)entry->d_ino, entry->d_name);
         }
     }
@@ -204,32 +204,46 @@ static void note_names(int fd, const char *path)
     }
 }
 
-static void wrote(int fd, off_t offset, ssize_t size)
+/* Before the write, as the power may fail at any moment. offset -1: where the file stands. */
+static void writes(int fd, off_t offset, size_t size)
 {
     int before = errno;
     (void)pthread_mutex_lock(&lock);
-    struct file *file = size > 0 ? find(fd) : NULL;
+    const struct file *file = size > 0 ? find(fd) : NULL;
     if (file != NULL) {
-        off_t from = offset >= 0 ? offset : lseek(fd, 0, SEEK_CUR) - size;
-        note(file, from, from + size);
-        if (fcntl(fd, F_GETFL) & O_DSYNC) {
-            copy(file, (struct range){from, from + size});
+        count_change();
+        if (!(fcntl(fd, F_GETFL) & O_DSYNC)) {
+            save_old(file, offset >= 0 ? offset : lseek(fd, 0, SEEK_CUR), size);
         }
     }
     (void)pthread_mutex_unlock(&lock);
     errno = before;
 }
 
-/* Before the change, as the power may fail at any moment. */
-static void changes_file(int fd)
+static size_t size_of(const struct iovec *parts, int count)
 {
-    int before = errno;
-    (void)pthread_mutex_lock(&lock);
-    if (find(fd) != NULL) {
-        count_change();
+    size_t size = 0;
+    for (int i = 0; i < count; i++) {
+        size += parts[i].iov_len;
     }
-    (void)pthread_mutex_unlock(&lock);
-    errno = before;
+    return size;
+}
+
+static void submits(struct iocb *const *list, long count)
+{
+    char path[PATH_MAX];
+    for (long i = 0; i < count; i++) {
+        writes((int)list[i]->aio_fildes, list[i]->aio_offset, list[i]->aio_nbytes);
+    }
+    (void)snprintf(path, sizeof path, "%s/submitted", disk_path);
+    (void)mknod(path, S_IFREG | 0600, 0);
+}
+
+static bool is_refused(long number)
+{
+    return refused != NULL &&
+        ((number == SYS_io_setup && strcmp(refused, "io_setup") == 0) ||
+            (number == SYS_io_submit && strcmp(refused, "io_submit") == 0));
 }
 
 /* ---- what the node calls ---- */
@@ -238,34 +252,26 @@ static void changes_file(int fd)
 
 ssize_t write(int fd, const void *data, size_t size)
 {
-    changes_file(fd);
-    ssize_t n = real_write(fd, data, size);
-    wrote(fd, -1, n);
-    return n;
+    writes(fd, -1, size);
+    return real_write(fd, data, size);
 }
 
 ssize_t writev(int fd, const struct iovec *parts, int count)
 {
-    changes_file(fd);
-    ssize_t n = real_writev(fd, parts, count);
-    wrote(fd, -1, n);
-    return n;
+    writes(fd, -1, size_of(parts, count));
+    return real_writev(fd, parts, count);
 }
 
 ssize_t pwrite(int fd, const void *data, size_t size, off_t offset)
 {
-    changes_file(fd);
-    ssize_t n = real_pwrite(fd, data, size, offset);
-    wrote(fd, offset, n);
-    return n;
+    writes(fd, offset, size);
+    return real_pwrite(fd, data, size, offset);
 }
 
 ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset)
 {
-    changes_file(fd);
-    ssize_t n = real_pwritev(fd, parts, count, offset);
-    wrote(fd, offset, n);
-    return n;
+    writes(fd, offset, size_of(parts, count));
+    return real_pwritev(fd, parts, count, offset);
 }
 
 ssize_t pwrite64(int fd, const void *data, size_t size, off_t offset)
@@ -278,29 +284,26 @@ ssize_t pwritev64(int fd, const struct iovec *parts, int count, off_t offset)
     return pwritev(fd, parts, count, offset);
 }
 
-/* libc has no function for io_submit(2). Its writes are noted as soon as the kernel takes them. */
+/* libc has no function for io_submit(2). Other libraries call this before begin() has run. */
 long syscall(long number, ...)
 {
-    static long (*real_syscall)(long number, ...);
+    long (*real_syscall)(long number, ...);
+    void *a[6];
     va_list list;
     va_start(list, number);
-    long a[6];
     for (size_t i = 0; i < sizeof a / sizeof *a; i++) {
-        a[i] = va_arg(list, long);
+        a[i] = va_arg(list, void *);
     }
     va_end(list);
-    if (real_syscall == NULL) {
-        *(void **)&real_syscall = dlsym(RTLD_NEXT, "syscall");
+    if (is_refused(number)) {
+        errno = EPERM;
+        return -1;
     }
-    struct iocb **writes = (struct iocb **)a[2];
     if (number == SYS_io_submit) {
-        changes_file((int)writes[0]->aio_fildes);
+        submits(a[2], (long)a[1]);
     }
-    long result = real_syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
-    for (long i = 0; number == SYS_io_submit && i < result; i++) {
-        wrote((int)writes[i]->aio_fildes, writes[i]->aio_offset, (ssize_t)writes[i]->aio_nbytes);
-    }
-    return result;
+    *(void **)&real_syscall = dlsym(RTLD_NEXT, "syscall");
+    return real_syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 }
 
 int fdatasync(int fd)

@@ -1,14 +1,19 @@
-"""The power of all three machines fails, again and again, while clients write. What was not flushed is lost, torn or kept
-by chance, sector by sector (power_cut.c). Every acknowledged entry must be on every node, and no node may take what it
-finds for damage.
+"""The power of all three machines fails, again and again, while clients write. Each sector in flight keeps its old
+content, gets the new one, or becomes garbage (power_cut.c). Then blocks of the write-ahead file lose one copy, on all
+nodes. Every acknowledged entry must be on every node, and no node may give up its log.
 
-    ZHURNAL_CUTS=n   so many cuts; 3 by default
-    ZHURNAL_SEED=n   the same choices again. Threads run as they like, so the same files are not certain"""
+    ZHURNAL_CUTS=n      so many cuts; 5 by default. After every 25 a new cluster begins
+    ZHURNAL_CLUSTERS=n  so many clusters run at once; 4 by default. Each mostly waits for an election
+    ZHURNAL_SEED=n      the same choices again. Threads run as they like, so the same files are not certain"""
+import collections
+import concurrent.futures
+import json
 import os
 import pathlib
 import random
-import shutil
 import signal
+import socket
+import subprocess
 import sys
 import tempfile
 import threading
@@ -17,175 +22,167 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, append
-from cluster import agree, found, wait_for
+import power  # noqa: E402
+from ahead import Ahead  # noqa: E402
+from alone import Count, append  # noqa: E402
+from cluster import agree, found, wait_for  # noqa: E402
 
-CUTS = int(os.environ.get("ZHURNAL_CUTS", "3"))
+CUTS = int(os.environ.get("ZHURNAL_CUTS", "5"))
+CLUSTERS = int(os.environ.get("ZHURNAL_CLUSTERS", "4"))
 SEED = int(os.environ.get("ZHURNAL_SEED", str(random.randrange(1 << 32))))
-SECTOR, PIECE = 512, 1 << 20
-WRITERS, LARGE = 4, 300_000  # The log's database gets about 1 MiB of writes at once.
-BAD_WORDS = ("does not verify", "damaged", "lost", "older than")
+CUTS_OF_A_CLUSTER = 25  # Each start rebuilds the views, which takes longer as the log grows.
+WRITERS, TOPICS = 4, (0, 0, 0, 0, 0, 3000, 20_000, 300_000)  # The log's database gets about 1 MiB of writes at once.
+BAD_WORDS = ("does not verify", "damaged", "lost", "older than", "contradict")
+# The first cuts are certain to come in a write of the log, and do this to it on all nodes.
+FIRST_CUTS = (power.ALL_OLD, power.ALL_GARBAGE, power.MIXED)
 chance = random.Random(SEED)
 
 
 class Writer(threading.Thread):
     """Appends entries all the time, and notes which are acknowledged."""
 
-    def __init__(self, nodes, acknowledged):
-        super().__init__()
-        self.nodes, self.acknowledged, self.ends = nodes, acknowledged, False
-        self.channels = [node.channel("frontend") for node in nodes]
+    def __init__(self, nodes, channels, acknowledged):
+        super().__init__(daemon=True)
+        self.nodes, self.channels, self.acknowledged, self.ends = nodes, channels, acknowledged, False
+        self.start()
 
     def run(self):
         turn = random.randrange(len(self.nodes))
         while not self.ends:
             turn = (turn + 1) % len(self.nodes)
-            request = self.nodes[turn].mark(5, topic="x" * random.choice((0, 0, 0, LARGE)))
+            request = self.nodes[turn].mark(5, topic="x" * random.choice(TOPICS))
             try:
-                index = append(self.channels[turn], request, timeout=2).index
-                self.acknowledged[index] = request.draft.entry_id
+                index = append(self.channels[turn], request, timeout=5).index
+                self.acknowledged.append((index, request.draft.entry_id))
             except grpc.RpcError:
-                time.sleep(0.01)
+                time.sleep(0.05)
 
 
-# ---- the disk ----
-
-def disk_of(node):
-    return node.data.with_suffix(".disk")
-
-
-def lay_out(node):
-    """Everything that is there is on the disk."""
-    disk = disk_of(node)
-    shutil.rmtree(disk, ignore_errors=True)
-    disk.mkdir()
-    for folder, _, names in os.walk(node.data):
-        lines = []
-        for name in names:
-            path = pathlib.Path(folder, name)
-            inode = path.stat().st_ino
-            shutil.copyfile(path, disk / str(inode))
-            (disk / f"{inode}.data").hardlink_to(path)
-            lines.append(f"{inode} {name}\n")
-        (disk / f"{os.stat(folder).st_ino}.names").write_text("".join(lines), encoding="utf-8")
+def spoil_copies(node):
+    """Some of the newest blocks lose one copy. Returns how many."""
+    spoiled = 0
+    with Ahead(node.data) as file:
+        frames = file.frames()
+        for frame in frames[-1:] + chance.sample(frames, min(3, len(frames))):
+            number = chance.choice((frame.start, chance.choice(frame)))
+            if file.read(number, 0) == file.read(number, 1):
+                chance.choice((file.lose, file.misplace, file.destroy, file.flip))(number, [chance.randrange(2)])
+                spoiled += 1
+    return spoiled
 
 
-def mix(flushed, written, out, kept):
-    """Of each sector that was written since the last flush, the disk has the old or the new contents. kept: the share
-    of the new ones; None: by chance."""
-    kept = chance.choice((0, 0.5, 1)) if kept is None else kept
-    with open(flushed, "rb") as old, open(written, "rb") as new, open(out, "wb") as file:
-        while True:
-            was, is_now = old.read(PIECE), new.read(PIECE)
-            if not was and (not is_now or chance.random() >= kept):
-                break
-            if was != is_now:
-                piece = bytearray(was.ljust(len(is_now), b"\0"))
-                for at in range(0, len(is_now), SECTOR):
-                    if piece[at:at + SECTOR] != is_now[at:at + SECTOR] and chance.random() < kept:
-                        piece[at:at + SECTOR] = is_now[at:at + SECTOR]
-                was = bytes(piece)
-            file.write(was)
+def listens(node):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", node.port)) == 0
 
 
-def names_in(folder, disk):
-    """The names of its files, with their inodes: of now, or of its last flush."""
-    now = {entry.name: entry.inode() for entry in os.scandir(folder) if entry.is_file()}
-    flushed = disk / f"{os.stat(folder).st_ino}.names"
-    if not flushed.exists() or chance.random() < 0.5:
-        return now
-    lines = flushed.read_text(encoding="utf-8").splitlines()
-    return {name: int(inode) for inode, name in (line.split(" ", 1) for line in lines)}
+def write_until_cut(nodes, acknowledged, planned):
+    """Returns False if the cluster took no writes although all its nodes ran."""
+    def some_are_off():
+        return any(node.process.poll() is not None for node in nodes)
 
-
-def lose_power(node, kept):
-    """Makes the directory that the machine finds when it is back. All files are new ones, as for the kernel."""
-    disk, after = disk_of(node), node.data.with_suffix(".after")
-    for folder, _, _ in os.walk(node.data):
-        out = after / pathlib.Path(folder).relative_to(node.data)
-        out.mkdir(mode=0o700)
-        for name, inode in names_in(folder, disk).items():
-            flushed, written = disk / str(inode), disk / f"{inode}.data"
-            if flushed.exists():
-                mix(flushed, written, out / name, kept)
-            elif chance.random() < 0.5:
-                shutil.copyfile(pathlib.Path(folder, name), out / name)
-            else:
-                (out / name).touch()
-            (out / name).chmod(0o600)
-    shutil.rmtree(node.data)
-    after.rename(node.data)
-
-
-# ---- the nodes ----
-
-def start(node):
-    """Sometimes the power of this machine fails at a certain write or flush, of the start or later."""
-    lay_out(node)
-    at = chance.choice((0, chance.randrange(1, 30), chance.randrange(1, 1000)))
-    node.environment = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/power_cut.so",
-                        "ASAN_OPTIONS": "verify_asan_link_order=0", "POWER_CUT_AT": str(at),
-                        "POWER_CUT_DATA": str(node.data.resolve()), "POWER_CUT_DISK": str(disk_of(node).resolve())}
-    node.start()
-
-
-def cut_all(nodes, kept):
+    enough = len(acknowledged) + chance.randrange(2, 20)
+    # A channel that has failed once takes seconds to connect again.
+    wait_for(lambda: all(node.process.poll() is not None or listens(node) for node in nodes))
+    channels = [node.channel("frontend") for node in nodes]
+    writers = [Writer(nodes, channels, acknowledged) for _ in range(WRITERS)]
+    works = wait_for(lambda: len(acknowledged) >= enough or some_are_off())
+    if some_are_off():  # The others may go on, unless one of them is in doubt.
+        time.sleep(chance.random())
+    elif planned or chance.random() < 0.8:
+        for node in nodes:
+            power.fail_soon(node)
+        wait_for(some_are_off)
+    for writer in writers:
+        writer.ends = True
     for node in nodes:
-        node.process.send_signal(signal.SIGKILL)
+        node.kill()
+    for writer in writers:
+        writer.join()
+    for channel in channels:
+        channel.close()
+    return bool(works)
+
+
+def cut(nodes, acknowledged, weights, totals):
+    """weights: None, or what becomes of the sectors in flight on all nodes."""
+    for node in nodes:  # Sometimes the power of one machine fails earlier, at a certain write or flush.
+        early = weights is None and chance.random() < 0.15
+        power.start(node, at=chance.randrange(1, chance.choice((25, 80))) if early else 0)
+    totals["cuts without progress"] += not write_until_cut(nodes, acknowledged, weights is not None)
     for node in nodes:
-        node.process.wait()
-        lose_power(node, kept)
+        totals["nodes that ended by themselves"] += node.process.returncode != -signal.SIGKILL
+        totals["runs with io_submit"] += power.has_submitted(node)
+        kinds = (power.ALL_OLD, power.ALL_NEW, power.ALL_GARBAGE, power.TORN, power.MIXED)
+        totals["frames in flight"] += power.lose(node, weights or chance.choice(kinds), chance) > 0
+        totals["bad copies"] += spoil_copies(node)
+    totals["cuts"] += 1
 
 
-def complaints(node):
-    node.errors.flush()
-    said = pathlib.Path(node.errors.name).read_text(encoding="utf-8").splitlines()
-    return [line for line in said if any(word in line for word in BAD_WORDS)]
+def lines_of(node):
+    return pathlib.Path(node.errors.name).read_text(encoding="utf-8").splitlines()
 
 
 def missing(node, acknowledged):
-    found_there = {}
-    for record in node.replay():
-        entry = acknowledged.get(record.index)
-        if entry is not None:
-            found_there[record.index] = entry in record.entry
-    return [index for index in acknowledged if not found_there.get(index)]
+    entries = {record.index: record.entry for record in node.replay()}
+    return [index for index, entry_id in acknowledged if entry_id not in entries.get(index, b"")]
 
 
-def main():
-    count = Count()
-    print("ZHURNAL_SEED", SEED, flush=True)
+def judge(count, nodes, acknowledged, totals):
+    for node in nodes:
+        node.start()
+    newest = max(acknowledged)[0]
+    equal = wait_for(lambda: agree(nodes) and nodes[0].group().applied_index >= newest)
+    count.expect(f"after {CUTS} power cuts all nodes agree", equal)
+    count.expect("no doubt is left", wait_for(lambda: not any(node.group().doubt for node in nodes)))
+    for node in nodes:
+        lost = missing(node, acknowledged) if equal else "not known"
+        count.expect(f"{node.id} has all {len(acknowledged)} acknowledged entries", not lost, lost[:10])
+        complaints = [line for line in lines_of(node) if any(word in line for word in BAD_WORDS)]
+        count.expect(f"{node.id} has kept its log", not complaints and not list(node.data.glob("log.*")), complaints[:3])
+        totals["starts in doubt"] += sum("the end of the log is in doubt" in line for line in lines_of(node))
+    totals["acknowledged entries"] = len(acknowledged)
+    count.expect("after each cut the cluster took writes", totals["cuts without progress"] == 0)
+    count.expect("no node ended by itself", totals["nodes that ended by themselves"] == 0)
+    count.expect("the faults happened", CUTS < len(FIRST_CUTS) or totals["frames in flight"] and totals["bad copies"])
+    count.expect("the disk saw io_submit", totals["runs with io_submit"] or not power.can_submit(nodes[0].data.parent))
+
+
+def one_cluster(count, totals):
     with tempfile.TemporaryDirectory() as here:
         nodes = found(pathlib.Path(here))
-        acknowledged = {}
+        acknowledged = []
         with nodes[0], nodes[1], nodes[2]:
             wait_for(lambda: all(node.group().leader for node in nodes))
             nodes[0].found_school()
             for node in nodes:
                 node.stop()
-            for cut in range(CUTS):
-                for node in nodes:
-                    start(node)
-                writers = [Writer(nodes, acknowledged) for _ in range(WRITERS)]
-                for writer in writers:
-                    writer.start()
-                before = len(acknowledged)
-                wait_for(lambda: len(acknowledged) > before + 10 or sum(n.process.poll() is None for n in nodes) < 2)
-                time.sleep(chance.random())
-                cut_all(nodes, chance.choice((0, None)) if cut > 0 else 0)  # At first all that was not flushed is lost.
-                for writer in writers:
-                    writer.ends = True
-                    writer.join()
-            for node in nodes:
-                node.environment = None
-                node.start()
-            newest = max(acknowledged, default=0)
-            equal = wait_for(lambda: agree(nodes) and nodes[0].group().applied_index >= newest)
-            count.expect(f"after {CUTS} power cuts all nodes agree", equal)
-            for node in nodes:
-                lost = missing(node, acknowledged) if equal else "not known"
-                count.expect(f"{node.id} has all {len(acknowledged)} acknowledged entries", not lost, lost[:10])
-                count.expect(f"{node.id} finds no damage", not complaints(node), complaints(node)[:3])
+            for number in range(CUTS):
+                cut(nodes, acknowledged, FIRST_CUTS[number] if number < len(FIRST_CUTS) else None, totals)
+            judge(count, nodes, acknowledged, totals)
+            for node in nodes if count.failed else ():
+                print(*lines_of(node)[-30:], sep="\n")
+
+
+def many_clusters(count, totals):
+    """Each has a process of its own, which prints its totals in its last line but one."""
+    def run(first):
+        sizes = {"ZHURNAL_CUTS": str(min(CUTS_OF_A_CLUSTER, CUTS - first)), "ZHURNAL_SEED": str(SEED + first)}
+        return subprocess.run([sys.executable, __file__], env={**os.environ, **sizes}, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, check=False)
+
+    with concurrent.futures.ThreadPoolExecutor(CLUSTERS) as pool:
+        for number, ended in enumerate(pool.map(run, range(0, CUTS, CUTS_OF_A_CLUSTER)), 1):
+            good = ended.returncode == 0
+            count.expect(f"cluster {number}", good, "" if good else ended.stdout)
+            totals.update(json.loads(ended.stdout.splitlines()[-2]) if good else {})
+
+
+def main():
+    count, totals = Count(), collections.Counter()
+    print("ZHURNAL_SEED", SEED, flush=True)
+    (one_cluster if CUTS <= CUTS_OF_A_CLUSTER else many_clusters)(count, totals)
+    print(json.dumps(totals))
     return count.end()
 
 
