@@ -53,10 +53,13 @@ export default async function codes(root, person) {
 		tell();
 	}
 	async function draw() {
-		const asked = who.value ? [{classId: who.value}] : ['ROLE_SUBJECT_TEACHER', ...OFFICE].map(role => ({role})),
+		const group = who.value,
+			asked = group ? [{classId: group}] : ['ROLE_SUBJECT_TEACHER', ...OFFICE].map(role => ({role})),
 			found = one ? [one] : (await Promise.all(asked.map(persons))).flat(),
 			// Nobody gives himself a code: the own password is changed with the old one.
 			all = [...new Map(found.map(p => [p.person, p])).values()].filter(p => p.person !== me.person);
+		// Others were chosen meanwhile.
+		if (group !== who.value) return;
 		fill(
 			list,
 			all.filter(

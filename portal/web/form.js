@@ -78,7 +78,8 @@ export function line(fields, go, build, then) {
 		},
 		el = shortForm('form.writing', read(fields, build), done, show(fields), h('button.go', go));
 	el.addEventListener('keydown', e => e.key === 'Escape' && el.remove());
-	requestAnimationFrame(() => {
+	// As soon as the caller has put it in its place: a later change of the focus would take what is typed to another field.
+	queueMicrotask(() => {
 		const first = el.querySelector('input, select');
 		first?.focus();
 		first?.select?.(); // A text that is there already is a proposal.

@@ -44,6 +44,8 @@ export default async function page(root, id, day, slot) {
 		owners = self.role === 'ROLE_CLASS_TEACHER' ? grantsOf(self.role) : [{}],
 		[lists] = await Promise.all([Promise.all(owners.map(({classId}) => call('ListPages', {classId}))), isKnown || refresh()]),
 		pages = lists.flatMap(list => list.pages || []);
+	// Whoever has gone on keeps the address, the bar and the focus of that screen.
+	if (!root.isConnected) return undefined;
 	if (!id && !pages.length) return nothing(root, 'Журналов пока нет', 'Их открывает завуч.');
 	if (!id) {
 		id = pages[0].page;
@@ -141,6 +143,7 @@ export default async function page(root, id, day, slot) {
 	}
 
 	await Promise.all([load(), loadPlan(), loadLock()]);
+	if (!root.isConnected) return undefined;
 	state.name = answer.className;
 	me.title = `${answer.className}, ${answer.subjectName}`;
 	head();
@@ -235,7 +238,7 @@ export default async function page(root, id, day, slot) {
 		if (isRead && newest > +answer.index) again();
 	}
 	const unlisten = watch({pages: [id], afterIndex: answer.index}, seen => {
-		newest = Math.max(newest, seen);
+		newest = seen && Math.max(newest, seen); // After a restore the old indexes may never come.
 		if (!seen || seen > +answer.index) again();
 	});
 	// What is typed after a press of a button, or of nothing, still lands in the cell that is marked.

@@ -161,6 +161,8 @@ export default async function people(root, id) {
 			isPupil = !!classOf(p),
 			isChild = isPupil || [...links.values()].some(l => l.pupil === person);
 		const {told} = facts.some(f => f.marksBrought) ? await import('./brought.js') : {};
+		// Somebody else was chosen meanwhile.
+		if (open !== person) return;
 		// One entry may say the same of many subjects, and ends as a whole.
 		const orders = {};
 		for (const [i, f] of facts.entries()) {
@@ -391,6 +393,7 @@ export default async function people(root, id) {
 		];
 	}
 	async function create(name) {
+		open = null;
 		const {newPeople} = await import('./newcomers.js');
 		const then = (made, classId) => {
 			// Those of the next year have no pupils to show yet.

@@ -46,7 +46,9 @@ export default async function printouts(root, day) {
 		const pupil = choice([]),
 			klass = choice(classes());
 		klass.onchange = async () => {
-			const found = await persons({classId: klass.value, role: 'ROLE_PUPIL'});
+			const classId = klass.value,
+				found = await persons({classId, role: 'ROLE_PUPIL'});
+			if (classId !== klass.value) return;
 			pupil.replaceChildren(...choice(found.map(p => [p.person, fullName(p)])).children);
 		};
 		const fields = {Класс: klass, Ученик: pupil, 'Как часто': select(PAPER.slice(1))};

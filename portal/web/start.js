@@ -394,7 +394,8 @@ export default async function start(root) {
 			from = dayField(Math.max(firstDay, today()), () => lines.some(isNew) || table()),
 			when = h('label.line', {hidden: true}, 'С какого дня', from.el);
 		let lines = [],
-			pages = [];
+			pages = [],
+			turn = 0;
 		const questions = h('div'),
 			nameIn = x => x.input.value.trim().replace(/\s+/g, ' '),
 			isNew = x => nameIn(x) !== (x.was?.name || '');
@@ -408,11 +409,15 @@ export default async function start(root) {
 			input: h('input', {list: 'staff', maxlength: 200, placeholder: 'Фамилия Имя Отчество', value: was?.name || name})
 		});
 		async function table() {
-			const now = await call('ListPages', {classId: klass.value, day: from.day});
-			pages = now.pages || [];
+			const mine = ++turn,
+				classId = klass.value,
+				now = await call('ListPages', {classId, day: from.day});
 			// A new class begins with the teachers that it had.
-			const before = !pages.length && below(school.classes.find(c => c.classId === klass.value)),
+			const before = !now.pages?.length && below(school.classes.find(c => c.classId === classId)),
 				had = before ? await call('ListPages', {classId: before}) : {};
+			// Another class or day was chosen meanwhile.
+			if (mine !== turn) return;
+			pages = now.pages || [];
 			const posts = [
 				{title: 'Классный руководитель', teachers: now.classTeachers},
 				...school.subjects.flatMap(({subject, name}) => {

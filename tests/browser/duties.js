@@ -1,6 +1,6 @@
 // node duties.js OUTPUT: what head, deputies and secretary record a few times a year. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
-const {open, flaws, run, needs, settled, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -349,6 +349,57 @@ const {open, flaws, run, needs, settled, PHONE} = require('./lib.js');
 			await go(teacher, `page/${page.page}`);
 			const said = plain(await teacher.textContent('.lessonbox'));
 			assert.match(said, /Срок темы и задания – 18 ноября, 18:00, остального – сегодня, 24:00/);
+		}
+	]);
+	// Somebody chooses twice, and the answer to the first choice comes last. The part must stay as the second one drew it.
+	const overtaken = async (p, call, part, first, second) => {
+		await settled(p);
+		const calls = await hold(p, `**/${call}`);
+		await first();
+		const slow = await calls.next();
+		await calls.end();
+		await second();
+		await p.waitForFunction(() => window.probe.unanswered === 1);
+		const shown = () => p.locator(part).evaluate(x => [x.textContent, ...[...x.querySelectorAll('input')].map(i => i.value)]),
+			wanted = await shown();
+		await slow.continue();
+		await settled(p);
+		assert.deepEqual(await shown(), wanted);
+	};
+	const choices = field =>
+		['5Б', '5А'].map(
+			name => async () => field.selectOption(await field.locator('option', {hasText: name}).getAttribute('value'))
+		);
+	for (const [what, test] of Object.entries({
+		'the card of a person': async () => {
+			await go(secretary, 'people');
+			const rows = [0, 1].map(n => () => secretary.locator('tbody button').nth(n).click());
+			await overtaken(secretary, 'GetPerson', '.panel', ...rows);
+		},
+		'the teachers of a class': async () => {
+			await step('Учителя');
+			await overtaken(head, 'ListPages', '.teaching', ...choices(head.locator('[aria-label="Класс"]')));
+		},
+		'the people who get codes': async () => {
+			await go(secretary, 'codes');
+			await overtaken(secretary, 'ListPersons', '.many', ...choices(secretary.locator('[aria-label="Кому"]')));
+		},
+		'the pupils who may get a diary on paper': async () => {
+			await go(secretary, 'printouts');
+			await secretary.click('text=Записать просьбу');
+			await overtaken(secretary, 'ListPersons', '.writing', ...choices(secretary.locator('.writing select').first()));
+		}
+	}))
+		tests.push([`a late answer to an earlier choice does not replace ${what}`, test]);
+	tests.push([
+		'a line of fields has the focus before the next key',
+		async () => {
+			await go(secretary, 'printouts');
+			const isFocused = await secretary.locator('text=Записать просьбу').evaluate(async button => {
+				await button.click();
+				return document.activeElement.matches('.writing select');
+			});
+			assert.ok(isFocused);
 		}
 	]);
 	tests.push([
