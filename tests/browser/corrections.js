@@ -108,7 +108,10 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 			async () => {
 				await atLesson();
 				const elsewhere = await school.page(teacher.context()),
-					{attendanceRef, homework: [first]} = (await read()).lessons.find(l => l.lesson === lesson),
+					{
+						attendanceRef,
+						homework: [first]
+					} = (await read()).lessons.find(l => l.lesson === lesson),
 					bad = teacher.locator('.lessonbox .bad'),
 					instead = (replaces, event) => record({replaces, correctionReason: 'CORRECTION_REASON_SLIP', ...event}, elsewhere);
 				await go(elsewhere, 'today');

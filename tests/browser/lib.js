@@ -181,10 +181,7 @@ async function open(output) {
 				const after = await spent();
 				processor.push(after - (before < after ? before : 0));
 			}
-			const sizes = await p.evaluate(() =>
-				performance.getEntriesByType('resource').map(r => (r.name.includes('/api/') ? 0 : r.decodedBodySize))
-			);
-			const one = {who, bytes: sizes.reduce((a, b) => a + b), ms: median(clock), busy: median(processor)};
+			const one = {who, bytes: await bytes(p), ms: median(clock), busy: median(processor)};
 			all.push(one);
 			console.log(`     the first page of the ${who}: ${one.bytes} bytes, ${one.ms} ms, ${one.busy} ms of the processor`);
 			await p.context().close();
@@ -219,6 +216,14 @@ async function open(output) {
 	};
 }
 
+// The size of all files that the page has loaded, unpacked.
+async function bytes(p) {
+	const sizes = await p.evaluate(() =>
+		performance.getEntriesByType('resource').map(r => (r.name.includes('/api/') ? 0 : r.decodedBodySize))
+	);
+	return sizes.reduce((a, b) => a + b);
+}
+
 // What is wrong for people with a screen reader, a keyboard alone or weak eyes; and what is wider than the screen.
 async function flaws(p) {
 	await p.waitForLoadState();
@@ -240,4 +245,4 @@ async function flaws(p) {
 	];
 }
 
-module.exports = {open, flaws, run, needs, settled, elapse, hold, PHONE, PASSWORD};
+module.exports = {open, bytes, flaws, run, needs, settled, elapse, hold, PHONE, PASSWORD};

@@ -1,6 +1,6 @@
 // node people.js OUTPUT: the people of the lifelike school at work. OUTPUT is what make run has printed.
 const assert = require('node:assert/strict');
-const {open, flaws, run, settled, hold, PHONE} = require('./lib.js');
+const {open, bytes, flaws, run, settled, hold, PHONE} = require('./lib.js');
 
 const SCREENS = {
 	teacher: ['today', 'page', 'messages'],
@@ -573,10 +573,13 @@ const SCREENS = {
 	];
 	for (const [who, places] of Object.entries(SCREENS)) {
 		tests.push([
-			`every screen of the ${who} on a phone, and dark on a wide screen`,
+			`every screen of the ${who} on a phone, and dark on a wide screen; the first one has at most 100 KB`,
 			async () => {
 				const wrong = [];
-				const p = await visit(who);
+				const p = await visit(who),
+					first = await bytes(p);
+				console.log(`     the first page of the ${who}: ${first} bytes`);
+				if (first > 100000) wrong.push('the first page is too large');
 				for (const place of places) {
 					for (const width of [360, 1920]) {
 						await p.setViewportSize({width, height: width === 360 ? 740 : 1080});
@@ -592,12 +595,6 @@ const SCREENS = {
 			}
 		]);
 	}
-	tests.push([
-		'the first page of each role has at most 100 KB',
-		async () => {
-			for (const {who, bytes} of await school.firstPages(1)) assert.ok(bytes <= 100000, who);
-		}
-	]);
 	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);

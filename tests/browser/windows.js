@@ -1,7 +1,10 @@
 // The windows of one Chromium: how to wait for them, to keep their requests back, and to leave nothing to the next test.
 const {EventEmitter, on} = require('node:events');
+const {existsSync} = require('node:fs');
 const {chromium} = require('playwright-core');
 
+// The whole browser draws its own toolbar for each window, which takes a second of the processor. The shell has none.
+const PROGRAM = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(path => existsSync(path));
 const QUIET = [
 	'--disable-background-networking',
 	'--disable-component-update',
@@ -117,7 +120,7 @@ async function hold(p, url) {
 
 /** Starts Chromium. errors gathers what its pages report. */
 async function launch() {
-	const browser = await chromium.launch({executablePath: '/usr/bin/chromium', args: QUIET, timeout: PATIENCE_MS}),
+	const browser = await chromium.launch({executablePath: PROGRAM, args: QUIET, timeout: PATIENCE_MS}),
 		errors = [],
 		pages = () => browser.contexts().flatMap(context => context.pages());
 	let shared = [];
