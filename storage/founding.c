@@ -222,7 +222,7 @@ int founding_check(const char *dir, const char *also, struct error *err)
 
 static int clear_log(const char *path, struct error *err)
 {
-    static const char *const names[] = {"data.mdb", "lock.mdb"};
+    static const char *const names[] = {"data.mdb", "lock.mdb", FREE_LIST_NOTE};
     char file[DIRECTORY_PATH_SIZE];
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         if (directory_join(file, path, names[i]) != STATUS_OK) {

@@ -218,13 +218,14 @@ static int read_index(struct views *views, uint64_t *index, struct error *err)
               views->path, status_text(status));
 }
 
-static int open_env(
-    struct views *views, const struct views_options *options, uint64_t *index, struct error *err)
+static int open_env(struct views *views, const struct views_options *options, bool is_new,
+    uint64_t *index, struct error *err)
 {
     static const size_t map_size_default = (size_t)64 << 30;
     struct env_options env_options = {
         .map_size = options->map_size > 0 ? options->map_size : map_size_default,
         .tables_max = options->tables_max + 1,
+        .tables_exist = !is_new,
         .ahead = VIEWS_AHEAD,
     };
     int status = env_open(&views->env, views->path, &env_options, err);
@@ -241,6 +242,8 @@ static int open_env(
     if (status != STATUS_OK) {
         env_close(&views->env);
     }
+    /* Once something is applied, a table that is missing is damage. */
+    views->env.options.tables_exist = status == STATUS_OK && *index > 0;
     return status;
 }
 
@@ -288,7 +291,8 @@ static int open_trusted(
     if (status != STATUS_OK) {
         return status;
     }
-    status = open_env(views, options, index, err);
+    status = open_env(views, options, false, index, err);
+    status = status == STATUS_NOT_FOUND ? STATUS_CORRUPT : status;
     if (status == STATUS_OK) {
         status = rename_stamp(views, "stamp.aside", "stamp", err);
         if (status != STATUS_OK) {
@@ -304,7 +308,7 @@ static int open_anew(
     struct views *views, const struct views_options *options, uint64_t *index, struct error *err)
 {
     int status = drop(views, err);
-    return status == STATUS_OK ? open_env(views, options, index, err) : status;
+    return status == STATUS_OK ? open_env(views, options, true, index, err) : status;
 }
 
 int views_open(struct views *views, const char *path, const struct views_options *options,

@@ -17,7 +17,8 @@ int checked_open(struct checked_table *table, struct env *env, const char *name,
     atomic_bool *damaged, struct error *err)
 {
     *table = (struct checked_table){.damaged = damaged};
-    return env_table(env, name, &table->table, err);
+    int status = env_table(env, name, &table->table, err);
+    return status == STATUS_NOT_FOUND ? STATUS_CORRUPT : status;
 }
 
 /* ---- writing ---- */

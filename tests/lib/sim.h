@@ -24,6 +24,7 @@ enum {
     SIM_HEARTBEAT_MS = 60,
     SIM_STATE_SIZE = STATE_SLOTS * STATE_SLOT_SIZE,
     SIM_DAMAGES_MAX = 4,
+    SIM_PAGE = 4096,        /* Of LMDB. */
     SIM_PENDING_MAX = 8192, /* Unanswered writes of a node's clients; more are not checked. */
 };
 
@@ -120,7 +121,9 @@ struct sim_log {
 /* Records that the disk does not give back as they were written. */
 struct sim_damage {
     uint64_t first, last;
-    uint64_t hole; /* The page of LMDB that cannot be read. 0: a bit has flipped. */
+    uint64_t hole; /* The page of LMDB that the disk does not give back. 0: a bit has flipped. */
+    bool is_read;  /* The disk gives this instead, and no error: */
+    uint8_t content[SIM_PAGE];
 };
 
 /* Where a block of the write-ahead file loses both copies. Each is one frame further back. */

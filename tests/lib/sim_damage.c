@@ -1,9 +1,10 @@
-/* Records that the disk does not give back as they were written: a bit of the file has flipped, or
- * a sector cannot be read. The second is real: the page of LMDB's map is replaced by one that the
- * kernel answers with SIGBUS.
+/* Records that the disk does not give back as they were written. A bit of the file has flipped, or
+ * a page is lost, misplaced, has a sector of garbage, or cannot be read. The page of LMDB's map is
+ * then replaced: in the last case by one that the kernel answers with a real SIGBUS.
  *
  * Only old records are damaged, and each on one node at a time. So the cluster still has all of
  * them, and nobody may give up his log. */
+#include "tests/lib/page_fault.h"
 #include "tests/lib/sim.h"
 
 #include <assert.h>
@@ -11,7 +12,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { PAGE = 4096, LOOK_MAX_MS = 500 };
+enum { PAGE = SIM_PAGE, LOOK_MAX_MS = 500 };
 
 /* ---- LMDB's pages ---- */
 
@@ -37,12 +38,12 @@ static const uint8_t *place_of(struct log_reader *reader, uint64_t index)
                                                                           : NULL;
 }
 
-static void make_hole(uint8_t *page)
+static void make_hole(uint8_t *page, const struct sim_damage *damage)
 {
     int fd = memfd_create("hole", MFD_CLOEXEC);
-    assert(fd >= 0);
+    bool is_made = fd >= 0 && (!damage->is_read || write(fd, damage->content, PAGE) == PAGE);
     void *hole = mmap(page, PAGE, PROT_READ, MAP_SHARED | MAP_FIXED, fd, 0);
-    assert(hole == page);
+    assert(is_made && hole == page);
     (void)hole;
     (void)close(fd);
 }
@@ -63,7 +64,7 @@ void sim_damage_remains(struct sim_node *node)
 {
     for (size_t i = 0; i < node->damage_count; i++) {
         if (node->damages[i].hole != 0) {
-            make_hole(find_map(node) + node->damages[i].hole * PAGE);
+            make_hole(find_map(node) + node->damages[i].hole * PAGE, &node->damages[i]);
         }
     }
 }
@@ -127,6 +128,42 @@ static void flip(struct sim_node *node, const uint8_t *page, const uint8_t *at)
     (void)written;
 }
 
+/* If a truncation leaves less than a quarter of a page, LMDB moves records from the page before. A
+ * node gives up its log if that one is damaged. A page fills from its end. */
+static bool is_far_from_the_end(
+    const struct sim_node *node, struct log_reader *reader, const struct sim_damage *found)
+{
+    struct sim_damage next;
+    find_range(node, reader, found->last + 1, &next);
+    uint64_t committed = log_bounds(reader).committed;
+    const uint8_t *stays = place_of(reader, next.last < committed ? next.last : committed);
+    return stays != NULL && PAGE - (stays - page_of(stays)) > PAGE / 4;
+}
+
+/* The log is appended, so the place of a lost write mostly has zeros. Returns what has happened. */
+static const char *spoil(
+    struct sim_node *node, struct log_reader *reader, const uint8_t *page, struct sim_damage *found)
+{
+    struct random_stream *random = &node->sim->random;
+    uint64_t other = 1 + random_below(random, (unsigned)reader->view.first - 1);
+    found->is_read = true;
+    switch (random_below(random, 5)) {
+    case 0:
+        return "has lost a write of its log";
+    case 1:
+        memcpy(found->content,
+            page_of(place_of(reader, sim_is_damaged(node, other, other) ? 1 : other)), PAGE);
+        return "has misplaced a write of its log";
+    case 2:
+        memcpy(found->content, page, PAGE);
+        page_fault_garble(found->content, PAGE, random);
+        return "has garbage in its log";
+    default:
+        found->is_read = false;
+        return "has a sector that is not read";
+    }
+}
+
 static void damage(struct sim_node *node, uint64_t index, struct log_reader *reader)
 {
     const uint8_t *data = place_of(reader, index);
@@ -139,16 +176,19 @@ static void damage(struct sim_node *node, uint64_t index, struct log_reader *rea
     if (!old || is_damaged_somewhere(node->sim, found.first, found.last)) {
         return;
     }
-    if (random_below(&node->sim->random, 2) == 0) {
+    const char *what = "has a flipped bit";
+    if (random_below(&node->sim->random, 4) > 0 && is_far_from_the_end(node, reader, &found)) {
         found.hole = number_of(page);
-        make_hole(page);
+        what = spoil(node, reader, page, &found);
+        make_hole(page, &found);
+        node->sim->count.sectors++;
     } else {
         found = (struct sim_damage){.first = index, .last = index};
         flip(node, page, data - 1); /* In the checksum: a payload may be empty. */
     }
     node->damages[node->damage_count++] = found;
     node->sim->count.damaged += found.last + 1 - found.first;
-    sim_trace_node(node, found.hole != 0 ? "has a sector that is not read" : "has a flipped bit");
+    sim_trace_node(node, what);
     sim_schedule_look(node);
 }
 

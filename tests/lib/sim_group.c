@@ -3,7 +3,6 @@
 #include "proto/integer.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/sim_school.h"
-#include "tests/lib/sim_views.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -11,7 +10,6 @@
 #include <stdlib.h>
 
 enum {
-    MAP = 64 << 20,
     INDEXES_MAX = 1 << 16,
     PERCENT = 100,
     AGAIN_PERCENT = 30,
@@ -211,6 +209,7 @@ static void check_judged(struct sim_node *node, const struct apply_piece *piece)
 
 static void report(struct sim_node *node, struct apply_piece *piece)
 {
+    sim_views_applied(&member_of(node)->disk, node);
     if (piece->status == STATUS_OK && piece->upto >= member_of(node)->apply_from) {
         for (size_t i = 0; i < piece->count; i++) {
             check_effect(node, &piece->results[i]);
@@ -219,7 +218,9 @@ static void report(struct sim_node *node, struct apply_piece *piece)
         check_judged(node, piece);
     }
     member_of(node)->apply_from = 0;
-    group_applied(member_of(node)->group, piece, piece->status);
+    if (!sim_views_end_node(&member_of(node)->disk, node)) {
+        group_applied(member_of(node)->group, piece, piece->status);
+    }
     apply_piece_deinit(piece);
 }
 
@@ -295,6 +296,7 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
     m->skew_ms = (int64_t)random_below(&g->random, SKEW_MAX_MS) - SKEW_MAX_MS / 2;
     m->stamp_index = 0;
     m->stamp_ms = 0;
+    sim_views_start(&m->disk, node);
     int status = group_create(&m->group, &group, &group_world, err);
     node->driver = status == STATUS_OK ? group_driver(m->group) : NULL;
     node->pending_count = 0;
@@ -316,7 +318,8 @@ static void on_destroy(void *arg, struct sim_node *node)
     drop_early(m);
     group_destroy(m->group);
     m->group = NULL;
-    if (strikes(g, VIEWS_LOST_PERCENT)) {
+    sim_views_stop(&m->disk, node);
+    if (strikes(g, VIEWS_LOST_PERCENT) && !m->disk.is_spoiled) {
         sim_views_clear(&m->journal);
     }
 }
@@ -334,7 +337,7 @@ static void on_settled(void *arg, struct sim_node *node)
         }
         busy = m->woken;
     }
-    if (group_differs(m->group) > 0) {
+    if (!sim_views_end_node(&m->disk, node) && group_differs(m->group) > 0) {
         sim_violation(node->sim, "node %" PRIu64 " finds that most others differ", node->id);
     }
 }
@@ -444,6 +447,7 @@ static void on_answer(void *arg, const struct group_answer *answer)
     case STATUS_UNAVAILABLE:
     case STATUS_FULL:
     case STATUS_BUSY:
+    case STATUS_VIEWS_DAMAGED:
         g->count.not_recorded++;
         break;
     case STATUS_PRECONDITION: /* No majority of the clocks agrees. */
@@ -611,21 +615,16 @@ void sim_group_open(struct sim_group *g, const char *directory)
     assert(g->calls != NULL && g->entries != NULL && g->judged != NULL);
     for (unsigned i = 0; i < SIM_NODES_MAX; i++) {
         char path[512];
-        uint64_t index;
-        struct error err;
-        const struct journal_options options = {.map_size = MAP};
         snprintf(path, sizeof path, "%s/group%u", directory, i + 1);
         g->members[i].groups = g;
-        int status = journal_open(&g->members[i].journal, path, SIM_GROUP, &options, &index, &err);
-        assert(status == STATUS_OK);
-        (void)status;
+        sim_views_open(&g->members[i].disk, &g->members[i].journal, path, &g->random);
     }
 }
 
 void sim_group_close(struct sim_group *g)
 {
     for (unsigned i = 0; i < SIM_NODES_MAX; i++) {
-        journal_close(&g->members[i].journal, true);
+        sim_views_close(&g->members[i].disk);
     }
     free(g->calls);
     free(g->entries);
@@ -636,7 +635,7 @@ void sim_group_reset(struct sim_group *g, uint64_t seed)
 {
     static const unsigned lags[] = {0, 5, 100, 1000};
     for (unsigned i = 0; i < SIM_NODES_MAX; i++) {
-        sim_views_clear(&g->members[i].journal);
+        sim_views_reset(&g->members[i].disk);
         g->members[i].jump_ms = 0;
     }
     g->random.state = seed ^ 0x67726f7570U;

@@ -1,5 +1,5 @@
 /* Clients of whole groups on the simulated cluster. The group, apply and the views are those of the
- * daemon. Apply lags, disks are full, and a crash may take the views.
+ * daemon. Apply lags, disks are full, and a crash may take the views or damage them (sim_views.h).
  *
  * What is checked:
  *   - Each call gets one answer while its node is up.
@@ -21,6 +21,7 @@
 #include "node/group/group.h"
 #include "tests/lib/sim.h"
 #include "tests/lib/sim_school.h"
+#include "tests/lib/sim_views.h"
 
 enum { SIM_CALLS_MAX = 20000, SIM_READERS = 32 };
 
@@ -52,6 +53,7 @@ struct sim_member {
     struct sim_group *groups;
     struct group *group;
     struct journal journal;
+    struct sim_views_disk disk;
     bool woken;
     uint64_t apply_from, apply_to, apply_ms; /* from 0: nothing is being applied. */
     bool apply_patient;                      /* As the group said last. */

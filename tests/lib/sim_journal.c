@@ -76,6 +76,7 @@ static void on_stop(void *arg, struct sim_node *node)
         views->writing = false;
     }
     commit(views);
+    sim_views_check(node, &views->journal);
     if (strikes(j, VIEWS_LOST_PERCENT)) {
         clear(views);
     }

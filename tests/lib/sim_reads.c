@@ -17,7 +17,7 @@ static void look(struct sim_reader *reader)
     txn_begin_read(&views, &m->journal.views.env);
     bool reads = journal_find(&views, &m->journal, reader->school, entry_id, &found, hash);
     txn_abort(&views);
-    if (!reads || found != reader->watch.index) {
+    if (views.status != STATUS_VIEWS_DAMAGED && (!reads || found != reader->watch.index)) {
         sim_violation(reader->sim,
             "a reader asks for %" PRIu64 ", and does not find entry %" PRIu64 " there",
             reader->watch.index, reader->number);

@@ -147,6 +147,13 @@ static void live_with_groups(struct lives *lives, const char *directory)
         groups.count.calls, groups.count.recorded, groups.count.again, groups.count.taken,
         groups.count.unknown, groups.count.not_recorded, groups.count.reads, groups.count.early,
         groups.count.called_off);
+    uint64_t faults = 0;
+    uint64_t seen = 0;
+    for (unsigned i = 0; i < lives->nodes; i++) {
+        faults += groups.members[i].disk.faults;
+        seen += groups.members[i].disk.seen;
+    }
+    printf("%" PRIu64 " faults in the views, %" PRIu64 " times rebuilt for one\n", faults, seen);
     sim_group_close(&groups);
     sim_close(&sim);
 }
