@@ -207,10 +207,10 @@ static int open_log(
     if (status != STATUS_OK) {
         return status;
     }
-    status = store->log_files.log_env.is_free_list_damaged
-        ? error_set(err, STATUS_CORRUPT, "the list of free pages in %s/data.mdb is damaged. %s",
-              path, DAMAGED_LOG_ADVICE)
-        : log_open(&store->log, &store->log_files, store->state.identity.group, err);
+    status = log_files_check_writable(&store->log_files, err);
+    if (status == STATUS_OK) {
+        status = log_open(&store->log, &store->log_files, store->state.identity.group, err);
+    }
     if (status == STATUS_OK && bounds != NULL) {
         status = read_bounds(store, bounds, err);
     }

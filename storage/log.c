@@ -58,6 +58,15 @@ int log_files_open(
     return status;
 }
 
+int log_files_check_writable(const struct log_files *files, struct error *err)
+{
+    const struct env *env = &files->log_env;
+    return env->is_free_list_damaged
+        ? error_set(err, STATUS_CORRUPT, "the list of free pages in %s/data.mdb is damaged. %s",
+              env->free_list.directory, DAMAGED_LOG_ADVICE)
+        : STATUS_OK;
+}
+
 static void forget_groups(struct log_files *files)
 {
     for (size_t i = 0; i < files->group_count; i++) {

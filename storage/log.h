@@ -100,6 +100,10 @@ int log_files_open(struct log_files *files, const char *path, const struct log_o
 /* Does nothing if it is closed. No reader may be open. */
 void log_files_close(struct log_files *files);
 
+/* STATUS_CORRUPT: LMDB's list of free pages is damaged. The logs can still be read, but each write
+ * of LMDB fails. */
+int log_files_check_writable(const struct log_files *files, struct error *err);
+
 /* Makes an empty log if there is none, unless options.must_exist. STATUS_CORRUPT: the log does
  * not end where its bounds say, or does not verify. STATUS_UNIMPLEMENTED: a newer version wrote it.
  * err says what to do. */
