@@ -34,14 +34,17 @@ void daemon_fatal(void *arg, int status, const char *why)
 }
 
 /* The views may have been damaged by a fault of the memory. If this process has computed them from
- * the first entry on, computing them again does not help. */
+ * the first entry on, computing them again does not help. The logs themselves may differ: this
+ * comparison can come before the first message of a leader shows that. */
 void daemon_differs(struct daemon *d, uint64_t index)
 {
     if (d->store.applied == 0) {
         log_error(
             "most members have computed something else up to index %" PRIu64
             ", also after the views were rebuilt. This node stays stopped: test the memory of "
-            "this machine, and compare the versions of all nodes",
+            "this machine, and compare the versions of all nodes. Keep its data: the other nodes "
+            "may "
+            "have lost entries. See \"The logs contradict each other\" in OPERATING.md",
             index);
         _exit(DAEMON_REFUSED);
     }

@@ -60,8 +60,11 @@ class Ahead:
         """Where the next frame would begin."""
         return -(self.frames()[-1].stop // -PAGE_BLOCKS) * PAGE_BLOCKS
 
-    def frame_with(self, entry_id):
-        return next(frame for frame in self.frames() if entry_id in b"".join(self.read(n)[12:] for n in frame))
+    def frames_from(self, entry_id):
+        """The frame that has this entry, and all behind it."""
+        frames = self.frames()
+        first = next(frame for frame in frames if entry_id in b"".join(self.read(n)[12:] for n in frame))
+        return frames[frames.index(first):]
 
     # The faults.
 
