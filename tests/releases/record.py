@@ -1,6 +1,6 @@
 """Records what a release stores and answers, with the programs of that release. README.md says when to run it.
 
-    /usr/bin/python3 tests/releases/record.py FORMAT COMMIT SOURCE
+    /usr/bin/python3 -B tests/releases/record.py FORMAT COMMIT SOURCE
 
 SOURCE is the unpacked commit, with its programs and school_day in build/debug."""
 import base64
@@ -215,7 +215,8 @@ def record(source, folder, files):
         write_days(recorder, days[:cut])
         if (source / "deploy/zhurnal-portal.conf").exists():
             shipped = pathlib.Path(shutil.copy(source / "deploy/zhurnal-portal.conf", folder)).read_text(encoding="utf-8")
-            recorded["account"] = choose_password(programs, node, shipped, school, recorder.events["teachingAssigned"][0]["teacher"])
+            teacher = recorder.events["teachingAssigned"][0]["teacher"]
+            recorded["account"] = choose_password(programs, node, shipped, school, teacher)
         group = node.group()
         recorded.update(index=int(group["appliedIndex"]), digest=group["digest"], level=group["level"])
         recorder.part = "reads"
