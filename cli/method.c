@@ -121,6 +121,8 @@ static bool call_once(
     const struct rpc_stream_options options = {.path = method->path,
         .response = method->descriptor->output,
         .timeout_ms = session->context->timeout_s * MS_IN_S,
+        .has_max_age = session->max_age.is_set,
+        .max_age_ms = session->max_age.ms,
         .on_message = on_message,
         .on_status = on_status,
         .user = run};

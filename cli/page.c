@@ -138,6 +138,8 @@ static int list_pages(void)
 
 /* ---- the command ---- */
 
+static struct max_age max_age;
+
 static int run(const struct context *context, int argc, char **argv)
 {
     (void)argc, (void)argv;
@@ -148,6 +150,7 @@ static int run(const struct context *context, int argc, char **argv)
     page.request.actor = page.actor.person != 0 || page.actor.role != 0 ? &page.actor : NULL;
     int code = session_open(&page.session, context);
     if (code == EXIT_OK) {
+        page.session.max_age = max_age;
         code = page.class_name != NULL ? list_pages() : show_all(&page);
         session_close(&page.session);
     }
@@ -162,6 +165,7 @@ static const struct option_row options[] = {
     {"to-day", .day = &page.request.to_day},
     {"as-of", .number = &page.request.as_of_index, .low = 1},
     {"min-index", .number = &page.request.min_index, .low = 1},
+    {"max-age", .take = session_take_max_age, .arg = &max_age},
     OPTIONS_ACTOR(page.actor),
     {0},
 };
@@ -170,13 +174,16 @@ const struct command page_command = {
     .name = "page",
     .summary = "shows a page: pupils, lessons, marks, absences, homework",
     .help = "zhurnalctl page --school ID --page ID [--from-day YYYYMMDD] [--to-day YYYYMMDD]\n"
-            "                [--as-of INDEX] [--min-index INDEX] [--person ID --role ROLE]\n"
+            "                [--as-of INDEX] [--min-index INDEX] [--max-age TIME]\n"
+            "                [--person ID --role ROLE]\n"
             "zhurnalctl page --school ID --class 7Б      lists the pages of a class\n"
             "    For auditors, and for front ends. A front end names the person for whom it\n"
             "    reads. ROLE is head, deputy, subject_teacher, class_teacher, pupil,\n"
             "    guardian …\n"
             "  --as-of INDEX      as the page stood at that index\n"
-            "  --min-index INDEX  waits until the node has applied that index\n",
+            "  --min-index INDEX  waits until the node has applied that index\n"
+            "  --max-age TIME     refuses data that may be older, such as 2s. 0 shows all\n"
+            "                     that was acknowledged before\n",
     .options = options,
     .run = run,
 };

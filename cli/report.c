@@ -12,6 +12,7 @@ enum { ARGUMENTS_MAX = 16, DECIMAL = 10 };
 static struct {
     Zhurnal__V1__Actor actor;
     uint64_t school, min_index;
+    struct max_age max_age;
     enum report_format format;
 } asked = {.actor = ZHURNAL__V1__ACTOR__INIT};
 
@@ -146,6 +147,7 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = session_open(&session, context);
     if (code == EXIT_OK) {
+        session.max_age = asked.max_age;
         code = argc == 0 ? list_reports(&session) : run_report(&session, argc, argv);
         session_close(&session);
     }
@@ -169,6 +171,7 @@ static bool take_format(void *arg, const char *text)
 static const struct option_row options[] = {
     {"school", .number = &asked.school, .low = 1},
     {"min-index", .number = &asked.min_index, .low = 1},
+    {"max-age", .take = session_take_max_age, .arg = &asked.max_age},
     {"output", .take = take_format, .arg = &asked.format},
     {"o", .take = take_format, .arg = &asked.format},
     OPTIONS_ACTOR(asked.actor),
@@ -179,13 +182,14 @@ const struct command report_command = {
     .name = "report",
     .summary = "runs a report, or lists them",
     .help = "zhurnalctl report --school ID [NAME [ARGUMENT=VALUE]...] [-o table|json|csv]\n"
-            "                  [--min-index INDEX] [--person ID --role ROLE]\n"
+            "                  [--min-index INDEX] [--max-age TIME] [--person ID --role ROLE]\n"
             "    Without NAME it lists the reports with their arguments. Days are written\n"
             "    20261123, classes 7Б, and periods quarter-2, half-year-1 or year.\n"
             "    The first report after a start of the node takes longer.\n"
             "    zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
             "    zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
-            "  -o csv  for Excel: UTF-8, semicolons, decimal comma\n",
+            "  -o csv          for Excel: UTF-8, semicolons, decimal comma\n"
+            "  --max-age TIME  refuses data that may be older, as in zhurnalctl page\n",
     .options = options,
     .operands_max = 1 + ARGUMENTS_MAX,
     .run = run,

@@ -32,7 +32,7 @@ static const char *const *word_at(const char *text)
 {
     static const char *const words[][2] = {{"in actor.person", "by --person and --role"},
         {"ListReports has", "zhurnalctl report shows"}, {"min_index", "--min-index"},
-        {"from_day", "--from-day"}, {"to_day", "--to-day"}};
+        {"from_day", "--from-day"}, {"to_day", "--to-day"}, {"zhurnal-max-age-ms", "--max-age"}};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (strncmp(text, words[i][0], strlen(words[i][0])) == 0) {
             return words[i];

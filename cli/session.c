@@ -1,5 +1,6 @@
 #include "cli/session.h"
 
+#include "proto/duration.h"
 #include "proto/endpoint.h"
 
 #include <stdio.h>
@@ -7,6 +8,17 @@
 #include <string.h>
 
 enum { MS_IN_S = 1000, CONNECT_TIMEOUT_MS = 3000, STATUS_TIMEOUT_MS = 3500 };
+
+bool session_take_max_age(void *arg, const char *text)
+{
+    int64_t ms = 0;
+    if (strcmp(text, "0") != 0 && !duration_parse(text, &ms)) {
+        say("--max-age is 0, or a time such as 2s, 5min or 1h, not '%s'", text);
+        return false;
+    }
+    *(struct max_age *)arg = (struct max_age){.is_set = true, .ms = (uint64_t)ms};
+    return true;
+}
 
 int session_open(struct session *session, const struct context *context)
 {
@@ -89,6 +101,8 @@ enum grpc_code session_call_at(struct session *session, unsigned endpoint,
         arena_init(&answer->arena, 0);
         return answer->code;
     }
+    options.has_max_age = session->max_age.is_set;
+    options.max_age_ms = session->max_age.ms;
     if (options.timeout_ms == 0) {
         options.timeout_ms = session->context->timeout_s * MS_IN_S;
     }

@@ -8,6 +8,12 @@
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
+/* --max-age */
+struct max_age {
+    bool is_set;
+    uint64_t ms;
+};
+
 struct session {
     const struct context *context;
     uv_loop_t loop;
@@ -16,11 +22,15 @@ struct session {
     struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
     unsigned current;                            /* The endpoint that answered last. */
     unsigned closing;
+    struct max_age max_age; /* Of all reads. Set it after session_open(). */
 };
 
 /* Returns EXIT_OK, or an exit code after it has said what is wrong. */
 int session_open(struct session *session, const struct context *context);
 void session_close(struct session *session);
+
+/* For the row of --max-age: arg is the struct max_age. */
+bool session_take_max_age(void *arg, const char *text);
 
 /* Returns NULL after it has said what is wrong. */
 struct rpc_channel *session_channel(struct session *session, unsigned endpoint);

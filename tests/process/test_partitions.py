@@ -8,6 +8,7 @@ import itertools
 import os
 import pathlib
 import random
+import subprocess
 import sys
 import tempfile
 import threading
@@ -16,7 +17,7 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import HEAD, PAGE, REPLAY, WAIT_S, Count, append, journal_pb2, log_pb2, page_pb2  # noqa: E402
+from alone import HEAD, PAGE, PAGE_ID, REPLAY, WAIT_S, Count, append, journal_pb2, log_pb2, page_pb2  # noqa: E402
 from cluster import agree, await_leader, wait_for  # noqa: E402
 from partition import wired_school  # noqa: E402
 from zhurnal.v1 import account_pb2, report_pb2  # noqa: E402
@@ -134,6 +135,12 @@ def ask(node, method, request, max_age_ms=None, who="frontend"):
         return call.code(), dict(call.trailing_metadata()), call.details()
 
 
+def ctl(nodes, *arguments):
+    endpoints = ",".join(f"127.0.0.1:{node.port}" for node in nodes)
+    return subprocess.run(["zhurnalctl", "--endpoint", endpoints, "--tls", nodes[0].tls, "--as", "auditor", *arguments,
+                           "--school", str(nodes[0].school)], capture_output=True, text=True, timeout=WAIT_S, check=False)
+
+
 def each_kind_of_read(count, wires):
     code = grpc.StatusCode
     wait_for(lambda: agree(wires.nodes))
@@ -164,6 +171,12 @@ def each_kind_of_read(count, wires):
         got, trailers, sentence = ask(node, method, request, 0)
         count.expect(f"cut off, {name} is refused with a reason", got == code.UNAVAILABLE and
                      b"DATA_TOO_OLD" in trailers.get("grpc-status-details-bin", b""), sentence)
+    for command in (["page", "--page", str(PAGE_ID)], ["report"]):
+        runs = [ctl([node], *command), ctl([node], *command, "--max-age", "2s"), ctl([node], *command, "--max-age", "2")]
+        count.expect(f"zhurnalctl {command[0]} --max-age refuses old data, and goes on to another node",
+                     [run.returncode for run in runs] == [0, 3, 2] and "--max-age" in runs[1].stderr and
+                     wait_for(lambda command=command: ctl([node, leader], *command, "--max-age", "0").returncode == 0),
+                     runs[1].stderr.strip())
     since_ms = (time.monotonic() - cut) * 1000
     got, trailers, _ = ask(node, ACCESS, access_request(node), 3600000)
     count.expect("a wide limit is met, and the age counts from the cut", got == code.OK and int(trailers[AGE]) >= since_ms, trailers)
