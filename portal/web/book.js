@@ -42,7 +42,7 @@ export const CODE = {Н: 'ATTENDANCE_CODE_ABSENT', ОП: 'ATTENDANCE_CODE_LATE'}
 export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map()}) {
 	const pupils = (answer.pupils || []).map(p => ({
 		id: p.person,
-		name: p.name,
+		name: p.name || 'Без имени', // The journal takes a person without one.
 		from: p.fromDay,
 		to: p.toDay,
 		brought: (p.brought || []).filter(m => m.period === period?.period).map(m => ({...m, text: markWord(m.mark)}))
