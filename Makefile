@@ -230,6 +230,7 @@ test-upgrade: all deps-test
 # FAULTS random faults in the views, and every bit of a list of free pages.
 LIVES ?= 20000
 KILLS ?= 100
+READS ?= 100000
 CUTS ?= 1000
 FAULTS ?= 10000
 .PHONY: campaign
@@ -241,6 +242,7 @@ campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/test
 	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
 	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
 	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
+	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_READS=$(READS) ZHURNAL_SEED=$(or $(SEED),$$$$) tests/run $(B) tests/process/test_partitions.py
 
 # Puts known bugs back, one at a time, and counts the lives until the simulation finds each.
 .PHONY: sim-plants
