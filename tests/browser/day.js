@@ -178,9 +178,9 @@ function killLeader() {
 				};
 				const learn = async () => {
 					for (const place of ['subjects', 'messages', 'week']) await go(pupil, place);
-					await got(pupil, 3);
 				};
-				await Promise.all([marks(), excuse(), remark(), enrol(), learn(), got(guardian, 3)]);
+				await Promise.all([marks(), excuse(), remark(), enrol(), learn()]);
+				for (const p of [pupil, guardian]) await got(p, 3);
 				// Alone now: how long does it take?
 				await cell().click();
 				await press('2');
