@@ -41,30 +41,6 @@ static enum torn_fault any_fault(struct sim_node *node)
     return (enum torn_fault)random_below(&node->sim->random, TORN_FAULTS);
 }
 
-/* ---- each block keeps one copy ---- */
-
-/* Also in the page behind the last frame. */
-static void spoil_single_copies(struct sim_node *node)
-{
-    struct random_stream *random = &node->sim->random;
-    uint64_t first = node->files.filled;
-    uint64_t end = node->files.ahead.next;
-    unsigned pages = (unsigned)((end - first) / AHEAD_PAGE_BLOCKS) + 1;
-    for (unsigned n = random_below(random, BAD_COPIES_MAX); n > 0; n--) {
-        /* Most frames are small, and only the first blocks of their page count. */
-        unsigned some = 1 + random_below(random, AHEAD_PAGE_BLOCKS);
-        uint64_t number = first + (uint64_t)random_below(random, pages) * AHEAD_PAGE_BLOCKS +
-            random_below(random, some);
-        unsigned copy = random_below(random, AHEAD_COPIES);
-        const uint8_t *other = block_of(node, number, 1 - copy);
-        if (number < end ? is_right(other, number) : is_sound(other)) {
-            spoil(node, number, copy, any_fault(node));
-        }
-    }
-}
-
-/* ---- one block loses both ---- */
-
 /* The first block of the frame that ends before this number. 0: LMDB has all that is before it. */
 static uint64_t frame_before(const struct sim_node *node, uint64_t number)
 {
@@ -79,6 +55,33 @@ static uint64_t frame_before(const struct sim_node *node, uint64_t number)
     }
     return 0;
 }
+
+/* ---- each block keeps one copy ---- */
+
+/* Before the last frame, both copies must have been flushed. In it and in the page behind it, a
+ * power cut may have taken one already. */
+static void spoil_single_copies(struct sim_node *node)
+{
+    struct random_stream *random = &node->sim->random;
+    uint64_t first = node->files.filled;
+    uint64_t end = node->files.ahead.next;
+    uint64_t last_frame = frame_before(node, end);
+    uint64_t choices = random_next(random); /* The same block never loses the other copy too. */
+    unsigned pages = (unsigned)((end - first) / AHEAD_PAGE_BLOCKS) + 1;
+    for (unsigned n = random_below(random, BAD_COPIES_MAX); n > 0; n--) {
+        /* Most frames are small, and only the first blocks of their page count. */
+        unsigned some = 1 + random_below(random, AHEAD_PAGE_BLOCKS);
+        uint64_t number = first + (uint64_t)random_below(random, pages) * AHEAD_PAGE_BLOCKS +
+            random_below(random, some);
+        unsigned copy = choices >> number % 64 & 1;
+        const uint8_t *other = block_of(node, number, 1 - copy);
+        if (number < last_frame || (number < end ? is_right(other, number) : is_sound(other))) {
+            spoil(node, number, copy, any_fault(node));
+        }
+    }
+}
+
+/* ---- one block loses both ---- */
 
 /* A stale copy in the last frame would look like a power cut, so there both become garbage. False:
  * there is no such frame. */

@@ -93,6 +93,7 @@ static void a_voter_that_cannot_lead_has_not_answered(void **state)
     stop(t.third, SIM_NO_BLOCK);
     stop(t.leader, SIM_NO_BLOCK);
     sim_lose_log(t.leader);
+    sim_disk_promise(t.leader, t.leader->state.term + 1); /* Its answer is of no older term. */
     sim_net_mend(t.sim);
     sim_start(t.leader);
     sim_start(t.bad);
