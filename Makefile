@@ -340,6 +340,16 @@ bench:
 bench-here: all $(TOOLS) $(BENCH)
 	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
 
+# Measures writes and a rebuild beside the last release, which is built from the git history.
+LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))
+.PHONY: bench-release bench-release-here
+bench-release:
+	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-release-here
+bench-release-here: all $(TOOLS)
+	$(Q)tests/releases/build.sh $(O)/releases release $(LAST_FORMAT)
+	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
+	    $(O)/releases/$$(cat tests/releases/format-$(LAST_FORMAT)/commit)/build/release
+
 # ---- installation ----
 PREFIX  ?= /usr/local
 # systemd reads units from /usr/lib and /usr/local/lib. With another PREFIX, set SYSTEMD to one of them.

@@ -1,16 +1,19 @@
 #!/usr/bin/env bash
 # Builds the programs of each release from the history of this repository, once.
 #
-#   tests/releases/build.sh DIRECTORY      they are then in DIRECTORY/COMMIT/build/debug
+#   tests/releases/build.sh DIRECTORY [VARIANT [FORMAT]]
+#
+# They are then in DIRECTORY/COMMIT/build/VARIANT. The usual variant is debug. With FORMAT, only that release is built.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-into=${1:?usage: build.sh DIRECTORY}
+into=${1:?usage: build.sh DIRECTORY [VARIANT [FORMAT]]}
+variant=${2:-debug}
 
-for file in "$here"/format-*/commit; do
+for file in "$here"/format-${3:-*}/commit; do
     commit=$(<"$file")
-    [ ! -e "$into/$commit/built" ] || continue
+    [ ! -e "$into/$commit/built-$variant" ] || continue
     if ! git -C "$here" cat-file -e "$commit^{commit}" 2>/dev/null; then
-        echo "make test-upgrade builds the released commit $commit, and finds no git history that has it." >&2
+        echo "The released commit $commit is to be built, and no git history here has it." >&2
         echo "Run it in a full clone. In a shallow one, first run: git fetch --unshallow" >&2
         exit 1
     fi
@@ -18,6 +21,7 @@ for file in "$here"/format-*/commit; do
     mkdir -p "$into/$commit"
     git -C "$here/../.." archive "$commit" | tar -x -C "$into/$commit"
     # Options of the make that calls are not for this one. A newer compiler may warn of what was clean then.
-    MAKEFLAGS='' make -C "$into/$commit" -j"$(nproc)" DEPS=none VARIANT=debug O=build W=-w all build/debug/school_day >/dev/null
-    touch "$into/$commit/built"
+    MAKEFLAGS='' make -C "$into/$commit" -j"$(nproc)" DEPS=none VARIANT="$variant" O=build W=-w \
+        all "build/$variant/school_day" >/dev/null
+    touch "$into/$commit/built-$variant"
 done
