@@ -385,6 +385,8 @@ void sim_boot(struct sim_node *node);
 uint64_t sim_boot_us(struct sim_node *node);
 /* A reader waits at this node for the newest data. */
 void sim_hurry(struct sim_node *node);
+/* A new leader commits entries, while the old one and its readers know nothing of it. */
+void sim_have_two_leaders(struct sim *sim);
 /* It is a violation if the node takes its data for newer than it is. */
 void sim_check_fresh(struct sim_node *node);
 /* Runs until each member knows that it has all that was committed before this call. It is a

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 enum { US_IN_MS = 1000, OFFSET_MAX_US = 4000000, FRESH_ELECTIONS = 10 };
+enum { READS = 6, READS_APART_MS = 15 };
 
 uint64_t sim_true_us(struct sim *sim)
 {
@@ -29,6 +30,63 @@ void sim_hurry(struct sim_node *node)
     if (node->up) {
         driver_hurry(node->driver);
         sim_settle(node);
+    }
+}
+
+static struct sim_node *find_candidate(struct sim *sim, uint64_t above_term)
+{
+    for (unsigned i = 0; i < sim->options.nodes; i++) {
+        if (sim->nodes[i].up && driver_status(sim->nodes[i].driver).term > above_term) {
+            return &sim->nodes[i];
+        }
+    }
+    return NULL;
+}
+
+/* The leader keeps as many nodes as it can without having a majority. */
+static void part_from_successor(struct sim_node *leader, const struct sim_node *successor)
+{
+    struct sim *sim = leader->sim;
+    unsigned minority = 1U << (leader->id - 1);
+    for (unsigned i = 0; i < sim->options.nodes; i++) {
+        bool has_room = (unsigned)__builtin_popcount(minority) < (sim->options.nodes - 1) / 2;
+        minority |= has_room && &sim->nodes[i] != successor ? 1U << i : 0;
+    }
+    for (unsigned a = 0; a < sim->options.nodes; a++) {
+        for (unsigned b = 0; b < sim->options.nodes; b++) {
+            if ((minority >> a & 1) != (minority >> b & 1)) {
+                sim_net_cut(sim, a, b, true);
+            }
+        }
+    }
+}
+
+/* After a time-out the old leader has nearly always stepped down before the new one is elected. Not
+ * so when it has handed over. */
+void sim_have_two_leaders(struct sim *sim)
+{
+    struct sim_node *leader = sim_leader(sim);
+    if (leader == NULL) {
+        return;
+    }
+    uint64_t term = driver_status(leader->driver).term;
+    uint64_t end_ms = sim->now_ms + sim->options.election_ms;
+    sim_net_mend(sim);
+    sim_transfer(leader, 0);
+    while (find_candidate(sim, term) == NULL && sim->now_ms < end_ms) {
+        sim_rest(sim, 1);
+    }
+    struct sim_node *successor = find_candidate(sim, term);
+    if (successor == NULL || successor == leader) {
+        return;
+    }
+    part_from_successor(leader, successor);
+    for (unsigned round = 0; round < READS; round++) {
+        sim_rest(sim, READS_APART_MS);
+        if (successor->up) {
+            (void)sim_submit(successor, 1);
+        }
+        sim_hurry(&sim->nodes[random_below(&sim->random, sim->options.nodes)]);
     }
 }
 

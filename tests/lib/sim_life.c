@@ -379,7 +379,8 @@ enum {
     UPTO_CHANGE = 150,
     UPTO_CLOCK = 160,
     UPTO_SUBMIT = 800,
-    UPTO_HURRY = 850,
+    UPTO_HURRY = 845,
+    UPTO_TWO_LEADERS = 850,
     UPTO_CRASH = 865,
     UPTO_CRASH_ALL = 870,
     UPTO_CUT_LINK = 905,
@@ -407,6 +408,8 @@ static void act(struct sim *sim)
         submit_somewhere(sim);
     } else if (dice < UPTO_HURRY) {
         sim_hurry(node);
+    } else if (dice < UPTO_TWO_LEADERS) {
+        sim_have_two_leaders(sim);
     } else if (dice < UPTO_CRASH) {
         crash_some(sim);
     } else if (dice < UPTO_CRASH_ALL) {
