@@ -1,5 +1,7 @@
 /* The writer thread. It writes batches in order and waits when the disk is full. Any other failure
  * is final. */
+#include "node/group/group.h"
+#include "node/service/service.h"
 #include "node/threads/writer.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -7,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MAP = 128 << 20, AHEAD = 64 << 20, GROUP = 1, WRITES = 200 };
+enum { MAP = 128 << 20, AHEAD = AHEAD_SIZE, GROUP = 1, WRITES = 200 };
 
 struct fixture {
     struct tmpdir dir;
@@ -291,6 +293,25 @@ static void the_size_of_a_transaction_is_limited(void **state)
     assert_int_equal(writer_start(&f->writer, &f->loop, &f->log, &hooks, f), STATUS_OK);
 }
 
+/* Each of the many entries wastes almost a page, and the last one is as large as any can be. */
+static void the_largest_change_of_a_leader_fits_into_the_write_ahead_file(void **state)
+{
+    enum { COUNT = GROUP_BATCH_ENTRIES, SMALL = GROUP_BATCH_BYTES / COUNT };
+    struct fixture *f = *state;
+    static const uint8_t payload[SERVICE_MESSAGE_MAX];
+    static struct record records[COUNT];
+    for (size_t i = 0; i < COUNT; i++) {
+        records[i] = (struct record){.index = i + 1,
+            .term = 1,
+            .kind = RECORD_COMMAND,
+            .payload = bytes_of(payload, i + 1 < COUNT ? SMALL : sizeof payload)};
+    }
+    const struct log_write write = {.records = records, .count = COUNT};
+    assert_int_equal(log_write(&f->log, &write), STATUS_OK);
+    assert_int_equal(last_index(f), COUNT);
+    assert_int_equal(writer_start(&f->writer, &f->loop, &f->log, &hooks, f), STATUS_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -300,6 +321,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_full_database_delays_writes_and_is_reported),
         TEST_WITH_FIXTURE(after_a_stop_unwritten_work_is_not_reported),
         TEST_WITH_FIXTURE(the_size_of_a_transaction_is_limited),
+        TEST_WITH_FIXTURE(the_largest_change_of_a_leader_fits_into_the_write_ahead_file),
         TEST_WITH_FIXTURE(one_transaction_fits_into_the_reserved_space),
         TEST_WITH_FIXTURE(a_full_disk_delays_writes_until_there_is_room),
     };
