@@ -6,6 +6,7 @@ It takes the requests of the lifelike school, and the certificates and files of 
 founded its cluster. The formats are those that the targets in this folder describe."""
 import pathlib
 import ssl
+import struct
 import subprocess
 import sys
 import tempfile
@@ -279,9 +280,27 @@ def write_files(node):
     write("disk", b"\x03[cluster]\nid = " + b"01" * 16 + b"\nepoch = 1\n[member a1]\naddress = host:1\n")
 
 
+def write_pages():
+    """A file as fuzz_pages.c reads it: a meta page, a branch, two leaves, and a row on a page of its own."""
+    def page(number, kind, node):
+        upper = 256 - len(node)
+        return struct.pack("<QHHHHH", number, 0, kind, 18, upper, upper).ljust(upper) + node
+
+    def leaf(number, txn, flags, size, value):
+        return page(number, 2, struct.pack("<IHHQ", size, flags, 8, txn) + value)
+
+    meta = struct.pack("<44xHH32xQ40xQQQ", 8, 2, 2, 6, 9, 4).ljust(256)
+    children = struct.pack("<IHHIHHQ", 3, 0, 0, 4, 0, 8, 4)
+    branch = struct.pack("<QHHHHHH", 2, 0, 1, 20, 232, 232, 240).ljust(232) + children
+    large = struct.pack("<QHHIQQQ", 5, 0, 4, 1, 2, 9, 8).ljust(256)
+    leaves = leaf(3, 3, 0, 16, struct.pack("<QQ", 1, 7)) + leaf(4, 4, 1, 24, struct.pack("<Q", 5))
+    write("pages", meta * 2 + branch + leaves + large)
+
+
 def main():
     known = write_requests()
     write_journal()
+    write_pages()
     with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:
         for record in node.replay(from_index=1, limit=3):
             write_entry(record.entry)
