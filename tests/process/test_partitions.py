@@ -17,7 +17,7 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import HEAD, PAGE, PAGE_ID, REPLAY, WAIT_S, Count, append, journal_pb2, log_pb2, page_pb2  # noqa: E402
+from alone import FIRST_DAY, HEAD, PAGE, PAGE_ID, REPLAY, WAIT_S, Count, append, journal_pb2, log_pb2, page_pb2  # noqa: E402
 from cluster import agree, await_leader, wait_for  # noqa: E402
 from partition import wired_school  # noqa: E402
 from zhurnal.v1 import account_pb2, report_pb2  # noqa: E402
@@ -147,7 +147,7 @@ def each_kind_of_read(count, wires):
     leader = await_leader(wires.nodes)
     node = next(node for node in wires.nodes if node is not leader)
     head = {"school": node.school, "actor": {"person": HEAD, "role": "ROLE_HEAD"}}
-    days = [{"name": name, "value": "2020-09-01"} for name in ("from", "to")]
+    days = [{"name": name, "value": FIRST_DAY} for name in ("from", "to")]
     reads = {
         "a read": (ACCESS, access_request(node), code.OK),
         "a refusal by the journal": (PAGE, page_pb2.GetPageRequest(page=999, **head), code.NOT_FOUND),
