@@ -1,9 +1,9 @@
 // People: a list, and beside it the one who is chosen, with family and orders.
-import {button, choice, chooser, dayField, fill, fullName, go, h, heads, join, many, select, small, words} from './ui.js';
+import {button, chooser, dayField, fill, fullName, go, h, heads, join, many, small, words} from './ui.js';
 import {dayText, spanText, today} from './dates.js';
 import {call, persons} from './api.js';
 import {about, newNumber} from './store.js';
-import {classes, classesAhead, classOf as schoolClass, groupsOf, me, ROLE, school, teachers, subjectOf} from './me.js';
+import {classes, classesAhead, classOf as schoolClass, groupsOf, me, ROLE, school, subjectOf} from './me.js';
 import {form, press, shortForm} from './form.js';
 
 // GetSchool names the classes of this year. ahead: those of the next one.
@@ -11,7 +11,7 @@ let ahead = [];
 const aheadOf = id => ahead.find(c => c.classId === id);
 const klass = id => schoolClass(id).name || aheadOf(id)?.name || 'кл. прошлых лет';
 // A year that is over takes nobody any more.
-const takePupils = () => [...(ahead.length && school.year.lastDay < today() ? [] : school.classes), ...ahead];
+export const takePupils = () => [...(ahead.length && school.year.lastDay < today() ? [] : school.classes), ...ahead];
 // Whoever chooses a class of the next year means its first day.
 export function followClass(klass, from, first = from.day) {
 	let was = first;
@@ -20,7 +20,7 @@ export function followClass(klass, from, first = from.day) {
 		if (day !== was) from.set((was = day));
 	});
 }
-const classOf = p => p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId || '';
+export const classOf = p => p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId || '';
 export const what = p =>
 	classOf(p) ? `ученик, ${klass(classOf(p))}` : [...new Set((p.grants || []).map(g => ROLE[g.role]))].join(', ') || 'без роли';
 const iso = day => String(day).replace(/(....)(..)(..)/, '$1-$2-$3');
@@ -47,7 +47,7 @@ const isMine = (kind, {role}) =>
 				? /SECR/
 				: /./
 	).test(me.role);
-const ENROLLED = 'В журналах класса это видно сразу. В учебные группы записывает завуч.';
+export const ENROLLED = 'В журналах класса это видно сразу. В учебные группы записывает завуч.';
 const born = text => text && text.split('-').reverse().join('.');
 
 // Two may have one name: the children say who it is.
@@ -85,7 +85,6 @@ export function ending({ref, event, parts}, lastDay) {
 	return {day: event.day, replaces: ref, [kind]: {...of, fromDay, toDay: lastDay, documentPart: paper}};
 }
 
-const ALL = ['', 'Все предметы'];
 export default async function people(root, id) {
 	ahead = await classesAhead();
 	let open = null,
@@ -148,7 +147,7 @@ export default async function people(root, id) {
 
 	async function card(person, note) {
 		open = person;
-		const answer = await call('GetPerson', {person}),
+		const [answer, {deeds}] = await Promise.all([call('GetPerson', {person}), import('./deeds.js')]),
 			p = answer.person,
 			facts = (answer.facts || []).map(f => ({...f, ...f.event}));
 		// The links of this person, by the other one's id: the newest event holds.
@@ -283,114 +282,6 @@ export default async function people(root, id) {
 			throw Error('В школе уже есть такие люди. Кто это?');
 		};
 		return [shortForm('form.add', build, then, input, h('button', 'Добавить')), known];
-	}
-	// Whether it may be done, its name, what it asks for, the events of that, and what follows.
-	function deeds(p, facts) {
-		const pupil = p.person,
-			from = classOf(p),
-			{grade} = schoolClass(from),
-			isOffice = me.role !== 'ROLE_SECRETARY',
-			isHead = me.role === 'ROLE_HEAD' && !from,
-			// An order (приказ) has a number and the day from which it holds. That day may be past.
-			order = () => ({Приказ: words(60, {placeholder: 'Приказ № 140 от 17.12.2026'})}),
-			paper = () => ({Документ: h('input', {maxlength: 100})}),
-			day = label => ({[label]: dayField(today())}),
-			span = () => ({...day('С какого дня'), 'Последний день': dayField(0)});
-		// The class may have gone up already, from a day to come.
-		const classOn = day => {
-			const moves = facts.filter(f => f.pupilMoved && today() < f.day && f.day <= day);
-			return moves.sort((a, b) => a.day - b.day).at(-1)?.pupilMoved.toClass || from;
-		};
-		const to = () => {
-			const others = takePupils().filter(c => c.classId !== from),
-				klass = choice(classes(others), others.find(c => c.grade === grade && !c.firstDay)?.classId),
-				first = dayField(today());
-			followClass(klass, first);
-			return {Класс: klass, 'С какого дня': first, ...order()};
-		};
-		// The pages of the pupil today: subjects, and who teaches them.
-		let pages = [];
-		const subjects = async () => {
-			pages = (await call('ListPages', {pupil})).pages || [];
-			return {Предмет: select([ALL, ...new Map(pages.map(x => [x.subject, x.subjectName]))])};
-		};
-		const isOwn = x => !+x.classId && !+x.group,
-			chosen = id => [...new Map(pages.filter(x => !id || x.subject === id).map(x => [x.subject, x])).values()];
-		const atHome = (id, teacher, fromDay, toDay, text) =>
-			chosen(id).flatMap(({subject, teachers = []}) => {
-				const own = pages.find(x => isOwn(x) && x.subject === subject),
-					page = own?.page || newNumber(),
-					staff = teacher ? [teacher] : teachers.map(t => t.person);
-				return [
-					{individualPlanSet: {pupil, subject, fromDay, toDay, documentPart: about(pupil, text)}},
-					...(own ? [] : [{pageOpened: {page, pupil, subject, year: school.year.year}}]),
-					...staff
-						.filter(t => !own?.teachers?.some(x => x.person === t))
-						.map(t => ({teachingAssigned: {teacher: t, page, fromDay, toDay}}))
-				];
-			});
-		return [
-			[
-				from,
-				'Перевести',
-				to,
-				(toClass, day, orderNumber) => ({day, pupilMoved: {pupil, fromClass: classOn(day), toClass, orderNumber}}),
-				'Прежние отметки видит и новый учитель, они входят в среднюю.'
-			],
-			[
-				from,
-				'Отчислить',
-				() => ({...day('Последний день'), ...order()}),
-				(day, orderNumber) => ({day, pupilLeft: {pupil, classId: from, orderNumber}}),
-				'Это последний день в школе. Журнал и дневник остаются для чтения.'
-			],
-			[
-				!p.grants?.length,
-				'Зачислить в класс',
-				to,
-				(classId, day, orderNumber) => ({day, pupilEnrolled: {pupil, classId, orderNumber}}),
-				ENROLLED
-			],
-			[
-				from && isOffice,
-				'Обучение на дому',
-				async () => ({
-					...(await subjects()),
-					'Кто учит': select([['', 'Учитель предмета'], ...(await teachers())]),
-					...span(),
-					...paper()
-				}),
-				atHome,
-				'У ученика будет своя страница журнала, а на общей его не будет.'
-			],
-			[
-				from && isOffice,
-				'Освободить от предмета',
-				async () => ({...(await subjects()), ...span(), ...paper()}),
-				(id, fromDay, toDay, text) =>
-					chosen(id).map(({subject}) => ({exemptionSet: {pupil, subject, fromDay, toDay, documentPart: about(pupil, text)}})),
-				'Отметок от ученика не ждут.'
-			],
-			// Teachers, parents and pupils have their roles from what they do; these are given.
-			[
-				isHead,
-				'Дать роль',
-				() => ({Роль: select(['ROLE_SECRETARY', 'ROLE_DEPUTY'].map(r => [r, ROLE[r]])), ...span()}),
-				(role, fromDay, toDay) => ({roleGranted: {person: pupil, role, fromDay, toDay}})
-			],
-			[
-				isHead && pupil !== me.person,
-				'Назначить и. о. директора',
-				() => ({...day('С какого дня'), ...day('Последний день'), ...order()}),
-				(fromDay, toDay, orderNumber) => ({actingHeadAppointed: {person: pupil, fromDay, toDay, orderNumber}})
-			],
-			[
-				true,
-				'Исправить имя',
-				() => ({'Фамилия Имя Отчество': words(200, {value: fullName(p)})}),
-				name => ({personUpdated: named(pupil, name)})
-			]
-		];
 	}
 	async function create(name) {
 		open = null;

@@ -373,8 +373,14 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 	for (const [what, test] of Object.entries({
 		'the card of a person': async () => {
 			await go(secretary, 'people');
-			const rows = [0, 1].map(n => () => secretary.locator('tbody button').nth(n).click());
-			await overtaken(secretary, 'GetPerson', '.panel', ...rows);
+			const row = n => secretary.locator('tbody button').nth(n).click();
+			await overtaken(
+				secretary,
+				'GetPerson',
+				'.panel',
+				() => row(0),
+				() => row(1).then(() => secretary.waitForSelector('.panel h2'))
+			);
 		},
 		'the teachers of a class': async () => {
 			await step('Учителя');
