@@ -41,9 +41,13 @@ def start(node, at=0, refuse=""):
     node.environment = None
 
 
-def fail_soon(node):
-    """The node is killed when it has written something, and wants to flush it."""
-    (disk_of(node) / "now").touch()
+def hang(node):
+    """The node's next flush never ends. So what it has written is in flight when the power fails."""
+    (disk_of(node) / "hang").touch()
+
+
+def hangs(node):
+    return (disk_of(node) / "hangs").exists()
 
 
 def has_submitted(node):
@@ -53,10 +57,16 @@ def has_submitted(node):
 def can_submit(folder):
     """Whether a node in this folder writes past the page cache. Only then does it use io_submit."""
     try:
-        os.close(os.open(folder / "direct", os.O_CREAT | os.O_RDWR | os.O_DIRECT))
+        os.close(os.open(folder, os.O_TMPFILE | os.O_RDWR | os.O_DIRECT))
     except OSError:
         return False
     return pathlib.Path("/proc/sys/fs/aio-max-nr").exists()
+
+
+def quick_folder():
+    """A place in memory, or None. No flush reaches the real disk, which would only make each start slow."""
+    memory = pathlib.Path("/dev/shm")
+    return memory if can_submit(memory) and shutil.disk_usage(memory).free > 4 << 30 else None
 
 
 def in_flight(undo):

@@ -10,8 +10,9 @@
  * file. A flush of a directory notes its names in DISK/INODE.names. Writes of a file that was
  * opened with O_DSYNC are on disk at once. The views are left out, because a power cut drops them.
  *
- * As soon as DISK/now exists, the process is killed before its next flush. DISK/submitted says that
- * io_submit(2) has written. After a kill, tests/lib/power.py makes what the next start finds. */
+ * As soon as DISK/hang exists, the next flush makes DISK/hangs, and never ends. DISK/submitted says
+ * that io_submit(2) has written. After a kill, tests/lib/power.py makes what the next start finds.
+ */
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
@@ -168,12 +169,29 @@ static void save_old(const struct file *file, off_t offset, size_t size)
     free(old);
 }
 
+static void leave_sign(const char *name)
+{
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/%s", disk_path, name);
+    (void)mknod(path, S_IFREG | 0600, 0);
+}
+
+/* The other threads go on meanwhile, so a leader still sends what it cannot flush. */
+static void hang(void)
+{
+    leave_sign("hangs");
+    (void)pthread_mutex_unlock(&lock);
+    for (;;) {
+        (void)pause();
+    }
+}
+
 static void flush(const struct file *file)
 {
     char path[PATH_MAX];
-    (void)snprintf(path, sizeof path, "%s/now", disk_path);
+    (void)snprintf(path, sizeof path, "%s/hang", disk_path);
     if (access(path, F_OK) == 0) {
-        (void)kill(getpid(), SIGKILL);
+        hang();
     }
     if (ftruncate(file->undo, 0) != 0) {
         fail("a flush");
@@ -231,12 +249,10 @@ static size_t size_of(const struct iovec *parts, int count)
 
 static void submits(struct iocb *const *list, long count)
 {
-    char path[PATH_MAX];
     for (long i = 0; i < count; i++) {
         writes((int)list[i]->aio_fildes, list[i]->aio_offset, list[i]->aio_nbytes);
     }
-    (void)snprintf(path, sizeof path, "%s/submitted", disk_path);
-    (void)mknod(path, S_IFREG | 0600, 0);
+    leave_sign("submitted");
 }
 
 static bool is_refused(long number)

@@ -130,7 +130,8 @@ def garbage_behind_the_end(cluster, name, spoiled, copies):
     cluster.start()
     cluster.expect_whole(name)
     doubting = [node for node in cluster.nodes if node.said(IN_DOUBT)]
-    cluster.count.expect(f"{name}: only garbage in both copies is a doubt", doubting == (spoiled if copies == BOTH else []))
+    cluster.count.expect(f"{name}: only garbage in both copies is a doubt",
+                         doubting == (spoiled if copies == BOTH else []))
 
 
 def elections_fail(node):
@@ -273,9 +274,9 @@ def lone_node_in_doubt(count, data):
                  code == 1 and f"zhurnalctl recover --data {data}" in said, said)
     for command in (["inspect", data], ["verify", "--data", data]):
         code, said = run("zhurnalctl", *command)
-        count.expect(f"{command[0]} tells of the doubt", code == 1 and "log 1 is in doubt after index" in said, said[-300:])
+        count.expect(f"{command[0]} tells of the doubt", code == 1 and "log 1 is in doubt after index" in said, said)
     code, said = run("zhurnalctl", "recover", "--data", data)
-    count.expect("recover explains, and asks", code == 1 and "In doubt:" in said and "nothing was changed" in said, said)
+    count.expect("recover asks", code == 1 and "In doubt:" in said and "nothing was changed" in said, said)
     count.expect("nothing has erased the sign of the doubt", files_of(data) == before)
     code, said = run("zhurnalctl", "-o", "json", "recover", "--data", data, "--yes", cluster_id)
     count.expect("recover accepts the log", code == 0 and json.loads(said)["kept"] > 0, said)
@@ -287,7 +288,7 @@ def lone_node_in_doubt(count, data):
     code, said = run("zhurnalctl", "-o", "json", "verify", "--data", data)
     count.expect("its views have forgotten that entry too", code == 0 and digest.hex() in said, said)
     code, said = run("zhurnalctl", "recover", "--data", data, "--yes", cluster_id)
-    count.expect("without a doubt there is nothing to recover", code == 1 and "nothing is to be recovered" in said, said)
+    count.expect("then there is nothing to recover", code == 1 and "nothing is to be recovered" in said, said)
 
 
 def main():

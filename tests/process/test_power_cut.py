@@ -91,8 +91,9 @@ def write_until_cut(nodes, acknowledged, planned):
         time.sleep(chance.random())
     elif planned or chance.random() < 0.8:
         for node in nodes:
-            power.fail_soon(node)
-        wait_for(some_are_off)
+            power.hang(node)
+        wait_for(lambda: any(map(power.hangs, nodes)) or some_are_off())
+        wait_for(lambda: all(map(power.hangs, nodes)), 1)  # Some may get nothing more to write.
     for writer in writers:
         writer.ends = True
     for node in nodes:
@@ -139,7 +140,8 @@ def judge(count, nodes, acknowledged, totals):
         lost = missing(node, acknowledged) if equal else "not known"
         count.expect(f"{node.id} has all {len(acknowledged)} acknowledged entries", not lost, lost[:10])
         complaints = [line for line in lines_of(node) if any(word in line for word in BAD_WORDS)]
-        count.expect(f"{node.id} has kept its log", not complaints and not list(node.data.glob("log.*")), complaints[:3])
+        aside = list(node.data.glob("log.*"))
+        count.expect(f"{node.id} has kept its log", not complaints and not aside, complaints[:3])
         totals["starts in doubt"] += sum("the end of the log is in doubt" in line for line in lines_of(node))
     totals["acknowledged entries"] = len(acknowledged)
     count.expect("after each cut the cluster took writes", totals["cuts without progress"] == 0)
@@ -149,7 +151,7 @@ def judge(count, nodes, acknowledged, totals):
 
 
 def one_cluster(count, totals):
-    with tempfile.TemporaryDirectory() as here:
+    with tempfile.TemporaryDirectory(dir=power.quick_folder()) as here:
         nodes = found(pathlib.Path(here))
         acknowledged = []
         with nodes[0], nodes[1], nodes[2]:
