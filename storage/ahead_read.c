@@ -123,7 +123,7 @@ static int take_blocks(struct ahead *ahead, struct frame *frame)
 /* Reads what stands at ahead->next. frame->content is the caller's to free. */
 static int take_frame(struct ahead *ahead, struct frame *frame)
 {
-    uint8_t content[CONTENT_SIZE];
+    uint8_t content[CONTENT_SIZE] = {0};
     struct frame head = {.content = content, .count = 1};
     int status = take_blocks(ahead, &head);
     *frame = (struct frame){.finding = head.finding};
