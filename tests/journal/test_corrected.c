@@ -9,6 +9,7 @@
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define ROLE(name)  ZHURNAL__V1__ROLE__ROLE_##name

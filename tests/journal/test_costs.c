@@ -118,6 +118,16 @@ static void a_new_field_or_message_is_told_its_row(void **state)
     assert_string_equal(missing_row(&grown), row);
 }
 
+static void check_fields(const struct frozen_row *row, const ProtobufCMessageDescriptor *type)
+{
+    for (const uint32_t *number = row->fields; *number != 0; number++) {
+        if (protobuf_c_message_descriptor_get_field(type, *number) == NULL ||
+            rows_naming(type, *number) != 1) {
+            fail_msg("%s: field %u does not exist, or has two rows", row->message, *number);
+        }
+    }
+}
+
 static void every_row_names_fields_that_exist(void **state)
 {
     (void)state;
@@ -131,12 +141,8 @@ static void every_row_names_fields_that_exist(void **state)
         }
         if (k == types.count || row->level < 1 || row->level > JOURNAL_LEVEL_MAX) {
             fail_msg("%s: no such message in an entry, or no such level", row->message);
-        }
-        for (const uint32_t *number = row->fields; *number != 0; number++) {
-            if (protobuf_c_message_descriptor_get_field(types.at[k], *number) == NULL ||
-                rows_naming(types.at[k], *number) != 1) {
-                fail_msg("%s: field %u does not exist, or has two rows", row->message, *number);
-            }
+        } else {
+            check_fields(row, types.at[k]);
         }
     }
 }
@@ -168,22 +174,24 @@ static void rows_of_released_levels_never_change(void **state)
     }
 }
 
+static void check_no_oneof(const ProtobufCMessageDescriptor *type)
+{
+    for (unsigned i = 0; i < type->n_fields; i++) {
+        if ((type->fields[i].flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
+            fail_msg("%s.%s: take it out of its oneof", type->short_name, type->fields[i].name);
+        }
+    }
+}
+
 /* A field may stand twice on the wire. protobuf-c then merges the two messages, and fails if
  * neither has chosen a field of a oneof. So a new oneof would make old entries undecodable. */
 static void a_released_message_that_may_be_merged_gets_no_oneof(void **state)
 {
     (void)state;
-    const ProtobufCMessageDescriptor *const merged[] = {&zhurnal__v1__actor__descriptor,
-        &zhurnal__v1__event_ref__descriptor, &zhurnal__v1__mark__descriptor,
-        &zhurnal__v1__notice_ref__descriptor};
-    for (size_t i = 0; i < sizeof merged / sizeof merged[0]; i++) {
-        for (unsigned k = 0; k < merged[i]->n_fields; k++) {
-            if ((merged[i]->fields[k].flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-                fail_msg("%s.%s: take it out of its oneof", merged[i]->short_name,
-                    merged[i]->fields[k].name);
-            }
-        }
-    }
+    check_no_oneof(&zhurnal__v1__actor__descriptor);
+    check_no_oneof(&zhurnal__v1__event_ref__descriptor);
+    check_no_oneof(&zhurnal__v1__mark__descriptor);
+    check_no_oneof(&zhurnal__v1__notice_ref__descriptor);
 }
 
 /* ---- all forms on the wire ---- */
