@@ -12,7 +12,7 @@
 
 enum { SIZE = 4096, FILE_SIZE = 4 * SIZE };
 
-static const uint64_t offsets[2] = {SIZE, 3 * SIZE};
+static const uint64_t offsets[2] = {SIZE, FILE_SIZE - SIZE};
 
 /* The file, and a kernel that writes only when it is awaited: one write for each call. */
 static struct kernel {
