@@ -98,6 +98,7 @@ const {open, run, needs} = require('./lib.js');
 				await go(secretary, 'people');
 				await secretary.click('text=Новые люди');
 				const klass = secretary.locator('.panel label:has-text("Класс") select');
+				await klass.waitFor();
 				assert.deepEqual((await klass.locator('option').allTextContents()).slice(2), ['6А, 2027/28', '6Б, 2027/28']);
 				await klass.selectOption({label: '6А, 2027/28'});
 				assert.equal(await secretary.inputValue('.panel .dayfield'), '01.09.2027');
