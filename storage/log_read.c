@@ -50,8 +50,12 @@ static bool find(struct log_reader *reader, uint64_t index, struct bytes *value)
         return true;
     }
     struct log_key key;
-    return log_find_mended(&reader->txn, reader->log, index, value) ||
+    bool found = log_find_mended(&reader->txn, reader->log, index, value) ||
         txn_get(&reader->txn, reader->log->records, log_key_of(index, &key), value);
+    if (!found && index > 0) {
+        txn_fail(&reader->txn, STATUS_CORRUPT); /* A log has no gaps: a page is misplaced. */
+    }
+    return found;
 }
 
 struct one {

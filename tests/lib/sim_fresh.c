@@ -114,7 +114,11 @@ void sim_check_fresh(struct sim_node *node)
             node->id, fresh.index);
     }
     check_claim(node, fresh.stamp, fresh.index);
-    check_claim(node, fresh.applied, node->applied);
+    /* A group's views may be further than the simulation, which waits for a damaged record. */
+    if (node->sim->app->create == NULL ||
+        !sim_is_damaged(node, node->applied + 1, node->applied + 1)) {
+        check_claim(node, fresh.applied, node->applied);
+    }
 }
 
 static struct sim_node *find_older(struct sim *sim, uint64_t than_us)

@@ -49,6 +49,22 @@ static int read_status(struct fixture *f, uint64_t index)
     return log_reader_close(&reader);
 }
 
+/* As behind a misplaced page. */
+static void a_record_that_the_table_lacks_is_damaged(void **state)
+{
+    struct fixture *f = *state;
+    struct txn txn;
+    uint8_t key[8];
+    append_range(f, 1, 3, 1);
+    fault_settle(&f->log);
+    txn_begin_write(&txn, &f->files.log_env);
+    txn_delete(&txn, f->log.records, key_of(2, key));
+    assert_int_equal(txn_commit(&txn), STATUS_OK);
+    assert_int_equal(read_status(f, 2), STATUS_CORRUPT);
+    assert_int_equal(read_status(f, 0), STATUS_OK);
+    assert_int_equal(read_status(f, 4), STATUS_OK);
+}
+
 static void every_flipped_bit_of_a_stored_record_is_caught(void **state)
 {
     struct fixture *f = *state;
@@ -376,6 +392,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(every_flipped_bit_of_a_stored_record_is_caught),
+        TEST_WITH_FIXTURE(a_record_that_the_table_lacks_is_damaged),
         TEST_WITH_FIXTURE(every_flipped_bit_of_the_bounds_is_caught),
         TEST_WITH_FIXTURE(bounds_that_a_newer_version_wrote_are_not_called_damage),
         TEST_WITH_FIXTURE(a_record_in_anothers_place_is_caught),
