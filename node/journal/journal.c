@@ -84,11 +84,11 @@ static int open_tables(struct journal *journal, struct error *err)
         status = checked_open(
             tables[i].table, &journal->views.env, tables[i].name, &journal->damaged, err);
     }
-    for (uint8_t i = 0; i < JOURNAL_SUMMED; i++) {
+    for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
         journal->sums[i] = (struct sums){.name = tables[i + 1].name,
             .rows = *tables[i + 1].table,
             .state = journal->state,
-            .number = i,
+            .number = (uint8_t)i,
             .shift = tables[i + 1].shift,
             .only_grows = tables[i + 1].only_grows};
         tables[i + 1].table->sums = &journal->sums[i];

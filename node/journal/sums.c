@@ -114,6 +114,18 @@ static struct bytes first_key(const struct sums *sums, uint64_t part, uint8_t ke
     return bytes_of(key, PART_SIZE);
 }
 
+/* A walk goes from leaf to leaf, and passes one that a search from the root takes for a branch. So
+ * the first row of each page is searched too. */
+static bool is_found_from_root(struct txn *txn, const struct sums *sums, struct bytes before,
+    struct bytes key, struct bytes value)
+{
+    struct bytes row;
+    bool is_same_page = ((uintptr_t)before.data ^ (uintptr_t)key.data) < txn->env->page_size;
+    return is_same_page ||
+        (key.size > 0 && key.size <= ENV_KEY_MAX && txn_get(txn, sums->rows.table, key, &row) &&
+            row.data == value.data);
+}
+
 /* Adds up the rows from `from` up to `to`, or to the end if that is empty. */
 static uint64_t add_rows(
     struct txn *txn, const struct sums *sums, struct bytes from, struct bytes to, uint64_t *bytes)
@@ -125,7 +137,7 @@ static uint64_t add_rows(
     uint64_t sum = 0;
     checked_walk_open(&walk, txn, sums->rows, from, 0);
     while (checked_walk_next(&walk, &key, &value) && (to.size == 0 || key_is_less(key, to))) {
-        if (!key_is_less(before, key)) {
+        if (!key_is_less(before, key) || !is_found_from_root(txn, sums, before, key, value)) {
             checked_fail(txn, sums->rows);
         }
         sum += mix(checked_checksum(value));

@@ -225,6 +225,22 @@ static void no_fault_is_unseen_after_one_scan_or_at_the_first_use(void **state)
 
 /* ---- single rules ---- */
 
+/* A walk reads its rows, but a search goes on to some other page. */
+static void a_leaf_that_is_a_branch_too_is_seen_by_a_scan(void **state)
+{
+    enum { AT_KIND = 10, STEP = 7 };
+    static struct page_fault fault;
+    (void)state;
+    for (size_t i = f.now.live_count / 8; i < f.now.live_count / 2; i += STEP) {
+        fault.page = f.now.live[i];
+        fault.size = f.now.page_size;
+        memcpy(fault.content, f.now.data + fault.page * fault.size, fault.size);
+        fault.content[AT_KIND] |= PAGES_BRANCH;
+        int end = page_image_is_leaf(&f.now, fault.page) ? end_of(&fault, true) : SCAN_SEES;
+        assert_true(end == SCAN_SEES || end == CRASH_BLAMED);
+    }
+}
+
 static const struct known_row *row_of_the_school(void)
 {
     assert_true(f.rows[0].table == &f.journal.facts && get_u64_be(f.rows[0].key) != 0);
@@ -371,6 +387,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(no_fault_is_unseen_after_one_scan_or_at_the_first_use),
+        TEST(a_leaf_that_is_a_branch_too_is_seen_by_a_scan),
         TEST(a_stale_row_stays_visible_after_it_was_overwritten),
         TEST(a_start_scans_nothing_and_each_part_is_checked_before_its_first_use),
         TEST(all_parts_are_checked_once_without_any_use),
