@@ -166,11 +166,11 @@ def flipped_member(count, data):
     with Node(data) as node:
         node.stop()
     flip_facts(data, 0, kind=ROW_NODE)
-    code, said = start_and_end(data)
-    count.expect("with a flipped bit in the row of the node, it ends by the exit code that starts it again",
-                 code == 3, (code, said))
     with Node(data) as node:
-        count.expect("the next start rebuilds the views", append(node.channel("frontend"), node.mark(5)).index > 0)
+        count.expect("with a flipped bit in the row of the node, it starts",
+                     append(node.channel("frontend"), node.mark(5)).index > 0)
+    said = pathlib.Path(f"{data}.log").read_text(encoding="utf-8")
+    count.expect("it has rebuilt the views for that", 'reason="they were damaged"' in said, said)
 
 
 def disk_that_fails(count, data):
