@@ -325,6 +325,10 @@ int views_open(struct views *views, const char *path, const struct views_options
     if (identify(views, &now) && (views->why_dropped = why_untrusted(views, &now)) == NULL) {
         status = open_trusted(views, options, index, err);
         views->why_dropped = status == STATUS_CORRUPT ? "they were damaged" : NULL;
+        if (status == STATUS_OK && *index == 0) { /* A stale page may make them look empty. */
+            env_close(&views->env);
+            status = STATUS_CORRUPT;
+        }
     }
     if (status == STATUS_CORRUPT) {
         status = open_anew(views, options, index, err);

@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+enum { LIFE_ONCE_IN = 3 }; /* Of those with damage. A new file takes as long as a whole life. */
 enum { MAP = 64 << 20, REMEMBER_ONCE_IN = 6, SCAN_ONCE_IN = 200, SPARED_ONCE_IN = 4 };
 
 void sim_views_clear(struct journal *journal)
@@ -72,7 +73,7 @@ void sim_views_close(struct sim_views_disk *disk)
 
 void sim_views_reset(struct sim_views_disk *disk)
 {
-    if (disk->is_new) {
+    if (disk->is_spoiled) {
         make_new(disk);
     }
     sim_views_clear(disk->journal);
@@ -80,6 +81,11 @@ void sim_views_reset(struct sim_views_disk *disk)
 }
 
 /* ---- faults ---- */
+
+static bool has_faults(const struct sim_node *node)
+{
+    return node->sim->options.damage && node->sim->options.seed % LIFE_ONCE_IN == 0;
+}
 
 /* LMDB may crash in a page that is no leaf as it writes them. So a child process meets it first. */
 static bool is_seen_by_a_child(struct sim_views_disk *disk)
@@ -133,7 +139,7 @@ static void spoil(struct sim_views_disk *disk, struct sim_node *node)
 void sim_views_start(struct sim_views_disk *disk, struct sim_node *node)
 {
     struct txn txn;
-    if (!node->sim->options.damage) {
+    if (!has_faults(node)) {
         return;
     }
     if (!disk->is_new) {
@@ -143,8 +149,11 @@ void sim_views_start(struct sim_views_disk *disk, struct sim_node *node)
     txn_begin_read(&txn, &disk->journal->views.env);
     uint64_t applied = journal_state(&txn, disk->journal).index;
     txn_abort(&txn);
-    bool spoils = applied > 0 && !disk->is_spoiled && !node->sim->quiet &&
-        random_below(disk->random, SPARED_ONCE_IN) > 0;
+    if (applied == 0) {
+        return;
+    }
+    bool spoils =
+        !disk->is_spoiled && !node->sim->quiet && random_below(disk->random, SPARED_ONCE_IN) > 0;
     if (spoils) {
         page_image_take(&disk->now, &disk->journal->views.env);
     }
@@ -165,7 +174,7 @@ void sim_views_start(struct sim_views_disk *disk, struct sim_node *node)
 
 void sim_views_applied(struct sim_views_disk *disk, const struct sim_node *node)
 {
-    if (node->sim->options.damage && !disk->is_spoiled &&
+    if (has_faults(node) && !disk->is_spoiled &&
         random_below(disk->random, REMEMBER_ONCE_IN) == 0) {
         page_image_take(&disk->earlier, &disk->journal->views.env);
     }

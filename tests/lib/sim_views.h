@@ -1,9 +1,9 @@
 /* The views of simulated nodes. Each is scanned when its node ends, and damage that no disk has
  * made is a violation.
  *
- * With options.damage, a start really opens the views again, and the disk may have lost a write,
- * misplaced one, or put garbage into a sector. The node must see that before it uses a wrong row.
- * It then ends, and rebuilds its views.
+ * In each third life with options.damage, a start really opens the views again, and the disk may
+ * have lost a write, misplaced one, or put garbage into a sector. The node must see that before it
+ * uses a wrong row. It then ends, and rebuilds its views.
  *
  * Threads: one. */
 #ifndef TESTS_LIB_SIM_VIEWS_H

@@ -326,9 +326,33 @@ static void without_a_boot_id_only_the_mark_is_trusted(void **state)
     assert_int_equal(open_views(f, ""), 8);
 }
 
+/* Behind a damaged page the index may be gone, and rows may be left. */
+static void views_without_an_index_begin_empty(void **state)
+{
+    struct tmpdir dir;
+    const struct views_options options = {.map_size = 64 << 20, .schema = 1, .tables_max = 1};
+    (void)state;
+    tmpdir_make(&dir);
+    for (int start = 0; start < 2; start++) {
+        struct views views;
+        struct table table;
+        struct txn txn;
+        uint64_t index;
+        assert_int_equal(views_open(&views, dir.path, &options, &index, NULL), STATUS_OK);
+        assert_int_equal(env_table(&views.env, "rows", &table, NULL), STATUS_OK);
+        txn_begin_write(&txn, &views.env);
+        assert_int_equal(txn_count(&txn, table), 0);
+        txn_put(&txn, table, bytes_of("key", 3), bytes_of("row", 3));
+        assert_int_equal(txn_commit(&txn), STATUS_OK);
+        views_close(&views, false);
+    }
+    tmpdir_remove(&dir);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(views_without_an_index_begin_empty),
         TEST_WITH_FIXTURE(new_views_begin_at_nothing),
         TEST_WITH_FIXTURE(views_of_a_killed_process_are_trusted),
         TEST_WITH_FIXTURE(views_of_another_boot_are_dropped),
