@@ -16,15 +16,16 @@ bool scan_has_checked_all(const struct journal *journal)
     return first_unchecked(journal) == JOURNAL_SUMMED;
 }
 
-/* part NULL: the first one that is unchecked. A transaction reads a page when it begins, so that is
- * a step of the scan too. */
-static uint64_t scan_part(struct journal *journal, unsigned table, uint64_t *part)
+/* scan NULL: the first part that is unchecked. A transaction reads a page when it begins, so that
+ * is a step of the scan too. */
+static uint64_t scan_part(struct journal *journal, unsigned table, struct scan *scan)
 {
     struct txn txn;
     struct sums *sums = &journal->sums[table];
     const char *blamed = bad_page_blame(journal->views.path);
     txn_begin_read(&txn, &journal->views.env);
-    uint64_t bytes = part != NULL ? sums_scan(&txn, sums, part) : sums_scan_unchecked(&txn, sums);
+    uint64_t bytes = scan != NULL ? sums_scan(&txn, sums, &scan->part, scan->reads_ahead)
+                                  : sums_scan_unchecked(&txn, sums);
     txn_abort(&txn);
     (void)bad_page_blame(blamed);
     return bytes;
@@ -38,7 +39,7 @@ uint64_t scan_unchecked(struct journal *journal)
 
 uint64_t scan_next(struct scan *scan, struct journal *journal)
 {
-    uint64_t bytes = scan_part(journal, scan->table, &scan->part);
+    uint64_t bytes = scan_part(journal, scan->table, scan);
     if (scan->part == 0) {
         scan->table = (scan->table + 1) % JOURNAL_SUMMED;
         scan->rounds += scan->table == 0;

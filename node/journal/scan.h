@@ -9,8 +9,9 @@
 
 /* Begins as zeros. */
 struct scan {
-    uint64_t rounds; /* That are complete. */
-    unsigned table;  /* Private, like the next field. */
+    uint64_t rounds;  /* That are complete. */
+    bool reads_ahead; /* The caller sets it when the pages are not in memory. */
+    unsigned table;   /* Private, like the next field. */
     uint64_t part;
 };
 

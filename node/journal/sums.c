@@ -150,7 +150,7 @@ static uint64_t add_rows(
 
 /* The pages of a part lie all over the file. Where they are not in memory, the disk is many times
  * faster if it knows of all at once. */
-uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part)
+uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead)
 {
     uint8_t first[PART_SIZE];
     uint8_t end[PART_SIZE];
@@ -159,7 +159,9 @@ uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part)
     const struct bytes from = first_key(sums, *part, first);
     uint64_t sum = read_sum(txn, sums, *part, part);
     const struct bytes to = *part != 0 ? first_key(sums, *part, end) : bytes_of(NULL, 0);
-    txn_read_ahead(txn, sums->name, from, to);
+    if (reads_ahead) {
+        txn_read_ahead(txn, sums->name, from, to);
+    }
     if (add_rows(txn, sums, from, to, &bytes) != sum || txn->status == STATUS_CORRUPT) {
         checked_fail(txn, sums->rows);
     }
@@ -213,7 +215,7 @@ static uint64_t check(struct txn *txn, struct sums *sums, struct sums_part *firs
     if (atomic_load(&first->is_checked)) {
         return 0;
     }
-    uint64_t bytes = sums_scan(txn, sums, &part);
+    uint64_t bytes = sums_scan(txn, sums, &part, true);
     if (txn->status == STATUS_OK && !atomic_exchange(&first->is_checked, true)) {
         atomic_fetch_sub(&sums->unchecked, 1);
     }

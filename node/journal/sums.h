@@ -64,7 +64,7 @@ void sums_write(struct txn *txn, struct sums *sums);
 
 /* Scans from *part on, which is 0 or what the call before has left there. Returns the bytes that it
  * has read. *part is 0 at the end of the table. Damage fails txn, as in checked.h. */
-uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part);
+uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead);
 /* The same for the first part that nobody has checked since the start, if there is one. */
 uint64_t sums_scan_unchecked(struct txn *txn, struct sums *sums);
 
