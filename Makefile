@@ -3,6 +3,7 @@
 # make test-X     runs the tests of the folder tests/X      make bench    measures rates and latencies
 # make lint       checks format, style and layers           make campaign runs the long random tests
 # make format     formats the C files                       make install [DESTDIR=] [PREFIX=/usr/local]
+# make test-upgrade   upgrades clusters of the releases     make bench-release   measures beside the last release
 #
 # Options: VARIANT=debug|release|asan|tsan|coverage, O=DIR for the output, V=1 to print each command.
 # Missing Debian packages are installed first, by deploy/deps. DEPS=none turns this off.
