@@ -110,6 +110,10 @@ static void note_what_is_left(struct sim_node *node)
     int status = log_reader_close(&reader);
     assert(status == STATUS_OK);
     node->lost = node->restored = true;
+    if (node->disk.last ==
+        0) { /* It was copied a moment ago. A start misses the founding record. */
+        sim_lose_log(node);
+    }
 }
 
 /* ---- before a start ---- */

@@ -175,9 +175,9 @@ static void the_old_leader_cannot_commit_with_a_forgotten_acknowledgement(void *
         stop(t.bad, SIM_IN_LAST_FRAME);
         sim_net_part(t.sim, t.leader, t.bad, true);
         sim_start(t.bad);
-        sim_run(t.sim, 2 * SIM_HEARTBEAT_MS);
+        sim_run(t.sim, 2 * (uint64_t)SIM_HEARTBEAT_MS);
         sim_net_part(t.sim, t.leader, t.third, false);
-        sim_run(t.sim, 2 * SIM_HEARTBEAT_MS);
+        sim_run(t.sim, 2 * (uint64_t)SIM_HEARTBEAT_MS);
         assert_true(t.sim->committed.last <= t.bad->disk.last);
         sim_disk_set_full(t.leader, false);
         assert_true(ends_well(t.sim));
