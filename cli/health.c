@@ -199,6 +199,11 @@ static bool has_lost_data(const struct health_node *node)
     return group != NULL && group->refill != NULL && group->refill[0] != '\0';
 }
 
+static bool is_in_doubt(const group_status *group)
+{
+    return group->doubt != NULL && group->doubt[0] != '\0';
+}
+
 /* What must be done before this voter records entries again: "start a2". Returns false if it does.
  * The leader knows of those that are no endpoint. */
 static bool cure_of(
@@ -251,12 +256,14 @@ static void judge_writes(struct health *health, const struct health_node *nodes,
     }
 }
 
-/* Who has lost data gives no vote until a leader has given it back. */
+/* Who has lost data gives no vote until a leader has given it back. Who is in doubt waits for that.
+ */
 static void judge_losses(struct health *health, const struct health_node *nodes, unsigned count)
 {
     char name[NODE_NAME_SIZE];
     size_t voters = 0;
     size_t lost = 0;
+    size_t doubting = 0;
     const struct health_node *whole = NULL; /* The one with the longest log. */
     uint64_t last_index = 0;
     for (unsigned i = 0; i < count; i++) {
@@ -266,6 +273,7 @@ static void judge_losses(struct health *health, const struct health_node *nodes,
         }
         size_t named = count_voters(group);
         voters = named > voters ? named : voters;
+        doubting += is_in_doubt(group);
         if (has_lost_data(&nodes[i])) {
             lost++;
         } else if (whole == NULL || group->last_index > last_index) {
@@ -273,14 +281,14 @@ static void judge_losses(struct health *health, const struct health_node *nodes,
             last_index = group->last_index;
         }
     }
-    if (health->leads != 0 || health->leader != 0 || lost == 0 || 2 * (voters - lost) > voters) {
+    if (health->leads != 0 || health->leader != 0 || lost == 0 || 2 * (lost + doubting) < voters) {
         return;
     }
     if (whole != NULL) {
         critical(health,
-            "most members have lost data, so no leader can be elected, and this does not heal. Let "
-            "%s go on alone, and add the others anew: zhurnalctl recover",
-            node_name(whole->status->node, name));
+            "most members have lost data%s, so no leader can be elected, and this does not heal. "
+            "Let %s go on alone, and add the others anew: zhurnalctl recover",
+            doubting > 0 ? " or are in doubt" : "", node_name(whole->status->node, name));
     } else {
         critical(health,
             "most members have lost data, so no leader can be elected, and this does not heal. "

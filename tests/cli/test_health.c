@@ -355,6 +355,25 @@ static void a_majority_that_lost_data_does_not_heal(void **state)
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
 }
 
+static void a_node_in_doubt_waits_in_vain_for_one_that_lost_data(void **state)
+{
+    (void)state;
+    static char refill[] = "has lost data and waits for a leader to copy it from";
+    static char doubt[] = "is in doubt about the end of its log and waits for a1";
+    let_all_vote();
+    for (unsigned i = 0; i < NODES; i++) {
+        cluster.group[i].leader = 0;
+    }
+    cluster.group[0].refill = refill;
+    cluster.group[1].doubt = doubt;
+    cluster.group[2].last_index++;
+    judge();
+    assert_string_equal(cluster.health.lines[0],
+        "most members have lost data or are in doubt, so no leader can be elected, and this does "
+        "not heal. Let a3 go on alone, and add the others anew: zhurnalctl recover");
+    assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
+}
+
 static void a_slow_disk_is_only_a_warning(void **state)
 {
     (void)state;
@@ -581,6 +600,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_leader_without_a_majority_that_records_is_critical),
         TEST_WITH_FIXTURE(a_node_in_doubt_says_whom_it_waits_for),
         TEST_WITH_FIXTURE(a_majority_that_lost_data_does_not_heal),
+        TEST_WITH_FIXTURE(a_node_in_doubt_waits_in_vain_for_one_that_lost_data),
         TEST_WITH_FIXTURE(a_slow_disk_is_only_a_warning),
         TEST_WITH_FIXTURE(an_old_backup_is_a_problem),
         TEST_WITH_FIXTURE(a_backup_that_fails_is_a_warning_at_once),
