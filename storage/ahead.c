@@ -187,7 +187,7 @@ int ahead_blank(struct ahead *ahead)
 {
     const struct file_io *io = &ahead->io;
     uint64_t pages = ahead->blocks / AHEAD_PAGE_BLOCKS;
-    if (memchr(ahead->spoiled, true, pages) == NULL) {
+    if (memchr(ahead->spoiled, 1, pages) == NULL) {
         return STATUS_OK;
     }
     int status = STATUS_OK;
