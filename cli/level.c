@@ -60,7 +60,8 @@ static struct known ask_members(struct cluster *cluster, FILE *out)
         char name[NODE_NAME_SIZE];
         node_name(group->members[i]->node, name);
         if (levels[i] == 0) {
-            (void)fprintf(out, "%s does not answer, so its version is not known.\n", name);
+            (void)fprintf(out,
+                "%s does not answer. The leader goes by the version that it told last.\n", name);
             known.all_answer = false;
         } else if (levels[i] < known.by_one) {
             (void)fprintf(out, "%s knows only level %" PRIu32 ": upgrade it.\n", name, levels[i]);

@@ -186,6 +186,7 @@ static int put_away(const char *path, struct error *err)
     if (n < 0 || (size_t)n >= sizeof first || stat(first, &st) != 0) {
         return log_set_aside(path, err);
     }
+    log_warn("the damaged log is deleted, because an earlier one is still kept: kept=%s", first);
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         if (directory_join(file, path, files[i]) == STATUS_OK) {
             (void)unlink(file);

@@ -129,6 +129,12 @@ static bool try_old(struct call *call)
         !cluster_may_read(call->cluster, &call->old)) {
         return false;
     }
+    if (!call->cluster->is_cut_off) {
+        (void)fputs("zhurnal-portal: no node that answers has contact with a majority: people get "
+                    "old data, and nothing is recorded\n",
+            stderr);
+    }
+    call->cluster->is_cut_off = true;
     call->cluster->old_reads++;
     call->as_of_ms = cluster_as_of_ms(&call->old);
     try_node(call, call->old.node);

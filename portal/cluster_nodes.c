@@ -10,6 +10,7 @@
 #include "rpc/tls.h"
 #include <zhurnal/v1/account.pb-c.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -43,6 +44,10 @@ void cluster_note_read(struct cluster_node *node, const struct rpc_result *resul
         cluster_follow_epoch(node);
         node->cluster->fresh_ms = boot_ms();
         node->standing = STANDING_FRESH;
+        if (node->cluster->is_cut_off) {
+            (void)fputs("zhurnal-portal: a node has contact with a majority again\n", stderr);
+        }
+        node->cluster->is_cut_off = false;
     }
 }
 

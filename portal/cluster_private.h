@@ -39,6 +39,7 @@ struct cluster {
     uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
     uint64_t fresh_ms;    /* The last fresh answer, by CLOCK_BOOTTIME. 0: none since the start. */
     uint64_t old_reads;
+    bool is_cut_off; /* Old data was read, and no fresh answer has come since. */
     uint64_t epoch;
     LIST_HEAD(, call) calls;
 };

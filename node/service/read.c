@@ -164,7 +164,11 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
 int read_check_views(const struct service *service, struct error *err)
 {
     const struct group_status status = group_status(service->group);
-    return status.driver.loss == 0 && status.applied.index >= service->store->rebuild_to
+    if (status.driver.loss != 0) {
+        return error_set(err, STATUS_UNAVAILABLE,
+            "this node has lost data, and must copy it from the others: use another node");
+    }
+    return status.applied.index >= service->store->rebuild_to
         ? STATUS_OK
         : error_set(err, STATUS_UNAVAILABLE,
               "this node rebuilds its views: use another node, or try again soon");
