@@ -3,6 +3,7 @@
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
+#include <assert.h>
 #include <stdio.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -308,7 +309,7 @@ static void who_has_moved_is_in_no_group_of_the_former_class(void **state)
     for (size_t i = 0; i < anna->n_facts; i++) {
         left = anna->facts[i]->event->kind_case == KIND(GROUP_LEFT) ? anna->facts[i] : left;
     }
-    assert_non_null(left);
+    assert(left != NULL); /* gcc does not know that assert_non_null() ends the test. */
     assert_int_equal(left->event->group_left->group, GROUP);
     assert_int_equal(left->event->day, 20261122);
 }
