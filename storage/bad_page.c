@@ -229,10 +229,12 @@ static _Noreturn void end_blaming(int number, const char *directory)
 
 static void on_signal(int number, siginfo_t *info, void *context)
 {
-    (void)context;
+    const ucontext_t *interrupted = context;
     bool is_fault = info->si_code > 0; /* Otherwise some process has sent it. */
     bool is_own = is_fault || (info->si_code == SI_TKILL && info->si_pid == getpid());
     if (is_fault && way_out != NULL) {
+        /* The thread sanitizer blocks all signals in a handler, and a jump would leave them so. */
+        (void)pthread_sigmask(SIG_SETMASK, &interrupted->uc_sigmask, NULL);
         siglongjmp(*way_out, 1);
     }
     /* A wild pointer may give SIGBUS too, but without an address. */

@@ -469,6 +469,9 @@ static void changes_that_a_client_does_not_read_count_as_its_memory(void **state
         .path = watch_method.path, .wait_for_ready = true, .on_status = on_status, .user = &call};
     Zhurnal__V1__WatchChangesRequest request = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
     hire_many(f);
+    uv_update_time(
+        &f->loop); /* Under a sanitizer, that alone may take as long as a test may wait. */
+    assert_int_equal(uv_timer_start(&f->timer, on_late, LATE_MS, 0), 0);
     teacher.person = HEAD;
     request.actor = &teacher;
     request.school = SOLO_SCHOOL;
