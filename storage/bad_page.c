@@ -187,23 +187,23 @@ enum { FRAMES_MAX = 32 };
 static const int caught[] = {SIGBUS, SIGSEGV, SIGABRT, SIGFPE};
 static struct sigaction earlier[NSIG]; /* The default, or the handler of a sanitizer. */
 
+static _Thread_local bool is_first; /* This thread is ending the process. */
+
 /* Two threads may meet the same page. The first one ends the process, and owns the static memory.
  */
 static void be_the_first(void)
 {
     static atomic_flag taken = ATOMIC_FLAG_INIT;
-    static _Thread_local bool is_mine;
-    while (!is_mine && atomic_flag_test_and_set(&taken)) {
+    while (!is_first && atomic_flag_test_and_set(&taken)) {
         (void)pause();
     }
-    is_mine = true;
+    is_first = true;
 }
 
 static _Noreturn void end_at(const void *address)
 {
     static char path[PATH_MAX];
     be_the_first();
-    (void)signal(SIGBUS, SIG_DFL);
     find_file((uintptr_t)address, path);
     if (ends_with(path, "/lock.mdb")) {
         end_in_lock_file(path);
@@ -238,7 +238,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
         siglongjmp(*way_out, 1);
     }
     /* A wild pointer may give SIGBUS too, but without an address. */
-    if (is_fault && number == SIGBUS && info->si_addr != NULL) {
+    if (is_fault && number == SIGBUS && info->si_addr != NULL && !is_first) {
         end_at(info->si_addr);
     }
     if (is_own && heals && blamed != NULL) {
