@@ -106,6 +106,20 @@ static void check_claim(struct sim_node *node, uint64_t stamp, uint64_t index)
     sim->count.ages++;
 }
 
+/* A group's views outlive a restart, and need no old records. So they may be further than the
+ * simulation, which applies all again. */
+static uint64_t applied_by(const struct sim_node *node)
+{
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    unsigned count = node->sim->app->create != NULL ? driver_members(node->driver, members) : 0;
+    for (unsigned i = 0; i < count; i++) {
+        if (members[i].node == node->id) {
+            return members[i].applied_index;
+        }
+    }
+    return node->applied;
+}
+
 void sim_check_fresh(struct sim_node *node)
 {
     const struct driver_fresh fresh = driver_fresh(node->driver);
@@ -114,11 +128,7 @@ void sim_check_fresh(struct sim_node *node)
             node->id, fresh.index);
     }
     check_claim(node, fresh.stamp, fresh.index);
-    /* A group's views may be further than the simulation, which waits for a damaged record. */
-    if (node->sim->app->create == NULL ||
-        !sim_is_damaged(node, node->applied + 1, node->applied + 1)) {
-        check_claim(node, fresh.applied, node->applied);
-    }
+    check_claim(node, fresh.applied, applied_by(node));
 }
 
 static struct sim_node *find_older(struct sim *sim, uint64_t than_us)
