@@ -14,14 +14,15 @@ O       ?= build
 B       := $(O)/$(VARIANT)
 GEN     := $(O)/gen
 
-# Each layer is an archive. USES_x lists the layers that x is linked with.
+# Each layer is an archive of the sources in its folder and below. USES_x lists the layers that x is linked with.
 LAYERS       := proto storage rpc journal node paper portal cli
-# A layer has one folder of the same name, unless DIRS_x lists others.
-DIRS_journal := node/journal $(addprefix node/journal/,reports rules state views)
-DIRS_paper   := portal/paper
-DIRS_node    := node $(addprefix node/,consensus threads group peers service)
-folders       = $(or $(DIRS_$(1)),$(1))
-files         = $(wildcard $(patsubst %,%/*.$(2),$(call folders,$(1))))
+below         = $(sort $(shell find $(1) -name '*.$(2)'))
+SOURCES      := $(call below,proto storage rpc node portal cli,c)
+IN_journal   := node/journal/%
+IN_paper     := portal/paper/%
+OUT_node     := $(IN_journal)
+OUT_portal   := $(IN_paper)
+sources_of    = $(filter-out $(OUT_$(1)),$(filter $(or $(IN_$(1)),$(1)/%),$(SOURCES)))
 USES_proto   := proto
 USES_storage := storage proto
 USES_rpc     := rpc proto
@@ -71,7 +72,7 @@ FLAGS_fuzz     := -O1 -g -fsanitize=fuzzer-no-link,address,undefined -fno-saniti
 LDFLAGS_fuzz   := -fsanitize=fuzzer,address,undefined
 
 SEEN_CFLAGS = -std=c11 -D_GNU_SOURCE -DZHURNAL_REPORTS='"$(REPORTS)"' -I. $(PKG_CFLAGS) -isystem $(GEN)
-ALL_CFLAGS  = $(SEEN_CFLAGS) -include proto/banned.h $(W) $(FLAGS_$(VARIANT)) $(CFLAGS)
+ALL_CFLAGS  = $(SEEN_CFLAGS) -include proto/base/banned.h $(W) $(FLAGS_$(VARIANT)) $(CFLAGS)
 ALL_LDFLAGS = -pthread $(LDFLAGS_$(VARIANT)) $(LDFLAGS)
 
 # ---- files ----
@@ -81,15 +82,14 @@ PB_C     := $(PROTOS:%.proto=$(GEN)/%.pb-c.c)
 PB_O     := $(PROTOS:%.proto=$(B)/gen/%.pb-c.o)
 REPORTS  := $(GEN)/reports
 MAINS    := node/main.c cli/main.c portal/main.c
-objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(call files,$(1),c)))
+objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(call sources_of,$(1))))
 # A browser takes minutes: make test-browser.
 SCRIPTS  := $(filter-out tests/browser/%,$(wildcard tests/*/test_*.sh tests/*/test_*.py))
-SOURCES  := $(foreach l,$(LAYERS),$(call files,$(l),c))
-TEST_LIB := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/*.c))
-SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school*.c))
+TEST_LIB := $(patsubst %.c,$(B)/%.o,$(call below,tests/lib,c))
+SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school/*.c))
 TEST_DIRS := $(sort $(patsubst tests/%/,%,$(dir $(wildcard tests/*/test_*))))
 TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
-FORMATTED = $(SOURCES) $(foreach l,$(LAYERS),$(call files,$(l),h)) $(wildcard tests/*/*.[ch])
+FORMATTED = $(call below,proto storage rpc node portal cli tests,[ch])
 PROGRAMS := $(patsubst %,$(B)/%,$(if $(wildcard node/main.c),zhurnald) $(if $(wildcard cli/main.c),zhurnalctl) \
     $(if $(wildcard portal/main.c),zhurnal-portal))
 
@@ -124,7 +124,7 @@ $(GEN)/%.pb-c.c $(GEN)/%.pb-c.h: proto/%.proto | deps
 	@mkdir -p $(GEN)
 	$(Q)protoc -Iproto --c_out=$(GEN) $*.proto
 # The programs hold all reports as one file: name, NUL, text, NUL, and so on.
-$(REPORTS): $(wildcard node/journal/reports/*.sql)
+$(REPORTS): $(wildcard node/journal/reports/sql/*.sql)
 	@mkdir -p $(GEN)
 	$(Q)for file in $^; do printf '%s\0' "$$(basename "$$file" .sql)"; cat "$$file"; printf '\0'; done >$@
 # The generated files include each other, so the first one is compiled only after all are there.
@@ -141,8 +141,8 @@ $(B)/commit: FORCE | deps
 	@mkdir -p $(@D)
 	$(Q)echo '$(COMMIT)' | cmp -s - $@ || echo '$(COMMIT)' >$@
 FORCE:
-$(B)/proto/version.o: $(B)/commit
-$(B)/proto/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
+$(B)/proto/base/version.o: $(B)/commit
+$(B)/proto/base/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
 
 $(B)/%.o: %.c Makefile | $(PB_C) $(REPORTS)
 	$(call say,CC,$<)
@@ -170,9 +170,9 @@ $(B)/zhurnalctl: $(B)/cli/main.o $(call archives,$(USES_cli))
 
 # The portal holds all files of portal/web.
 WEB := $(wildcard portal/web/*.* portal/web/*/*.*)
-$(GEN)/portal_web.S: portal/embed.sh $(WEB) | deps
+$(GEN)/portal_web.S: portal/http/embed.sh $(WEB) | deps
 	@mkdir -p $(@D)
-	$(Q)portal/embed.sh portal/web $@
+	$(Q)portal/http/embed.sh portal/web $@
 $(B)/gen/portal_web.o: $(GEN)/portal_web.S
 	@mkdir -p $(@D)
 	$(Q)$(CC) -c -o $@ $<
@@ -300,7 +300,7 @@ lint-c: deps-lint deps-test $(PB_C) $(REPORTS)
 lint-cppcheck: deps-lint
 	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
 	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
-	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal portal/paper cli
+	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal cli
 
 # The contract of the newest release has all that the older ones had.
 RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)
@@ -373,4 +373,4 @@ install:
 clean:
 	$(Q)rm -rf $(O)
 
--include $(patsubst %.c,$(B)/%.d,$(SOURCES) $(wildcard tests/*/*.c)) $(PB_O:.o=.d) $(LINTED:.ok=.d)
+-include $(patsubst %.c,$(B)/%.d,$(SOURCES) $(call below,tests,c)) $(PB_O:.o=.d) $(LINTED:.ok=.d)

@@ -1,9 +1,9 @@
 /* zhurnalctl: administers a cluster, writes to it and audits it. */
-#include "cli/command.h"
-#include "cli/options.h"
-#include "proto/bytes.h"
-#include "proto/version.h"
-#include "rpc/tls.h"
+#include "cli/common/command.h"
+#include "cli/common/options.h"
+#include "proto/base/bytes.h"
+#include "proto/base/version.h"
+#include "rpc/tls/tls.h"
 #include "storage/bad_page.h"
 
 #include <signal.h>

@@ -1,6 +1,6 @@
-#include "node/command_line.h"
-#include "node/daemon.h"
-#include "proto/version.h"
+#include "node/daemon/command_line.h"
+#include "node/daemon/daemon.h"
+#include "proto/base/version.h"
 
 #include <stdio.h>
 
@@ -8,9 +8,9 @@ enum { EXIT_USAGE = 2 };
 
 int main(int argc, char **argv)
 {
-    static struct config config;
+    static struct node_config config;
     struct error err;
-    enum command command;
+    enum daemon_command command;
     if (command_line_parse(argc, argv, &command, &config, &err) != STATUS_OK) {
         (void)fprintf(stderr, "zhurnald: %s\n", err.text);
         return EXIT_USAGE;

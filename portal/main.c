@@ -1,10 +1,10 @@
 /* zhurnal-portal: people read and write the journal in a browser. */
-#include "portal/accounts.h"
-#include "portal/courier.h"
+#include "portal/api/accounts.h"
+#include "portal/notices/courier.h"
 #include "portal/portal.h"
-#include "proto/hex.h"
-#include "proto/uuid.h"
-#include "proto/version.h"
+#include "proto/base/hex.h"
+#include "proto/base/uuid.h"
+#include "proto/base/version.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -39,7 +39,7 @@ struct issue {
     struct error err;
 };
 
-static void on_issued(void *arg, const struct cluster_answer *answer)
+static void on_issued(void *arg, const struct nodes_answer *answer)
 {
     struct issue *issue = arg;
     if (answer->code != GRPC_OK) {
@@ -51,11 +51,11 @@ static void on_issued(void *arg, const struct cluster_answer *answer)
 static int issue_code(const char *config, const char *person, const char *login)
 {
     static struct portal portal;
-    char code[VAULT_CODE_SIZE];
+    char code[KEYS_CODE_SIZE];
     struct issue issue = {.portal = &portal};
     int status = portal_open(&portal, config, &issue.err);
     if (status == STATUS_OK) {
-        vault_make_code(code);
+        keys_make_code(code);
         uint64_t id = strtoull(person, NULL, DECIMAL);
         const struct accounts_change change = {
             .actor = id, .person = id, .login = login, .secret = code, .one_time = true};
@@ -72,7 +72,7 @@ static int issue_code(const char *config, const char *person, const char *login)
 
 /* ---- notice ---- */
 
-static int hand_over(const struct config *config, const char *address, struct error *err)
+static int hand_over(const struct portal_config *config, const char *address, struct error *err)
 {
     struct courier_answer answer;
     uint8_t id[UUID_SIZE];
@@ -102,10 +102,10 @@ static int hand_over(const struct config *config, const char *address, struct er
 /* Sends a test message at once, and says what the server answers. */
 static int send_notice(const char *path, const char *address)
 {
-    static struct config config;
+    static struct portal_config config;
     struct error err = {0};
     courier_library_init();
-    int status = config_read(&config, path, &err);
+    int status = portal_config_read(&config, path, &err);
     if (status == STATUS_OK) {
         status = courier_check(&config, &err);
     }
@@ -124,7 +124,7 @@ static int send_notice(const char *path, const char *address)
 static int init(const char *path)
 {
     struct error err = {0};
-    return vault_create(path, &err) == STATUS_OK ? EXIT_SUCCESS : fail(&err);
+    return keys_create(path, &err) == STATUS_OK ? EXIT_SUCCESS : fail(&err);
 }
 
 static int serve(const char *config)

@@ -1,14 +1,14 @@
 #include "portal/portal.h"
 
-#include "portal/answer.h"
-#include "portal/door.h"
-#include "portal/files.h"
-#include "portal/notices.h"
-#include "portal/print.h"
-#include "portal/settings.h"
-#include "portal/signin.h"
-#include "portal/subscriptions.h"
-#include "rpc/tls.h"
+#include "portal/api/answer.h"
+#include "portal/api/calls.h"
+#include "portal/api/print.h"
+#include "portal/api/settings.h"
+#include "portal/api/signin.h"
+#include "portal/api/subscriptions.h"
+#include "portal/http/files.h"
+#include "portal/notices/notices.h"
+#include "rpc/tls/tls.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -29,7 +29,7 @@ static bool is_json(const struct http_request *request)
 
 static void take_call(struct portal *portal, struct http_request *request, const char *name)
 {
-    const struct session *session = signin_session(portal, request);
+    const struct portal_session *session = signin_session(portal, request);
     if (session == NULL) {
         answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
     } else if (session->needs_password) {
@@ -37,7 +37,7 @@ static void take_call(struct portal *portal, struct http_request *request, const
             &(struct answer_error){
                 .code = GRPC_PERMISSION_DENIED, .russian = "Сначала придумайте свой пароль."});
     } else {
-        door_take(portal, request, session, name);
+        calls_take(portal, request, session, name);
     }
 }
 
@@ -71,7 +71,7 @@ static void on_request(void *arg, struct http_request *request)
 {
     static const char paper[] = "/paper/";
     struct portal *portal = arg;
-    request->epoch = cluster_epoch(portal->cluster);
+    request->epoch = nodes_epoch(portal->cluster);
     if (strncmp(request->path, API, sizeof API - 1) == 0) {
         signin_confirm(portal, request, take_api);
     } else if (strncmp(request->path, paper, sizeof paper - 1) == 0) {
@@ -85,11 +85,11 @@ static void on_request(void *arg, struct http_request *request)
 static unsigned on_large(void *arg, struct http_request *request)
 {
     struct portal *portal = arg;
-    const struct session *session = signin_session(portal, request);
+    const struct portal_session *session = signin_session(portal, request);
     if (session == NULL) {
         return answer_status(GRPC_UNAUTHENTICATED);
     }
-    return door_admit(portal, request, session, SHARE_OF_LARGE)
+    return calls_admit(portal, request, session, SHARE_OF_LARGE)
         ? 0
         : answer_status(GRPC_RESOURCE_EXHAUSTED);
 }
@@ -102,22 +102,22 @@ int portal_open(struct portal *portal, const char *config, struct error *err)
     tls_library_init();
     courier_library_init();
     sessions_init(&portal->sessions);
-    guesses_init(&portal->guesses);
-    int status = config_read(&portal->config, config, err);
+    login_limits_init(&portal->login_limits);
+    int status = portal_config_read(&portal->config, config, err);
     if (status == STATUS_OK) {
         status = courier_check(&portal->config, err);
     }
     if (status == STATUS_OK) {
-        status = vault_open(&portal->vault, portal->config.key, err);
+        status = keys_open(&portal->keys, portal->config.key, err);
     }
     if (status == STATUS_OK && uv_loop_init(&portal->loop) != 0) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     if (status == STATUS_OK) {
-        status = cluster_open(&portal->cluster, &portal->loop, &portal->config, err);
+        status = nodes_open(&portal->cluster, &portal->loop, &portal->config, err);
     }
     if (status == STATUS_OK) {
-        cluster_take_old_data(portal->cluster, &portal->config);
+        nodes_take_old_data(portal->cluster, &portal->config);
     }
     return status;
 }
@@ -128,15 +128,14 @@ void portal_close(struct portal *portal)
         if (portal->http != NULL) {
             http_close(portal->http);
         }
-        cluster_close(
-            portal->cluster); /* Cancels its calls, so each open request gets an answer. */
+        nodes_close(portal->cluster); /* Cancels its calls, so each open request gets an answer. */
         (void)uv_run(&portal->loop, UV_RUN_DEFAULT);
         http_free(portal->http);
-        cluster_free(portal->cluster);
+        nodes_free(portal->cluster);
         (void)uv_loop_close(&portal->loop);
     }
     sessions_deinit(&portal->sessions);
-    shares_deinit(&portal->shares);
+    person_limits_deinit(&portal->person_limits);
 }
 
 /* The text of a PEM file; NULL, with err set: it cannot be read. */
@@ -159,7 +158,7 @@ static char *read_pem(const char *path, struct error *err)
 
 static int open_http(struct portal *portal, struct error *err)
 {
-    const struct config *config = &portal->config;
+    const struct portal_config *config = &portal->config;
     struct http_options options = {.host = config->host,
         .port = config->port,
         .connections_max = HTTP_CONNECTIONS_MAX,
@@ -190,7 +189,7 @@ int portal_serve(struct portal *portal, struct error *err)
     static const int numbers[PORTAL_SIGNALS] = {SIGTERM, SIGINT};
     int status = open_http(portal, err);
     if (status == STATUS_OK) {
-        status = notices_start(&portal->notices, &portal->config, &portal->vault, err);
+        status = notices_start(&portal->notices, &portal->config, &portal->keys, err);
     }
     if (status != STATUS_OK) {
         return status;

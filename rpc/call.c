@@ -1,7 +1,7 @@
-#include "proto/base64.h"
-#include "proto/spare.h"
+#include "proto/base/base64.h"
+#include "proto/base/spare.h"
 #include "rpc/call_private.h"
-#include "rpc/identity.h"
+#include "rpc/certs/identity.h"
 #include "rpc/metadata.h"
 #include "rpc/status_details.h"
 
@@ -22,7 +22,7 @@ enum {
 
 /* ---- memory ---- */
 
-struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
+struct rpc_call *call_create(struct rpc_server *server, struct caller_limits *caller,
     struct http2_connection *connection, struct http2_stream *stream)
 {
     struct rpc_call *call = spare_zeroed(sizeof *call);
@@ -32,7 +32,7 @@ struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
     call->refs = 1;
     call->server = server;
     call->caller = caller;
-    caller_ref(caller);
+    caller_limits_ref(caller);
     call->connection = connection;
     call->stream = stream;
     call->timeout_ms = UINT64_MAX;
@@ -59,7 +59,7 @@ const char *call_lacks_room(const struct rpc_call *call, size_t size)
     const struct identity *identity = rpc_call_identity(call);
     bool member = server_is_member(server, identity);
     bool vital = call->method != NULL && call->method->vital;
-    size_t share = member ? most : most / CALLER_SHARE;
+    size_t share = member ? most : most / CALLER_LIMITS_SHARE;
     share += vital ? share / VITAL_SHARE : 0;
     if (call->caller != NULL && call->caller->held + size > share) {
         server_report(call->server, call->caller, call->connection,
@@ -107,7 +107,7 @@ void rpc_call_unref(struct rpc_call *call)
     framing_deinit(&call->framing);
     arena_reset(&call->arena);
     server_count(call->server, call->caller, call->counted, 0);
-    caller_unref(call->caller);
+    caller_limits_unref(call->caller);
     server_unref(call->server);
     spare_free(call);
 }
@@ -117,7 +117,7 @@ static void detach(struct rpc_call *call)
 {
     /* The deadline also limits how long an unread answer may stay in memory, so it is removed only
      * now. */
-    deadlines_remove(&call->server->deadlines, &call->deadline);
+    call_deadlines_remove(&call->server->deadlines, &call->deadline);
     call->stream = NULL;
     call->connection = NULL;
     call->server->call_count--;

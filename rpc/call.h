@@ -18,9 +18,9 @@
 #ifndef RPC_CALL_H
 #define RPC_CALL_H
 
-#include "proto/bytes.h"
-#include "proto/code.h"
-#include "proto/status.h"
+#include "proto/base/bytes.h"
+#include "proto/base/grpc_code.h"
+#include "proto/base/status.h"
 
 #include <protobuf-c/protobuf-c.h>
 

@@ -2,12 +2,12 @@
 #ifndef RPC_CALL_PRIVATE_H
 #define RPC_CALL_PRIVATE_H
 
-#include "proto/arena.h"
+#include "proto/base/arena.h"
 #include "rpc/call.h"
-#include "rpc/caller.h"
-#include "rpc/deadlines.h"
+#include "rpc/call_deadlines.h"
+#include "rpc/caller_limits.h"
 #include "rpc/framing.h"
-#include "rpc/http2.h"
+#include "rpc/http2/http2.h"
 #include "rpc/registry.h"
 #include "rpc/server.h"
 #include "rpc/turns.h"
@@ -29,7 +29,7 @@ struct rpc_server {
     uv_loop_t *loop;
     struct rpc_server_options options;
     struct registry registry;
-    struct deadlines deadlines;
+    struct call_deadlines deadlines;
     struct listener *listeners[RPC_LISTENERS_MAX];
     size_t listener_count;
     size_t open_listeners; /* Listeners whose handles are not closed yet. */
@@ -55,11 +55,11 @@ enum call_state {
 struct rpc_call {
     /* Must be first: on_deadline() casts it to the call. Until the request has arrived, it is the
      * earlier one of deadline_ms and the limit for receiving. */
-    struct deadline deadline;
+    struct call_deadline deadline;
     uint64_t deadline_ms; /* Of the client, or the method's limit. */
     unsigned refs;
     struct rpc_server *server;
-    struct caller *caller; /* NULL without TLS. */
+    struct caller_limits *caller; /* NULL without TLS. */
     struct http2_connection *connection;
     struct http2_stream *stream; /* NULL after it has closed. It holds one reference. */
     const struct rpc_method *method;
@@ -93,15 +93,16 @@ struct rpc_call {
 /* Defined in server.c. Dropping the last reference frees the server. */
 void server_unref(struct rpc_server *server);
 /* Some memory of caller has changed its size. */
-void server_count(struct rpc_server *server, struct caller *caller, size_t before, size_t after);
+void server_count(
+    struct rpc_server *server, struct caller_limits *caller, size_t before, size_t after);
 /* False for clients, and for a node that is not a member. */
 bool server_is_member(const struct rpc_server *server, const struct identity *identity);
 /* Reports a limit for the log, unless one of this caller was reported within the last minute. */
-void server_report(struct rpc_server *server, struct caller *caller,
+void server_report(struct rpc_server *server, struct caller_limits *caller,
     const struct http2_connection *connection, const char *why);
 
 /* Returns NULL without memory. */
-struct rpc_call *call_create(struct rpc_server *server, struct caller *caller,
+struct rpc_call *call_create(struct rpc_server *server, struct caller_limits *caller,
     struct http2_connection *connection, struct http2_stream *stream);
 
 /* HTTP/2 events of a stream. */

@@ -1,5 +1,5 @@
 /* The request side of a call: headers, then messages for the handler. */
-#include "proto/guard.h"
+#include "proto/codec/guard.h"
 #include "rpc/call_private.h"
 #include "rpc/metadata.h"
 
@@ -84,21 +84,22 @@ static bool set_deadline(struct rpc_call *call)
     call->deadline_ms = ms == UINT64_MAX ? UINT64_MAX : now + ms;
     uint64_t at_ms =
         call->receiving ? sooner(call->deadline_ms, now + options->receive_ms) : call->deadline_ms;
-    return at_ms == UINT64_MAX || deadlines_add(&call->server->deadlines, &call->deadline, at_ms);
+    return at_ms == UINT64_MAX ||
+        call_deadlines_add(&call->server->deadlines, &call->deadline, at_ms);
 }
 
 /* The request is complete. From now on only the client's deadline applies. */
 static void received(struct rpc_call *call)
 {
-    struct deadlines *deadlines = &call->server->deadlines;
+    struct call_deadlines *deadlines = &call->server->deadlines;
     call->receiving = false;
     if (call->deadline.at_ms == call->deadline_ms) {
         return;
     }
-    deadlines_remove(deadlines, &call->deadline);
+    call_deadlines_remove(deadlines, &call->deadline);
     if (call->deadline_ms != UINT64_MAX) {
-        bool added = deadlines_add(deadlines, &call->deadline, call->deadline_ms);
-        assert(added); /* It takes the place that deadlines_remove() has just freed. */
+        bool added = call_deadlines_add(deadlines, &call->deadline, call->deadline_ms);
+        assert(added); /* It takes the place that call_deadlines_remove() has just freed. */
         (void)added;
     }
 }

@@ -261,7 +261,7 @@ static void on_teller(uv_timer_t *timer)
 
 static_assert(offsetof(struct rpc_stream, deadline) == 0, "a deadline is its stream's");
 
-static void on_deadline(struct deadlines *deadlines, struct deadline *deadline)
+static void on_deadline(struct call_deadlines *deadlines, struct call_deadline *deadline)
 {
     (void)deadlines;
     struct rpc_stream *stream = (struct rpc_stream *)deadline;
@@ -327,7 +327,7 @@ int rpc_channel_open(struct rpc_channel **channel, uv_loop_t *loop,
     (void)uv_timer_init(loop, &c->timer);
     (void)uv_timer_init(loop, &c->teller);
     c->timer.data = c->teller.data = c;
-    deadlines_start(&c->deadlines, loop, on_deadline, c);
+    call_deadlines_start(&c->deadlines, loop, on_deadline, c);
     c->handles = 3;
     *channel = c;
     /* Start the first attempt from the loop, so that no callback runs before this function returns.
@@ -355,7 +355,7 @@ static void on_handle_closed(uv_handle_t *handle)
     handle_closed(handle->data);
 }
 
-static void on_deadlines_closed(struct deadlines *deadlines)
+static void on_deadlines_closed(struct call_deadlines *deadlines)
 {
     handle_closed(deadlines->user);
 }
@@ -371,7 +371,7 @@ static void part(struct rpc_channel *channel)
     channel->parting = true;
     uv_close((uv_handle_t *)&channel->timer, on_handle_closed);
     uv_close((uv_handle_t *)&channel->teller, on_handle_closed);
-    deadlines_stop(&channel->deadlines, on_deadlines_closed);
+    call_deadlines_stop(&channel->deadlines, on_deadlines_closed);
 }
 
 void rpc_channel_close(struct rpc_channel *channel, void (*closed)(void *arg), void *arg)
@@ -463,7 +463,7 @@ void stream_end(struct rpc_stream *stream, enum grpc_code code, const char *sent
     if (sentence != NULL) {
         snprintf(stream->sentence, sizeof stream->sentence, "%s", sentence);
     }
-    deadlines_remove(&channel->deadlines, &stream->deadline);
+    call_deadlines_remove(&channel->deadlines, &stream->deadline);
     if (stream->waits) {
         stream->waits = false;
         channel->waiting_count--;

@@ -2,10 +2,10 @@
 #ifndef RPC_CLIENT_PRIVATE_H
 #define RPC_CLIENT_PRIVATE_H
 
+#include "rpc/call_deadlines.h"
 #include "rpc/client.h"
-#include "rpc/deadlines.h"
 #include "rpc/framing.h"
-#include "rpc/http2.h"
+#include "rpc/http2/http2.h"
 
 #include <sys/queue.h>
 
@@ -40,7 +40,7 @@ struct rpc_channel {
     LIST_HEAD(, rpc_stream) streams;
     TAILQ_HEAD(, rpc_stream) ended; /* Streams whose on_status is not called yet. */
     uv_timer_t teller;
-    struct deadlines deadlines;
+    struct call_deadlines deadlines;
     unsigned handles; /* Handles that are not closed yet. */
     bool closing, parting;
     void (*closed)(void *arg);
@@ -48,7 +48,7 @@ struct rpc_channel {
 };
 
 struct rpc_stream {
-    struct deadline deadline; /* Must be first: on_deadline() casts it to the stream. */
+    struct call_deadline deadline; /* Must be first: on_deadline() casts it to the stream. */
     struct rpc_channel *channel;
     struct http2_stream *http2; /* NULL after the HTTP/2 stream has closed. */
     struct rpc_stream_options options;

@@ -1,7 +1,7 @@
 #include "rpc/epoch_changed.h"
 
-#include "proto/status.h"
-#include "proto/wire.h"
+#include "proto/base/status.h"
+#include "proto/codec/wire.h"
 #include "rpc/status_details.h"
 
 static const char type[] = "type.googleapis.com/zhurnal.v1.EpochChanged";

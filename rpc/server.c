@@ -1,7 +1,7 @@
 #include "rpc/server.h"
 
 #include "rpc/call_private.h"
-#include "rpc/identity.h"
+#include "rpc/certs/identity.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -30,7 +30,7 @@ struct listener {
 struct server_connection {
     struct rpc_server *server;
     struct http2_connection *http2;
-    struct caller *caller; /* NULL without TLS and during the handshake. */
+    struct caller_limits *caller; /* NULL without TLS and during the handshake. */
     enum place place;
     bool leaving;                       /* It is being closed to make room. */
     LIST_ENTRY(server_connection) link; /* The newest connection is first. */
@@ -55,7 +55,7 @@ bool server_is_member(const struct rpc_server *server, const struct identity *id
         (options->is_member == NULL || options->is_member(options->context, identity->node));
 }
 
-void server_report(struct rpc_server *server, struct caller *caller,
+void server_report(struct rpc_server *server, struct caller_limits *caller,
     const struct http2_connection *connection, const char *why)
 {
     uint64_t now = uv_now(server->loop);
@@ -68,7 +68,8 @@ void server_report(struct rpc_server *server, struct caller *caller,
         http2_connection_identity(connection), why);
 }
 
-void server_count(struct rpc_server *server, struct caller *caller, size_t before, size_t after)
+void server_count(
+    struct rpc_server *server, struct caller_limits *caller, size_t before, size_t after)
 {
     assert(server->held >= before);
     server->held += after - before;
@@ -96,7 +97,7 @@ static size_t clients_max(const struct rpc_server *server)
 static size_t connections_of_one(const struct rpc_server *server)
 {
     enum { LEAST = 2 };
-    size_t share = clients_max(server) / CALLER_SHARE;
+    size_t share = clients_max(server) / CALLER_LIMITS_SHARE;
     return share > LEAST ? share : LEAST;
 }
 
@@ -127,12 +128,12 @@ static const char *take_place(struct server_connection *connection)
     struct rpc_server *server = connection->server;
     const struct identity *identity = http2_connection_identity(connection->http2);
     if (identity != NULL) {
-        connection->caller = callers_get(&server->callers, identity);
+        connection->caller = caller_limits_get(&server->callers, identity);
         if (connection->caller == NULL) {
             return "out of memory";
         }
     }
-    struct caller *caller = connection->caller;
+    struct caller_limits *caller = connection->caller;
     enum place place = place_for(server, identity);
     if (place == PLACE_CLIENT && server->places[place] >= clients_max(server)) {
         return "too many connections";
@@ -159,7 +160,7 @@ static void give_place_back(struct server_connection *connection)
     connection->server->places[connection->place]--;
     if (connection->caller != NULL) {
         connection->caller->connections -= connection->place == PLACE_CLIENT;
-        caller_unref(connection->caller);
+        caller_limits_unref(connection->caller);
     }
 }
 
@@ -323,7 +324,7 @@ static void close_listener(struct listener *listener)
 
 static_assert(offsetof(struct rpc_call, deadline) == 0, "a deadline is its call's");
 
-static void on_deadline(struct deadlines *deadlines, struct deadline *deadline)
+static void on_deadline(struct call_deadlines *deadlines, struct call_deadline *deadline)
 {
     (void)deadlines;
     call_expire((struct rpc_call *)deadline);
@@ -360,7 +361,7 @@ struct rpc_server *rpc_server_create(uv_loop_t *loop, const struct rpc_server_op
     set_defaults(&server->options);
     LIST_INIT(&server->connections);
     LIST_INIT(&server->callers);
-    deadlines_start(&server->deadlines, loop, on_deadline, server);
+    call_deadlines_start(&server->deadlines, loop, on_deadline, server);
     turns_start(&server->turns, loop);
     return server;
 }
@@ -449,7 +450,7 @@ void rpc_server_stats(const struct rpc_server *server, struct rpc_server_stats *
 
 /* ---- end ---- */
 
-static void on_deadlines_closed(struct deadlines *deadlines)
+static void on_deadlines_closed(struct call_deadlines *deadlines)
 {
     struct rpc_server *server = deadlines->user;
     if (server->on_stopped != NULL) {
@@ -460,7 +461,7 @@ static void on_deadlines_closed(struct deadlines *deadlines)
 static void on_turns_closed(uv_handle_t *handle)
 {
     struct rpc_server *server = (void *)((char *)handle->data - offsetof(struct rpc_server, turns));
-    deadlines_stop(&server->deadlines, on_deadlines_closed);
+    call_deadlines_stop(&server->deadlines, on_deadlines_closed);
 }
 
 static void finish_stop(struct rpc_server *server)

@@ -1,7 +1,7 @@
 #include "rpc/status_details.h"
 
-#include "proto/status.h"
-#include "proto/wire.h"
+#include "proto/base/status.h"
+#include "proto/codec/wire.h"
 
 #include <inttypes.h>
 #include <stdio.h>

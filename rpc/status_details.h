@@ -4,9 +4,9 @@
 #ifndef RPC_STATUS_DETAILS_H
 #define RPC_STATUS_DETAILS_H
 
-#include "proto/bytes.h"
-#include "proto/code.h"
-#include "rpc/buffer.h"
+#include "proto/base/buffer.h"
+#include "proto/base/bytes.h"
+#include "proto/base/grpc_code.h"
 
 #define STATUS_DETAILS_VERDICT "type.googleapis.com/zhurnal.v1.Verdict"
 #define STATUS_DETAILS_TEXT    "type.googleapis.com/google.rpc.LocalizedMessage"

@@ -1,6 +1,6 @@
-#include "proto/base64.h"
-#include "proto/guard.h"
-#include "proto/spare.h"
+#include "proto/base/base64.h"
+#include "proto/base/spare.h"
+#include "proto/codec/guard.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"
 
@@ -104,7 +104,7 @@ struct rpc_stream *rpc_stream_start(
     stream->http2 = stream->path != NULL ? http2_stream_create(stream) : NULL;
     bool timed = stream->http2 != NULL &&
         (options->timeout_ms == 0 ||
-            deadlines_add(&channel->deadlines, &stream->deadline,
+            call_deadlines_add(&channel->deadlines, &stream->deadline,
                 uv_now(channel->loop) + options->timeout_ms));
     if (!timed) {
         http2_stream_destroy(stream->http2);

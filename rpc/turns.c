@@ -21,7 +21,7 @@ static bool is_over(struct turns *turns)
 void turns_forget(struct turns *turns, struct rpc_call *call)
 {
     if (call->is_due) {
-        struct caller *caller = call->caller;
+        struct caller_limits *caller = call->caller;
         call->is_due = false;
         TAILQ_REMOVE(&caller->due, call, due);
         if (TAILQ_EMPTY(&caller->due)) {
@@ -34,7 +34,7 @@ void turns_forget(struct turns *turns, struct rpc_call *call)
 /* Handles the oldest request of the caller who has waited for longest. */
 static void handle_next(struct turns *turns)
 {
-    struct caller *caller = TAILQ_FIRST(&turns->waiting);
+    struct caller_limits *caller = TAILQ_FIRST(&turns->waiting);
     struct rpc_call *call = TAILQ_FIRST(&caller->due);
     TAILQ_REMOVE(&turns->waiting, caller, turn);
     TAILQ_INSERT_TAIL(&turns->waiting, caller, turn);
@@ -68,7 +68,7 @@ void turns_start(struct turns *turns, uv_loop_t *loop)
 
 bool turns_admit(struct turns *turns, struct rpc_call *call)
 {
-    struct caller *caller = call->caller;
+    struct caller_limits *caller = call->caller;
     if (caller == NULL || call->has_turn || call->method->vital) {
         return true;
     }

@@ -6,7 +6,7 @@
 #ifndef RPC_TURNS_H
 #define RPC_TURNS_H
 
-#include "rpc/caller.h"
+#include "rpc/caller_limits.h"
 
 #include <uv.h>
 
@@ -17,8 +17,8 @@ enum { TURNS_MS = 10 };
 struct rpc_call;
 
 struct turns {
-    uv_idle_t idle;                /* Active while requests wait. */
-    TAILQ_HEAD(, caller) waiting;  /* Those whose requests wait. */
+    uv_idle_t idle;                      /* Active while requests wait. */
+    TAILQ_HEAD(, caller_limits) waiting; /* Those whose requests wait. */
     uint64_t loop_ms, deadline_ns; /* The loop's present turn, and until when it handles more. */
 };
 

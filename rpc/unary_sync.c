@@ -1,5 +1,5 @@
 /* A call that blocks until it has ended, for programs such as the CLI. */
-#include "proto/guard.h"
+#include "proto/codec/guard.h"
 #include "rpc/client.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "storage/backup.h"
 
-#include "proto/integer.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <assert.h>
@@ -63,8 +63,8 @@ static ProtobufCBinaryData binary(const void *data, size_t size)
 static int make_head(struct backup_writer *writer, uint8_t **data, size_t *size, struct error *err)
 {
     const struct backup_head *head = &writer->head;
-    uint8_t sealed_key[SEAL_SEALED_KEY_SIZE];
-    uint8_t stream_header[SEAL_HEADER_SIZE];
+    uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE];
+    uint8_t stream_header[BACKUP_CIPHER_HEADER_SIZE];
     Zhurnal__V1__BackupHead message = ZHURNAL__V1__BACKUP_HEAD__INIT;
     message.cluster = binary(head->cluster, UUID_SIZE);
     message.epoch = head->epoch;
@@ -77,11 +77,12 @@ static int make_head(struct backup_writer *writer, uint8_t **data, size_t *size,
     message.digest = binary(head->digest, SHA256_SIZE);
     message.newest_ms = head->newest_ms;
     if (head->sealed) {
-        int status = seal_begin(&writer->seal, head->recipient, sealed_key, stream_header, err);
+        int status =
+            backup_cipher_begin(&writer->seal, head->recipient, sealed_key, stream_header, err);
         if (status != STATUS_OK) {
             return status;
         }
-        message.recipient = binary(head->recipient, SEAL_KEY_SIZE);
+        message.recipient = binary(head->recipient, BACKUP_CIPHER_KEY_SIZE);
         message.sealed_key = binary(sealed_key, sizeof sealed_key);
         message.stream_header = binary(stream_header, sizeof stream_header);
     }
@@ -121,7 +122,7 @@ static int make_block(struct backup_writer *writer, const struct record *records
     uint8_t **data, size_t *size)
 {
     size_t content = count * RECORD_HEADER_SIZE;
-    size_t more = writer->head.sealed ? SEAL_MORE : 0;
+    size_t more = writer->head.sealed ? BACKUP_CIPHER_MORE : 0;
     for (size_t i = 0; i < count; i++) {
         content += records[i].payload.size;
     }
@@ -137,8 +138,8 @@ static int make_block(struct backup_writer *writer, const struct record *records
     (void)put_records(writer, records, count, plain != NULL ? plain : block + BLOCK_HEAD_SIZE);
     if (plain != NULL) {
         uint8_t bound[BOUND_SIZE];
-        seal_push(&writer->seal, bytes_of(plain, content), bind(writer->head_hash, block, bound),
-            count == 0, block + BLOCK_HEAD_SIZE);
+        backup_cipher_push(&writer->seal, bytes_of(plain, content),
+            bind(writer->head_hash, block, bound), count == 0, block + BLOCK_HEAD_SIZE);
         free(plain);
     }
     put_sums(block);
@@ -269,9 +270,11 @@ static bool take_head(struct backup *backup, const Zhurnal__V1__BackupHead *mess
     return take_binary(&message->cluster, head->cluster, UUID_SIZE) &&
         take_binary(&message->digest, head->digest, SHA256_SIZE) &&
         (!head->sealed ||
-            (take_binary(&message->recipient, head->recipient, SEAL_KEY_SIZE) &&
-                take_binary(&message->sealed_key, backup->sealed_key, SEAL_SEALED_KEY_SIZE) &&
-                take_binary(&message->stream_header, backup->stream_header, SEAL_HEADER_SIZE)));
+            (take_binary(&message->recipient, head->recipient, BACKUP_CIPHER_KEY_SIZE) &&
+                take_binary(
+                    &message->sealed_key, backup->sealed_key, BACKUP_CIPHER_SEALED_KEY_SIZE) &&
+                take_binary(
+                    &message->stream_header, backup->stream_header, BACKUP_CIPHER_HEADER_SIZE)));
 }
 
 static int read_head(struct backup *backup, struct error *err)
@@ -342,12 +345,12 @@ void backup_close(struct backup *backup)
 }
 
 int backup_unseal(
-    struct backup *backup, const uint8_t private_key[SEAL_KEY_SIZE], struct error *err)
+    struct backup *backup, const uint8_t private_key[BACKUP_CIPHER_KEY_SIZE], struct error *err)
 {
     assert(backup->head.sealed && backup->expected == 1);
 
-    int status =
-        seal_open(&backup->seal, private_key, backup->sealed_key, backup->stream_header, err);
+    int status = backup_cipher_open(
+        &backup->seal, private_key, backup->sealed_key, backup->stream_header, err);
     backup->readable = status == STATUS_OK;
     return status == STATUS_OK ? STATUS_OK : error_wrap(err, status, "%s", backup->path);
 }
@@ -367,11 +370,11 @@ static int open_content(
     if (!backup->head.sealed || !backup->readable) {
         return STATUS_OK;
     }
-    if (!seal_pull(&backup->seal, backup->rest, bind(backup->head_hash, block, bound),
+    if (!backup_cipher_pull(&backup->seal, backup->rest, bind(backup->head_hash, block, bound),
             backup->count == 0, backup->plain)) {
         return damaged(backup, "the block was changed after it was encrypted", err);
     }
-    backup->rest = bytes_of(backup->plain, size - SEAL_MORE);
+    backup->rest = bytes_of(backup->plain, size - BACKUP_CIPHER_MORE);
     return STATUS_OK;
 }
 

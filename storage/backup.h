@@ -13,17 +13,17 @@
  * The first block is the head. The last one has no records, and the index last_index + 1. So
  * anybody can see that a backup is whole, also without the key of an encrypted one.
  *
- * In an encrypted backup (storage/seal.h) the contents are encrypted, except for the head. Each
- * block is bound to the SHA-256 of the head, and to its bytes 4 to 15.
+ * In an encrypted backup (storage/backup_cipher.h) the contents are encrypted, except for the head.
+ * Each block is bound to the SHA-256 of the head, and to its bytes 4 to 15.
  *
  * Threads: one at a time for each writer or reader. */
 #ifndef STORAGE_BACKUP_H
 #define STORAGE_BACKUP_H
 
-#include "proto/sha256.h"
-#include "proto/uuid.h"
+#include "proto/base/sha256.h"
+#include "proto/base/uuid.h"
+#include "storage/backup_cipher.h"
 #include "storage/log.h"
-#include "storage/seal.h"
 
 #include <stdio.h>
 
@@ -44,7 +44,7 @@ struct backup_head {
     uint8_t digest[SHA256_SIZE];    /* The running digest there. */
     int64_t newest_ms;              /* When the newest entry was recorded. */
     bool sealed;                    /* Encrypted for this recipient. */
-    uint8_t recipient[SEAL_KEY_SIZE];
+    uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
 };
 
 /* ---- writing ---- */
@@ -54,7 +54,7 @@ struct backup_writer {
     const struct log *log;
     uint64_t next; /* The next record. 0: the head. */
     bool ended;
-    struct seal seal;
+    struct backup_cipher seal;
     uint8_t head_hash[SHA256_SIZE];
 };
 
@@ -78,8 +78,8 @@ struct backup {
     FILE *file;
     uint64_t expected; /* The first record of the next block. */
     bool ended, readable;
-    struct seal seal;
-    uint8_t sealed_key[SEAL_SEALED_KEY_SIZE], stream_header[SEAL_HEADER_SIZE];
+    struct backup_cipher seal;
+    uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE], stream_header[BACKUP_CIPHER_HEADER_SIZE];
     uint8_t head_hash[SHA256_SIZE];
     uint8_t *content, *plain; /* BACKUP_BLOCK_MAX bytes each. */
     struct bytes rest;        /* Of the block's records. */
@@ -94,7 +94,7 @@ void backup_close(struct backup *backup);
 /* Makes the records of an encrypted backup readable. Call it before backup_next(). STATUS_DENIED:
  * the backup is for another key. */
 int backup_unseal(
-    struct backup *backup, const uint8_t private_key[SEAL_KEY_SIZE], struct error *err);
+    struct backup *backup, const uint8_t private_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
 /* False: the backup is encrypted, and backup_unseal() was not called. */
 bool backup_is_readable(const struct backup *backup);
 

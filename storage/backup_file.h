@@ -8,8 +8,8 @@
 #ifndef STORAGE_BACKUP_FILE_H
 #define STORAGE_BACKUP_FILE_H
 
-#include "proto/bytes.h"
-#include "storage/directory.h"
+#include "proto/base/bytes.h"
+#include "storage/disk/directory.h"
 
 struct backup_file {
     char path[DIRECTORY_PATH_SIZE];

@@ -1,6 +1,6 @@
 #include "storage/bad_page.h"
 
-#include "storage/damage.h"
+#include "storage/disk/damage.h"
 
 #include <assert.h>
 #include <execinfo.h>

@@ -1,8 +1,8 @@
 #include "storage/env.h"
 
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/bad_page.h"
-#include "storage/directory.h"
+#include "storage/disk/directory.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -292,7 +292,7 @@ static int compare_keys(const MDB_val *left, const MDB_val *right)
 }
 
 /* flags: MDB_CREATE or 0. */
-static int open_table(struct env *env, const char *name, unsigned flags, struct table *table)
+static int open_table(struct env *env, const char *name, unsigned flags, struct env_table *table)
 {
     struct txn txn;
     if (flags == 0) {
@@ -312,7 +312,7 @@ static int open_table(struct env *env, const char *name, unsigned flags, struct 
 }
 
 /* A full disk does not keep a table that exists from being opened. */
-int env_table(struct env *env, const char *name, struct table *table, struct error *err)
+int env_table(struct env *env, const char *name, struct env_table *table, struct error *err)
 {
     int status = open_table(env, name, 0, table);
     if (status == STATUS_NOT_FOUND && !env->options.tables_exist) {
@@ -395,12 +395,12 @@ static bool may_write(struct txn *txn, size_t size)
 }
 
 /* Regions share their places with the tables that were opened later. */
-static MDB_cursor **kept_for(struct txn *txn, struct table table)
+static MDB_cursor **kept_for(struct txn *txn, struct env_table table)
 {
     return &txn->kept[(table.dbi + table.region) % ENV_CURSORS];
 }
 
-static bool has_kept(struct txn *txn, struct table table)
+static bool has_kept(struct txn *txn, struct env_table table)
 {
     MDB_cursor *kept = *kept_for(txn, table);
     return kept != NULL && mdb_cursor_dbi(kept) == table.dbi;
@@ -408,7 +408,7 @@ static bool has_kept(struct txn *txn, struct table table)
 
 /* Sets *value to where LMDB has put it. */
 static void put(
-    struct txn *txn, struct table table, struct bytes key, MDB_val *value, unsigned flags)
+    struct txn *txn, struct env_table table, struct bytes key, MDB_val *value, unsigned flags)
 {
     assert(key.size > 0 && key.size <= ENV_KEY_MAX);
 
@@ -422,33 +422,33 @@ static void put(
     }
 }
 
-void txn_append(struct txn *txn, struct table table, struct bytes key, struct bytes value)
+void txn_append(struct txn *txn, struct env_table table, struct bytes key, struct bytes value)
 {
     MDB_val v = val_of(value);
     put(txn, table, key, &v, MDB_APPEND);
 }
 
-uint8_t *txn_append_room(struct txn *txn, struct table table, struct bytes key, size_t size)
+uint8_t *txn_append_room(struct txn *txn, struct env_table table, struct bytes key, size_t size)
 {
     MDB_val v = {.mv_size = size};
     put(txn, table, key, &v, MDB_APPEND | MDB_RESERVE);
     return txn->status == STATUS_OK ? v.mv_data : NULL;
 }
 
-void txn_put(struct txn *txn, struct table table, struct bytes key, struct bytes value)
+void txn_put(struct txn *txn, struct env_table table, struct bytes key, struct bytes value)
 {
     MDB_val v = val_of(value);
     put(txn, table, key, &v, 0);
 }
 
-uint8_t *txn_put_room(struct txn *txn, struct table table, struct bytes key, size_t size)
+uint8_t *txn_put_room(struct txn *txn, struct env_table table, struct bytes key, size_t size)
 {
     MDB_val v = {.mv_size = size};
     put(txn, table, key, &v, MDB_RESERVE);
     return txn->status == STATUS_OK ? v.mv_data : NULL;
 }
 
-void txn_delete(struct txn *txn, struct table table, struct bytes key)
+void txn_delete(struct txn *txn, struct env_table table, struct bytes key)
 {
     assert(key.size > 0 && key.size <= ENV_KEY_MAX);
 
@@ -459,14 +459,14 @@ void txn_delete(struct txn *txn, struct table table, struct bytes key)
     }
 }
 
-void txn_clear(struct txn *txn, struct table table)
+void txn_clear(struct txn *txn, struct env_table table)
 {
     if (may_write(txn, 0)) {
         txn->status = status_from_mdb(mdb_drop(txn->mdb, table.dbi, 0));
     }
 }
 
-bool txn_get(struct txn *txn, struct table table, struct bytes key, struct bytes *value)
+bool txn_get(struct txn *txn, struct env_table table, struct bytes key, struct bytes *value)
 {
     assert(key.size > 0 && key.size <= ENV_KEY_MAX);
 
@@ -488,7 +488,7 @@ bool txn_get(struct txn *txn, struct table table, struct bytes key, struct bytes
 
 void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct bytes to)
 {
-    const struct table tables = {.dbi = TABLE_OF_TABLES};
+    const struct env_table tables = {.dbi = TABLE_OF_TABLES};
     struct bytes record;
     if (txn_get(txn, tables, bytes_of(name, strlen(name)), &record) &&
         record.size == PAGES_TREE_SIZE) {
@@ -501,7 +501,7 @@ uint64_t txn_number(const struct txn *txn)
     return txn->mdb != NULL ? mdb_txn_id(txn->mdb) : 0;
 }
 
-uint64_t txn_count(struct txn *txn, struct table table)
+uint64_t txn_count(struct txn *txn, struct env_table table)
 {
     if (txn->status != STATUS_OK) {
         return 0;
@@ -592,7 +592,7 @@ void txn_abort(struct txn *txn)
 
 /* ---- cursors ---- */
 
-void cursor_open(struct cursor *cursor, struct txn *txn, struct table table)
+void cursor_open(struct cursor *cursor, struct txn *txn, struct env_table table)
 {
     *cursor = (struct cursor){.txn = txn, .table = table};
     if (txn->status != STATUS_OK) {

@@ -18,10 +18,10 @@
 #ifndef STORAGE_ENV_H
 #define STORAGE_ENV_H
 
-#include "proto/bytes.h"
-#include "proto/status.h"
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+#include "storage/disk/reserve.h"
 #include "storage/free_list.h"
-#include "storage/reserve.h"
 
 #include <lmdb.h>
 
@@ -64,7 +64,7 @@ struct env {
 };
 
 /* A named table of an environment. */
-struct table {
+struct env_table {
     MDB_dbi dbi;
     /* Who works at several places of a table in turn gives each a number, from 0. Each then has its
      * own cursor in txn.kept. It changes only the speed. */
@@ -96,7 +96,7 @@ void env_close(struct env *env);
 
 /* Makes the table if there is none, unless options.tables_exist. No transaction of this
  * environment may be open. */
-int env_table(struct env *env, const char *name, struct table *table, struct error *err);
+int env_table(struct env *env, const char *name, struct env_table *table, struct error *err);
 
 /* Flushes the commits of an environment that does not flush each one. */
 int env_sync(struct env *env);
@@ -110,22 +110,22 @@ void txn_begin_write(struct txn *txn, struct env *env);
 
 /* The key must be greater than all others in the table, or txn fails with STATUS_EXISTS. Leaves no
  * free space in pages (MDB_APPEND). */
-void txn_append(struct txn *txn, struct table table, struct bytes key, struct bytes value);
+void txn_append(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
 /* The same for a value of `size` bytes. The caller writes them to the place that is returned,
  * before its next call on txn. NULL if txn failed. */
-uint8_t *txn_append_room(struct txn *txn, struct table table, struct bytes key, size_t size);
+uint8_t *txn_append_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
 /* Replaces any earlier value. */
-void txn_put(struct txn *txn, struct table table, struct bytes key, struct bytes value);
+void txn_put(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
 /* The same with a value that the caller writes in place, as for txn_append_room(). */
-uint8_t *txn_put_room(struct txn *txn, struct table table, struct bytes key, size_t size);
+uint8_t *txn_put_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
 /* Does nothing if there is no such key. */
-void txn_delete(struct txn *txn, struct table table, struct bytes key);
+void txn_delete(struct txn *txn, struct env_table table, struct bytes key);
 /* Deletes all rows of the table. */
-void txn_clear(struct txn *txn, struct table table);
+void txn_clear(struct txn *txn, struct env_table table);
 
 /* False if there is no such key, or txn failed. *value points into the map: it is valid until
  * the transaction ends or writes. */
-bool txn_get(struct txn *txn, struct table table, struct bytes key, struct bytes *value);
+bool txn_get(struct txn *txn, struct env_table table, struct bytes key, struct bytes *value);
 
 /* Asks the kernel to read the pages with the keys from `from` up to `to` in the table of this name,
  * and does not wait for them. An empty `to` is the end of the table. */
@@ -136,7 +136,7 @@ void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct
 uint64_t txn_number(const struct txn *txn);
 
 /* The number of rows in the table. */
-uint64_t txn_count(struct txn *txn, struct table table);
+uint64_t txn_count(struct txn *txn, struct env_table table);
 
 /* Makes txn fail with status. Does nothing if txn failed before. */
 void txn_fail(struct txn *txn, int status);
@@ -150,10 +150,10 @@ void txn_abort(struct txn *txn);
 struct cursor {
     struct txn *txn;
     MDB_cursor *mdb;
-    struct table table;
+    struct env_table table;
     bool is_placed; /* Otherwise it stands before the first row. */
 };
-void cursor_open(struct cursor *cursor, struct txn *txn, struct table table);
+void cursor_open(struct cursor *cursor, struct txn *txn, struct env_table table);
 /* Goes to the first key that is not less than `from`. False if there is none. */
 bool cursor_seek(struct cursor *cursor, struct bytes from, struct bytes *key, struct bytes *value);
 bool cursor_next(struct cursor *cursor, struct bytes *key, struct bytes *value);

@@ -1,8 +1,8 @@
 #include "storage/founding.h"
 
-#include "proto/endpoint.h"
-#include "proto/hex.h"
-#include "storage/directory.h"
+#include "proto/base/endpoint.h"
+#include "proto/base/hex.h"
+#include "storage/disk/directory.h"
 #include "storage/log.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 

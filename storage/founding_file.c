@@ -1,6 +1,6 @@
 /* The founding file. libinih reports neither empty sections nor line numbers, so both are counted
  * here. */
-#include "proto/hex.h"
+#include "proto/base/hex.h"
 #include "storage/founding.h"
 
 #include <ini.h>

@@ -1,8 +1,8 @@
 #include "storage/free_list.h"
 
-#include "proto/integer.h"
-#include "storage/crc32c.h"
-#include "storage/directory.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
+#include "storage/disk/directory.h"
 
 #include <lmdb.h>
 

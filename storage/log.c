@@ -1,7 +1,7 @@
 #include "storage/log.h"
 
-#include "storage/damage.h"
-#include "storage/directory.h"
+#include "storage/disk/damage.h"
+#include "storage/disk/directory.h"
 #include "storage/log_private.h"
 
 #include <assert.h>
@@ -32,7 +32,7 @@ int log_files_open(
     *files = (struct log_files){.reserve.fd = -1,
         .ahead.fd = -1,
         .ahead_io = options->ahead_io,
-        .ahead_size = options->ahead_size > 0 ? options->ahead_size : AHEAD_SIZE,
+        .ahead_size = options->ahead_size > 0 ? options->ahead_size : WRITE_AHEAD_SIZE,
         .no_ahead = options->no_ahead,
         .no_flush = options->no_flush,
         .found = options->found,
@@ -76,7 +76,7 @@ static void forget_groups(struct log_files *files)
     }
     files->group_count = 0;
     files->waiting = 0;
-    ahead_close(&files->ahead);
+    write_ahead_close(&files->ahead);
 }
 
 void log_files_close(struct log_files *files)

@@ -10,20 +10,20 @@
  *   notices a log that does not end where the bounds say.
  *
  * All logs of a node are in one directory. A batch is first written to the write-ahead file `ahead`
- * (storage/ahead.h), with one flush. Many batches later LMDB gets them, in one transaction. Until
- * then their records are also in memory, where readers find them. A start reads the write-ahead
- * file from where LMDB ends. The bytes on disk are described in storage/log_lmdb.c and
+ * (storage/write_ahead.h), with one flush. Many batches later LMDB gets them, in one transaction.
+ * Until then their records are also in memory, where readers find them. A start reads the
+ * write-ahead file from where LMDB ends. The bytes on disk are described in storage/log_lmdb.c and
  * storage/log_frame.c.
  *
  * Threads: one thread opens logs and writes. Any thread may read. */
 #ifndef STORAGE_LOG_H
 #define STORAGE_LOG_H
 
-#include "storage/ahead.h"
+#include "storage/disk/reserve.h"
 #include "storage/env.h"
 #include "storage/record.h"
-#include "storage/reserve.h"
 #include "storage/state.h"
+#include "storage/write_ahead.h"
 
 #include <pthread.h>
 
@@ -46,8 +46,8 @@ enum { LOG_GROUPS_MAX = 64 };
 struct log_files {
     struct env log_env;
     struct reserve reserve;
-    struct ahead ahead;
-    struct table bounds;
+    struct write_ahead ahead;
+    struct env_table bounds;
     const struct file_io *ahead_io;
     uint64_t ahead_size;
     bool no_ahead;
@@ -71,7 +71,7 @@ struct log_options {
     /* Disk space to keep allocated ahead, so that a full disk is noticed before a write. A node
      * uses RESERVE_AHEAD. 0: none. */
     uint64_t ahead;
-    /* The size of the write-ahead file. Always the same for one directory. 0: AHEAD_SIZE. */
+    /* The size of the write-ahead file. Always the same for one directory. 0: WRITE_AHEAD_SIZE. */
     uint64_t ahead_size;
     /* Make no write-ahead file, and write each batch to the database itself. For a new directory:
      * the first node that writes there makes the file. */
@@ -89,8 +89,8 @@ struct log_options {
 struct log {
     struct log_files *files;
     uint32_t group;
-    struct table records;    /* Private, like the next. */
-    struct log_group *state; /* What the thread that writes knows, and readers see. */
+    struct env_table records; /* Private, like the next. */
+    struct log_group *state;  /* What the thread that writes knows, and readers see. */
 };
 
 /* Makes the directory and an empty database if there is none. STATUS_CORRUPT: the database is

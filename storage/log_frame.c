@@ -13,9 +13,9 @@
  *         56     …  records
  *
  * The last four are the bounds after the change (storage/log_lmdb.c). */
-#include "proto/integer.h"
-#include "storage/damage.h"
-#include "storage/directory.h"
+#include "proto/base/integer.h"
+#include "storage/disk/damage.h"
+#include "storage/disk/directory.h"
 #include "storage/log_private.h"
 
 #include <assert.h>
@@ -63,7 +63,7 @@ size_t log_frame_size(const struct log_files *files)
     return size;
 }
 
-static void put_change(struct ahead *ahead, const struct log_group *group)
+static void put_change(struct write_ahead *ahead, const struct log_group *group)
 {
     const struct log_bounds *bounds = &group->staged.bounds;
     uint64_t from = group->changed_from;
@@ -76,22 +76,22 @@ static void put_change(struct ahead *ahead, const struct log_group *group)
     put_u64_le(head + AT_MEMBERSHIP, bounds->membership_index);
     put_u64_le(head + AT_STAMP, (uint64_t)bounds->last_stamp_ms);
     put_u64_le(head + AT_WRITE_TERM, bounds->write_term);
-    ahead_put(ahead, head, sizeof head);
+    write_ahead_put(ahead, head, sizeof head);
     for (uint64_t at = from; at <= bounds->last_index; at++) {
         const struct log_item *item = log_item_at(&group->staged, at);
-        ahead_put(ahead, item->data, item->size);
+        write_ahead_put(ahead, item->data, item->size);
     }
 }
 
 int log_frame_write(struct log_files *files, size_t size)
 {
-    ahead_begin(&files->ahead, size);
+    write_ahead_begin(&files->ahead, size);
     for (size_t i = 0; i < files->group_count; i++) {
         if (has_changed(files->groups[i])) {
             put_change(&files->ahead, files->groups[i]);
         }
     }
-    return ahead_end(&files->ahead);
+    return write_ahead_end(&files->ahead);
 }
 
 /* ---- groups ---- */
@@ -261,7 +261,7 @@ static int read_frames(struct log_files *files, struct error *err)
         uint8_t *data;
         struct bytes bytes;
         uint64_t number = files->ahead.next;
-        int status = ahead_read(&files->ahead, &data, &bytes);
+        int status = write_ahead_read(&files->ahead, &data, &bytes);
         if (status == STATUS_NOT_FOUND) {
             return STATUS_OK;
         }
@@ -278,11 +278,11 @@ static int read_frames(struct log_files *files, struct error *err)
 static int open_ahead(struct log_files *files, struct error *err)
 {
     if (files->ahead_io != NULL) {
-        return ahead_open_io(&files->ahead, files->ahead_io, files->ahead_size);
+        return write_ahead_open_io(&files->ahead, files->ahead_io, files->ahead_size);
     }
     char path[DIRECTORY_PATH_SIZE];
     log_ahead_path(files, path);
-    int status = ahead_open(&files->ahead, path, files->ahead_size, files->no_flush);
+    int status = write_ahead_open(&files->ahead, path, files->ahead_size, files->no_flush);
     switch (status) {
     case STATUS_OK:
         return STATUS_OK;

@@ -22,9 +22,9 @@
  *
  * Format 1 of the next frame says that the write-ahead file has one copy of each block. Such a file
  * is read once, and the first fill writes format 2. */
-#include "proto/integer.h"
-#include "storage/crc32c.h"
-#include "storage/damage.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
+#include "storage/disk/damage.h"
 #include "storage/log_private.h"
 
 #include <assert.h>
@@ -83,7 +83,7 @@ static void put_bounds(struct txn *txn, const struct log *log, const struct log_
     assert(are_sound(bounds));
 
     /* The new format says that there is a write-ahead file. */
-    bool is_new = ahead_is_open(&log->files->ahead);
+    bool is_new = write_ahead_is_open(&log->files->ahead);
     uint8_t value[SIZE];
     size_t size = is_new ? SIZE : SIZE_OLD;
     put_u32_le(value + AT_FORMAT, is_new ? FORMAT : FORMAT_OLD);
@@ -152,7 +152,7 @@ static struct bytes next_key(void)
 
 static void put_next(struct txn *txn, const struct log_files *files, uint64_t next)
 {
-    assert(files->ahead.copies == AHEAD_COPIES);
+    assert(files->ahead.copies == WRITE_AHEAD_COPIES);
 
     uint8_t value[NEXT_SIZE];
     put_u32_le(value, NEXT_FORMAT);
@@ -179,8 +179,8 @@ bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *nex
         return false;
     }
     *next = get_u64_le(at + NEXT_AT_NUMBER);
-    *copies = format == NEXT_FORMAT ? AHEAD_COPIES : 1;
-    txn_fail(txn, *next % AHEAD_PAGE_BLOCKS == 0 ? STATUS_OK : STATUS_CORRUPT);
+    *copies = format == NEXT_FORMAT ? WRITE_AHEAD_COPIES : 1;
+    txn_fail(txn, *next % WRITE_AHEAD_PAGE_BLOCKS == 0 ? STATUS_OK : STATUS_CORRUPT);
     return txn->status == STATUS_OK;
 }
 
@@ -358,7 +358,7 @@ int log_fill(struct log_files *files, uint64_t next)
     for (size_t i = 0; i < files->group_count; i++) {
         store(&txn, files->groups[i]);
     }
-    if (ahead_is_open(&files->ahead)) {
+    if (write_ahead_is_open(&files->ahead)) {
         put_next(&txn, files, next);
     }
     int status = txn_commit(&txn);

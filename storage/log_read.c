@@ -1,5 +1,5 @@
 /* Reads the log. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/log_private.h"
 

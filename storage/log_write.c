@@ -37,22 +37,22 @@ size_t log_room(const struct log_write *write)
 
 static int make_ahead(struct log_files *files)
 {
-    if (files->no_ahead || ahead_is_open(&files->ahead)) {
+    if (files->no_ahead || write_ahead_is_open(&files->ahead)) {
         return STATUS_OK;
     }
     int status;
     if (files->ahead_io != NULL) {
-        status = ahead_open_io(&files->ahead, files->ahead_io, files->ahead_size);
+        status = write_ahead_open_io(&files->ahead, files->ahead_io, files->ahead_size);
     } else {
         char path[DIRECTORY_PATH_SIZE];
         log_ahead_path(files, path);
-        status = ahead_create(&files->ahead, path, files->ahead_size, files->no_flush);
+        status = write_ahead_create(&files->ahead, path, files->ahead_size, files->no_flush);
     }
     if (status == STATUS_OK) {
-        status = ahead_format(&files->ahead);
+        status = write_ahead_format(&files->ahead);
     }
     if (status != STATUS_OK) {
-        ahead_close(&files->ahead);
+        write_ahead_close(&files->ahead);
     }
     return status;
 }
@@ -77,14 +77,14 @@ int log_settle(struct log_files *files)
 {
     int status = files->ahead.in_doubt ? STATUS_PRECONDITION : make_ahead(files);
     if (status == STATUS_OK) {
-        ahead_skip(&files->ahead);
+        write_ahead_skip(&files->ahead);
     }
     while (files->fills_due > 0 && status == STATUS_OK) {
         status = fill(files);
         files->fills_due -= status == STATUS_OK;
     }
-    if (status == STATUS_OK && ahead_is_open(&files->ahead)) {
-        status = ahead_blank(&files->ahead);
+    if (status == STATUS_OK && write_ahead_is_open(&files->ahead)) {
+        status = write_ahead_blank(&files->ahead);
     }
     if (status != STATUS_OK) {
         files->fills_due = LOG_FILLS_AT_START; /* The next attempt skips again. */
@@ -113,12 +113,12 @@ int log_resume(struct log *log, struct state *state)
  * takes at most another one. A single change may take half, after LMDB was filled for it. */
 static uint64_t quarter(const struct log_files *files)
 {
-    return files->ahead.blocks / AHEAD_COPIES / 4;
+    return files->ahead.blocks / WRITE_AHEAD_COPIES / 4;
 }
 
 static uint64_t frame_blocks(size_t room)
 {
-    return ahead_blocks(room + FRAME_MORE);
+    return write_ahead_blocks(room + FRAME_MORE);
 }
 
 int log_batch_begin(struct log_batch *batch, struct log_files *files)
@@ -142,7 +142,7 @@ int log_batch_begin(struct log_batch *batch, struct log_files *files)
 /* For the first change of a batch. */
 static int make_space(struct log_files *files, size_t room)
 {
-    if (!ahead_is_open(&files->ahead) || frame_blocks(room) <= quarter(files)) {
+    if (!write_ahead_is_open(&files->ahead) || frame_blocks(room) <= quarter(files)) {
         return STATUS_OK;
     }
     return frame_blocks(room) <= 2 * quarter(files) ? fill(files) : STATUS_TOO_LARGE;
@@ -181,7 +181,7 @@ static int write_batch(const struct log_batch *batch)
     if (size == 0) {
         return STATUS_OK;
     }
-    if (!ahead_is_open(&files->ahead)) {
+    if (!write_ahead_is_open(&files->ahead)) {
         return log_fill(files, 0);
     }
     if (!has_room(files, batch->size)) {

@@ -21,8 +21,8 @@
 #ifndef STORAGE_MEMBERS_H
 #define STORAGE_MEMBERS_H
 
-#include "proto/bytes.h"
-#include "proto/status.h"
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 enum {

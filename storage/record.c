@@ -1,8 +1,8 @@
 #include "storage/record.h"
 
-#include "proto/integer.h"
-#include "proto/status.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "proto/base/status.h"
+#include "storage/disk/crc32c.h"
 
 #include <assert.h>
 

@@ -39,10 +39,10 @@
 #ifndef STORAGE_STATE_H
 #define STORAGE_STATE_H
 
-#include "proto/bytes.h"
-#include "proto/status.h"
-#include "proto/uuid.h"
-#include "storage/file_io.h"
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+#include "proto/base/uuid.h"
+#include "storage/disk/file_io.h"
 
 enum { STATE_SLOT_SIZE = 4096, STATE_SLOTS = 2 };
 

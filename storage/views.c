@@ -1,7 +1,7 @@
 #include "storage/views.h"
 
-#include "proto/integer.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
 
 #include <assert.h>
 #include <errno.h>

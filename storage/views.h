@@ -23,7 +23,7 @@
 #ifndef STORAGE_VIEWS_H
 #define STORAGE_VIEWS_H
 
-#include "storage/directory.h"
+#include "storage/disk/directory.h"
 #include "storage/env.h"
 
 enum {
@@ -33,7 +33,7 @@ enum {
 
 struct views {
     struct env env;
-    struct table stamp;
+    struct env_table stamp;
     char path[DIRECTORY_PATH_SIZE];
     uint32_t schema;
     char boot_id[VIEWS_BOOT_ID_SIZE]; /* Empty if the machine has no boot id. */

@@ -3,8 +3,9 @@
  * more. It keeps its log and its vote all the time, and nobody has to wait: all nodes may have
  * damaged records, as long as each record is whole somewhere.
  *
- * Damage is found by whoever reads the log (node/log_check.c reads all of it), one record at a
- * time. A sector has several, so those that follow are fetched too. The log keeps what it can read.
+ * Damage is found by whoever reads the log (node/upkeep/log_check.c reads all of it), one record at
+ * a time. A sector has several, so those that follow are fetched too. The log keeps what it can
+ * read.
  */
 #include "node/consensus/driver_private.h"
 

@@ -51,7 +51,7 @@ struct driver_peer_stamps {
 
 struct driver_peer {
     uint64_t node;
-    struct outbox outbox;
+    struct consensus_outbox outbox;
     struct driver_promise told;   /* The greatest that it has told. */
     struct driver_promise newest; /* The last that it has told. */
     enum driver_hearing hearing;

@@ -6,8 +6,8 @@
 #ifndef NODE_CONSENSUS_MEMBERSHIP_H
 #define NODE_CONSENSUS_MEMBERSHIP_H
 
-#include "proto/bytes.h"
-#include "proto/status.h"
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
 
 #include <raft.h>
 

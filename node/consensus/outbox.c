@@ -3,9 +3,9 @@
 #include <assert.h>
 #include <stdlib.h>
 
-void outbox_init(struct outbox *outbox, const struct outbox_options *options)
+void outbox_init(struct consensus_outbox *outbox, const struct outbox_options *options)
 {
-    *outbox = (struct outbox){.options = *options};
+    *outbox = (struct consensus_outbox){.options = *options};
     if (options->items_max == 0) {
         outbox->options.items_max = OUTBOX_ITEMS_MAX;
     }
@@ -15,13 +15,13 @@ void outbox_init(struct outbox *outbox, const struct outbox_options *options)
     assert(outbox->options.items_max <= OUTBOX_ITEMS_MAX);
 }
 
-static struct outbox_item *item_at(struct outbox *outbox, size_t i)
+static struct outbox_item *item_at(struct consensus_outbox *outbox, size_t i)
 {
     assert(i < outbox->count);
     return &outbox->items[(outbox->head + i) % OUTBOX_ITEMS_MAX];
 }
 
-static void pop(struct outbox *outbox)
+static void pop(struct consensus_outbox *outbox)
 {
     struct outbox_item *item = item_at(outbox, 0);
     free(item->message);
@@ -30,7 +30,7 @@ static void pop(struct outbox *outbox)
     outbox->count--;
 }
 
-static void forget_flight(struct outbox *outbox)
+static void forget_flight(struct consensus_outbox *outbox)
 {
     outbox->flight_term = 0;
     outbox->flight_first = 0;
@@ -39,7 +39,7 @@ static void forget_flight(struct outbox *outbox)
     outbox->chunk_bytes = 0;
 }
 
-void outbox_reset(struct outbox *outbox, bool connected)
+void outbox_reset(struct consensus_outbox *outbox, bool connected)
 {
     while (outbox->count > 0) {
         pop(outbox);
@@ -49,17 +49,17 @@ void outbox_reset(struct outbox *outbox, bool connected)
     outbox->connected = connected;
 }
 
-void outbox_deinit(struct outbox *outbox)
+void outbox_deinit(struct consensus_outbox *outbox)
 {
     outbox_reset(outbox, false);
 }
 
-static bool is_full(const struct outbox *outbox)
+static bool is_full(const struct consensus_outbox *outbox)
 {
     return outbox->count == outbox->options.items_max;
 }
 
-static struct outbox_item *push(struct outbox *outbox)
+static struct outbox_item *push(struct consensus_outbox *outbox)
 {
     assert(!is_full(outbox));
     outbox->count++;
@@ -68,7 +68,7 @@ static struct outbox_item *push(struct outbox *outbox)
     return item;
 }
 
-void outbox_put(struct outbox *outbox, uint8_t *message, size_t size)
+void outbox_put(struct consensus_outbox *outbox, uint8_t *message, size_t size)
 {
     if (!outbox->connected || is_full(outbox)) {
         free(message);
@@ -88,7 +88,8 @@ static void cancel(struct outbox_item *item)
 
 /* The leader tries again from another index, so what waits of its former attempt is of no use. If
  * it went out, its refusal could be lost, and it would count as unacknowledged for ever. */
-static void start_flight(struct outbox *outbox, const struct outbox_range *range, uint64_t now_ms)
+static void start_flight(
+    struct consensus_outbox *outbox, const struct outbox_range *range, uint64_t now_ms)
 {
     forget_flight(outbox);
     for (size_t i = 0; i < outbox->count; i++) {
@@ -102,7 +103,7 @@ static void start_flight(struct outbox *outbox, const struct outbox_range *range
     outbox->flight_moved_ms = now_ms;
 }
 
-static bool flight_is_trusted(const struct outbox *outbox, uint64_t term, uint64_t now_ms)
+static bool flight_is_trusted(const struct consensus_outbox *outbox, uint64_t term, uint64_t now_ms)
 {
     if (outbox->flight_last == 0 || outbox->flight_term != term) {
         return false;
@@ -111,7 +112,7 @@ static bool flight_is_trusted(const struct outbox *outbox, uint64_t term, uint64
         now_ms - outbox->flight_moved_ms <= outbox->options.flight_timeout_ms;
 }
 
-static bool entries_wait(struct outbox *outbox)
+static bool entries_wait(struct consensus_outbox *outbox)
 {
     for (size_t i = 0; i < outbox->count; i++) {
         if (item_at(outbox, i)->range.count > 0) {
@@ -121,13 +122,13 @@ static bool entries_wait(struct outbox *outbox)
     return false;
 }
 
-static struct outbox_item *newest(struct outbox *outbox)
+static struct outbox_item *newest(struct consensus_outbox *outbox)
 {
     return outbox->count > 0 ? item_at(outbox, outbox->count - 1) : NULL;
 }
 
 /* Of several heartbeats that wait only the newest is kept. If entries wait, it goes before them. */
-static void queue_heartbeat(struct outbox *outbox, const struct outbox_range *range)
+static void queue_heartbeat(struct consensus_outbox *outbox, const struct outbox_range *range)
 {
     if (entries_wait(outbox)) {
         outbox->heartbeat = true;
@@ -144,7 +145,7 @@ static void queue_heartbeat(struct outbox *outbox, const struct outbox_range *ra
 }
 
 /* False: there is no room. */
-static bool queue_entries(struct outbox *outbox, const struct outbox_range *range)
+static bool queue_entries(struct consensus_outbox *outbox, const struct outbox_range *range)
 {
     struct outbox_item *last = newest(outbox);
     if (last != NULL && last->range.count > 0 && last->range.term == range->term &&
@@ -159,7 +160,7 @@ static bool queue_entries(struct outbox *outbox, const struct outbox_range *rang
     return true;
 }
 
-void outbox_append(struct outbox *outbox, struct outbox_range range, uint64_t now_ms,
+void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, uint64_t now_ms,
     uint64_t (*term_of)(void *arg, uint64_t index), void *arg)
 {
     if (!outbox->connected) {
@@ -197,7 +198,7 @@ void outbox_append(struct outbox *outbox, struct outbox_range range, uint64_t no
     }
 }
 
-void outbox_acknowledged(struct outbox *outbox, uint64_t match, uint64_t now_ms)
+void outbox_acknowledged(struct consensus_outbox *outbox, uint64_t match, uint64_t now_ms)
 {
     while (outbox->chunk_count > 0 && outbox->chunks[outbox->chunk_head].last <= match) {
         outbox->chunk_bytes -= outbox->chunks[outbox->chunk_head].bytes;
@@ -207,7 +208,7 @@ void outbox_acknowledged(struct outbox *outbox, uint64_t match, uint64_t now_ms)
     }
 }
 
-void outbox_refused(struct outbox *outbox, uint64_t prev_index)
+void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index)
 {
     forget_flight(outbox);
     for (size_t i = 0; i < outbox->count; i++) {
@@ -230,13 +231,13 @@ void outbox_refused(struct outbox *outbox, uint64_t prev_index)
     }
 }
 
-static bool held_up(const struct outbox *outbox)
+static bool held_up(const struct consensus_outbox *outbox)
 {
     return outbox->chunk_count == OUTBOX_CHUNKS_MAX ||
         outbox->chunk_bytes >= outbox->options.flight_bytes;
 }
 
-bool outbox_next(struct outbox *outbox, uint64_t term, struct outbox_item *item)
+bool outbox_next(struct consensus_outbox *outbox, uint64_t term, struct outbox_item *item)
 {
     while (outbox->count > 0) {
         struct outbox_item *head = item_at(outbox, 0);
@@ -256,14 +257,14 @@ bool outbox_next(struct outbox *outbox, uint64_t term, struct outbox_item *item)
     return false;
 }
 
-void outbox_sent_message(struct outbox *outbox)
+void outbox_sent_message(struct consensus_outbox *outbox)
 {
     assert(item_at(outbox, 0)->message != NULL);
     pop(outbox);
 }
 
-void outbox_sent_range(
-    struct outbox *outbox, uint64_t count, uint64_t last_term, size_t bytes, uint64_t now_ms)
+void outbox_sent_range(struct consensus_outbox *outbox, uint64_t count, uint64_t last_term,
+    size_t bytes, uint64_t now_ms)
 {
     struct outbox_item *head = item_at(outbox, 0);
     assert(head->message == NULL && count <= head->range.count);

@@ -15,7 +15,7 @@
 #ifndef NODE_CONSENSUS_OUTBOX_H
 #define NODE_CONSENSUS_OUTBOX_H
 
-#include "proto/bytes.h"
+#include "proto/base/bytes.h"
 
 enum {
     OUTBOX_ITEMS_MAX = 128,
@@ -45,7 +45,7 @@ struct outbox_options {
     size_t items_max, flight_bytes; /* 0: the constants above. */
 };
 
-struct outbox {
+struct consensus_outbox {
     bool connected;
     struct outbox_options options;
     size_t head, count;
@@ -64,38 +64,38 @@ struct outbox {
     size_t chunk_head, chunk_count, chunk_bytes;
 };
 
-void outbox_init(struct outbox *outbox, const struct outbox_options *options);
-void outbox_deinit(struct outbox *outbox);
+void outbox_init(struct consensus_outbox *outbox, const struct outbox_options *options);
+void outbox_deinit(struct consensus_outbox *outbox);
 
 /* A connection was made or lost. Forgets everything that belonged to the old one. */
-void outbox_reset(struct outbox *outbox, bool connected);
+void outbox_reset(struct consensus_outbox *outbox, bool connected);
 
 /* Queues a message without entries, and takes over its malloc'ed bytes. It is dropped if there is
  * no connection or no room, as the network might do. */
-void outbox_put(struct outbox *outbox, uint8_t *message, size_t size);
+void outbox_put(struct consensus_outbox *outbox, uint8_t *message, size_t size);
 
 /* Queues a range, without the entries that are in flight. term_of gives the term of an entry of the
  * leader's log. */
-void outbox_append(struct outbox *outbox, struct outbox_range range, uint64_t now_ms,
+void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, uint64_t now_ms,
     uint64_t (*term_of)(void *arg, uint64_t index), void *arg);
 
 /* The peer has acknowledged everything up to match. */
-void outbox_acknowledged(struct outbox *outbox, uint64_t match, uint64_t now_ms);
+void outbox_acknowledged(struct consensus_outbox *outbox, uint64_t match, uint64_t now_ms);
 
 /* The peer has refused entries because it lacks the one at prev_index. Entries that wait and follow
  * on it are dropped, and the core may send all again. 0: the peer takes no entries at all. */
-void outbox_refused(struct outbox *outbox, uint64_t prev_index);
+void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index);
 
 /* Finds what to send next. *item is borrowed until the next call. Of a range, send at least one
  * entry and at most OUTBOX_CHUNK_BYTES; a heartbeat has count 0. Ranges of another term are
  * dropped. False: there is nothing to send now. */
-bool outbox_next(struct outbox *outbox, uint64_t term, struct outbox_item *item);
+bool outbox_next(struct consensus_outbox *outbox, uint64_t term, struct outbox_item *item);
 
 /* The message of outbox_next() was sent. */
-void outbox_sent_message(struct outbox *outbox);
+void outbox_sent_message(struct consensus_outbox *outbox);
 /* So many entries of the range of outbox_next() were sent; the last of them has the term last_term.
  */
-void outbox_sent_range(
-    struct outbox *outbox, uint64_t count, uint64_t last_term, size_t bytes, uint64_t now_ms);
+void outbox_sent_range(struct consensus_outbox *outbox, uint64_t count, uint64_t last_term,
+    size_t bytes, uint64_t now_ms);
 
 #endif

@@ -1,7 +1,7 @@
 #include "node/consensus/tail.h"
 
-#include "proto/spare.h"
-#include "proto/status.h"
+#include "proto/base/spare.h"
+#include "proto/base/status.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 #include "node/group/group_private.h"
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -20,7 +20,7 @@ static int read_state(struct group *group)
 {
     struct txn txn;
     txn_begin_read(&txn, &group->options.journal->views.env);
-    group->applied = journal_state(&txn, group->options.journal);
+    group->applied = journal_progress(&txn, group->options.journal);
     int status = txn.status;
     txn_abort(&txn);
     return status;

@@ -20,7 +20,7 @@
 #include "node/consensus/driver.h"
 #include "node/group/clock.h"
 #include "node/threads/apply.h"
-#include "proto/histogram.h"
+#include "proto/base/histogram.h"
 
 struct group;
 
@@ -147,7 +147,7 @@ void group_unwatch(struct group_watch *watch);
 
 struct group_status {
     struct driver_status driver;
-    struct journal_state applied;
+    struct journal_progress applied;
     const struct digests *digests; /* Valid as long as the group. */
     /* How long writes took from their stamp to their verdict. Valid as long as the group. */
     const struct histogram *commits;

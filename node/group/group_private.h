@@ -44,7 +44,7 @@ struct group {
     STAILQ_HEAD(, held) held;
     size_t held_count, held_bytes;
     bool releasing; /* group_release() runs. */
-    struct journal_state applied;
+    struct journal_progress applied;
     struct histogram commits;
     struct digests digests;
     struct compared compared[DRIVER_MEMBERS_MAX];

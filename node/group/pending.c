@@ -1,7 +1,7 @@
 #include "node/group/pending.h"
 
-#include "proto/integer.h"
-#include "proto/spare.h"
+#include "proto/base/integer.h"
+#include "proto/base/spare.h"
 
 #include <assert.h>
 

@@ -7,7 +7,7 @@
 #define NODE_GROUP_PENDING_H
 
 #include "node/consensus/tail.h"
-#include "node/journal/submission.h"
+#include "node/journal/entry/submission.h"
 
 #include <sys/queue.h>
 

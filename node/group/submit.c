@@ -1,6 +1,6 @@
 /* The way of a write from the client's bytes to the log. */
 #include "node/group/group_private.h"
-#include "proto/spare.h"
+#include "proto/base/spare.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -1,13 +1,13 @@
 #include "node/journal/evolve.h"
 
-#include "node/journal/costs.h"
-#include "node/journal/kind.h"
+#include "node/journal/entry/costs.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
+#include "node/journal/facts/entries.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/judge.h"
-#include "node/journal/state/derive.h"
-#include "node/journal/state/entries.h"
-#include "node/journal/state/people.h"
-#include "proto/civil_day.h"
-#include "proto/wire.h"
+#include "proto/base/civil_day.h"
+#include "proto/codec/wire.h"
 
 #include <assert.h>
 
@@ -367,7 +367,7 @@ static bool makes_no_head(const struct evolution *e, const Zhurnal__V1__Event *e
 
 static bool changes_nothing(const struct evolution *e, const Zhurnal__V1__Event *event)
 {
-    return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && events_is_idle(event));
+    return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && event_table_is_idle(event));
 }
 
 /* Of derive_facts(). A lesson keeps the number that level 1 recorded, through all corrections. */

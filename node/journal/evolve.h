@@ -11,9 +11,9 @@
 #ifndef NODE_JOURNAL_EVOLVE_H
 #define NODE_JOURNAL_EVOLVE_H
 
-#include "node/journal/entry.h"
+#include "node/journal/entry/entry.h"
+#include "node/journal/facts/facts.h"
 #include "node/journal/rules/verdict.h"
-#include "node/journal/state/facts.h"
 #include "node/journal/verdicts.h"
 
 struct evolution {

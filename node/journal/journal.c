@@ -1,14 +1,14 @@
 #include "node/journal/journal.h"
 
+#include "node/journal/entry/leaf.h"
 #include "node/journal/evolve.h"
-#include "node/journal/leaf.h"
+#include "node/journal/facts/entries.h"
+#include "node/journal/facts/epochs.h"
 #include "node/journal/rules/judge.h"
 #include "node/journal/rules/lessons.h"
 #include "node/journal/rules/means.h"
-#include "node/journal/state/entries.h"
-#include "node/journal/state/epochs.h"
 #include "node/journal/verdicts.h"
-#include "proto/wire.h"
+#include "proto/codec/wire.h"
 #include "storage/bad_page.h"
 
 #include <assert.h>
@@ -31,12 +31,12 @@ static void check_rows(struct journal *journal, uint64_t index)
 {
     bool are_current = index != 0 && journal->rows_index == index;
     if (!are_current) {
-        kept_forget(&journal->kept);
+        row_cache_forget(&journal->row_cache);
         schools_forget(&journal->schools);
     }
     if (!are_current || journal->rows_arena.held > ROWS_KEPT) {
         arena_reset(&journal->rows_arena);
-        facts_init_judge(&journal->rows, journal->facts, &journal->rows_arena, &journal->kept);
+        facts_init_judge(&journal->rows, journal->facts, &journal->rows_arena, &journal->row_cache);
     }
 }
 
@@ -59,7 +59,7 @@ static void guard(void *arg, struct txn *txn, uint64_t committed)
     for (size_t i = 0; txn->writes && i < JOURNAL_SUMMED; i++) {
         sums_begin(&journal->sums[i]);
     }
-    if (journal_is_damaged(journal) || journal_state(txn, journal).index < committed) {
+    if (journal_is_damaged(journal) || journal_progress(txn, journal).index < committed) {
         checked_fail(txn, journal->state);
     }
 }
@@ -124,7 +124,7 @@ static bool resume_at(struct journal *journal, uint64_t index)
 {
     struct txn txn;
     txn_begin_read(&txn, &journal->views.env);
-    uint64_t applied = journal_state(&txn, journal).index;
+    uint64_t applied = journal_progress(&txn, journal).index;
     for (size_t i = 0; index > 0 && i < JOURNAL_SUMMED; i++) {
         sums_open(&txn, &journal->sums[i]);
     }
@@ -139,7 +139,7 @@ int journal_open(struct journal *journal, const char *path, uint32_t group,
 {
     *journal = (struct journal){.group = group};
     arena_init(&journal->rows_arena, SIZE_MAX);
-    kept_init(&journal->kept);
+    row_cache_init(&journal->row_cache);
     const char *blamed = bad_page_blame(path);
     int status = open_views(journal, path, options, index, err);
     if (status == STATUS_OK && !resume_at(journal, *index)) {
@@ -173,7 +173,7 @@ void journal_distrust(struct journal *journal)
 void journal_close(struct journal *journal, bool broken)
 {
     arena_reset(&journal->rows_arena);
-    kept_deinit(&journal->kept);
+    row_cache_deinit(&journal->row_cache);
     levels_deinit(&journal->levels);
     for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
         sums_close(&journal->sums[i]);
@@ -190,7 +190,7 @@ struct application {
     struct journal *journal;
     const struct record *record;
     struct arena *arena;
-    struct journal_state state;
+    struct journal_progress state;
     struct verdicts_draft draft;
     uint8_t payload_hash[SHA256_SIZE];
 };
@@ -277,7 +277,7 @@ static struct evolve_at place_at(const struct journal *journal, uint64_t index, 
 }
 
 /* FeatureLevelRaised and ClockReset stand alone in their entries. */
-static void turn(struct journal_state *state, const Zhurnal__V1__Event *event)
+static void turn(struct journal_progress *state, const Zhurnal__V1__Event *event)
 {
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED) {
         assert(event->feature_level_raised->level == state->level + 1);
@@ -305,9 +305,9 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
 static void judge(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
-    kept_prefetch_slots(&a->journal->kept, draft);
+    row_cache_prefetch_slots(&a->journal->row_cache, draft);
     entry_hash(entry, a->draft.hash, a->payload_hash);
-    kept_prefetch_rows(&a->journal->kept);
+    row_cache_prefetch_rows(&a->journal->row_cache);
 
     const struct school_row *row = schools_get(a->txn, &a->journal->schools, draft->school);
     memcpy(a->journal->entry_id, draft->entry_id.data, ENTRY_ID_SIZE);
@@ -379,7 +379,7 @@ static void follow_epoch(struct application *a)
     a->state.epoch_index = record->index;
 }
 
-static bool is_known(const struct journal_state *state, const struct record *record)
+static bool is_known(const struct journal_progress *state, const struct record *record)
 {
     return state->level <= JOURNAL_LEVEL_MAX && record->kind >= RECORD_COMMAND &&
         record->kind <= RECORD_MEMBERSHIP;
@@ -388,7 +388,7 @@ static bool is_known(const struct journal_state *state, const struct record *rec
 void journal_begin(struct txn *txn, struct journal *journal)
 {
     txn_begin_write(txn, &journal->views.env);
-    journal->now = journal_state(txn, journal);
+    journal->now = journal_progress(txn, journal);
     check_rows(journal, journal->now.index); /* It may be committed without any record. */
 }
 
@@ -457,7 +457,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
 
 /* ---- asking ---- */
 
-struct journal_state journal_state(struct txn *txn, struct journal *journal)
+struct journal_progress journal_progress(struct txn *txn, struct journal *journal)
 {
     return progress_get(txn, journal->state);
 }
@@ -488,7 +488,7 @@ bool journal_node(
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     facts_init(&facts, txn, journal->facts, &arena, 0);
     const struct fact_list list = facts_of(&facts, ROW_NODE, node, 0);
-    uint64_t epoch_index = journal_state(txn, journal).epoch_index;
+    uint64_t epoch_index = journal_progress(txn, journal).epoch_index;
     size_t first = 0; /* The first one that was said stays. */
     while (first < list.count && list.at[first].index < epoch_index) {
         first++;
@@ -516,7 +516,7 @@ static int check(struct txn *txn, struct journal *journal, const struct entry *e
     }
     struct evolution e;
     struct facts facts;
-    const struct evolve_at at = place_at(journal, journal_state(txn, journal).index + 1, level);
+    const struct evolve_at at = place_at(journal, journal_progress(txn, journal).index + 1, level);
     facts_init(&facts, txn, journal->facts, arena, entry->draft->school);
     evolve_begin(&e, &facts, &at, entry, arena);
     bool accepted = judge_events(&e, verdict);
@@ -531,7 +531,7 @@ int journal_check(struct txn *txn, struct journal *journal, const struct submiss
     const struct journal_check *as, struct arena *arena, struct verdict *verdict)
 {
     *verdict = (struct verdict){.school = submission->draft->school};
-    uint32_t level = journal_state(txn, journal).level;
+    uint32_t level = journal_progress(txn, journal).level;
     if (txn->status == STATUS_OK && level > JOURNAL_LEVEL_MAX) {
         return STATUS_UNIMPLEMENTED;
     }

@@ -22,13 +22,13 @@
 #ifndef NODE_JOURNAL_JOURNAL_H
 #define NODE_JOURNAL_JOURNAL_H
 
+#include "node/journal/facts/facts.h"
+#include "node/journal/facts/progress.h"
+#include "node/journal/facts/schools.h"
+#include "node/journal/facts/sums.h"
 #include "node/journal/levels.h"
 #include "node/journal/rules/decide.h"
-#include "node/journal/state/facts.h"
-#include "node/journal/state/progress.h"
-#include "node/journal/state/schools.h"
-#include "node/journal/sums.h"
-#include "proto/uuid.h"
+#include "proto/base/uuid.h"
 #include "storage/log.h"
 #include "storage/views.h"
 
@@ -61,12 +61,12 @@ struct journal {
     atomic_bool damaged; /* See journal_is_damaged(). */
     struct cache *cache; /* Of what is made from facts. */
     /* For the apply thread: after the last record of the transaction that it has open. */
-    struct journal_state now;
+    struct journal_progress now;
     uint8_t entry_id[ENTRY_ID_SIZE]; /* Of the last command; zeros if it does not decode. */
     /* The same: rows of `facts` as they were after the record at rows_index, read or packed. */
     struct facts rows;
     struct arena rows_arena;
-    struct kept kept;
+    struct row_cache row_cache;
     uint64_t rows_index;
 };
 
@@ -99,7 +99,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
     struct arena *arena, struct verdict *verdict);
 
 /* As it was committed last. Any thread. */
-struct journal_state journal_state(struct txn *txn, struct journal *journal);
+struct journal_progress journal_progress(struct txn *txn, struct journal *journal);
 
 /* Where the first entry under this id stands, and its entry_hash_draft(). False: the id is free. */
 bool journal_find(struct txn *txn, struct journal *journal, uint64_t school,

@@ -4,7 +4,7 @@
 #define NODE_JOURNAL_LEVELS_H
 
 #include "node/journal/rules/decide.h"
-#include "proto/frozen.h"
+#include "proto/codec/frozen.h"
 
 /* The rows of message_costs.def. */
 extern const struct frozen_list levels_messages;

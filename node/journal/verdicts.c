@@ -1,7 +1,7 @@
 #include "node/journal/verdicts.h"
 
-#include "node/journal/costs.h"
-#include "node/journal/row.h"
+#include "node/journal/entry/costs.h"
+#include "node/journal/facts/row.h"
 
 #include <assert.h>
 

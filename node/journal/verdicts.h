@@ -11,9 +11,9 @@
 #ifndef NODE_JOURNAL_VERDICTS_H
 #define NODE_JOURNAL_VERDICTS_H
 
-#include "node/journal/checked.h"
+#include "node/journal/facts/checked.h"
+#include "node/journal/facts/fact.h"
 #include "node/journal/rules/verdict.h"
-#include "node/journal/state/fact.h"
 
 /* A row that holds facts of each of these events. */
 struct verdicts_place {

@@ -1,8 +1,8 @@
 #include "node/journal/verifier.h"
 
-#include "node/journal/entry.h"
-#include "node/journal/kind.h"
-#include "node/journal/leaf.h"
+#include "node/journal/entry/entry.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/entry/leaf.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -203,7 +203,7 @@ int verifier_end(struct verifier *verifier, struct error *err)
     struct txn txn;
     int status = verifier->in_txn ? commit(verifier) : STATUS_OK;
     txn_begin_read(&txn, &verifier->journal.views.env);
-    const struct journal_state state = journal_state(&txn, &verifier->journal);
+    const struct journal_progress state = journal_progress(&txn, &verifier->journal);
     status = status == STATUS_OK ? txn.status : status;
     txn_abort(&txn);
     memcpy(verifier->digest, state.digest, SHA256_SIZE);

@@ -1,6 +1,6 @@
 /* Passes a client's write to the leader. */
 #include "node/peers/peers_private.h"
-#include "proto/guard.h"
+#include "proto/codec/guard.h"
 #include "rpc/status_details.h"
 
 #include <stdlib.h>

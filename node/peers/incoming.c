@@ -1,6 +1,6 @@
 /* The connections that other nodes open: PeerService, which only nodes may call. */
 #include "node/peers/peers_private.h"
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "rpc/status_details.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "node/peers/peers_private.h"
-#include "proto/endpoint.h"
-#include "proto/wall_clock.h"
+#include "proto/base/endpoint.h"
+#include "proto/base/wall_clock.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #define NODE_PEERS_PEERS_PRIVATE_H
 
 #include "node/peers/peers.h"
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 
 enum {
     PEERS_WHY_SIZE = 320,
@@ -42,7 +42,7 @@ struct incoming {
 };
 
 /* Which process runs at the member's address. */
-struct place {
+struct peer_place {
     struct rpc_stream *asking; /* Identify is running; NULL: it is not. */
     bool known;                /* start is valid. */
     uint8_t start[UUID_SIZE];  /* The process at the address. */
@@ -72,7 +72,7 @@ struct link {
     uint64_t newer_epoch; /* The member refuses this node, and is in this epoch. 0: it is not. */
     uint64_t heard_ms;    /* When data came last; 0: never. */
     uint32_t level_max;   /* From its hello. */
-    struct place place;
+    struct peer_place place;
     struct incoming incoming;
 };
 

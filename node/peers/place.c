@@ -11,7 +11,7 @@ static void on_message(
 {
     (void)encoded;
     struct link *link = rpc_stream_user(stream);
-    struct place *place = &link->place;
+    struct peer_place *place = &link->place;
     const Zhurnal__Peer__V1__IdentifyResponse *response = (const void *)message;
     if (place->asking != stream || response->start.len != UUID_SIZE) {
         return;
@@ -62,7 +62,7 @@ void place_forget(struct link *link)
  * restarted, and the connection to the old process not be closed yet. */
 int place_check(struct link *link, ProtobufCBinaryData start, const char *caller, struct error *err)
 {
-    struct place *place = &link->place;
+    struct peer_place *place = &link->place;
     if (start.len != UUID_SIZE) {
         return STATUS_OK; /* An older version. */
     }

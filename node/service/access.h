@@ -5,8 +5,8 @@
 #ifndef NODE_SERVICE_ACCESS_H
 #define NODE_SERVICE_ACCESS_H
 
-#include "proto/status.h"
-#include "rpc/identity.h"
+#include "proto/base/status.h"
+#include "rpc/certs/identity.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 /* Valid as long as identity. */

@@ -1,6 +1,6 @@
 /* AccountService and NoticeService: what a front end needs to sign people in, and to send notices.
  * The answers hold hashes and addresses, so no person reads them. */
-#include "node/journal/views/calls.h"
+#include "node/journal/reads/calls.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
 
@@ -20,9 +20,10 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
 #define METHOD(name, message, function) READ_METHOD_BY(on_message, name, message, function)
 
 static const struct read_method methods[] = {
-    METHOD("/zhurnal.v1.AccountService/GetCredential", get_credential, view_credential),
-    METHOD("/zhurnal.v1.NoticeService/ListNotices", list_notices, view_notices),
-    METHOD("/zhurnal.v1.NoticeService/ListSubscriptions", list_subscriptions, view_subscriptions),
+    METHOD("/zhurnal.v1.AccountService/GetCredential", get_credential, reads_get_credential),
+    METHOD("/zhurnal.v1.NoticeService/ListNotices", list_notices, reads_list_notices),
+    METHOD(
+        "/zhurnal.v1.NoticeService/ListSubscriptions", list_subscriptions, reads_get_subscriptions),
 };
 
 static_assert(offsetof(Zhurnal__V1__GetCredentialRequest, school) ==

@@ -1,10 +1,10 @@
 #include "node/service/append.h"
 
-#include "node/logline.h"
+#include "node/common/logline.h"
 #include "node/service/access.h"
-#include "proto/encode.h"
-#include "proto/integer.h"
-#include "proto/spare.h"
+#include "proto/base/integer.h"
+#include "proto/base/spare.h"
+#include "proto/codec/encode.h"
 #include "rpc/status_details.h"
 
 #include <assert.h>

@@ -6,7 +6,7 @@
 
 #include "node/service/access.h"
 #include "node/service/read.h"
-#include "proto/version.h"
+#include "proto/base/version.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <inttypes.h>
@@ -26,7 +26,7 @@ int backup_describe(
     const struct service *service, const struct journal_reader *reader, struct backup_head *head)
 {
     const struct state_identity *own = &service->store->state.identity;
-    const struct journal_state state = journal_state(reader->views, reader->journal);
+    const struct journal_progress state = journal_progress(reader->views, reader->journal);
     int status = reader->views->status;
     *head = (struct backup_head){0};
     memcpy(head->digest, state.digest, SHA256_SIZE);
@@ -41,7 +41,7 @@ int backup_describe(
     memcpy(head->cluster, own->cluster, UUID_SIZE);
     if (service->backup_recipient != NULL) {
         head->sealed = true;
-        memcpy(head->recipient, service->backup_recipient, SEAL_KEY_SIZE);
+        memcpy(head->recipient, service->backup_recipient, BACKUP_CIPHER_KEY_SIZE);
     }
     return status == STATUS_OK ? log_reader_status(reader->log) : status;
 }

@@ -1,5 +1,5 @@
 #include "node/service/service.h"
-#include "proto/version.h"
+#include "proto/base/version.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>
@@ -176,7 +176,7 @@ static void fill_digests(struct answer *answer)
 }
 
 static void fill_refused(
-    const struct config *config, struct answer *answer, Zhurnal__V1__StatusResponse *out)
+    const struct node_config *config, struct answer *answer, Zhurnal__V1__StatusResponse *out)
 {
     for (unsigned i = 0; i < config->refused_count; i++) {
         const struct config_refused *refused = &config->refused[i];

@@ -1,6 +1,6 @@
 #include "node/service/epoch.h"
 
-#include "node/journal/state/epochs.h"
+#include "node/journal/facts/epochs.h"
 #include "rpc/epoch_changed.h"
 
 #include <inttypes.h>
@@ -23,7 +23,7 @@ static int find_certain(
             "node");
     }
     txn_begin_read(&txn, &journal->views.env);
-    bool has_begun = journal_state(&txn, journal).epoch == epoch_of(service);
+    bool has_begun = journal_progress(&txn, journal).epoch == epoch_of(service);
     *certain = epochs_certain(&txn, journal->state, asked);
     int status = txn.status;
     txn_abort(&txn);

@@ -1,5 +1,5 @@
 /* JournalService: Append, and the calls with which a front end reads. */
-#include "node/journal/views/calls.h"
+#include "node/journal/reads/calls.h"
 #include "node/service/append.h"
 #include "node/service/read.h"
 
@@ -19,19 +19,19 @@ static const struct rpc_method append_method = {.path = "/zhurnal.v1.JournalServ
 #define READ(call, message, view) READ_METHOD("/zhurnal.v1.JournalService/" call, message, view)
 
 static const struct read_method reads[] = {
-    READ("GetAccess", get_access, view_grants),
-    READ("GetClass", get_class, view_class),
-    READ("GetControl", get_control, view_control),
-    READ("GetDiary", get_diary, view_diary),
-    READ("GetHistory", get_history, view_history),
-    READ("GetPage", get_page, view_page),
-    READ("GetPerson", get_person, view_person),
-    READ("GetSchool", get_school, view_school),
-    READ("GetTimetable", get_timetable, view_timetable),
-    READ("ListMessages", list_messages, view_messages),
-    READ("ListPages", list_pages, view_page_list),
-    READ("ListPersons", list_persons, view_person_list),
-    READ("ListPrintouts", list_printouts, view_printouts),
+    READ("GetAccess", get_access, reads_get_access),
+    READ("GetClass", get_class, reads_get_class),
+    READ("GetControl", get_control, reads_get_control),
+    READ("GetDiary", get_diary, reads_get_diary),
+    READ("GetHistory", get_history, reads_get_history),
+    READ("GetPage", get_page, reads_get_page),
+    READ("GetPerson", get_person, reads_get_person),
+    READ("GetSchool", get_school, reads_get_school),
+    READ("GetTimetable", get_timetable, reads_get_timetable),
+    READ("ListMessages", list_messages, reads_list_messages),
+    READ("ListPages", list_pages, reads_list_pages),
+    READ("ListPersons", list_persons, reads_list_persons),
+    READ("ListPrintouts", list_printouts, reads_list_printouts),
 };
 
 int service_journal_register(struct service *service, struct rpc_server *server)

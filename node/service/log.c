@@ -131,7 +131,7 @@ static int read_records(struct replay *replay, const struct journal_reader *read
 static int run_piece(struct read *read, const struct journal_reader *reader)
 {
     struct replay *replay = (struct replay *)read;
-    uint64_t applied = journal_state(reader->views, reader->journal).index;
+    uint64_t applied = journal_progress(reader->views, reader->journal).index;
     uint64_t upto = applied < replay->end ? applied : replay->end;
     if (reader->views->status != STATUS_OK) {
         return reader->views->status;

@@ -1,8 +1,8 @@
 /* ClusterService.ChangeMember: an operator changes who takes part in the cluster. */
-#include "node/logline.h"
+#include "node/common/logline.h"
 #include "node/service/service.h"
-#include "proto/hex.h"
-#include "rpc/identity.h"
+#include "proto/base/hex.h"
+#include "rpc/certs/identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "node/service/metrics.h"
 
-#include "proto/version.h"
+#include "proto/base/version.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "node/service/read.h"
 
-#include "node/logline.h"
+#include "node/common/logline.h"
 #include "node/service/access.h"
-#include "proto/encode.h"
+#include "proto/codec/encode.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -256,8 +256,8 @@ static int run_unary(struct read *read, const struct journal_reader *reader)
 {
     struct unary *unary = (struct unary *)read;
     const ProtobufCMessage *reply = NULL;
-    int status =
-        view_answer(reader, &unary->method->view, read->request, &read->arena, &reply, &read->err);
+    int status = reading_answer(
+        reader, &unary->method->reading, read->request, &read->arena, &reply, &read->err);
     if (status != STATUS_OK) {
         return status;
     }

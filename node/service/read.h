@@ -1,7 +1,7 @@
-/* Calls that read. Each is one function (node/journal/views/calls.h) and one row of a table:
+/* Calls that read. Each is one function (node/journal/reads/calls.h) and one row of a table:
  *
  *     static const struct read_method reads[] = {
- *         READ_METHOD("/zhurnal.v1.JournalService/GetPage", get_page, view_page),
+ *         READ_METHOD("/zhurnal.v1.JournalService/GetPage", get_page, reads_get_page),
  *     };
  *
  * read_take() does the rest. It checks that the caller may read the school, waits until this node
@@ -15,12 +15,12 @@
 #ifndef NODE_SERVICE_READ_H
 #define NODE_SERVICE_READ_H
 
-#include "node/journal/views/view.h"
+#include "node/journal/reads/shared/reading.h"
 #include "node/service/fresh.h"
 #include "node/service/service.h"
 
 enum {
-    READ_ARENA_LIMIT = VIEW_ARENA_LIMIT,
+    READ_ARENA_LIMIT = READING_ARENA_LIMIT,
     READ_MAX_MS = 300000, /* For a slow client, too. But nobody waits for ever for min_index. */
     READ_TURN_MS = 100,
 };
@@ -29,22 +29,22 @@ enum {
 
 struct read_method {
     struct rpc_method rpc;
-    struct view_call view; /* Runs on the pool. */
+    struct reading_call reading; /* Runs on the pool. */
 };
 
 /* The request must have the fields actor, school and min_index, and the reply index. */
 #define READ_METHOD(name, message, function) READ_METHOD_BY(read_take, name, message, function)
 /* The same, for calls whose right to read is checked otherwise. */
-#define READ_METHOD_BY(take, name, message, function)                         \
-    {                                                                         \
-        .rpc = {.path = (name),                                               \
-            .kind = RPC_UNARY,                                                \
-            .request_max = SERVICE_QUERY_MAX,                                 \
-            .time_max_ms = READ_MAX_MS,                                       \
-            .request = &zhurnal__v1__##message##_request__descriptor,         \
-            .on_message = (take),                                             \
-            .on_done = read_on_done},                                         \
-        .view = {(function), &zhurnal__v1__##message##_response__descriptor}, \
+#define READ_METHOD_BY(take, name, message, function)                            \
+    {                                                                            \
+        .rpc = {.path = (name),                                                  \
+            .kind = RPC_UNARY,                                                   \
+            .request_max = SERVICE_QUERY_MAX,                                    \
+            .time_max_ms = READ_MAX_MS,                                          \
+            .request = &zhurnal__v1__##message##_request__descriptor,            \
+            .on_message = (take),                                                \
+            .on_done = read_on_done},                                            \
+        .reading = {(function), &zhurnal__v1__##message##_response__descriptor}, \
     }
 
 /* methods must live as long as the server. Returns the status of rpc_server_register(). */

@@ -49,7 +49,7 @@ static struct fresh_node look(struct service *service)
 }
 
 /* The details let a client that finds no better node choose among the bad ones. */
-static void refuse(struct read *read, const struct journal_state *applied, const char *sentence)
+static void refuse(struct read *read, const struct journal_progress *applied, const char *sentence)
 {
     const struct status_number numbers[] = {{STATUS_TOO_OLD_INDEX, applied->index},
         {STATUS_TOO_OLD_NEWEST, (uint64_t)applied->last_stamp_ms}};

@@ -98,7 +98,7 @@ static const struct rpc_method run_method = {.path = "/zhurnal.v1.ReportService/
     .on_done = read_on_done};
 
 static const struct read_method reads[] = {
-    READ_METHOD("/zhurnal.v1.ReportService/ListReports", list_reports, view_report_list),
+    READ_METHOD("/zhurnal.v1.ReportService/ListReports", list_reports, reads_list_reports),
 };
 
 int service_report_register(struct service *service, struct rpc_server *server)

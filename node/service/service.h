@@ -15,14 +15,14 @@
 #ifndef NODE_SERVICE_SERVICE_H
 #define NODE_SERVICE_SERVICE_H
 
-#include "node/config.h"
+#include "node/common/config.h"
+#include "node/common/disk_space.h"
+#include "node/common/store.h"
 #include "node/consensus/outbox.h"
-#include "node/disk_space.h"
 #include "node/group/group.h"
 #include "node/peers/peers.h"
 #include "node/service/quota.h"
 #include "node/service/write_queue.h"
-#include "node/store.h"
 #include "node/threads/pool.h"
 #include "rpc/server.h"
 
@@ -57,7 +57,7 @@ struct service {
     const struct store *store;
     struct group *group;
     struct peers *peers; /* NULL when the node stops. */
-    const struct config *config;
+    const struct node_config *config;
     uint64_t started_ms; /* The time of uv_now() at the start. */
     int64_t certificate_ends_ms;
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */

@@ -1,6 +1,6 @@
 /* WatchChanges tells a front end what to read again. It looks at each entry once that has been
  * applied, sends what the actor may know of it, and waits for the next. */
-#include "node/journal/views/changes.h"
+#include "node/journal/reads/watch_changes.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"
@@ -24,10 +24,10 @@ struct watch {
 static int run_piece(struct read *read, const struct journal_reader *reader)
 {
     struct watch *watch = (struct watch *)read;
-    struct view view;
-    uint64_t applied = journal_state(reader->views, reader->journal).index;
+    struct reading reading;
+    uint64_t applied = journal_progress(reader->views, reader->journal).index;
     int status = reader->views->status;
-    view_begin(&view, reader, read->request, &read->arena, &read->err);
+    reading_begin(&reading, reader, read->request, &read->arena, &read->err);
     watch->responses = arena_alloc(&read->arena, PIECE_ENTRIES * sizeof *watch->responses);
     if (status == STATUS_OK && watch->responses == NULL) {
         status = STATUS_NO_MEMORY;
@@ -37,7 +37,7 @@ static int run_piece(struct read *read, const struct journal_reader *reader)
          i++) {
         Zhurnal__V1__WatchChangesResponse *response = &watch->responses[watch->count];
         zhurnal__v1__watch_changes_response__init(response);
-        status = view_changes(&view, watch->request, watch->next++, response);
+        status = reads_watch_changes(&reading, watch->request, watch->next++, response);
         watch->count += response->n_changes > 0;
     }
     return status;

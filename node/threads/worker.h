@@ -8,7 +8,7 @@
 #define NODE_THREADS_WORKER_H
 
 #include "node/threads/pace.h"
-#include "proto/status.h"
+#include "proto/base/status.h"
 
 #include <uv.h>
 

@@ -15,7 +15,7 @@
 #define NODE_THREADS_WRITER_H
 
 #include "node/consensus/driver.h"
-#include "proto/histogram.h"
+#include "proto/base/histogram.h"
 
 #include <uv.h>
 

@@ -1,7 +1,7 @@
 /* A pupil's week: homework stands at the lesson it is due for, as in a paper diary. */
 #include "portal/paper/job.h"
-#include "portal/paper/words.h"
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #ifndef PAPER_HTML_H
 #define PAPER_HTML_H
 
-#include "proto/bytes.h"
+#include "proto/base/bytes.h"
 
 #include <stdio.h>
 

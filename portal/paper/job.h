@@ -8,9 +8,9 @@
 
 #include "portal/paper/html.h"
 #include "portal/paper/paper.h"
-#include "portal/paper/words.h"
-#include "proto/arena.h"
-#include "proto/sha256.h"
+#include "proto/base/arena.h"
+#include "proto/base/sha256.h"
+#include "proto/words/words.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 struct paper;

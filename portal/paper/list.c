@@ -1,7 +1,7 @@
 /* A class: its list. For the journal of a class also which pages it has, and for its diaries whose
  * they are. */
 #include "portal/paper/job.h"
-#include "portal/paper/words.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>

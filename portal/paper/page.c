@@ -1,7 +1,7 @@
 /* A page of the journal: the marks in blocks as wide as a sheet, then topics and homework, then
  * what was corrected. */
 #include "portal/paper/job.h"
-#include "portal/paper/words.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* The order of the calls, and what stands around the documents. */
 #include "portal/paper/job.h"
-#include "portal/paper/words.h"
-#include "proto/guard.h"
-#include "proto/hex.h"
+#include "proto/base/hex.h"
+#include "proto/codec/guard.h"
+#include "proto/words/words.h"
 
 #include <assert.h>
 #include <inttypes.h>

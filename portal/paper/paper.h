@@ -13,10 +13,10 @@
 #ifndef PAPER_PAPER_H
 #define PAPER_PAPER_H
 
-#include "proto/bytes.h"
-#include "proto/code.h"
-#include "proto/status.h"
-#include "proto/uuid.h"
+#include "proto/base/bytes.h"
+#include "proto/base/grpc_code.h"
+#include "proto/base/status.h"
+#include "proto/base/uuid.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 enum paper_kind {

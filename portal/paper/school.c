@@ -1,6 +1,6 @@
 /* The school as GetSchool describes it, in the year that the paper is about. */
 #include "portal/paper/job.h"
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
 
 #include <inttypes.h>
 #include <stdio.h>

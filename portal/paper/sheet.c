@@ -1,7 +1,7 @@
 /* The summary sheet of a class (сводная ведомость): its final marks of a period, subject by
  * subject. Of a year each pupil has a line for every period in it. */
 #include "portal/paper/job.h"
-#include "portal/paper/words.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,10 +1,10 @@
 // The frame: who is here, where they can go, and whether everything is recorded.
-import {h, fill, dialog, button, small, empty, go, join, waiting} from './ui.js';
-import {now, until} from './dates.js';
-import * as api from './api.js';
-import * as store from './store.js';
-import {ROLE, begin, end, me, refresh, school, turnYear} from './me.js';
-import signin, {ownPassword} from './signin.js';
+import {h, fill, dialog, button, small, empty, go, join, waiting} from './lib/ui.js';
+import {now, until} from './lib/dates.js';
+import * as api from './lib/api.js';
+import * as store from './lib/store.js';
+import {ROLE, begin, end, me, refresh, school, turnYear} from './lib/me.js';
+import signin, {ownPassword} from './screens/signin.js';
 
 // What people do here, in the first of these roles that they have: its places; more are reached from these.
 // Whoever does several things changes in the menu.
@@ -181,11 +181,11 @@ const sheet = name =>
 			delete sheets[name];
 			fail(new api.Failure({}, true));
 		};
-		document.head.append(h('link', {rel: 'stylesheet', href: new URL(`${name}.css`, import.meta.url), onload, onerror}));
+		document.head.append(h('link', {rel: 'stylesheet', href: new URL(`styles/${name}.css`, import.meta.url), onload, onerror}));
 	}));
 function fetchScreen(place) {
 	const [, ...styles] = SCREENS[place];
-	return Promise.all([import(`./${place}.js`), ...styles.map(sheet)]);
+	return Promise.all([import(`./screens/${place}.js`), ...styles.map(sheet)]);
 }
 
 async function show() {

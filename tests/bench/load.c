@@ -17,9 +17,9 @@
  * The answer to the first two: entries, seconds, and in microseconds: p50, p99, longest and sum of
  * the latencies, and the generator's own CPU. Exit: 0 end of input, 1 more than a few entries were
  * refused, 2 wrong arguments. */
-#include "proto/spare.h"
+#include "proto/base/spare.h"
 #include "rpc/client.h"
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 #include "tests/bench/supply.h"
 
 #include <assert.h>

@@ -4,9 +4,9 @@
  *     bench_reads [READS]
  *
  * Prints processor time, because other programs may use the machine too. */
-#include "node/journal/entry.h"
-#include "proto/civil_day.h"
-#include "proto/encode.h"
+#include "node/journal/entry/entry.h"
+#include "proto/base/civil_day.h"
+#include "proto/codec/encode.h"
 #include "tests/lib/random.h"
 #include "tests/lib/year.h"
 
@@ -57,8 +57,8 @@ static void answer(struct bench *b, const struct ledger_call *call, struct arena
         .log = &log,
         .caller = call->caller,
         .now_ms = b->year.ledger.clock_ms};
-    const struct view_call view = {call->view, call->reply};
-    int status = view_answer(&reader, &view, call->request, arena, &reply, &err);
+    const struct reading_call reading = {call->reading, call->reply};
+    int status = reading_answer(&reader, &reading, call->request, arena, &reply, &err);
     if (status != STATUS_OK) {
         fprintf(stderr, "a read failed: %s\n", err.text);
         abort();
@@ -113,7 +113,7 @@ static void read_diaries(struct bench *b, struct arena *arena)
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
     const struct ledger_call call = {.caller = &b->year.portal,
-        .view = view_diary,
+        .reading = reads_get_diary,
         .request = &request.base,
         .reply = &zhurnal__v1__get_diary_response__descriptor};
     request.actor = &actor;
@@ -153,7 +153,7 @@ static void read_evening(struct bench *b, struct arena *arena, uint64_t index)
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
     const struct ledger_call call = {.caller = &b->year.portal,
-        .view = view_diary,
+        .reading = reads_get_diary,
         .request = &request.base,
         .reply = &zhurnal__v1__get_diary_response__descriptor};
     actor.person = school_head(b->year.school); /* A pupil may leave meanwhile. */
@@ -177,7 +177,7 @@ static void read_pages(struct bench *b, struct arena *arena, unsigned weeks)
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     const struct ledger_call call = {.caller = &b->year.portal,
-        .view = view_page,
+        .reading = reads_get_page,
         .request = &request.base,
         .reply = &zhurnal__v1__get_page_response__descriptor};
     actor.person = school_head(b->year.school);
@@ -201,7 +201,7 @@ static void find_pupils(struct bench *b, struct arena *arena)
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     const struct ledger_call call = {.caller = &b->year.portal,
-        .view = view_person_list,
+        .reading = reads_list_persons,
         .request = &request.base,
         .reply = &zhurnal__v1__list_persons_response__descriptor};
     const ProtobufCMessage *reply = NULL;
@@ -231,7 +231,7 @@ int main(int argc, char **argv)
     b->reads = argc > 1 ? strtoul(argv[1], NULL, 10) : READS;
     b->took_ns = calloc(b->reads, sizeof *b->took_ns);
     assert(b->took_ns != NULL);
-    arena_init(&arena, VIEW_ARENA_LIMIT);
+    arena_init(&arena, READING_ARENA_LIMIT);
     year_write(&b->year, &options, JOURNAL_LEVEL_MAX);
     (void)ledger_open_journal(&b->year.ledger, &b->journal, "views");
     apply(b, b->year.ledger.last / 2);

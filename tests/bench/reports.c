@@ -87,7 +87,7 @@ static size_t run(struct bench *b, const struct report *report)
         .now_ms = b->year.ledger.clock_ms};
     int status = STATUS_OK;
     size_t rows = 0;
-    arena_init(&arena, VIEW_ARENA_LIMIT);
+    arena_init(&arena, READING_ARENA_LIMIT);
     while (status == STATUS_OK && answer.count == 0) {
         status = reports_run(&reader, &request, &query, &arena, &answer, &err);
     }

@@ -1,6 +1,6 @@
 #include "tests/bench/supply.h"
 
-#include "tests/lib/school_draft.h"
+#include "tests/lib/school/school_draft.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -6,8 +6,8 @@
 #ifndef TESTS_BENCH_SUPPLY_H
 #define TESTS_BENCH_SUPPLY_H
 
-#include "proto/bytes.h"
-#include "tests/lib/school.h"
+#include "proto/base/bytes.h"
+#include "tests/lib/school/school.h"
 
 enum { SUPPLY_SCHOOLS_MAX = 32 };
 

@@ -1,6 +1,6 @@
 /* Times as operators type them, and the record with which a restored journal ends. */
-#include "cli/backup_until.h"
-#include "cli/moment.h"
+#include "cli/common/moment.h"
+#include "cli/recovery/backup_until.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

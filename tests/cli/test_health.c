@@ -1,6 +1,6 @@
 /* The problems that status finds in a cluster. */
-#include "cli/health.h"
-#include "rpc/tls.h"
+#include "cli/cluster/health.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
@@ -617,5 +617,5 @@ int main(void)
         TEST_WITH_FIXTURE(an_entry_of_the_future_is_reported_once_with_both_cures),
         TEST_WITH_FIXTURE(more_problems_than_lines_are_counted),
     };
-    return cmocka_run_group_tests_name("cli/health", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("cli/cluster/health", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* zhurnalctl call knows the whole API. */
-#include "cli/method.h"
+#include "cli/client/method.h"
 #include "tests/lib/contract.h"
 #include "tests/lib/test.h"
 

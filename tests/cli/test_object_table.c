@@ -1,5 +1,5 @@
 /* JSON objects as tables. */
-#include "cli/object_table.h"
+#include "cli/common/object_table.h"
 #include "tests/lib/test.h"
 
 #include <jansson.h>
@@ -87,5 +87,5 @@ int main(void)
         cmocka_unit_test(tabs_and_control_characters_become_spaces),
         cmocka_unit_test(an_empty_object_has_no_rows),
     };
-    return cmocka_run_group_tests_name("cli/object_table", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("cli/common/object_table", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* The command line and the environment. */
-#include "cli/options.h"
+#include "cli/common/options.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

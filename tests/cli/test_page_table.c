@@ -1,6 +1,6 @@
 /* A page of the journal as a table. */
-#include "cli/page_table.h"
-#include "proto/json.h"
+#include "cli/audit/page_table.h"
+#include "proto/codec/json.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

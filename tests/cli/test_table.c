@@ -1,6 +1,6 @@
 /* Tables, and text for a terminal. */
-#include "cli/table.h"
-#include "cli/text.h"
+#include "cli/common/table.h"
+#include "cli/common/text.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
@@ -34,7 +34,7 @@ static void assert_written(const char *wanted)
 static void columns_are_aligned(void **state)
 {
     (void)state;
-    struct table table;
+    struct cli_table table;
     table_init(&table, "имя\t>n\tend");
     table_add(&table, "%s\t%d\t%s", "Ёжиков Й.", 5, "x");
     table_add(&table, "a\t1234\ty");
@@ -48,7 +48,7 @@ static void columns_are_aligned(void **state)
 static void lines_do_not_end_with_spaces(void **state)
 {
     (void)state;
-    struct table table;
+    struct cli_table table;
     table_init(&table, "a\tbbbb\tc");
     table_add(&table, "x\t\t");
     table_add(&table, "x");
@@ -81,7 +81,7 @@ static void control_characters_become_spaces(void **state)
 static void control_characters_in_cells_become_spaces(void **state)
 {
     (void)state;
-    struct table table;
+    struct cli_table table;
     table_init(&table, "a");
     table_add(&table, "%s", "x\x1b[31m");
     assert_int_equal(table_write(&table, out), STATUS_OK);

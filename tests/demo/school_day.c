@@ -15,14 +15,14 @@
  * entries on the last day, that day, class, subject. people has the persons who have to do with
  * that page, by their roles. statistics compares the school year with real schools.
  *
- * --edges takes the school of tests/lib/school_edges.h instead, with rare and extreme cases. The
- * last entry of its day is refused.
+ * --edges takes the school of tests/lib/school/school_edges.h instead, with rare and extreme cases.
+ * The last entry of its day is refused.
  *
  * Exit: 0 done, 1 output or memory failed, 2 wrong arguments. */
-#include "tests/lib/school.h"
-#include "tests/lib/school_edges.h"
-#include "tests/lib/school_roster.h"
-#include "tests/lib/school_statistics.h"
+#include "tests/lib/school/school.h"
+#include "tests/lib/school/school_edges.h"
+#include "tests/lib/school/school_roster.h"
+#include "tests/lib/school/school_statistics.h"
 
 #include <errno.h>
 #include <getopt.h>

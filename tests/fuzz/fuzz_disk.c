@@ -1,14 +1,14 @@
 /* What a node reads from its disk, but for LMDB's own pages. The first byte says what the rest is.
  */
-#include "node/config.h"
-#include "node/journal/entry.h"
-#include "proto/integer.h"
-#include "storage/ahead.h"
+#include "node/common/config.h"
+#include "node/journal/entry/entry.h"
+#include "proto/base/integer.h"
 #include "storage/backup.h"
-#include "storage/crc32c.h"
+#include "storage/disk/crc32c.h"
 #include "storage/founding.h"
 #include "storage/record.h"
 #include "storage/state.h"
+#include "storage/write_ahead.h"
 #include "tests/fuzz/input.h"
 
 #include <stdio.h>
@@ -67,9 +67,9 @@ enum { AHEAD_BLOCKS = 64, AHEAD_FIRST = 2 * AHEAD_BLOCKS, AT_NUMBER = 4, AT_CONT
 enum { MARKED = 1, GARBAGE = 2 };
 
 /* Each block has a byte for its place, one for its number, one of flags, and its content. */
-static void put_block(uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE], struct input *input)
+static void put_block(uint8_t file[AHEAD_BLOCKS][WRITE_AHEAD_BLOCK_SIZE], struct input *input)
 {
-    enum { CONTENT_SIZE = AHEAD_BLOCK_SIZE - AT_CONTENT };
+    enum { CONTENT_SIZE = WRITE_AHEAD_BLOCK_SIZE - AT_CONTENT };
     uint8_t *block = file[input_byte(input) % AHEAD_BLOCKS];
     uint64_t number = input_byte(input);
     uint64_t flags = input_byte(input);
@@ -79,7 +79,7 @@ static void put_block(uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE], struct input
     if (size > 0) {
         memcpy(block + AT_CONTENT, content, size < CONTENT_SIZE ? size : CONTENT_SIZE);
     }
-    uint32_t crc = crc32c(0, block + AT_NUMBER, AHEAD_BLOCK_SIZE - AT_NUMBER);
+    uint32_t crc = crc32c(0, block + AT_NUMBER, WRITE_AHEAD_BLOCK_SIZE - AT_NUMBER);
     put_u32_le(block, flags & GARBAGE ? ~crc : crc);
     free(content);
 }
@@ -87,14 +87,14 @@ static void put_block(uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE], struct input
 /* The first byte chooses the layout. Places that get no block have garbage. */
 static void read_ahead(struct bytes blocks)
 {
-    static uint8_t file[AHEAD_BLOCKS][AHEAD_BLOCK_SIZE];
+    static uint8_t file[AHEAD_BLOCKS][WRITE_AHEAD_BLOCK_SIZE];
     struct bytes bytes = bytes_of(file, sizeof file);
     const struct file_io io = {
         .read = read_slot, .write = write_slot, .flush = flush_slots, .arg = &bytes};
     struct input input = input_of(blocks.data, blocks.size);
-    struct ahead ahead;
-    expect(ahead_open_io(&ahead, &io, sizeof file) == STATUS_OK);
-    ahead.copies = 1 + input_byte(&input) % AHEAD_COPIES;
+    struct write_ahead ahead;
+    expect(write_ahead_open_io(&ahead, &io, sizeof file) == STATUS_OK);
+    ahead.copies = 1 + input_byte(&input) % WRITE_AHEAD_COPIES;
     ahead.next = AHEAD_FIRST;
     memset(file, 0, sizeof file);
     while (!input_is_over(&input)) {
@@ -104,14 +104,14 @@ static void read_ahead(struct bytes blocks)
     while (status == STATUS_OK) {
         uint8_t *data;
         struct bytes frame;
-        status = ahead_read(&ahead, &data, &frame);
+        status = write_ahead_read(&ahead, &data, &frame);
         (void)(status == STATUS_OK ? crc32c(0, frame.data, frame.size) : 0);
         free(data);
     }
     expect(
         status == STATUS_NOT_FOUND || status == STATUS_CORRUPT || status == STATUS_UNIMPLEMENTED);
-    expect(!ahead.in_doubt || (status == STATUS_NOT_FOUND && ahead.copies == AHEAD_COPIES));
-    ahead_close(&ahead);
+    expect(!ahead.in_doubt || (status == STATUS_NOT_FOUND && ahead.copies == WRITE_AHEAD_COPIES));
+    write_ahead_close(&ahead);
 }
 
 static void add(int fd, const void *data, size_t size)
@@ -146,7 +146,7 @@ static void add_backup(int fd, struct bytes blocks)
 
 static void read_backup(const char *path)
 {
-    static const uint8_t key[SEAL_KEY_SIZE] = {1};
+    static const uint8_t key[BACKUP_CIPHER_KEY_SIZE] = {1};
     struct backup backup;
     struct record record;
     struct error err;
@@ -168,7 +168,7 @@ static void read_backup(const char *path)
 static void read_file(struct bytes text, unsigned kind)
 {
     static struct founding founding;
-    static struct config config;
+    static struct node_config config;
     char path[PATH_SIZE];
     struct error err;
     int fd = memfd_create("fuzz", MFD_CLOEXEC);
@@ -185,7 +185,7 @@ static void read_file(struct bytes text, unsigned kind)
         (void)founding_read(&founding, path, &err);
     } else {
         config_init(&config);
-        (void)config_read(&config, path, &err);
+        (void)node_config_read(&config, path, &err);
     }
     (void)close(fd);
 }

@@ -1,7 +1,7 @@
 /* Certificates: the identity in a DER, and PEM files. */
-#include "rpc/certificate.h"
-#include "rpc/identity_uri.h"
-#include "rpc/mbed.h"
+#include "rpc/certs/certificate.h"
+#include "rpc/certs/identity_uri.h"
+#include "rpc/certs/mbed.h"
 #include "tests/fuzz/input.h"
 
 static void check(const struct identity *identity)

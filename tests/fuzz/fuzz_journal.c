@@ -3,9 +3,9 @@
  *
  * Each part of the input begins with a byte. Below READ it is the caller, and an AppendRequest
  * follows. Otherwise it names a call, and its request follows. */
-#include "node/journal/entry.h"
-#include "node/journal/submission.h"
-#include "proto/guard.h"
+#include "node/journal/entry/entry.h"
+#include "node/journal/entry/submission.h"
+#include "proto/codec/guard.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/rules_fixture.h"
 #include <zhurnal/v1/account.pb-c.h>
@@ -13,32 +13,32 @@
 
 enum { PARTS_MAX = 200, AHEAD = 4 << 20, READ = 0x80, AUDITOR = 0x40, QUERY_MAX = 64 << 10 };
 
-#define CALL(view, message)                                    \
-    {                                                          \
-        (view), &zhurnal__v1__##message##_request__descriptor, \
-            &zhurnal__v1__##message##_response__descriptor     \
+#define CALL(reading, message)                                    \
+    {                                                             \
+        (reading), &zhurnal__v1__##message##_request__descriptor, \
+            &zhurnal__v1__##message##_response__descriptor        \
     }
 
 /* tests/fuzz/seeds.py knows the order. */
 static const struct {
-    view_cb view;
+    reading_cb reading;
     const ProtobufCMessageDescriptor *request, *reply;
 } calls[] = {
-    CALL(view_class, get_class),
-    CALL(view_control, get_control),
-    CALL(view_credential, get_credential),
-    CALL(view_diary, get_diary),
-    CALL(view_grants, get_access),
-    CALL(view_history, get_history),
-    CALL(view_messages, list_messages),
-    CALL(view_notices, list_notices),
-    CALL(view_page, get_page),
-    CALL(view_page_list, list_pages),
-    CALL(view_person, get_person),
-    CALL(view_person_list, list_persons),
-    CALL(view_school, get_school),
-    CALL(view_subscriptions, list_subscriptions),
-    CALL(view_timetable, get_timetable),
+    CALL(reads_get_class, get_class),
+    CALL(reads_get_control, get_control),
+    CALL(reads_get_credential, get_credential),
+    CALL(reads_get_diary, get_diary),
+    CALL(reads_get_access, get_access),
+    CALL(reads_get_history, get_history),
+    CALL(reads_list_messages, list_messages),
+    CALL(reads_list_notices, list_notices),
+    CALL(reads_get_page, get_page),
+    CALL(reads_list_pages, list_pages),
+    CALL(reads_get_person, get_person),
+    CALL(reads_list_persons, list_persons),
+    CALL(reads_get_school, get_school),
+    CALL(reads_get_subscriptions, list_subscriptions),
+    CALL(reads_get_timetable, get_timetable),
 };
 enum { CALLS = sizeof calls / sizeof *calls };
 
@@ -75,10 +75,10 @@ static void answer(
     const ProtobufCMessage *reply = NULL;
     unsigned number = (what & 0x3fU) % CALLS;
     arena_init(&asked, guard_arena_limit(QUERY_MAX));
-    arena_init(&arena, VIEW_ARENA_LIMIT);
+    arena_init(&arena, READING_ARENA_LIMIT);
     const struct ledger_call call = {
         .caller = (what & AUDITOR) != 0 ? &ledger_auditor : &ledger_front_end,
-        .view = calls[number].view,
+        .reading = calls[number].reading,
         .request = guard_decode(calls[number].request, encoded, &asked, NULL),
         .reply = calls[number].reply};
     if (call.request != NULL) {

@@ -1,6 +1,6 @@
 /* Requests as JSON, as the CLI reads them. What was read must survive being written and read again.
  */
-#include "proto/json.h"
+#include "proto/codec/json.h"
 #include "tests/fuzz/input.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

@@ -1,13 +1,13 @@
 /* Every message that comes over the network, and what gRPC and TLS put around it. The first byte
  * says what the rest is. */
-#include "proto/base64.h"
-#include "proto/control.h"
-#include "proto/guard.h"
-#include "proto/json.h"
+#include "proto/base/base64.h"
+#include "proto/base/control_chars.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
 #include "rpc/framing.h"
 #include "rpc/metadata.h"
 #include "rpc/status_details.h"
-#include "rpc/tls_chain.h"
+#include "rpc/tls/tls_chain.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/contract.h"
 #include "tests/lib/decoders.h"
@@ -31,7 +31,7 @@ static void show(const ProtobufCMessage *message)
     size_t size = strlen(text);
     for (size_t i = 0; i < size; i++) {
         uint32_t character;
-        expect(control_at(text + i, size - i, &character) == 0);
+        expect(control_chars_at(text + i, size - i, &character) == 0);
     }
     free(text);
 }

@@ -2,7 +2,7 @@
  * byte: 128 and above lets time pass, otherwise a frame follows, or records that this node has
  * asked for (PULLED), from one member or the other. */
 #include "node/peers/peers_private.h"
-#include "proto/guard.h"
+#include "proto/codec/guard.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/solo.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

@@ -5,11 +5,11 @@
  * The first byte of the input is the caller. Each part that follows is a call (a byte for the
  * method of the contract, one for flags, and the message) or, with the flag RAW, any bytes. The
  * node must answer a ping or close the connection, and it must not end. */
-#include "node/config.h"
-#include "node/daemon.h"
+#include "node/common/config.h"
+#include "node/daemon/daemon.h"
 #include "node/peers/peers.h"
-#include "rpc/http2.h"
-#include "rpc/identity.h"
+#include "rpc/certs/identity.h"
+#include "rpc/http2/http2.h"
 #include "rpc/server.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/contract.h"
@@ -85,7 +85,7 @@ void __wrap__exit(int code)
 
 /* ---- the node ---- */
 
-static struct config config;
+static struct node_config config;
 static int port;
 
 static void run(void *arg)

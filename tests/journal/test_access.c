@@ -81,36 +81,36 @@ static void ask_nothing(union request *r, uint64_t id)
     (void)id;
 }
 
-#define QUESTION(name, view, ask, id)                               \
+#define QUESTION(name, reading, ask, id)                            \
     {                                                               \
-        {(view), &zhurnal__v1__##name##_response__descriptor},      \
+        {(reading), &zhurnal__v1__##name##_response__descriptor},   \
             &zhurnal__v1__##name##_request__descriptor, (ask), (id) \
     }
 
 static const struct question {
-    struct view_call call;
+    struct reading_call call;
     const ProtobufCMessageDescriptor *request;
     void (*ask)(union request *request, uint64_t id);
     uint64_t id;
 } questions[] = {
-    QUESTION(get_access, view_grants, ask_nothing, 0),
-    QUESTION(get_school, view_school, ask_nothing, 0),
-    QUESTION(list_persons, view_person_list, ask_nothing, 0),
-    QUESTION(get_person, view_person, ask_person, ANNA),
-    QUESTION(get_person, view_person, ask_person, BORIS),
-    QUESTION(get_person, view_person, ask_person, TEACHER),
-    QUESTION(get_page, view_page, ask_page, PAGE),
-    QUESTION(get_page, view_page, ask_page, OTHER_PAGE),
-    QUESTION(get_diary, view_diary, ask_diary, ANNA),
-    QUESTION(get_diary, view_diary, ask_diary, BORIS),
-    QUESTION(get_class, view_class, ask_class, CLASS),
-    QUESTION(get_class, view_class, ask_class, OTHER_CLASS),
-    QUESTION(list_pages, view_page_list, ask_pages_of_class, CLASS),
-    QUESTION(get_timetable, view_timetable, ask_timetable, ANNA),
-    QUESTION(get_timetable, view_timetable, ask_timetable, BORIS),
-    QUESTION(get_history, view_history, ask_history, ANNA),
-    QUESTION(get_control, view_control, ask_control, PAGE),
-    QUESTION(list_messages, view_messages, ask_nothing, 0),
+    QUESTION(get_access, reads_get_access, ask_nothing, 0),
+    QUESTION(get_school, reads_get_school, ask_nothing, 0),
+    QUESTION(list_persons, reads_list_persons, ask_nothing, 0),
+    QUESTION(get_person, reads_get_person, ask_person, ANNA),
+    QUESTION(get_person, reads_get_person, ask_person, BORIS),
+    QUESTION(get_person, reads_get_person, ask_person, TEACHER),
+    QUESTION(get_page, reads_get_page, ask_page, PAGE),
+    QUESTION(get_page, reads_get_page, ask_page, OTHER_PAGE),
+    QUESTION(get_diary, reads_get_diary, ask_diary, ANNA),
+    QUESTION(get_diary, reads_get_diary, ask_diary, BORIS),
+    QUESTION(get_class, reads_get_class, ask_class, CLASS),
+    QUESTION(get_class, reads_get_class, ask_class, OTHER_CLASS),
+    QUESTION(list_pages, reads_list_pages, ask_pages_of_class, CLASS),
+    QUESTION(get_timetable, reads_get_timetable, ask_timetable, ANNA),
+    QUESTION(get_timetable, reads_get_timetable, ask_timetable, BORIS),
+    QUESTION(get_history, reads_get_history, ask_history, ANNA),
+    QUESTION(get_control, reads_get_control, ask_control, PAGE),
+    QUESTION(list_messages, reads_list_messages, ask_nothing, 0),
 };
 enum { QUESTIONS = sizeof questions / sizeof *questions };
 
@@ -204,7 +204,7 @@ static void each_role_reads_what_the_regulation_gives_it(void **state)
 static void what_does_not_exist_is_refused_like_what_is_not_yours(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *page = VIEWS_CALL(get_page, view_page);
+    const struct reading_call *page = VIEWS_CALL(get_page, reads_get_page);
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = 999;
     assert_int_equal(views_try_as(f, TEACHER, 0, page, &request), STATUS_DENIED);
@@ -215,7 +215,7 @@ static void what_does_not_exist_is_refused_like_what_is_not_yours(void **state)
 static void a_post_opens_its_page_until_two_weeks_after_its_end(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *page = VIEWS_CALL(get_page, view_page);
+    const struct reading_call *page = VIEWS_CALL(get_page, reads_get_page);
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     struct school_draft *draft = rules_begin(f, DEPUTY, ROLE(DEPUTY), MONDAY);
     Zhurnal__V1__TeachingEnded *ended = DRAFT_ADD(draft, teaching_ended, TEACHING_ENDED);

@@ -109,7 +109,7 @@ static Zhurnal__V1__GetTimetableRequest ask(void)
 static const Zhurnal__V1__GetTimetableResponse *read_away(struct rules_fixture *f, uint64_t person)
 {
     Zhurnal__V1__GetTimetableRequest request = ask();
-    return views_read_as(f, person, 0, VIEWS_CALL(get_timetable, view_timetable), &request);
+    return views_read_as(f, person, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
 }
 
 static void a_missed_lesson_names_who_can_take_it(void **state)
@@ -144,7 +144,7 @@ static void an_absence_is_named_until_it_has_ended(void **state)
     Zhurnal__V1__GetTimetableRequest request = ask();
     request.from_day = TUESDAY;
     const Zhurnal__V1__GetTimetableResponse *away =
-        views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_timetable, view_timetable), &request);
+        views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
     assert_int_equal(away->n_absences, 1);
     assert_int_equal(away->absences[0]->event->staff_away->from_day, WEDNESDAY);
 }
@@ -189,7 +189,7 @@ static void who_is_away_is_for_the_office(void **state)
     struct rules_event away = rules_event(f, 1);
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         Zhurnal__V1__GetTimetableRequest request = ask();
-        const struct view_call *call = VIEWS_CALL(get_timetable, view_timetable);
+        const struct reading_call *call = VIEWS_CALL(get_timetable, reads_get_timetable);
         assert_int_equal(views_try_as(f, others[i], 0, call, &request), STATUS_DENIED);
         request.of_case = ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_PUPIL;
         request.pupil = ANNA;
@@ -203,7 +203,7 @@ static void who_is_away_is_for_the_office(void **state)
         ref.event = away.number;
         history.ref = &ref;
         assert_int_equal(
-            views_try_as(f, others[i], 0, VIEWS_CALL(get_history, view_history), &history),
+            views_try_as(f, others[i], 0, VIEWS_CALL(get_history, reads_get_history), &history),
             STATUS_DENIED);
     }
 }

@@ -1,6 +1,6 @@
 /* Tables with checksums: any bit of a row may flip, and no read is wrong. */
-#include "node/journal/checked.h"
-#include "proto/integer.h"
+#include "node/journal/facts/checked.h"
+#include "proto/base/integer.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,5 +1,5 @@
 /* The order of names in a class list. */
-#include "node/journal/views/collate.h"
+#include "proto/words/collate.h"
 #include "tests/lib/test.h"
 
 #include <stddef.h>

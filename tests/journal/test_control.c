@@ -3,7 +3,7 @@
 #include "tests/lib/views_fixture.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define CONTROL    VIEWS_CALL(get_control, view_control)
+#define CONTROL    VIEWS_CALL(get_control, reads_get_control)
 
 enum { REMARK = 700, JANUARY = 20270112 };
 

@@ -1,9 +1,9 @@
 /* From feature level 10 on an EntryCorrected is the same correction as one by Event.replaces. Two
  * equal schools get the same random corrections, each in one form. They must judge them alike, and
  * answer every question with the same bytes. */
-#include "node/journal/views/changes.h"
-#include "proto/civil_day.h"
-#include "proto/encode.h"
+#include "node/journal/reads/watch_changes.h"
+#include "proto/base/civil_day.h"
+#include "proto/codec/encode.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -306,12 +306,13 @@ static bool correct(struct life *life, const struct saying *s)
 
 /* ---- answers ---- */
 
-static int newest_changes(struct view *view, const void *request, void *reply)
+static int newest_changes(struct reading *reading, const void *request, void *reply)
 {
-    return view_changes(view, request, source_index(&view->source), reply);
+    return reads_watch_changes(reading, request, source_index(&reading->source), reply);
 }
 
-static void compare(struct life *life, uint64_t person, const struct view_call *call, void *request)
+static void compare(
+    struct life *life, uint64_t person, const struct reading_call *call, void *request)
 {
     struct bytes answers[FORMS];
     for (enum form form = 0; form < FORMS; form++) {
@@ -331,7 +332,7 @@ static void compare_history(struct life *life, uint64_t person, struct rules_eve
     ref.entry_id = (ProtobufCBinaryData){sizeof event->entry_id, event->entry_id};
     ref.event = event->number;
     request.ref = &ref;
-    compare(life, person, VIEWS_CALL(get_history, view_history), &request);
+    compare(life, person, VIEWS_CALL(get_history, reads_get_history), &request);
 }
 
 static void compare_answers(struct life *life, enum thing thing)
@@ -341,18 +342,18 @@ static void compare_answers(struct life *life, enum thing thing)
     Zhurnal__V1__ListNoticesRequest notices = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     Zhurnal__V1__WatchChangesRequest changes = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
     page.page = PAGE;
-    compare(life, DEPUTY, VIEWS_CALL(get_page, view_page), &page);
+    compare(life, DEPUTY, VIEWS_CALL(get_page, reads_get_page), &page);
     page.as_of_index = life->schools[WHOLE]->ledger.last - 1;
-    compare(life, DEPUTY, VIEWS_CALL(get_page, view_page), &page);
+    compare(life, DEPUTY, VIEWS_CALL(get_page, reads_get_page), &page);
     diary.from_day = MONDAY;
     diary.to_day = WEDNESDAY;
     for (diary.pupil = ANNA; diary.pupil <= BORIS; diary.pupil++) {
-        compare(life, diary.pupil, VIEWS_CALL(get_diary, view_diary), &diary);
+        compare(life, diary.pupil, VIEWS_CALL(get_diary, reads_get_diary), &diary);
         compare(life, diary.pupil, VIEWS_CALL(watch_changes, newest_changes), &changes);
     }
     compare(life, DEPUTY, VIEWS_CALL(watch_changes, newest_changes), &changes);
     notices.after_index = page.as_of_index;
-    compare(life, 0, VIEWS_CALL(list_notices, view_notices), &notices);
+    compare(life, 0, VIEWS_CALL(list_notices, reads_list_notices), &notices);
     compare_history(life, DEPUTY, &life->first[thing]);
     bool is_for_staff = thing == ROLL || thing == OWN_HOMEWORK;
     compare_history(life, is_for_staff ? DEPUTY : GUARDIAN, &life->now[thing]);

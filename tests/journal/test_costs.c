@@ -1,9 +1,9 @@
 /* The list of frozen sizes names every field that the judge can meet, and messages count by it as
  * they did when protobuf-c 1.4.1 allocated them. test_limit.c has what whole entries count. */
 #include "node/journal/levels.h"
-#include "proto/encode.h"
-#include "proto/guard.h"
-#include "proto/hex.h"
+#include "proto/base/hex.h"
+#include "proto/codec/encode.h"
+#include "proto/codec/guard.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

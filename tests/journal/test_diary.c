@@ -3,7 +3,7 @@
 #include "tests/lib/views_fixture.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define DIARY      VIEWS_CALL(get_diary, view_diary)
+#define DIARY      VIEWS_CALL(get_diary, reads_get_diary)
 
 static Zhurnal__V1__GetDiaryRequest diary_of(uint64_t pupil)
 {
@@ -134,7 +134,7 @@ static void test_is_of_a_pupil(void **state)
 {
     struct rules_fixture *f = *state;
     Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
-    const struct view_call *call = VIEWS_CALL(get_diary, view_diary);
+    const struct reading_call *call = VIEWS_CALL(get_diary, reads_get_diary);
     request.pupil = 999;
     assert_int_equal(views_try_as(f, HEAD, 0, call, &request), STATUS_NOT_FOUND);
     request.pupil = GUARDIAN;
@@ -152,7 +152,7 @@ static size_t pack_both(struct rules_fixture *f, uint8_t *out, size_t room)
     assert_true(protobuf_c_message_get_packed_size(diary) <= room);
     size_t size = protobuf_c_message_pack(diary, out);
     const ProtobufCMessage *page =
-        views_read_as(f, HEAD, ROLE(HEAD), VIEWS_CALL(get_page, view_page), &request);
+        views_read_as(f, HEAD, ROLE(HEAD), VIEWS_CALL(get_page, reads_get_page), &request);
     assert_true(protobuf_c_message_get_packed_size(page) <= room - size);
     return size + protobuf_c_message_pack(page, out + size);
 }

@@ -37,7 +37,7 @@ static void every_rule_is_in_the_api(void **state)
     if (RULE_##name != RULE_UNSPECIFIED) { \
         assert_row(RULE_##name, #name);    \
     }
-#include "node/journal/rules/rule_table.def"
+#include "node/journal/rules/refusals.def"
 #undef RULE
 }
 

@@ -1,7 +1,7 @@
 /* Entries: what the leader stores beside the draft's bytes, and when a retry is the same. */
-#include "node/journal/entry.h"
-#include "proto/hex.h"
-#include "tests/lib/school_draft.h"
+#include "node/journal/entry/entry.h"
+#include "proto/base/hex.h"
+#include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* Entries that need more memory than the judge has. They are refused alike on every node, and the
  * log goes on. No call can record such an entry today, so the test writes the records itself. */
 #include "node/journal/journal.h"
-#include "proto/wire.h"
+#include "proto/codec/wire.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
@@ -29,7 +29,7 @@ struct fixture {
 static int set_up(void **state)
 {
     static struct fixture f;
-    ledger_ahead_size = AHEAD_SIZE; /* These entries are larger than any that a node takes. */
+    ledger_ahead_size = WRITE_AHEAD_SIZE; /* These entries are larger than any that a node takes. */
     ledger_open(&f.ledger);
     (void)ledger_open_journal(&f.ledger, &f.journal, "views");
     f.payload = malloc(PAYLOAD_MAX);
@@ -102,8 +102,8 @@ static void apply(struct fixture *f)
     assert_int_equal(ledger_apply(&f->ledger, &f->journal, f->ledger.last, 1000), STATUS_OK);
     (void)ledger_open_journal(&f->ledger, &other, "other");
     assert_int_equal(ledger_apply(&f->ledger, &other, f->ledger.last, 1), STATUS_OK);
-    struct journal_state one = ledger_state(&f->journal);
-    struct journal_state two = ledger_state(&other);
+    struct journal_progress one = ledger_state(&f->journal);
+    struct journal_progress two = ledger_state(&other);
     assert_memory_equal(one.digest, two.digest, SHA256_SIZE);
     journal_close(&other, false);
 }

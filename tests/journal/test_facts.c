@@ -1,8 +1,8 @@
 /* Rows that stay in memory between entries: nobody can tell whether they do. And the days of a
  * page, which stand in rows of ten. */
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/days.h"
 #include "node/journal/journal.h"
-#include "node/journal/kind.h"
-#include "node/journal/state/days.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 
@@ -15,7 +15,7 @@ struct fixture {
     struct journal journal;
     struct txn txn;
     struct arena rows; /* Of all entries. */
-    struct kept kept;
+    struct row_cache row_cache;
     struct arena entry; /* Of one. */
     struct facts facts;
 };
@@ -23,10 +23,10 @@ struct fixture {
 static void open_facts(struct fixture *f)
 {
     arena_reset(&f->rows);
-    kept_deinit(&f->kept);
+    row_cache_deinit(&f->row_cache);
     arena_init(&f->rows, SIZE_MAX);
-    kept_init(&f->kept);
-    facts_init_judge(&f->facts, f->journal.facts, &f->rows, &f->kept);
+    row_cache_init(&f->row_cache);
+    facts_init_judge(&f->facts, f->journal.facts, &f->rows, &f->row_cache);
 }
 
 static int set_up(void **state)
@@ -45,7 +45,7 @@ static int tear_down(void **state)
 {
     struct fixture *f = *state;
     txn_abort(&f->txn);
-    kept_deinit(&f->kept);
+    row_cache_deinit(&f->row_cache);
     arena_reset(&f->rows);
     arena_reset(&f->entry);
     journal_close(&f->journal, false);
@@ -171,7 +171,7 @@ static size_t keep_teacher(struct fixture *f)
     facts_write(&f->facts);
     next_entry(f);
     assert_int_equal(first_post(f), 1);
-    assert_int_equal(f->kept.count, 1);
+    assert_int_equal(f->row_cache.count, 1);
     size_t used = f->entry.used;
     next_entry(f);
     return used;

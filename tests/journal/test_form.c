@@ -1,6 +1,6 @@
 /* The form of a request: what is broken is refused before the log, and the field is named. */
-#include "node/journal/form.h"
-#include "proto/hex.h"
+#include "node/journal/entry/form.h"
+#include "proto/base/hex.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 
@@ -242,7 +242,7 @@ static void an_old_log_keeps_its_digest(void **state)
     uint64_t index = ledger_end(&ledger);
     assert_int_equal(ledger_apply(&ledger, &journal, index, 1), STATUS_OK);
     assert_int_equal(ledger_verdict(&journal, index).outcome, VERDICT_ACCEPTED);
-    const struct journal_state now = ledger_state(&journal);
+    const struct journal_progress now = ledger_state(&journal);
     char hex[2 * SHA256_SIZE + 1];
     assert_string_equal(hex_encode(now.digest, SHA256_SIZE, hex),
         "502edd44f21fac763556dd02bab2c25735641ed49464fcf108e7d79a9ab9b078");

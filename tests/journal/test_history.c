@@ -1,11 +1,11 @@
 /* What stood in the journal before: GetHistory, and reading as of an index. */
-#include "proto/sha256.h"
+#include "proto/base/sha256.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
-#define HISTORY      VIEWS_CALL(get_history, view_history)
+#define HISTORY      VIEWS_CALL(get_history, reads_get_history)
 
 static struct school_draft *begin(struct rules_fixture *f)
 {
@@ -190,7 +190,7 @@ static const Zhurnal__V1__GetPageResponse *read_page(struct rules_fixture *f, ui
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = PAGE;
     request.as_of_index = as_of;
-    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_page, view_page), &request);
+    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_page, reads_get_page), &request);
 }
 
 static const Zhurnal__V1__PageMark *mark_of(const Zhurnal__V1__GetPageResponse *page)
@@ -249,7 +249,7 @@ static void the_past_opens_no_page(void **state)
     request.page = PAGE;
     request.as_of_index = before;
     assert_int_equal(
-        views_try_as(f, TEACHER, 0, VIEWS_CALL(get_page, view_page), &request), STATUS_DENIED);
+        views_try_as(f, TEACHER, 0, VIEWS_CALL(get_page, reads_get_page), &request), STATUS_DENIED);
 }
 
 /* One event of each kind about ANNA or all of the page, and the same about BORIS. */
@@ -295,7 +295,7 @@ static const Zhurnal__V1__GetSchoolResponse *read_school(struct rules_fixture *f
 {
     Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     request.as_of_index = as_of;
-    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_school, view_school), &request);
+    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_school, reads_get_school), &request);
 }
 
 /* The days of a period decide which lessons its pages show. */
@@ -315,8 +315,8 @@ static void an_index_that_is_not_applied_yet_is_out_of_range(void **state)
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = PAGE;
     request.as_of_index = f->ledger.last + 1;
-    assert_int_equal(
-        views_try_as(f, HEAD, 0, VIEWS_CALL(get_page, view_page), &request), STATUS_OUT_OF_RANGE);
+    assert_int_equal(views_try_as(f, HEAD, 0, VIEWS_CALL(get_page, reads_get_page), &request),
+        STATUS_OUT_OF_RANGE);
 }
 
 int main(void)

@@ -1,9 +1,9 @@
 /* The journal: every record once, in order, with the same outcome wherever and however often it is
  * applied. */
+#include "node/journal/entry/leaf.h"
 #include "node/journal/journal.h"
-#include "node/journal/leaf.h"
-#include "proto/hex.h"
-#include "proto/integer.h"
+#include "proto/base/hex.h"
+#include "proto/base/integer.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
@@ -100,7 +100,7 @@ static void the_running_digest_is_fixed_for_ever(void **state)
     ledger_append_record(&f->ledger, RECORD_MEMBERSHIP, bytes_of("members", 7));
     ledger_append_record(&f->ledger, RECORD_BARRIER, bytes_of("", 0));
     apply_all(f);
-    struct journal_state now = ledger_state(&f->journal);
+    struct journal_progress now = ledger_state(&f->journal);
     char hex[2 * SHA256_SIZE + 1];
     assert_string_equal(hex_encode(now.digest, SHA256_SIZE, hex),
         "177b4a4840f64730880c8b5e771c58276a2f02abbfae3243e2e05faa803759c1");
@@ -374,8 +374,8 @@ static void assert_same_verdict(struct fixture *f, struct journal *other, uint64
 
 static void assert_same_journal(struct fixture *f, struct journal *other)
 {
-    struct journal_state a = ledger_state(&f->journal);
-    struct journal_state b = ledger_state(other);
+    struct journal_progress a = ledger_state(&f->journal);
+    struct journal_progress b = ledger_state(other);
     assert_int_equal(a.index, b.index);
     assert_int_equal(a.last_stamp_ms, b.last_stamp_ms);
     assert_memory_equal(a.digest, b.digest, SHA256_SIZE);

@@ -241,8 +241,8 @@ static void check_one_more_field(struct rules_fixture *f, bool is_plain)
     (void)judge(&f->ledger, &f->journal, f->ledger.last);
     open_later(f, &later, &arena);
     check_at_limit(f, &later);
-    const struct journal_state first = ledger_state(&f->journal);
-    const struct journal_state again = ledger_state(&later);
+    const struct journal_progress first = ledger_state(&f->journal);
+    const struct journal_progress again = ledger_state(&later);
     assert_memory_equal(first.digest, again.digest, SHA256_SIZE);
     journal_close(&later, true);
     arena_reset(&arena);

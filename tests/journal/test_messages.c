@@ -1,6 +1,6 @@
 /* ListMessages, and what WatchChanges tells of an entry. */
-#include "node/journal/kind.h"
-#include "node/journal/views/changes.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/reads/watch_changes.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -23,7 +23,7 @@ static const Zhurnal__V1__ListMessagesResponse *read_messages(
     struct rules_fixture *f, uint64_t person)
 {
     Zhurnal__V1__ListMessagesRequest request = ZHURNAL__V1__LIST_MESSAGES_REQUEST__INIT;
-    return views_read_as(f, person, 0, VIEWS_CALL(list_messages, view_messages), &request);
+    return views_read_as(f, person, 0, VIEWS_CALL(list_messages, reads_list_messages), &request);
 }
 
 /* Of a pupil in the other class. */
@@ -130,7 +130,7 @@ static void messages_come_in_portions(void **state)
         request.limit = LIMIT;
         request.token = token;
         const Zhurnal__V1__ListMessagesResponse *part =
-            views_read_as(f, DEPUTY, 0, VIEWS_CALL(list_messages, view_messages), &request);
+            views_read_as(f, DEPUTY, 0, VIEWS_CALL(list_messages, reads_list_messages), &request);
         seen += part->n_messages;
         (void)snprintf(token, sizeof token, "%s", part->next_token);
     } while (token[0] != 0 && seen <= COUNT);
@@ -149,7 +149,7 @@ static int try_changes(struct rules_fixture *f, uint64_t person, struct changes 
 {
     struct txn txn;
     struct log_reader log;
-    struct view view;
+    struct reading reading;
     struct error err;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     Zhurnal__V1__WatchChangesRequest request = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
@@ -165,8 +165,8 @@ static int try_changes(struct rules_fixture *f, uint64_t person, struct changes 
         .caller = &ledger_front_end,
         .now_ms = f->ledger.clock_ms};
     arena_reset(&f->arena);
-    view_begin(&view, &reader, &request.base, &f->arena, &err);
-    int status = view_changes(&view, &request, f->ledger.last, &reply);
+    reading_begin(&reading, &reader, &request.base, &f->arena, &err);
+    int status = reads_watch_changes(&reading, &request, f->ledger.last, &reply);
     *changes = (struct changes){.count = reply.n_changes};
     if (changes->count > 0) {
         changes->first = *reply.changes[0];

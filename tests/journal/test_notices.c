@@ -37,7 +37,7 @@ static const Zhurnal__V1__ListNoticesResponse *read_newest(struct rules_fixture 
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = f->ledger.last - 1;
     const Zhurnal__V1__ListNoticesResponse *reply =
-        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, view_notices), &request);
+        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), &request);
     assert_int_equal(reply->through_index, f->ledger.last);
     return reply;
 }
@@ -91,7 +91,7 @@ static void nobody_is_told_of_what_was_recorded_before(void **state)
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = before;
     const Zhurnal__V1__ListNoticesResponse *reply =
-        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, view_notices), &request);
+        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), &request);
     assert_int_equal(reply->n_notices, 1);
     assert_int_equal(reply->notices[0]->ref->person, GUARDIAN);
 }
@@ -141,7 +141,7 @@ static void a_corrected_mark_and_a_voided_one_are_told(void **state)
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = before;
     const Zhurnal__V1__ListNoticesResponse *reply =
-        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, view_notices), &request);
+        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), &request);
     assert_int_equal(reply->n_notices, 1);
     assert_true(reply->notices[0]->corrected);
     assert_int_equal(reply->notices[0]->mark->number, 5);

@@ -1,5 +1,5 @@
 /* What a front end reads first: GetAccess, GetSchool, ListPages, ListPersons, GetPerson. */
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -7,14 +7,14 @@
 #include <stdio.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define PERSONS    VIEWS_CALL(list_persons, view_person_list)
-#define PERSON     VIEWS_CALL(get_person, view_person)
+#define PERSONS    VIEWS_CALL(list_persons, reads_list_persons)
+#define PERSON     VIEWS_CALL(get_person, reads_get_person)
 
 /* R35: a teacher's own cabinet lists the pages that are assigned today, and no others. */
 static void a_teacher_lists_the_pages_of_today(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *call = VIEWS_CALL(list_pages, view_page_list);
+    const struct reading_call *call = VIEWS_CALL(list_pages, reads_list_pages);
     Zhurnal__V1__ListPagesRequest request = ZHURNAL__V1__LIST_PAGES_REQUEST__INIT;
     const Zhurnal__V1__ListPagesResponse *list = views_read_as(f, TEACHER, 0, call, &request);
     assert_int_equal(list->n_pages, 1);
@@ -40,7 +40,7 @@ static void a_teacher_lists_the_pages_of_today(void **state)
 static void pages_are_listed_by_teacher_and_by_pupil(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *call = VIEWS_CALL(list_pages, view_page_list);
+    const struct reading_call *call = VIEWS_CALL(list_pages, reads_list_pages);
     Zhurnal__V1__ListPagesRequest request = ZHURNAL__V1__LIST_PAGES_REQUEST__INIT;
     request.of_case = ZHURNAL__V1__LIST_PAGES_REQUEST__OF_TEACHER;
     request.teacher = OTHER_TEACHER;
@@ -74,7 +74,7 @@ static void the_class_teachers_of_a_day_stand_beside_the_pages_of_the_class(void
     assigned->from_day = NEXT_YEAR;
     assert_int_equal(rules_end_at(f, MONDAY, AT(8, 0)), 0);
 
-    const struct view_call *call = VIEWS_CALL(list_pages, view_page_list);
+    const struct reading_call *call = VIEWS_CALL(list_pages, reads_list_pages);
     Zhurnal__V1__ListPagesRequest request = ZHURNAL__V1__LIST_PAGES_REQUEST__INIT;
     request.of_case = ZHURNAL__V1__LIST_PAGES_REQUEST__OF_CLASS_ID;
     request.class_id = CLASS;
@@ -94,7 +94,7 @@ static void the_class_teachers_of_a_day_stand_beside_the_pages_of_the_class(void
 static void grants_name_what_they_are_for(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *call = VIEWS_CALL(get_access, view_grants);
+    const struct reading_call *call = VIEWS_CALL(get_access, reads_get_access);
     Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
     const Zhurnal__V1__GetAccessResponse *access = views_read_as(f, TEACHER, 0, call, &request);
     assert_int_equal(access->n_grants, 1);
@@ -119,7 +119,7 @@ static size_t count_kind(const Zhurnal__V1__GetSchoolResponse *school, int kind)
 static void a_school_is_described_by_its_events(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct view_call *call = VIEWS_CALL(get_school, view_school);
+    const struct reading_call *call = VIEWS_CALL(get_school, reads_get_school);
     Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     const Zhurnal__V1__GetSchoolResponse *school = views_read_as(f, GUARDIAN, 0, call, &request);
     assert_string_equal(school->facts[0]->event->school_registered->name, "СОШ № 1");
@@ -299,7 +299,7 @@ static void who_has_moved_is_in_no_group_of_the_former_class(void **state)
     pages.class_id = OTHER_CLASS;
     pages.day = MONDAY;
     const Zhurnal__V1__ListPagesResponse *list =
-        views_read_as(f, HEAD, 0, VIEWS_CALL(list_pages, view_page_list), &pages);
+        views_read_as(f, HEAD, 0, VIEWS_CALL(list_pages, reads_list_pages), &pages);
     assert_int_equal(list->n_pages, 0);
 
     Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;

@@ -39,7 +39,7 @@ static const Zhurnal__V1__GetPageResponse *read_page(struct rules_fixture *f, ui
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = PAGE;
     request.from_day = from_day;
-    return views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_page, view_page), &request);
+    return views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_page, reads_get_page), &request);
 }
 
 /* ---- EntryCorrected ---- */
@@ -154,7 +154,7 @@ static void a_role_that_follows_from_events_is_granted_without_effect(void **sta
     assert_int_equal(rules_end(f), RULE_ROLE_NOT_HELD);
     Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
     const Zhurnal__V1__GetAccessResponse *access =
-        views_read_as(f, GUARDIAN, 0, VIEWS_CALL(get_access, view_grants), &request);
+        views_read_as(f, GUARDIAN, 0, VIEWS_CALL(get_access, reads_get_access), &request);
     assert_int_equal(access->n_grants, 1);
     assert_int_equal(access->grants[0]->pupil, ANNA);
     assert_int_equal(count_in_reports(f, "SELECT count(*) FROM role_granted_all"), 3);
@@ -201,7 +201,7 @@ static void a_lesson_of_level_1_keeps_its_number(void **state)
     request.pupil = ANNA;
     request.from_day = request.to_day = MONDAY;
     const Zhurnal__V1__GetDiaryResponse *diary =
-        views_read_as(f, ANNA, 0, VIEWS_CALL(get_diary, view_diary), &request);
+        views_read_as(f, ANNA, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
     assert_int_equal(diary->lessons[0]->lesson->number, 76);
 }
 

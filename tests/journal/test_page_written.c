@@ -11,7 +11,7 @@ static const Zhurnal__V1__GetPageResponse *read_page(struct rules_fixture *f)
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = PAGE;
     request.from_day = request.to_day = MONDAY;
-    return views_read_as(f, TEACHER, 0, VIEWS_CALL(get_page, view_page), &request);
+    return views_read_as(f, TEACHER, 0, VIEWS_CALL(get_page, reads_get_page), &request);
 }
 
 static struct school_draft *begin(struct rules_fixture *f)

@@ -1,10 +1,10 @@
 /* Who sees that a family wants the diary on paper, and who may therefore read it: ListPrintouts. */
-#include "proto/sha256.h"
+#include "proto/base/sha256.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define PRINTOUTS  VIEWS_CALL(list_printouts, view_printouts)
+#define PRINTOUTS  VIEWS_CALL(list_printouts, reads_list_printouts)
 
 enum { FRIDAY = 20261127, SUNDAY = 20261129 };
 
@@ -19,7 +19,8 @@ static int read_diary(struct rules_fixture *f, uint64_t pupil)
 {
     Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
     request.pupil = pupil;
-    return views_try_as(f, SECRETARY, ROLE(SECRETARY), VIEWS_CALL(get_diary, view_diary), &request);
+    return views_try_as(
+        f, SECRETARY, ROLE(SECRETARY), VIEWS_CALL(get_diary, reads_get_diary), &request);
 }
 
 static void ask(struct rules_fixture *f, uint64_t pupil, bool weekly)

@@ -1,7 +1,7 @@
 /* Reports and the rules must agree who is on a page. Pupils come, leave, change groups and get
  * plans at random, and the table on_page is compared with people_on_page() for each day. */
-#include "node/journal/kind.h"
-#include "node/journal/state/people.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"

@@ -28,14 +28,14 @@ static const Zhurnal__V1__GetClassResponse *read_class(struct rules_fixture *f, 
 {
     Zhurnal__V1__GetClassRequest request = ZHURNAL__V1__GET_CLASS_REQUEST__INIT;
     request.class_id = CLASS;
-    return views_read_as(f, person, 0, VIEWS_CALL(get_class, view_class), &request);
+    return views_read_as(f, person, 0, VIEWS_CALL(get_class, reads_get_class), &request);
 }
 
 static const Zhurnal__V1__GetPageResponse *read_page(struct rules_fixture *f, uint64_t page)
 {
     Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     request.page = page;
-    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_page, view_page), &request);
+    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_page, reads_get_page), &request);
 }
 
 static const Zhurnal__V1__SubjectResult *result_of(
@@ -188,7 +188,7 @@ static const Zhurnal__V1__GetDiaryResponse *read_week_of_anna(struct rules_fixtu
     request.pupil = ANNA;
     request.from_day = MONDAY;
     request.to_day = MONDAY + 6;
-    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_diary, view_diary), &request);
+    return views_read_as(f, HEAD, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
 }
 
 /* The call's answer must have this mean of Anna in the quarter. */
@@ -223,7 +223,7 @@ static void has_one_mean_if_moved_from(struct rules_fixture *f, uint32_t day)
     assert_int_equal(diary->n_lessons, 1);
     request.class_id = OTHER_CLASS;
     const Zhurnal__V1__GetClassResponse *class =
-        views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, view_class), &request);
+        views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, reads_get_class), &request);
     expect_mean(class->results, class->n_results, 400);
 }
 
@@ -257,11 +257,11 @@ static void a_year_has_what_was_before_the_pupil_came(void **state)
     request.class_id = OTHER_CLASS;
     request.period = THIRD;
     const Zhurnal__V1__GetClassResponse *class =
-        views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, view_class), &request);
+        views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, reads_get_class), &request);
     assert_int_equal(class->n_pupils, 1);
     assert_int_equal(class->n_results, 0);
     request.all_periods = true;
-    class = views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, view_class), &request);
+    class = views_read_as(f, HEAD, 0, VIEWS_CALL(get_class, reads_get_class), &request);
     expect_mean(class->results, class->n_results, 400);
 }
 

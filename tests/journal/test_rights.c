@@ -1,9 +1,9 @@
 /* The matrix of roles and events, whole: each event is really recorded in each role, and the answer
  * compared with rights.txt, which was written by hand. rights_events.json has one valid event of
  * each kind. Run from the project's root, as make does. */
-#include "node/journal/kind.h"
-#include "proto/code.h"
-#include "proto/json.h"
+#include "node/journal/entry/kind.h"
+#include "proto/base/grpc_code.h"
+#include "proto/codec/json.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
@@ -110,11 +110,11 @@ static int read_table(void **state)
 static const struct line *find_line(uint32_t kind)
 {
     for (size_t i = 0; i < line_count; i++) {
-        if (strcmp(lines[i].event, events_name(kind)) == 0) {
+        if (strcmp(lines[i].event, event_table_name(kind)) == 0) {
             return &lines[i];
         }
     }
-    fail_msg("rights.txt has no line for %s", events_name(kind));
+    fail_msg("rights.txt has no line for %s", event_table_name(kind));
     return NULL;
 }
 
@@ -371,7 +371,7 @@ static void complete(struct school *s, struct school_draft *draft, size_t column
 static enum rule record_as(
     struct school *s, Zhurnal__V1__Event *event, size_t column, uint64_t person)
 {
-    const struct event_row *row = events_find((uint32_t)event->kind_case);
+    const struct event_row *row = event_table_find((uint32_t)event->kind_case);
     struct school_draft *draft = ledger_begin(&s->f->ledger, MONDAY);
     if (column < ROLES) {
         draft_set_actor(draft, person, (Zhurnal__V1__Role)(column + 1));
@@ -387,7 +387,7 @@ static enum rule record_as(
 static void assert_denied(struct school *s, const Zhurnal__V1__Event *event, size_t column)
 {
     if (verdict_grpc_code(&s->f->verdict) != GRPC_PERMISSION_DENIED) {
-        fail_msg("%s by %s is not denied, but: %s", events_name((uint32_t)event->kind_case),
+        fail_msg("%s by %s is not denied, but: %s", event_table_name((uint32_t)event->kind_case),
             columns[column].name, s->f->sentence);
     }
 }
@@ -438,7 +438,7 @@ static void the_matrix_has_every_event_once(void **state)
     (void)state;
     size_t known = 0;
     for (size_t i = 0; i < events_count; i++) {
-        known += events_known(events_table[i].kind, JOURNAL_LEVEL_MAX);
+        known += event_table_known(events_table[i].kind, JOURNAL_LEVEL_MAX);
     }
     assert_int_equal(line_count, known);
     assert_int_equal(event_count, known);

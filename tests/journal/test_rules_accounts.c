@@ -1,5 +1,5 @@
 /* Passwords and one-time codes: who may set them, and which one holds. */
-#include "node/journal/state/accounts.h"
+#include "node/journal/facts/accounts.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -81,7 +81,7 @@ static void the_newest_of_a_person_holds(void **state)
 /* Who gives codes to a whole class must not end the passwords of those who sign in already. */
 static void the_office_sees_who_has_a_password(void **state)
 {
-    const struct view_call *call = VIEWS_CALL(get_person, view_person);
+    const struct reading_call *call = VIEWS_CALL(get_person, reads_get_person);
     struct rules_fixture *f = *state;
     Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
     const Zhurnal__V1__GetPersonResponse *anna;

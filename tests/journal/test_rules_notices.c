@@ -1,7 +1,7 @@
 /* Subscriptions, the progress of their delivery, and printed diaries. */
-#include "node/journal/kind.h"
-#include "node/journal/state/people.h"
-#include "proto/code.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
+#include "proto/base/grpc_code.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 

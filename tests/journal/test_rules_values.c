@@ -1,7 +1,7 @@
 /* Which values rules take and which they refuse, what a correction keeps and what a void takes
  * away, as refusals.txt, corrections.txt and voids.txt have them. Run from the project's root, as
  * make does. */
-#include "proto/json.h"
+#include "proto/codec/json.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 

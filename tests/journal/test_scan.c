@@ -4,7 +4,7 @@
  *   ZHURNAL_VIEWS_FAULTS=n  how many random faults
  *   ZHURNAL_VIEWS_SEED=n    the seed of the first; each further one has the next */
 #include "node/journal/scan.h"
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/bad_page.h"
 #include "tests/lib/page_fault.h"
 #include "tests/lib/test.h"

@@ -1,5 +1,5 @@
 /* Days of a lifelike school: every page shows what was entered, no more and no less. */
-#include "node/journal/views/view.h"
+#include "node/journal/reads/shared/reading.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 
@@ -42,7 +42,7 @@ static int set_up(void **state)
     f.portal = ledger_front_end;
     f.portal.schools = f.schools;
     make_school(&f, &options);
-    arena_init(&f.arena, VIEW_ARENA_LIMIT);
+    arena_init(&f.arena, READING_ARENA_LIMIT);
     *state = &f;
     return 0;
 }
@@ -254,8 +254,8 @@ static void the_same_days_replayed_give_the_same_digest(void **state)
     struct journal other;
     assert_int_equal(ledger_open_journal(&f->ledger, &other, "again"), 0);
     assert_int_equal(ledger_apply(&f->ledger, &other, f->ledger.last, 1000), STATUS_OK);
-    struct journal_state a = ledger_state(&f->journal);
-    struct journal_state b = ledger_state(&other);
+    struct journal_progress a = ledger_state(&f->journal);
+    struct journal_progress b = ledger_state(&other);
     assert_int_equal(a.index, b.index);
     assert_memory_equal(a.digest, b.digest, SHA256_SIZE);
     journal_close(&other, false);

@@ -1,8 +1,8 @@
 /* The edges of the rules, through the journal: what must be accepted is, and the pages of the
  * largest class and of the smallest are read right. */
-#include "node/journal/views/view.h"
+#include "node/journal/reads/shared/reading.h"
 #include "tests/lib/ledger.h"
-#include "tests/lib/school_edges.h"
+#include "tests/lib/school/school_edges.h"
 #include "tests/lib/test.h"
 
 enum { BATCH = 64, UTC_OFFSET_MINUTES = 180 };
@@ -27,7 +27,7 @@ static int set_up(void **state)
     f.portal = ledger_front_end;
     f.schools[0] = school_id(f.edges.school);
     f.portal.schools = f.schools;
-    arena_init(&f.arena, VIEW_ARENA_LIMIT);
+    arena_init(&f.arena, READING_ARENA_LIMIT);
     *state = &f;
     return 0;
 }

@@ -1,7 +1,7 @@
 /* The lifelike school as a source: the same bytes for a seed, and no id twice. */
-#include "proto/hex.h"
-#include "proto/sha256.h"
-#include "tests/lib/school.h"
+#include "proto/base/hex.h"
+#include "proto/base/sha256.h"
+#include "tests/lib/school/school.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

@@ -4,7 +4,7 @@
  * actor, school and times. Ours bear them together, once for an entry; alone an event has less than
  * 60. What the figure is for is the size of the log, so it is compared with the payload that the
  * log keeps for an entry, in equal parts on its events. */
-#include "tests/lib/school_statistics.h"
+#include "tests/lib/school/school_statistics.h"
 #include "tests/lib/test.h"
 
 static void check(const struct school_options *options)

@@ -1,7 +1,7 @@
 /* What the lifelike school's teachers write: it fits the grade, and the lesson. */
-#include "tests/lib/school.h"
-#include "tests/lib/school_texts.h"
-#include "tests/lib/school_topics.h"
+#include "tests/lib/school/school.h"
+#include "tests/lib/school/school_texts.h"
+#include "tests/lib/school/school_topics.h"
 #include "tests/lib/test.h"
 
 #include <string.h>

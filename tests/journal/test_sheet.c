@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define DIARY      VIEWS_CALL(get_diary, view_diary)
+#define DIARY      VIEWS_CALL(get_diary, reads_get_diary)
 
 static const Zhurnal__V1__GetDiaryResponse *read_diary(
     struct rules_fixture *f, uint64_t pupil, uint64_t as_of)
@@ -167,7 +167,7 @@ static void an_old_reader_does_not_see_the_future(void **state)
         .caller = &ledger_auditor,
         .now_ms = f->ledger.clock_ms};
     assert_int_equal(
-        view_answer(&reader, DIARY, &request.base, &f->arena, &reply, &err), STATUS_OK);
+        reading_answer(&reader, DIARY, &request.base, &f->arena, &reply, &err), STATUS_OK);
     reply = ledger_as_received(reply, &f->arena);
     assert_int_equal(
         ((const Zhurnal__V1__GetDiaryResponse *)reply)->lessons[0]->lesson->n_marks, 0);

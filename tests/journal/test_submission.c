@@ -1,7 +1,7 @@
 /* Submissions: what is taken from an AppendRequest's bytes, and what is refused before the log. */
-#include "node/journal/submission.h"
-#include "proto/hex.h"
-#include "tests/lib/school_draft.h"
+#include "node/journal/entry/submission.h"
+#include "proto/base/hex.h"
+#include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

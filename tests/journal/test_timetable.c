@@ -76,7 +76,7 @@ static const Zhurnal__V1__GetTimetableResponse *read_week_of(
     request.from_day = MONDAY;
     request.to_day = MONDAY + 6;
     request.as_of_index = as_of;
-    return views_read_as(f, person, 0, VIEWS_CALL(get_timetable, view_timetable), &request);
+    return views_read_as(f, person, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
 }
 
 static const Zhurnal__V1__GetTimetableResponse *read_week(struct rules_fixture *f, uint64_t person)
@@ -110,7 +110,7 @@ static void a_week_is_planned_by_weekday_bell_and_plan(void **state)
     request.of_case = ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_TEACHER;
     request.teacher = TEACHER;
     request.from_day = request.to_day = MONDAY;
-    week = views_read_as(f, HEAD, 0, VIEWS_CALL(get_timetable, view_timetable), &request);
+    week = views_read_as(f, HEAD, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
     assert_int_equal(week->n_lessons, 1);
 }
 
@@ -135,7 +135,7 @@ static void a_class_has_the_hours_that_hold(void **state)
     request.class_id = CLASS;
     request.from_day = request.to_day = MONDAY;
     const Zhurnal__V1__GetTimetableResponse *monday =
-        views_read_as(*state, DEPUTY, 0, VIEWS_CALL(get_timetable, view_timetable), &request);
+        views_read_as(*state, DEPUTY, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
     assert_int_equal(monday->n_lessons, 1);
     assert_int_equal(monday->n_hours, 1);
     assert_int_equal(monday->hours[0]->event->timetable_set->page, PAGE);

@@ -91,7 +91,7 @@ static void an_unchanged_log_has_no_difference(void **state)
     assert_int_equal(read_log(f, &v, verifier_take), STATUS_OK);
     assert_int_equal(verifier_end(&v.verifier, &v.err), STATUS_OK);
     assert_int_equal(read_log(f, &v, verifier_compare), STATUS_OK);
-    const struct journal_state state_now = ledger_state(&f->journal);
+    const struct journal_progress state_now = ledger_state(&f->journal);
     assert_memory_equal(v.verifier.digest, state_now.digest, SHA256_SIZE);
     assert_int_equal(
         verifier_check_digest(&v.verifier, state_now.index, state_now.digest, &v.err), STATUS_OK);
@@ -139,7 +139,7 @@ static void a_flipped_bit_in_the_last_entry_changes_the_digest(void **state)
     open_verifier(f, &v, "verifier");
     assert_int_equal(read_log(f, &v, verifier_take), STATUS_OK);
     assert_int_equal(verifier_end(&v.verifier, &v.err), STATUS_OK);
-    const struct journal_state state_now = ledger_state(&f->journal);
+    const struct journal_progress state_now = ledger_state(&f->journal);
     assert_int_not_equal(
         verifier_check_digest(&v.verifier, state_now.index, state_now.digest, &v.err), STATUS_OK);
     expect_index(&v, v.flipped);

@@ -1,6 +1,6 @@
 #include "tests/lib/certificates.h"
 
-#include "rpc/mbed.h"
+#include "rpc/certs/mbed.h"
 
 #include <assert.h>
 #include <time.h>

@@ -2,8 +2,8 @@
 #ifndef TESTS_LIB_CERTIFICATES_H
 #define TESTS_LIB_CERTIFICATES_H
 
-#include "rpc/authority.h"
-#include "rpc/tls.h"
+#include "rpc/certs/authority.h"
+#include "rpc/tls/tls.h"
 
 /* Makes an authority for a cluster whose id consists of 16 times this byte. */
 struct authority *certificates_authority(uint8_t cluster);

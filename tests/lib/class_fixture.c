@@ -120,7 +120,7 @@ int class_set_up(void **state)
     static struct class_fixture f;
     ledger_open(&f.ledger);
     (void)ledger_open_journal(&f.ledger, &f.journal, "views");
-    arena_init(&f.arena, VIEW_ARENA_LIMIT);
+    arena_init(&f.arena, READING_ARENA_LIMIT);
     register_school(&f);
     struct school_draft *draft = class_begin(&f);
     add_class(draft);

@@ -1,8 +1,8 @@
 #include "tests/lib/decoders.h"
 
-#include "proto/decode.h"
-#include "proto/encode.h"
-#include "proto/guard.h"
+#include "proto/codec/decode.h"
+#include "proto/codec/encode.h"
+#include "proto/codec/guard.h"
 
 static const char *compare(const ProtobufCMessage *plain, const ProtobufCMessage *full)
 {

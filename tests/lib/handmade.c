@@ -1,7 +1,7 @@
 #include "tests/lib/handmade.h"
 
 #include "storage/founding.h"
-#include "tests/lib/sim.h"
+#include "tests/lib/sim/sim.h"
 
 #include <assert.h>
 

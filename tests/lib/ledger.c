@@ -1,6 +1,6 @@
 #include "tests/lib/ledger.h"
 
-#include "proto/encode.h"
+#include "proto/codec/encode.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <assert.h>
@@ -186,11 +186,11 @@ struct verdict ledger_verdict(struct journal *journal, uint64_t index)
     return verdict;
 }
 
-struct journal_state ledger_state(struct journal *journal)
+struct journal_progress ledger_state(struct journal *journal)
 {
     struct txn txn;
     txn_begin_read(&txn, &journal->views.env);
-    struct journal_state state = journal_state(&txn, journal);
+    struct journal_progress state = journal_progress(&txn, journal);
     assert(txn.status == STATUS_OK);
     txn_abort(&txn);
     return state;
@@ -221,9 +221,9 @@ int ledger_read(struct ledger *ledger, struct journal *journal, const struct led
         .log = &log,
         .caller = call->caller,
         .now_ms = ledger->clock_ms};
-    const struct view_call view = {call->view, call->reply};
-    int status =
-        view_answer(&reader, &view, call->request, arena, reply, err != NULL ? err : &ignored);
+    const struct reading_call reading = {call->reading, call->reply};
+    int status = reading_answer(
+        &reader, &reading, call->request, arena, reply, err != NULL ? err : &ignored);
     if (status == STATUS_OK) {
         *reply = ledger_as_received(*reply, arena);
     }
@@ -237,7 +237,7 @@ int ledger_page(struct ledger *ledger, struct journal *journal,
     Zhurnal__V1__GetPageResponse **page)
 {
     const struct ledger_call call = {.caller = &ledger_auditor,
-        .view = view_page,
+        .reading = reads_get_page,
         .request = &request->base,
         .reply = &zhurnal__v1__get_page_response__descriptor};
     const ProtobufCMessage *reply = NULL;

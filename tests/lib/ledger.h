@@ -3,8 +3,8 @@
 #ifndef TESTS_LIB_LEDGER_H
 #define TESTS_LIB_LEDGER_H
 
-#include "node/journal/views/calls.h"
-#include "tests/lib/school_draft.h"
+#include "node/journal/reads/calls.h"
+#include "tests/lib/school/school_draft.h"
 #include "tests/lib/tmpdir.h"
 
 enum { LEDGER_SCHOOL = 77, LEDGER_GROUP = 1 };
@@ -54,13 +54,13 @@ int ledger_apply(struct ledger *ledger, struct journal *journal, uint64_t to, ui
 
 /* Returns the verdict of the entry at index, without its events. */
 struct verdict ledger_verdict(struct journal *journal, uint64_t index);
-struct journal_state ledger_state(struct journal *journal);
+struct journal_progress ledger_state(struct journal *journal);
 
 /* Answers a read call for this caller, at the time of the last entry. The caller provides the
  * arena, which then holds *reply. err may be NULL. */
 struct ledger_call {
     const Zhurnal__V1__Principal *caller;
-    view_cb view;
+    reading_cb reading;
     const ProtobufCMessage *request;
     const ProtobufCMessageDescriptor *reply;
 };

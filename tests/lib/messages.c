@@ -1,6 +1,6 @@
 #include "tests/lib/messages.h"
 
-#include "proto/json_field.h"
+#include "proto/codec/field.h"
 #include "tests/lib/contract.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
@@ -102,7 +102,7 @@ static void fill_field(ProtobufCMessage *message, const ProtobufCFieldDescriptor
 {
     uint8_t *base = (uint8_t *)message;
     if (field->label == PROTOBUF_C_LABEL_REPEATED) {
-        size_t size = json_value_size(field->type);
+        size_t size = field_value_size(field->type);
         uint8_t *elements = arena_alloc(arena, ELEMENTS * size);
         assert_non_null(elements);
         for (unsigned i = 0; i < ELEMENTS; i++) {

@@ -34,7 +34,7 @@ static void note_live(struct page_image *image, uint64_t number, unsigned depth)
 
 void page_image_take(struct page_image *image, struct env *env)
 {
-    const struct table tables = {.dbi = 1};
+    const struct env_table tables = {.dbi = 1};
     struct txn txn;
     struct cursor cursor;
     struct bytes name;

@@ -103,7 +103,7 @@ static int run(struct rules_fixture *f, const struct report_call *call, struct e
         arguments[i].value = call->arguments[i].value;
         list[i] = &arguments[i];
     }
-    arena_init(&arena, VIEW_ARENA_LIMIT);
+    arena_init(&arena, READING_ARENA_LIMIT);
     open_reader(f, &o, call->person == 0);
     int status = STATUS_OK;
     for (answer.count = 0; status == STATUS_OK && answer.count == 0;) {

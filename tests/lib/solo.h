@@ -5,7 +5,7 @@
 
 #include "node/group/group.h"
 #include "storage/state.h"
-#include "tests/lib/school_draft.h"
+#include "tests/lib/school/school_draft.h"
 #include "tests/lib/tmpdir.h"
 
 enum { SOLO_NODE = 0xa1, SOLO_SCHOOL = 77 }; /* ledger_front_end may write for this school. */

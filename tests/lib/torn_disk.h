@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_TORN_DISK_H
 #define TESTS_LIB_TORN_DISK_H
 
-#include "storage/ahead.h"
+#include "storage/write_ahead.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/random.h"
 

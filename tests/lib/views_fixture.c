@@ -11,10 +11,12 @@ static void *field_of(void *message, const char *name)
 }
 
 static int read_as(struct rules_fixture *f, const Zhurnal__V1__Actor *actor,
-    const struct view_call *call, void *request, const ProtobufCMessage **reply)
+    const struct reading_call *call, void *request, const ProtobufCMessage **reply)
 {
-    const struct ledger_call asked = {
-        .caller = &ledger_front_end, .view = call->view, .request = request, .reply = call->reply};
+    const struct ledger_call asked = {.caller = &ledger_front_end,
+        .reading = call->reading,
+        .request = request,
+        .reply = call->reply};
     if (actor->person != 0) {
         *(const Zhurnal__V1__Actor **)field_of(request, "actor") = actor;
     }
@@ -24,7 +26,7 @@ static int read_as(struct rules_fixture *f, const Zhurnal__V1__Actor *actor,
 }
 
 int views_try_as(struct rules_fixture *f, uint64_t person, Zhurnal__V1__Role role,
-    const struct view_call *call, void *request)
+    const struct reading_call *call, void *request)
 {
     const ProtobufCMessage *reply;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
@@ -34,7 +36,7 @@ int views_try_as(struct rules_fixture *f, uint64_t person, Zhurnal__V1__Role rol
 }
 
 const void *views_read_as(struct rules_fixture *f, uint64_t person, Zhurnal__V1__Role role,
-    const struct view_call *call, void *request)
+    const struct reading_call *call, void *request)
 {
     const ProtobufCMessage *reply = NULL;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;

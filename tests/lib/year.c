@@ -1,6 +1,6 @@
 #include "tests/lib/year.h"
 
-#include "tests/lib/school_calendar.h"
+#include "tests/lib/school/school_calendar.h"
 
 #include <assert.h>
 

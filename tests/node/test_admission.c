@@ -1,5 +1,5 @@
 /* The binding of a node's id to its data directory. */
-#include "node/admission.h"
+#include "node/members/admission.h"
 #include "node/threads/writer.h"
 #include "tests/lib/solo.h"
 #include "tests/lib/test.h"

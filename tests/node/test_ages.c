@@ -1,6 +1,6 @@
 /* How soon a node learns that its data is the newest. That it never errs is checked after each step
- * of every simulation (tests/lib/sim_fresh.c). */
-#include "tests/lib/sim_fixture.h"
+ * of every simulation (tests/lib/sim/sim_fresh.c). */
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 /* Messages take a millisecond or two, and no heartbeat falls into the time that a test waits. */

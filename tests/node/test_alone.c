@@ -1,7 +1,7 @@
 /* zhurnald --data DIR: the first start in an empty directory, the next start, and the start in any
  * other directory. */
-#include "node/alone.h"
-#include "rpc/certificate.h"
+#include "node/members/single_node.h"
+#include "rpc/certs/certificate.h"
 #include "storage/founding.h"
 #include "tests/lib/killed.h"
 #include "tests/lib/test.h"
@@ -19,7 +19,7 @@
 enum { MAP = 8 << 20 };
 
 static struct tmpdir dir;
-static struct config config;
+static struct node_config config;
 
 static void configure(const char *name)
 {
@@ -51,7 +51,7 @@ static int start(struct state_identity *identity, struct error *err)
     const struct store_options options = {.log_map = MAP, .views_map = MAP};
     struct store store = {0};
     *err = (struct error){0};
-    int status = alone_take(&store, &config, err);
+    int status = single_node_take(&store, &config, err);
     if (status == STATUS_OK) {
         status = store_open(&store, &options, err);
     }
@@ -143,11 +143,11 @@ static void each_kind_of_caller_gets_a_certificate_that_only_the_owner_can_read(
 static void a_single_node_listens_only_on_loopback(void **state)
 {
     (void)state;
-    struct config narrow = config;
+    struct node_config narrow = config;
     struct error err = {0};
     config.listen_count = 0;
     assert_int_equal(config_add_listen(&config, "0.0.0.0:7400", &err), STATUS_OK);
-    struct config wide = config;
+    struct node_config wide = config;
     assert_int_equal(refuse(&err), STATUS_INVALID);
     assert_non_null(strstr(err.text, "zhurnalctl init"));
     assert_int_equal(access(config.data, F_OK), -1);
@@ -199,7 +199,7 @@ static void take_in_vain(void *arg)
     struct store store;
     struct error err;
     (void)arg;
-    (void)alone_take(&store, &config, &err);
+    (void)single_node_take(&store, &config, &err);
 }
 
 static void a_first_start_killed_at_any_step_is_completed_by_the_next(void **state)
@@ -263,5 +263,5 @@ int main(void)
         TEST_WITH_FIXTURE(a_first_start_killed_at_any_step_is_completed_by_the_next),
         TEST_WITH_FIXTURE(a_first_start_that_fails_leaves_nothing_but_its_lock),
     };
-    return cmocka_run_group_tests_name("node/alone", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("node/members/single_node", tests, NULL, NULL);
 }

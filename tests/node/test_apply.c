@@ -1,7 +1,7 @@
 /* One piece of apply: its limits, and where it stops. */
 #include "node/threads/apply.h"
-#include "proto/integer.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"

@@ -3,8 +3,8 @@
 #include "node/peers/peers.h"
 #include "node/service/append.h"
 #include "rpc/client.h"
-#include "rpc/health.h"
-#include "storage/seal.h"
+#include "rpc/health_service.h"
+#include "storage/backup_cipher.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/contract.h"
 #include "tests/lib/ledger.h"
@@ -113,7 +113,7 @@ static const struct {
     {PEER_SERVICE("Identify", identify), {OUT, OUT, OUT, NO, NO, NO, NO, NO, OK, NO}},
 };
 
-static const uint8_t recipient[SEAL_KEY_SIZE] = {9}; /* The base point is a public key. */
+static const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE] = {9}; /* The base point is a public key. */
 
 enum { ROWS = sizeof table / sizeof *table };
 
@@ -123,7 +123,7 @@ struct fixture {
     struct authority *authority, *foreign;
     struct tls_context *server_tls, *peers_tls;
     struct rpc_server *server;
-    struct rpc_health *health;
+    struct health_service *health;
     struct peers *peers;
     struct pool pool;
     struct store store;
@@ -174,7 +174,7 @@ static void open_server(struct fixture *f)
     f->peers_tls = certificates_context(f->authority, f->authority, TLS_CLIENT, &node);
     const struct rpc_server_options options = {.tls = f->server_tls};
     f->server = rpc_server_create(&f->loop, &options);
-    f->health = rpc_health_create(f->server);
+    f->health = health_service_create(f->server);
     assert_non_null(f->health);
     const struct peers_options peers = {.tls = f->peers_tls,
         .identity = f->store.state.identity,
@@ -183,7 +183,7 @@ static void open_server(struct fixture *f)
     f->peers = peers_create(&f->loop, f->server, &peers, &hooks, f);
     assert_non_null(f->peers);
     peers_set_members(f->peers, &member, 1);
-    static const struct config config; /* Refuses nobody. */
+    static const struct node_config config; /* Refuses nobody. */
     f->service = (struct service){.loop = &f->loop,
         .pool = &f->pool,
         .store = &f->store,
@@ -234,7 +234,7 @@ static int tear_down(void **state)
     (void)uv_run(&f->loop, UV_RUN_DEFAULT);
     assert_true(f->stopped && f->parted);
     rpc_server_destroy(f->server);
-    rpc_health_destroy(f->health);
+    health_service_destroy(f->health);
     assert_int_equal(uv_loop_close(&f->loop), 0);
     tls_context_destroy(f->server_tls);
     tls_context_destroy(f->peers_tls);

@@ -1,5 +1,5 @@
 /* What a node says of its own certificate and key, at its start and once a day. */
-#include "node/daemon_private.h"
+#include "node/daemon/daemon_private.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -14,7 +14,7 @@ enum { NODE = 0xa1, CLUSTER = 5, DAY_MS = 86400000, NOW_MS = 1000, TEXT_SIZE = 4
 struct fixture {
     struct tmpdir dir;
     struct authority *authority;
-    struct config config;
+    struct node_config config;
     struct daemon *daemon;
     char text[TEXT_SIZE];
 };

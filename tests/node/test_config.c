@@ -1,5 +1,5 @@
 /* The configuration file and the command line, with the messages for mistakes. */
-#include "node/command_line.h"
+#include "node/daemon/command_line.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -35,7 +35,7 @@ static const char *file_of(const char *text)
 static void a_complete_file_is_read(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err = {0};
     config_init(&config);
     const char *path =
@@ -47,7 +47,7 @@ static void a_complete_file_is_read(void **state)
                 "[peers]\na2 = school2.example:7400\n"
                 "[backup]\ndirectory = /srv/b\nevery = 90 min\nkeep = 3\nrecipient = "
                 "0102030405060708091011121314151617181920212223242526272829303132\n");
-    assert_int_equal(config_read(&config, path, &err), STATUS_OK);
+    assert_int_equal(node_config_read(&config, path, &err), STATUS_OK);
     assert_int_equal(config_complete(&config, &err), STATUS_OK);
     assert_true(config.from_file);
     assert_string_equal(config.data, "/srv/zh");
@@ -76,16 +76,17 @@ static void a_complete_file_is_read(void **state)
     assert_string_equal(config.backup.directory, "/srv/b");
     assert_int_equal(config.backup.every_ms, 90 * 60 * 1000);
     assert_int_equal(config.backup.keep, 3);
-    assert_true(config.backup.sealed && config.backup.recipient[SEAL_KEY_SIZE - 1] == 0x32);
+    assert_true(
+        config.backup.sealed && config.backup.recipient[BACKUP_CIPHER_KEY_SIZE - 1] == 0x32);
 }
 
 static void missing_settings_have_defaults(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err = {0};
     config_init(&config);
-    assert_int_equal(config_read(&config, file_of("[node]\ndata = d\n"), &err), STATUS_OK);
+    assert_int_equal(node_config_read(&config, file_of("[node]\ndata = d\n"), &err), STATUS_OK);
     assert_int_equal(config_complete(&config, &err), STATUS_OK);
     assert_int_equal(config.listen_count, 1);
     assert_string_equal(config.listen[0].host, "127.0.0.1");
@@ -100,10 +101,10 @@ static void missing_settings_have_defaults(void **state)
 static void the_example_file_is_valid(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err = {0};
     config_init(&config);
-    if (config_read(&config, "deploy/zhurnald.conf", &err) == STATUS_NOT_FOUND) {
+    if (node_config_read(&config, "deploy/zhurnald.conf", &err) == STATUS_NOT_FOUND) {
         skip(); /* The test does not run in the project's root. */
     }
     assert_string_equal(err.text, "");
@@ -143,12 +144,12 @@ static void a_mistake_is_reported_with_file_line_and_advice(void **state)
         {"data = d\n", ":1:", "the only sections are"},
     };
     for (size_t i = 0; i < sizeof mistakes / sizeof *mistakes; i++) {
-        struct config config;
+        struct node_config config;
         struct error err = {0};
         config_init(&config);
         const char *path = file_of(mistakes[i].text);
         print_message("%s", mistakes[i].text);
-        assert_int_equal(config_read(&config, path, &err), STATUS_INVALID);
+        assert_int_equal(node_config_read(&config, path, &err), STATUS_INVALID);
         assert_ptr_equal(strstr(err.text, path), err.text);
         assert_non_null(strstr(err.text, mistakes[i].line));
         assert_non_null(strstr(err.text, mistakes[i].cure));
@@ -167,13 +168,13 @@ static void a_long_comment_is_accepted_and_a_long_setting_refused(void **state)
         (void)snprintf(comment + i * (sizeof LETTER - 1), sizeof LETTER, "%s", LETTER);
     }
     (void)snprintf(text, sizeof text, "[node]\n  # %s\nlog = loud\n", comment);
-    struct config config;
+    struct node_config config;
     struct error err = {0};
     config_init(&config);
-    assert_int_equal(config_read(&config, file_of(text), &err), STATUS_INVALID);
+    assert_int_equal(node_config_read(&config, file_of(text), &err), STATUS_INVALID);
     assert_non_null(strstr(err.text, ":3: log must be"));
     text[strcspn(text, "#")] = 'd';
-    assert_int_equal(config_read(&config, file_of(text), &err), STATUS_INVALID);
+    assert_int_equal(node_config_read(&config, file_of(text), &err), STATUS_INVALID);
     assert_non_null(strstr(err.text, ":2: "));
     assert_non_null(strstr(err.text, "longer than"));
 }
@@ -181,11 +182,11 @@ static void a_long_comment_is_accepted_and_a_long_setting_refused(void **state)
 static void a_missing_file_is_named(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err = {0};
     config_init(&config);
     const char *path = tmpdir_path(&dir, "none.conf");
-    assert_int_equal(config_read(&config, path, &err), STATUS_NOT_FOUND);
+    assert_int_equal(node_config_read(&config, path, &err), STATUS_NOT_FOUND);
     assert_non_null(strstr(err.text, path));
 }
 
@@ -193,8 +194,8 @@ static void a_missing_file_is_named(void **state)
 
 enum { WORDS_MAX = 16 };
 
-static int parse(
-    const char *const *words, enum command *command, struct config *config, struct error *err)
+static int parse(const char *const *words, enum daemon_command *command, struct node_config *config,
+    struct error *err)
 {
     static char texts[WORDS_MAX][256];
     char *argv[WORDS_MAX + 1] = {0};
@@ -210,9 +211,9 @@ static int parse(
 static void a_directory_is_enough(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err;
-    enum command command;
+    enum daemon_command command;
     const char *const words[] = {"zhurnald", "--data", "d", "--listen", "127.0.0.1:0", NULL};
     assert_int_equal(parse(words, &command, &config, &err), STATUS_OK);
     assert_int_equal(command, COMMAND_RUN);
@@ -225,9 +226,9 @@ static void a_directory_is_enough(void **state)
 static void the_command_line_overrides_the_file(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err;
-    enum command command;
+    enum daemon_command command;
     const char *path = file_of("[node]\ndata = d\nlisten = 0.0.0.0:1\nlisten = 0.0.0.0:2\n");
     const char *const words[] = {
         "zhurnald", "--config", path, "--listen", "127.0.0.1:3", "--data", "e", NULL};
@@ -242,9 +243,9 @@ static void the_command_line_overrides_the_file(void **state)
 static void a_new_node_joins_by_the_command_line(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err;
-    enum command command;
+    enum daemon_command command;
     const char *path = file_of("[node]\ndata = d\njoin = old.example:7400\n");
     const char *const words[] = {"zhurnald", "--config", path, "--join", "school1.example:7400",
         "--join", "[::1]:7400", "--node", "a4", NULL};
@@ -270,9 +271,9 @@ static void an_incomplete_or_contradictory_command_line_is_refused(void **state)
         {"zhurnald", "--data=x", "--join=a:1", "--node=new", NULL},
     };
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        struct config config;
+        struct node_config config;
         struct error err;
-        enum command command;
+        enum daemon_command command;
         assert_int_equal(parse(lines[i], &command, &config, &err), STATUS_INVALID);
         assert_true(err.text[0] != 0);
     }
@@ -281,9 +282,9 @@ static void an_incomplete_or_contradictory_command_line_is_refused(void **state)
 static void help_and_version_are_recognised(void **state)
 {
     (void)state;
-    struct config config;
+    struct node_config config;
     struct error err;
-    enum command command;
+    enum daemon_command command;
     const char *const help[] = {"zhurnald", "--help", NULL};
     const char *const version[] = {"zhurnald", "--version", NULL};
     assert_int_equal(parse(help, &command, &config, &err), STATUS_OK);

@@ -1,4 +1,4 @@
-#include "node/daemon_private.h"
+#include "node/daemon/daemon_private.h"
 #include "tests/lib/test.h"
 
 #include <sys/resource.h>

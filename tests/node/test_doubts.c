@@ -1,6 +1,6 @@
 /* Nodes whose write-ahead file has lost both copies of a block. Each case goes wrong under some
  * simpler rule. */
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 enum { SEEDS = 5, SOON_MS = 30, LONG_ELECTIONS = 20 };

@@ -1,7 +1,7 @@
 /* A leader judges its entries while they are replicated. Nothing of that is seen before they are
  * committed, and nothing is left if they never are. */
-#include "tests/lib/sim_fixture.h"
-#include "tests/lib/sim_group.h"
+#include "tests/lib/sim/sim_fixture.h"
+#include "tests/lib/sim/sim_group.h"
 #include "tests/lib/solo.h"
 #include "tests/lib/test.h"
 
@@ -9,7 +9,7 @@ static uint64_t applied(struct solo *solo)
 {
     struct txn txn;
     txn_begin_read(&txn, &solo->journal.views.env);
-    uint64_t index = journal_state(&txn, &solo->journal).index;
+    uint64_t index = journal_progress(&txn, &solo->journal).index;
     txn_abort(&txn);
     return index;
 }

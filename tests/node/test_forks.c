@@ -1,7 +1,7 @@
 /* A leader that lacks committed entries, because two disks have lost them unnoticed. The node that
  * has them acknowledges only what it has compared, and ends at a difference with its log intact. */
 #include "tests/lib/handmade.h"
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* A follower applies many entries in one transaction, unless somebody waits for one of them. */
-#include "tests/lib/sim_fixture.h"
-#include "tests/lib/sim_group.h"
+#include "tests/lib/sim/sim_fixture.h"
+#include "tests/lib/sim/sim_group.h"
 #include "tests/lib/test.h"
 
 enum { WRITES = 3, WRITE_MS = 10, GATHERED_MS = 100 };

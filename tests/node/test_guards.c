@@ -3,7 +3,7 @@
 #include "node/consensus/guards.h"
 #include "storage/founding.h"
 #include "tests/lib/handmade.h"
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 #include <signal.h>

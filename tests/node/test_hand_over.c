@@ -1,6 +1,6 @@
 /* Clients write while the leader hands over its leadership. */
-#include "tests/lib/sim_fixture.h"
-#include "tests/lib/sim_group.h"
+#include "tests/lib/sim/sim_fixture.h"
+#include "tests/lib/sim/sim_group.h"
 #include "tests/lib/test.h"
 
 enum { WRITES = 5 };

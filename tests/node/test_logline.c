@@ -1,5 +1,5 @@
 /* The lines that the daemon logs. */
-#include "node/logline.h"
+#include "node/common/logline.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

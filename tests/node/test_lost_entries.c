@@ -1,6 +1,6 @@
 /* A member whose disk has lost an entry that it acknowledged must fetch it again before it takes
  * part. Its log verifies, so it cannot see the loss by itself. */
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 enum { TERM = 3, LAST = 4 };

@@ -1,6 +1,6 @@
 /* Nodes come, go and are replaced, while others are dead: each case by script. */
 #include "tests/lib/handmade.h"
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

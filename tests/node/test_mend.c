@@ -1,6 +1,6 @@
 /* Records that the disk has damaged are copied from other members. Nobody gives up his log. */
-#include "tests/lib/sim_fixture.h"
-#include "tests/lib/sim_group.h"
+#include "tests/lib/sim/sim_fixture.h"
+#include "tests/lib/sim/sim_group.h"
 #include "tests/lib/test.h"
 
 #include <string.h>

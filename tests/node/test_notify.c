@@ -1,5 +1,5 @@
 /* What systemd is told. */
-#include "node/notify.h"
+#include "node/common/systemd.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -32,7 +32,7 @@ static void assert_told(const char *path)
 {
     char text[64] = "";
     int fd = listen_at(path);
-    notify_service("READY=1");
+    systemd_notify("READY=1");
     assert_int_equal(recv(fd, text, sizeof text, MSG_DONTWAIT), strlen("READY=1"));
     assert_string_equal(text, "READY=1");
     (void)close(fd);
@@ -55,10 +55,10 @@ static void without_systemd_nothing_happens(void **state)
     (void)state;
     // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
     assert_int_equal(unsetenv("NOTIFY_SOCKET"), 0);
-    notify_service("READY=1");
+    systemd_notify("READY=1");
     // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
     assert_int_equal(setenv("NOTIFY_SOCKET", "/nowhere/at/all", 1), 0);
-    notify_service("READY=1");
+    systemd_notify("READY=1");
 }
 
 int main(void)

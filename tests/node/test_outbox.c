@@ -21,13 +21,14 @@ static struct outbox_range range_of(uint64_t prev_index, uint64_t count)
         .count = count};
 }
 
-static void append(struct outbox *outbox, uint64_t prev_index, uint64_t count, uint64_t now_ms)
+static void append(
+    struct consensus_outbox *outbox, uint64_t prev_index, uint64_t count, uint64_t now_ms)
 {
     outbox_append(outbox, range_of(prev_index, count), now_ms, term_of, NULL);
 }
 
 /* Expects this range next, and confirms that all of it was sent. */
-static void expect_range(struct outbox *outbox, uint64_t prev_index, uint64_t count)
+static void expect_range(struct consensus_outbox *outbox, uint64_t prev_index, uint64_t count)
 {
     struct outbox_item item;
     assert_true(outbox_next(outbox, TERM, &item));
@@ -38,7 +39,7 @@ static void expect_range(struct outbox *outbox, uint64_t prev_index, uint64_t co
     outbox_sent_range(outbox, count, TERM, 10 * count, 0);
 }
 
-static void expect_nothing(struct outbox *outbox)
+static void expect_nothing(struct consensus_outbox *outbox)
 {
     struct outbox_item item;
     assert_false(outbox_next(outbox, TERM, &item));
@@ -46,7 +47,7 @@ static void expect_nothing(struct outbox *outbox)
 
 static int set_up(void **state)
 {
-    struct outbox *outbox = calloc(1, sizeof *outbox);
+    struct consensus_outbox *outbox = calloc(1, sizeof *outbox);
     assert_non_null(outbox);
     outbox_init(outbox, &(struct outbox_options){0});
     outbox_reset(outbox, true);
@@ -70,7 +71,7 @@ static uint8_t *message(void)
 
 static void without_a_connection_nothing_is_kept(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     outbox_reset(outbox, false);
     outbox_put(outbox, message(), 1);
     append(outbox, 10, 5, 0);
@@ -80,7 +81,7 @@ static void without_a_connection_nothing_is_kept(void **state)
 
 static void messages_and_ranges_leave_in_order(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     outbox_put(outbox, message(), 1);
     append(outbox, 10, 5, 0);
     struct outbox_item item;
@@ -93,7 +94,7 @@ static void messages_and_ranges_leave_in_order(void **state)
 
 static void a_repeated_range_becomes_a_heartbeat(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 10, 5, 0);
     expect_range(outbox, 10, 5);
     append(outbox, 10, 5, 100);
@@ -105,7 +106,7 @@ static void a_repeated_range_becomes_a_heartbeat(void **state)
 
 static void only_the_new_part_of_a_repeated_range_is_sent(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 90, 5, 0);
     expect_range(outbox, 90, 5);
     append(outbox, 90, 12, 100);
@@ -116,7 +117,7 @@ static void only_the_new_part_of_a_repeated_range_is_sent(void **state)
 
 static void a_range_that_waits_is_not_queued_twice(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 10, 5, 0);
     for (int i = 0; i < 1000; i++) {
         append(outbox, 10, 5, 100);
@@ -128,7 +129,7 @@ static void a_range_that_waits_is_not_queued_twice(void **state)
 
 static void waiting_heartbeats_become_one(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     for (uint64_t i = 0; i < 1000; i++) {
         append(outbox, 10 + i, 0, i);
     }
@@ -138,7 +139,7 @@ static void waiting_heartbeats_become_one(void **state)
 
 static void a_refused_range_is_sent_again(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 10, 5, 0);
     expect_range(outbox, 10, 5);
     append(outbox, 15, 5, 0); /* Still waits in the queue. The follower would refuse it too. */
@@ -150,7 +151,7 @@ static void a_refused_range_is_sent_again(void **state)
 
 static void a_late_refusal_does_not_cancel_a_newer_range(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 20, 5, 0);
     expect_range(outbox, 20, 5);
     append(outbox, 20, 5, 0);
@@ -165,7 +166,7 @@ static void a_late_refusal_does_not_cancel_a_newer_range(void **state)
 /* The leader goes back to an older index while entries of its former attempt still wait. */
 static void only_the_newest_attempt_is_sent(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 20, 5, 0);
     append(outbox, 10, 20, 0);
     expect_range(outbox, 10, 20);
@@ -175,7 +176,7 @@ static void only_the_newest_attempt_is_sent(void **state)
 /* A message between the two ranges keeps them apart in the queue. */
 static void a_late_refusal_leaves_all_that_begins_before_it_in_flight(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 10, 5, 0);
     outbox_put(outbox, message(), 1);
     append(outbox, 15, 5, 0);
@@ -191,7 +192,7 @@ static void a_late_refusal_leaves_all_that_begins_before_it_in_flight(void **sta
 
 static void a_new_connection_starts_anew(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 10, 5, 0);
     expect_range(outbox, 10, 5);
     append(outbox, 15, 5, 0);
@@ -204,7 +205,7 @@ static void a_new_connection_starts_anew(void **state)
 
 static void ranges_of_another_term_are_dropped(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     struct outbox_item item;
     append(outbox, 10, 5, 0);
     assert_false(outbox_next(outbox, TERM + 1, &item));
@@ -219,7 +220,7 @@ static void ranges_of_another_term_are_dropped(void **state)
 
 static void a_node_that_is_no_leader_sends_no_range(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     struct outbox_item item;
     append(outbox, 10, 5, 0);
     outbox_refused(outbox, 10);
@@ -228,7 +229,7 @@ static void a_node_that_is_no_leader_sends_no_range(void **state)
 
 static void a_range_without_an_answer_is_sent_again_after_a_time(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     outbox->options.flight_timeout_ms = FLIGHT_TIMEOUT_MS;
     append(outbox, 10, 5, 0);
     expect_range(outbox, 10, 5);
@@ -238,7 +239,7 @@ static void a_range_without_an_answer_is_sent_again_after_a_time(void **state)
     expect_range(outbox, 10, 5);
 }
 
-static void send_chunk(struct outbox *outbox, uint64_t entries, size_t bytes)
+static void send_chunk(struct consensus_outbox *outbox, uint64_t entries, size_t bytes)
 {
     struct outbox_item item;
     assert_true(outbox_next(outbox, TERM, &item));
@@ -248,7 +249,7 @@ static void send_chunk(struct outbox *outbox, uint64_t entries, size_t bytes)
 
 static void a_range_goes_out_in_chunks_that_follow_on_each_other(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 200, 10, 0);
     send_chunk(outbox, 4, OUTBOX_CHUNK_BYTES);
     send_chunk(outbox, 4, OUTBOX_CHUNK_BYTES);
@@ -262,7 +263,7 @@ static void a_range_goes_out_in_chunks_that_follow_on_each_other(void **state)
 
 static void entries_wait_for_confirmations_and_heartbeats_do_not(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     const uint64_t chunks = OUTBOX_FLIGHT_BYTES / OUTBOX_CHUNK_BYTES;
     append(outbox, 200, 1000, 0);
     for (uint64_t i = 0; i < chunks; i++) {
@@ -279,7 +280,7 @@ static void entries_wait_for_confirmations_and_heartbeats_do_not(void **state)
 
 static void waiting_entries_form_one_range(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     for (uint64_t i = 0; i < MANY; i++) {
         append(outbox, 200 + i, 1, 0);
     }
@@ -291,7 +292,7 @@ static void waiting_entries_form_one_range(void **state)
  * leader. */
 static void heartbeats_go_out_while_entries_wait(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     struct outbox_item item;
     append(outbox, 200, OUTBOX_CHUNKS_MAX, 0);
     for (int i = 0; i < OUTBOX_CHUNKS_MAX; i++) {
@@ -314,7 +315,7 @@ static void heartbeats_go_out_while_entries_wait(void **state)
 
 static void the_number_of_unconfirmed_chunks_is_limited(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     append(outbox, 200, 1000, 0);
     for (int i = 0; i < OUTBOX_CHUNKS_MAX; i++) {
         send_chunk(outbox, 1, 1);
@@ -326,7 +327,7 @@ static void the_number_of_unconfirmed_chunks_is_limited(void **state)
 
 static void a_peer_that_reads_nothing_has_a_limited_queue(void **state)
 {
-    struct outbox *outbox = *state;
+    struct consensus_outbox *outbox = *state;
     for (int i = 0; i < MANY; i++) {
         outbox_put(outbox, message(), 1);
     }

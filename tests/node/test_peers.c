@@ -1,7 +1,7 @@
 /* Connections between nodes. Each node has its own server and peers, all on one event loop, with
  * mutual TLS. */
 #include "node/peers/peers.h"
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

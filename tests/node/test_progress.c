@@ -1,6 +1,6 @@
 /* The cluster makes progress and no node is left behind, although peers are slow, silent or
  * absent. */
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>

@@ -1,5 +1,5 @@
 /* Members that have lost what they had promised. Each case goes wrong under some simpler rule. */
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 static void write_one(struct sim *sim, struct sim_node *leader)

@@ -55,16 +55,16 @@ static void wait_at_gate(const Zhurnal__V1__Principal *caller)
     }
 }
 
-static int answer(struct view *view, const void *request, void *reply)
+static int answer(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__GetPageResponse *page = reply;
     (void)request;
-    wait_at_gate(view->source.reader->caller);
+    wait_at_gate(reading->source.reader->caller);
     atomic_fetch_add(&answered, 1);
-    atomic_store(&seen_ms, view->source.reader->now_ms);
+    atomic_store(&seen_ms, reading->source.reader->now_ms);
     assert_true(page->index > 0);
     if (answer_sentence != NULL) {
-        return error_set(view->err, answer_status, "%s", answer_sentence);
+        return error_set(reading->err, answer_status, "%s", answer_sentence);
     }
     page->index = INDEX_SHOWN;
     return answer_status;

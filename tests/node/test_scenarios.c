@@ -1,6 +1,6 @@
 /* What once went wrong with others, and what is promised for certain situations: each by script. */
 #include "tests/lib/fault.h"
-#include "tests/lib/sim_fixture.h"
+#include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

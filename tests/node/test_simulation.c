@@ -6,8 +6,8 @@
  *   SIM_ONLY=pattern     only the tests with such a name, as in members_*
  *   SIM_STOP=n           end after so many violations
  * Lives run in a child process, so that a failed assertion too is reported with its seed. */
-#include "tests/lib/sim_group.h"
-#include "tests/lib/sim_journal.h"
+#include "tests/lib/sim/sim_group.h"
+#include "tests/lib/sim/sim_journal.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

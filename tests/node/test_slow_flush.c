@@ -1,4 +1,4 @@
-#include "node/slow_flush.h"
+#include "node/upkeep/slow_flush.h"
 #include "tests/lib/test.h"
 
 enum { BEGIN_MS = 1000000 };

@@ -1,6 +1,6 @@
 /* Opening a data directory: one process at a time, complete or refused. */
-#include "node/known_members.h"
-#include "node/store.h"
+#include "node/common/store.h"
+#include "node/members/known_members.h"
 #include "storage/bad_page.h"
 #include "storage/founding.h"
 #include "tests/lib/test.h"
@@ -281,12 +281,12 @@ static void with_other_members_a_lost_state_is_made_again(void **state)
 /* Closes the store, and leaves garbage in both copies of the block behind its last frame. */
 static void close_in_doubt(struct store *store)
 {
-    static const uint8_t garbage[AHEAD_BLOCK_SIZE] = {1};
-    const struct ahead ahead = store->log_files.ahead;
+    static const uint8_t garbage[WRITE_AHEAD_BLOCK_SIZE] = {1};
+    const struct write_ahead ahead = store->log_files.ahead;
     store_close(store, false);
     int fd = open(tmpdir_path(&dir, "node/log/ahead"), O_WRONLY | O_CLOEXEC);
-    for (uint64_t copy = 0; copy < AHEAD_COPIES; copy++) {
-        uint64_t place = copy * ahead_ring(&ahead) + ahead.next % ahead_ring(&ahead);
+    for (uint64_t copy = 0; copy < WRITE_AHEAD_COPIES; copy++) {
+        uint64_t place = copy * write_ahead_ring(&ahead) + ahead.next % write_ahead_ring(&ahead);
         assert_int_equal(
             pwrite(fd, garbage, sizeof garbage, (off_t)(place * sizeof garbage)), sizeof garbage);
     }
@@ -397,7 +397,7 @@ static void a_state_that_is_older_than_its_log_is_refused(void **state)
 /* As if the journal had applied the log up to there. */
 static void set_applied(struct journal *journal, uint64_t index)
 {
-    const struct journal_state state = {.index = index, .level = 1};
+    const struct journal_progress state = {.index = index, .level = 1};
     struct txn txn;
     txn_begin_write(&txn, &journal->views.env);
     progress_put(&txn, journal->state, &state);

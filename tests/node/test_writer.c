@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MAP = 128 << 20, AHEAD = AHEAD_SIZE, GROUP = 1, WRITES = 200 };
+enum { MAP = 128 << 20, AHEAD = WRITE_AHEAD_SIZE, GROUP = 1, WRITES = 200 };
 
 struct fixture {
     struct tmpdir dir;

@@ -5,7 +5,7 @@
 
 #include "node/peers/peers_private.h"
 #include "rpc/client.h"
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 

@@ -1,11 +1,11 @@
 /* What stands on paper, which calls it takes, and what is registered. A school in JSON answers the
  * calls. */
 #include "portal/paper/paper.h"
-#include "proto/civil_day.h"
-#include "proto/guard.h"
-#include "proto/hex.h"
-#include "proto/json.h"
-#include "proto/sha256.h"
+#include "proto/base/civil_day.h"
+#include "proto/base/hex.h"
+#include "proto/base/sha256.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

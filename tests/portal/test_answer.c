@@ -1,6 +1,6 @@
 /* What a browser learns of a refusal. */
-#include "portal/answer.h"
-#include "proto/json.h"
+#include "portal/api/answer.h"
+#include "proto/codec/json.h"
 #include "rpc/status_details.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/entry.pb-c.h>
@@ -29,7 +29,7 @@ static int tear_down(void **state)
 
 static void assert_json(enum grpc_code code, const char *expected)
 {
-    const struct cluster_answer refusal = {
+    const struct nodes_answer refusal = {
         .code = code, .sentence = "no", .details = buffer_bytes(&details)};
     json_t *described = answer_describe(&refusal);
     char *line = json_line(described);

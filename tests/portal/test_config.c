@@ -1,5 +1,5 @@
 /* What a configuration must say, and what would be unsafe. */
-#include "portal/config.h"
+#include "portal/common/config.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -13,7 +13,7 @@
 #define HTTPS          "[https]\ncertificate = c\nkey = k\n"
 #define PROXY          "[proxy]\nlogin_header = X-Remote-User\n"
 
-static struct config config;
+static struct portal_config config;
 static struct error err;
 
 static int read_text(const char *text)
@@ -25,7 +25,7 @@ static int read_text(const char *text)
     assert_non_null(file);
     (void)fputs(text, file);
     (void)fclose(file);
-    int status = config_read(&config, path, &err);
+    int status = portal_config_read(&config, path, &err);
     tmpdir_remove(&dir);
     return status;
 }

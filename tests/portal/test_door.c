@@ -1,5 +1,5 @@
 /* What the door lets through, and in whose name. */
-#include "portal/door.h"
+#include "portal/api/calls.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static const struct session anna = {.school = 77, .person = 41};
+static const struct portal_session anna = {.school = 77, .person = 41};
 static struct arena arena;
 
 static int set_up(void **state)
@@ -29,10 +29,10 @@ static int tear_down(void **state)
 
 static int translate(const char *name, const char *json, void *request)
 {
-    struct door_method method;
+    struct calls_method method;
     struct error err = {0};
-    assert_true(door_find(name, &method));
-    return door_translate(&method, bytes_of(json, strlen(json)), &anna, &arena, request, &err);
+    assert_true(calls_find(name, &method));
+    return calls_translate(&method, bytes_of(json, strlen(json)), &anna, &arena, request, &err);
 }
 
 static void a_read_is_made_for_who_has_signed_in(void **state)
@@ -90,12 +90,12 @@ static void every_open_call_is_made_for_somebody(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof open / sizeof *open; i++) {
         for (unsigned k = 0; k < open[i]->n_methods; k++) {
-            char name[DOOR_PATH_SIZE];
+            char name[CALLS_PATH_SIZE];
             void *request;
-            struct door_method method;
+            struct calls_method method;
             (void)snprintf(
                 name, sizeof name, "%s/%s", open[i]->short_name, open[i]->methods[k].name);
-            if (door_find(name, &method)) {
+            if (calls_find(name, &method)) {
                 const char *json =
                     strcmp(open[i]->methods[k].name, "Append") == 0 ? "{\"draft\": {}}" : "{}";
                 assert_int_equal(translate(name, json, &request), STATUS_OK);
@@ -112,18 +112,18 @@ static void all_other_services_are_closed(void **state)
         &zhurnal__v1__cluster_service__descriptor};
     static const char *const others[] = {
         "", "/", "JournalService", "JournalService/", "JournalService/GetPage/", "/GetPage"};
-    struct door_method method;
+    struct calls_method method;
     (void)state;
     for (size_t i = 0; i < sizeof closed / sizeof *closed; i++) {
         for (unsigned k = 0; k < closed[i]->n_methods; k++) {
-            char name[DOOR_PATH_SIZE];
+            char name[CALLS_PATH_SIZE];
             (void)snprintf(
                 name, sizeof name, "%s/%s", closed[i]->short_name, closed[i]->methods[k].name);
-            assert_false(door_find(name, &method));
+            assert_false(calls_find(name, &method));
         }
     }
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
-        assert_false(door_find(others[i], &method));
+        assert_false(calls_find(others[i], &method));
     }
 }
 

@@ -1,5 +1,5 @@
 /* The portal's door for browsers, without the portal. */
-#include "portal/http.h"
+#include "portal/http/http.h"
 #include "tests/lib/test.h"
 
 #include <netinet/in.h>

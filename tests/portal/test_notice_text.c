@@ -1,6 +1,6 @@
 /* What families read, the e-mail around it, and settings that would be unsafe. */
-#include "portal/email.h"
-#include "portal/notice_text.h"
+#include "portal/notices/email.h"
+#include "portal/notices/notice_text.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
@@ -115,7 +115,7 @@ static void an_address_holds_no_command(void **state)
 static void what_would_be_unsafe_is_refused(void **state)
 {
     struct error err;
-    struct config config = {.smtp = "smtp://mail.example:587",
+    struct portal_config config = {.smtp = "smtp://mail.example:587",
         .sender = "journal@school.example",
         .spool = "/var/lib/zhurnal-portal"};
     (void)state;

@@ -1,7 +1,7 @@
 /* Sessions and their end; limits for guessing, and for what one person may use. */
-#include "portal/guesses.h"
-#include "portal/sessions.h"
-#include "portal/shares.h"
+#include "portal/auth/login_limits.h"
+#include "portal/auth/person_limits.h"
+#include "portal/auth/sessions.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
@@ -25,10 +25,11 @@ static int tear_down(void **state)
     return 0;
 }
 
-static struct session *sign_in(uint64_t person, uint64_t now_ms, char token[SESSION_TOKEN_SIZE])
+static struct portal_session *sign_in(
+    uint64_t person, uint64_t now_ms, char token[SESSION_TOKEN_SIZE])
 {
-    const struct session from = {.school = 77, .person = person};
-    struct session *session = sessions_begin(&sessions, &from, now_ms, token);
+    const struct portal_session from = {.school = 77, .person = person};
+    struct portal_session *session = sessions_begin(&sessions, &from, now_ms, token);
     assert_non_null(session);
     return session;
 }
@@ -37,7 +38,7 @@ static void a_session_is_found_by_its_token_alone(void **state)
 {
     char token[SESSION_TOKEN_SIZE], other[SESSION_TOKEN_SIZE];
     (void)state;
-    const struct session *session = sign_in(ANNA, 0, token);
+    const struct portal_session *session = sign_in(ANNA, 0, token);
     (void)sign_in(ANNA, 0, other);
     assert_string_not_equal(token, other);
     assert_ptr_equal(sessions_find(&sessions, token, 1), session);
@@ -62,7 +63,7 @@ static void the_others_of_a_person_end_together(void **state)
 {
     char own[SESSION_TOKEN_SIZE], other[SESSION_TOKEN_SIZE], boris[SESSION_TOKEN_SIZE];
     (void)state;
-    const struct session *session = sign_in(ANNA, 0, own);
+    const struct portal_session *session = sign_in(ANNA, 0, own);
     uint64_t id = sign_in(ANNA, 0, other)->id;
     uint64_t boris_id = sign_in(BORIS, 0, boris)->id;
     assert_non_null(sessions_of_same(&sessions, session, id));
@@ -89,25 +90,25 @@ static void a_person_has_a_limited_number(void **state)
 
 /* ---- guessing ---- */
 
-static struct guesses guesses;
+static struct login_limits login_limits;
 
 static unsigned wait_s(const char *login, uint64_t now_ms)
 {
-    return guesses_wait_s(&guesses, login, strlen(login), GUESSES_OF_LOGIN, now_ms);
+    return login_limits_wait_s(&login_limits, login, strlen(login), LOGIN_LIMITS_OF_LOGIN, now_ms);
 }
 
 static void guess_wrong(const char *login, unsigned times, uint64_t now_ms)
 {
     for (unsigned i = 0; i < times; i++) {
-        guesses_begin(&guesses, login, strlen(login), GUESSES_OF_LOGIN, now_ms);
+        login_limits_begin(&login_limits, login, strlen(login), LOGIN_LIMITS_OF_LOGIN, now_ms);
     }
 }
 
 static void each_failure_doubles_the_wait(void **state)
 {
     (void)state;
-    guesses_init(&guesses);
-    guess_wrong("anna", GUESSES_OF_LOGIN - 1, 1000);
+    login_limits_init(&login_limits);
+    guess_wrong("anna", LOGIN_LIMITS_OF_LOGIN - 1, 1000);
     assert_int_equal(wait_s("anna", 1000), 0);
     guess_wrong("anna", 1, 1000);
     assert_int_equal(wait_s("anna", 1000), 1);
@@ -116,7 +117,7 @@ static void each_failure_doubles_the_wait(void **state)
     assert_int_equal(wait_s("anna", 8999), 1);
     assert_int_equal(wait_s("anna", 9000), 0);
     guess_wrong("anna", 1000, 9000);
-    assert_int_equal(wait_s("anna", 9000), GUESSES_WAIT_MAX_S);
+    assert_int_equal(wait_s("anna", 9000), LOGIN_LIMITS_WAIT_MAX_S);
     assert_int_equal(wait_s("boris", 9000), 0);
 }
 
@@ -124,40 +125,41 @@ static void each_failure_doubles_the_wait(void **state)
 static void an_attempt_counts_until_it_has_succeeded(void **state)
 {
     (void)state;
-    guesses_init(&guesses);
-    guess_wrong("anna", GUESSES_OF_LOGIN, 1000);
+    login_limits_init(&login_limits);
+    guess_wrong("anna", LOGIN_LIMITS_OF_LOGIN, 1000);
     assert_int_equal(wait_s("anna", 1000), 1);
-    guesses_undo(&guesses, "anna", strlen("anna"), GUESSES_OF_LOGIN);
+    login_limits_undo(&login_limits, "anna", strlen("anna"), LOGIN_LIMITS_OF_LOGIN);
     assert_int_equal(wait_s("anna", 1000), 0);
 }
 
 static void a_success_and_time_forgive(void **state)
 {
     (void)state;
-    guesses_init(&guesses);
-    guess_wrong("anna", GUESSES_OF_LOGIN + 5, 1000);
-    guesses_forget(&guesses, "anna", strlen("anna"));
+    login_limits_init(&login_limits);
+    guess_wrong("anna", LOGIN_LIMITS_OF_LOGIN + 5, 1000);
+    login_limits_forget(&login_limits, "anna", strlen("anna"));
     assert_int_equal(wait_s("anna", 1000), 0);
-    guess_wrong("anna", GUESSES_OF_LOGIN + 5, 1000);
-    assert_int_equal(wait_s("anna", 1000 + GUESSES_FORGIVEN_MS), 0);
-    guess_wrong("anna", 1, 1000 + 2 * GUESSES_FORGIVEN_MS);
-    assert_int_equal(wait_s("anna", 1000 + 2 * GUESSES_FORGIVEN_MS), 0);
+    guess_wrong("anna", LOGIN_LIMITS_OF_LOGIN + 5, 1000);
+    assert_int_equal(wait_s("anna", 1000 + LOGIN_LIMITS_FORGIVEN_MS), 0);
+    guess_wrong("anna", 1, 1000 + 2 * LOGIN_LIMITS_FORGIVEN_MS);
+    assert_int_equal(wait_s("anna", 1000 + 2 * LOGIN_LIMITS_FORGIVEN_MS), 0);
 }
 
 /* A hundred people sign in by their codes each hour, and every fourth of them mistypes. */
 static void a_busy_school_never_waits(void **state)
 {
     static const char SCHOOL[] = "198.51.100.1";
-    const uint64_t pause_ms = GUESSES_FORGIVEN_MS / 100;
+    const uint64_t pause_ms = LOGIN_LIMITS_FORGIVEN_MS / 100;
     (void)state;
-    guesses_init(&guesses);
+    login_limits_init(&login_limits);
     for (uint64_t i = 0; i < 800; i++) {
         uint64_t now_ms = 1000 + i * pause_ms;
-        assert_int_equal(
-            guesses_wait_s(&guesses, SCHOOL, sizeof SCHOOL, GUESSES_OF_ADDRESS, now_ms), 0);
-        guesses_begin(&guesses, SCHOOL, sizeof SCHOOL, GUESSES_OF_ADDRESS, now_ms);
+        assert_int_equal(login_limits_wait_s(
+                             &login_limits, SCHOOL, sizeof SCHOOL, LOGIN_LIMITS_OF_ADDRESS, now_ms),
+            0);
+        login_limits_begin(&login_limits, SCHOOL, sizeof SCHOOL, LOGIN_LIMITS_OF_ADDRESS, now_ms);
         if (i % 4 != 0) {
-            guesses_undo(&guesses, SCHOOL, sizeof SCHOOL, GUESSES_OF_ADDRESS);
+            login_limits_undo(&login_limits, SCHOOL, sizeof SCHOOL, LOGIN_LIMITS_OF_ADDRESS);
         }
     }
 }
@@ -166,47 +168,47 @@ static void a_busy_school_never_waits(void **state)
 
 static void nobody_takes_more_than_his_places(void **state)
 {
-    struct shares shares = LIST_HEAD_INITIALIZER(shares);
-    const struct session anna = {.school = 77, .person = ANNA};
-    const struct session boris = {.school = 77, .person = BORIS};
-    const struct session namesake = {.school = 78, .person = ANNA};
+    struct person_limits person_limits = LIST_HEAD_INITIALIZER(person_limits);
+    const struct portal_session anna = {.school = 77, .person = ANNA};
+    const struct portal_session boris = {.school = 77, .person = BORIS};
+    const struct portal_session namesake = {.school = 78, .person = ANNA};
     struct places *taken[SHARE_PLACES / 2 + 1];
     (void)state;
-    taken[0] = shares_take(&shares, &anna, SHARE_PLACES / 2, 0, 1);
+    taken[0] = person_limits_take(&person_limits, &anna, SHARE_PLACES / 2, 0, 1);
     assert_non_null(taken[0]);
-    assert_null(shares_take(&shares, &anna, SHARE_OF_WATCH, 0, 1));
+    assert_null(person_limits_take(&person_limits, &anna, SHARE_OF_WATCH, 0, 1));
     for (size_t i = 1; i <= SHARE_PLACES / 2; i++) {
-        taken[i] = shares_take(&shares, &anna, 1, 0, 1);
+        taken[i] = person_limits_take(&person_limits, &anna, 1, 0, 1);
         assert_non_null(taken[i]);
     }
-    assert_null(shares_take(&shares, &anna, 1, 0, 1));
+    assert_null(person_limits_take(&person_limits, &anna, 1, 0, 1));
     places_give_back(taken[1]);
-    taken[1] = shares_take(&shares, &anna, 1, 0, 2);
+    taken[1] = person_limits_take(&person_limits, &anna, 1, 0, 2);
     assert_non_null(taken[1]);
-    places_give_back(shares_take(&shares, &boris, 1, 0, 2));
-    places_give_back(shares_take(&shares, &namesake, 1, 0, 2));
+    places_give_back(person_limits_take(&person_limits, &boris, 1, 0, 2));
+    places_give_back(person_limits_take(&person_limits, &namesake, 1, 0, 2));
     for (size_t i = 0; i <= SHARE_PLACES / 2; i++) {
         places_give_back(taken[i]);
     }
-    shares_deinit(&shares);
+    person_limits_deinit(&person_limits);
 }
 
 static void who_has_sent_too_much_waits(void **state)
 {
-    struct shares shares = LIST_HEAD_INITIALIZER(shares);
-    const struct session anna = {.school = 77, .person = ANNA};
-    const struct session boris = {.school = 77, .person = BORIS};
+    struct person_limits person_limits = LIST_HEAD_INITIALIZER(person_limits);
+    const struct portal_session anna = {.school = 77, .person = ANNA};
+    const struct portal_session boris = {.school = 77, .person = BORIS};
     (void)state;
-    places_give_back(shares_take(&shares, &anna, 1, SHARE_BYTES, 5));
-    assert_null(shares_take(&shares, &anna, 1, SHARE_BYTES_PER_S, 5));
+    places_give_back(person_limits_take(&person_limits, &anna, 1, SHARE_BYTES, 5));
+    assert_null(person_limits_take(&person_limits, &anna, 1, SHARE_BYTES_PER_S, 5));
     /* Others come and go, and who asks again and again gets nothing sooner. */
-    places_give_back(shares_take(&shares, &boris, 1, 0, 504));
-    assert_null(shares_take(&shares, &anna, 1, SHARE_BYTES_PER_S, 1004));
-    places_give_back(shares_take(&shares, &anna, 1, SHARE_BYTES_PER_S, 1010));
+    places_give_back(person_limits_take(&person_limits, &boris, 1, 0, 504));
+    assert_null(person_limits_take(&person_limits, &anna, 1, SHARE_BYTES_PER_S, 1004));
+    places_give_back(person_limits_take(&person_limits, &anna, 1, SHARE_BYTES_PER_S, 1010));
     /* All is regained in the end, and nobody is remembered. */
-    places_give_back(shares_take(&shares, &boris, 1, 0, UINT32_MAX));
-    assert_null(LIST_NEXT(LIST_FIRST(&shares), link));
-    shares_deinit(&shares);
+    places_give_back(person_limits_take(&person_limits, &boris, 1, 0, UINT32_MAX));
+    assert_null(LIST_NEXT(LIST_FIRST(&person_limits), link));
+    person_limits_deinit(&person_limits);
 }
 
 int main(void)

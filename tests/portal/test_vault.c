@@ -1,17 +1,17 @@
 /* The portals' key: logins, codes, and hashes that nobody else can use. */
-#include "portal/vault.h"
+#include "portal/auth/keys.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
 #include <string.h>
 #include <sys/stat.h>
 
-static const struct vault_owner anna = {.school = 77, .person = 41};
+static const struct keys_owner anna = {.school = 77, .person = 41};
 
 struct fixture {
     struct tmpdir dir;
     const char *path;
-    struct vault vault;
+    struct keys keys;
 };
 
 static int set_up(void **state)
@@ -20,8 +20,8 @@ static int set_up(void **state)
     struct error err;
     tmpdir_make(&f.dir);
     f.path = tmpdir_path(&f.dir, "key");
-    assert_int_equal(vault_create(f.path, &err), STATUS_OK);
-    assert_int_equal(vault_open(&f.vault, f.path, &err), STATUS_OK);
+    assert_int_equal(keys_create(f.path, &err), STATUS_OK);
+    assert_int_equal(keys_open(&f.keys, f.path, &err), STATUS_OK);
     *state = &f;
     return 0;
 }
@@ -40,36 +40,36 @@ static void a_key_is_its_owners_alone_and_never_replaced(void **state)
     struct stat stat_;
     assert_int_equal(stat(f->path, &stat_), 0);
     assert_int_equal(stat_.st_mode & 0777, 0600);
-    assert_int_equal(vault_create(f->path, &err), STATUS_EXISTS);
+    assert_int_equal(keys_create(f->path, &err), STATUS_EXISTS);
     assert_int_equal(chmod(f->path, 0640), 0);
-    assert_int_equal(vault_open(&f->vault, f->path, &err), STATUS_INVALID);
+    assert_int_equal(keys_open(&f->keys, f->path, &err), STATUS_INVALID);
 }
 
 static void a_hash_opens_only_for_its_person_and_under_its_key(void **state)
 {
     struct fixture *f = *state;
-    struct vault other = f->vault;
-    char hash[VAULT_HASH_SIZE], sealed[VAULT_SEALED_SIZE], opened[VAULT_HASH_SIZE];
-    const struct vault_owner boris = {.school = 77, .person = 42};
-    const struct vault_owner elsewhere = {.school = 78, .person = 41};
-    assert_true(vault_hash("тайна", hash));
-    vault_seal(&f->vault, &anna, hash, sealed);
+    struct keys other = f->keys;
+    char hash[KEYS_HASH_SIZE], sealed[KEYS_SEALED_SIZE], opened[KEYS_HASH_SIZE];
+    const struct keys_owner boris = {.school = 77, .person = 42};
+    const struct keys_owner elsewhere = {.school = 78, .person = 41};
+    assert_true(keys_hash("тайна", hash));
+    keys_seal(&f->keys, &anna, hash, sealed);
     assert_null(strstr(sealed, "argon"));
-    assert_true(vault_unseal(&f->vault, &anna, sealed, opened));
-    assert_true(vault_verify(opened, "тайна"));
-    assert_false(vault_verify(opened, "тайнa"));
-    assert_false(vault_unseal(&f->vault, &boris, sealed, opened));
-    assert_false(vault_unseal(&f->vault, &elsewhere, sealed, opened));
+    assert_true(keys_unseal(&f->keys, &anna, sealed, opened));
+    assert_true(keys_verify(opened, "тайна"));
+    assert_false(keys_verify(opened, "тайнa"));
+    assert_false(keys_unseal(&f->keys, &boris, sealed, opened));
+    assert_false(keys_unseal(&f->keys, &elsewhere, sealed, opened));
     other.seal_key[0] ^= 1;
-    assert_false(vault_unseal(&other, &anna, sealed, opened));
-    assert_false(vault_unseal(&f->vault, &anna, "", opened));
+    assert_false(keys_unseal(&other, &anna, sealed, opened));
+    assert_false(keys_unseal(&f->keys, &anna, "", opened));
 }
 
 static bool same_login(const struct fixture *f, const char *a, const char *b)
 {
-    uint8_t x[VAULT_LOGIN_SIZE], y[VAULT_LOGIN_SIZE];
-    vault_login(&f->vault, 77, a, x);
-    vault_login(&f->vault, 77, b, y);
+    uint8_t x[KEYS_LOGIN_SIZE], y[KEYS_LOGIN_SIZE];
+    keys_login(&f->keys, 77, a, x);
+    keys_login(&f->keys, 77, b, y);
     return memcmp(x, y, sizeof x) == 0;
 }
 
@@ -87,43 +87,43 @@ static void a_login_is_known_however_it_is_typed(void **state)
 static void a_login_of_another_school_is_another(void **state)
 {
     const struct fixture *f = *state;
-    uint8_t x[VAULT_LOGIN_SIZE], y[VAULT_LOGIN_SIZE];
-    vault_login(&f->vault, 77, "head", x);
-    vault_login(&f->vault, 78, "head", y);
+    uint8_t x[KEYS_LOGIN_SIZE], y[KEYS_LOGIN_SIZE];
+    keys_login(&f->keys, 77, "head", x);
+    keys_login(&f->keys, 78, "head", y);
     assert_memory_not_equal(x, y, sizeof x);
 }
 
 static void a_code_is_typed_with_or_without_hyphens(void **state)
 {
-    char code[VAULT_CODE_SIZE], other[VAULT_CODE_SIZE];
+    char code[KEYS_CODE_SIZE], other[KEYS_CODE_SIZE];
     char typed[] = "4821 9930-1754";
     (void)state;
-    vault_make_code(code);
-    vault_make_code(other);
-    assert_int_equal(strlen(code), VAULT_CODE_SIZE - 1);
+    keys_make_code(code);
+    keys_make_code(other);
+    assert_int_equal(strlen(code), KEYS_CODE_SIZE - 1);
     assert_true(code[4] == '-' && code[9] == '-');
     assert_string_not_equal(code, other);
-    vault_clean_code(typed);
+    keys_clean_code(typed);
     assert_string_equal(typed, "482199301754");
 }
 
 static void a_mark_is_of_one_login_and_key(void **state)
 {
     struct fixture *f = *state;
-    struct vault other = f->vault;
-    uint8_t anna_login[VAULT_LOGIN_SIZE], boris_login[VAULT_LOGIN_SIZE];
-    char mark[VAULT_MARK_SIZE];
-    vault_login(&f->vault, 77, "анна", anna_login);
-    vault_login(&f->vault, 77, "борис", boris_login);
-    vault_mark(&f->vault, anna_login, UINT64_MAX - 5, mark);
-    assert_int_equal(strlen(mark), VAULT_MARK_SIZE - 1);
-    assert_true(vault_is_mark(&f->vault, anna_login, mark));
-    assert_false(vault_is_mark(&f->vault, boris_login, mark));
+    struct keys other = f->keys;
+    uint8_t anna_login[KEYS_LOGIN_SIZE], boris_login[KEYS_LOGIN_SIZE];
+    char mark[KEYS_MARK_SIZE];
+    keys_login(&f->keys, 77, "анна", anna_login);
+    keys_login(&f->keys, 77, "борис", boris_login);
+    keys_mark(&f->keys, anna_login, UINT64_MAX - 5, mark);
+    assert_int_equal(strlen(mark), KEYS_MARK_SIZE - 1);
+    assert_true(keys_is_mark(&f->keys, anna_login, mark));
+    assert_false(keys_is_mark(&f->keys, boris_login, mark));
     other.browser_key[0] ^= 1;
-    assert_false(vault_is_mark(&other, anna_login, mark));
+    assert_false(keys_is_mark(&other, anna_login, mark));
     mark[0] = mark[0] == '1' ? '2' : '1';
-    assert_false(vault_is_mark(&f->vault, anna_login, mark));
-    assert_false(vault_is_mark(&f->vault, anna_login, ""));
+    assert_false(keys_is_mark(&f->keys, anna_login, mark));
+    assert_false(keys_is_mark(&f->keys, anna_login, ""));
 }
 
 int main(void)

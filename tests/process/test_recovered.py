@@ -11,7 +11,7 @@ from cluster import Member, agree, ctl, found, free_ports, member, wait_for
 
 
 def tell(data, index):
-    """As if a member had told that the present members are those of a later record (node/known_members.h). The file
+    """As if a member had told that the present members are those of a later record (node/members/known_members.h). The file
     `members` has the same record, after its checksum."""
     (data / "members.told").write_bytes(struct.pack("<Q", index) + (data / "members").read_bytes())
 

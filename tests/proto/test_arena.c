@@ -1,5 +1,5 @@
 /* The memory of one call. */
-#include "proto/arena.h"
+#include "proto/base/arena.h"
 #include "tests/lib/test.h"
 
 #include <stdalign.h>
@@ -164,5 +164,5 @@ int main(void)
         cmocka_unit_test(memory_that_is_used_again_is_zeroed_and_bounded),
         cmocka_unit_test(the_callers_memory_is_used_first_and_counts_against_the_limit),
     };
-    return cmocka_run_group_tests_name("proto/arena", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/arena", tests, NULL, NULL);
 }

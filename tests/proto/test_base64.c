@@ -1,5 +1,5 @@
 /* Base64, for bytes in JSON and in the headers of gRPC. */
-#include "proto/base64.h"
+#include "proto/base/base64.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -83,5 +83,5 @@ int main(void)
         cmocka_unit_test(other_forms_of_base64_are_read),
         cmocka_unit_test(all_bytes_survive_encoding_and_decoding),
     };
-    return cmocka_run_group_tests_name("proto/base64", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/base64", tests, NULL, NULL);
 }

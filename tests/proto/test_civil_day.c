@@ -1,5 +1,5 @@
 /* Numbers that are valid days. */
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
 #include "tests/lib/test.h"
 
 static void days_of_the_calendar_are_days(void **state)

@@ -1,6 +1,6 @@
 /* Messages in plain form are decoded as protobuf-c does, and all others are left to it. */
-#include "proto/decode.h"
-#include "proto/encode.h"
+#include "proto/codec/decode.h"
+#include "proto/codec/encode.h"
 #include "tests/lib/decoders.h"
 #include "tests/lib/messages.h"
 #include "tests/lib/random.h"

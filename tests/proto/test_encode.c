@@ -1,5 +1,5 @@
 /* Messages are encoded to the same bytes as protobuf-c writes. */
-#include "proto/encode.h"
+#include "proto/codec/encode.h"
 #include "tests/lib/messages.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/log.pb-c.h>

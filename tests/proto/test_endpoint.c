@@ -1,5 +1,5 @@
 /* HOST:PORT as text. */
-#include "proto/endpoint.h"
+#include "proto/base/endpoint.h"
 #include "tests/lib/test.h"
 
 static void a_host_and_a_port_are_taken_apart(void **state)
@@ -37,5 +37,5 @@ int main(void)
         cmocka_unit_test(a_host_and_a_port_are_taken_apart),
         cmocka_unit_test(another_text_is_no_endpoint),
     };
-    return cmocka_run_group_tests_name("proto/endpoint", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/endpoint", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* Decoding messages from untrusted senders. The bytes are written by hand. */
-#include "proto/guard.h"
+#include "proto/codec/guard.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
@@ -252,5 +252,5 @@ int main(void)
         cmocka_unit_test(noise_is_refused_or_decoded),
         cmocka_unit_test(any_two_bytes_are_judged_alike_in_a_long_text),
     };
-    return cmocka_run_group_tests_name("proto/guard", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/codec/guard", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* Hexadecimal numbers and ids. */
-#include "proto/hex.h"
+#include "proto/base/hex.h"
 #include "tests/lib/test.h"
 
 static void bytes_are_written_in_lower_case_and_read_in_either(void **state)
@@ -56,5 +56,5 @@ int main(void)
         cmocka_unit_test(an_id_is_written_with_sixteen_digits),
         cmocka_unit_test(an_id_is_read_with_one_to_sixteen_digits),
     };
-    return cmocka_run_group_tests_name("proto/hex", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/hex", tests, NULL, NULL);
 }

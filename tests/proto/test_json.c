@@ -1,6 +1,6 @@
 /* Messages as JSON: every message of the contract is written and read again, and wrong JSON is
  * refused. */
-#include "proto/json.h"
+#include "proto/codec/json.h"
 #include "tests/lib/messages.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

@@ -1,6 +1,6 @@
 /* SHA-256 against the vectors of FIPS 180-4, and against mbedTLS. */
-#include "proto/hex.h"
-#include "proto/sha256.h"
+#include "proto/base/hex.h"
+#include "proto/base/sha256.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -82,5 +82,5 @@ int main(void)
         cmocka_unit_test(integers_are_hashed_big_endian),
         cmocka_unit_test(every_length_and_cut_gives_the_hash_of_mbedtls),
     };
-    return cmocka_run_group_tests_name("proto/sha256", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/sha256", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* Blocks that a thread keeps for its next calls. */
-#include "proto/spare.h"
+#include "proto/base/spare.h"
 #include "tests/lib/test.h"
 
 #include <malloc.h>
@@ -83,5 +83,5 @@ int main(void)
         TEST_WITH_FIXTURE(a_zeroed_block_has_nothing_of_its_last_use),
         TEST_WITH_FIXTURE(no_more_is_kept_than_was_allowed),
     };
-    return cmocka_run_group_tests_name("proto/spare", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/spare", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* Random ids. */
-#include "proto/uuid.h"
+#include "proto/base/uuid.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
@@ -45,5 +45,5 @@ int main(void)
         cmocka_unit_test(ids_differ),
         cmocka_unit_test(random_bytes_fill_all_that_was_asked_for),
     };
-    return cmocka_run_group_tests_name("proto/uuid", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/base/uuid", tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
 /* The reader of protobuf's wire format. The bytes are written by hand. */
-#include "proto/status.h"
-#include "proto/wire.h"
+#include "proto/base/status.h"
+#include "proto/codec/wire.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -153,5 +153,5 @@ int main(void)
         cmocka_unit_test(noise_is_read_to_an_end),
         cmocka_unit_test(numbers_of_each_length_are_read_whatever_follows),
     };
-    return cmocka_run_group_tests_name("proto/wire", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("proto/codec/wire", tests, NULL, NULL);
 }

@@ -4,8 +4,8 @@
 #define TESTS_RPC_CALLS_H
 
 #include "rpc/client_private.h"
-#include "rpc/health.h"
-#include "rpc/http2_private.h"
+#include "rpc/health_service.h"
+#include "rpc/http2/http2_private.h"
 #include "rpc/server.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
@@ -21,7 +21,7 @@ struct fixture {
     uv_loop_t loop;
     uv_timer_t timer;
     struct rpc_server *server;
-    struct rpc_health *health;
+    struct health_service *health;
     struct rpc_channel *channel;
     int port;
     bool late, stopped, closed;
@@ -166,7 +166,7 @@ static void start_server(struct fixture *f)
     f->stopped = false;
     f->server = rpc_server_create(&f->loop, &options);
     assert_non_null(f->server);
-    f->health = rpc_health_create(f->server);
+    f->health = health_service_create(f->server);
     assert_non_null(f->health);
     assert_int_equal(
         rpc_server_register(f->server, methods, sizeof methods / sizeof methods[0], f), STATUS_OK);
@@ -212,7 +212,7 @@ static void stop_server(struct fixture *f, unsigned grace_ms)
     rpc_server_stop(f->server, grace_ms, on_stopped, f);
     run_until(f, &f->stopped);
     rpc_server_destroy(f->server);
-    rpc_health_destroy(f->health);
+    health_service_destroy(f->health);
     f->server = NULL;
 }
 

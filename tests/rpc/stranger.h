@@ -3,9 +3,9 @@
 #ifndef TESTS_RPC_STRANGER_H
 #define TESTS_RPC_STRANGER_H
 
-#include "rpc/authority.h"
-#include "rpc/buffer.h"
-#include "rpc/mbed.h"
+#include "proto/base/buffer.h"
+#include "rpc/certs/authority.h"
+#include "rpc/certs/mbed.h"
 #include "tests/lib/test.h"
 
 #include <mbedtls/ssl.h>

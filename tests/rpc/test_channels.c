@@ -49,7 +49,7 @@ static void a_server_that_stops_lets_calls_finish(void **state)
     assert_int_equal(o.code, GRPC_ABORTED);
     run_until(f, &f->stopped);
     rpc_server_destroy(f->server);
-    rpc_health_destroy(f->health);
+    health_service_destroy(f->health);
     f->server = NULL;
 }
 
@@ -61,7 +61,7 @@ static void one_call_after_another_needs_no_callbacks(void **state)
         .response = &grpc__health__v1__health_check_response__descriptor};
     struct rpc_answer answer;
     for (int serving = 0; serving <= 1; serving++) {
-        (void)rpc_health_set(f->health, "", serving != 0);
+        (void)health_service_set(f->health, "", serving != 0);
         assert_int_equal(rpc_unary_sync(f->channel, &options, &request.base, &answer), GRPC_OK);
         const Grpc__Health__V1__HealthCheckResponse *response = (const void *)answer.message;
         assert_int_equal(response->status,

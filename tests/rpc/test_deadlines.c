@@ -1,5 +1,5 @@
 /* Many points in time on one timer. */
-#include "rpc/deadlines.h"
+#include "rpc/call_deadlines.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -10,15 +10,15 @@ enum { COUNT = 500, SPAN_MS = 60 };
 
 struct fixture {
     uv_loop_t loop;
-    struct deadlines deadlines;
-    struct deadline all[COUNT];
+    struct call_deadlines deadlines;
+    struct call_deadline all[COUNT];
     unsigned passed;
     uint64_t last_ms;
     bool early, unordered, closed;
-    struct deadline *again; /* To be set anew as it passes. */
+    struct call_deadline *again; /* To be set anew as it passes. */
 };
 
-static void on_passed(struct deadlines *deadlines, struct deadline *deadline)
+static void on_passed(struct call_deadlines *deadlines, struct call_deadline *deadline)
 {
     struct fixture *f = deadlines->user;
     uint64_t now = uv_now(&f->loop);
@@ -29,7 +29,7 @@ static void on_passed(struct deadlines *deadlines, struct deadline *deadline)
     assert(deadline->place == 0);
     if (deadline == f->again) {
         f->again = NULL;
-        assert(deadlines_add(deadlines, deadline, now + 1));
+        assert(call_deadlines_add(deadlines, deadline, now + 1));
     }
 }
 
@@ -38,12 +38,12 @@ static int set_up(void **state)
     static struct fixture f;
     f = (struct fixture){0};
     assert_int_equal(uv_loop_init(&f.loop), 0);
-    deadlines_start(&f.deadlines, &f.loop, on_passed, &f);
+    call_deadlines_start(&f.deadlines, &f.loop, on_passed, &f);
     *state = &f;
     return 0;
 }
 
-static void on_closed(struct deadlines *deadlines)
+static void on_closed(struct call_deadlines *deadlines)
 {
     ((struct fixture *)deadlines->user)->closed = true;
 }
@@ -51,7 +51,7 @@ static void on_closed(struct deadlines *deadlines)
 static int tear_down(void **state)
 {
     struct fixture *f = *state;
-    deadlines_stop(&f->deadlines, on_closed);
+    call_deadlines_stop(&f->deadlines, on_closed);
     uv_run(&f->loop, UV_RUN_DEFAULT);
     assert_true(f->closed);
     assert_int_equal(uv_loop_close(&f->loop), 0);
@@ -70,7 +70,8 @@ static void add_all(struct fixture *f, struct random_stream *random)
 {
     uint64_t now = uv_now(&f->loop);
     for (size_t i = 0; i < COUNT; i++) {
-        assert_true(deadlines_add(&f->deadlines, &f->all[i], now + random_below(random, SPAN_MS)));
+        assert_true(
+            call_deadlines_add(&f->deadlines, &f->all[i], now + random_below(random, SPAN_MS)));
     }
 }
 
@@ -92,8 +93,8 @@ static void what_was_taken_out_does_not_pass(void **state)
     unsigned left = COUNT;
     for (size_t i = 0; i < COUNT; i++) {
         if (random_below(&random, 3) > 0) {
-            deadlines_remove(&f->deadlines, &f->all[i]);
-            deadlines_remove(&f->deadlines, &f->all[i]);
+            call_deadlines_remove(&f->deadlines, &f->all[i]);
+            call_deadlines_remove(&f->deadlines, &f->all[i]);
             left--;
         }
     }
@@ -107,14 +108,14 @@ static void an_earlier_one_does_not_wait_for_a_later(void **state)
 {
     struct fixture *f = *state;
     uint64_t now = uv_now(&f->loop);
-    assert_true(deadlines_add(&f->deadlines, &f->all[0], now + 1000000));
-    assert_true(deadlines_add(&f->deadlines, &f->all[1], now + 2));
+    assert_true(call_deadlines_add(&f->deadlines, &f->all[0], now + 1000000));
+    assert_true(call_deadlines_add(&f->deadlines, &f->all[1], now + 2));
     while (f->passed == 0) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
     assert_int_equal(f->all[1].place, 0);
     assert_int_equal(f->all[0].place, 1);
-    deadlines_remove(&f->deadlines, &f->all[0]);
+    call_deadlines_remove(&f->deadlines, &f->all[0]);
     run(f);
     assert_int_equal(f->passed, 1);
 }
@@ -123,7 +124,7 @@ static void one_may_be_set_anew_as_it_passes(void **state)
 {
     struct fixture *f = *state;
     f->again = &f->all[0];
-    assert_true(deadlines_add(&f->deadlines, &f->all[0], uv_now(&f->loop)));
+    assert_true(call_deadlines_add(&f->deadlines, &f->all[0], uv_now(&f->loop)));
     run(f);
     assert_int_equal(f->passed, 2);
 }
@@ -133,13 +134,13 @@ static void who_stops_forgets_them(void **state)
     struct fixture *f = *state;
     struct random_stream random = {.state = 3};
     add_all(f, &random);
-    deadlines_stop(&f->deadlines, on_closed);
+    call_deadlines_stop(&f->deadlines, on_closed);
     uv_run(&f->loop, UV_RUN_DEFAULT);
     assert_int_equal(f->passed, 0);
     for (size_t i = 0; i < COUNT; i++) {
         assert_int_equal(f->all[i].place, 0);
     }
-    deadlines_start(&f->deadlines, &f->loop, on_passed, f);
+    call_deadlines_start(&f->deadlines, &f->loop, on_passed, f);
 }
 
 int main(void)
@@ -151,5 +152,5 @@ int main(void)
         TEST_WITH_FIXTURE(one_may_be_set_anew_as_it_passes),
         TEST_WITH_FIXTURE(who_stops_forgets_them),
     };
-    return cmocka_run_group_tests_name("rpc/deadlines", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/call_deadlines", tests, NULL, NULL);
 }

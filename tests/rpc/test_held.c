@@ -1,7 +1,7 @@
 /* What clients may make a server hold: of requests that do not end, of messages that are larger
  * decoded. */
 #include "rpc/client.h"
-#include "rpc/health.h"
+#include "rpc/health_service.h"
 #include "rpc/server.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
@@ -30,7 +30,7 @@ struct fixture {
     uv_loop_t loop;
     uv_timer_t timer;
     struct rpc_server *server;
-    struct rpc_health *health;
+    struct health_service *health;
     struct rpc_channel *channel;
     struct rpc_call *kept; /* The last, referenced. */
     bool late, stopped, closed;
@@ -79,7 +79,7 @@ static void start(struct fixture *f, const struct rpc_server_options *options)
     struct error err;
     f->server = rpc_server_create(&f->loop, options);
     assert_non_null(f->server);
-    f->health = rpc_health_create(f->server);
+    f->health = health_service_create(f->server);
     assert_non_null(f->health);
     assert_int_equal(
         rpc_server_register(f->server, methods, sizeof methods / sizeof methods[0], f), STATUS_OK);
@@ -115,7 +115,7 @@ static void stop(struct fixture *f)
         turn(f);
     }
     rpc_server_destroy(f->server);
-    rpc_health_destroy(f->health);
+    health_service_destroy(f->health);
     f->server = NULL;
 }
 

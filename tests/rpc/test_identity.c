@@ -1,8 +1,8 @@
 /* Whom a certificate names: its URIs one by one, and the certificate as a whole, written for each
  * case as no authority of ours would. Nobody asks here who signed it. */
-#include "rpc/certificate_writer.h"
-#include "rpc/identity.h"
-#include "rpc/identity_uri.h"
+#include "rpc/certs/certificate_writer.h"
+#include "rpc/certs/identity.h"
+#include "rpc/certs/identity_uri.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 
@@ -333,5 +333,5 @@ int main(void)
         cmocka_unit_test(a_certificate_that_fits_nobody_is_refused),
         cmocka_unit_test(what_is_no_certificate_is_refused),
     };
-    return cmocka_run_group_tests_name("rpc/identity", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/certs/identity", tests, NULL, NULL);
 }

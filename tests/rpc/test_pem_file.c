@@ -1,5 +1,5 @@
 /* Certificates and keys in files, and the directories they are put in. */
-#include "rpc/pem_file.h"
+#include "rpc/certs/pem_file.h"
 #include "tests/lib/flushes.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -57,5 +57,5 @@ int main(void)
         TEST_WITH_FIXTURE(a_file_is_flushed_with_its_name),
         TEST_WITH_FIXTURE(a_directory_is_flushed_into_what_holds_it_made_or_found),
     };
-    return cmocka_run_group_tests_name("rpc/pem_file", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/certs/pem_file", tests, NULL, NULL);
 }

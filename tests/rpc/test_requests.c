@@ -1,5 +1,5 @@
 /* What a server answers to requests byte by byte, right and wrong ones. */
-#include "rpc/http2.h"
+#include "rpc/http2/http2.h"
 #include "rpc/server.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/wild.h"

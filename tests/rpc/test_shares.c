@@ -1,7 +1,7 @@
 /* What one certificate may use of a server, and who is answered when others have used up the rest.
  */
 #include "rpc/client.h"
-#include "rpc/health.h"
+#include "rpc/health_service.h"
 #include "rpc/server.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
@@ -47,7 +47,7 @@ struct fixture {
     struct authority *authority;
     struct tls_context *server_tls;
     struct rpc_server *server;
-    struct rpc_health *health;
+    struct health_service *health;
     int port;
     bool late, stopped;
     bool expelled; /* The other node is not a member. */
@@ -173,7 +173,7 @@ static int start_all(void **state, unsigned unread_ms)
         .context = &f};
     f.server = rpc_server_create(&f.loop, &options);
     assert_non_null(f.server);
-    f.health = rpc_health_create(f.server);
+    f.health = health_service_create(f.server);
     assert_non_null(f.health);
     assert_int_equal(rpc_server_register(f.server, methods, METHODS, &f), STATUS_OK);
     assert_int_equal(rpc_server_listen(f.server, "127.0.0.1", &f.port, NULL), STATUS_OK);
@@ -234,7 +234,7 @@ static int tear_down(void **state)
         turn(f);
     }
     rpc_server_destroy(f->server);
-    rpc_health_destroy(f->health);
+    health_service_destroy(f->health);
     uv_close((uv_handle_t *)&f->timer, NULL);
     uv_run(&f->loop, UV_RUN_DEFAULT);
     assert_int_equal(uv_loop_close(&f->loop), 0);
@@ -366,18 +366,18 @@ static bool watch_health(struct fixture *f, int who, struct outcome *o)
 
 static void one_certificate_has_a_quarter_of_the_health_watches(void **state)
 {
-    static struct outcome outcomes[RPC_HEALTH_WATCHERS_MAX];
+    static struct outcome outcomes[HEALTH_SERVICE_WATCHERS_MAX];
     struct fixture *f = *state;
     struct outcome other = {0};
     unsigned watches = 0;
     memset(outcomes, 0, sizeof outcomes);
-    for (int i = 0; i < RPC_HEALTH_WATCHERS_MAX; i++) {
+    for (int i = 0; i < HEALTH_SERVICE_WATCHERS_MAX; i++) {
         watches += watch_health(f, 0, &outcomes[i]);
     }
     assert_true(watch_health(f, 1, &other));
-    assert_int_equal(watches, RPC_HEALTH_WATCHERS_MAX / 4);
+    assert_int_equal(watches, HEALTH_SERVICE_WATCHERS_MAX / 4);
     rpc_stream_cancel(other.stream);
-    for (int i = 0; i < RPC_HEALTH_WATCHERS_MAX; i++) {
+    for (int i = 0; i < HEALTH_SERVICE_WATCHERS_MAX; i++) {
         if (outcomes[i].stream != NULL) {
             rpc_stream_cancel(outcomes[i].stream);
         }

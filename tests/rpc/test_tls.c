@@ -1,6 +1,6 @@
 /* Two ends of TLS in one process, joined by memory. */
-#include "rpc/mbed.h"
-#include "rpc/tls.h"
+#include "rpc/certs/mbed.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/stranger.h"

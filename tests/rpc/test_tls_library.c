@@ -1,5 +1,5 @@
 /* The functions that encrypt records in place of those of mbedTLS. */
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/test.h"
 
 #include <mbedtls/chachapoly.h>

@@ -1,6 +1,6 @@
 /* What a stranger on a bare socket may make us do: how much in headers, how many streams that it
  * breaks off or has broken off, and how long it may take to say who it is. */
-#include "rpc/http2.h"
+#include "rpc/http2/http2.h"
 #include "rpc/server.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/wild.h"

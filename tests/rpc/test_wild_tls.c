@@ -1,6 +1,6 @@
 /* Strangers within TLS, on bare sockets: what they may make us hold, and how long they may take. */
 #include "rpc/server.h"
-#include "rpc/tls.h"
+#include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/stranger.h"

@@ -1,8 +1,8 @@
 /* The file of a backup: what was written is read, and any damage is named. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/backup.h"
 #include "storage/backup_file.h"
-#include "storage/crc32c.h"
+#include "storage/disk/crc32c.h"
 #include "tests/storage/log_fixture.h"
 
 #include <fcntl.h>
@@ -25,7 +25,7 @@ static struct backup_head sealed_for(const char *key_path)
 {
     struct backup_head head = few;
     struct error err = {0};
-    assert_int_equal(seal_key_create(key_path, head.recipient, &err), STATUS_OK);
+    assert_int_equal(backup_cipher_key_create(key_path, head.recipient, &err), STATUS_OK);
     head.sealed = true;
     return head;
 }
@@ -58,7 +58,7 @@ static const char *save(struct fixture *f, const struct backup_head *head)
 static int read_all(const char *path, const char *key_path, uint64_t *records, struct error *err)
 {
     struct backup backup;
-    uint8_t key[SEAL_KEY_SIZE];
+    uint8_t key[BACKUP_CIPHER_KEY_SIZE];
     *records = 0;
     err->status = STATUS_OK;
     int status = backup_open(&backup, path, err);
@@ -66,7 +66,7 @@ static int read_all(const char *path, const char *key_path, uint64_t *records, s
         return status;
     }
     if (key_path != NULL) {
-        assert_int_equal(seal_key_read(key_path, key, err), STATUS_OK);
+        assert_int_equal(backup_cipher_key_read(key_path, key, err), STATUS_OK);
         status = backup_unseal(&backup, key, err);
     }
     for (bool more = true; more && status == STATUS_OK;) {
@@ -124,20 +124,20 @@ static void only_the_right_key_opens_an_encrypted_backup(void **state)
     uint64_t records;
     char key[TMPDIR_SIZE + 16];
     char other[TMPDIR_SIZE + 16];
-    uint8_t unused[SEAL_KEY_SIZE];
+    uint8_t unused[BACKUP_CIPHER_KEY_SIZE];
     snprintf(key, sizeof key, "%s/key", f->dir.path);
     snprintf(other, sizeof other, "%s/other", f->dir.path);
     append_range(f, 1, FEW, TERM);
     const struct backup_head head = sealed_for(key);
-    assert_int_equal(seal_key_create(key, unused, &err), STATUS_EXISTS);
-    assert_int_equal(seal_key_create(other, unused, &err), STATUS_OK);
+    assert_int_equal(backup_cipher_key_create(key, unused, &err), STATUS_EXISTS);
+    assert_int_equal(backup_cipher_key_create(other, unused, &err), STATUS_OK);
     const char *path = save(f, &head);
     assert_int_equal(read_all(path, key, &records, &err), STATUS_OK);
     assert_int_equal(records, FEW);
     assert_int_equal(read_all(path, other, &records, &err), STATUS_DENIED);
     assert_non_null(strstr(err.text, "another private key"));
     assert_int_equal(chmod(key, 0640), 0);
-    assert_int_equal(seal_key_read(key, unused, &err), STATUS_INVALID);
+    assert_int_equal(backup_cipher_key_read(key, unused, &err), STATUS_INVALID);
     assert_non_null(strstr(err.text, "chmod 600"));
     /* Without a key anybody sees that it is whole, and nobody what is in it. */
     assert_int_equal(read_all(path, NULL, &records, &err), STATUS_OK);

@@ -1,5 +1,5 @@
 /* CRC-32C, with the processor's instruction and without it. */
-#include "storage/crc32c.h"
+#include "storage/disk/crc32c.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -95,5 +95,5 @@ int main(void)
         cmocka_unit_test(both_agree_on_long_pieces),
         cmocka_unit_test(pieces_give_what_the_whole_gives),
     };
-    return cmocka_run_group_tests_name("storage/crc32c", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("storage/disk/crc32c", tests, NULL, NULL);
 }

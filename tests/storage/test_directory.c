@@ -1,5 +1,5 @@
 /* New directories survive a power cut. */
-#include "storage/directory.h"
+#include "storage/disk/directory.h"
 #include "tests/lib/flushes.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -89,5 +89,5 @@ int main(void)
         TEST_WITH_FIXTURE(what_others_made_and_let_nobody_read_does_not_stop_us),
         TEST_WITH_FIXTURE(what_is_no_directory_is_refused),
     };
-    return cmocka_run_group_tests_name("storage/directory", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("storage/disk/directory", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* LMDB databases, and transactions that remember their first failure. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/env.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/random.h"
@@ -19,8 +19,8 @@ struct fixture {
     struct tmpdir dir;
     struct fault fault;
     struct env env;
-    struct table table;
-    struct table other;
+    struct env_table table;
+    struct env_table other;
 };
 
 static struct env_options options_of(struct fixture *f)
@@ -272,7 +272,7 @@ static void what_was_written_is_there_when_opened_again(void **state)
     struct env_options options = options_of(f);
     options.tables_exist = true;
     assert_int_equal(env_open(&f->env, f->dir.path, &options, NULL), STATUS_OK);
-    struct table missing;
+    struct env_table missing;
     struct error err;
     assert_int_equal(env_table(&f->env, "table", &f->table, NULL), STATUS_OK);
     assert_int_equal(env_table(&f->env, "missing", &missing, &err), STATUS_NOT_FOUND);
@@ -437,7 +437,7 @@ static void regions_change_nothing_but_the_speed(void **state)
     struct txn txn;
     txn_begin_write(&txn, &f->env);
     for (unsigned step = 1; step <= STEPS; step++) {
-        struct table table = {.dbi = f->table.dbi, .region = random_below(&random, 3)};
+        struct env_table table = {.dbi = f->table.dbi, .region = random_below(&random, 3)};
         unsigned number = random_below(&random, KEYS);
         put_u64_be(room, number);
         sizes[number] = random_below(&random, 4) == 0 ? 0 : 1 + random_below(&random, 100);

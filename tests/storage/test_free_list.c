@@ -1,9 +1,10 @@
 /* LMDB's list of free pages, with one flipped bit. A node must refuse it at its start, or work, or
- * end in a way that gives the log up (node/store.c). Anything else would happen at each start.
+ * end in a way that gives the log up (node/common/store.c). Anything else would happen at each
+ * start.
  *
  *   ZHURNAL_FREE_STEP=n   flips each n-th bit of a long list; 1: all. A short list gets all. */
 #include "storage/bad_page.h"
-#include "storage/directory.h"
+#include "storage/disk/directory.h"
 #include "storage/log.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/test.h"

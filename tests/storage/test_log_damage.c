@@ -1,7 +1,7 @@
 /* Rows of the log that were changed or lost on disk. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/bad_page.h"
-#include "storage/crc32c.h"
+#include "storage/disk/crc32c.h"
 #include "tests/storage/log_fixture.h"
 
 #include <fcntl.h>
@@ -18,7 +18,8 @@ static struct bytes key_of(uint64_t index, uint8_t key[8])
 }
 
 /* Changes a stored row directly in the database. */
-static void overwrite(struct fixture *f, struct table table, struct bytes key, struct bytes value)
+static void overwrite(
+    struct fixture *f, struct env_table table, struct bytes key, struct bytes value)
 {
     struct txn txn;
     txn_begin_write(&txn, &f->files.log_env);
@@ -27,7 +28,7 @@ static void overwrite(struct fixture *f, struct table table, struct bytes key, s
 }
 
 static size_t stored_bytes(
-    struct fixture *f, struct table table, struct bytes key, uint8_t *out, size_t room)
+    struct fixture *f, struct env_table table, struct bytes key, uint8_t *out, size_t room)
 {
     struct txn txn;
     struct bytes value;
@@ -153,7 +154,7 @@ static void a_record_in_anothers_place_is_caught(void **state)
     assert_int_equal(log_reader_close(&reader), STATUS_CORRUPT);
 }
 
-static void drop_row(struct fixture *f, struct table table, struct bytes key)
+static void drop_row(struct fixture *f, struct env_table table, struct bytes key)
 {
     struct txn txn;
     fault_settle(&f->log);
@@ -272,7 +273,7 @@ static void a_page_that_cannot_be_read_damages_only_its_record(void **state)
     assert_int_equal(truncate(path, st.st_size), 0);
 }
 
-static uint64_t rows_of(struct fixture *f, struct table table)
+static uint64_t rows_of(struct fixture *f, struct env_table table)
 {
     struct txn txn;
     txn_begin_read(&txn, &f->files.log_env);

@@ -1,7 +1,7 @@
 /* The two starts that change more than the database: with a doubt, and with a write-ahead file of
  * the older layout. The power fails at each of their steps. */
-#include "proto/integer.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 #include "tests/lib/torn_disk.h"
@@ -12,9 +12,9 @@ enum {
     GROUP = 1,
     MAP_SIZE = 8 << 20,
     PAGE = 4096,
-    BLOCK = AHEAD_BLOCK_SIZE,
+    BLOCK = WRITE_AHEAD_BLOCK_SIZE,
     BLOCKS = 1024,
-    RING = BLOCKS / AHEAD_COPIES,
+    RING = BLOCKS / WRITE_AHEAD_COPIES,
     RECORDS = 5,
     TERM = 3,
     TRIES = 4, /* Of each step: the disk tears by chance. */
@@ -113,7 +113,7 @@ static const uint8_t garbage[BLOCK] = {1, 2, 3};
 
 static void destroy_last_frame(struct node *n, unsigned block)
 {
-    uint64_t number = n->files.ahead.next - AHEAD_PAGE_BLOCKS + block;
+    uint64_t number = n->files.ahead.next - WRITE_AHEAD_PAGE_BLOCKS + block;
     put_block(n, number % RING, garbage);
     put_block(n, RING + number % RING, garbage);
     assert_int_equal(restart(n, false), STATUS_OK);
@@ -190,7 +190,10 @@ static void put_row(struct node *n, uint32_t format, uint64_t number)
  * place behind them. */
 static uint64_t make_older(struct node *n)
 {
-    enum { USED = RECORDS * AHEAD_PAGE_BLOCKS, FIRST = BLOCKS + RING - 2 * AHEAD_PAGE_BLOCKS };
+    enum {
+        USED = RECORDS * WRITE_AHEAD_PAGE_BLOCKS,
+        FIRST = BLOCKS + RING - 2 * WRITE_AHEAD_PAGE_BLOCKS
+    };
     static uint8_t frames[USED][BLOCK];
     memcpy(frames, n->ahead.written + n->files.filled % RING * BLOCK, sizeof frames);
     for (uint64_t number = FIRST; number < FIRST + BLOCKS; number++) {

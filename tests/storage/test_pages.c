@@ -1,5 +1,5 @@
 /* Reading ahead: which pages the kernel is asked for. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
 #include "storage/env.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -30,7 +30,7 @@ static struct bytes key_of(uint64_t number, uint8_t key[KEY_SIZE])
     return bytes_of(key, KEY_SIZE);
 }
 
-static void assert_reads_ahead(struct txn *txn, struct table table, uint64_t from, uint64_t to)
+static void assert_reads_ahead(struct txn *txn, struct env_table table, uint64_t from, uint64_t to)
 {
     bool needed[PAGES_MAX] = {false};
     uint8_t keys[2][KEY_SIZE];
@@ -49,7 +49,7 @@ static void exactly_the_leaves_of_a_range_are_read_ahead(void **state)
 {
     struct tmpdir dir;
     struct env env;
-    struct table table;
+    struct env_table table;
     struct txn txn;
     uint8_t key[KEY_SIZE];
     const struct env_options options = {.map_size = 64 << 20, .tables_max = 1};

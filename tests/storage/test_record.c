@@ -1,7 +1,7 @@
 /* The stored bytes of a record. */
-#include "proto/integer.h"
-#include "proto/status.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "proto/base/status.h"
+#include "storage/disk/crc32c.h"
 #include "storage/record.h"
 #include "tests/lib/test.h"
 

@@ -1,8 +1,8 @@
 /* Disk space kept ahead of a file. The full disk is a small tmpfs, and needs the right to mount
  * one. */
-#include "proto/integer.h"
+#include "proto/base/integer.h"
+#include "storage/disk/reserve.h"
 #include "storage/log.h"
-#include "storage/reserve.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -164,7 +164,7 @@ static void a_full_disk_is_seen_before_a_write_fails_and_recovered_from(void **s
 }
 
 /* In one transaction. Returns its status. */
-static int write_rows(struct env *env, struct table table, uint32_t count)
+static int write_rows(struct env *env, struct env_table table, uint32_t count)
 {
     static const uint8_t value[PAGE / 3];
     struct txn txn;
@@ -183,7 +183,7 @@ static void a_transaction_through_the_map_finds_room_for_each_page_or_fails(void
     (void)state;
     static struct disk disk;
     struct env env;
-    struct table table;
+    struct env_table table;
     const struct env_options options = {
         .map_size = (size_t)4 * DISK_SIZE, .tables_max = 1, .ahead = AHEAD};
     mount_disk(&disk);
@@ -210,5 +210,5 @@ int main(void)
         cmocka_unit_test(a_full_disk_is_seen_before_a_write_fails_and_recovered_from),
         cmocka_unit_test(a_transaction_through_the_map_finds_room_for_each_page_or_fails),
     };
-    return cmocka_run_group_tests_name("storage/reserve", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("storage/disk/reserve", tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
 /* The file `state`, on a simulated disk that loses and tears writes, and on a real one. */
-#include "proto/integer.h"
-#include "storage/crc32c.h"
+#include "proto/base/integer.h"
+#include "storage/disk/crc32c.h"
 #include "storage/state.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/test.h"

@@ -14,7 +14,7 @@
 struct fixture {
     struct tmpdir dir;
     struct views views;
-    struct table table;
+    struct env_table table;
 };
 
 static const char first_boot[] = "11111111-1111-1111-1111-111111111111";
@@ -335,7 +335,7 @@ static void views_without_an_index_begin_empty(void **state)
     tmpdir_make(&dir);
     for (int start = 0; start < 2; start++) {
         struct views views;
-        struct table table;
+        struct env_table table;
         struct txn txn;
         uint64_t index;
         assert_int_equal(views_open(&views, dir.path, &options, &index, NULL), STATUS_OK);

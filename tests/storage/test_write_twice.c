@@ -1,6 +1,6 @@
 /* Two writes in one call, on a kernel that refuses, interrupts or shortens it. */
-#include "proto/status.h"
-#include "storage/write_twice.h"
+#include "proto/base/status.h"
+#include "storage/disk/write_twice.h"
 #include "tests/lib/test.h"
 
 #include <errno.h>
@@ -164,5 +164,5 @@ int main(void)
         cmocka_unit_test(what_the_kernel_leaves_undone_is_written_in_turn),
         cmocka_unit_test(a_failure_of_one_copy_is_reported),
     };
-    return cmocka_run_group_tests_name("storage/write_twice", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("storage/disk/write_twice", tests, NULL, NULL);
 }

@@ -1,6 +1,6 @@
 #include "node/journal/reports/across.h"
 
-#include "node/journal/views/collate.h"
+#include "proto/words/collate.h"
 
 #include <assert.h>
 #include <stdlib.h>

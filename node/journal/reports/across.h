@@ -3,7 +3,7 @@
 #ifndef NODE_JOURNAL_REPORTS_ACROSS_H
 #define NODE_JOURNAL_REPORTS_ACROSS_H
 
-#include "node/journal/views/source.h"
+#include "node/journal/reads/shared/source.h"
 #include <zhurnal/v1/report.pb-c.h>
 
 struct report_table {

@@ -1,13 +1,13 @@
 #include "node/journal/reports/fill.h"
 
-#include "node/journal/entry.h"
+#include "node/journal/entry/entry.h"
+#include "node/journal/entry/kind.h"
 #include "node/journal/journal.h"
-#include "node/journal/kind.h"
 #include "node/journal/reports/catalogue.h"
 #include "node/journal/reports/fill_private.h"
-#include "node/journal/rules/events.h"
-#include "proto/civil_day.h"
-#include "proto/wire.h"
+#include "node/journal/rules/event_table.h"
+#include "proto/base/civil_day.h"
+#include "proto/codec/wire.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -223,7 +223,7 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
     if (table == NULL) {
         return; /* A later version knows it, and fills its own tables. */
     }
-    if (!fill->is_of_level_1 && events_is_idle(event)) {
+    if (!fill->is_of_level_1 && event_table_is_idle(event)) {
         return;
     }
     head->day = event->day;

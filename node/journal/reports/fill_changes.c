@@ -1,5 +1,5 @@
 /* Which rows a correction or a void takes out of force. */
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
 #include "node/journal/reports/fill_private.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "node/journal/reports/functions.h"
 
 #include "node/journal/reports/schema.h"
-#include "node/journal/views/collate.h"
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
+#include "proto/words/collate.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -11,7 +11,7 @@
 #ifndef NODE_JOURNAL_REPORTS_FUNCTIONS_H
 #define NODE_JOURNAL_REPORTS_FUNCTIONS_H
 
-#include "node/journal/views/source.h"
+#include "node/journal/reads/shared/source.h"
 
 #include <sqlite3.h>
 

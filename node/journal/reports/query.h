@@ -5,8 +5,8 @@
 #ifndef NODE_JOURNAL_REPORTS_QUERY_H
 #define NODE_JOURNAL_REPORTS_QUERY_H
 
+#include "node/journal/reads/shared/source.h"
 #include "node/journal/reports/catalogue.h"
-#include "node/journal/views/source.h"
 
 enum {
     QUERY_ROWS_MAX = 20000,

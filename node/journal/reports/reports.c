@@ -1,11 +1,11 @@
 #include "node/journal/reports/reports.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/reports/fill.h"
 #include "node/journal/rules/locks.h"
-#include "node/journal/state/people.h"
-#include "proto/civil_day.h"
-#include "storage/directory.h"
+#include "proto/base/civil_day.h"
+#include "storage/disk/directory.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -94,7 +94,7 @@ static int read_records(const struct journal_reader *reader, struct fill *fill, 
     unsigned entries = 0;
     uint64_t end =
         *index + REPORTS_PIECE_RECORDS < applied ? *index + REPORTS_PIECE_RECORDS : applied;
-    arena_init(&arena, VIEW_ARENA_LIMIT);
+    arena_init(&arena, READING_ARENA_LIMIT);
     while (*index < end && entries < REPORTS_PIECE_ENTRIES && fill->status == STATUS_OK) {
         if (!log_read(reader->log, *index + 1, &record)) {
             break;
@@ -123,7 +123,7 @@ static int fill_piece(const struct journal_reader *reader, const char *path, uin
 {
     struct fill fill;
     const struct fill_options options = {.school = school};
-    uint64_t applied = journal_state(reader->views, reader->journal).index;
+    uint64_t applied = journal_progress(reader->views, reader->journal).index;
     int status = fill_open(&fill, path, &options, err);
     uint64_t index = fill_next(&fill) - 1;
     if (status == STATUS_OK && index < applied) {
@@ -151,9 +151,9 @@ static uint64_t class_of(const struct query *query)
     return 0;
 }
 
-static bool may_run(const struct access *access, const struct query *query)
+static bool may_run(const struct read_rights *access, const struct query *query)
 {
-    return access_to_report(access, query->report->roles, class_of(query));
+    return read_rights_to_report(access, query->report->roles, class_of(query));
 }
 
 static const Zhurnal__V1__Argument *find_argument(
@@ -196,7 +196,7 @@ static int read_arguments(
         }
         bool is_day = parameter->kind == ZHURNAL__V1__PARAMETER_KIND__PARAMETER_KIND_DAY;
         if (is_day &&
-            (argument->value > VIEW_LAST_DAY || !civil_day_exists((uint32_t)argument->value))) {
+            (argument->value > READING_LAST_DAY || !civil_day_exists((uint32_t)argument->value))) {
             return error_set(err, STATUS_INVALID,
                 "argument '%s' is a day, written as 20261123, not %" PRId64, parameter->name,
                 argument->value);
@@ -211,11 +211,11 @@ static int read_arguments(
 }
 
 /* Otherwise a wrong id would give an empty report, as if there was nothing to report. */
-static int check_ids(struct view *view, const struct query *query)
+static int check_ids(struct reading *reading, const struct query *query)
 {
-    struct facts *facts = &view->source.facts;
+    struct facts *facts = &reading->source.facts;
     if (people_in_force(facts_of(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) == NULL) {
-        return error_set(view->err, STATUS_NOT_FOUND,
+        return error_set(reading->err, STATUS_NOT_FOUND,
             "there is no school %" PRIu64 " in the journal", facts->school);
     }
     for (size_t i = 0; i < query->report->parameter_count; i++) {
@@ -226,7 +226,7 @@ static int check_ids(struct view *view, const struct query *query)
             : kind != ZHURNAL__V1__PARAMETER_KIND__PARAMETER_KIND_PERIOD ||
                 locks_find_period(facts, id) != NULL;
         if (!is_known) {
-            return error_set(view->err, STATUS_NOT_FOUND,
+            return error_set(reading->err, STATUS_NOT_FOUND,
                 "there is no such %s: GetSchool lists those of the year",
                 query->report->parameters[i].name);
         }
@@ -236,28 +236,28 @@ static int check_ids(struct view *view, const struct query *query)
 
 /* ---- calls ---- */
 
-static int run_query(struct view *view, const struct journal_reader *reader,
+static int run_query(struct reading *reading, const struct journal_reader *reader,
     const Zhurnal__V1__RunReportRequest *request, struct query *query, struct query_answer *answer)
 {
     char path[DIRECTORY_PATH_SIZE];
-    int status = read_arguments(request, query, view->err);
+    int status = read_arguments(request, query, reading->err);
     if (status != STATUS_OK) {
         return status;
     }
-    if (!may_run(&view->access, query)) {
-        return view_refuse(view);
+    if (!may_run(&reading->access, query)) {
+        return reading_refuse(reading);
     }
     bool is_complete = false;
-    status = check_ids(view, query);
-    status =
-        status != STATUS_OK ? status : path_of(reader->journal, request->school, path, view->err);
+    status = check_ids(reading, query);
+    status = status != STATUS_OK ? status
+                                 : path_of(reader->journal, request->school, path, reading->err);
     if (status == STATUS_OK) {
         note_use(path, reader->now_ms);
         delete_idle(reader->journal->views.path, reader->now_ms);
-        status = fill_piece(reader, path, request->school, &is_complete, view->err);
+        status = fill_piece(reader, path, request->school, &is_complete, reading->err);
     }
     if (status == STATUS_OK && is_complete) {
-        status = query_run(path, query, &view->source, answer, view->err);
+        status = query_run(path, query, &reading->source, answer, reading->err);
     }
     return status == STATUS_BUSY ? STATUS_OK : status; /* Without an answer: ask again. */
 }
@@ -265,7 +265,7 @@ static int run_query(struct view *view, const struct journal_reader *reader,
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
     struct query *query, struct arena *arena, struct query_answer *answer, struct error *err)
 {
-    struct view view;
+    struct reading reading;
     struct report report;
     *answer = (struct query_answer){0};
     if (!catalogue_find(request->name, &report) || report.roles == 0) {
@@ -273,10 +273,10 @@ int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunRepor
             err, STATUS_NOT_FOUND, "there is no such report: ListReports has their names");
     }
     query->report = &report;
-    view_begin(&view, reader, &request->base, arena, err);
-    int status = run_query(&view, reader, request, query, answer);
+    reading_begin(&reading, reader, &request->base, arena, err);
+    int status = run_query(&reading, reader, request, query, answer);
     query->report = NULL;
-    int failed = source_status(&view.source);
+    int failed = source_status(&reading.source);
     return failed != STATUS_OK ? error_set(err, failed, "%s", status_text(failed)) : status;
 }
 
@@ -303,7 +303,7 @@ static Zhurnal__V1__Report *describe(struct source *source, const struct report 
 }
 
 /* With the class of one of the actor's own grants, where the report is of a class. */
-static bool may_run_any(const struct access *access, const struct report *report)
+static bool may_run_any(const struct read_rights *access, const struct report *report)
 {
     struct query query = {.report = report};
     bool may = may_run(access, &query);
@@ -316,16 +316,16 @@ static bool may_run_any(const struct access *access, const struct report *report
     return may;
 }
 
-int view_report_list(struct view *view, const void *request, void *reply)
+int reads_list_reports(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__ListReportsResponse *out = reply;
     struct report report;
     const char *at = NULL;
     (void)request;
     while (catalogue_next(&at, &report)) {
-        if (report.roles != 0 && may_run_any(&view->access, &report) &&
-            !SOURCE_ADD(&view->source, out, reports, describe(&view->source, &report))) {
-            return view_no_memory(view);
+        if (report.roles != 0 && may_run_any(&reading->access, &report) &&
+            !SOURCE_ADD(&reading->source, out, reports, describe(&reading->source, &report))) {
+            return reading_no_memory(reading);
         }
     }
     return STATUS_OK;

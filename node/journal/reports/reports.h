@@ -9,8 +9,8 @@
 #ifndef NODE_JOURNAL_REPORTS_REPORTS_H
 #define NODE_JOURNAL_REPORTS_REPORTS_H
 
+#include "node/journal/reads/shared/reading.h"
 #include "node/journal/reports/query.h"
-#include "node/journal/views/view.h"
 
 enum {
     /* A school's tables take about 30 MB of disk for a school year. They are deleted when another
@@ -25,13 +25,13 @@ enum {
 /* Checks the rights and the arguments, reads the log into the school's tables, at most one piece of
  * it, and then runs the report. answer->count 0: the tables are not complete yet, call again.
  *
- * *answer is in the arena, which has VIEW_ARENA_LIMIT. query holds is_wanted and its argument, the
- * rest is filled in here. */
+ * *answer is in the arena, which has READING_ARENA_LIMIT. query holds is_wanted and its argument,
+ * the rest is filled in here. */
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
     struct query *query, struct arena *arena, struct query_answer *answer, struct error *err);
 
 /* ListReports: those that the actor may run with some arguments. */
-int view_report_list(struct view *view, const void *request, void *reply);
+int reads_list_reports(struct reading *reading, const void *request, void *reply);
 
 /* Deletes the files of all schools; path is that of the group's views. */
 void reports_clear(const char *path);

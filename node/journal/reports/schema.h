@@ -14,8 +14,8 @@
 #ifndef NODE_JOURNAL_REPORTS_SCHEMA_H
 #define NODE_JOURNAL_REPORTS_SCHEMA_H
 
-#include "proto/arena.h"
-#include "proto/status.h"
+#include "proto/base/arena.h"
+#include "proto/base/status.h"
 
 #include <sqlite3.h>
 #include <stdbool.h>

@@ -1,10 +1,10 @@
 /* Passwords and one-time codes, by which people sign in to a front end. */
-#include "node/journal/state/accounts.h"
+#include "node/journal/facts/accounts.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/people.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 

@@ -1,13 +1,13 @@
 #include "node/journal/rules/corrections.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/families.h"
 #include "node/journal/rules/finals.h"
 #include "node/journal/rules/marks.h"
 #include "node/journal/rules/references.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/derive.h"
-#include "node/journal/state/people.h"
 
 /* ---- what is corrected ---- */
 
@@ -104,7 +104,7 @@ bool corrections_may_change(struct judgement *j, bool holds_page, bool is_late)
 /* ---- voids ---- */
 
 static bool void_at_lesson(
-    struct judgement *j, uint64_t lesson, enum events_limit limit, uint32_t day)
+    struct judgement *j, uint64_t lesson, enum event_limit limit, uint32_t day)
 {
     struct lesson_place place;
     return lessons_open(j, lesson, &place) && lessons_judge_time(j, &place, limit, day);
@@ -119,7 +119,7 @@ static bool void_mark(struct judgement *j)
 }
 
 /* Where the event could be recorded, by the same limits. */
-static bool void_entry(struct judgement *j, enum events_limit limit)
+static bool void_entry(struct judgement *j, enum event_limit limit)
 {
     const struct fact *fact = j->replaced;
     switch (fact->kind) {
@@ -163,7 +163,7 @@ static bool check_scope(struct judgement *j)
 
 bool rule_entry_voided(struct judgement *j)
 {
-    const struct event_row *row = events_find(j->replaced->kind);
+    const struct event_row *row = event_table_find(j->replaced->kind);
     uint32_t role = (uint32_t)j->entry->draft->actor->role;
     if ((row->flags & EVENT_IS_KEPT) != 0) {
         return judge_refuse(j, RULE_NOT_VOIDED);

@@ -1,7 +1,7 @@
 #include "node/journal/rules/deadlines.h"
 
-#include "node/journal/kind.h"
-#include "proto/civil_day.h"
+#include "node/journal/entry/kind.h"
+#include "proto/base/civil_day.h"
 
 enum {
     MS_IN_MINUTE = 60 * 1000,

@@ -9,12 +9,12 @@
 #ifndef NODE_JOURNAL_RULES_DEADLINES_H
 #define NODE_JOURNAL_RULES_DEADLINES_H
 
-#include "node/journal/rules/events.h"
+#include "node/journal/facts/facts.h"
+#include "node/journal/rules/event_table.h"
 #include "node/journal/rules/verdict.h"
-#include "node/journal/state/facts.h"
 
 struct deadline_question {
-    enum events_limit limit;
+    enum event_limit limit;
     uint32_t
         day; /* The day that the limit counts from: the lesson's, or of a period the last one. */
     uint64_t page, author; /* An extension may be for one of them. */

@@ -1,8 +1,8 @@
 #include "node/journal/rules/decide.h"
 
-#include "node/journal/costs.h"
-#include "node/journal/rules/events.h"
-#include "proto/wire.h"
+#include "node/journal/entry/costs.h"
+#include "node/journal/rules/event_table.h"
+#include "proto/codec/wire.h"
 
 #include <assert.h>
 
@@ -48,7 +48,7 @@ static uint32_t kind_of(struct bytes event)
 static bool plain_kinds_are_known(struct judge *judge)
 {
     for (size_t i = 0; i < judge->draft->n_events; i++) {
-        if (!events_known((uint32_t)judge->draft->events[i]->kind_case, judge->state->level)) {
+        if (!event_table_known((uint32_t)judge->draft->events[i]->kind_case, judge->state->level)) {
             return refuse(judge, RULE_KIND_UNKNOWN, i + 1);
         }
     }
@@ -66,7 +66,7 @@ static bool kinds_are_known(struct judge *judge, struct bytes slice)
     while (wire_next(&reader, &field)) {
         if (field.number == DRAFT_EVENTS) {
             k++;
-            if (!events_known(kind_of(field.bytes), judge->state->level)) {
+            if (!event_table_known(kind_of(field.bytes), judge->state->level)) {
                 return refuse(judge, RULE_KIND_UNKNOWN, k);
             }
         }

@@ -8,7 +8,7 @@
 #ifndef NODE_JOURNAL_RULES_DECIDE_H
 #define NODE_JOURNAL_RULES_DECIDE_H
 
-#include "node/journal/entry.h"
+#include "node/journal/entry/entry.h"
 #include "node/journal/rules/verdict.h"
 
 /* The highest feature level this software knows. */
@@ -18,7 +18,8 @@ enum { JOURNAL_LEVEL_MAX = 10 };
 struct decide_state {
     uint32_t level;
     uint64_t first_index; /* The first entry under this id in the school; 0: none. */
-    bool is_plain;   /* The draft is known to be in plain form (proto/decode.h). It saves time. */
+    bool is_plain; /* The draft is known to be in plain form (proto/codec/decode.h). It saves time.
+                    */
     bool same_draft; /* That entry has the same bytes of the draft. */
 };
 

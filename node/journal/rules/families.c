@@ -1,10 +1,10 @@
 /* What passes between school and home: excused absences, messages, the signature in the diary. */
 #include "node/journal/rules/families.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/people.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name

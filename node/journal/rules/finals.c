@@ -1,7 +1,7 @@
 /* Final marks: one of a pupil, subject and period. */
 #include "node/journal/rules/finals.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/locks.h"

@@ -1,11 +1,11 @@
 #include "node/journal/rules/judge.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
+#include "node/journal/facts/restate.h"
 #include "node/journal/rules/corrections.h"
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/rights.h"
-#include "node/journal/state/people.h"
-#include "node/journal/state/restate.h"
 
 #include <assert.h>
 
@@ -41,7 +41,7 @@ static bool check_mix(struct judgement *j)
     uint8_t flags = 0;
     for (j->number = 1; j->number <= draft->n_events; j->number++) {
         const struct event_row *row =
-            events_find((uint32_t)draft->events[j->number - 1]->kind_case);
+            event_table_find((uint32_t)draft->events[j->number - 1]->kind_case);
         bool is_of_cluster = (row->flags & EVENT_IS_OF_CLUSTER) != 0;
         if (is_of_cluster != (draft->school == 0)) {
             return judge_refuse(j, is_of_cluster ? RULE_WRONG_SCHOOL : RULE_CLUSTER_ONLY);
@@ -73,7 +73,7 @@ bool judge_event(struct judgement *j, size_t k, const struct fact *named)
         const Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
         j->event = whole != NULL ? whole : j->event;
     }
-    j->row = events_find((uint32_t)j->event->kind_case);
+    j->row = event_table_find((uint32_t)j->event->kind_case);
     j->named = named;
     assert(j->row != NULL); /* The kinds were checked before. */
     return rights_check_role(j) && corrections_check(j, named) &&

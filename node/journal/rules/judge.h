@@ -1,8 +1,8 @@
 /* The judge from feature level 2 on, "The school's journal": who may record what, what must stand
  * first, what it may replace, and by which time limit it is late.
  *
- * Each event is judged by the row of its kind (events.h) and by the rule that the row names; the
- * events before it in the same entry count already. The first refusal refuses the whole entry.
+ * Each event is judged by the row of its kind (event_table.h) and by the rule that the row names;
+ * the events before it in the same entry count already. The first refusal refuses the whole entry.
  *
  * Pure: the same facts and the same entry give the same verdict on every node and in every later
  * version. No clock, no floating point, nothing that people read. Threads: those of the facts'
@@ -10,10 +10,10 @@
 #ifndef NODE_JOURNAL_RULES_JUDGE_H
 #define NODE_JOURNAL_RULES_JUDGE_H
 
-#include "node/journal/entry.h"
-#include "node/journal/rules/events.h"
+#include "node/journal/entry/entry.h"
+#include "node/journal/facts/facts.h"
+#include "node/journal/rules/event_table.h"
 #include "node/journal/rules/verdict.h"
-#include "node/journal/state/facts.h"
 
 /* Bits of EventVerdict.warnings. */
 enum judge_warning {

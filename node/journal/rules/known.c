@@ -1,8 +1,8 @@
 #include "node/journal/rules/known.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/locks.h"
-#include "node/journal/state/people.h"
 
 /* The newest fact of this kind in the row of this id. */
 static const struct fact *find(

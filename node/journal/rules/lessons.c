@@ -1,15 +1,15 @@
 #include "node/journal/rules/lessons.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/days.h"
+#include "node/journal/facts/derive.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/corrections.h"
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/locks.h"
 #include "node/journal/rules/rights.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/days.h"
-#include "node/journal/state/derive.h"
-#include "node/journal/state/people.h"
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
 
 /* ---- where ---- */
 
@@ -161,7 +161,7 @@ static void judge_limit(struct judgement *j, const struct deadline_question *que
 }
 
 bool lessons_judge_time(
-    struct judgement *j, const struct lesson_place *place, enum events_limit limit, uint32_t day)
+    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
 {
     const struct deadline_question question = {.limit = limit,
         .day = day,

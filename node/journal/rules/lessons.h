@@ -35,6 +35,6 @@ bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_plac
 /* Sets j->result; refuses where the writer's right has ended, the school takes nothing so late, or
  * the event corrects what this person may not change. day: of the limit. */
 bool lessons_judge_time(
-    struct judgement *j, const struct lesson_place *place, enum events_limit limit, uint32_t day);
+    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
 
 #endif

@@ -1,7 +1,7 @@
 #include "node/journal/rules/locks.h"
 
-#include "node/journal/kind.h"
-#include "node/journal/state/people.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 
 const struct fact *locks_find_period(struct facts *facts, uint64_t period)
 {

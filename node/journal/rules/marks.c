@@ -1,12 +1,12 @@
 #include "node/journal/rules/marks.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/derive.h"
-#include "node/journal/state/people.h"
-#include "proto/civil_day.h"
+#include "proto/base/civil_day.h"
 
 /* Enumerators by the generated names. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name

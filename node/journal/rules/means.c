@@ -1,8 +1,8 @@
 #include "node/journal/rules/means.h"
 
-#include "node/journal/costs.h"
-#include "node/journal/kind.h"
-#include "node/journal/state/derive.h"
+#include "node/journal/entry/costs.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
 
 #include <stdlib.h>
 

@@ -3,8 +3,8 @@
 #ifndef NODE_JOURNAL_RULES_MEANS_H
 #define NODE_JOURNAL_RULES_MEANS_H
 
+#include "node/journal/facts/tally.h"
 #include "node/journal/rules/judge.h"
-#include "node/journal/state/tally.h"
 
 /* What a page has in the days of a period, before this entry. */
 struct means_sums {

@@ -1,9 +1,9 @@
 /* What the school sends home: subscriptions, how far their notices are sent, printed diaries. */
-#include "node/journal/state/notices.h"
+#include "node/journal/facts/notices.h"
 
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/people.h"
 
 static uint64_t actor(const struct judgement *j)
 {

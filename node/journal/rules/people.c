@@ -1,7 +1,7 @@
 /* Who is in the school: persons, roles, posts, pupils in classes and groups, guardians. */
-#include "node/journal/state/people.h"
+#include "node/journal/facts/people.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
 
@@ -54,8 +54,8 @@ static bool check_granter(struct judgement *j, uint32_t role)
     case ROLE(TECH):
         return !is_founder || judge_refuse(j, RULE_ROLE_MAY_NOT);
     default:
-        return events_giving(role) != 0
-            ? judge_refuse_about(j, RULE_ROLE_FOLLOWS, events_giving(role))
+        return event_table_giving(role) != 0
+            ? judge_refuse_about(j, RULE_ROLE_FOLLOWS, event_table_giving(role))
             : judge_refuse(j, RULE_VALUE_MISSING);
     }
 }
@@ -65,7 +65,7 @@ bool rule_role_granted(struct judgement *j)
 {
     const Zhurnal__V1__RoleGranted *granted = j->event->role_granted;
     uint32_t role = (uint32_t)granted->role;
-    if (j->level >= LEVEL_OF_PROMISES && events_is_idle(j->event)) {
+    if (j->level >= LEVEL_OF_PROMISES && event_table_is_idle(j->event)) {
         return true;
     }
     if (!check_granter(j, role) || !known_days(j, granted->from_day, granted->to_day)) {

@@ -1,9 +1,9 @@
 #include "node/journal/rules/references.h"
 
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/days.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/locks.h"
-#include "node/journal/state/days.h"
-#include "node/journal/state/people.h"
 
 static bool is_other_event(const struct fact *fact, const struct fact *than)
 {

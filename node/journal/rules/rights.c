@@ -1,7 +1,7 @@
 #include "node/journal/rules/rights.h"
 
-#include "node/journal/kind.h"
-#include "node/journal/state/people.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name

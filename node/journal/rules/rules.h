@@ -1,5 +1,5 @@
-/* The rules of level 2, one for each kind of event or for several that are alike; events.c says
- * which is whose.
+/* The rules of level 2, one for each kind of event or for several that are alike; event_table.c
+ * says which is whose.
  *
  * A rule looks at what the event refers to, at who may write there, and at time limits; it sets
  * j->result. It returns false with the verdict filled where it refuses (judge_refuse()). Rights and
@@ -68,7 +68,7 @@ bool rule_mark_set(struct judgement *j);
 bool rule_final_mark_set(struct judgement *j);
 bool rule_marks_brought(struct judgement *j);
 
-/* planned.c */
+/* timetable.c */
 bool rule_lesson_cancelled(struct judgement *j);
 bool rule_lesson_moved(struct judgement *j);
 bool rule_substitution_set(struct judgement *j);
@@ -89,7 +89,7 @@ bool rule_notice_failed(struct judgement *j);
 bool rule_printout_requested(struct judgement *j);
 bool rule_printout_ended(struct judgement *j);
 
-/* control.c */
+/* inspections.c */
 bool rule_inspection_recorded(struct judgement *j);
 bool rule_remark_answered(struct judgement *j);
 bool rule_remark_closed(struct judgement *j);

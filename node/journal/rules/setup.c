@@ -1,8 +1,8 @@
 /* The school and its years: what stands before the first lesson. */
-#include "node/journal/kind.h"
+#include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "node/journal/state/people.h"
 
 enum {
     MINUTES_IN_DAY = 24 * 60,

@@ -1,8 +1,8 @@
 #include "node/journal/rules/verdict.h"
 
-#include "node/journal/rules/events.h"
-#include "proto/code.h"
-#include "proto/guard.h"
+#include "node/journal/rules/event_table.h"
+#include "proto/base/grpc_code.h"
+#include "proto/codec/guard.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -150,7 +150,7 @@ static const struct {
     const char *english, *russian;
 } rules[] = {
 #define RULE(name, grpc, english, russian) {RULE_##name, (grpc), english, russian},
-#include "node/journal/rules/rule_table.def"
+#include "node/journal/rules/refusals.def"
 #undef RULE
 };
 
@@ -189,11 +189,11 @@ static void put_number(uint64_t number, char value[VALUE_SIZE])
 
 static const char *name_of(uint32_t kind, enum verdict_language language)
 {
-    const struct event_row *row = events_find(kind);
-    return row == NULL ? "" : language == VERDICT_RUSSIAN ? row->russian : events_name(kind);
+    const struct event_row *row = event_table_find(kind);
+    return row == NULL ? "" : language == VERDICT_RUSSIAN ? row->russian : event_table_name(kind);
 }
 
-/* What stands for a placeholder of rule_table.def; "" for nothing. */
+/* What stands for a placeholder of refusals.def; "" for nothing. */
 static void put_value(const struct verdict *verdict, enum verdict_language language,
     const char *name, char value[VALUE_SIZE])
 {

@@ -5,15 +5,15 @@
 #ifndef NODE_JOURNAL_RULES_VERDICT_H
 #define NODE_JOURNAL_RULES_VERDICT_H
 
-#include "proto/arena.h"
-#include "proto/bytes.h"
-#include "proto/sha256.h"
+#include "proto/base/arena.h"
+#include "proto/base/bytes.h"
+#include "proto/base/sha256.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* By the names of rule_table.def; the numbers are the contract's. */
+/* By the names of refusals.def; the numbers are the contract's. */
 enum rule {
 #define RULE(name, grpc, english, russian) RULE_##name = ZHURNAL__V1__RULE__RULE_##name,
-#include "node/journal/rules/rule_table.def"
+#include "node/journal/rules/refusals.def"
 #undef RULE
 };
 

@@ -1,0 +1,11 @@
+/* HTML to PDF, by the browser of this machine. */
+#ifndef CLI_AUDIT_PDF_H
+#define CLI_AUDIT_PDF_H
+
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+
+/* STATUS_NOT_FOUND: there is no browser. */
+int pdf_write(struct bytes html, const char *path, struct error *err);
+
+#endif

@@ -1,0 +1,205 @@
+/* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
+#include "cli/audit/pdf.h"
+#include "cli/client/names.h"
+#include "cli/client/session.h"
+#include "cli/common/options.h"
+#include "portal/paper/paper.h"
+#include "proto/base/wall_clock.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DECIMAL = 10 };
+
+static struct {
+    struct paper_order order;
+    const char *output;
+} asked;
+
+/* ---- calls ---- */
+
+static enum grpc_code take(struct cli_session *session, struct paper *paper, int *code)
+{
+    const struct paper_call *call = paper_next(paper);
+    const struct rpc_stream_options options = {.path = call->path};
+    struct rpc_answer answer;
+    struct error err;
+    enum grpc_code status = session_call(session, &options, call->request, &answer);
+    if (status == GRPC_OK) {
+        *code = paper_take(paper, answer.encoded, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+    } else if (!paper_take_refusal(paper, status)) {
+        *code = say_failure(status, answer.sentence);
+    }
+    rpc_answer_deinit(&answer);
+    return status;
+}
+
+/* ---- the file ---- */
+
+static bool ends_with(const char *text, const char *end)
+{
+    size_t size = strlen(text);
+    return size >= strlen(end) && strcmp(text + size - strlen(end), end) == 0;
+}
+
+static int write_file(const char *path, struct bytes text)
+{
+    FILE *file = fopen(path, "we");
+    bool written = file != NULL && fwrite(text.data, 1, text.size, file) == text.size;
+    if (file == NULL || fclose(file) != 0 || !written) {
+        say("cannot write %s: %s", path, strerrordesc_np(errno));
+        return EXIT_REFUSED;
+    }
+    return EXIT_OK;
+}
+
+/* Without a browser there is HTML under the same name, which any browser prints. */
+static int write_pdf(const char *path, struct bytes html)
+{
+    char other[CLI_PATH_SIZE];
+    struct error err;
+    int status = pdf_write(html, path, &err);
+    if (status != STATUS_NOT_FOUND) {
+        return status == STATUS_OK ? EXIT_OK : say_error(&err);
+    }
+    size_t size = strlen(path) - (ends_with(path, ".pdf") ? strlen(".pdf") : 0);
+    snprintf(other, sizeof other, "%.*s.html", (int)size, path);
+    int code = write_file(other, html);
+    if (code == EXIT_OK) {
+        say("there is no browser here to make a PDF: open %s in one, and print it", other);
+    }
+    return code;
+}
+
+static int write_paper(const struct paper *paper)
+{
+    char *html = paper_html(paper, NULL);
+    int code = EXIT_REFUSED;
+    if (html == NULL) {
+        say("out of memory");
+    } else if (ends_with(asked.output, ".txt")) {
+        code = write_file(asked.output, paper_text(paper));
+    } else if (ends_with(asked.output, ".html")) {
+        code = write_file(asked.output, bytes_of(html, strlen(html)));
+    } else {
+        code = write_pdf(asked.output, bytes_of(html, strlen(html)));
+    }
+    free(html);
+    if (code == EXIT_OK && paper_index(paper) != 0) {
+        printf("registered at index %" PRIu64 "\n", paper_index(paper));
+    }
+    return code;
+}
+
+/* ---- the command ---- */
+
+static bool is_of_class(enum paper_kind kind)
+{
+    return kind == PAPER_DIARIES || kind == PAPER_LIST || kind == PAPER_SHEET ||
+        kind == PAPER_JOURNAL;
+}
+
+static bool read_order(char **argv)
+{
+    struct paper_order *order = &asked.order;
+    char *end;
+    order->now_ms = wall_clock_ms();
+    uuid7(order->now_ms, order->entry_id);
+    if (!paper_find_kind(argv[0], &order->kind)) {
+        say("there is no paper '%s': see zhurnalctl print --help", argv[0]);
+        return false;
+    }
+    order->id = strtoull(argv[1], &end, DECIMAL);
+    if (!is_of_class(order->kind) && (*end != '\0' || order->id == 0)) {
+        say("'%s' is no id", argv[1]);
+        return false;
+    }
+    if (order->is_registered && order->person == 0) {
+        say("who registers it? give --person and --role");
+        return false;
+    }
+    return true;
+}
+
+static int find_class(struct cli_session *session, const char *name)
+{
+    Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    actor.person = asked.order.person;
+    actor.role = asked.order.role;
+    school.actor = actor.person != 0 ? &actor : NULL;
+    school.school = asked.order.school;
+    return names_find(session, &school, NAMES_OF_CLASSES, name, &asked.order.id);
+}
+
+static int print(struct cli_session *session)
+{
+    struct paper *paper = paper_create(&asked.order);
+    int code = paper != NULL ? EXIT_OK : EXIT_REFUSED;
+    while (code == EXIT_OK && paper_next(paper) != NULL) {
+        (void)take(session, paper, &code);
+    }
+    code = code == EXIT_OK ? write_paper(paper) : code;
+    paper_free(paper);
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct cli_session session;
+    if (argc != 2 || asked.order.school == 0 || asked.output == NULL) {
+        say("print what, and where to? give a kind, an id, --school ID and -o FILE");
+        return EXIT_WRONG_USE;
+    }
+    if (!read_order(argv)) {
+        return EXIT_WRONG_USE;
+    }
+    int code = session_open(&session, context);
+    if (code == EXIT_OK) {
+        code = is_of_class(asked.order.kind) ? find_class(&session, argv[1]) : EXIT_OK;
+        code = code == EXIT_OK ? print(&session) : code;
+        session_close(&session);
+    }
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"school", .number = &asked.order.school, .low = 1},
+    {"period", .number = &asked.order.period, .low = 1},
+    {"year", .flag = &asked.order.is_of_year},
+    {"day", .day = &asked.order.day},
+    {"as-of", .number = &asked.order.as_of, .low = 1},
+    {"register", .flag = &asked.order.is_registered},
+    {"output", .text = &asked.output},
+    {"o", .text = &asked.output},
+    OPTIONS_ACTOR(asked.order),
+    {0},
+};
+
+const struct command print_command = {
+    .name = "print",
+    .summary = "prints pages, diaries and sheets to PDF",
+    .help = "zhurnalctl print KIND ID --school ID -o FILE [--year] [--day YYYYMMDD]\n"
+            "                 [--period ID] [--as-of INDEX] [--register]\n"
+            "                 [--person ID --role ROLE]\n"
+            "    KIND and whose ID, or a class's name, such as 7Б:\n"
+            "      page PAGE        marks, topics and homework of a period\n"
+            "      sheet CLASS      its final marks of a period\n"
+            "      journal CLASS    its list and all its pages, to be bound\n"
+            "      list CLASS       its pupils with their parents, today\n"
+            "      diary PUPIL      a week\n"
+            "      diaries CLASS    the same week of all its pupils\n"
+            "      asked SCHOOL     the same of all whose families want it on paper\n"
+            "    FILE is a PDF if chromium is installed, else HTML. A name that ends with\n"
+            "    .html or .txt always gives that. The footer has the SHA-256 of the text.\n"
+            "  --day, --year  the period or week of that day; its whole school year\n"
+            "  --register     enters the printout into the register of documents\n"
+            "  --as-of        pages and diaries as they stood at that index: so a former\n"
+            "                 printout is made again, with the same SHA-256\n",
+    .options = options,
+    .operands_max = 2,
+    .run = run,
+};

@@ -1,0 +1,387 @@
+/* zhurnalctl replay: shows the log. */
+#include "cli/audit/replay_count.h"
+#include "cli/audit/replay_show.h"
+#include "cli/client/session.h"
+#include "cli/common/options.h"
+#include "rpc/epoch_changed.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { SCHOOLS_MAX = 64, KINDS_MAX = 8, PAUSE_MS = 200, MS_IN_S = 1000, NS_IN_MS = 1000000 };
+/* A node refuses a call sooner than this. A call that lasted longer had reached its node. */
+enum { REACHED_MS = 5000, LOOK_MS = 200 };
+
+struct replay {
+    struct cli_session session;
+    struct rpc_stream *stream; /* NULL: there is no call. */
+    uv_timer_t look;           /* Runs while replay follows the log. */
+    bool json, ids, follow, summary;
+    struct replay_count count;
+    const char *raw_name;
+    FILE *raw;
+    uint64_t from, limit, shown;
+    uint64_t epoch;       /* Of the records before `from`. 0: not known. */
+    uint64_t given_epoch; /* By --epoch. */
+    uint64_t schools[SCHOOLS_MAX];
+    size_t school_count;
+    Zhurnal__V1__RecordKind kinds[KINDS_MAX];
+    size_t kind_count;
+    Zhurnal__V1__Actor actor;
+    /* How the last call ended. */
+    enum grpc_code code;
+    bool not_sent;
+    char sentence[RPC_SENTENCE_MAX];
+    struct epoch_changed changed; /* Its epoch is 0, unless the call ended for that. */
+    int failed;                   /* An exit code: a record could not be shown. */
+    bool unwritable;              /* Standard output does not take any more. main() says why. */
+};
+
+/* Without --follow the lines of two nodes are equal, so that they can be compared. */
+static int show_json(
+    const struct replay *replay, const Zhurnal__V1__ReplayResponse *record, struct error *err)
+{
+    Zhurnal__V1__ReplayResponse shown = *record;
+    if (!replay->follow) {
+        shown.age_case = ZHURNAL__V1__REPLAY_RESPONSE__AGE__NOT_SET;
+    }
+    return replay_show_json(&shown, stdout, err);
+}
+
+/* Returns EXIT_OK, or an exit code after it has said why. */
+static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record)
+{
+    struct error err;
+    if (record->index < replay->from) {
+        say("the node sends index %" PRIu64 " after %" PRIu64 ": ask another node", record->index,
+            replay->from - 1);
+        return EXIT_REFUSED;
+    }
+    if (replay->summary) {
+        replay_count_add(&replay->count, record);
+    } else if (replay->raw != NULL) {
+        replay_show_raw(record, replay->raw);
+    } else if (replay->ids) {
+        replay_show_id(record, stdout);
+    } else if (!replay->json) {
+        replay_show_line(record, stdout);
+    } else if (show_json(replay, record, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    return EXIT_OK;
+}
+
+/* No more records are wanted. */
+static bool is_over(const struct replay *replay)
+{
+    return replay->failed != EXIT_OK || replay->unwritable ||
+        (replay->limit > 0 && replay->shown == replay->limit);
+}
+
+static void on_message(
+    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+{
+    (void)encoded;
+    struct replay *replay = rpc_stream_user(stream);
+    const Zhurnal__V1__ReplayResponse *record = (const void *)message;
+    if (is_over(replay)) {
+        return; /* The call is being cancelled. */
+    }
+    replay->failed = show(replay, record);
+    replay->from = record->index + 1;
+    replay->epoch = record->epoch != 0 ? record->epoch : replay->epoch; /* Older nodes send none. */
+    replay->shown++;
+    if (replay->follow) {
+        (void)fflush(stdout);
+    }
+    replay->unwritable = ferror(stdout) != 0;
+    if (is_over(replay)) {
+        rpc_stream_cancel(stream); /* A faulty node may ignore the limit. */
+    }
+}
+
+static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
+{
+    struct replay *replay = rpc_stream_user(stream);
+    replay->stream = NULL;
+    replay->code = result->code;
+    replay->not_sent = result->not_sent;
+    (void)epoch_changed_decode(result->details, &replay->changed);
+    snprintf(replay->sentence, sizeof replay->sentence, "%s", result->sentence);
+    uv_stop(&replay->session.loop);
+}
+
+static bool start(struct replay *replay)
+{
+    Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
+    struct rpc_channel *channel = session_channel(&replay->session, replay->session.current);
+    const struct rpc_stream_options options = {.path = "/zhurnal.v1.LogService/Replay",
+        .response = &zhurnal__v1__replay_response__descriptor,
+        .on_message = on_message,
+        .on_status = on_status,
+        .user = replay};
+    request.actor = replay->actor.person != 0 || replay->actor.role != 0 ? &replay->actor : NULL;
+    request.from_index = replay->from;
+    request.epoch = replay->epoch;
+    request.follow = replay->follow;
+    request.limit = replay->limit > 0 ? replay->limit - replay->shown : 0;
+    request.schools = replay->schools;
+    request.n_schools = replay->school_count;
+    request.kinds = replay->kinds;
+    request.n_kinds = replay->kind_count;
+    replay->stream = channel != NULL ? rpc_unary_start(channel, &options, &request.base) : NULL;
+    if (replay->stream == NULL) {
+        say("the call cannot be made");
+        return false;
+    }
+    return true;
+}
+
+/* A reader such as head may leave when there is nothing to write, and then no write fails. */
+static void look_for_reader(uv_timer_t *timer)
+{
+    struct replay *replay = timer->data;
+    if (reader_has_left()) {
+        replay->unwritable = true;
+        if (replay->stream != NULL) {
+            rpc_stream_cancel(replay->stream);
+        }
+    }
+}
+
+static uint64_t now_ms(void)
+{
+    return uv_hrtime() / NS_IN_MS;
+}
+
+/* A node ends a call with RESOURCE_EXHAUSTED if less, or who reads it, takes a while. */
+static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost_ms)
+{
+    return (replay->code == GRPC_UNAVAILABLE ||
+               (replay->code == GRPC_RESOURCE_EXHAUSTED && has_shown)) &&
+        lost_ms <= replay->session.context->timeout_s * MS_IN_S &&
+        (replay->shown > 0 || !session_is_untrusted(&replay->session));
+}
+
+/* The cluster was restored or recovered. False: records that were read may be gone, and only who
+ * has them can take them back. */
+static bool enter_epoch(struct replay *replay)
+{
+    const struct epoch_changed *changed = &replay->changed;
+    if (replay->from - 1 <= changed->certain_index) {
+        say("the cluster was restored or recovered, and has all that was read. This goes on in "
+            "epoch %" PRIu64,
+            changed->epoch);
+        replay->epoch = changed->epoch;
+        return true;
+    }
+    say("the cluster was restored or recovered. What was read is right up to index %" PRIu64
+        ": forget the rest, and go on with --epoch %" PRIu64 " --from %" PRIu64,
+        changed->certain_index, changed->epoch, changed->certain_index + 1);
+    /* A script that knows nothing of epochs expects a record in each line. */
+    if (replay->json && replay->given_epoch != 0) {
+        printf("{\"epochChanged\":{\"epoch\":\"%" PRIu64 "\",\"certainIndex\":\"%" PRIu64 "\"}}\n",
+            changed->epoch, changed->certain_index);
+    }
+    return false;
+}
+
+/* After a lost connection it continues behind the last record. The time-out begins anew after each
+ * call that had reached its node. */
+static int replay_all(struct replay *replay)
+{
+    uint64_t reached_at_ms = now_ms();
+    for (;;) {
+        uint64_t shown = replay->shown;
+        uint64_t begun_ms = now_ms();
+        if (!start(replay)) {
+            return EXIT_REFUSED;
+        }
+        (void)uv_run(&replay->session.loop, UV_RUN_DEFAULT); /* on_status() stops it. */
+        if (replay->code == GRPC_OK || is_over(replay)) {
+            return replay->failed;
+        }
+        uint64_t now = now_ms();
+        bool reached = !replay->not_sent && now - begun_ms > REACHED_MS;
+        reached_at_ms = reached || replay->shown > shown ? now : reached_at_ms;
+        if (replay->changed.epoch != 0 && replay->changed.epoch != replay->epoch) {
+            if (!enter_epoch(replay)) {
+                return EXIT_REFUSED;
+            }
+        } else if (!may_go_on(replay, replay->shown > shown, now - reached_at_ms)) {
+            return say_failure(replay->code, replay->sentence);
+        } else {
+            session_next(&replay->session);
+        }
+        uv_sleep(PAUSE_MS);
+    }
+}
+
+/* ---- forms of output ---- */
+
+static int summarize(struct replay *replay)
+{
+    int status = replay_count_write(&replay->count, replay->json, stdout);
+    if (status == STATUS_NO_MEMORY) {
+        say("out of memory: count less at a time, by --from and --limit");
+    }
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static bool close_raw(struct replay *replay)
+{
+    if (replay->raw == NULL) {
+        return true;
+    }
+    bool failed = ferror(replay->raw);
+    failed = fclose(replay->raw) != 0 || failed;
+    if (failed) {
+        say("%s is incomplete: is the disk full?", replay->raw_name);
+    }
+    return !failed;
+}
+
+static bool check_form(const struct replay *replay)
+{
+    if (replay->ids + replay->summary + (replay->raw_name != NULL) > 1) {
+        say("give only one of --ids, --raw and --summary");
+        return false;
+    }
+    if (replay->json && (replay->ids || replay->raw_name != NULL)) {
+        say("--ids and --raw are not JSON: leave out -o json");
+        return false;
+    }
+    if (replay->summary && replay->follow && replay->limit == 0) {
+        say("--follow has no end at which --summary could count: give --limit");
+        return false;
+    }
+    return true;
+}
+
+/* Only the owner may read the file, because records hold personal data. Devices keep their mode. */
+static FILE *open_private(const char *name)
+{
+    struct stat st;
+    int fd = open(name, O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
+    if (fd < 0) {
+        return NULL;
+    }
+    bool ready = fstat(fd, &st) == 0 &&
+        (!S_ISREG(st.st_mode) || (fchmod(fd, S_IRUSR | S_IWUSR) == 0 && ftruncate(fd, 0) == 0));
+    FILE *file = ready ? fdopen(fd, "wb") : NULL;
+    if (file == NULL) {
+        (void)close(fd);
+    }
+    return file;
+}
+
+static int replay_with(struct replay *replay, const struct context *context)
+{
+    if (replay->raw_name != NULL) {
+        replay->raw = open_private(replay->raw_name);
+        if (replay->raw == NULL) {
+            say("%s cannot be written: %s", replay->raw_name, strerrordesc_np(errno));
+            return EXIT_REFUSED;
+        }
+    }
+    int code = session_open(&replay->session, context);
+    if (code == EXIT_OK) {
+        (void)uv_timer_init(&replay->session.loop, &replay->look);
+        replay->look.data = replay;
+        if (replay->follow && replay->raw == NULL) {
+            (void)uv_timer_start(&replay->look, look_for_reader, LOOK_MS, LOOK_MS);
+        }
+        code = replay_all(replay);
+        uv_close((uv_handle_t *)&replay->look, NULL);
+        session_close(&replay->session);
+    }
+    if (code == EXIT_OK && replay->summary) {
+        code = summarize(replay);
+    }
+    replay_count_deinit(&replay->count);
+    return close_raw(replay) || code != EXIT_OK ? code : EXIT_REFUSED;
+}
+
+/* ---- options ---- */
+
+static struct replay replay = {.from = 1, .actor = ZHURNAL__V1__ACTOR__INIT};
+
+static bool take_kind(void *arg, const char *text)
+{
+    static const char *const names[] = {"command", "barrier", "membership", "erased"};
+    bool all = strcmp(text, "all") == 0;
+    bool known = all;
+    (void)arg;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if ((all || strcmp(text, names[i]) == 0) && replay.kind_count < KINDS_MAX) {
+            replay.kinds[replay.kind_count++] = (Zhurnal__V1__RecordKind)(i + 1);
+            known = true;
+        }
+    }
+    if (!known) {
+        say("--kind is command, barrier, membership, erased or all, not '%s'", text);
+    }
+    return known;
+}
+
+static bool take_school(void *arg, const char *text)
+{
+    (void)arg;
+    if (replay.school_count == SCHOOLS_MAX) {
+        say("--school can be given %d times", SCHOOLS_MAX);
+        return false;
+    }
+    return options_number("school", text, 0, 0, &replay.schools[replay.school_count++]);
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    (void)argc, (void)argv;
+    replay.json = context->json;
+    replay.epoch = replay.given_epoch;
+    return check_form(&replay) ? replay_with(&replay, context) : EXIT_WRONG_USE;
+}
+
+static const struct option_row options[] = {
+    {"from", .number = &replay.from, .low = 1},
+    {"epoch", .number = &replay.given_epoch, .low = 1},
+    {"follow", .flag = &replay.follow},
+    {"limit", .number = &replay.limit, .low = 1},
+    {"school", .take = take_school},
+    {"kind", .take = take_kind},
+    {"ids", .flag = &replay.ids},
+    {"raw", .text = &replay.raw_name},
+    {"summary", .flag = &replay.summary},
+    OPTIONS_ACTOR(replay.actor),
+    {0},
+};
+
+const struct command replay_command = {
+    .name = "replay",
+    .summary = "shows the log",
+    .help = "zhurnalctl replay [--from INDEX] [--epoch N] [--follow] [--limit N]\n"
+            "                  [--school ID...]\n"
+            "                  [--kind command|barrier|membership|erased|all]\n"
+            "                  [--ids | --raw FILE | --summary]\n"
+            "                  [--person ID --role ROLE]\n"
+            "    For auditors, operators, and front ends of the schools. A front end names\n"
+            "    the person for whom it reads, and gets the whole school whoever that is.\n"
+            "  --epoch N   of the records before --from: record.epoch of -o json, or\n"
+            "              status.epoch of status -o json. If a restore may have lost some of\n"
+            "              them, replay ends with 1, and says up to where they are right\n"
+            "  --follow    waits for new records until Ctrl-C. If a node is lost, replay\n"
+            "              continues at the next endpoint\n"
+            "  -o json     prints a line of JSON for each record: as it came, and decoded\n"
+            "  --ids       prints a line for each entry: school, entry id, index, outcome\n"
+            "  --raw FILE  writes index u64, kind u8, length u32 (big-endian) and the stored\n"
+            "              bytes of each record: byte-equal on all nodes\n"
+            "  --summary   only counts records by kind and verdict, and accepted entries that\n"
+            "              appear twice, which would be a fault\n",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,21 @@
+/* Prints one record of the log. */
+#ifndef CLI_AUDIT_REPLAY_SHOW_H
+#define CLI_AUDIT_REPLAY_SHOW_H
+
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+#include <zhurnal/v1/log.pb-c.h>
+
+#include <stdio.h>
+
+/* One line for people: index, time, school, caller, verdict and events. */
+void replay_show_line(const Zhurnal__V1__ReplayResponse *record, FILE *out);
+/* "school entry-id index outcome". Only commands have such a line. */
+void replay_show_id(const Zhurnal__V1__ReplayResponse *record, FILE *out);
+/* One line of JSON: the record as it came, and its decoded entry or membership. */
+int replay_show_json(const Zhurnal__V1__ReplayResponse *record, FILE *out, struct error *err);
+/* Index u64, kind u8 and length u32 in big-endian, then the stored bytes. They are equal on all
+ * nodes. */
+void replay_show_raw(const Zhurnal__V1__ReplayResponse *record, FILE *out);
+
+#endif

@@ -1,0 +1,196 @@
+/* zhurnalctl report: what a head, a deputy or an inspector asks for now and then. */
+#include "cli/audit/report_format.h"
+#include "cli/client/method.h"
+#include "cli/client/names.h"
+#include "cli/common/options.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ARGUMENTS_MAX = 16, DECIMAL = 10 };
+
+static struct {
+    Zhurnal__V1__Actor actor;
+    uint64_t school, min_index;
+    struct max_age max_age;
+    enum report_format format;
+} asked = {.actor = ZHURNAL__V1__ACTOR__INIT};
+
+static Zhurnal__V1__Actor *actor(void)
+{
+    return asked.actor.person != 0 || asked.actor.role != 0 ? &asked.actor : NULL;
+}
+
+/* ---- all reports ---- */
+
+static int show_list(void *arg, const ProtobufCMessage *message)
+{
+    const Zhurnal__V1__ListReportsResponse *list = (const void *)message;
+    struct cli_table table;
+    (void)arg;
+    table_init(&table, "name\targuments\ttitle");
+    for (size_t i = 0; i < list->n_reports; i++) {
+        const Zhurnal__V1__Report *report = list->reports[i];
+        char arguments[256] = "";
+        for (size_t k = 0, used = 0; k < report->n_parameters && used < sizeof arguments; k++) {
+            used += (size_t)snprintf(arguments + used, sizeof arguments - used, "%s%s=…",
+                k > 0 ? " " : "", report->parameters[k]->name);
+        }
+        table_add(&table, "%s\t%s\t%s", report->name, arguments, report->title);
+    }
+    int status = table_write(&table, stdout);
+    table_deinit(&table);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int list_reports(struct cli_session *session)
+{
+    Zhurnal__V1__ListReportsRequest request = ZHURNAL__V1__LIST_REPORTS_REQUEST__INIT;
+    const struct method_taker taker = {.take = show_list};
+    struct method method;
+    request.actor = actor();
+    request.school = asked.school;
+    request.min_index = asked.min_index;
+    return !method_find("ReportService/ListReports", &method) ? EXIT_REFUSED
+        : asked.format == REPORT_JSON ? method_call(session, &method, &request.base)
+                                      : method_call_with(session, &method, &request.base, &taker);
+}
+
+/* ---- one report ---- */
+
+static int show_part(void *arg, const ProtobufCMessage *message)
+{
+    int status = report_writer_add(arg, (const Zhurnal__V1__RunReportResponse *)message);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int find_name(struct cli_session *session, enum names_of of, const char *text,
+    Zhurnal__V1__Argument *argument)
+{
+    Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    uint64_t id = 0;
+    school.actor = actor();
+    school.school = asked.school;
+    school.min_index = asked.min_index;
+    int code = names_find(session, &school, of, text, &id);
+    argument->value = (int64_t)id;
+    return code;
+}
+
+/* Cuts "from=20260901" in two. Returns the exit code, after it has said what is wrong. */
+static int take_argument(struct cli_session *session, char *text, Zhurnal__V1__Argument *argument)
+{
+    char *equals = strchr(text, '=');
+    char *end;
+    if (equals == NULL || equals == text) {
+        say("an argument is NAME=VALUE, as in from=20260901, not '%s'", text);
+        return EXIT_WRONG_USE;
+    }
+    *equals = '\0';
+    zhurnal__v1__argument__init(argument);
+    argument->name = text;
+    if (strcmp(text, "class") == 0) {
+        return find_name(session, NAMES_OF_CLASSES, equals + 1, argument);
+    }
+    if (strcmp(text, "period") == 0) {
+        return find_name(session, NAMES_OF_PERIODS, equals + 1, argument);
+    }
+    argument->value = strtoll(equals + 1, &end, DECIMAL);
+    if (end == equals + 1 || *end != '\0') {
+        say("%s is a number, and a day is written 20261123, not '%s'. Without NAME, report lists "
+            "the arguments",
+            text, equals + 1);
+        return EXIT_WRONG_USE;
+    }
+    return EXIT_OK;
+}
+
+static int run_report(struct cli_session *session, int argc, char **argv)
+{
+    Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
+    Zhurnal__V1__Argument arguments[ARGUMENTS_MAX];
+    Zhurnal__V1__Argument *list[ARGUMENTS_MAX];
+    struct report_writer writer;
+    struct method method;
+    const struct method_taker taker = {.take = show_part, .arg = &writer};
+    for (int i = 1; i < argc; i++) {
+        list[i - 1] = &arguments[i - 1];
+        int taken = take_argument(session, argv[i], &arguments[i - 1]);
+        if (taken != EXIT_OK) {
+            return taken;
+        }
+    }
+    request.actor = actor();
+    request.school = asked.school;
+    request.min_index = asked.min_index;
+    request.name = argv[0];
+    request.arguments = list;
+    request.n_arguments = (size_t)argc - 1;
+    report_writer_init(&writer, asked.format, stdout);
+    int code = method_find("ReportService/RunReport", &method)
+        ? method_call_with(session, &method, &request.base, &taker)
+        : EXIT_REFUSED;
+    int status = report_writer_end(&writer);
+    if (status != STATUS_OK && !reader_has_left()) {
+        say("the report cannot be written: %s", status_text(status));
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct cli_session session;
+    if (asked.school == 0) {
+        say("of which school? give --school ID");
+        return EXIT_WRONG_USE;
+    }
+    int code = session_open(&session, context);
+    if (code == EXIT_OK) {
+        session.max_age = asked.max_age;
+        code = argc == 0 ? list_reports(&session) : run_report(&session, argc, argv);
+        session_close(&session);
+    }
+    return code;
+}
+
+static bool take_format(void *arg, const char *text)
+{
+    static const char *const names[] = {
+        [REPORT_TABLE] = "table", [REPORT_JSON] = "json", [REPORT_CSV] = "csv"};
+    for (unsigned i = 0; i < sizeof names / sizeof *names; i++) {
+        if (strcmp(text, names[i]) == 0) {
+            *(enum report_format *)arg = (enum report_format)i;
+            return true;
+        }
+    }
+    say("-o is table, json or csv, not '%s'", text);
+    return false;
+}
+
+static const struct option_row options[] = {
+    {"school", .number = &asked.school, .low = 1},
+    {"min-index", .number = &asked.min_index, .low = 1},
+    {"max-age", .take = session_take_max_age, .arg = &asked.max_age},
+    {"output", .take = take_format, .arg = &asked.format},
+    {"o", .take = take_format, .arg = &asked.format},
+    OPTIONS_ACTOR(asked.actor),
+    {0},
+};
+
+const struct command report_command = {
+    .name = "report",
+    .summary = "runs a report, or lists them",
+    .help = "zhurnalctl report --school ID [NAME [ARGUMENT=VALUE]...] [-o table|json|csv]\n"
+            "                  [--min-index INDEX] [--max-age TIME] [--person ID --role ROLE]\n"
+            "    Without NAME it lists the reports with their arguments. Days are written\n"
+            "    20261123, classes 7Б, and periods quarter-2, half-year-1 or year.\n"
+            "    The first report after a start of the node takes longer.\n"
+            "    zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
+            "    zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
+            "  -o csv          for Excel: UTF-8, semicolons, decimal comma\n"
+            "  --max-age TIME  refuses data that may be older, as in zhurnalctl page\n",
+    .options = options,
+    .operands_max = 1 + ARGUMENTS_MAX,
+    .run = run,
+};

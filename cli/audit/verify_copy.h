@@ -1,0 +1,39 @@
+/* A copy of the log to verify: that of a node that runs, that of the data directory of one that
+ * does not, or a backup.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_VERIFY_COPY_H
+#define CLI_AUDIT_VERIFY_COPY_H
+
+#include "cli/client/records.h"
+#include "cli/common/node_name.h"
+#include "proto/base/uuid.h"
+
+struct verify_copy {
+    const char *name;      /* HOST:PORT, the directory or the file. */
+    const char *directory; /* NULL, as the next: a node that runs. */
+    const char *backup;
+    const struct context *context; /* Of a backup: where its private key may be. */
+    const char *backup_key;        /* NULL: not given. */
+    unsigned endpoint;             /* Of a node that runs. */
+    uint64_t node;
+    uint8_t cluster[UUID_SIZE];
+    uint32_t group;
+    uint64_t last; /* The last index to read: it is committed, and a running node has applied it. */
+    /* A running node's own digests. */
+    struct {
+        uint64_t index;
+        uint8_t digest[SHA256_SIZE];
+    } digests[16];
+    size_t digest_count;
+};
+
+/* Fills in the copy, from its name on. Returns an exit code, after it has said what is wrong. */
+int verify_copy_describe(struct verify_copy *copy, struct cli_session *session);
+
+/* Calls taker for each record from index 1 to `last`. Only running nodes have verdicts. Returns as
+ * records_read() does. */
+int verify_copy_read(const struct verify_copy *copy, struct cli_session *session,
+    const struct records_taker *taker, struct error *err);
+
+#endif

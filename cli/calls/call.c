@@ -1,0 +1,65 @@
+/* zhurnalctl call: any method of the API. */
+#include "cli/client/method.h"
+#include "proto/base/arena.h"
+#include "proto/codec/json.h"
+
+#include <errno.h>
+#include <string.h>
+
+enum { ARENA_LIMIT = 64 << 20 };
+
+/* text is the request, or "-" for standard input. */
+static int read_request(const ProtobufCMessageDescriptor *type, const char *text,
+    struct arena *arena, ProtobufCMessage **request, struct error *err)
+{
+    if (strcmp(text, "-") != 0) {
+        return json_decode(type, text, strlen(text), arena, request, err);
+    }
+    struct json_source source = {.file = stdin};
+    int status = json_decode_next(type, &source, arena, request, err);
+    return status != STATUS_NOT_FOUND ? status
+                                      : error_set(err, status, "standard input has no request");
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct cli_session session;
+    struct method method;
+    struct arena arena;
+    struct error err;
+    ProtobufCMessage *request;
+    if (argc == 0) {
+        method_list(stdout);
+        return EXIT_OK;
+    }
+    if (!method_find(argv[0], &method)) {
+        say("there is no method '%s': 'zhurnalctl call' lists them", argv[0]);
+        return EXIT_WRONG_USE;
+    }
+    arena_init(&arena, ARENA_LIMIT);
+    int code = EXIT_WRONG_USE;
+    if (read_request(method.descriptor->input, argc > 1 ? argv[1] : "{}", &arena, &request, &err) !=
+        STATUS_OK) {
+        say("the %s: %s", method.descriptor->input->short_name, err.text);
+    } else {
+        code = session_open(&session, context);
+        if (code == EXIT_OK) {
+            code = method_call(&session, &method, request);
+            session_close(&session);
+        }
+    }
+    arena_reset(&arena);
+    return code;
+}
+
+const struct command call_command = {
+    .name = "call",
+    .summary = "calls any method of the API",
+    .help = "zhurnalctl call [METHOD [JSON]]\n"
+            "    Sends the request, which is proto3 JSON, and prints the answer. With - it\n"
+            "    reads the request from standard input. Without JSON the request is empty.\n"
+            "    Without METHOD it lists all methods.\n"
+            "    zhurnalctl call JournalService/GetPage '{\"school\": \"77\", \"page\": \"5\"}'\n",
+    .operands_max = 2,
+    .run = run,
+};

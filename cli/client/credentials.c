@@ -1,0 +1,154 @@
+#include "cli/client/credentials.h"
+
+#include "cli/common/say.h"
+#include "rpc/certs/certificate.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { NAME_SIZE = 256, NAMES_SIZE = 512, WARN_S = 30 * 24 * 60 * 60 };
+
+static const char DEFAULT_NAME[] = "operator";
+
+/* The certificates in a directory that have their key beside them. */
+struct found {
+    unsigned count;
+    bool has_default;
+    char one[NAME_SIZE];
+    char all[NAMES_SIZE]; /* For a sentence: cut if there are many. */
+};
+
+/* "NAME" for "NAME.pem". The authority's certificate is nobody's own. */
+static bool name_of(const char *file, char name[NAME_SIZE])
+{
+    size_t size = strlen(file);
+    if (size <= 4 || size - 4 >= NAME_SIZE || strcmp(file + size - 4, ".pem") != 0) {
+        return false;
+    }
+    memcpy(name, file, size - 4);
+    name[size - 4] = '\0';
+    return strcmp(name, "ca") != 0;
+}
+
+static void add(struct found *found, const char *name)
+{
+    size_t used = strlen(found->all);
+    snprintf(found->all + used, sizeof found->all - used, used > 0 ? ", %s" : "%s", name);
+    snprintf(found->one, sizeof found->one, "%s", name);
+    found->has_default = found->has_default || strcmp(name, DEFAULT_NAME) == 0;
+    found->count++;
+}
+
+static bool look(const char *directory, struct found *found)
+{
+    char name[NAME_SIZE];
+    char key[CLI_PATH_SIZE];
+    struct dirent **entries;
+    int count = scandir(directory, &entries, NULL, alphasort);
+    if (count < 0) {
+        say("%s cannot be read: %s", directory, strerrordesc_np(errno));
+        return false;
+    }
+    for (int i = 0; i < count; i++) {
+        if (name_of(entries[i]->d_name, name)) {
+            snprintf(key, sizeof key, "%s/%s.key", directory, name);
+            if (access(key, F_OK) == 0) {
+                add(found, name);
+            }
+        }
+        free(entries[i]);
+    }
+    free((void *)entries);
+    return true;
+}
+
+/* Without --as the operator's certificate is used, or the only one that there is. */
+static int choose(const char *directory, char name[NAME_SIZE])
+{
+    struct found found = {0};
+    if (!look(directory, &found)) {
+        return EXIT_REFUSED;
+    }
+    if (found.count == 0) {
+        say("%s has no certificate with its key: zhurnalctl cert issues them", directory);
+        return EXIT_REFUSED;
+    }
+    if (found.count > 1 && !found.has_default) {
+        say("%s has the certificates %s: name one by --as NAME", directory, found.all);
+        return EXIT_WRONG_USE;
+    }
+    snprintf(name, NAME_SIZE, "%s", found.has_default ? DEFAULT_NAME : found.one);
+    return EXIT_OK;
+}
+
+/* The path that was given, or else directory/name.suffix. */
+static bool locate(char out[CLI_PATH_SIZE], const char *given, const char *directory,
+    const char *name, const char *suffix)
+{
+    int size = given != NULL ? snprintf(out, CLI_PATH_SIZE, "%s", given)
+                             : snprintf(out, CLI_PATH_SIZE, "%s/%s.%s", directory, name, suffix);
+    return size > 0 && size < CLI_PATH_SIZE;
+}
+
+/* A node refuses an expired certificate, but cannot say whose it is. */
+static void warn_of_expiry(const char *path, char warning[CREDENTIALS_WARNING_SIZE])
+{
+    struct certificate certificate;
+    struct error err;
+    struct tm tm;
+    char date[16];
+    const time_t now = time(NULL);
+    if (certificate_describe(path, &certificate, &err) != STATUS_OK ||
+        certificate.not_after_s - now > WARN_S) {
+        return;
+    }
+    const time_t ends = (time_t)certificate.not_after_s;
+    if (gmtime_r(&ends, &tm) != NULL && strftime(date, sizeof date, "%Y-%m-%d", &tm) > 0) {
+        (void)snprintf(warning, CREDENTIALS_WARNING_SIZE,
+            "your certificate %s %s on %s: issue a new one by zhurnalctl cert issue", path,
+            ends > now ? "expires" : "expired", date);
+        say("%s", warning);
+    }
+}
+
+int credentials_load(
+    const struct context *context, struct tls_context **tls, char warning[CREDENTIALS_WARNING_SIZE])
+{
+    static char ca[CLI_PATH_SIZE], cert[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
+    char name[NAME_SIZE] = "";
+    struct error err;
+    bool own = context->cert != NULL && context->key != NULL;
+    if (context->tls == NULL && (!own || context->ca == NULL)) {
+        say("who calls? give --ca, --cert and --key, or --tls DIR and --as NAME; zhurnalctl cert "
+            "issues certificates");
+        return EXIT_WRONG_USE;
+    }
+    if (context->as != NULL) {
+        snprintf(name, sizeof name, "%s", context->as);
+    } else if (!own) {
+        int code = choose(context->tls, name);
+        if (code != EXIT_OK) {
+            return code;
+        }
+    }
+    if (!locate(ca, context->ca, context->tls, "ca", "pem") ||
+        !locate(cert, context->cert, context->tls, name, "pem") ||
+        !locate(key, context->key, context->tls, name, "key")) {
+        say("the paths of the certificates are too long");
+        return EXIT_WRONG_USE;
+    }
+    const struct tls_files files = {.authority = ca, .certificate = cert, .key = key};
+    if (tls_context_load(tls, TLS_CLIENT, &files, &err) != STATUS_OK) {
+        say("%s: name another certificate by --as NAME, or by --ca, --cert and --key; zhurnalctl "
+            "cert issues them",
+            err.text);
+        return EXIT_REFUSED;
+    }
+    warn_of_expiry(cert, warning);
+    return EXIT_OK;
+}

@@ -1,0 +1,134 @@
+#include "cli/client/leader.h"
+
+#include "proto/base/endpoint.h"
+
+#include <stdio.h>
+#include <string.h>
+
+int leader_open(struct leader_search *cluster, const struct context *context)
+{
+    *cluster = (struct leader_search){.context = *context, .named = context->endpoint_count};
+    return session_open(&cluster->session, &cluster->context);
+}
+
+static void forget(struct leader_search *cluster)
+{
+    if (cluster->answered) {
+        rpc_answer_deinit(&cluster->answers[cluster->kept]);
+    }
+    cluster->answered = false;
+    cluster->status = NULL;
+}
+
+void leader_close(struct leader_search *cluster)
+{
+    forget(cluster);
+    session_close(&cluster->session);
+}
+
+/* ---- addresses ---- */
+
+/* Adds the address where it is new. Returns ENDPOINTS_MAX if there is no room. */
+static unsigned endpoint_of(struct leader_search *cluster, const char *address)
+{
+    struct context *context = &cluster->context;
+    char host[ENDPOINT_SIZE];
+    int port;
+    for (unsigned i = 0; i < context->endpoint_count; i++) {
+        if (strcmp(context->endpoints[i], address) == 0) {
+            return i;
+        }
+    }
+    if (context->endpoint_count == ENDPOINTS_MAX || strlen(address) >= ENDPOINT_SIZE ||
+        !endpoint_split(address, host, sizeof host, &port)) {
+        return ENDPOINTS_MAX;
+    }
+    (void)snprintf(context->endpoints[context->endpoint_count], ENDPOINT_SIZE, "%s", address);
+    return context->endpoint_count++;
+}
+
+const Zhurnal__V1__StatusResponse *leader_ask(
+    struct leader_search *cluster, const char *address, struct rpc_answer *answer)
+{
+    unsigned endpoint = endpoint_of(cluster, address);
+    if (endpoint == ENDPOINTS_MAX) {
+        *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE};
+        (void)snprintf(answer->sentence, sizeof answer->sentence, "there are too many addresses");
+        arena_init(&answer->arena, 0);
+        return NULL;
+    }
+    return session_status(&cluster->session, endpoint, answer);
+}
+
+/* ---- the leader ---- */
+
+const Zhurnal__V1__GroupStatus *leader_group(const struct leader_search *cluster)
+{
+    const Zhurnal__V1__StatusResponse *status = cluster->status;
+    return status != NULL && status->n_groups > 0 ? status->groups[0] : NULL;
+}
+
+const Zhurnal__V1__MemberStatus *leader_member(const struct leader_search *cluster, uint64_t node)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
+        if (group->members[i]->node == node) {
+            return group->members[i];
+        }
+    }
+    return NULL;
+}
+
+/* Keeps the answer of a node, if there is one. Returns true if the node leads. */
+static bool ask(struct leader_search *cluster, unsigned endpoint)
+{
+    unsigned next = 1 - cluster->kept;
+    const Zhurnal__V1__StatusResponse *status =
+        session_status(&cluster->session, endpoint, &cluster->answers[next]);
+    if (status == NULL && cluster->status != NULL) {
+        rpc_answer_deinit(&cluster->answers[next]);
+        return false;
+    }
+    forget(cluster);
+    cluster->kept = next;
+    cluster->answered = true;
+    cluster->status = status;
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    bool leads = group != NULL && group->role == ZHURNAL__V1__NODE_ROLE__NODE_ROLE_LEADER;
+    cluster->leader = leads ? endpoint : cluster->leader;
+    return leads;
+}
+
+/* Asks the node that the last answer names as the leader. */
+static bool ask_named_leader(struct leader_search *cluster)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    const Zhurnal__V1__MemberStatus *leader =
+        group == NULL ? NULL : leader_member(cluster, group->leader);
+    unsigned endpoint = leader == NULL ? ENDPOINTS_MAX : endpoint_of(cluster, leader->address);
+    return endpoint < ENDPOINTS_MAX && ask(cluster, endpoint);
+}
+
+bool leader_look(struct leader_search *cluster)
+{
+    forget(cluster);
+    if (ask(cluster, cluster->leader) || ask_named_leader(cluster)) {
+        return true;
+    }
+    for (unsigned i = 0; i < cluster->context.endpoint_count; i++) {
+        if (i != cluster->leader && (ask(cluster, i) || ask_named_leader(cluster))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int leader_say_silence(struct leader_search *cluster)
+{
+    if (cluster->status != NULL) {
+        say("the cluster has no leader now: zhurnalctl status says why");
+        return EXIT_UNREACHABLE;
+    }
+    const struct rpc_answer *answer = &cluster->answers[cluster->kept];
+    return say_failure(answer->code, answer->sentence);
+}

@@ -1,0 +1,26 @@
+/* The records of the log with their verdicts, from one node.
+ *
+ * Threads: one. */
+#ifndef CLI_CLIENT_RECORDS_H
+#define CLI_CLIENT_RECORDS_H
+
+#include "cli/client/session.h"
+#include "node/journal/rules/verdict.h"
+#include "storage/record.h"
+#include <zhurnal/v1/log.pb-c.h>
+
+/* said is the verdict of a command; NULL: it is no command, or the source has no verdicts. Returns
+ * a status; with any but STATUS_OK the reading ends, and err says what is wrong. */
+struct records_taker {
+    int (*take)(
+        void *arg, const struct record *record, const struct verdict *said, struct error *err);
+    void *arg;
+};
+
+/* Calls taker for each record that the request asks for. Returns an exit code. EXIT_REFUSED with
+ * err->status: the taker ended it, and the caller says why; otherwise it was said. */
+int records_read(struct cli_session *session, unsigned endpoint,
+    const Zhurnal__V1__ReplayRequest *request, const struct records_taker *taker,
+    struct error *err);
+
+#endif

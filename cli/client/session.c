@@ -1,0 +1,168 @@
+#include "cli/client/session.h"
+
+#include "proto/base/duration.h"
+#include "proto/base/endpoint.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { MS_IN_S = 1000, CONNECT_TIMEOUT_MS = 3000, STATUS_TIMEOUT_MS = 3500 };
+
+bool session_take_max_age(void *arg, const char *text)
+{
+    int64_t ms = 0;
+    if (strcmp(text, "0") != 0 && !duration_parse(text, &ms)) {
+        say("--max-age is 0, or a time such as 2s, 5min or 1h, not '%s'", text);
+        return false;
+    }
+    *(struct max_age *)arg = (struct max_age){.is_set = true, .ms = (uint64_t)ms};
+    return true;
+}
+
+int session_open(struct cli_session *session, const struct context *context)
+{
+    *session = (struct cli_session){.context = context};
+    if (context->endpoint_count == 0) {
+        say("which node? give --endpoint HOST:PORT, or set ZHURNAL_ENDPOINTS");
+        return EXIT_WRONG_USE;
+    }
+    int code = credentials_load(context, &session->tls, session->warning);
+    if (code == EXIT_OK && uv_loop_init(&session->loop) != 0) {
+        tls_context_destroy(session->tls);
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static void on_closed(void *arg)
+{
+    ((struct cli_session *)arg)->closing--;
+}
+
+void session_close(struct cli_session *session)
+{
+    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
+        if (session->channels[i] != NULL) {
+            session->closing++;
+            rpc_channel_close(session->channels[i], on_closed, session);
+        }
+    }
+    while (session->closing > 0) {
+        uv_run(&session->loop, UV_RUN_ONCE);
+    }
+    uv_run(&session->loop, UV_RUN_DEFAULT);
+    (void)uv_loop_close(&session->loop);
+    tls_context_destroy(session->tls);
+}
+
+struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint)
+{
+    if (session->channels[endpoint] != NULL) {
+        return session->channels[endpoint];
+    }
+    char host[ENDPOINT_SIZE];
+    struct error err;
+    const char *text = session->context->endpoints[endpoint];
+    struct rpc_channel_options options = {
+        .host = host, .tls = session->tls, .connect_timeout_ms = CONNECT_TIMEOUT_MS};
+    (void)endpoint_split(text, host, sizeof host, &options.port); /* There are only such. */
+    if (rpc_channel_open(&session->channels[endpoint], &session->loop, &options, &err) !=
+        STATUS_OK) {
+        say("%s: %s", text, err.text);
+    }
+    return session->channels[endpoint];
+}
+
+void session_next(struct cli_session *session)
+{
+    session->current = (session->current + 1) % session->context->endpoint_count;
+}
+
+bool session_is_untrusted(const struct cli_session *session)
+{
+    for (unsigned i = 0; i < session->context->endpoint_count; i++) {
+        if (session->channels[i] == NULL || !rpc_channel_untrusted(session->channels[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
+    const struct rpc_stream_options *call, const ProtobufCMessage *request,
+    struct rpc_answer *answer)
+{
+    struct rpc_channel *channel = session_channel(session, endpoint);
+    struct rpc_stream_options options = *call;
+    if (channel == NULL) {
+        *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE, .not_sent = true};
+        arena_init(&answer->arena, 0);
+        return answer->code;
+    }
+    options.has_max_age = session->max_age.is_set;
+    options.max_age_ms = session->max_age.ms;
+    if (options.timeout_ms == 0) {
+        options.timeout_ms = session->context->timeout_s * MS_IN_S;
+    }
+    return rpc_unary_sync(channel, &options, request, answer);
+}
+
+const Zhurnal__V1__StatusResponse *session_status(
+    struct cli_session *session, unsigned endpoint, struct rpc_answer *answer)
+{
+    const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/Status",
+        .response = &zhurnal__v1__status_response__descriptor,
+        .timeout_ms = STATUS_TIMEOUT_MS};
+    enum grpc_code code = session_call_at(session, endpoint, &call, &request.base, answer);
+    return code == GRPC_OK ? (const void *)answer->message : NULL;
+}
+
+void session_find(struct cli_session *session)
+{
+    uint64_t most = 0;
+    for (unsigned i = 0; i < session->context->endpoint_count; i++) {
+        struct rpc_answer answer;
+        const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
+        if (status != NULL && status->n_groups > 0 && status->groups[0]->committed_index > most) {
+            most = status->groups[0]->committed_index;
+            session->current = i;
+        }
+        rpc_answer_deinit(&answer);
+    }
+}
+
+enum grpc_code session_call(struct cli_session *session, const struct rpc_stream_options *call,
+    const ProtobufCMessage *request, struct rpc_answer *answer)
+{
+    struct outcome outcome = outcome_of(request);
+    return session_call_again(session, call, request, &outcome, answer);
+}
+
+enum grpc_code session_call_again(struct cli_session *session,
+    const struct rpc_stream_options *call, const ProtobufCMessage *request, struct outcome *outcome,
+    struct rpc_answer *answer)
+{
+    char said[RPC_SENTENCE_MAX] = ""; /* The sentence of a node that was reached. */
+    for (unsigned tries = 1;; tries++) {
+        (void)session_call_at(session, session->current, call, request, answer);
+        outcome_note_answer(outcome, answer);
+        if (answer->code != GRPC_UNAVAILABLE) {
+            return answer->code;
+        }
+        if (!answer->not_sent) {
+            snprintf(said, sizeof said, "%s", answer->sentence);
+        }
+        if (tries == session->context->endpoint_count) {
+            break;
+        }
+        rpc_answer_deinit(answer);
+        session_next(session);
+    }
+    if (said[0] != '\0') {
+        snprintf(answer->sentence, sizeof answer->sentence, "%s", said);
+    }
+    return answer->code;
+}

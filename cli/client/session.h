@@ -1,0 +1,63 @@
+/* The connections of a command to its endpoints. Each channel is made when it is first needed.
+ *
+ * Threads: one. */
+#ifndef CLI_CLIENT_SESSION_H
+#define CLI_CLIENT_SESSION_H
+
+#include "cli/client/credentials.h"
+#include "rpc/outcome.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+/* --max-age */
+struct max_age {
+    bool is_set;
+    uint64_t ms;
+};
+
+struct cli_session {
+    const struct context *context;
+    uv_loop_t loop;
+    struct tls_context *tls;
+    char warning[CREDENTIALS_WARNING_SIZE]; /* The caller's certificate ends soon. Empty: not. */
+    struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
+    unsigned current;                            /* The endpoint that answered last. */
+    unsigned closing;
+    struct max_age max_age; /* Of all reads. Set it after session_open(). */
+};
+
+/* Returns EXIT_OK, or an exit code after it has said what is wrong. */
+int session_open(struct cli_session *session, const struct context *context);
+void session_close(struct cli_session *session);
+
+/* For the row of --max-age: arg is the struct max_age. */
+bool session_take_max_age(void *arg, const char *text);
+
+/* Returns NULL after it has said what is wrong. */
+struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint);
+/* Makes the next endpoint the current one. */
+void session_next(struct cli_session *session);
+/* Makes the one that has most entries the current one, for a call that reads the log. Another one
+ * may lack what was recorded a moment ago. */
+void session_find(struct cli_session *session);
+/* Every endpoint was tried, and each time one side refused the other's certificate. */
+bool session_is_untrusted(const struct cli_session *session);
+
+/* Calls one endpoint. Call rpc_answer_deinit() in every case. */
+enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
+    const struct rpc_stream_options *call, const ProtobufCMessage *request,
+    struct rpc_answer *answer);
+/* Asks an endpoint for its status. The result is part of answer; NULL: answer says why. Call
+ * rpc_answer_deinit() in every case. */
+const Zhurnal__V1__StatusResponse *session_status(
+    struct cli_session *session, unsigned endpoint, struct rpc_answer *answer);
+/* Calls the current endpoint, and if it does not answer the others. If none succeeds, answer has
+ * the sentence of a node that was reached rather than "connection refused". A write whose outcome
+ * is unknown ends as outcome_note() says. Call rpc_answer_deinit() in every case. */
+enum grpc_code session_call(struct cli_session *session, const struct rpc_stream_options *call,
+    const ProtobufCMessage *request, struct rpc_answer *answer);
+/* The same for a request that may have been sent before. */
+enum grpc_code session_call_again(struct cli_session *session,
+    const struct rpc_stream_options *call, const ProtobufCMessage *request, struct outcome *outcome,
+    struct rpc_answer *answer);
+
+#endif

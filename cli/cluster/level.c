@@ -1,0 +1,173 @@
+/* zhurnalctl level: by which rules the cluster judges new entries. */
+#include "cli/client/event_record.h"
+#include "cli/client/leader.h"
+#include "cli/common/node_name.h"
+#include "node/journal/rules/decide.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* What each level adds to the one before. docs/API.md has the details. */
+static const char *const NEWS[] = {
+    [2] = "the school's rules: who may record what, when, and after what else",
+    [3] = "accounts, so that people can sign in to a portal",
+    [4] = "notices to families, and printouts",
+    [5] = "a closed year is locked, and a final mark waits for its period",
+    [6] = "a guardian may write first to the class teacher",
+    [7] = "a correction counts from where the corrected event stood",
+    [8] = "the journal goes on where a teacher or a pupil has left",
+    [9] = "teachers who are away, and pupils who move or leave",
+    [10] = "EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse",
+};
+enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
+static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");
+
+/* The levels that the software of the members knows. */
+struct known {
+    uint32_t by_all, by_one; /* Of those that answer. */
+    bool all_answer;
+};
+
+/* Asks each member: the leader may be the last one to be upgraded. Names those that hold the level
+ * back. */
+static struct known ask_members(struct leader_search *cluster, FILE *out)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    uint32_t levels[ENDPOINTS_MAX] = {0}; /* 0: no answer. */
+    size_t count = group->n_members < ENDPOINTS_MAX ? group->n_members : ENDPOINTS_MAX;
+    struct known known = {cluster->status->level_max, cluster->status->level_max, true};
+    for (size_t i = 0; i < count; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        if (member->node == cluster->status->node) {
+            levels[i] = cluster->status->level_max;
+            continue;
+        }
+        struct rpc_answer answer;
+        const Zhurnal__V1__StatusResponse *its = leader_ask(cluster, member->address, &answer);
+        if (its != NULL && its->node == member->node) {
+            levels[i] = its->level_max;
+            known.by_all = levels[i] < known.by_all ? levels[i] : known.by_all;
+            known.by_one = levels[i] > known.by_one ? levels[i] : known.by_one;
+        }
+        rpc_answer_deinit(&answer);
+    }
+    printf("The cluster has feature level %" PRIu32 ". The newest is %" PRIu32 ".\n", group->level,
+        known.by_one);
+    (void)fflush(stdout);
+    for (size_t i = 0; i < count; i++) {
+        char name[NODE_NAME_SIZE];
+        node_name(group->members[i]->node, name);
+        if (levels[i] == 0) {
+            (void)fprintf(out,
+                "%s does not answer. The leader goes by the version that it told last.\n", name);
+            known.all_answer = false;
+        } else if (levels[i] < known.by_one) {
+            (void)fprintf(out, "%s knows only level %" PRIu32 ": upgrade it.\n", name, levels[i]);
+        }
+    }
+    return known;
+}
+
+static void say_plan(uint32_t level, uint32_t to, bool raise, FILE *out)
+{
+    (void)fprintf(out, "%s the level to %" PRIu32 ". That adds:\n",
+        raise ? "This raises" : "'zhurnalctl level raise' would raise", to);
+    while (level++ < to) {
+        (void)fprintf(out, "  %2" PRIu32 "  %s\n", level,
+            level < NEWS_COUNT && NEWS[level] != NULL ? NEWS[level]
+                                                      : "see the manual of the nodes' version");
+    }
+    (void)fprintf(out,
+        "It cannot be taken back, and a version that does not know level %" PRIu32
+        " cannot run\nin this cluster afterwards. Verdicts of older entries stay.\n",
+        to);
+}
+
+/* Each step is an entry of its own, and holds from there on. */
+static int raise_to(struct cli_session *session, uint32_t level)
+{
+    struct rpc_answer answer;
+    Zhurnal__V1__FeatureLevelRaised raised = ZHURNAL__V1__FEATURE_LEVEL_RAISED__INIT;
+    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    raised.level = level;
+    event.kind_case = ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED;
+    event.feature_level_raised = &raised;
+    enum grpc_code code = event_record(session, &event, &answer);
+    int result = EXIT_OK;
+    if (code == GRPC_OK) {
+        const Zhurnal__V1__AppendResponse *response = (const void *)answer.message;
+        printf("Level %" PRIu32 " holds from entry %" PRIu64 " on.\n", level, response->index);
+    } else {
+        result = say_failure(code, answer.sentence);
+    }
+    rpc_answer_deinit(&answer);
+    return result;
+}
+
+static int show_or_raise(struct leader_search *cluster, bool raise)
+{
+    (void)leader_look(cluster);
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    if (group == NULL) {
+        return leader_say_silence(cluster);
+    }
+    uint32_t level = group->level;
+    /* Scripts read the level from the one line that `level` prints. */
+    FILE *out = raise ? stdout : stderr;
+    struct known known = ask_members(cluster, out);
+    bool are_old = known.by_one < JOURNAL_LEVEL_MAX;
+    if (are_old) {
+        (void)fprintf(out,
+            "This zhurnalctl knows level %d. To use it, upgrade the nodes and restart them.\n",
+            JOURNAL_LEVEL_MAX);
+    }
+    if (level < known.by_all) {
+        say_plan(level, known.by_all, raise, out);
+    } else if (raise && !are_old && level >= known.by_one) {
+        puts("Nothing is to be raised.");
+    }
+    (void)fflush(stdout);
+    int code = EXIT_OK;
+    while (raise && code == EXIT_OK && level < known.by_all) {
+        code = raise_to(&cluster->session, ++level);
+    }
+    /* A member that does not answer may be the only one that was upgraded. */
+    if (raise && code == EXIT_OK && (level < known.by_one || (are_old && !known.all_answer))) {
+        say("the level stays at %" PRIu32
+            " until all members run the new version: then raise it again",
+            level);
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct leader_search cluster;
+    if (argc > 0 && strcmp(argv[0], "raise") != 0) {
+        say("level raise? see 'zhurnalctl level --help'");
+        return EXIT_WRONG_USE;
+    }
+    int code = leader_open(&cluster, context);
+    if (code == EXIT_OK) {
+        code = show_or_raise(&cluster, argc > 0);
+        leader_close(&cluster);
+    }
+    return code;
+}
+
+const struct command level_command = {
+    .name = "level",
+    .summary = "shows the feature level, or raises it after an upgrade",
+    .help = "zhurnalctl level [raise]\n"
+            "    The feature level says by which rules the nodes judge new entries. An\n"
+            "    upgrade does not change it, because all nodes must judge alike. When all\n"
+            "    have the new version, raise it: then they use what is new. This cannot be\n"
+            "    taken back. Verdicts of older entries stay. Operators may raise it.\n"
+            "    Without raise it only says what raise would do. raise goes as far as all\n"
+            "    members know, and ends with 1 if an older one holds the level back.\n",
+    .operands_max = 1,
+    .run = run,
+};

@@ -1,0 +1,79 @@
+#include "cli/cluster/survey.h"
+
+#include <time.h>
+
+enum { PAUSE_MS = 100, MS_IN_S = 1000, NS_IN_MS = 1000000 };
+/* Under load, a node may lack the newest entries for so long. */
+enum { BEHIND_MS = 2000 };
+
+static void forget_answers(struct survey *survey)
+{
+    for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
+        rpc_answer_deinit(&survey->answers[i]);
+    }
+}
+
+static void ask_all(struct survey *survey)
+{
+    struct cli_session *session = &survey->session;
+    for (unsigned i = 0; i < session->context->endpoint_count; i++) {
+        struct health_node *node = &survey->nodes[i];
+        node->endpoint = session->context->endpoints[i];
+        node->status = session_status(session, i, &survey->answers[i]);
+        node->error = node->status == NULL ? survey->answers[i].sentence : "it has no journal";
+    }
+}
+
+/* Whether to ask again. */
+static bool is_pending(
+    const struct survey *survey, const struct survey_patience *patience, uint64_t waited_ms)
+{
+    const struct health *health = &survey->health;
+    uint64_t limit_ms = health->behind > 0 ? BEHIND_MS : 0;
+    if (patience->well_s > 0) {
+        limit_ms = patience->well_s * MS_IN_S;
+    } else if (health->leader == 0) {
+        limit_ms = patience->leader_s * MS_IN_S;
+    }
+    return health->problems > 0 && waited_ms < limit_ms;
+}
+
+/* Asks until all is well or the time is up. Every node must apply what was committed at the first
+ * round. */
+static void ask(struct survey *survey, const struct survey_patience *patience)
+{
+    unsigned count = survey->session.context->endpoint_count;
+    uint64_t begun_ms = uv_hrtime() / NS_IN_MS;
+    uint64_t committed = 0;
+    for (bool first = true;; first = false) {
+        ask_all(survey);
+        committed = committed != 0 ? committed : health_committed(survey->nodes, count);
+        health_judge(
+            &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
+        /* The first round may have waited long for a silent node, while the others went on. */
+        bool doubts = first && survey->health.behind > 0;
+        if (!doubts && !is_pending(survey, patience, uv_hrtime() / NS_IN_MS - begun_ms)) {
+            health_advise(&survey->health, survey->nodes, count);
+            health_notice(&survey->health, survey->nodes, count);
+            return;
+        }
+        forget_answers(survey);
+        uv_sleep(PAUSE_MS);
+    }
+}
+
+int survey_take(
+    struct survey *survey, const struct context *context, const struct survey_patience *patience)
+{
+    int code = session_open(&survey->session, context);
+    if (code == EXIT_OK) {
+        ask(survey, patience);
+    }
+    return code;
+}
+
+void survey_end(struct survey *survey)
+{
+    forget_answers(survey);
+    session_close(&survey->session);
+}

@@ -1,0 +1,27 @@
+/* Asks every endpoint for its status, and judges the cluster: for `status` and `check`. */
+#ifndef CLI_CLUSTER_SURVEY_H
+#define CLI_CLUSTER_SURVEY_H
+
+#include "cli/client/session.h"
+#include "cli/cluster/health.h"
+
+struct survey {
+    struct cli_session session;
+    struct rpc_answer answers[ENDPOINTS_MAX];
+    struct health_node nodes[ENDPOINTS_MAX];
+    struct health health;
+};
+
+/* For how long to ask again, in seconds: until all is well, or until there is a leader. With 0 for
+ * both a node may be behind for a moment. */
+struct survey_patience {
+    uint64_t well_s, leader_s;
+};
+
+/* Returns EXIT_OK, or an exit code after it has said what is wrong. Then do not call survey_end().
+ */
+int survey_take(
+    struct survey *survey, const struct context *context, const struct survey_patience *patience);
+void survey_end(struct survey *survey);
+
+#endif

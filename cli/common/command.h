@@ -1,0 +1,84 @@
+/* The commands of zhurnalctl, and what the command line tells them. */
+#ifndef CLI_COMMON_COMMAND_H
+#define CLI_COMMON_COMMAND_H
+
+#include "cli/common/say.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum {
+    EXIT_OK = 0,
+    EXIT_REFUSED = 1, /* A node refused the request, or something failed here. */
+    EXIT_WRONG_USE = 2,
+    EXIT_UNREACHABLE = 3, /* No node answers, or the outcome is not known. */
+    ENDPOINTS_MAX = 16,
+    ENDPOINT_SIZE = 256,
+    CLI_PATH_SIZE = 4096,
+};
+
+/* The options that all commands take, from the command line and the environment. */
+struct context {
+    char endpoints[ENDPOINTS_MAX][ENDPOINT_SIZE]; /* host:port */
+    unsigned endpoint_count;
+    bool own_endpoints;          /* The command line names them, not the environment. */
+    const char *ca, *cert, *key; /* NULL: not given. */
+    const char *tls, *as;
+    bool json;
+    uint64_t timeout_s;
+};
+
+/* One option of a command. Set one of the pointers: it says where the value goes. */
+struct option_row {
+    const char *name;   /* "school" is --school, "o" is -o. */
+    bool *flag;         /* The option takes no value. */
+    const char **text;  /* The value as it was given. */
+    uint64_t *number;   /* Decimal, or hexadecimal with 0x. */
+    uint64_t low, high; /* Limits of the number. high 0: no limit. */
+    uint64_t *node;     /* A node's id: hexadecimal. */
+    uint32_t *day;      /* YYYYMMDD */
+    /* Anything else. Returns false after it has said what is wrong. */
+    bool (*take)(void *arg, const char *text);
+    void *arg;
+};
+
+struct command {
+    const char *name;
+    const char *summary;              /* One line. */
+    const char *help;                 /* Usage and options. */
+    const struct option_row *options; /* The last row is {0}. NULL: it has none of its own. */
+    int operands_max;                 /* Arguments that are no options. */
+    int wrong_use;                    /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
+    /* argv holds the operands alone. Returns the exit code. */
+    int (*run)(const struct context *context, int argc, char **argv);
+};
+
+/* To add a command, write cli/NAME.c with a struct command NAME_command, and add a row here. */
+#define COMMANDS(ROW) \
+    ROW(cert)         \
+    ROW(init)         \
+    ROW(member)       \
+    ROW(status)       \
+    ROW(check)        \
+    ROW(clock)        \
+    ROW(level)        \
+    ROW(append)       \
+    ROW(import)       \
+    ROW(page)         \
+    ROW(report)       \
+    ROW(print)        \
+    ROW(export)       \
+    ROW(verify)       \
+    ROW(replay)       \
+    ROW(backup)       \
+    ROW(recover)      \
+    ROW(call)         \
+    ROW(events)       \
+    ROW(inspect)      \
+    ROW(help)         \
+    ROW(version)
+
+#define COMMAND_DECLARE(name) extern const struct command name##_command;
+COMMANDS(COMMAND_DECLARE)
+
+#endif

@@ -1,0 +1,87 @@
+#include "cli/common/moment.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+enum { MS_IN_S = 1000, S_IN_MINUTE = 60, S_IN_HOUR = 3600, S_IN_DAY = 86400 };
+
+const char *moment_text(int64_t unix_ms, char text[MOMENT_SIZE])
+{
+    struct tm tm;
+    time_t s = (time_t)(unix_ms / MS_IN_S);
+    if (gmtime_r(&s, &tm) == NULL ||
+        strftime(text, MOMENT_SIZE, "%Y-%m-%d %H:%M:%S UTC", &tm) == 0) {
+        text[0] = '\0';
+    }
+    return text;
+}
+
+/* Moves *text behind a number of exactly so many digits. */
+static bool take_number(const char **text, int digits, int *number)
+{
+    *number = 0;
+    for (int i = 0; i < digits; i++, ++*text) {
+        if (**text < '0' || **text > '9') {
+            return false;
+        }
+        *number = *number * 10 + (**text - '0');
+    }
+    return true;
+}
+
+/* Takes what stands behind the time: nothing, Z, UTC or +03:00. False: there is something else. */
+static bool parse_offset(const char *text, int *offset_s)
+{
+    enum { HOURS_MAX = 14 };
+    int hours;
+    int minutes;
+    *offset_s = 0;
+    if (text[0] == '\0' || strcmp(text, "Z") == 0 || strcmp(text, " UTC") == 0) {
+        return true;
+    }
+    text += text[0] == ' ';
+    int sign = *text == '+' ? 1 : *text == '-' ? -1 : 0;
+    text += sign != 0;
+    if (sign == 0 || !take_number(&text, 2, &hours) || *text++ != ':' ||
+        !take_number(&text, 2, &minutes) || *text != '\0') {
+        return false;
+    }
+    *offset_s = sign * (hours * S_IN_HOUR + minutes * S_IN_MINUTE);
+    return hours <= HOURS_MAX && minutes < S_IN_MINUTE;
+}
+
+/* Moves *text behind milliseconds such as .123. -1: there are none. */
+static int take_fraction(const char **text)
+{
+    const char *at = *text;
+    int ms;
+    if (at == NULL || *at++ != '.' || !take_number(&at, 3, &ms)) {
+        return -1;
+    }
+    *text = at;
+    return ms;
+}
+
+bool moment_parse(const char *text, int64_t *unix_ms)
+{
+    static const struct {
+        const char *format;
+        int length_s; /* From this moment to the end of what the text names. */
+    } forms[] = {{"%Y-%m-%dT%H:%M:%S", 1}, {"%Y-%m-%d %H:%M:%S", 1},
+        {"%Y-%m-%dT%H:%M", S_IN_MINUTE}, {"%Y-%m-%d %H:%M", S_IN_MINUTE}, {"%Y-%m-%d", S_IN_DAY}};
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        struct tm tm = {0};
+        int offset_s;
+        const char *rest = strptime(text, forms[i].format, &tm);
+        int fraction_ms = take_fraction(&rest);
+        if (rest == NULL || !parse_offset(rest, &offset_s)) {
+            continue;
+        }
+        int64_t begin_ms = ((int64_t)timegm(&tm) - offset_s) * MS_IN_S;
+        *unix_ms =
+            begin_ms + (fraction_ms >= 0 ? fraction_ms : (int64_t)forms[i].length_s * MS_IN_S - 1);
+        return true;
+    }
+    return false;
+}

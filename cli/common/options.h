@@ -1,0 +1,35 @@
+/* The command line. Every function that returns false has said why. */
+#ifndef CLI_COMMON_OPTIONS_H
+#define CLI_COMMON_OPTIONS_H
+
+#include "cli/common/command.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+/* Reads ZHURNAL_ENDPOINTS, ZHURNAL_TLS and ZHURNAL_AS. */
+bool options_from_environment(struct context *context);
+
+enum options_result { OPTIONS_READ, OPTIONS_HELP, OPTIONS_WRONG };
+
+/* Reads the options of the command and those of all commands. *operands is the index in argv of the
+ * first argument that is no option. OPTIONS_HELP: --help was given. */
+enum options_result options_read(
+    struct context *context, const struct command *command, int argc, char **argv, int *operands);
+
+/* The same, but stops at the first argument that is no option. */
+enum options_result options_read_first(
+    struct context *context, const struct command *command, int argc, char **argv, int *operands);
+
+/* high 0: no limit. */
+bool options_number(const char *name, const char *text, uint64_t low, uint64_t high, uint64_t *out);
+
+/* For rows of struct option_row: "head" is ROLE_HEAD. arg is the Zhurnal__V1__Role. */
+bool options_take_role(void *arg, const char *text);
+
+/* The rows of the person for whom a command reads. */
+#define OPTIONS_ACTOR(actor)                                            \
+    {.name = "person", .number = &(actor).person, .low = 1},            \
+    {                                                                   \
+        .name = "role", .take = options_take_role, .arg = &(actor).role \
+    }
+
+#endif

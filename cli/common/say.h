@@ -1,0 +1,22 @@
+/* What zhurnalctl says on standard error. */
+#ifndef CLI_COMMON_SAY_H
+#define CLI_COMMON_SAY_H
+
+#include "proto/base/grpc_code.h"
+#include "proto/base/status.h"
+
+#include <stdbool.h>
+
+/* Prints "zhurnalctl: …" and a line end, without control characters. */
+void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/* Says why a call failed. Returns the exit code. The code of a write must come from rpc/outcome.h:
+ * that of its last attempt does not tell whether it was refused. */
+int say_failure(enum grpc_code code, const char *sentence);
+int say_error(const struct error *err);
+
+/* True after a write to standard output failed because its reader has closed the pipe, as head(1)
+ * does. That is no error. */
+bool reader_has_left(void);
+
+#endif

@@ -1,0 +1,14 @@
+/* A temporary directory under $TMPDIR, for what a command needs while it runs. */
+#ifndef CLI_COMMON_SCRATCH_H
+#define CLI_COMMON_SCRATCH_H
+
+#include "cli/common/command.h"
+
+#include <stdbool.h>
+
+/* False: it has said why. */
+bool scratch_make(char path[CLI_PATH_SIZE]);
+/* Removes the directory with all that is in it. */
+void scratch_remove(const char *path);
+
+#endif

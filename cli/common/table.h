@@ -1,0 +1,28 @@
+/* A table of UTF-8 text with aligned columns. */
+#ifndef CLI_COMMON_TABLE_H
+#define CLI_COMMON_TABLE_H
+
+#include "proto/base/status.h"
+
+#include <stddef.h>
+#include <stdio.h>
+
+enum { TABLE_COLUMNS_MAX = 40, TABLE_GAP = 2 };
+
+struct cli_table {
+    char **rows; /* Cells with tabs between them. The first row is the head. */
+    size_t count, capacity;
+    int status; /* The first error. */
+};
+
+/* head: the names of the columns, with tabs between them. > before a name aligns to the right. */
+void table_init(struct cli_table *table, const char *head);
+void table_add(struct cli_table *table, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* How many columns of the terminal it takes. */
+size_t table_width(const struct cli_table *table);
+/* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+int table_write(const struct cli_table *table, FILE *out);
+void table_deinit(struct cli_table *table);
+
+#endif

@@ -1,0 +1,21 @@
+/* UTF-8 text on a terminal. */
+#ifndef CLI_COMMON_TEXT_H
+#define CLI_COMMON_TEXT_H
+
+#include <stddef.h>
+#include <stdio.h>
+
+/* Returns how many columns a text takes. Combining accents take none. */
+size_t text_width(const char *text, size_t size);
+
+/* Returns the width of the terminal, or 80 if out is none. */
+size_t text_columns(FILE *out);
+
+/* Writes a space instead of each control character, so that no text steers the terminal. */
+void text_write(const char *text, size_t size, FILE *out);
+
+/* Writes a line and breaks it between words where it exceeds width. hang: the indent of the lines
+ * that follow. */
+void text_wrap(const char *line, size_t size, size_t hang, size_t width, FILE *out);
+
+#endif

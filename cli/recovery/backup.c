@@ -1,0 +1,303 @@
+/* zhurnalctl backup: saves the journal in a file, and makes a node from it. */
+#include "cli/recovery/backup.h"
+
+#include "cli/common/moment.h"
+#include "cli/common/scratch.h"
+#include "proto/base/hex.h"
+
+#include <jansson.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static struct backup_options given;
+
+/* ---- reading ---- */
+
+/* Sets path to the private key. False: there is none. */
+static bool find_key(const struct context *context, const char *key, char path[CLI_PATH_SIZE])
+{
+    if (key != NULL) {
+        (void)snprintf(path, CLI_PATH_SIZE, "%s", key);
+        return true;
+    }
+    return context->tls != NULL &&
+        snprintf(path, CLI_PATH_SIZE, "%s/backup.key", context->tls) < CLI_PATH_SIZE &&
+        access(path, R_OK) == 0;
+}
+
+int backup_open_with_key(struct backup *backup, const char *path, const struct context *context,
+    const char *key, struct error *err)
+{
+    char key_path[CLI_PATH_SIZE];
+    uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
+    int status = backup_open(backup, path, err);
+    if (status != STATUS_OK || !backup->head.sealed || !find_key(context, key, key_path)) {
+        return status;
+    }
+    status = backup_cipher_key_read(key_path, private_key, err);
+    if (status == STATUS_OK) {
+        status = backup_unseal(backup, private_key, err);
+    }
+    sodium_memzero(private_key, sizeof private_key);
+    if (status != STATUS_OK) {
+        backup_close(backup);
+    }
+    return status;
+}
+
+int backup_open_readable(struct backup *backup, const char *path, const struct context *context,
+    const char *key, struct error *err)
+{
+    int status = backup_open_with_key(backup, path, context, key, err);
+    if (status == STATUS_OK && !backup_is_readable(backup)) {
+        backup_close(backup);
+        return error_set(
+            err, STATUS_DENIED, "%s is encrypted: give the private key by --backup-key FILE", path);
+    }
+    return status;
+}
+
+/* The records of the present block. */
+static int take_block(struct backup *backup, const struct backup_pass *pass, struct error *err)
+{
+    int status = STATUS_OK;
+    size_t count = 0;
+    struct record *records = calloc(backup->count + 1, sizeof *records);
+    if (records == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    }
+    while (count < backup->count && backup_record(backup, &records[count], err)) {
+        count++;
+    }
+    status = count == backup->count ? pass->take(pass->arg, records, count, err) : err->status;
+    free(records);
+    return status;
+}
+
+int backup_pass(struct backup *backup, struct backup_pass *pass, struct error *err)
+{
+    int status;
+    do {
+        status = backup_next(backup, err);
+        if (status == STATUS_OK && pass->take != NULL && backup->count > 0) {
+            status = take_block(backup, pass, err);
+        }
+        progress_at(&pass->progress, backup->first + backup->count);
+    } while (status == STATUS_OK && backup->count > 0);
+    progress_end(&pass->progress);
+    return status;
+}
+
+/* ---- judging ---- */
+
+struct judging {
+    struct verifier verifier;
+    const struct backup_pass *also; /* NULL: nobody. */
+};
+
+static int judge_records(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    struct judging *judging = arg;
+    int status = STATUS_OK;
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        status = verifier_take(&judging->verifier, &records[i], NULL, err);
+    }
+    return status == STATUS_OK && judging->also != NULL
+        ? judging->also->take(judging->also->arg, records, count, err)
+        : status;
+}
+
+static int judge_all(struct backup *backup, struct judging *judging, struct error *err)
+{
+    struct backup_pass pass = {.take = judge_records, .arg = judging};
+    progress_begin(&pass.progress, "judging", backup->head.last_index);
+    int status = backup_pass(backup, &pass, err);
+    if (status == STATUS_OK) {
+        status = verifier_end(&judging->verifier, err);
+    }
+    if (status == STATUS_OK &&
+        memcmp(judging->verifier.digest, backup->head.digest, SHA256_SIZE) != 0) {
+        status = error_set(err, STATUS_CORRUPT,
+            "%s was changed: its records have another digest than the one that the node had",
+            backup->path);
+    }
+    return status;
+}
+
+static int judge_in(struct backup *backup, const struct backup_pass *also, const char *views,
+    bool keep, struct error *err)
+{
+    struct judging judging = {.also = also};
+    int status = verifier_open(&judging.verifier, views, backup->head.group, err);
+    if (status == STATUS_OK) {
+        judging.verifier.digest_only = true;
+        status = judge_all(backup, &judging, err);
+        judging.verifier.keep = keep && status == STATUS_OK;
+        verifier_close(&judging.verifier);
+    }
+    return status;
+}
+
+int backup_judge(
+    struct backup *backup, const struct backup_pass *also, const char *views, struct error *err)
+{
+    char scratch[CLI_PATH_SIZE];
+    if (views != NULL) {
+        return judge_in(backup, also, views, true, err);
+    }
+    if (!scratch_make(scratch)) {
+        return error_set(err, STATUS_IO, "there is no place for the tables that judging needs");
+    }
+    int status = judge_in(backup, also, scratch, false, err);
+    scratch_remove(scratch);
+    return status;
+}
+
+/* ---- printing ---- */
+
+static int print_json(const struct backup *backup, const char *path)
+{
+    const struct backup_head *head = &backup->head;
+    char cluster[2 * UUID_SIZE + 1];
+    char digest[2 * SHA256_SIZE + 1];
+    char node[HEX_ID_SIZE];
+    (void)snprintf(node, sizeof node, "%" PRIx64, head->node);
+    json_t *object = json_pack("{ss ss ss sI sI sI sI ss sb}", "file", path, "cluster",
+        hex_encode(head->cluster, UUID_SIZE, cluster), "node", node, "made_at_ms",
+        (json_int_t)head->made_at_ms, "records", (json_int_t)head->last_index, "newest_ms",
+        (json_int_t)head->newest_ms, "bytes", (json_int_t)backup->size, "digest",
+        hex_encode(head->digest, SHA256_SIZE, digest), "encrypted", (int)head->sealed);
+    bool written = object != NULL && json_dumpf(object, stdout, JSON_COMPACT) == 0;
+    (void)putchar('\n');
+    json_decref(object);
+    return written ? EXIT_OK : EXIT_REFUSED;
+}
+
+int backup_print(const struct context *context, const struct backup *backup, const char *path)
+{
+    const struct backup_head *head = &backup->head;
+    char newest[MOMENT_SIZE];
+    char digest[2 * SHA256_SIZE + 1];
+    if (context->json) {
+        return print_json(backup, path);
+    }
+    printf("%s: %" PRIu64 " records, %s\n"
+           "the newest entry is of %s\n"
+           "digest %s\n",
+        path, head->last_index, head->sealed ? "encrypted" : "not encrypted",
+        head->newest_ms != 0 ? moment_text(head->newest_ms, newest) : "no time: there is none",
+        hex_encode(head->digest, SHA256_SIZE, digest));
+    return EXIT_OK;
+}
+
+/* ---- backup verify ---- */
+
+static int verify(const struct context *context, const char *path)
+{
+    struct backup backup;
+    struct error err;
+    if (backup_open_with_key(&backup, path, context, given.key, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    struct backup_pass pass = {0};
+    progress_begin(&pass.progress, "verifying", backup.head.last_index);
+    bool readable = backup_is_readable(&backup);
+    int status =
+        readable ? backup_judge(&backup, NULL, NULL, &err) : backup_pass(&backup, &pass, &err);
+    int code = status == STATUS_OK ? backup_print(context, &backup, path) : say_error(&err);
+    if (status == STATUS_OK && !context->json) {
+        puts(readable ? "It is whole, and every entry was judged anew"
+                      : "It is whole. To judge its entries too, give the private key");
+    }
+    backup_close(&backup);
+    return code;
+}
+
+/* ---- backup key ---- */
+
+static int make_key(const char *path)
+{
+    uint8_t public_key[BACKUP_CIPHER_KEY_SIZE];
+    char text[2 * BACKUP_CIPHER_KEY_SIZE + 1];
+    struct error err;
+    if (backup_cipher_key_create(path, public_key, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    printf("%s is the private key. Keep it offline, in two places:\n"
+           "without it nobody can read a backup. On every node, set in the configuration:\n"
+           "\n"
+           "[backup]\n"
+           "recipient = %s\n",
+        path, hex_encode(public_key, sizeof public_key, text));
+    return EXIT_OK;
+}
+
+/* ---- the command ---- */
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    const char *what = argc > 0 ? argv[0] : "";
+    if (argc == 2 && strcmp(what, "save") == 0) {
+        return backup_save(context, &given, argv[1]);
+    }
+    if (argc == 2 && strcmp(what, "verify") == 0) {
+        return verify(context, argv[1]);
+    }
+    if (argc == 2 && strcmp(what, "restore") == 0) {
+        return backup_restore(context, &given, argv[1]);
+    }
+    if (argc == 2 && strcmp(what, "mend") == 0) {
+        return backup_mend(context, &given, argv[1]);
+    }
+    if (argc == 2 && strcmp(what, "key") == 0) {
+        return make_key(argv[1]);
+    }
+    say("backup save FILE, verify FILE, restore FILE, mend FILE or key FILE? see 'zhurnalctl "
+        "backup --help'");
+    return EXIT_WRONG_USE;
+}
+
+static const struct option_row options[] = {
+    {"clear", .flag = &given.clear},
+    {"backup-key", .text = &given.key},
+    {"data", .text = &given.data},
+    {"node", .node = &given.node},
+    {"until", .text = &given.until},
+    {"address", .text = &given.address},
+    {"by", .text = &given.by},
+    {"why", .text = &given.why},
+    {0},
+};
+
+const struct command backup_command = {
+    .name = "backup",
+    .summary = "saves the journal in a file, and restores it",
+    .help = "zhurnalctl backup save FILE [--clear]\n"
+            "    Saves the whole journal as it stands now, and verifies the file. It is\n"
+            "    encrypted for the recipient that the node's configuration names.\n"
+            "  --clear     not encrypted. For auditors\n"
+            "zhurnalctl backup verify FILE\n"
+            "    Says whether a backup is whole. With the private key it also judges each\n"
+            "    entry anew, and compares the digest with that of the node.\n"
+            "zhurnalctl backup restore FILE --data DIR --node ID [--until TIME|INDEX]\n"
+            "    Makes the data directory of one node, the only member of its cluster. Others\n"
+            "    can then join it. Nodes from before are refused.\n"
+            "  --until     leaves out what was recorded later. TIME is UTC, such as\n"
+            "              2026-12-17T14:03; with +03:00 at the end it is of another zone\n"
+            "  --address HOST:PORT  where the node will be called, if not where it was before\n"
+            "  --by NAME, --why TEXT  who restores, and the reason, for the log\n"
+            "zhurnalctl backup mend FILE --data DIR\n"
+            "    Puts records back that the disk of a node has damaged. The node must be\n"
+            "    stopped, and keeps everything else.\n"
+            "zhurnalctl backup key FILE\n"
+            "    Makes the private key, and prints the recipient for the configuration.\n"
+            "  --backup-key FILE  the private key. Else it is backup.key in the directory of\n"
+            "              --tls\n",
+    .options = options,
+    .operands_max = 2,
+    .run = run,
+};

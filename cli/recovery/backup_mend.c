@@ -1,0 +1,112 @@
+/* zhurnalctl backup mend: puts records back that the disk of a stopped node has damaged.
+ *
+ * The backup is read twice. First it is compared with the log: up to the last record that both
+ * have, they are the same journal. Then the damaged records before that are stored once more. */
+#include "cli/recovery/backup.h"
+#include "cli/recovery/stopped.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static struct {
+    const char *data, *path;
+    struct stopped node;
+    uint64_t same_upto; /* The newest record that is the same in both. */
+} mend;
+
+/* ---- the two passages ---- */
+
+static bool equal(const struct record *a, const struct record *b)
+{
+    return a->term == b->term && a->kind == b->kind && a->payload.size == b->payload.size &&
+        (a->payload.size == 0 || memcmp(a->payload.data, b->payload.data, a->payload.size) == 0);
+}
+
+static int compare(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    (void)arg;
+    for (size_t i = 0; i < count; i++) {
+        struct log_reader reader;
+        struct record own;
+        log_reader_open(&reader, &mend.node.log);
+        bool found = log_read(&reader, records[i].index, &own);
+        bool same = found && equal(&own, &records[i]);
+        (void)log_reader_close(&reader);
+        if (found && !same) {
+            return error_set(err, STATUS_PRECONDITION,
+                "%s is of another journal: it differs from the log at index %" PRIu64, mend.path,
+                records[i].index);
+        }
+        mend.same_upto = same ? records[i].index : mend.same_upto;
+    }
+    return STATUS_OK;
+}
+
+static int put_back(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    (void)arg;
+    while (count > 0 && records[count - 1].index > mend.same_upto) {
+        count--;
+    }
+    int status = count > 0 ? log_mend(&mend.node.log, records, count) : STATUS_OK;
+    return error_set(err, status, "%s cannot be written: %s", mend.data, status_text(status));
+}
+
+static int pass(const struct context *context, const struct backup_options *options,
+    int (*take)(void *arg, const struct record *records, size_t count, struct error *err),
+    const char *what, struct error *err)
+{
+    struct backup backup;
+    struct backup_pass pass = {.take = take};
+    int status = backup_open_readable(&backup, mend.path, context, options->key, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    progress_begin(&pass.progress, what, backup.head.last_index);
+    status = backup_pass(&backup, &pass, err);
+    backup_close(&backup);
+    return status;
+}
+
+/* ---- the command ---- */
+
+static int report(uint64_t before)
+{
+    uint64_t left = before > 0 ? log_find_damaged(&mend.node.log) : 0;
+    if (left > 0) {
+        say("%s still has a damaged record at index %" PRIu64
+            ", and %s ends before it: take a newer "
+            "backup",
+            mend.data, left, mend.path);
+        return EXIT_REFUSED;
+    }
+    puts(before > 0
+            ? "The damaged records are whole again. Start the node, and replace its disk soon"
+            : "No record is damaged");
+    return EXIT_OK;
+}
+
+int backup_mend(
+    const struct context *context, const struct backup_options *options, const char *path)
+{
+    struct error err;
+    mend.data = options->data;
+    mend.path = path;
+    if (mend.data == NULL) {
+        say("which node? give --data DIR");
+        return EXIT_WRONG_USE;
+    }
+    int status = stopped_open(&mend.node, mend.data, &err);
+    uint64_t damaged = status == STATUS_OK ? log_find_damaged(&mend.node.log) : 0;
+    if (damaged > 0) {
+        status = pass(context, options, compare, "comparing", &err);
+        if (status == STATUS_OK) {
+            status = pass(context, options, put_back, "putting back", &err);
+        }
+    }
+    int code = status == STATUS_OK ? report(damaged) : say_error(&err);
+    stopped_close(&mend.node);
+    return code;
+}

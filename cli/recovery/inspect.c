@@ -1,0 +1,100 @@
+/* zhurnalctl inspect: what the files of a log hold. */
+#include "cli/common/command.h"
+#include "storage/disk/directory.h"
+#include "storage/disk/lock.h"
+#include "storage/founding.h"
+#include "storage/log.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+static void print_found(void *arg, const struct log_found *found)
+{
+    (void)arg;
+    if (found->frame == 0) {
+        printf("database             ");
+    } else {
+        printf("frame %-14" PRIu64 " ", found->frame);
+    }
+    printf("log %" PRIu32 "  ", found->group);
+    if (found->truncate_from > 0) {
+        printf("removes from %" PRIu64 "  ", found->truncate_from);
+    }
+    if (found->first <= found->last) {
+        printf("records %" PRIu64 " to %" PRIu64 "  ", found->first, found->last);
+    }
+    printf("committed %" PRIu64 "\n", found->committed);
+}
+
+static int judge(const struct log *log, struct error *err)
+{
+    struct log_bounds bounds;
+    int status = log_flushed(log, &bounds);
+    uint64_t damaged = status == STATUS_OK ? log_find_damaged(log) : 0;
+    if (status != STATUS_OK || damaged > 0) {
+        return log_explain(log, damaged, damaged > 0 ? STATUS_CORRUPT : status, err);
+    }
+    if (log_bad_copies(log) > 0) {
+        printf("%" PRIu64 " blocks of the write-ahead file have one bad copy: check the disk\n",
+            log_bad_copies(log));
+    }
+    status = log_check_end(log, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    printf("log %" PRIu32 " is whole: it ends at index %" PRIu64 " of term %" PRIu64
+           ", committed to %" PRIu64 "\n",
+        log->group, bounds.last_index, bounds.last_term, bounds.committed);
+    return STATUS_OK;
+}
+
+static int inspect(const char *path, struct error *err)
+{
+    const struct log_options options = {.must_exist = true, .found = print_found};
+    struct log_files files;
+    struct log log;
+    int status = log_files_open(&files, path, &options, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    status = log_open(&log, &files, FOUNDING_GROUP, err);
+    if (status == STATUS_OK) {
+        status = judge(&log, err);
+    }
+    log_files_close(&files);
+    return status;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct file_lock lock;
+    struct error err;
+    (void)context;
+    if (argc != 1) {
+        say("inspect needs the data directory of a stopped node");
+        return EXIT_WRONG_USE;
+    }
+    if (directory_join(path, argv[0], "log") != STATUS_OK || !founding_stands(argv[0])) {
+        say("%s has no log", argv[0]);
+        return EXIT_REFUSED;
+    }
+    if (lock_take(&lock, argv[0], &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    int status = inspect(path, &err);
+    lock_release(&lock);
+    return status == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+const struct command inspect_command = {
+    .name = "inspect",
+    .summary = "shows what the files of a node's log hold",
+    .help = "zhurnalctl inspect DIR\n"
+            "    Reads the log of a stopped node, whose data directory is DIR, and changes\n"
+            "    nothing. The first line is for its database. Each further line is for a\n"
+            "    frame of the write-ahead file, which has the newest records. It\n"
+            "    reads all records, and names the first that is damaged.\n",
+    .operands_max = 1,
+    .run = run,
+};

@@ -1,0 +1,36 @@
+#include "node/common/disk_space.h"
+
+#include <sys/statvfs.h>
+
+enum { PAUSE_MS = 10000, SHORT_PAUSE_MS = 1000 };
+
+static void run(struct pool_job *job)
+{
+    struct disk_space *space = (struct disk_space *)job;
+    struct statvfs found;
+    if (statvfs(space->path, &found) == 0) {
+        space->asked_size = (uint64_t)found.f_blocks * found.f_frsize;
+        space->asked_left = (uint64_t)found.f_bavail * found.f_frsize;
+    }
+}
+
+static void done(struct pool_job *job)
+{
+    struct disk_space *space = (struct disk_space *)job;
+    space->size = space->asked_size;
+    space->left = space->asked_left;
+    space->asking = false;
+}
+
+void disk_space_look(struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms)
+{
+    if (space->asking || now_ms < space->next_ms) {
+        return;
+    }
+    space->asking = true;
+    /* Somebody may be making room just now. */
+    space->next_ms = now_ms + (space->left < 2 * DISK_SPACE_LITTLE ? SHORT_PAUSE_MS : PAUSE_MS);
+    space->path = path;
+    space->job = (struct pool_job){.run = run, .done = done};
+    pool_give(pool, &space->job);
+}

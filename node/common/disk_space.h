@@ -1,0 +1,31 @@
+/* How much space is left on the disk of the data directory, so that Status can warn before it is
+ * full. A thread of the pool asks every ten seconds, because a disk may not answer.
+ *
+ * Threads: the loop's. */
+#ifndef NODE_COMMON_DISK_SPACE_H
+#define NODE_COMMON_DISK_SPACE_H
+
+#include "node/threads/pool.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* With less than this left, a disk is nearly full. */
+#define DISK_SPACE_LITTLE (UINT64_C(1) << 30)
+
+/* Zeroed at first. */
+struct disk_space {
+    struct pool_job job; /* Private. */
+    uint64_t size;       /* In bytes. 0: not known yet. */
+    uint64_t left;
+    const char *path; /* Private, like the next fields. */
+    uint64_t next_ms;
+    bool asking;
+    uint64_t asked_size, asked_left; /* The thread writes them. */
+};
+
+/* Call it often: it asks when ten seconds have passed. path is borrowed while jobs run. */
+void disk_space_look(
+    struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms);
+
+#endif

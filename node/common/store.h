@@ -1,0 +1,77 @@
+/* The data directory of a node: who the node is, what it has promised, its log and its views.
+ *
+ *     DIR/lock               names the process that holds the directory
+ *     DIR/state              identity, term, vote (storage/state.h)
+ *     DIR/members            who the members were last (node/common/store_refill.c)
+ *     DIR/log/               the log (storage/log.h)
+ *     DIR/views/<group>/     the views, which can be rebuilt (storage/views.h)
+ *     DIR/tls/               certificates and keys
+ *
+ * A node that has lost its state has forgotten what it promised to the others, and does not start.
+ * A node that has lost its log, or whose log is damaged, starts with an incomplete one if it has
+ * other members: state.loss is then not 0, and node/consensus/driver_refill.c fetches the log.
+ * A node that may have lost only the end of its log keeps the log: state.in_doubt is then true.
+ *
+ * Threads: the loop. The log and the journal have their own rules. */
+#ifndef NODE_COMMON_STORE_H
+#define NODE_COMMON_STORE_H
+
+#include "node/journal/journal.h"
+#include "storage/disk/lock.h"
+#include "storage/state.h"
+#include <zhurnal/peer/v1/peer.pb-c.h>
+
+struct store {
+    char path[DIRECTORY_PATH_SIZE];
+    struct file_lock lock;
+    struct state state;
+    struct log_files log_files;
+    struct log log;
+    struct journal journal;
+    uint64_t applied;    /* The last index that the views had applied when they were opened. */
+    uint64_t rebuild_to; /* The views are being rebuilt until they reach this index. */
+    /* While the log is copied from the other members: who they are. */
+    struct {
+        uint8_t *payload; /* Of a membership record. */
+        size_t size;
+    } members;
+    bool open;
+};
+
+struct store_options {
+    size_t log_map, views_map; /* The largest sizes of the databases. 0: the defaults. */
+};
+
+/* Sets err for a directory without a node's data. */
+int store_refuse_empty(const char *path, struct error *err);
+
+/* Locks the directory, which must exist. STATUS_LOCKED: err names the process that holds it.
+ * STATUS_DENIED: it belongs to another user. */
+int store_lock(struct store *store, const char *path, struct error *err);
+
+/* Opens a locked directory. Refuses one that was not founded, is not complete or is damaged; err
+ * says what to do. A refused start changes neither state nor log. After a failure only the lock is
+ * still held. */
+int store_open(struct store *store, const struct store_options *options, struct error *err);
+
+/* Notes what was lost, so that the node gets it back from the other members. Returns false if there
+ * are none, or if nothing was lost. */
+bool store_lose(struct store *store, unsigned loss);
+/* Says in the node's log what is wrong with the write-ahead file. STATUS_DENIED: the end of the log
+ * is in doubt, and no other voter can settle that. */
+int store_check_end(const struct store *store, struct error *err);
+/* Renames a damaged log, so that a new one can be made in its place. */
+int store_set_log_aside(struct store *store, struct error *err);
+/* Puts the file `identity` in the place of a lost state: the node knows who it is, but not what it
+ * has promised. Returns false if it has no such file, or no other members who could tell. */
+bool store_forget(struct store *store);
+/* Notes who this node is. */
+void store_note_identity(const struct store *store);
+/* Notes who the members are. A node without a log asks them. */
+void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership);
+
+/* Closes everything and releases the lock, also if only the lock is held. broken: the next start
+ * rebuilds the views. */
+void store_close(struct store *store, bool broken);
+
+#endif

@@ -1,0 +1,223 @@
+/* What is done with the files when a log was lost or is in doubt, and the file `members`.
+ *
+ * DIR/members names the members as this node knew them last: a CRC-32C (u32, little-endian) over
+ * the rest, then the payload of the newest membership record. Nothing depends on it while the log
+ * is whole. It is written beside the old one and renamed. */
+#include "node/common/logline.h"
+#include "node/common/store.h"
+#include "proto/base/integer.h"
+#include "storage/bad_page.h"
+#include "storage/disk/crc32c.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { CRC_SIZE = 4, MEMBERS_FILE_MAX = 64 << 10 };
+
+/* ---- the file ---- */
+
+static bool write_file(const char *path, const uint8_t *data, size_t size)
+{
+    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        return false;
+    }
+    bool written = write(fd, data, size) == (ssize_t)size && fsync(fd) == 0;
+    (void)close(fd);
+    return written;
+}
+
+void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    char fresh[DIRECTORY_PATH_SIZE];
+    size_t size = zhurnal__peer__v1__membership__get_packed_size(membership);
+    uint8_t *data = malloc(CRC_SIZE + size);
+    bool written = false;
+    if (data != NULL && directory_join(path, store->path, "members") == STATUS_OK &&
+        directory_join(fresh, store->path, "members.new") == STATUS_OK) {
+        zhurnal__peer__v1__membership__pack(membership, data + CRC_SIZE);
+        put_u32_le(data, crc32c(0, data + CRC_SIZE, size));
+        written = write_file(fresh, data, CRC_SIZE + size) && rename(fresh, path) == 0 &&
+            directory_sync_parent(path) == STATUS_OK;
+    }
+    free(data);
+    if (!written) { /* Only a node that loses its log later needs it. */
+        log_warn("the list of members cannot be written: data=%s", store->path);
+    }
+}
+
+static bool read_file(struct store *store)
+{
+    static uint8_t data[MEMBERS_FILE_MAX];
+    char path[DIRECTORY_PATH_SIZE];
+    int fd = directory_join(path, store->path, "members") == STATUS_OK
+        ? open(path, O_RDONLY | O_CLOEXEC)
+        : -1;
+    if (fd < 0) {
+        return false;
+    }
+    ssize_t n = read(fd, data, sizeof data);
+    (void)close(fd);
+    if (n <= CRC_SIZE || get_u32_le(data) != crc32c(0, data + CRC_SIZE, (size_t)n - CRC_SIZE)) {
+        return false;
+    }
+    free(store->members.payload);
+    store->members.size = (size_t)n - CRC_SIZE;
+    store->members.payload = malloc(store->members.size);
+    if (store->members.payload != NULL) {
+        memcpy(store->members.payload, data + CRC_SIZE, store->members.size);
+    }
+    return store->members.payload != NULL;
+}
+
+/* payload is that of a membership record. Sets *epoch to its epoch. */
+static bool names_other_voters(struct bytes payload, uint64_t own, uint64_t *epoch)
+{
+    Zhurnal__Peer__V1__Membership *membership =
+        zhurnal__peer__v1__membership__unpack(NULL, payload.size, payload.data);
+    bool others = false;
+    for (size_t i = 0; membership != NULL && i < membership->n_members; i++) {
+        const Zhurnal__Peer__V1__Member *member = membership->members[i];
+        others |= member->node != own &&
+            member->role == ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER;
+    }
+    *epoch = membership != NULL ? membership->epoch : 0;
+    zhurnal__peer__v1__membership__free_unpacked(membership, NULL);
+    return others;
+}
+
+/* Another voter may have what this node has lost. */
+static bool has_other_voters(struct store *store)
+{
+    const struct state_identity *own = &store->state.identity;
+    uint64_t epoch;
+    return read_file(store) &&
+        names_other_voters(
+            bytes_of(store->members.payload, store->members.size), own->node, &epoch) &&
+        epoch == own->epoch;
+}
+
+/* ---- doubting ---- */
+
+/* The log is asked, and not the file `members`: the node waits for the voters that its log names.
+ */
+static int check_doubt(const struct store *store, struct error *err)
+{
+    struct log_reader reader;
+    struct record newest;
+    uint64_t epoch; /* An older one while a new node catches up. */
+    log_reader_open(&reader, &store->log);
+    uint64_t last = log_bounds(&reader).last_index;
+    bool others = log_find_membership(&reader, &newest) &&
+        names_other_voters(newest.payload, store->state.identity.node, &epoch);
+    int status = log_reader_close(&reader);
+    if (status != STATUS_OK) {
+        return log_explain(&store->log, 0, status, err);
+    }
+    if (!others) {
+        return error_set(err, STATUS_DENIED,
+            "the end of the log cannot be read: entries after index %" PRIu64
+            " may be lost, and no other member votes. After a power cut in a write, nobody was "
+            "told "
+            "of them. Keep a copy of the data directory. To go on without them: zhurnalctl recover "
+            "--data %s",
+            last, store->path);
+    }
+    log_warn("the end of the log is in doubt, so this node does not vote until all other voters "
+             "have answered, or a leader has brought it up to date: last_index=%" PRIu64,
+        last);
+    return STATUS_OK;
+}
+
+int store_check_end(const struct store *store, struct error *err)
+{
+    uint64_t bad = log_bad_copies(&store->log);
+    if (bad > 0) {
+        log_warn("blocks of the write-ahead file have one bad copy. The other one was used. Check "
+                 "the disk: file=%s/log/ahead blocks=%" PRIu64,
+            store->path, bad);
+    }
+    return log_in_doubt(&store->log) || store->state.in_doubt ? check_doubt(store, err) : STATUS_OK;
+}
+
+/* ---- losing ---- */
+
+bool store_forget(struct store *store)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    char identity[DIRECTORY_PATH_SIZE];
+    return directory_join(path, store->path, "state") == STATUS_OK &&
+        directory_join(identity, store->path, "identity") == STATUS_OK &&
+        state_identify(identity, &store->state.identity) == STATUS_OK && has_other_voters(store) &&
+        state_replace(path, identity) == STATUS_OK;
+}
+
+void store_note_identity(const struct store *store)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    if (directory_join(path, store->path, "identity") != STATUS_OK ||
+        state_note_identity(path, &store->state.identity) != STATUS_OK) {
+        log_warn("the file identity cannot be written: data=%s", store->path);
+    }
+}
+
+bool store_lose(struct store *store, unsigned loss)
+{
+    return loss != STATE_WHOLE && has_other_voters(store) &&
+        state_mark(&store->state, store->state.loss | loss) == STATUS_OK;
+}
+
+/* Only the first damaged log is kept for whoever examines it. On a machine that damages one after
+ * another they would fill the disk. */
+static int put_away(const char *path, struct error *err)
+{
+    static const char *const files[] = {
+        "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_MARK, BAD_PAGE_TRIED};
+    char first[DIRECTORY_PATH_SIZE];
+    char file[DIRECTORY_PATH_SIZE];
+    struct stat st;
+    int n = snprintf(first, sizeof first, "%s.damaged-1", path);
+    if (n < 0 || (size_t)n >= sizeof first || stat(first, &st) != 0) {
+        return log_set_aside(path, err);
+    }
+    log_warn("the damaged log is deleted, because an earlier one is still kept: kept=%s", first);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        if (directory_join(file, path, files[i]) == STATUS_OK) {
+            (void)unlink(file);
+        }
+    }
+    return rmdir(path) == 0 ? STATUS_OK : STATUS_IO;
+}
+
+int store_set_log_aside(struct store *store, struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct stat st;
+    if (!has_other_voters(store)) {
+        return error_set(err, STATUS_PRECONDITION,
+            "%s has lost its log, and names no other member to copy it from. If this node was one "
+            "of several, put a node with a new id in its place: zhurnalctl member replace. If it "
+            "ran alone, restore its newest backup",
+            store->path);
+    }
+    if (!(store->state.loss & STATE_LOG_DAMAGED)) {
+        return STATUS_OK;
+    }
+    int status = directory_join(path, store->path, "log");
+    if (status == STATUS_OK && stat(path, &st) == 0) {
+        status = put_away(path, err);
+    }
+    if (status == STATUS_OK) {
+        status = state_mark(&store->state, store->state.loss & ~(unsigned)STATE_LOG_DAMAGED);
+    }
+    return status == STATUS_OK
+        ? STATUS_OK
+        : error_set(err, status, "the damaged log in %s cannot be set aside: %s", store->path,
+              status_text(status));
+}

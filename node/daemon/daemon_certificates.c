@@ -1,0 +1,135 @@
+/* The node's certificate: reads it at the start and after SIGHUP, and warns before it expires. */
+#include "node/daemon/daemon_private.h"
+#include "rpc/certs/certificate.h"
+
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <time.h>
+
+enum { MS_IN_S = 1000, DAY_S = 86400, DAY_MS = MS_IN_S * DAY_S, WARN_DAYS = 30 };
+
+/* Whoever can read the key can pose as this node. A key that belongs to root may be shared with the
+ * group of the daemon. */
+static int check_key(const char *path, struct error *err)
+{
+    struct stat st;
+    if (stat(path, &st) != 0) {
+        return STATUS_OK; /* The error is reported when the file is read. */
+    }
+    mode_t forbidden = S_IRWXO | (st.st_uid == 0 ? 0 : S_IRWXG);
+    return (st.st_mode & forbidden) == 0
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID,
+              "other users can read the node's key. Run: chmod 600 %s (its owner must be the user "
+              "that runs zhurnald)",
+              path);
+}
+
+static int check_certificate(
+    const struct daemon *d, const struct tls_context *context, struct error *err)
+{
+    const struct state_identity *own = &d->store.state.identity;
+    const struct identity *identity = tls_context_identity(context);
+    int status = identity_check_cluster(identity, own->cluster, err);
+    if (status != STATUS_OK) {
+        return error_wrap(err, status, "%s", d->config->certificate);
+    }
+    if (identity->kind != IDENTITY_NODE || identity->node != own->node) {
+        return error_set(err, STATUS_INVALID,
+            "%s belongs to %s %s, but %s holds the data of node %" PRIx64
+            ": use the certificate of that node",
+            d->config->certificate, identity_kind_text(identity->kind), identity->name,
+            d->store.path, own->node);
+    }
+    return STATUS_OK;
+}
+
+static int load(const struct daemon *d, struct daemon_certificates *certificates, struct error *err)
+{
+    const struct tls_files files = {.authority = d->config->authority,
+        .certificate = d->config->certificate,
+        .key = d->config->key};
+    struct certificate own = {0};
+    int status = check_key(files.key, err);
+    if (status == STATUS_OK) {
+        status = tls_context_load(&certificates->server, TLS_SERVER, &files, err);
+    }
+    if (status == STATUS_OK) {
+        status = tls_context_load(&certificates->client, TLS_CLIENT, &files, err);
+    }
+    if (status == STATUS_OK) {
+        status = check_certificate(d, certificates->server, err);
+    }
+    if (status == STATUS_OK) {
+        status = certificate_describe(files.certificate, &own, err);
+        certificates->ends_s = own.not_after_s;
+    }
+    return status;
+}
+
+static void use(struct daemon *d)
+{
+    const struct daemon_certificates *certificates = &d->certificates;
+    d->service.certificate_ends_ms = certificates->ends_s * MS_IN_S;
+    d->admission.self = tls_context_identity(certificates->server);
+    if (d->server != NULL) {
+        rpc_server_set_tls(d->server, certificates->server);
+    }
+    if (d->peers != NULL) {
+        peers_set_tls(d->peers, certificates->client);
+    }
+}
+
+/* An old file may have been copied by mistake. With an expired certificate the node starts, but
+ * does not give up a valid one for it. */
+static int check_dates(const struct daemon *d, int64_t ends_s, struct error *err)
+{
+    int64_t now_s = (int64_t)time(NULL);
+    return ends_s > now_s || d->certificates.ends_s <= now_s
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID,
+              "%s has expired already: issue another one by zhurnalctl cert issue",
+              d->config->certificate);
+}
+
+int daemon_load_certificates(struct daemon *d, struct error *err)
+{
+    struct daemon_certificates loaded = {0};
+    int status = load(d, &loaded, err);
+    if (status == STATUS_OK) {
+        status = check_dates(d, loaded.ends_s, err);
+    }
+    if (status != STATUS_OK) {
+        daemon_free_certificates(&loaded);
+        return status;
+    }
+    struct daemon_certificates before = d->certificates;
+    d->certificates = loaded;
+    use(d);
+    daemon_free_certificates(&before);
+    return STATUS_OK;
+}
+
+void daemon_free_certificates(struct daemon_certificates *certificates)
+{
+    tls_context_destroy(certificates->server);
+    tls_context_destroy(certificates->client);
+}
+
+void daemon_warn_of_expiry(struct daemon *d, uint64_t now_ms)
+{
+    const char *path = d->config->certificate;
+    if (now_ms < d->certificates.look_ms) {
+        return;
+    }
+    d->certificates.look_ms = now_ms + DAY_MS;
+    int64_t left_s = d->certificates.ends_s - (int64_t)time(NULL);
+    if (left_s <= 0) {
+        log_error("the node's certificate has expired: no client and no node can connect until it "
+                  "is renewed: file=%s",
+            path);
+    } else if (left_s < (int64_t)WARN_DAYS * DAY_S) {
+        log_warn("the node's certificate expires soon, renew it: days=%d file=%s",
+            (int)(left_s / DAY_S), path);
+    }
+}

@@ -1,0 +1,152 @@
+/* What the files daemon*.c share. */
+#ifndef NODE_DAEMON_DAEMON_PRIVATE_H
+#define NODE_DAEMON_DAEMON_PRIVATE_H
+
+#include "node/daemon/daemon.h"
+#include "node/members/admission.h"
+#include "node/members/known_members.h"
+#include "node/service/append.h"
+#include "node/service/metrics.h"
+#include "node/service/service.h"
+#include "node/threads/writer.h"
+#include "node/upkeep/backup_schedule.h"
+#include "node/upkeep/log_check.h"
+#include "node/upkeep/memory.h"
+#include "node/upkeep/metrics_http.h"
+#include "node/upkeep/slow_flush.h"
+#include "node/upkeep/views_check.h"
+#include "rpc/health_service.h"
+#include "rpc/tls/tls.h"
+
+enum {
+    DAEMON_ADDRESS_SIZE = 256,
+    /* For handing leadership over: a little more than two election timeouts. */
+    DAEMON_RETIRE_MS = 2500,
+    DAEMON_GRACE_MS = 3000, /* For running calls. */
+    DAEMON_DRAIN_MS = 5000, /* For running reads and the last write. */
+    DAEMON_STOP_MAX_S = 20, /* For the whole stop, even if a disk hangs. */
+    DAEMON_STOP_TICK_MS = 20,
+    DAEMON_ASK_ANEW_MS = 10000,
+    /* File descriptors that clients may not use. They are for other nodes, storage, listeners and
+     * the loop. */
+    DAEMON_DESCRIPTORS_RESERVE = RPC_NODES_MAX + RPC_OPERATORS_MAX + 96,
+};
+
+/* The members as peers/ knows them. */
+struct daemon_member {
+    uint64_t node;
+    char address[DAEMON_ADDRESS_SIZE];
+    bool refills; /* It has lost data, and this was logged. */
+};
+
+/* The state in the last log lines. */
+struct daemon_logged {
+    enum driver_role role;
+    uint64_t term, leader;
+    int parked;
+    bool clock_behind, clock_untrusted, rebuilding, disk_low;
+    uint64_t newer_epoch;
+    uint64_t damaged_index;
+};
+
+struct daemon_certificates {
+    struct tls_context *server, *client;
+    int64_t ends_s;   /* When the certificate expires, in seconds since 1970 UTC. */
+    uint64_t look_ms; /* When to check that again. */
+};
+
+enum daemon_stage {
+    DAEMON_RUNNING,
+    DAEMON_RETIRING, /* Leadership is handed over. */
+    DAEMON_CLOSING,  /* Calls finish, then the connections to members close. */
+    DAEMON_DRAINING, /* Running reads and writes finish. */
+    DAEMON_ENDING,   /* The threads end. */
+    DAEMON_ENDED,
+};
+
+struct daemon {
+    const struct node_config *config;
+    uv_loop_t loop;
+    bool loop_open;
+    struct store store;
+    struct daemon_certificates certificates;
+    struct rpc_server *server;
+    struct health_service *health;
+    struct peers *peers;
+    struct writer *writer;
+    struct applier *applier, *patient_applier; /* They take turns. */
+    struct group *group;
+    struct pool pool;
+    struct service service;
+    struct metrics metrics;
+    struct metrics_http *scrape; /* NULL: no metrics are asked for. */
+    int port;                    /* The port of the first listener. */
+    struct admission admission;
+    uv_prepare_t turn;
+    uv_timer_t timer, stop_timer;
+    struct memory memory;
+    struct backup_schedule backups;
+    uv_signal_t terminate, interrupt, hangup;
+    bool gave_early; /* In this turn; the applier is still to be woken. */
+    bool woken;
+    struct known_members known;
+    uint64_t asked_anew_ms; /* When members were last asked who belongs to the cluster. */
+    struct daemon_member members[DRIVER_MEMBERS_MAX];
+    unsigned member_count;
+    uint64_t noted_members; /* The index of the membership that the file `members` has. */
+    struct daemon_logged logged;
+    struct slow_flush flushes;
+    struct log_check log_check;
+    struct views_check views_check;
+    bool serving;
+    enum daemon_stage stage;
+    bool parted; /* The streams of other nodes are closed. */
+    uint64_t stage_end_ms;
+    bool starts_again; /* The log is damaged, and the next start fetches it from the others. */
+    bool denied;       /* The node ended because the cluster does not accept it any more. */
+};
+
+/* daemon.c */
+/* Raises the limit of file descriptors as far as the system allows. Returns the number of
+ * connections that clients may then have, at most wanted. */
+unsigned daemon_connections_max(unsigned wanted);
+
+/* daemon_certificates.c */
+/* Reads the certificate, at the start or after its renewal. On failure the old one stays in use. */
+int daemon_load_certificates(struct daemon *daemon, struct error *err);
+void daemon_free_certificates(struct daemon_certificates *certificates);
+/* Logs once a day that the certificate has expired or will within 30 days. */
+void daemon_warn_of_expiry(struct daemon *daemon, uint64_t now_ms);
+
+/* daemon_world.c */
+extern const struct driver_hooks daemon_hooks;
+struct group_world daemon_world(struct daemon *daemon);
+extern const struct writer_hooks daemon_writer_hooks;
+void daemon_applied(void *arg, const struct apply_piece *piece, int status);
+/* Ends the process if a read has found a damaged row, so that the next start rebuilds the views. */
+void daemon_check_views(struct daemon *daemon);
+/* Most voters have computed something else up to this index. Ends the process. */
+void daemon_differs(struct daemon *daemon, uint64_t index) __attribute__((noreturn));
+/* A record cannot be read. It is copied from another member. */
+void daemon_log_damaged(void *arg, uint64_t index, int status);
+/* Ends the process. status and why are those of struct driver_hooks. */
+void daemon_fatal(void *arg, int status, const char *why) __attribute__((noreturn));
+
+/* daemon_turn.c */
+void daemon_on_turn(uv_prepare_t *prepare);
+void daemon_on_timer(uv_timer_t *timer);
+/* Notes how long a flush took, for Status, and logs it if it was slow. */
+void daemon_note_flush(struct daemon *daemon, uint64_t took_ms);
+
+/* daemon_peers.c */
+extern const struct peers_hooks daemon_peers_hooks;
+/* Gives the members to peers/ if they have changed. */
+void daemon_follow_members(struct daemon *daemon);
+
+/* The cluster knows the node by another data directory. If it is this node, the daemon ends. */
+void daemon_denied(void *arg, uint64_t node, const char *why);
+
+/* daemon_stop.c */
+void daemon_stop(struct daemon *daemon);
+
+#endif

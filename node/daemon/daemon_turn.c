@@ -1,0 +1,234 @@
+/* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
+ * in. Then peers, health and the node's log follow its new state. */
+#include "node/daemon/daemon_private.h"
+#include "node/service/read.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+enum {
+    ROUNDS_MAX = 16,
+    NS_IN_MS = 1000000,
+    REBUILD_LOGGED = 2000, /* Fewer entries are no rebuild. */
+};
+
+/* ---- health ---- */
+
+static void follow_health(struct daemon *d, const struct group_status *status)
+{
+    static const char *const services[] = {
+        "", "zhurnal.v1.JournalService", "zhurnal.v1.LogService", "zhurnal.v1.ClusterService"};
+    bool serving =
+        status->driver.leader != 0 && status->parked == STATUS_OK && d->stage == DAEMON_RUNNING;
+    if (serving == d->serving) {
+        return;
+    }
+    d->serving = serving;
+    for (size_t i = 0; i < sizeof services / sizeof *services; i++) {
+        (void)health_service_set(d->health, services[i], serving);
+    }
+}
+
+/* ---- the log ---- */
+
+static void log_role(struct daemon *d, const struct driver_status *driver)
+{
+    static const char *const roles[] = {
+        [DRIVER_UNAVAILABLE] = "unavailable",
+        [DRIVER_FOLLOWER] = "follower",
+        [DRIVER_CANDIDATE] = "candidate",
+        [DRIVER_LEADER] = "leader",
+    };
+    struct daemon_logged *logged = &d->logged;
+    char leader[HEX_ID_SIZE] = "none";
+    if (logged->leader == driver->leader && logged->term == driver->term &&
+        logged->role == driver->role) {
+        return;
+    }
+    if (driver->leader != 0) {
+        (void)snprintf(leader, sizeof leader, "%" PRIx64, driver->leader);
+    }
+    log_info("role=%s term=%" PRIu64 " leader=%s", roles[driver->role], driver->term, leader);
+    logged->leader = driver->leader;
+    logged->term = driver->term;
+    logged->role = driver->role;
+}
+
+static void log_apply(struct daemon *d, const struct group_status *status)
+{
+    struct daemon_logged *logged = &d->logged;
+    if (logged->parked != status->parked) {
+        logged->parked = status->parked;
+        if (status->parked == STATUS_OK) {
+            log_info("committed entries are applied again: index=%" PRIu64, status->applied.index);
+        } else {
+            log_error("committed entries are not applied, writes are refused: index=%" PRIu64
+                      " reason=\"%s\"",
+                status->applied.index, status_text(status->parked));
+        }
+    }
+}
+
+static void log_rebuild(struct daemon *d, uint64_t applied)
+{
+    struct daemon_logged *logged = &d->logged;
+    if (!logged->rebuilding && applied + REBUILD_LOGGED < d->store.rebuild_to) {
+        logged->rebuilding = true;
+        log_info("the views are being rebuilt, reads are refused until then: index=%" PRIu64
+                 " to=%" PRIu64,
+            applied, d->store.rebuild_to);
+    } else if (logged->rebuilding && applied >= d->store.rebuild_to) {
+        logged->rebuilding = false;
+        log_info("the views are rebuilt: index=%" PRIu64, applied);
+    }
+}
+
+static void log_clock(struct daemon *d, const struct group_status *status)
+{
+    struct daemon_logged *logged = &d->logged;
+    if (logged->clock_untrusted != status->clock_untrusted) {
+        logged->clock_untrusted = status->clock_untrusted;
+        if (status->clock_untrusted) {
+            log_warn("no majority of the clocks agrees: time is counted on, and entries are marked "
+                     "clock_untrusted");
+        } else {
+            log_info("entries are not marked clock_untrusted any more");
+        }
+    }
+    if (logged->clock_behind != status->clock_behind) {
+        logged->clock_behind = status->clock_behind;
+        if (status->clock_behind) {
+            log_error(
+                "the newest entry is ahead of the clocks, writes are refused. If the clocks "
+                "are wrong, set them: timedatectl set-ntp true. If they are right: zhurnalctl "
+                "clock reset");
+        } else {
+            log_info("the newest entry is not ahead of the clocks, writes are accepted");
+        }
+    }
+}
+
+/* It goes on all the same: docs/CONSENSUS.md, "Two clusters after a recovery". */
+static void log_epoch(struct daemon *d)
+{
+    uint64_t newer = d->peers != NULL ? peers_newer_epoch(d->peers) : 0;
+    if (newer > d->logged.newer_epoch) {
+        log_error("the cluster was recovered or restored without this node. Stop this node: what "
+                  "it records now is missing there");
+        d->logged.newer_epoch = newer;
+    }
+}
+
+void daemon_note_flush(struct daemon *d, uint64_t took_ms)
+{
+    uint64_t now_ms = daemon_hooks.now_ms(d);
+    uint64_t slow_ms = slow_flush_note(&d->flushes, now_ms, took_ms);
+    if (slow_ms > 0) {
+        log_warn("the disk is slow and delays writes: flush_ms=%" PRIu64, slow_ms);
+    }
+    d->service.slowest_flush_ms = slow_flush_slowest(&d->flushes, now_ms);
+}
+
+/* ---- the turn ---- */
+
+static void arm_timer(struct daemon *d, bool reads_wait)
+{
+    uint64_t now = uv_hrtime() / NS_IN_MS;
+    uint64_t deadline = group_deadline(d->group);
+    uint64_t wait = d->woken || deadline <= now ? 0 : deadline - now;
+    wait = reads_wait && wait > READ_TURN_MS ? READ_TURN_MS : wait;
+    uv_update_time(&d->loop);
+    (void)uv_timer_start(&d->timer, daemon_on_timer, wait, 0);
+}
+
+static void follow(struct daemon *d)
+{
+    const struct group_status status = group_status(d->group);
+    daemon_follow_members(d);
+    if (d->peers != NULL) {
+        group_set_level_max(d->group, peers_level_max(d->peers));
+    }
+    if (status.driver.install_to > d->store.rebuild_to) { /* It was off, or is new. */
+        d->store.rebuild_to = status.driver.install_to;
+    }
+    uint64_t differs_at = group_differs(d->group);
+    if (differs_at > 0) {
+        daemon_differs(d, differs_at);
+    }
+    follow_health(d, &status);
+    log_role(d, &status.driver);
+    log_apply(d, &status);
+    log_rebuild(d, status.applied.index);
+    log_clock(d, &status);
+    log_epoch(d);
+    if (d->stage == DAEMON_RUNNING) {
+        admission_turn(&d->admission, daemon_hooks.now_ms(d));
+    }
+}
+
+static void log_disk(struct daemon *d)
+{
+    const struct disk_space *disk = &d->service.disk;
+    if (disk->size != 0 && disk->left < DISK_SPACE_LITTLE && !d->logged.disk_low) {
+        log_warn("the disk is nearly full: free some before this node takes no writes: "
+                 "left_mib=%" PRIu64,
+            disk->left >> 20);
+        d->logged.disk_low = true;
+    } else if (disk->left > 2 * DISK_SPACE_LITTLE) {
+        d->logged.disk_low = false;
+    }
+}
+
+/* Not by the timer: while messages come, it is always put off. */
+static void look_at_disk(struct daemon *d)
+{
+    uint64_t now_ms = daemon_hooks.now_ms(d);
+    if (d->stage == DAEMON_RUNNING) {
+        disk_space_look(&d->service.disk, &d->pool, d->store.path, now_ms);
+        log_disk(d);
+        log_check_look(&d->log_check, &d->pool, now_ms);
+        views_check_look(&d->views_check, &d->pool, now_ms);
+        d->service.damaged_index = d->log_check.lost_index;
+        d->service.mended_records = d->log_check.mended;
+        d->service.backup_ms = d->backups.newest_ms;
+    }
+}
+
+void daemon_on_turn(uv_prepare_t *prepare)
+{
+    struct daemon *d = prepare->data;
+    bool turned = d->woken;
+    daemon_check_views(d);
+    bool more = append_go_on(&d->service);
+    for (unsigned i = 0; i < ROUNDS_MAX && d->woken; i++) {
+        d->woken = false;
+        group_turn(d->group);
+    }
+    bool reads_wait = read_turn(&d->service);
+    if (d->peers != NULL) {
+        peers_turn(d->peers);
+    }
+    /* Only now, when the followers have the entries: the thread may take this processor. */
+    if (d->gave_early) {
+        d->gave_early = false;
+        applier_wake(d->applier);
+    }
+    if (turned) {
+        follow(d);
+    }
+    look_at_disk(d);
+    d->woken = d->woken || more;
+    arm_timer(d, reads_wait);
+}
+
+void daemon_on_timer(uv_timer_t *timer)
+{
+    struct daemon *d = timer->data;
+    uint64_t now_ms = daemon_hooks.now_ms(d);
+    if (now_ms >= group_deadline(d->group)) {
+        group_tick(d->group);
+    }
+    daemon_note_flush(d, writer_slowest_ms(d->writer));
+    daemon_warn_of_expiry(d, now_ms);
+    d->woken = true;
+}

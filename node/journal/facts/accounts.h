@@ -1,0 +1,21 @@
+/* Passwords and one-time codes, as the front ends of a school set them. Of each person the newest
+ * one holds.
+ *
+ * A login is known by the first 16 bytes of its HMAC. Threads: those of the facts' transaction. */
+#ifndef NODE_JOURNAL_FACTS_ACCOUNTS_H
+#define NODE_JOURNAL_FACTS_ACCOUNTS_H
+
+#include "node/journal/facts/facts.h"
+#include "proto/base/bytes.h"
+
+enum { ACCOUNTS_HMAC_SIZE = 32 };
+
+/* hmac must have ACCOUNTS_HMAC_SIZE bytes. */
+void accounts_login(struct bytes hmac, uint64_t login[2]);
+
+/* The CredentialSet that holds for the person; NULL: there is none. */
+const struct fact *accounts_of_person(struct facts *facts, uint64_t person);
+/* The one that holds under this login; NULL: nobody has it now. */
+const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2]);
+
+#endif

@@ -1,0 +1,26 @@
+/* The calls that read, one file each: docs/API.md says what they answer. All are of the form that
+ * reading.h describes, and take and fill the messages of the same name in JournalService;
+ * GetCredential is of AccountService, the notices and subscriptions of NoticeService. */
+#ifndef NODE_JOURNAL_READS_CALLS_H
+#define NODE_JOURNAL_READS_CALLS_H
+
+#include "node/journal/reads/shared/reading.h"
+
+int reads_get_class(struct reading *reading, const void *request, void *reply);
+int reads_get_control(struct reading *reading, const void *request, void *reply);
+int reads_get_credential(struct reading *reading, const void *request, void *reply);
+int reads_get_diary(struct reading *reading, const void *request, void *reply);
+int reads_get_access(struct reading *reading, const void *request, void *reply);
+int reads_get_history(struct reading *reading, const void *request, void *reply);
+int reads_list_messages(struct reading *reading, const void *request, void *reply);
+int reads_list_notices(struct reading *reading, const void *request, void *reply);
+int reads_get_page(struct reading *reading, const void *request, void *reply);
+int reads_list_pages(struct reading *reading, const void *request, void *reply);
+int reads_get_person(struct reading *reading, const void *request, void *reply);
+int reads_list_persons(struct reading *reading, const void *request, void *reply);
+int reads_list_printouts(struct reading *reading, const void *request, void *reply);
+int reads_get_school(struct reading *reading, const void *request, void *reply);
+int reads_get_subscriptions(struct reading *reading, const void *request, void *reply);
+int reads_get_timetable(struct reading *reading, const void *request, void *reply);
+
+#endif

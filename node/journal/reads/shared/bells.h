@@ -1,0 +1,34 @@
+/* The school's calendar: on which days there are lessons, and when its bells ring. Threads: the
+ * source's. */
+#ifndef NODE_JOURNAL_READS_SHARED_BELLS_H
+#define NODE_JOURNAL_READS_SHARED_BELLS_H
+
+#include "node/journal/reads/shared/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+struct bells_event {
+    const struct fact *fact;
+    const Zhurnal__V1__Event *event;
+};
+
+struct bells {
+    struct source *source;
+    struct bells_event **events; /* CalendarDaySet and BellScheduleSet. */
+    size_t n_events;
+};
+
+/* False: no memory. */
+bool bells_open(struct bells *bells, struct source *source);
+
+struct bells_day {
+    uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
+    uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
+};
+/* A day of this page. */
+struct bells_day bells_day(const struct bells *bells, const struct fact *opened, uint32_t day);
+
+/* Sets from_minute and to_minute by the lesson's slot. */
+void bells_find(const struct bells *bells, const struct fact *opened, uint32_t day,
+    Zhurnal__V1__PlannedLesson *lesson);
+
+#endif

@@ -1,0 +1,26 @@
+/* What a fact is about, and so who may read it. GetHistory and WatchChanges ask it of any event.
+ * Threads: the source's. */
+#ifndef NODE_JOURNAL_READS_SHARED_EVENT_SCOPE_H
+#define NODE_JOURNAL_READS_SHARED_EVENT_SCOPE_H
+
+#include "node/journal/reads/shared/reading.h"
+
+struct event_scope {
+    uint64_t page;  /* 0: none. */
+    uint64_t pupil; /* The only pupil whom it concerns, or another person. 0: none, or several. */
+    /* Every pupil of the page may know it: a topic, homework. Not a roll call. */
+    bool is_for_page;
+    bool is_private; /* About the pupil: for the office, the class teacher and the family. */
+    bool is_message;
+};
+struct event_scope event_scope_fact(struct source *source, const struct fact *fact);
+
+/* Whether the actor may read the event itself. */
+bool event_scope_may_read(
+    struct reading *reading, const struct fact *fact, const struct event_scope *scope);
+
+/* Whether the pupil was on the page of the fact on its day, and homework by name is his too. */
+bool event_scope_has_pupil(struct source *source, const struct fact *fact,
+    const struct event_scope *scope, uint64_t pupil);
+
+#endif

@@ -1,0 +1,123 @@
+#include "node/journal/reads/shared/quote.h"
+
+#include "proto/codec/wire.h"
+
+#include <string.h>
+
+enum { FIELDS_MAX = 64 }; /* No event has as many fields with parts. */
+
+struct numbers {
+    uint32_t at[FIELDS_MAX];
+    size_t count;
+    uint32_t largest;
+};
+
+static void add_number(struct numbers *numbers, uint32_t number)
+{
+    if (number != 0 && numbers->count < FIELDS_MAX) {
+        numbers->at[numbers->count++] = number;
+        numbers->largest = number > numbers->largest ? number : numbers->largest;
+    }
+}
+
+/* Fields of this name hold the number of a part: the convention of entry.proto. */
+static bool is_part(const ProtobufCFieldDescriptor *field)
+{
+    static const char suffix[] = "_part";
+    size_t size = strlen(field->name);
+    return field->type == PROTOBUF_C_TYPE_UINT32 && size > sizeof suffix - 1 &&
+        strcmp(field->name + size - (sizeof suffix - 1), suffix) == 0;
+}
+
+static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
+{
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        if (is_part(field)) {
+            uint32_t number;
+            memcpy(&number, (const char *)message + field->offset, sizeof number);
+            add_number(numbers, number);
+        }
+    }
+}
+
+static struct numbers numbers_of(const Zhurnal__V1__Event *event)
+{
+    struct numbers numbers = {0};
+    find_in(&event->base, &numbers);
+    if (event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET) {
+        find_in(&event->school_registered->base, &numbers); /* Whatever kind it is: a union. */
+    }
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_INSPECTION_RECORDED) {
+        for (size_t i = 0; i < event->inspection_recorded->n_remarks; i++) {
+            find_in(&event->inspection_recorded->remarks[i]->base, &numbers);
+        }
+    }
+    return numbers;
+}
+
+/* Parts stand at their numbers, so those of other events are empty. */
+static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
+{
+    const struct numbers numbers = numbers_of(quote->event);
+    quote->parts = arena_alloc(source->arena, (numbers.largest + 1) * sizeof *quote->parts);
+    if (quote->parts == NULL) {
+        return false;
+    }
+    quote->n_parts = numbers.largest;
+    for (size_t i = 0; i < quote->n_parts; i++) {
+        quote->parts[i] = (char *)(uintptr_t)protobuf_c_empty_string;
+    }
+    for (size_t i = 0; i < numbers.count; i++) {
+        char *text = source_part(source, fact, numbers.at[i]);
+        if (text == NULL) {
+            return false;
+        }
+        quote->parts[numbers.at[i] - 1] = text;
+    }
+    return true;
+}
+
+Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts)
+{
+    Zhurnal__V1__Fact *quote = source_new(source, &zhurnal__v1__fact__descriptor);
+    if (quote == NULL) {
+        return NULL;
+    }
+    quote->ref = source_ref(source, fact);
+    /* The cast is safe: the message is only encoded. */
+    quote->event = (Zhurnal__V1__Event *)(uintptr_t)source_shown_event(source, fact);
+    /* By the hash of a password somebody could guess it. The address of a subscription is read
+     * by its subscriber and its deliverer alone. */
+    bool is_secret = fact->kind == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET ||
+        quote->event->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET ||
+        quote->event->kind_case == ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET;
+    bool ok = quote->ref != NULL && (!with_parts || is_secret || add_parts(source, fact, quote));
+    return ok ? quote : NULL;
+}
+
+static bool is_one_of(const struct fact *fact, const uint16_t *kinds, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (fact->kind == kinds[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *kinds, size_t count,
+    bool with_parts, struct quote_list *list)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < from.count; i++) {
+        const struct fact *fact = &from.at[i];
+        bool is_repeated =
+            i > 0 && fact->index == from.at[i - 1].index && fact->event == from.at[i - 1].event;
+        if (is_one_of(fact, kinds, count) && !is_repeated && source_holds(source, fact)) {
+            Zhurnal__V1__Fact *quote = quote_fact(source, fact, with_parts);
+            ok = SOURCE_ADD(source, list, at, quote);
+        }
+    }
+    return ok;
+}

@@ -1,0 +1,56 @@
+#include "node/upkeep/views_check.h"
+
+#include <sys/resource.h>
+
+enum { SECOND_MS = 1000, BYTES_A_SECOND = 16 << 20 };
+
+static long blocks_read(void)
+{
+    struct rusage usage;
+    return getrusage(RUSAGE_THREAD, &usage) == 0 ? usage.ru_inblock : 0;
+}
+
+/* Asking for pages that are in memory already costs as much as checking them. So a part is read
+ * ahead only if the one before it had to come from the disk. */
+static uint64_t scan_one(struct views_check *check)
+{
+    long before = blocks_read();
+    uint64_t bytes = scan_next(&check->scan, check->journal);
+    check->scan.reads_ahead = blocks_read() > before;
+    return bytes;
+}
+
+/* A part is read as a whole, in one transaction. The pause after a large one is longer. */
+static void run(struct pool_job *job)
+{
+    struct views_check *check = (struct views_check *)job;
+    if (!scan_has_checked_all(check->journal)) {
+        /* Without a byte, the transaction may have failed for a reason that lasts. */
+        check->pause_ms = scan_unchecked(check->journal) > 0 ? 0 : 1;
+        return;
+    }
+    uint64_t round = check->scan.rounds;
+    uint64_t bytes = 0;
+    while (bytes < BYTES_A_SECOND && check->scan.rounds == round) {
+        bytes += scan_one(check);
+    }
+    check->pause_ms = bytes > BYTES_A_SECOND ? bytes * SECOND_MS / BYTES_A_SECOND : SECOND_MS;
+}
+
+static void done(struct pool_job *job)
+{
+    struct views_check *check = (struct views_check *)job;
+    check->reads = false;
+    check->next_ms = check->began_ms + check->pause_ms;
+}
+
+void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms)
+{
+    if (check->reads || now_ms < check->next_ms) {
+        return;
+    }
+    check->reads = true;
+    check->began_ms = now_ms;
+    check->job = (struct pool_job){.run = run, .done = done};
+    pool_give(pool, &check->job);
+}

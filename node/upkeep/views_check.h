@@ -1,0 +1,26 @@
+/* Scans the views on a thread of the pool (node/journal/scan.h). After a start it checks all parts
+ * as fast as it can, so that few callers have to wait for theirs. Then it goes round for ever, at
+ * 16 MiB a second, and at most once a second. daemon_check_views() acts on what it finds.
+ *
+ * Threads: the loop's. */
+#ifndef NODE_UPKEEP_VIEWS_CHECK_H
+#define NODE_UPKEEP_VIEWS_CHECK_H
+
+#include "node/journal/scan.h"
+#include "node/threads/pool.h"
+
+/* Set journal at first, and the rest to zeros. */
+struct views_check {
+    struct pool_job job; /* Private, like all fields but the next. */
+    struct journal *journal;
+    bool reads;
+    uint64_t began_ms, next_ms;
+    /* The thread writes them. */
+    struct scan scan;
+    uint64_t pause_ms;
+};
+
+/* Call it often: it reads on when that is due. */
+void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms);
+
+#endif

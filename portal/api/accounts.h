@@ -1,0 +1,50 @@
+/* Passwords and one-time codes in the journal: reading the one of a login, and setting a new one.
+ * Hashes are made on the pool. Threads: the loop's. */
+#ifndef PORTAL_API_ACCOUNTS_H
+#define PORTAL_API_ACCOUNTS_H
+
+#include "portal/api/context.h"
+
+/* ---- checking a password ---- */
+
+struct accounts_found {
+    enum grpc_code
+        code; /* GRPC_UNAUTHENTICATED: wrong login or wrong secret; nobody learns which. */
+    uint64_t person;
+    bool one_time;
+    uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
+    unsigned wait_s;  /* Too many attempts have failed: so long none is made. Otherwise 0. */
+    int64_t as_of_ms; /* As in struct nodes_answer. */
+};
+typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found);
+
+struct accounts_attempt {
+    const char *login;
+    /* NULL: only finds the person and the present credential. For sessions, and for people whom a
+     * proxy has signed in. */
+    const char *secret;
+    const char *address; /* Where the attempt comes from; may be NULL without a secret. */
+    const char *mark;    /* Of keys_mark(), as the browser has it; may be NULL. */
+    /* Nobody asks for the code, so it may have expired. */
+    bool by_proxy;
+};
+/* done is called once, perhaps at once. */
+void accounts_check(struct portal *portal, const struct accounts_attempt *attempt,
+    accounts_found_cb done, void *arg);
+
+/* ---- a new password or code ---- */
+
+struct accounts_change {
+    uint64_t actor;  /* The person who sets it. */
+    uint64_t person; /* The person who signs in by it. */
+    const char *login, *secret;
+    bool one_time;
+    int64_t expires_ms; /* 0: never. */
+    /* Optional: gets what accounts_found.credential will be. Must live until done is called. */
+    uint8_t *credential;
+};
+/* answer: that of the call that failed, or of Append. */
+void accounts_set(
+    struct portal *portal, const struct accounts_change *change, nodes_cb done, void *arg);
+
+#endif

@@ -1,0 +1,218 @@
+#include "portal/api/answer.h"
+
+#include "portal/http/gzip.h"
+#include "proto/base/arena.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
+#include "proto/codec/wire.h"
+#include "rpc/status_details.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+#include <jansson.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { OWN_HEADERS = 4, DETAILS_ARENA = 4 << 20, NUMBER_SIZE = 24, MS_IN_S = 1000 };
+
+/* ---- codes ---- */
+
+static const struct {
+    unsigned status;
+    const char *russian;
+} codes[] = {
+    [GRPC_OK] = {200, ""},
+    [GRPC_CANCELLED] = {503, "Запрос прерван. Повторите его."},
+    [GRPC_UNKNOWN] = {500, "Что-то пошло не так. Повторите позже."},
+    [GRPC_INVALID_ARGUMENT] = {400, "Запрос составлен неверно. Обновите страницу."},
+    [GRPC_DEADLINE_EXCEEDED] = {504, "Журнал не ответил вовремя. Повторите запрос."},
+    [GRPC_NOT_FOUND] = {404, "Этого нет в журнале."},
+    [GRPC_ALREADY_EXISTS] = {409, "Это уже записано."},
+    [GRPC_PERMISSION_DENIED] = {403, "У вас нет доступа к этому."},
+    [GRPC_RESOURCE_EXHAUSTED] = {429, "Журнал сейчас перегружен. Повторите через минуту."},
+    [GRPC_FAILED_PRECONDITION] = {409, "Сейчас это невозможно."},
+    [GRPC_ABORTED] = {409, "Тем временем кто-то внёс изменения. Обновите страницу."},
+    [GRPC_OUT_OF_RANGE] = {400, "Этого в журнале ещё нет."},
+    [GRPC_UNIMPLEMENTED] = {501, "Журнал этого ещё не умеет."},
+    [GRPC_INTERNAL] = {500, "Что-то пошло не так. Повторите позже."},
+    [GRPC_UNAVAILABLE] = {503, "Журнал сейчас недоступен. Повторите чуть позже."},
+    [GRPC_DATA_LOSS] = {500, "Данные повреждены. Обратитесь к администратору."},
+    [GRPC_UNAUTHENTICATED] = {401, "Войдите в журнал."},
+};
+
+static size_t row_of(enum grpc_code code)
+{
+    return (size_t)code < sizeof codes / sizeof *codes ? (size_t)code : GRPC_UNKNOWN;
+}
+
+unsigned answer_status(enum grpc_code code)
+{
+    return codes[row_of(code)].status;
+}
+
+/* ---- answers ---- */
+
+/* fields: of this answer alone. A text that is long enough is packed. */
+static void send_text(struct http_request *request, unsigned status, const char *text,
+    const struct http_field fields[OWN_HEADERS])
+{
+    const char *takes = http_header(request, "Accept-Encoding");
+    struct bytes body = bytes_of(text, strlen(text));
+    char as_of[NUMBER_SIZE];
+    snprintf(as_of, sizeof as_of, "%" PRId64, request->as_of_ms);
+    char epoch[NUMBER_SIZE];
+    snprintf(epoch, sizeof epoch, "%" PRIu64, request->epoch);
+    struct buffer packed;
+    buffer_init(&packed);
+    bool is_packed = body.size >= GZIP_WORTHWHILE && takes != NULL &&
+        strstr(takes, "gzip") != NULL && gzip_pack(body, &packed);
+    const struct http_answer answer = {.status = status,
+        .body = is_packed ? buffer_bytes(&packed) : body,
+        .headers = {{"Content-Encoding", is_packed ? "gzip" : NULL}, {"Cache-Control", "no-store"},
+            {"X-Content-Type-Options", "nosniff"},
+            {"Data-As-Of", request->as_of_ms != 0 ? as_of : NULL},
+            {"Epoch", request->epoch != 0 ? epoch : NULL}, fields[0], fields[1], fields[2],
+            fields[3]}};
+    http_answer(request, &answer);
+    buffer_deinit(&packed);
+}
+
+static void send_json(struct http_request *request, unsigned status, const char *text,
+    const char *const cookies[ANSWER_COOKIES], const char *retry_after)
+{
+    const struct http_field fields[OWN_HEADERS] = {
+        {"Content-Type", text[0] != '\0' ? "application/json; charset=utf-8" : NULL},
+        {"Set-Cookie", cookies != NULL ? cookies[0] : NULL},
+        {"Set-Cookie", cookies != NULL ? cookies[1] : NULL}, {"Retry-After", retry_after}};
+    send_text(request, status, text, fields);
+}
+
+static void send_object(struct http_request *request, unsigned status, json_t *object,
+    const char *const cookies[ANSWER_COOKIES], const char *retry_after)
+{
+    char *text = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
+    send_json(request, text != NULL ? status : answer_status(GRPC_UNAVAILABLE),
+        text != NULL ? text : "", cookies, retry_after);
+    free(text);
+    json_decref(object);
+}
+
+void answer_json(
+    struct http_request *request, json_t *object, const char *const cookies[ANSWER_COOKIES])
+{
+    send_object(request, answer_status(GRPC_OK), object, cookies, NULL);
+}
+
+void answer_text(struct http_request *request, const char *text)
+{
+    send_json(request, answer_status(GRPC_OK), text, NULL, NULL);
+}
+
+void answer_document(struct http_request *request, const char *html, const char *policy)
+{
+    const struct http_field fields[OWN_HEADERS] = {{"Content-Type", "text/html; charset=utf-8"},
+        {"Content-Security-Policy", policy}, {"Referrer-Policy", "no-referrer"}};
+    send_text(request, answer_status(GRPC_OK), html, fields);
+}
+
+/* ---- errors ---- */
+
+static json_t *error_object(enum grpc_code code, const char *message, const char *russian)
+{
+    return json_pack("{s:i, s:s, s:s}", "code", (int)code, "message",
+        message != NULL ? message : grpc_code_name((int)code), "ru",
+        russian != NULL ? russian : codes[row_of(code)].russian);
+}
+
+void answer_error(struct http_request *request, const struct answer_error *error)
+{
+    char seconds[NUMBER_SIZE];
+    json_t *object = error_object(error->code, error->message, error->russian);
+    if (error->retry_after_s > 0) {
+        (void)json_object_set_new(
+            object, "retryMs", json_integer((json_int_t)error->retry_after_s * MS_IN_S));
+    }
+    snprintf(seconds, sizeof seconds, "%u", error->retry_after_s);
+    send_object(request, answer_status(error->code), object, NULL,
+        error->retry_after_s > 0 ? seconds : NULL);
+}
+
+static void add_verdict(json_t *object, struct bytes details, struct arena *arena)
+{
+    struct bytes encoded;
+    if (status_details_find(details, STATUS_DETAILS_VERDICT, &encoded) != STATUS_OK) {
+        return;
+    }
+    const ProtobufCMessage *message =
+        guard_decode(&zhurnal__v1__verdict__descriptor, encoded, arena, NULL);
+    json_t *verdict = message != NULL ? json_of(message) : NULL;
+    if (verdict != NULL) {
+        (void)json_object_set(object, "rule", json_object_get(verdict, "rule"));
+        (void)json_object_set_new(object, "verdict", verdict);
+    }
+}
+
+/* A text of the message that was sent; "" where it has none. */
+static json_t *text_of(struct bytes message, uint32_t number)
+{
+    struct bytes text = {0};
+    (void)wire_slice(message, number, &text);
+    json_t *string = json_stringn((const char *)text.data, text.size);
+    return string != NULL ? string : json_string("");
+}
+
+/* google.rpc.BadRequest (proto/google/rpc/error_details.proto). */
+static void add_fields(json_t *object, struct bytes details)
+{
+    static const char type[] = "type.googleapis.com/google.rpc.BadRequest";
+    enum { VIOLATIONS = 1, FIELD = 1, DESCRIPTION = 2 };
+    struct bytes encoded;
+    struct wire_field violation;
+    if (status_details_find(details, type, &encoded) != STATUS_OK) {
+        return;
+    }
+    json_t *fields = json_array();
+    struct wire_reader reader = wire_reader_of(encoded);
+    while (wire_next(&reader, &violation)) {
+        if (violation.number == VIOLATIONS && violation.type == WIRE_BYTES) {
+            (void)json_array_append_new(fields,
+                json_pack("{s:o, s:o}", "field", text_of(violation.bytes, FIELD), "description",
+                    text_of(violation.bytes, DESCRIPTION)));
+        }
+    }
+    (void)json_object_set_new(object, "fields", fields);
+}
+
+json_t *answer_describe(const struct nodes_answer *refusal)
+{
+    struct arena arena;
+    struct bytes text;
+    char *russian = NULL;
+    arena_init(&arena, DETAILS_ARENA);
+    if (status_details_find_text(refusal->details, "ru", &text) == STATUS_OK) {
+        russian = arena_copy(&arena, text.data, text.size);
+    }
+    json_t *object = error_object(refusal->code, refusal->sentence,
+        refusal->is_unknown ? "Неизвестно, записано ли это. Повторите запрос чуть позже."
+                            : russian);
+    add_verdict(object, refusal->details, &arena);
+    add_fields(object, refusal->details);
+    arena_reset(&arena);
+    return object;
+}
+
+void answer_refusal(struct http_request *request, const struct nodes_answer *refusal)
+{
+    send_object(request, answer_status(refusal->code), answer_describe(refusal), NULL, NULL);
+}
+
+void answer_sentence(struct http_request *request, const struct nodes_answer *refusal)
+{
+    const struct http_field fields[OWN_HEADERS] = {{"Content-Type", "text/plain; charset=utf-8"}};
+    json_t *object = answer_describe(refusal);
+    const char *russian = json_string_value(json_object_get(object, "ru"));
+    send_text(request, answer_status(refusal->code), russian != NULL ? russian : "", fields);
+    json_decref(object);
+}

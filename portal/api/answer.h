@@ -1,0 +1,39 @@
+/* What browsers get: JSON, and errors with a sentence in Russian. Threads: the loop's. */
+#ifndef PORTAL_API_ANSWER_H
+#define PORTAL_API_ANSWER_H
+
+#include "portal/common/nodes.h"
+#include "portal/http/http.h"
+#include "proto/base/grpc_code.h"
+
+struct json_t; /* jansson's. */
+
+enum { ANSWER_COOKIES = 2 };
+
+/* Takes over the object; NULL: out of memory. cookies may be NULL, and each of them. */
+void answer_json(
+    struct http_request *request, struct json_t *object, const char *const cookies[ANSWER_COOKIES]);
+/* text is a JSON object. */
+void answer_text(struct http_request *request, const char *text);
+
+/* {"code": 5, "message": …, "ru": …}. code is gRPC's. message is for programmers, ru for people. */
+struct answer_error {
+    enum grpc_code code;
+    const char *message; /* NULL: none. */
+    const char *russian; /* NULL: what holds of the code. */
+    unsigned retry_after_s;
+};
+void answer_error(struct http_request *request, const struct answer_error *error);
+/* The cluster refused. Adds the rule and the whole verdict, or the fields that are wrong. */
+void answer_refusal(struct http_request *request, const struct nodes_answer *refusal);
+/* The same for a person who has opened a document: the Russian sentence alone. */
+void answer_sentence(struct http_request *request, const struct nodes_answer *refusal);
+/* policy: its Content-Security-Policy. */
+void answer_document(struct http_request *request, const char *html, const char *policy);
+/* The JSON of it. The caller releases it. */
+struct json_t *answer_describe(const struct nodes_answer *refusal);
+
+/* The HTTP status for a gRPC code. */
+unsigned answer_status(enum grpc_code code);
+
+#endif

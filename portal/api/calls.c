@@ -1,0 +1,195 @@
+#include "portal/api/calls.h"
+
+#include "portal/api/answer.h"
+#include "portal/api/watch.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
+#include <zhurnal/v1/journal.pb-c.h>
+#include <zhurnal/v1/report.pb-c.h>
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ARENA_LIMIT = 64 << 20, RETRY_S = 30 };
+
+/* LogService stays closed: Replay would give anybody the whole school. So does AccountService. */
+static const ProtobufCServiceDescriptor *const services[] = {
+    &zhurnal__v1__journal_service__descriptor,
+    &zhurnal__v1__report_service__descriptor,
+};
+
+bool calls_find(const char *name, struct calls_method *method)
+{
+    const char *slash = strchr(name, '/');
+    for (size_t i = 0; slash != NULL && i < sizeof services / sizeof *services; i++) {
+        const ProtobufCServiceDescriptor *service = services[i];
+        size_t size = (size_t)(slash - name);
+        if (strlen(service->short_name) == size && memcmp(service->short_name, name, size) == 0) {
+            method->descriptor =
+                protobuf_c_service_descriptor_get_method_by_name(service, slash + 1);
+            snprintf(method->path, sizeof method->path, "/%s%s", service->name, slash);
+            return method->descriptor != NULL;
+        }
+    }
+    return false;
+}
+
+/* ---- requests ---- */
+
+static void *field_of(const ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    return field != NULL ? (char *)(uintptr_t)message + field->offset : NULL;
+}
+
+/* Puts in the school and the person. message has the fields `school` and `actor`. */
+static int put_actor(ProtobufCMessage *message, const struct portal_session *session,
+    struct arena *arena, struct error *err)
+{
+    uint64_t *school = field_of(message, "school");
+    Zhurnal__V1__Actor **actor = field_of(message, "actor");
+    assert(school != NULL && actor != NULL); /* A test sees to it for every method. */
+
+    if (*actor == NULL) {
+        *actor = arena_alloc(arena, sizeof **actor);
+        if (*actor == NULL) {
+            return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        }
+        zhurnal__v1__actor__init(*actor);
+    }
+    if (*school != 0 || (*actor)->person != 0 || (*actor)->session[0] != '\0') {
+        return error_set(err, STATUS_INVALID,
+            "school, actor.person and actor.session follow from the session: leave them out");
+    }
+    *school = session->school;
+    (*actor)->person = session->person;
+    return STATUS_OK;
+}
+
+int calls_translate(const struct calls_method *method, struct bytes json,
+    const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
+    struct error *err)
+{
+    int status =
+        json_decode(method->descriptor->input, json.size > 0 ? (const char *)json.data : "{}",
+            json.size > 0 ? json.size : 2, arena, request, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    ProtobufCMessage *acts = *request;
+    if (acts->descriptor == &zhurnal__v1__append_request__descriptor) {
+        Zhurnal__V1__Draft *draft = ((Zhurnal__V1__AppendRequest *)acts)->draft;
+        if (draft == NULL) {
+            return error_set(err, STATUS_INVALID, "draft is missing");
+        }
+        acts = &draft->base;
+    }
+    return put_actor(acts, session, arena, err);
+}
+
+/* ---- calls ---- */
+
+static void on_over(void *places)
+{
+    places_give_back(places);
+}
+
+bool calls_admit(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, unsigned count)
+{
+    struct places *places = person_limits_take(
+        &portal->person_limits, session, count, request->body.size, uv_now(&portal->loop));
+    if (places != NULL) {
+        http_on_over(request, on_over, places);
+    }
+    return places != NULL;
+}
+
+struct visit {
+    struct http_request *request;
+    const ProtobufCMessageDescriptor *reply;
+};
+
+static void on_answer(void *arg, const struct nodes_answer *answer)
+{
+    struct visit *visit = arg;
+    struct arena arena;
+    char *text = NULL;
+    visit->request->as_of_ms = answer->as_of_ms;
+    if (answer->code != GRPC_OK) {
+        answer_refusal(visit->request, answer);
+        free(visit);
+        return;
+    }
+    arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
+    const ProtobufCMessage *reply = guard_decode(visit->reply, answer->reply, &arena, NULL);
+    if (reply != NULL && json_encode(reply, &text, NULL) == STATUS_OK) {
+        answer_text(visit->request, text);
+    } else {
+        answer_error(visit->request, &(struct answer_error){.code = GRPC_INTERNAL});
+    }
+    free(text);
+    arena_reset(&arena);
+    free(visit);
+}
+
+/* After a restore the log may never come to the index that a browser has seen before. The answer's
+ * header tells it the new epoch. */
+static void drop_old_index(const struct http_request *request, ProtobufCMessage *message)
+{
+    enum { DECIMAL = 10 };
+    const char *epoch = http_header(request, "Epoch");
+    uint64_t *min_index = field_of(message, "min_index");
+    if (min_index != NULL && epoch != NULL && epoch[0] != '\0' && request->epoch != 0 &&
+        strtoull(epoch, NULL, DECIMAL) != request->epoch) {
+        *min_index = 0;
+    }
+}
+
+static void call(struct portal *portal, struct http_request *request,
+    const struct calls_method *method, ProtobufCMessage *message)
+{
+    struct visit *visit = malloc(sizeof *visit);
+    if (visit == NULL) {
+        answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
+        return;
+    }
+    *visit = (struct visit){.request = request, .reply = method->descriptor->output};
+    drop_old_index(request, message);
+    nodes_call(portal->cluster, method->path, message, on_answer, visit);
+}
+
+void calls_take(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const char *name)
+{
+    struct calls_method method;
+    struct arena arena;
+    ProtobufCMessage *message;
+    struct error err;
+    if (!calls_find(name, &method)) {
+        answer_error(request, &(struct answer_error){.code = GRPC_UNIMPLEMENTED});
+        return;
+    }
+    bool is_watch = method.descriptor->input == &zhurnal__v1__watch_changes_request__descriptor;
+    if (!calls_admit(portal, request, session, is_watch ? SHARE_OF_WATCH : 1)) {
+        answer_error(request,
+            &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED,
+                .message = "this person has too many requests open, or has sent too much",
+                .retry_after_s = RETRY_S});
+        return;
+    }
+    arena_init(&arena, ARENA_LIMIT);
+    if (calls_translate(&method, request->body, session, &arena, &message, &err) != STATUS_OK) {
+        answer_error(request,
+            &(struct answer_error){
+                .code = (enum grpc_code)status_to_grpc(err.status), .message = err.text});
+    } else if (is_watch) {
+        watch_take(portal, request, session, message);
+    } else {
+        call(portal, request, &method, message);
+    }
+    arena_reset(&arena);
+}

@@ -1,0 +1,37 @@
+/* POST /api/SERVICE/METHOD: any call of the services that are for people, as JSON.
+ *
+ * The school and the person are those of the session, never what the browser says: a request that
+ * names them is refused. The browser names the role in which the person acts, and the journal
+ * judges whether he has it. An answer in several messages is given as one, with all their rows.
+ * Threads: the loop's. */
+#ifndef PORTAL_API_CALLS_H
+#define PORTAL_API_CALLS_H
+
+#include "portal/api/context.h"
+#include "proto/base/arena.h"
+
+enum { CALLS_PATH_SIZE = 128 };
+
+struct calls_method {
+    const ProtobufCMethodDescriptor *descriptor;
+    char path[CALLS_PATH_SIZE]; /* "/zhurnal.v1.JournalService/GetPage" */
+};
+
+/* name: "JournalService/GetPage". False: there is no such call, or not for browsers. */
+bool calls_find(const char *name, struct calls_method *method);
+
+/* The request as it goes to the cluster, in the arena. STATUS_INVALID: err says what is wrong. */
+int calls_translate(const struct calls_method *method, struct bytes json,
+    const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
+    struct error *err);
+
+/* Takes places for the request until it is over (portal/auth/person_limits.h). False: the person
+ * has none left, or has sent too much. The request then still needs its answer. */
+bool calls_admit(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, unsigned count);
+
+/* name as above. */
+void calls_take(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const char *name);
+
+#endif

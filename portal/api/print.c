@@ -1,0 +1,217 @@
+#include "portal/api/print.h"
+
+#include "portal/api/answer.h"
+#include "portal/api/calls.h"
+#include "portal/api/signin.h"
+#include "portal/paper/paper.h"
+#include "proto/base/base64.h"
+#include "proto/base/civil_day.h"
+#include "proto/base/hex.h"
+#include "proto/base/sha256.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { PATH_SIZE = 256, DECIMAL = 10, MARKUP_SIZE = 1024, POLICY_SIZE = 256, SEGMENTS = 5 };
+
+static const char PREFIX[] = "/paper/";
+
+struct print {
+    struct portal *portal;
+    struct http_request *request;
+    struct paper_order order;
+    struct paper *paper;
+    char path[PATH_SIZE]; /* Without the entry's id. */
+};
+
+/* ---- the request ---- */
+
+/* Cuts the text at its slashes. Returns how many segments there are. */
+static size_t split(char *text, const char *segments[SEGMENTS])
+{
+    size_t count = 0;
+    char *rest = text;
+    while (rest != NULL && count < SEGMENTS) {
+        segments[count++] = strsep(&rest, "/");
+    }
+    return rest == NULL ? count : 0;
+}
+
+static bool read_number(const char *text, uint64_t *number)
+{
+    char *end;
+    *number = strtoull(text, &end, DECIMAL);
+    return *end == '\0' && end != text;
+}
+
+/* KIND/ID/WHEN/ROLE, and for a POST the entry's id. */
+static bool read_order(struct print *print, const char *rest)
+{
+    char text[PATH_SIZE];
+    const char *segments[SEGMENTS];
+    uint64_t when;
+    struct paper_order *order = &print->order;
+    order->is_registered = strcmp(print->request->method, "POST") == 0;
+    if (snprintf(text, sizeof text, "%s", rest) >= PATH_SIZE ||
+        split(text, segments) != (order->is_registered ? SEGMENTS : SEGMENTS - 1) ||
+        !paper_find_kind(segments[0], &order->kind) || !read_number(segments[1], &order->id) ||
+        !read_number(segments[2], &when)) {
+        return false;
+    }
+    const ProtobufCEnumValue *role =
+        protobuf_c_enum_descriptor_get_value_by_name(&zhurnal__v1__role__descriptor, segments[3]);
+    if (order->kind == PAPER_DIARY || order->kind == PAPER_DIARIES || order->kind == PAPER_ASKED) {
+        order->day = (uint32_t)when;
+    } else {
+        order->period = when;
+    }
+    order->role = role != NULL ? (Zhurnal__V1__Role)role->value : 0;
+    snprintf(print->path, sizeof print->path, "%s%s/%" PRIu64 "/%" PRIu64 "/%s", PREFIX,
+        paper_kind_name(order->kind), order->id, when, role != NULL ? role->name : "");
+    return role != NULL && (order->day == 0 || civil_day_exists(order->day)) &&
+        (!order->is_registered || hex_decode(segments[4], order->entry_id, UUID_SIZE));
+}
+
+/* ---- the answer ---- */
+
+/* The only style is the one in the document, named by its hash. */
+static void write_policy(const char *style, char policy[POLICY_SIZE])
+{
+    uint8_t hash[SHA256_SIZE];
+    char text[BASE64_SIZE(SHA256_SIZE) + 1];
+    sha256_of(bytes_of(style, strlen(style)), hash);
+    text[base64_encode(bytes_of(hash, sizeof hash), text)] = '\0';
+    snprintf(policy, POLICY_SIZE,
+        "default-src 'none'; style-src 'sha256-%s='; script-src 'self'; img-src 'self'; "
+        "base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+        text);
+}
+
+/* What stands over the paper on the screen, and not in print. */
+static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
+{
+    static const char start[] = "<header class=\"bar\"><form method=\"post\" action=\"";
+    static const char end[] =
+        "</form></header>\n<script type=\"module\" src=\"/print.js\"></script>\n";
+    uint8_t id[UUID_SIZE];
+    char hex[2 * UUID_SIZE + 1];
+    uuid7(print->order.now_ms, id);
+    (void)hex_encode(id, sizeof id, hex);
+    if (paper_index(print->paper) != 0) {
+        snprintf(markup, MARKUP_SIZE,
+            "%s%s\"><button type=\"button\" autofocus>Напечатать</button>"
+            "<span>В реестре документов: запись %" PRIu64 "</span>%s",
+            start, print->path, paper_index(print->paper), end);
+    } else {
+        bool may = paper_may_register(print->order.kind, print->order.role);
+        snprintf(markup, MARKUP_SIZE, "%s%s/%s\"><button type=\"button\">Напечатать</button>%s%s",
+            start, print->path, hex,
+            may ? "<button>Записать в реестр</button><span>Номер записи встанет внизу листа.</span>"
+                : "",
+            end);
+    }
+}
+
+static void end(struct print *print)
+{
+    paper_free(print->paper);
+    free(print);
+}
+
+static void refuse(struct print *print, const struct nodes_answer *refusal)
+{
+    answer_sentence(print->request, refusal);
+    end(print);
+}
+
+static void show(struct print *print)
+{
+    char policy[POLICY_SIZE];
+    char bar[MARKUP_SIZE];
+    write_policy(paper_style(print->paper), policy);
+    write_bar(print, bar);
+    char *html = paper_html(print->paper, bar);
+    if (html == NULL) {
+        refuse(print, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
+        return;
+    }
+    answer_document(print->request, html, policy);
+    free(html);
+    end(print);
+}
+
+/* ---- calls ---- */
+
+static void on_answer(void *arg, const struct nodes_answer *answer);
+
+static void go_on(struct print *print)
+{
+    const struct paper_call *call = paper_next(print->paper);
+    if (call != NULL) {
+        nodes_call(print->portal->cluster, call->path, call->request, on_answer, print);
+    } else {
+        show(print);
+    }
+}
+
+static void on_answer(void *arg, const struct nodes_answer *answer)
+{
+    struct print *print = arg;
+    struct error err;
+    if (answer->as_of_ms != 0) {
+        print->request->as_of_ms = paper_note_old(print->paper, answer->as_of_ms);
+    }
+    if (answer->code != GRPC_OK) {
+        if (!paper_take_refusal(print->paper, answer->code)) {
+            refuse(print, answer);
+            return;
+        }
+    } else if (paper_take(print->paper, answer->reply, &err) != STATUS_OK) {
+        refuse(print,
+            &(struct nodes_answer){
+                .code = (enum grpc_code)status_to_grpc(err.status), .sentence = err.text});
+        return;
+    }
+    go_on(print);
+}
+
+/* Browsers name the site that a request comes from. The cookie does not come from others either. */
+static bool is_of_other_site(const struct http_request *request)
+{
+    const char *site = http_header(request, "Sec-Fetch-Site");
+    return strcmp(request->method, "POST") == 0 && site != NULL && strcmp(site, "same-origin") != 0;
+}
+
+void print_take(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    struct print *print = calloc(1, sizeof *print);
+    struct nodes_answer refusal = {.code = GRPC_OK};
+    if (print == NULL) {
+        answer_sentence(request, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
+        return;
+    }
+    *print = (struct print){.portal = portal, .request = request};
+    if (session == NULL || session->needs_password) {
+        refusal.code = GRPC_UNAUTHENTICATED;
+    } else if (!calls_admit(portal, request, session, SHARE_OF_PRINT)) {
+        refusal.code = GRPC_RESOURCE_EXHAUSTED;
+    } else if (is_of_other_site(request)) {
+        refusal.code = GRPC_PERMISSION_DENIED;
+    } else if (!read_order(print, request->path + strlen(PREFIX))) {
+        refusal.code = GRPC_NOT_FOUND;
+    } else {
+        print->order.now_ms = signin_now_ms();
+        print->order.school = session->school;
+        print->order.person = session->person;
+        print->paper = paper_create(&print->order);
+        refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
+    }
+    if (refusal.code != GRPC_OK) {
+        refuse(print, &refusal);
+    } else {
+        go_on(print);
+    }
+}

@@ -1,0 +1,242 @@
+#include "portal/api/settings.h"
+
+#include "portal/api/accounts.h"
+#include "portal/api/answer.h"
+#include "portal/api/calls.h"
+#include "portal/api/signin.h"
+#include "portal/http/body.h"
+
+#include <jansson.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    ID_SIZE = 24,
+    PASSWORD_MIN = 10,
+    DECIMAL = 10,
+    CODE_DAYS = 30,
+    DAY_MS = 24 * 3600 * 1000,
+};
+
+static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
+{
+    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
+}
+
+/* ---- the own password ---- */
+
+/* How many characters a text in UTF-8 has. */
+static size_t length_of(const char *text)
+{
+    size_t length = 0;
+    for (; *text != '\0'; text++) {
+        length += ((unsigned char)*text & 0xc0) != 0x80;
+    }
+    return length;
+}
+
+/* The session may end while the password is recorded, so it is found again by its id. */
+struct renewal {
+    struct portal *portal;
+    struct http_request *request;
+    struct portal_session of;
+    char login[SESSION_LOGIN_SIZE];
+    char secret[KEYS_SECRET_MAX + 1];
+};
+
+static void on_renewed(void *arg, const struct nodes_answer *answer)
+{
+    struct renewal *renewal = arg;
+    struct portal_session *session =
+        sessions_of_same(&renewal->portal->sessions, &renewal->of, renewal->of.id);
+    if (answer->is_unknown) {
+        refuse(renewal->request, answer->code,
+            "Неизвестно, сменился ли пароль. Запомните оба: если прежний не подойдёт, войдите с "
+            "новым.");
+    } else if (answer->code == GRPC_PERMISSION_DENIED) {
+        refuse(renewal->request, answer->code,
+            "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
+    } else if (answer->code != GRPC_OK) {
+        answer_refusal(renewal->request, answer);
+    } else if (session == NULL) {
+        refuse(renewal->request, GRPC_UNAUTHENTICATED, NULL);
+    } else {
+        snprintf(session->login, sizeof session->login, "%s", renewal->login);
+        session->needs_password = false;
+        memcpy(session->credential, renewal->of.credential, sizeof session->credential);
+        sessions_end_others(&renewal->portal->sessions, session);
+        signin_answer(renewal->portal, renewal->request, session, NULL);
+    }
+    explicit_bzero(renewal, sizeof *renewal);
+    free(renewal);
+}
+
+static void renew(struct renewal *renewal)
+{
+    const struct accounts_change change = {.actor = renewal->of.person,
+        .person = renewal->of.person,
+        .login = renewal->login,
+        .secret = renewal->secret,
+        .credential = renewal->of.credential};
+    accounts_set(renewal->portal, &change, on_renewed, renewal);
+}
+
+/* The old password was checked, or the code that opened the session: another one may have replaced
+ * it, because a stranger had found it. */
+static void on_old_checked(void *arg, const struct accounts_found *found)
+{
+    struct renewal *renewal = arg;
+    const struct portal_session *of = &renewal->of;
+    bool holds = found->code == GRPC_OK && found->person == of->person &&
+        (!of->needs_password ||
+            memcmp(found->credential, of->credential, sizeof of->credential) == 0);
+    if (holds) {
+        renew(renewal);
+        return;
+    }
+    if (found->code != GRPC_OK && found->code != GRPC_UNAUTHENTICATED) {
+        signin_keep_out(renewal->request, found);
+    } else {
+        refuse(renewal->request, GRPC_PERMISSION_DENIED,
+            of->needs_password ? "Этот код больше не действует." : "Прежний пароль не подходит.");
+    }
+    explicit_bzero(renewal, sizeof *renewal);
+    free(renewal);
+}
+
+void settings_take_password(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    json_t *body = body_read(request);
+    const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
+    const char *old = body_text(body, "old", KEYS_SECRET_MAX);
+    const char *secret = body_text(body, "password", KEYS_SECRET_MAX);
+    struct renewal *renewal = calloc(1, sizeof *renewal);
+    if (renewal == NULL || session == NULL) {
+        refuse(request, session == NULL ? GRPC_UNAUTHENTICATED : GRPC_RESOURCE_EXHAUSTED, NULL);
+        free(renewal);
+    } else if (secret == NULL || length_of(secret) < PASSWORD_MIN) {
+        refuse(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
+        free(renewal);
+    } else if (old == NULL && !session->needs_password) {
+        refuse(request, GRPC_INVALID_ARGUMENT, "Введите прежний пароль.");
+        free(renewal);
+    } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {
+        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        free(renewal);
+    } else {
+        *renewal = (struct renewal){.portal = portal, .request = request, .of = *session};
+        snprintf(
+            renewal->login, sizeof renewal->login, "%s", login != NULL ? login : session->login);
+        snprintf(renewal->secret, sizeof renewal->secret, "%s", secret);
+        const struct accounts_attempt attempt = {.login = renewal->of.login,
+            .secret = session->needs_password ? NULL : old,
+            .address = renewal->of.address,
+            .mark = http_cookie(request, SIGNIN_MARK)};
+        accounts_check(portal, &attempt, on_old_checked, renewal);
+    }
+    json_decref(body);
+}
+
+/* ---- the list of one's sessions ---- */
+
+static void list(
+    struct portal *portal, struct http_request *request, const struct portal_session *own)
+{
+    json_t *sessions = json_array();
+    for (struct portal_session *s = NULL; (s = sessions_next(&portal->sessions, own, s)) != NULL;) {
+        json_t *object = signin_describe(s);
+        uint64_t silent_ms = uv_now(&portal->loop) - s->seen_ms;
+        (void)json_object_update_new(object,
+            json_pack("{s:b, s:I, s:I, s:s, s:s}", "isThis", s == own, "beganMs",
+                (json_int_t)s->began_ms, "seenMs",
+                (json_int_t)(signin_now_ms() - (int64_t)silent_ms), "address", s->address, "agent",
+                s->agent));
+        (void)json_array_append_new(sessions, object);
+    }
+    answer_json(request, json_pack("{s:o}", "sessions", sessions), NULL);
+}
+
+void settings_take_sessions(struct portal *portal, struct http_request *request)
+{
+    static const char path[] = "/api/sessions/";
+    struct portal_session *own = signin_session(portal, request);
+    if (own == NULL) {
+        refuse(request, GRPC_UNAUTHENTICATED, NULL);
+        return;
+    }
+    if (strcmp(request->method, "DELETE") != 0) {
+        list(portal, request, own);
+        return;
+    }
+    bool has_id = strncmp(request->path, path, sizeof path - 1) == 0;
+    uint64_t id = has_id ? strtoull(request->path + sizeof path - 1, NULL, DECIMAL) : 0;
+    struct portal_session *session = sessions_of_same(&portal->sessions, own, id);
+    if (session == NULL) {
+        refuse(request, GRPC_NOT_FOUND, NULL);
+        return;
+    }
+    sessions_end(&portal->sessions, session);
+    answer_json(request, json_object(), NULL);
+}
+
+/* ---- codes for others ---- */
+
+struct issue {
+    struct http_request *request;
+    char login[SESSION_LOGIN_SIZE];
+    char code[KEYS_CODE_SIZE];
+};
+
+static void on_issued(void *arg, const struct nodes_answer *answer)
+{
+    struct issue *issue = arg;
+    if (answer->code == GRPC_OK) {
+        answer_json(issue->request,
+            json_pack("{s:s, s:s}", "login", issue->login, "code", issue->code), NULL);
+    } else if (answer->is_unknown) {
+        refuse(issue->request, answer->code,
+            "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
+    } else {
+        answer_refusal(issue->request, answer);
+    }
+    explicit_bzero(issue, sizeof *issue);
+    free(issue);
+}
+
+void settings_take_code(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    json_t *body = body_read(request);
+    const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
+    const char *person = body_text(body, "person", ID_SIZE);
+    struct issue *issue = calloc(1, sizeof *issue);
+    if (session == NULL || session->needs_password) {
+        refuse(request, GRPC_UNAUTHENTICATED, NULL);
+        free(issue);
+    } else if (issue == NULL || login == NULL || person == NULL) {
+        refuse(request, GRPC_INVALID_ARGUMENT, "Укажите человека и имя для входа.");
+        free(issue);
+    } else if (strtoull(person, NULL, DECIMAL) == session->person) {
+        /* Whoever finds an open session must not get the account for good. */
+        refuse(request, GRPC_PERMISSION_DENIED, "Свой пароль меняют в разделе «Вход и пароль».");
+        free(issue);
+    } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {
+        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        free(issue);
+    } else {
+        issue->request = request;
+        snprintf(issue->login, sizeof issue->login, "%s", login);
+        keys_make_code(issue->code);
+        const struct accounts_change change = {.actor = session->person,
+            .person = strtoull(person, NULL, DECIMAL),
+            .login = login,
+            .secret = issue->code,
+            .one_time = true,
+            .expires_ms = signin_now_ms() + (int64_t)CODE_DAYS * DAY_MS};
+        accounts_set(portal, &change, on_issued, issue);
+    }
+    json_decref(body);
+}

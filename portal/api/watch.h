@@ -1,0 +1,14 @@
+/* POST /api/JournalService/WatchChanges: an answer without an end, with a line of JSON for each
+ * change. An empty line now and then shows whether the browser is still there. Threads: the loop's.
+ */
+#ifndef PORTAL_API_WATCH_H
+#define PORTAL_API_WATCH_H
+
+#include "portal/api/context.h"
+
+/* message: what calls_translate() made of the request. When the session has ended, so does the
+ * answer, within half a minute. */
+void watch_take(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const ProtobufCMessage *message);
+
+#endif

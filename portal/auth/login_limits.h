@@ -1,0 +1,54 @@
+/* Limits how fast passwords can be guessed: for each login, and for each address, since one machine
+ * may try many logins.
+ *
+ * After a few failures each further one doubles the wait, up to a quarter of an hour. Each hour
+ * forgives as many as are free of a wait. Memory is limited: where the table is full, what was
+ * quiet for longest is forgotten. Threads: one. */
+#ifndef PORTAL_AUTH_LOGIN_LIMITS_H
+#define PORTAL_AUTH_LOGIN_LIMITS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum {
+    LOGIN_LIMITS_MAX = 16384,
+    LOGIN_LIMITS_WAYS = 8, /* Places that one key can take. */
+    LOGIN_LIMITS_OF_LOGIN = 5,
+    LOGIN_LIMITS_OF_ADDRESS = 200, /* A whole school may come from one address. */
+    LOGIN_LIMITS_WAIT_MAX_S = 900,
+    LOGIN_LIMITS_FORGIVEN_MS = 3600 * 1000,
+};
+
+struct guess {
+    uint64_t key; /* 0: free. */
+    uint64_t last_ms;
+    uint64_t forgiven_ms; /* When all failures are. Each puts it off by the same time. */
+};
+
+struct login_limits {
+    uint64_t seed[2]; /* Random, so that nobody chooses keys that fall together. */
+    struct guess table[LOGIN_LIMITS_MAX];
+};
+
+void login_limits_init(struct login_limits *login_limits);
+
+/* free_tries: LOGIN_LIMITS_OF_LOGIN or LOGIN_LIMITS_OF_ADDRESS, the same for all calls with a key.
+ */
+
+/* How many seconds this key must wait; 0: it may try. */
+unsigned login_limits_wait_s(struct login_limits *login_limits, const void *key, size_t size,
+    unsigned free_tries, uint64_t now_ms);
+/* An attempt begins. It counts as failed until one of the others is called: so many at the same
+ * time get no more tries than one after the other. */
+void login_limits_begin(struct login_limits *login_limits, const void *key, size_t size,
+    unsigned free_tries, uint64_t now_ms);
+/* This attempt does not count. */
+void login_limits_undo(
+    struct login_limits *login_limits, const void *key, size_t size, unsigned free_tries);
+/* Whether the table still has the key. */
+bool login_limits_remember(struct login_limits *login_limits, const void *key, size_t size);
+/* All earlier ones are forgiven. */
+void login_limits_forget(struct login_limits *login_limits, const void *key, size_t size);
+
+#endif

@@ -1,0 +1,149 @@
+#include "portal/auth/sessions.h"
+
+#include "proto/base/base64.h"
+#include "proto/base/uuid.h"
+
+#include <sodium/utils.h>
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { SECRET_SIZE = 32 };
+
+static_assert(BASE64_SIZE(SECRET_SIZE) <= SESSION_TOKEN_SIZE, "a token fits");
+
+void sessions_init(struct sessions *sessions)
+{
+    sessions->count = 0;
+    TAILQ_INIT(&sessions->all);
+    for (size_t i = 0; i < SESSIONS_BUCKETS; i++) {
+        TAILQ_INIT(&sessions->buckets[i]);
+    }
+}
+
+static struct session_list *bucket_of(
+    struct sessions *sessions, const uint8_t token_sha256[SHA256_SIZE])
+{
+    return &sessions->buckets[(token_sha256[0] << 8 | token_sha256[1]) % SESSIONS_BUCKETS];
+}
+
+void sessions_end(struct sessions *sessions, struct portal_session *session)
+{
+    TAILQ_REMOVE(&sessions->all, session, age);
+    TAILQ_REMOVE(bucket_of(sessions, session->token_sha256), session, bucket);
+    sessions->count--;
+    free(session);
+}
+
+void sessions_deinit(struct sessions *sessions)
+{
+    while (!TAILQ_EMPTY(&sessions->all)) {
+        sessions_end(sessions, TAILQ_FIRST(&sessions->all));
+    }
+}
+
+static void end_idle(struct sessions *sessions, uint64_t now_ms)
+{
+    struct portal_session *oldest = TAILQ_FIRST(&sessions->all);
+    while (oldest != NULL && now_ms - oldest->seen_ms >= SESSION_IDLE_MS) {
+        sessions_end(sessions, oldest);
+        oldest = TAILQ_FIRST(&sessions->all);
+    }
+}
+
+static bool is_of_same(const struct portal_session *a, const struct portal_session *b)
+{
+    return a->school == b->school && a->person == b->person;
+}
+
+/* Makes room for one more of the person, and of all. */
+static void make_room(struct sessions *sessions, const struct portal_session *from)
+{
+    struct portal_session *oldest = NULL;
+    size_t count = 0;
+    for (struct portal_session *s = NULL; (s = sessions_next(sessions, from, s)) != NULL;) {
+        oldest = oldest == NULL ? s : oldest;
+        count++;
+    }
+    if (count >= SESSIONS_OF_PERSON_MAX) {
+        sessions_end(sessions, oldest);
+    } else if (sessions->count == SESSIONS_MAX) {
+        sessions_end(sessions, TAILQ_FIRST(&sessions->all));
+    }
+}
+
+struct portal_session *sessions_begin(struct sessions *sessions, const struct portal_session *from,
+    uint64_t now_ms, char token[SESSION_TOKEN_SIZE])
+{
+    uint8_t secret[SECRET_SIZE];
+    end_idle(sessions, now_ms);
+    make_room(sessions, from);
+    struct portal_session *session = malloc(sizeof *session);
+    if (session == NULL) {
+        return NULL;
+    }
+    *session = *from;
+    session->id = random_id();
+    session->seen_ms = now_ms;
+    random_bytes(secret, sizeof secret);
+    token[base64_encode(bytes_of(secret, sizeof secret), token)] = '\0';
+    sha256_of(bytes_of(token, strlen(token)), session->token_sha256);
+    TAILQ_INSERT_TAIL(&sessions->all, session, age);
+    TAILQ_INSERT_TAIL(bucket_of(sessions, session->token_sha256), session, bucket);
+    sessions->count++;
+    return session;
+}
+
+struct portal_session *sessions_find(struct sessions *sessions, const char *token, uint64_t now_ms)
+{
+    uint8_t sha256[SHA256_SIZE];
+    struct portal_session *session;
+    if (token == NULL) {
+        return NULL;
+    }
+    end_idle(sessions, now_ms);
+    sha256_of(bytes_of(token, strlen(token)), sha256);
+    TAILQ_FOREACH (session, bucket_of(sessions, sha256), bucket) {
+        if (sodium_memcmp(session->token_sha256, sha256, sizeof sha256) == 0) {
+            session->seen_ms = now_ms;
+            TAILQ_REMOVE(&sessions->all, session, age);
+            TAILQ_INSERT_TAIL(&sessions->all, session, age);
+            return session;
+        }
+    }
+    return NULL;
+}
+
+struct portal_session *sessions_next(
+    struct sessions *sessions, const struct portal_session *of, struct portal_session *last)
+{
+    struct portal_session *next =
+        last == NULL ? TAILQ_FIRST(&sessions->all) : TAILQ_NEXT(last, age);
+    while (next != NULL && !is_of_same(next, of)) {
+        next = TAILQ_NEXT(next, age);
+    }
+    return next;
+}
+
+struct portal_session *sessions_of_same(
+    struct sessions *sessions, const struct portal_session *session, uint64_t id)
+{
+    struct portal_session *found = NULL;
+    do {
+        found = sessions_next(sessions, session, found);
+    } while (found != NULL && found->id != id);
+    return found;
+}
+
+void sessions_end_others(struct sessions *sessions, const struct portal_session *session)
+{
+    struct portal_session *next = sessions_next(sessions, session, NULL);
+    while (next != NULL) {
+        struct portal_session *other = next;
+        next = sessions_next(sessions, session, next);
+        if (other != session) {
+            sessions_end(sessions, other);
+        }
+    }
+}

@@ -1,0 +1,332 @@
+/* One call: to which nodes it goes, and in which order. */
+#include "portal/common/nodes_private.h"
+#include "proto/base/buffer.h"
+#include "rpc/outcome.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { PATH_SIZE = 128, PAUSE_MS = 500, SURVEY_MS = 1000 };
+
+static const char APPEND[] = "/zhurnal.v1.JournalService/Append";
+
+struct call {
+    struct nodes *cluster;
+    LIST_ENTRY(call) open;
+    struct rpc_stream *stream; /* NULL between two attempts. */
+    struct outcome outcome;
+    char path[PATH_SIZE];
+    uint8_t *request;
+    size_t request_size;
+    struct buffer reply;
+    bool is_too_large;
+    uint64_t min_index;
+    unsigned node;  /* The one that is asked. */
+    unsigned tried; /* A bit for each node. */
+    bool has_old;
+    struct old_node old;     /* The best of those that have refused as too old. */
+    int64_t as_of_ms;        /* Not 0: that node is asked again, without a limit of age. */
+    uint64_t again_until_ms; /* After a pause all nodes are asked again. */
+    uv_timer_t pause;
+    nodes_cb done;
+    void *arg;
+};
+
+/* ---- one call ---- */
+
+static const struct nodes_answer stopping = {
+    .code = GRPC_UNAVAILABLE, .sentence = "the portal is stopping"};
+static const struct nodes_answer no_memory = {
+    .code = GRPC_RESOURCE_EXHAUSTED, .sentence = "out of memory"};
+static const struct nodes_answer too_old = {.code = GRPC_UNAVAILABLE,
+    .sentence = "the nodes that answer have no contact with a majority, and their data is too old"};
+
+static void on_closed(uv_handle_t *pause)
+{
+    free(pause->data);
+}
+
+static void end(struct call *call, const struct nodes_answer *answer)
+{
+    const struct nodes_answer unknown = {
+        .code = answer->code == GRPC_DEADLINE_EXCEEDED ? answer->code : GRPC_UNAVAILABLE,
+        .sentence = call->outcome.sentence,
+        .is_unknown = true};
+    LIST_REMOVE(call, open);
+    call->done(call->arg, call->outcome.is_unknown ? &unknown : answer);
+    buffer_deinit(&call->reply);
+    free(call->request);
+    uv_close((uv_handle_t *)&call->pause, on_closed);
+}
+
+static void on_message(
+    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct call *call = rpc_stream_user(stream);
+    (void)message;
+    if (call->reply.size + encoded.size > NODES_REPLY_MAX ||
+        buffer_append(&call->reply, encoded.data, encoded.size) != STATUS_OK) {
+        call->is_too_large = true;
+        rpc_stream_cancel(stream);
+    }
+}
+
+static void on_status(struct rpc_stream *stream, const struct rpc_result *result);
+
+/* Mostly a node answers at once or hangs. A report may have to fill its tables first. */
+static uint64_t patience_ms(const struct call *call)
+{
+    static const char reports[] = "/zhurnal.v1.ReportService/";
+    bool is_report = strncmp(call->path, reports, sizeof reports - 1) == 0;
+    return is_report ? NODES_TIMEOUT_MS : NODES_TIMEOUT_MS / call->cluster->count;
+}
+
+static bool asks_for_fresh(const struct call *call)
+{
+    return call->as_of_ms == 0 && strcmp(call->path, APPEND) != 0;
+}
+
+static void try_node(struct call *call, unsigned node)
+{
+    const struct rpc_stream_options options = {.path = call->path,
+        .timeout_ms = patience_ms(call),
+        .has_max_age = asks_for_fresh(call),
+        .max_age_ms = strcmp(call->path, NODES_GET_CREDENTIAL) == 0 ? 0 : NODES_MAX_AGE_MS,
+        .on_message = on_message,
+        .on_status = on_status,
+        .user = call};
+    buffer_clear(&call->reply);
+    call->node = node;
+    call->tried |= 1U << node;
+    call->stream = rpc_unary_start_encoded(
+        call->cluster->nodes[node].channel, &options, bytes_of(call->request, call->request_size));
+    if (call->stream == NULL) {
+        end(call, &no_memory);
+    }
+}
+
+/* Asks the next node that has not been asked. False: there is none. */
+static bool try_next(struct call *call, bool also_silent)
+{
+    const struct nodes *cluster = call->cluster;
+    for (unsigned i = 0; i < cluster->count; i++) {
+        unsigned node = (cluster->current + i) % cluster->count;
+        if ((call->tried & 1U << node) == 0 &&
+            (also_silent || cluster->nodes[node].standing != STANDING_SILENT)) {
+            try_node(call, node);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reads the old data of the node that knows most. False: there is none that may be read. */
+static bool try_old(struct call *call)
+{
+    if (!call->has_old || call->old.index < call->min_index ||
+        !nodes_may_read(call->cluster, &call->old)) {
+        return false;
+    }
+    if (!call->cluster->is_cut_off) {
+        (void)fputs("zhurnal-portal: no node that answers has contact with a majority: people get "
+                    "old data, and nothing is recorded\n",
+            stderr);
+    }
+    call->cluster->is_cut_off = true;
+    call->cluster->old_reads++;
+    call->as_of_ms = nodes_as_of_ms(&call->old);
+    try_node(call, call->old.node);
+    return true;
+}
+
+/* Silent nodes come last, or each page would wait for machines that are off. */
+static bool try_any(struct call *call)
+{
+    return try_next(call, false) || try_old(call) || try_next(call, true);
+}
+
+static void on_paused(uv_timer_t *pause)
+{
+    struct call *call = pause->data;
+    call->tried = 0;
+    if (call->cluster->is_closed || !try_any(call)) {
+        end(call, &stopping);
+    }
+}
+
+static void note_old(struct call *call, const struct rpc_result *result)
+{
+    struct old_node old = {.node = call->node};
+    if (nodes_is_too_old(result, &old) &&
+        (!call->has_old || old.index > call->old.index ||
+            (old.index == call->old.index && old.age_ms < call->old.age_ms))) {
+        call->old = old;
+        call->has_old = true;
+    }
+}
+
+/* After a failure of the node. False: the call is given up. */
+static bool go_on(struct call *call)
+{
+    struct nodes *cluster = call->cluster;
+    if (cluster->current == call->node) {
+        cluster->current = (call->node + 1) % cluster->count;
+    }
+    if (cluster->is_closed || call->as_of_ms != 0) {
+        return false;
+    }
+    if (try_any(call)) {
+        return true;
+    }
+    return uv_now(cluster->loop) < call->again_until_ms &&
+        uv_timer_start(&call->pause, on_paused, PAUSE_MS, 0) == 0;
+}
+
+/* A node that only passes writes on to the leader may fail at reads. So a success does not make it
+ * the current one. */
+static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
+{
+    struct call *call = rpc_stream_user(stream);
+    call->stream = NULL;
+    bool has_failed = grpc_code_is_of_node(outcome_note(&call->outcome, result).code);
+    if (asks_for_fresh(call)) {
+        nodes_note_read(&call->cluster->nodes[call->node], result);
+        note_old(call, result);
+    }
+    if (has_failed && go_on(call)) {
+        return;
+    }
+    struct nodes_answer answer = {.code = result->code,
+        .sentence = result->sentence,
+        .details = result->details,
+        .reply = buffer_bytes(&call->reply),
+        .has_age = result->has_age,
+        .as_of_ms = has_failed ? 0 : call->as_of_ms};
+    if (call->is_too_large) {
+        answer.code = GRPC_RESOURCE_EXHAUSTED;
+        answer.sentence = "the answer is too large: ask for less";
+    } else if (has_failed && call->has_old && call->as_of_ms == 0) {
+        answer = too_old;
+    }
+    end(call, &answer);
+}
+
+static uint64_t min_index_of(const ProtobufCMessage *request)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(request->descriptor, "min_index");
+    uint64_t index = 0;
+    if (field != NULL) {
+        memcpy(&index, (const char *)request + field->offset, sizeof index);
+    }
+    return index;
+}
+
+static void begin(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
+    uint64_t again_ms, nodes_cb done, void *arg)
+{
+    struct call *call = cluster->is_closed ? NULL : calloc(1, sizeof *call);
+    if (call == NULL) {
+        done(arg, cluster->is_closed ? &stopping : &no_memory);
+        return;
+    }
+    call->cluster = cluster;
+    LIST_INSERT_HEAD(&cluster->calls, call, open);
+    call->outcome = outcome_of(request);
+    call->min_index = min_index_of(request);
+    call->again_until_ms = uv_now(cluster->loop) + again_ms;
+    (void)uv_timer_init(cluster->loop, &call->pause);
+    call->pause.data = call;
+    call->done = done;
+    call->arg = arg;
+    snprintf(call->path, sizeof call->path, "%s", path);
+    call->request_size = protobuf_c_message_get_packed_size(request);
+    call->request = malloc(call->request_size + 1);
+    if (call->request == NULL) {
+        end(call, &no_memory);
+        return;
+    }
+    (void)protobuf_c_message_pack(request, call->request);
+    (void)try_any(call); /* A configuration has at least one node. */
+}
+
+void nodes_call(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
+    nodes_cb done, void *arg)
+{
+    begin(cluster, path, request, 0, done, arg);
+}
+
+void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg)
+{
+    begin(cluster, APPEND, request, NODES_APPEND_MS, done, arg);
+}
+
+void nodes_end_waiting_reads(struct nodes *cluster)
+{
+    const struct call *call;
+    LIST_FOREACH(call, &cluster->calls, open)
+    {
+        if (call->min_index != 0 && call->stream != NULL) {
+            rpc_stream_cancel(call->stream);
+        }
+    }
+}
+
+/* ---- the newest index ---- */
+
+/* All nodes are asked at once: the leader is among them, and knows what was acknowledged. */
+struct survey {
+    unsigned open; /* Questions without an answer. */
+    uint64_t index;
+    nodes_newest_cb done;
+    void *arg;
+};
+
+static void end_question(struct survey *survey)
+{
+    if (--survey->open == 0) {
+        survey->done(survey->arg, survey->index);
+        free(survey);
+    }
+}
+
+static void on_node_status(
+    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct survey *survey = rpc_stream_user(stream);
+    const Zhurnal__V1__StatusResponse *status = (const void *)message;
+    (void)encoded;
+    for (size_t i = 0; i < status->n_groups; i++) {
+        uint64_t index = status->groups[i]->committed_index;
+        survey->index = index > survey->index ? index : survey->index;
+    }
+}
+
+static void on_question_end(struct rpc_stream *stream, const struct rpc_result *result)
+{
+    (void)result;
+    end_question(rpc_stream_user(stream));
+}
+
+void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg)
+{
+    const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
+    struct survey *survey = cluster->is_closed ? NULL : malloc(sizeof *survey);
+    if (survey == NULL) {
+        done(arg, 0);
+        return;
+    }
+    *survey = (struct survey){.open = 1, .done = done, .arg = arg};
+    const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
+        .response = &zhurnal__v1__status_response__descriptor,
+        .timeout_ms = SURVEY_MS,
+        .on_message = on_node_status,
+        .on_status = on_question_end,
+        .user = survey};
+    for (unsigned i = 0; i < cluster->count; i++) {
+        survey->open += rpc_unary_start(cluster->nodes[i].channel, &options, &request.base) != NULL;
+    }
+    end_question(survey);
+}

@@ -1,0 +1,95 @@
+/* Calls to the cluster. A call that one node cannot take is made at the next one: all calls of a
+ * portal may be repeated, since an entry is recorded once however often it is sent.
+ *
+ * A read asks for data that is at most NODES_MAX_AGE_MS old, and a read of a password for the
+ * newest. A node that cannot promise that refuses, and the next one is asked.
+ *
+ * Threads: the loop's. */
+#ifndef PORTAL_COMMON_NODES_H
+#define PORTAL_COMMON_NODES_H
+
+#include "portal/common/config.h"
+#include "proto/base/bytes.h"
+#include "proto/base/grpc_code.h"
+
+#include <protobuf-c/protobuf-c.h>
+#include <uv.h>
+
+enum {
+    NODES_REPLY_MAX = 32 << 20,
+    /* Of a call. Each node has an equal part of it, as one may hang. For a report each has it all.
+     */
+    NODES_TIMEOUT_MS = 30000,
+    NODES_APPEND_MS = 20000,
+    NODES_MAX_AGE_MS = 2000,
+};
+
+#define NODES_GET_CREDENTIAL "/zhurnal.v1.AccountService/GetCredential"
+
+struct nodes;
+
+/* Valid until the callback returns. */
+struct nodes_answer {
+    enum grpc_code code;
+    const char *sentence;
+    struct bytes details; /* A google.rpc.Status, or empty. */
+    /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
+     * with all their repeated fields. */
+    struct bytes reply;
+    /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
+     * outcome_note() in rpc/outcome.h. */
+    bool is_unknown;
+    bool has_age; /* False: the node is of an older version, and may lag without saying so. */
+    /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
+    int64_t as_of_ms;
+};
+typedef void (*nodes_cb)(void *arg, const struct nodes_answer *answer);
+
+/* Begins to connect to all nodes. */
+int nodes_open(
+    struct nodes **out, uv_loop_t *loop, const struct portal_config *config, struct error *err);
+/* From now on all nodes are probed regularly. While none is fresh, reads go to the one that knows
+ * most, for as long as config allows. Without this call they fail. */
+void nodes_take_old_data(struct nodes *cluster, const struct portal_config *config);
+/* How many reads have gone to such a node. */
+uint64_t nodes_old_reads(const struct nodes *cluster);
+/* Another one after each restore or recovery. An index of another epoch may name another record, or
+ * none. When it changes, reads with a min_index end with CANCELLED. 0: no node has answered yet. */
+uint64_t nodes_epoch(const struct nodes *cluster);
+/* Open calls end with CANCELLED. Run the loop until it is empty, then call nodes_free(). */
+void nodes_close(struct nodes *cluster);
+void nodes_free(struct nodes *cluster);
+
+/* path: "/zhurnal.v1.JournalService/GetPage". done is called once: later, or at once where there is
+ * no memory or the cluster was closed. */
+void nodes_call(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
+    nodes_cb done, void *arg);
+/* Append, for callers that cannot send the same bytes again: while nobody knows whether the entry
+ * was recorded, as after the death of a leader, this does so for NODES_APPEND_MS. */
+void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
+
+/* The newest index that was committed when this was asked, so that a read with it as min_index
+ * shows all that was acknowledged before. 0: no node has answered. One that hangs is waited for a
+ * second. done is called once: later, or at once where there is no memory or the cluster was
+ * closed. */
+typedef void (*nodes_newest_cb)(void *arg, uint64_t index);
+void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg);
+
+/* ---- WatchChanges ---- */
+
+/* At most so many for each node, beside the calls: a node has limits of its own. */
+enum { NODES_WATCHES_MAX = 100 };
+
+struct nodes_watch;
+struct nodes_watch_events {
+    void (*on_message)(void *arg, const ProtobufCMessage *message);
+    void (*on_end)(void *arg, const struct nodes_answer *answer); /* Once, as the last. */
+    void *arg;
+};
+/* It ends when its node is found to be cut off. NULL: there are too many. No function of events
+ * runs inside this one. */
+struct nodes_watch *nodes_watch(struct nodes *cluster, const ProtobufCMessage *request,
+    const struct nodes_watch_events *events);
+void nodes_watch_cancel(struct nodes_watch *watch); /* on_end still comes. */
+
+#endif

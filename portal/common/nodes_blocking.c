@@ -1,0 +1,101 @@
+#include "portal/common/nodes_blocking.h"
+
+#include "proto/codec/guard.h"
+#include "rpc/status_details.h"
+
+#include <stdio.h>
+
+/* Only wakes the loop. */
+static void on_wake(uv_async_t *wake)
+{
+    (void)wake;
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+    (void)timer;
+}
+
+int nodes_blocking_open(
+    struct nodes_blocking *caller, const struct portal_config *config, struct error *err)
+{
+    *caller = (struct nodes_blocking){0};
+    if (uv_loop_init(&caller->loop) != 0) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    (void)uv_async_init(&caller->loop, &caller->wake, on_wake);
+    (void)uv_timer_init(&caller->loop, &caller->timer);
+    return nodes_open(&caller->cluster, &caller->loop, config, err);
+}
+
+void nodes_blocking_close(struct nodes_blocking *caller)
+{
+    if (caller->cluster != NULL) {
+        nodes_close(caller->cluster);
+    }
+    uv_close((uv_handle_t *)&caller->wake, NULL);
+    uv_close((uv_handle_t *)&caller->timer, NULL);
+    (void)uv_run(&caller->loop, UV_RUN_DEFAULT);
+    if (caller->cluster != NULL) {
+        nodes_free(caller->cluster);
+    }
+    (void)uv_loop_close(&caller->loop);
+}
+
+void nodes_blocking_stop(struct nodes_blocking *caller)
+{
+    atomic_store(&caller->is_stopped, true);
+    (void)uv_async_send(&caller->wake);
+}
+
+bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms)
+{
+    (void)uv_timer_start(&caller->timer, on_timer, ms, 0);
+    while (uv_is_active((uv_handle_t *)&caller->timer) && !atomic_load(&caller->is_stopped)) {
+        (void)uv_run(&caller->loop, UV_RUN_ONCE);
+    }
+    return !atomic_load(&caller->is_stopped);
+}
+
+struct call {
+    struct nodes_blocking *caller;
+    bool is_done;
+    enum grpc_code code;
+    const ProtobufCMessageDescriptor *type;
+    struct arena *arena;
+    const void *reply;
+};
+
+static void on_answer(void *arg, const struct nodes_answer *answer)
+{
+    struct call *call = arg;
+    struct bytes verdict;
+    call->caller->has_verdict =
+        status_details_find(answer->details, STATUS_DETAILS_VERDICT, &verdict) == STATUS_OK;
+    call->is_done = true;
+    call->code = answer->code;
+    if (answer->sentence != NULL) {
+        snprintf(call->caller->sentence, NODES_BLOCKING_SENTENCE_SIZE, "%s", answer->sentence);
+    }
+    if (answer->code == GRPC_OK) {
+        call->reply = guard_decode(call->type, answer->reply, call->arena, NULL);
+        call->code = call->reply != NULL ? GRPC_OK : GRPC_INTERNAL;
+    }
+}
+
+enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const char *path,
+    const ProtobufCMessage *request, const ProtobufCMessageDescriptor *type, struct arena *arena,
+    const void **reply)
+{
+    struct call call = {.caller = caller, .type = type, .arena = arena};
+    caller->sentence[0] = '\0';
+    nodes_call(caller->cluster, path, request, on_answer, &call);
+    while (!call.is_done) {
+        if (atomic_load(&caller->is_stopped)) {
+            nodes_close(caller->cluster); /* Ends the call. */
+        }
+        (void)uv_run(&caller->loop, UV_RUN_ONCE);
+    }
+    *reply = call.reply;
+    return call.code;
+}

@@ -1,0 +1,39 @@
+/* Calls to the cluster that block, for a thread of its own: it has a loop and connections that no
+ * other thread uses. Threads: that one, but for nodes_blocking_stop(). */
+#ifndef PORTAL_COMMON_NODES_BLOCKING_H
+#define PORTAL_COMMON_NODES_BLOCKING_H
+
+#include "portal/common/nodes.h"
+#include "proto/base/arena.h"
+
+#include <stdatomic.h>
+
+enum { NODES_BLOCKING_SENTENCE_SIZE = 300 };
+
+struct nodes_blocking {
+    uv_loop_t loop;
+    uv_async_t wake;
+    uv_timer_t timer;
+    struct nodes *cluster;
+    atomic_bool is_stopped;
+    char
+        sentence[NODES_BLOCKING_SENTENCE_SIZE]; /* What the cluster said to the last call, or "". */
+    bool has_verdict;                           /* The journal itself has refused it. */
+};
+
+int nodes_blocking_open(
+    struct nodes_blocking *caller, const struct portal_config *config, struct error *err);
+void nodes_blocking_close(struct nodes_blocking *caller);
+
+/* Any thread. What blocks returns at once from now on. */
+void nodes_blocking_stop(struct nodes_blocking *caller);
+/* False: the caller was stopped meanwhile. */
+bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms);
+
+/* The answer's code. *reply, of this type, lives in the arena. GRPC_CANCELLED: the caller was
+ * stopped. */
+enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const char *path,
+    const ProtobufCMessage *request, const ProtobufCMessageDescriptor *type, struct arena *arena,
+    const void **reply);
+
+#endif

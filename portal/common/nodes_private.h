@@ -1,0 +1,77 @@
+/* What nodes.c and the files cluster_*.c share. */
+#ifndef PORTAL_COMMON_NODES_PRIVATE_H
+#define PORTAL_COMMON_NODES_PRIVATE_H
+
+#include "portal/common/nodes.h"
+#include "rpc/client.h"
+
+#include <sys/queue.h>
+
+/* What the last probe has found. */
+enum standing {
+    STANDING_FRESH,   /* Also before the first probe. */
+    STANDING_REFUSES, /* Its data is too old, or it cannot read it. It says so at once. */
+    STANDING_SILENT,  /* A call there would wait. */
+};
+
+struct nodes_link {
+    struct nodes *cluster;
+    struct rpc_channel *channel;
+    struct rpc_channel *watch_channel; /* So that watches keep no call out. */
+    enum standing standing;
+    bool is_probed; /* A probe is under way. */
+    bool is_asked_for_epoch;
+    uint64_t epoch; /* As it has said on this connection. 0: it has not. */
+    LIST_HEAD(, nodes_watch) watches;
+    unsigned watch_count;
+    uint64_t shunned_until_ms; /* By new watches: one has failed there. */
+};
+
+struct nodes {
+    uv_loop_t *loop;
+    struct tls_context *tls;
+    struct nodes_link nodes[CONFIG_NODES_MAX];
+    unsigned count;
+    unsigned current; /* The node that is asked first. When it fails, it is the next one. */
+    bool is_closed;
+    uv_timer_t probes;
+    uint64_t school;
+    uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
+    uint64_t fresh_ms;    /* The last fresh answer, by CLOCK_BOOTTIME. 0: none since the start. */
+    uint64_t old_reads;
+    bool is_cut_off; /* Old data was read, and no fresh answer has come since. */
+    uint64_t epoch;
+    LIST_HEAD(, call) calls;
+};
+
+/* A node that has refused a read because its data is too old. */
+struct old_node {
+    unsigned node;
+    uint64_t index;    /* How far it has applied the log. */
+    uint64_t age_ms;   /* May be RPC_AGE_UNKNOWN. */
+    int64_t newest_ms; /* The time of its newest entry. */
+};
+
+/* nodes.c */
+/* Cancels the calls that have a min_index: the log may never come to it. */
+void nodes_end_waiting_reads(struct nodes *cluster);
+
+/* nodes_epoch.c */
+/* Call it when the state of the node's channel changes, and now and then in case that has failed.
+ */
+void nodes_follow_epoch(struct nodes_link *node);
+
+/* nodes_probe.c */
+/* Notes the result of a read that had a limit of age. */
+void nodes_note_read(struct nodes_link *node, const struct rpc_result *result);
+/* False if the result is anything but such a refusal. Leaves old->node alone. */
+bool nodes_is_too_old(const struct rpc_result *result, struct old_node *old);
+/* Since 1970 UTC, and never 0: the node has all that was acknowledged before. */
+int64_t nodes_as_of_ms(const struct old_node *old);
+/* Whether the setting old_data still allows to read there. */
+bool nodes_may_read(const struct nodes *cluster, const struct old_node *old);
+
+/* nodes_watch.c */
+void nodes_end_watches(struct nodes_link *node);
+
+#endif

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# embed.sh DIRECTORY OUTPUT: writes an assembler file that holds all files of the directory, each also packed by
+# gzip, as the table of portal/http/files.h. The packed files are beside the output. In index.html, @/ becomes @VERSION/.
+set -euo pipefail
+directory=$1 output=$2 packed=$2.packed
+rm -rf "$packed"
+mkdir -p "$packed"
+version=$(find "$directory" -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
+version=${version:0:16}
+{
+    count=0 table=
+    printf '.section .rodata\n'
+    while IFS= read -r path; do
+        file=$directory$path
+        if [ "$path" = /index.html ]; then
+            sed "s|@/|@$version/|" "$file" >"$packed/index.html"
+            file=$packed/index.html
+        fi
+        gzip -9nc "$file" >"$packed/$count"
+        tag=$(sha256sum "$file")
+        printf 'path%d: .string "%s"\ntag%d: .string "\\"%s\\""\n' $count "$path" $count "${tag:0:16}"
+        printf 'start%d: .incbin "%s"\nend%d:\n' $count "$file" $count
+        printf 'gzip%d: .incbin "%s"\ngzip_end%d:\n' $count "$packed/$count" $count
+        table+=$(printf '.quad path%d, start%d, end%d, gzip%d, gzip_end%d, tag%d' \
+            $count $count $count $count $count $count)$'\n'
+        count=$((count + 1))
+    done < <(find "$directory" -type f ! -name '.*' ! -name '*.md' -printf '/%P\n' | LC_ALL=C sort)
+    printf '.globl files_embedded_version\nfiles_embedded_version: .string "%s"\n' "$version"
+    printf '.balign 8\n.globl files_embedded_count\nfiles_embedded_count: .quad %d\n' $count
+    printf '.section .data.rel.ro,"aw"\n.balign 8\n.globl files_embedded\nfiles_embedded:\n%s' "$table"
+    printf '.section .note.GNU-stack,"",%%progbits\n'
+} >"$output"

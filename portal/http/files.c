@@ -1,0 +1,151 @@
+#include "portal/http/files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum {
+    PATH_SIZE = 512,
+    FILE_MAX = 8 << 20,
+    HTTP_OK = 200,
+    HTTP_NOT_MODIFIED = 304,
+    HTTP_NOT_FOUND = 404
+};
+
+/* Nothing from other hosts, no inline script or style, and no page of others around ours. */
+static const char POLICY[] =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; "
+    "connect-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; "
+    "form-action 'self'; frame-ancestors 'none'";
+
+static const char *type_of(const char *path)
+{
+    static const struct {
+        const char *ending, *type;
+    } types[] = {
+        {".html", "text/html; charset=utf-8"},
+        {".css", "text/css; charset=utf-8"},
+        {".js", "text/javascript; charset=utf-8"},
+        {".json", "application/json"},
+        {".webmanifest", "application/manifest+json"},
+        {".svg", "image/svg+xml"},
+        {".png", "image/png"},
+        {".ico", "image/vnd.microsoft.icon"},
+        {".woff2", "font/woff2"},
+        {".txt", "text/plain; charset=utf-8"},
+    };
+    const char *dot = strrchr(path, '.');
+    for (size_t i = 0; dot != NULL && i < sizeof types / sizeof *types; i++) {
+        if (strcmp(dot, types[i].ending) == 0) {
+            return types[i].type;
+        }
+    }
+    return "application/octet-stream";
+}
+
+/* Without its version, if it has one. */
+static const char *name_of(const char *path)
+{
+    const char *rest = strncmp(path, "/@", 2) == 0 ? strchr(path + 2, '/') : NULL;
+    return rest != NULL ? rest : path;
+}
+
+/* A file is kept if this very version was asked for. Others are kept too, and asked for again by
+ * their tag. */
+static const char *caching_of(const struct http_request *request, unsigned status)
+{
+    size_t size = strlen(files_embedded_version);
+    size_t before = (size_t)(name_of(request->path) - request->path);
+    bool is_version =
+        before == size + 2 && memcmp(request->path + 2, files_embedded_version, size) == 0;
+    return is_version && status != HTTP_NOT_FOUND ? "max-age=31536000, immutable" : "no-cache";
+}
+
+static void answer(struct http_request *request, const char *path, const struct http_answer *file)
+{
+    struct http_answer answer = *file;
+    const struct http_field headers[HTTP_HEADERS_MAX] = {{"Content-Type", type_of(path)},
+        {"Content-Security-Policy", POLICY}, {"X-Content-Type-Options", "nosniff"},
+        {"Referrer-Policy", "no-referrer"}, {"Cross-Origin-Opener-Policy", "same-origin"},
+        {"Cache-Control", caching_of(request, file->status)}, file->headers[0], file->headers[1]};
+    memcpy(answer.headers, headers, sizeof headers);
+    http_answer(request, &answer);
+}
+
+static void answer_missing(struct http_request *request)
+{
+    static const char text[] = "Такой страницы нет.\n";
+    const struct http_answer file = {
+        .status = HTTP_NOT_FOUND, .body = bytes_of(text, sizeof text - 1), .is_static = true};
+    answer(request, ".txt", &file);
+}
+
+/* ---- from the program ---- */
+
+static void answer_embedded(struct http_request *request, const struct files_embedded *file)
+{
+    const char *known = http_header(request, "If-None-Match");
+    const char *takes = http_header(request, "Accept-Encoding");
+    struct http_answer out = {.status = HTTP_OK, .is_static = true};
+    out.headers[0] = (struct http_field){"ETag", file->etag};
+    if (known != NULL && strcmp(known, file->etag) == 0) {
+        out.status = HTTP_NOT_MODIFIED;
+    } else if (takes != NULL && strstr(takes, "gzip") != NULL) {
+        out.body = bytes_of(file->gzip_start, (size_t)(file->gzip_end - file->gzip_start));
+        out.headers[1] = (struct http_field){"Content-Encoding", "gzip"};
+    } else {
+        out.body = bytes_of(file->start, (size_t)(file->end - file->start));
+    }
+    answer(request, file->path, &out);
+}
+
+/* ---- from a directory ---- */
+
+static void answer_read(struct http_request *request, const char *directory, const char *path)
+{
+    char name[PATH_SIZE];
+    struct stat stat = {0};
+    int size = snprintf(name, sizeof name, "%s%s", directory, path);
+    int fd = size < PATH_SIZE && strstr(path, "/.") == NULL ? open(name, O_RDONLY | O_CLOEXEC) : -1;
+    bool is_file =
+        fd >= 0 && fstat(fd, &stat) == 0 && S_ISREG(stat.st_mode) && stat.st_size <= FILE_MAX;
+    char *bytes = is_file ? malloc((size_t)stat.st_size + 1) : NULL;
+    ssize_t count = bytes != NULL ? read(fd, bytes, (size_t)stat.st_size) : -1;
+    if (count >= 0) {
+        answer(request, path,
+            &(struct http_answer){.status = HTTP_OK, .body = bytes_of(bytes, (size_t)count)});
+    } else {
+        answer_missing(request);
+    }
+    free(bytes);
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+}
+
+void files_take(struct http_request *request, const char *directory)
+{
+    char path[PATH_SIZE];
+    const char *name = name_of(request->path);
+    size_t size = strlen(name);
+    const char *rest = size > 0 && name[size - 1] == '/' ? "index.html" : "";
+    if (snprintf(path, sizeof path, "%s%s", name, rest) >= PATH_SIZE) {
+        answer_missing(request);
+        return;
+    }
+    if (directory[0] != '\0') {
+        answer_read(request, directory, path);
+        return;
+    }
+    for (size_t i = 0; i < files_embedded_count; i++) {
+        if (strcmp(files_embedded[i].path, path) == 0) {
+            answer_embedded(request, &files_embedded[i]);
+            return;
+        }
+    }
+    answer_missing(request);
+}

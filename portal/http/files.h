@@ -1,0 +1,24 @@
+/* The files of portal/web/: from the program itself, or with the setting `web` from a directory, so
+ * that a change is seen at once. Threads: the loop's. */
+#ifndef PORTAL_HTTP_FILES_H
+#define PORTAL_HTTP_FILES_H
+
+#include "portal/http/http.h"
+
+/* directory "": from the program. A path that ends with / is answered by its index.html. That names
+ * the others as "/@VERSION/app.js": a browser keeps them, and asks again only after an upgrade. */
+void files_take(struct http_request *request, const char *directory);
+
+/* ---- what the program holds; embed makes it ---- */
+
+struct files_embedded {
+    const char *path; /* "/index.html" */
+    const uint8_t *start, *end;
+    const uint8_t *gzip_start, *gzip_end;
+    const char *etag;
+};
+extern const struct files_embedded files_embedded[];
+extern const size_t files_embedded_count;
+extern const char files_embedded_version[]; /* Of all files together. */
+
+#endif

@@ -1,0 +1,12 @@
+/* Text packed by gzip, for slow networks: JSON becomes five to ten times smaller. Any thread. */
+#ifndef PORTAL_HTTP_GZIP_H
+#define PORTAL_HTTP_GZIP_H
+
+#include "proto/base/buffer.h"
+
+enum { GZIP_WORTHWHILE = 2000 }; /* Less fits into two packets of the network anyway. */
+
+/* Appends the packed text to out. False: there is no memory, and out is not usable. */
+bool gzip_pack(struct bytes text, struct buffer *out);
+
+#endif

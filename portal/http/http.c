@@ -1,0 +1,519 @@
+#include "portal/http/http.h"
+
+#include "proto/base/buffer.h"
+
+#include <microhttpd.h>
+
+#include <arpa/inet.h>
+#include <assert.h>
+#include <errno.h>
+#include <netdb.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+enum {
+    CONNECTION_MEMORY = 16 << 10,
+    BACKLOG = 511,
+    FEED_BLOCK = 4 << 10,
+    FEED_UNREAD_MAX = 1 << 20,
+    SPARE_CONNECTIONS = 64, /* Above the limit, while others are being closed. */
+};
+
+struct connection {
+    int fd;
+    bool waits; /* It is in http->waiting. */
+    TAILQ_ENTRY(connection) link;
+};
+
+struct http {
+    struct MHD_Daemon *daemon;
+    uv_poll_t poll;   /* libmicrohttpd's own epoll descriptor. */
+    uv_timer_t timer; /* When libmicrohttpd wants to run next. */
+    struct http_options options;
+    unsigned connections;
+    /* For the browser: to send a request, or to take its answer. The first for longest. */
+    TAILQ_HEAD(, connection) waiting;
+    unsigned unanswered; /* Requests that were handed over and have no answer yet. */
+    unsigned feeds;
+    bool is_closing;
+};
+
+struct over {
+    void (*call)(void *arg);
+    void *arg;
+};
+
+/* One request and its answer. */
+struct exchange {
+    struct http_request request; /* First: callers hold a pointer to it. */
+    struct http *http;
+    struct MHD_Connection *connection;
+    struct buffer body;
+    bool is_large;
+    unsigned refusal;  /* The status by which the request is refused; 0: it is not. */
+    bool is_suspended; /* libmicrohttpd leaves the connection alone until the answer is there. */
+    struct MHD_Response *response;
+    unsigned status;
+    struct http_feed *feed; /* NULL: the answer has an end. */
+    struct over overs[HTTP_OVERS_MAX];
+    size_t over_count;
+};
+
+struct http_feed {
+    struct http *http;
+    struct exchange *exchange; /* NULL: it is over, and the feed is about to end. */
+    struct buffer unread;
+    bool is_ended;
+    void (*gone)(void *arg);
+    void *arg;
+};
+
+static struct exchange *exchange_of(const struct http_request *request)
+{
+    return (struct exchange *)(uintptr_t)request;
+}
+
+/* ---- the loop ---- */
+
+static void turn(struct http *http);
+
+static void on_timer(uv_timer_t *timer)
+{
+    turn(timer->data);
+}
+
+static void on_poll(uv_poll_t *poll, int status, int events)
+{
+    (void)status;
+    (void)events;
+    turn(poll->data);
+}
+
+/* Lets libmicrohttpd do what it can, and asks when it wants to go on. */
+static void turn(struct http *http)
+{
+    MHD_UNSIGNED_LONG_LONG wait_ms;
+    (void)MHD_run(http->daemon);
+    if (MHD_get_timeout(http->daemon, &wait_ms) == MHD_YES) {
+        (void)uv_timer_start(&http->timer, on_timer, wait_ms, 0);
+    } else {
+        (void)uv_timer_stop(&http->timer);
+    }
+    if (http->is_closing && http->unanswered == 0 && http->feeds == 0) {
+        uv_close((uv_handle_t *)&http->poll, NULL);
+        uv_close((uv_handle_t *)&http->timer, NULL);
+        MHD_stop_daemon(http->daemon);
+    }
+}
+
+/* ---- connections ---- */
+
+static void end_to_wait(struct http *http, struct connection *connection)
+{
+    if (connection != NULL && connection->waits) {
+        connection->waits = false;
+        TAILQ_REMOVE(&http->waiting, connection, link);
+    }
+}
+
+static void begin_to_wait(struct http *http, struct connection *connection)
+{
+    end_to_wait(http, connection);
+    if (connection != NULL) {
+        connection->waits = true;
+        TAILQ_INSERT_TAIL(&http->waiting, connection, link);
+    }
+}
+
+/* libmicrohttpd then closes it. */
+static void make_room(struct http *http)
+{
+    struct connection *longest = TAILQ_FIRST(&http->waiting);
+    if (longest != NULL) {
+        end_to_wait(http, longest);
+        (void)shutdown(longest->fd, SHUT_RDWR);
+    }
+}
+
+/* libmicrohttpd's: a connection has begun or ended. */
+static void on_connection(void *arg, struct MHD_Connection *connection, void **own,
+    enum MHD_ConnectionNotificationCode code)
+{
+    struct http *http = arg;
+    if (code == MHD_CONNECTION_NOTIFY_CLOSED) {
+        http->connections--;
+        end_to_wait(http, *own);
+        free(*own);
+        return;
+    }
+    struct connection *new = calloc(1, sizeof *new);
+    *own = new;
+    http->connections++;
+    if (new != NULL) { /* Without memory it is never closed to make room. */
+        new->fd =
+            MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
+        begin_to_wait(http, new);
+    }
+    if (http->connections > http->options.connections_max) {
+        make_room(http);
+    }
+}
+
+static struct connection *connection_of(struct MHD_Connection *connection)
+{
+    return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_SOCKET_CONTEXT)->socket_context;
+}
+
+/* ---- requests ---- */
+
+const char *http_header(const struct http_request *request, const char *name)
+{
+    return MHD_lookup_connection_value(exchange_of(request)->connection, MHD_HEADER_KIND, name);
+}
+
+const char *http_cookie(const struct http_request *request, const char *name)
+{
+    return MHD_lookup_connection_value(exchange_of(request)->connection, MHD_COOKIE_KIND, name);
+}
+
+void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg)
+{
+    struct exchange *exchange = exchange_of(request);
+    assert(exchange->over_count < HTTP_OVERS_MAX);
+
+    exchange->overs[exchange->over_count++] = (struct over){over, arg};
+}
+
+void http_address(const struct http_request *request, char *out, size_t size)
+{
+    const union MHD_ConnectionInfo *info = MHD_get_connection_info(
+        exchange_of(request)->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+    const struct sockaddr *address = info != NULL ? info->client_addr : NULL;
+    socklen_t length = address != NULL && address->sa_family == AF_INET6
+        ? sizeof(struct sockaddr_in6)
+        : sizeof(struct sockaddr_in);
+    if (address == NULL ||
+        getnameinfo(address, length, out, (socklen_t)size, NULL, 0, NI_NUMERICHOST) != 0) {
+        snprintf(out, size, "unknown");
+    }
+}
+
+static struct exchange *begin(
+    struct http *http, struct MHD_Connection *connection, const char *path, const char *method)
+{
+    struct exchange *exchange = calloc(1, sizeof *exchange);
+    char *copy = strdup(path);
+    if (exchange == NULL || copy == NULL) {
+        free(exchange);
+        free(copy);
+        return NULL;
+    }
+    exchange->http = http;
+    exchange->connection = connection;
+    exchange->request.method = method;
+    exchange->request.path = copy;
+    return exchange;
+}
+
+/* libmicrohttpd's: the exchange is over, or the browser has gone. */
+static void on_completed(
+    void *arg, struct MHD_Connection *connection, void **user, enum MHD_RequestTerminationCode why)
+{
+    struct exchange *exchange = *user;
+    (void)why;
+    begin_to_wait(arg, connection_of(connection));
+    if (exchange != NULL) {
+        for (size_t i = 0; i < exchange->over_count; i++) {
+            exchange->overs[i].call(exchange->overs[i].arg);
+        }
+        if (exchange->feed != NULL) {
+            exchange->feed->exchange = NULL;
+        }
+        if (exchange->response != NULL) {
+            MHD_destroy_response(exchange->response);
+        }
+        buffer_deinit(&exchange->body);
+        free((char *)(uintptr_t)exchange->request.path);
+        free(exchange);
+    }
+}
+
+/* What is refused is read to its end all the same, because browsers take no answer earlier. */
+static void take_body(struct exchange *exchange, const char *data, size_t size)
+{
+    const struct http_options *options = &exchange->http->options;
+    size_t whole = exchange->body.size + size;
+    if (whole > HTTP_BODY_SMALL && !exchange->is_large) {
+        exchange->is_large = true;
+        exchange->refusal = options->admit_large(options->arg, &exchange->request);
+    }
+    if (exchange->refusal == 0 &&
+        (whole > HTTP_BODY_MAX || buffer_append(&exchange->body, data, size) != STATUS_OK)) {
+        exchange->refusal = MHD_HTTP_CONTENT_TOO_LARGE;
+    }
+    if (exchange->refusal != 0) {
+        buffer_deinit(&exchange->body);
+    }
+}
+
+/* All of the request is here. */
+static void handle(struct exchange *exchange)
+{
+    exchange->http->unanswered++;
+    end_to_wait(exchange->http, connection_of(exchange->connection));
+    if (exchange->refusal != 0) {
+        http_answer(&exchange->request, &(struct http_answer){.status = exchange->refusal});
+        return;
+    }
+    exchange->request.body = buffer_bytes(&exchange->body);
+    exchange->http->options.handle(exchange->http->options.arg, &exchange->request);
+}
+
+/* libmicrohttpd's: called for the headers, for each piece of the body, for its end, and again when
+ * a suspended connection goes on. */
+/* NOLINTNEXTLINE(readability-function-size) */
+static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
+    const char *method, const char *version, const char *data, size_t *size, void **user)
+{
+    struct exchange *exchange = *user;
+    (void)version;
+    if (exchange == NULL) {
+        *user = begin(arg, connection, url, method);
+        return *user != NULL ? MHD_YES : MHD_NO;
+    }
+    if (*size > 0) {
+        take_body(exchange, data, *size);
+        *size = 0;
+        return MHD_YES;
+    }
+    if (exchange->response == NULL) {
+        handle(exchange);
+    }
+    if (exchange->response == NULL) {
+        exchange->is_suspended = true;
+        MHD_suspend_connection(connection);
+        return MHD_YES;
+    }
+    return MHD_queue_response(connection, exchange->status, exchange->response);
+}
+
+/* ---- answers ---- */
+
+static void resume(struct exchange *exchange)
+{
+    if (exchange->is_suspended) {
+        exchange->is_suspended = false;
+        MHD_resume_connection(exchange->connection);
+        (void)uv_timer_start(&exchange->http->timer, on_timer, 0, 0);
+    }
+}
+
+static void put_response(struct exchange *exchange, unsigned status, struct MHD_Response *response,
+    const struct http_field headers[HTTP_HEADERS_MAX])
+{
+    static char nothing[] = "";
+    assert(exchange->response == NULL && exchange->http->unanswered > 0);
+
+    exchange->http->unanswered--;
+    if (exchange->feed == NULL) {
+        begin_to_wait(exchange->http, connection_of(exchange->connection));
+    }
+    exchange->response = response;
+    exchange->status = status;
+    if (response == NULL) { /* Without memory: at least the status. */
+        exchange->response = MHD_create_response_from_buffer(0, nothing, MHD_RESPMEM_PERSISTENT);
+        exchange->status = MHD_HTTP_SERVICE_UNAVAILABLE;
+    }
+    for (size_t i = 0; i < HTTP_HEADERS_MAX; i++) {
+        if (headers[i].value != NULL) {
+            (void)MHD_add_response_header(exchange->response, headers[i].name, headers[i].value);
+        }
+    }
+    resume(exchange);
+}
+
+void http_answer(struct http_request *request, const struct http_answer *answer)
+{
+    static char nothing[] = "";
+    void *body = answer->body.size > 0 ? (void *)(uintptr_t)answer->body.data : nothing;
+    struct MHD_Response *response = MHD_create_response_from_buffer(answer->body.size, body,
+        answer->is_static ? MHD_RESPMEM_PERSISTENT : MHD_RESPMEM_MUST_COPY);
+    put_response(exchange_of(request), answer->status, response, answer->headers);
+}
+
+/* ---- answers without an end ---- */
+
+/* libmicrohttpd's: gives it what there is, or lets it wait. */
+static ssize_t on_read(void *arg, uint64_t position, char *out, size_t most)
+{
+    struct http_feed *feed = arg;
+    (void)position;
+    if (feed->unread.size == 0) {
+        if (feed->is_ended) {
+            return MHD_CONTENT_READER_END_OF_STREAM;
+        }
+        feed->exchange->is_suspended = true;
+        MHD_suspend_connection(feed->exchange->connection);
+        return 0;
+    }
+    size_t size = feed->unread.size < most ? feed->unread.size : most;
+    memcpy(out, buffer_bytes(&feed->unread).data, size);
+    buffer_consume(&feed->unread, size);
+    return (ssize_t)size;
+}
+
+/* libmicrohttpd's: the response is over. */
+static void on_feed_gone(void *arg)
+{
+    struct http_feed *feed = arg;
+    if (feed->exchange != NULL) {
+        feed->exchange->feed = NULL;
+    }
+    feed->http->feeds--;
+    feed->gone(feed->arg);
+    buffer_deinit(&feed->unread);
+    free(feed);
+}
+
+struct http_feed *http_feed_begin(
+    struct http_request *request, const char *type, void (*gone)(void *arg), void *arg)
+{
+    struct http_feed *feed = calloc(1, sizeof *feed);
+    struct MHD_Response *response = feed != NULL
+        ? MHD_create_response_from_callback(
+              MHD_SIZE_UNKNOWN, FEED_BLOCK, on_read, feed, on_feed_gone)
+        : NULL;
+    const struct http_field headers[HTTP_HEADERS_MAX] = {{"Content-Type", type},
+        {"Cache-Control", "no-store"}, {"X-Content-Type-Options", "nosniff"},
+        {"X-Accel-Buffering", "no"}}; /* Proxies pass each piece on at once. */
+    if (response == NULL) {
+        free(feed);
+        feed = NULL;
+    } else {
+        struct exchange *exchange = exchange_of(request);
+        *feed = (struct http_feed){
+            .http = exchange->http, .exchange = exchange, .gone = gone, .arg = arg};
+        exchange->feed = feed;
+        exchange->http->feeds++;
+    }
+    put_response(exchange_of(request), MHD_HTTP_OK, response, headers);
+    return feed;
+}
+
+bool http_feed_send(struct http_feed *feed, struct bytes text)
+{
+    bool sent = feed->exchange != NULL && feed->unread.size + text.size <= FEED_UNREAD_MAX &&
+        buffer_append(&feed->unread, text.data, text.size) == STATUS_OK;
+    if (sent) {
+        resume(feed->exchange);
+    }
+    return sent;
+}
+
+void http_feed_end(struct http_feed *feed)
+{
+    feed->is_ended = true;
+    if (feed->exchange != NULL) {
+        resume(feed->exchange);
+    }
+}
+
+/* ---- the server ---- */
+
+static int listen_at(const struct http_options *options, int *out, struct error *err)
+{
+    char port[16];
+    struct addrinfo *address = NULL;
+    const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE};
+    snprintf(port, sizeof port, "%d", options->port);
+    int failed = getaddrinfo(options->host, port, &hints, &address);
+    if (failed != 0) {
+        return error_set(
+            err, STATUS_INVALID, "listen: %s: %s", options->host, gai_strerror(failed));
+    }
+    const int yes = 1;
+    int fd = socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    bool bound = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) == 0 &&
+        bind(fd, address->ai_addr, address->ai_addrlen) == 0 && listen(fd, BACKLOG) == 0;
+    int why = errno;
+    freeaddrinfo(address);
+    if (!bound) {
+        if (fd >= 0) {
+            (void)close(fd);
+        }
+        return error_set(err, STATUS_IO, "cannot listen on %s port %d: %s", options->host,
+            options->port, strerrordesc_np(why));
+    }
+    *out = fd;
+    return STATUS_OK;
+}
+
+static struct MHD_Daemon *start(struct http *http, int fd)
+{
+    const struct http_options *options = &http->options;
+    const bool has_tls = options->key != NULL;
+    const unsigned flags =
+        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | (has_tls ? (unsigned)MHD_USE_TLS : 0);
+    struct MHD_OptionItem tls[] = {
+        {has_tls ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0,
+            (void *)(uintptr_t)options->certificate},
+        {MHD_OPTION_HTTPS_MEM_KEY, 0, (void *)(uintptr_t)options->key},
+        {MHD_OPTION_END, 0, NULL},
+    };
+    return MHD_start_daemon(flags, 0, NULL, NULL, on_request, http, MHD_OPTION_LISTEN_SOCKET, fd,
+        MHD_OPTION_NOTIFY_COMPLETED, on_completed, http, MHD_OPTION_NOTIFY_CONNECTION,
+        on_connection, http, MHD_OPTION_CONNECTION_LIMIT,
+        options->connections_max + SPARE_CONNECTIONS, MHD_OPTION_CONNECTION_TIMEOUT,
+        (unsigned)HTTP_IDLE_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_MEMORY,
+        MHD_OPTION_ARRAY, tls, MHD_OPTION_END);
+}
+
+int http_open(
+    struct http **out, uv_loop_t *loop, const struct http_options *options, struct error *err)
+{
+    int fd = -1;
+    struct http *http = calloc(1, sizeof *http);
+    if (http == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    http->options = *options;
+    TAILQ_INIT(&http->waiting);
+    int status = listen_at(options, &fd, err);
+    if (status != STATUS_OK) {
+        free(http);
+        return status;
+    }
+    http->daemon = start(http, fd);
+    if (http->daemon == NULL) {
+        (void)close(fd);
+        free(http);
+        return error_set(err, STATUS_INVALID, "the web server does not start%s",
+            options->key != NULL ? ": check certificate and key under [https]" : "");
+    }
+    const union MHD_DaemonInfo *info = MHD_get_daemon_info(http->daemon, MHD_DAEMON_INFO_EPOLL_FD);
+    (void)uv_poll_init(loop, &http->poll, info->epoll_fd);
+    (void)uv_timer_init(loop, &http->timer);
+    http->poll.data = http->timer.data = http;
+    (void)uv_poll_start(&http->poll, UV_READABLE, on_poll);
+    *out = http;
+    return STATUS_OK;
+}
+
+void http_close(struct http *http)
+{
+    int fd = MHD_quiesce_daemon(http->daemon);
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    http->is_closing = true;
+    (void)uv_timer_start(&http->timer, on_timer, 0, 0);
+}
+
+void http_free(struct http *http)
+{
+    free(http);
+}

@@ -1,0 +1,94 @@
+/* HTTP for browsers, by libmicrohttpd on a libuv loop.
+ *
+ * Each request is given to one function once its body has arrived. It is answered exactly once: at
+ * once or later, from a callback of the loop. The request is valid until then, also where the
+ * browser has gone meanwhile. Threads: the loop's. */
+#ifndef PORTAL_HTTP_HTTP_H
+#define PORTAL_HTTP_HTTP_H
+
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+
+#include <uv.h>
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum {
+    HTTP_BODY_MAX = 4 << 20,    /* The largest entry, 2 MiB, as JSON. */
+    HTTP_BODY_SMALL = 16 << 10, /* Anybody may send so much. */
+    HTTP_OVERS_MAX = 2,
+    HTTP_HEADERS_MAX = 9,
+    HTTP_CONNECTIONS_MAX = 4000,
+    HTTP_IDLE_S = 60,
+};
+
+struct http;
+
+struct http_request {
+    const char *method; /* "GET" */
+    const char *path;   /* "/api/JournalService/GetPage", without the query. */
+    struct bytes body;
+    int64_t as_of_ms; /* The handler's own: not 0 if its answer is made from old data (answer.c). */
+    uint64_t epoch;   /* The same: the cluster's when the request came. 0: not known. */
+};
+
+/* Valid as long as the request; NULL: there is none. */
+const char *http_header(const struct http_request *request, const char *name);
+const char *http_cookie(const struct http_request *request, const char *name);
+/* Calls over once, when the answer was sent or the browser has gone. For at most HTTP_OVERS_MAX. */
+void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg);
+/* The address at the other end: a browser's, or a proxy's. */
+void http_address(const struct http_request *request, char *out, size_t size);
+
+struct http_field {
+    const char *name, *value;
+};
+
+struct http_answer {
+    unsigned status;
+    struct bytes body; /* Copied, unless is_static. */
+    bool is_static;
+    struct http_field headers[HTTP_HEADERS_MAX]; /* Copied. Those with a NULL value are left out. */
+};
+void http_answer(struct http_request *request, const struct http_answer *answer);
+
+/* ---- answers without an end ---- */
+
+struct http_feed;
+
+/* Answers the request by text that comes piece by piece. gone is called once, when the browser has
+ * left or everything was sent; the feed is not valid afterwards. NULL: out of memory, and the
+ * request was answered so. */
+struct http_feed *http_feed_begin(
+    struct http_request *request, const char *type, void (*gone)(void *arg), void *arg);
+/* Copies the text. False: the browser reads too slowly, or there is no memory. Then end the feed.
+ * That a browser has left is noticed only by sending. */
+bool http_feed_send(struct http_feed *feed, struct bytes text);
+void http_feed_end(struct http_feed *feed);
+
+/* ---- the server ---- */
+
+struct http_options {
+    const char *host;
+    int port;
+    /* More close those that have let the portal wait for longest, for a request or while they take
+     * its answer. So strangers keep nobody out. */
+    unsigned connections_max;
+    /* PEM text. NULL: plain HTTP. */
+    const char *certificate, *key;
+    void (*handle)(void *arg, struct http_request *request);
+    /* Asked once, when a body grows larger than HTTP_BODY_SMALL, because all bodies wait in memory
+     * until they are complete. 0: go on; otherwise the status that refuses the request. */
+    unsigned (*admit_large)(void *arg, struct http_request *request);
+    void *arg;
+};
+
+int http_open(
+    struct http **out, uv_loop_t *loop, const struct http_options *options, struct error *err);
+/* Takes no new requests, and ends when those that are open have been answered. Run the loop until
+ * it is empty, then call http_free(). */
+void http_close(struct http *http);
+void http_free(struct http *http);
+
+#endif

@@ -1,0 +1,386 @@
+#include "portal/notices/courier.h"
+
+#include "portal/notices/email.h"
+
+#include <jansson.h>
+
+#include <ctype.h>
+#include <curl/curl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <time.h>
+
+enum {
+    GRACE_S = 5,
+    CONNECT_S = 10,
+    SEND_S = 60,
+    WORD_SIZE = 8,
+    REPLY_SIZE = 200,
+    ANSWER_SIZE = 4096
+};
+
+struct courier {
+    const struct portal_config *config;
+    const atomic_bool *stop;
+    time_t stopped_s; /* When that was first seen; 0: not yet. */
+    CURL *curl;       /* Keeps its connections for the next message. */
+    /* Of the conversation with a mail server. */
+    char command[WORD_SIZE]; /* The last one: "RCPT". */
+    char reply[REPLY_SIZE];  /* The server's last line. */
+    /* What an HTTP server has answered. */
+    char answer[ANSWER_SIZE];
+    size_t answer_size;
+};
+
+void courier_library_init(void)
+{
+    (void)curl_global_init(CURL_GLOBAL_DEFAULT);
+}
+
+/* ---- settings ---- */
+
+static const char *url_of(const struct portal_config *config, enum courier_channel channel)
+{
+    switch (channel) {
+    case COURIER_EMAIL:
+        return config->smtp;
+    case COURIER_SMS:
+        return config->sms;
+    case COURIER_APP:
+        return config->app;
+    case COURIER_CHANNELS:
+        break;
+    }
+    return "";
+}
+
+bool courier_has(const struct portal_config *config, enum courier_channel channel)
+{
+    return url_of(config, channel)[0] != '\0';
+}
+
+struct url {
+    bool is_valid, is_secure, is_mail, is_local;
+};
+
+static struct url read_url(const char *text)
+{
+    struct url url = {0};
+    char *scheme = NULL;
+    char *host = NULL;
+    CURLU *parts = curl_url();
+    url.is_valid = parts != NULL && curl_url_set(parts, CURLUPART_URL, text, 0) == CURLUE_OK &&
+        curl_url_get(parts, CURLUPART_SCHEME, &scheme, 0) == CURLUE_OK &&
+        curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK;
+    if (url.is_valid) {
+        url.is_secure = scheme[strlen(scheme) - 1] == 's';
+        url.is_mail = strncmp(scheme, "smtp", 4) == 0;
+        url.is_local = strncmp(host, "127.", 4) == 0 || strcmp(host, "[::1]") == 0 ||
+            strcmp(host, "localhost") == 0;
+    }
+    curl_free(scheme);
+    curl_free(host);
+    curl_url_cleanup(parts);
+    return url;
+}
+
+int courier_check(const struct portal_config *config, struct error *err)
+{
+    static const char *const names[] = {
+        [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
+    bool any = false;
+    for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
+        if (!courier_has(config, (enum courier_channel)channel)) {
+            continue;
+        }
+        struct url url = read_url(url_of(config, (enum courier_channel)channel));
+        bool is_mail = channel == COURIER_EMAIL;
+        any = true;
+        if (!url.is_valid || url.is_mail != is_mail) {
+            return error_set(err, STATUS_INVALID, "%s under [notices] must begin with %s://",
+                names[channel], is_mail ? "smtp:// or smtps" : "https");
+        }
+        if (!is_mail && !url.is_secure && !url.is_local) {
+            return error_set(err, STATUS_INVALID,
+                "%s under [notices]: numbers would cross the network unencrypted: use https://",
+                names[channel]);
+        }
+    }
+    if (courier_has(config, COURIER_EMAIL) &&
+        !courier_address_is_valid(COURIER_EMAIL, config->sender)) {
+        return error_set(
+            err, STATUS_INVALID, "set sender under [notices]: the address from which e-mails come");
+    }
+    return !any || config->spool[0] != '\0'
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID,
+              "set spool under [notices]: a directory that remembers what was handed over");
+}
+
+/* ---- addresses ---- */
+
+static bool has_only(const char *text, const char *allowed)
+{
+    return text[0] != '\0' && text[strspn(text, allowed)] == '\0';
+}
+
+bool courier_address_is_valid(enum courier_channel channel, const char *address)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                                  ".-_+%=&'*!#$/?^`{|}~:";
+    enum { DIGITS_MIN = 10, DIGITS_MAX = 15 };
+    size_t size = strlen(address);
+    if (size >= COURIER_ADDRESS_SIZE) {
+        return false;
+    }
+    if (channel == COURIER_SMS) {
+        return address[0] == '+' && has_only(address + 1, "0123456789") && size > DIGITS_MIN &&
+            size <= DIGITS_MAX + 1;
+    }
+    if (channel == COURIER_APP) {
+        return has_only(address, letters);
+    }
+    char local[COURIER_ADDRESS_SIZE];
+    const char *at = strchr(address, '@');
+    if (at == NULL || strchr(at, '.') == NULL) {
+        return false;
+    }
+    snprintf(local, sizeof local, "%.*s", (int)(at - address), address);
+    return has_only(local, letters) && has_only(at + 1, letters);
+}
+
+/* ---- e-mail ---- */
+
+static bool is(const struct courier *courier, const char *command)
+{
+    return strcmp(courier->command, command) == 0;
+}
+
+/* Of CURLOPT_DEBUGFUNCTION. It alone tells which command the server has refused, and why. After a
+ * refusal libcurl says QUIT, which is not of interest. */
+static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, void *arg)
+{
+    enum { WORD = 4 };
+    struct courier *courier = arg;
+    (void)curl;
+    if (size < WORD) {
+        return 0;
+    }
+    if (type == CURLINFO_HEADER_OUT && memcmp(data, "QUIT", WORD) != 0) {
+        snprintf(courier->command, sizeof courier->command, "%.*s", WORD, data);
+        courier->reply[0] = '\0';
+    } else if (type == CURLINFO_HEADER_IN && (data[0] == '4' || data[0] == '5')) {
+        snprintf(courier->reply, sizeof courier->reply, "%.*s", (int)size, data);
+        courier->reply[strcspn(courier->reply, "\r\n")] = '\0';
+    }
+    return 0;
+}
+
+/* Policy may change, and then the same server takes the message: 5.7.1. */
+static bool is_for_ever(const struct courier *courier)
+{
+    return courier->reply[0] == '5' && strstr(courier->reply, " 5.7.") == NULL;
+}
+
+static void judge_email(const struct courier *courier, CURLcode code, struct courier_answer *answer)
+{
+    answer->code = (unsigned)strtoul(courier->reply, NULL, 10);
+    bool is_closing = answer->code == 421;
+    const char *what = "the mail server does not take messages";
+    answer->outcome = COURIER_DOWN;
+    answer->russian = "Почтовый сервер школы сейчас не принимает письма. Попробуйте позже.";
+    if (courier->command[0] == '\0') {
+        what = "no connection to the mail server";
+    } else if (code == CURLE_LOGIN_DENIED || is(courier, "AUTH")) {
+        what = "the mail server refused the name and password of the file netrc";
+    } else if (is(courier, "MAIL")) {
+        what = "the mail server refused the sender";
+    } else if (!is_closing && is(courier, "RCPT")) {
+        what = "the mail server refused the address";
+        answer->outcome = is_for_ever(courier) ? COURIER_REFUSED : COURIER_LATER;
+        answer->russian = "Почтовый сервер не принял этот адрес. Проверьте его.";
+    } else if (!is_closing && is(courier, "DATA") && answer->code != 0) {
+        what = "the mail server refused the text";
+        answer->outcome = is_for_ever(courier) ? COURIER_REFUSED : COURIER_LATER;
+    }
+    snprintf(answer->sentence, sizeof answer->sentence, "%s: %s", what,
+        answer->code != 0 ? courier->reply : curl_easy_strerror(code));
+}
+
+static CURLcode send_email(struct courier *courier, const struct courier_message *message)
+{
+    const struct portal_config *config = courier->config;
+    struct url url = read_url(config->smtp);
+    struct email email;
+    struct curl_slist *to = curl_slist_append(NULL, message->address);
+    email_write(&email, config->sender, message);
+    courier->command[0] = courier->reply[0] = '\0';
+    curl_easy_setopt(courier->curl, CURLOPT_URL, config->smtp);
+    /* A server of another machine must encrypt. */
+    curl_easy_setopt(
+        courier->curl, CURLOPT_USE_SSL, (long)(url.is_local ? CURLUSESSL_NONE : CURLUSESSL_ALL));
+    curl_easy_setopt(courier->curl, CURLOPT_MAIL_FROM, config->sender);
+    curl_easy_setopt(courier->curl, CURLOPT_MAIL_RCPT, to);
+    curl_easy_setopt(courier->curl, CURLOPT_UPLOAD, 1L);
+    curl_easy_setopt(courier->curl, CURLOPT_READFUNCTION, email_read);
+    curl_easy_setopt(courier->curl, CURLOPT_READDATA, &email);
+    curl_easy_setopt(courier->curl, CURLOPT_VERBOSE, 1L);
+    curl_easy_setopt(courier->curl, CURLOPT_DEBUGFUNCTION, on_dialogue);
+    curl_easy_setopt(courier->curl, CURLOPT_DEBUGDATA, courier);
+    CURLcode code = to != NULL ? curl_easy_perform(courier->curl) : CURLE_OUT_OF_MEMORY;
+    curl_slist_free_all(to);
+    return code;
+}
+
+/* ---- providers ---- */
+
+static size_t on_answer(char *data, size_t one, size_t size, void *arg)
+{
+    struct courier *courier = arg;
+    size_t room = sizeof courier->answer - 1 - courier->answer_size;
+    size_t taken = size < room ? size : room;
+    (void)one;
+    memcpy(courier->answer + courier->answer_size, data, taken);
+    courier->answer_size += taken;
+    courier->answer[courier->answer_size] = '\0';
+    return size;
+}
+
+/* {"id": "a17"}, or anything else. */
+static void read_provider_id(const struct courier *courier, struct courier_answer *answer)
+{
+    json_t *object = json_loads(courier->answer, 0, NULL);
+    const char *id = json_string_value(json_object_get(object, "id"));
+    if (id != NULL && strlen(id) < sizeof answer->provider_id) {
+        snprintf(answer->provider_id, sizeof answer->provider_id, "%s", id);
+    }
+    json_decref(object);
+}
+
+static void judge_request(
+    const struct courier *courier, CURLcode code, struct courier_answer *answer)
+{
+    enum { BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422 };
+    bool is_refused =
+        answer->code == BAD_REQUEST || answer->code == GONE || answer->code == UNPROCESSABLE;
+    answer->outcome = is_refused ? COURIER_REFUSED : COURIER_DOWN;
+    answer->russian = is_refused ? "Такой номер не принят. Проверьте его."
+                                 : "Сообщения сейчас не отправляются. Попробуйте позже.";
+    if (answer->code != 0) {
+        snprintf(answer->sentence, sizeof answer->sentence, "the provider answered %u: %.200s",
+            answer->code, courier->answer);
+    } else {
+        snprintf(answer->sentence, sizeof answer->sentence, "no connection to the provider: %s",
+            curl_easy_strerror(code));
+    }
+}
+
+static CURLcode send_request(struct courier *courier, const struct courier_message *message)
+{
+    json_t *object = json_pack("{s:s, s:s, s:s, s:s}", "id", message->id, "channel",
+        message->channel == COURIER_SMS ? "sms" : "app", "to", message->address, "text",
+        message->text);
+    char *body = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
+    struct curl_slist *headers = curl_slist_append(NULL, "Content-Type: application/json");
+    courier->answer_size = 0;
+    courier->answer[0] = '\0';
+    curl_easy_setopt(courier->curl, CURLOPT_URL, url_of(courier->config, message->channel));
+    curl_easy_setopt(courier->curl, CURLOPT_HTTPHEADER, headers);
+    curl_easy_setopt(courier->curl, CURLOPT_POSTFIELDS, body);
+    curl_easy_setopt(courier->curl, CURLOPT_WRITEFUNCTION, on_answer);
+    curl_easy_setopt(courier->curl, CURLOPT_WRITEDATA, courier);
+    CURLcode code =
+        body != NULL && headers != NULL ? curl_easy_perform(courier->curl) : CURLE_OUT_OF_MEMORY;
+    curl_slist_free_all(headers);
+    free(body);
+    json_decref(object);
+    return code;
+}
+
+/* ---- both ---- */
+
+/* Before a connection is closed. libcurl says QUIT to a mail server, and would wait for its answer
+ * for minutes. */
+static void stop_listening(struct courier *courier)
+{
+    curl_socket_t socket = CURL_SOCKET_BAD;
+    (void)curl_easy_getinfo(courier->curl, CURLINFO_ACTIVESOCKET, &socket);
+    if (socket != CURL_SOCKET_BAD) {
+        (void)shutdown(socket, SHUT_RD);
+    }
+}
+
+/* Of CURLOPT_XFERINFOFUNCTION, which runs at least once a second. */
+static int on_progress(
+    void *arg, curl_off_t all_in, curl_off_t in, curl_off_t all_out, curl_off_t out)
+{
+    struct courier *courier = arg;
+    (void)all_in;
+    (void)in;
+    (void)all_out;
+    (void)out;
+    if (courier->stop == NULL || !atomic_load(courier->stop)) {
+        return 0;
+    }
+    if (courier->stopped_s == 0) {
+        courier->stopped_s = time(NULL);
+    }
+    if (time(NULL) - courier->stopped_s < GRACE_S) {
+        return 0;
+    }
+    stop_listening(courier);
+    return 1;
+}
+
+struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop)
+{
+    struct courier *courier = calloc(1, sizeof *courier);
+    CURL *curl = courier != NULL ? curl_easy_init() : NULL;
+    if (curl == NULL) {
+        free(courier);
+        return NULL;
+    }
+    *courier = (struct courier){.config = config, .stop = stop, .curl = curl};
+    return courier;
+}
+
+void courier_close(struct courier *courier)
+{
+    if (courier != NULL) {
+        stop_listening(courier);
+        curl_easy_cleanup(courier->curl);
+        free(courier);
+    }
+}
+
+void courier_send(
+    struct courier *courier, const struct courier_message *message, struct courier_answer *answer)
+{
+    bool is_email = message->channel == COURIER_EMAIL;
+    long status = 0;
+    *answer = (struct courier_answer){.outcome = COURIER_SENT};
+    curl_easy_reset(courier->curl);
+    curl_easy_setopt(courier->curl, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(courier->curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S);
+    curl_easy_setopt(courier->curl, CURLOPT_TIMEOUT, (long)SEND_S);
+    curl_easy_setopt(courier->curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, (long)SEND_S / 2);
+    curl_easy_setopt(courier->curl, CURLOPT_NOPROGRESS, 0L);
+    curl_easy_setopt(courier->curl, CURLOPT_XFERINFOFUNCTION, on_progress);
+    curl_easy_setopt(courier->curl, CURLOPT_XFERINFODATA, courier);
+    if (courier->config->netrc[0] != '\0') {
+        curl_easy_setopt(courier->curl, CURLOPT_NETRC, (long)CURL_NETRC_OPTIONAL);
+        curl_easy_setopt(courier->curl, CURLOPT_NETRC_FILE, courier->config->netrc);
+    }
+    CURLcode code = is_email ? send_email(courier, message) : send_request(courier, message);
+    (void)curl_easy_getinfo(courier->curl, CURLINFO_RESPONSE_CODE, &status);
+    answer->code = status > 0 ? (unsigned)status : 0;
+    if (is_email && code != CURLE_OK) {
+        judge_email(courier, code, answer);
+    } else if (!is_email && (code != CURLE_OK || answer->code / 100 != 2)) {
+        judge_request(courier, code, answer);
+    } else if (!is_email) {
+        read_provider_id(courier, answer);
+    }
+}

@@ -1,0 +1,67 @@
+/* Hands one message over: an e-mail to the school's mail server, by SMTP; an SMS or a message for
+ * an app to a provider, by an HTTP request that docs/OPERATING.md describes.
+ *
+ * courier_send() blocks for up to a minute: call it on a thread of its own, or on the pool.
+ * Threads: one at a time. */
+#ifndef PORTAL_NOTICES_COURIER_H
+#define PORTAL_NOTICES_COURIER_H
+
+#include "portal/common/config.h"
+
+#include <stdatomic.h>
+
+enum {
+    COURIER_ADDRESS_SIZE = 255,
+    COURIER_ID_SIZE = 33, /* 16 bytes in hex, with the NUL. */
+    COURIER_SENTENCE_SIZE = 400,
+    COURIER_PROVIDER_ID_SIZE = 64,
+};
+
+/* As in zhurnal.v1.NoticeChannel. */
+enum courier_channel { COURIER_EMAIL = 1, COURIER_SMS = 2, COURIER_APP = 3, COURIER_CHANNELS };
+
+struct courier_message {
+    enum courier_channel channel;
+    const char *address;
+    const char *subject; /* At most 20 letters. Of e-mails alone. */
+    const char *text;
+    char id[COURIER_ID_SIZE]; /* The same each time that this message is sent. */
+};
+
+enum courier_outcome {
+    COURIER_SENT,
+    COURIER_REFUSED, /* This message is never taken. */
+    COURIER_LATER,   /* This message is not taken now. */
+    COURIER_DOWN,    /* No message is taken now: no connection, a wrong password, a wrong sender. */
+};
+
+struct courier_answer {
+    enum courier_outcome outcome;
+    unsigned code; /* The server's last answer: 550. 0: there was none. */
+    char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
+    /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
+    char sentence[COURIER_SENTENCE_SIZE];
+    const char *russian;
+};
+
+struct courier;
+
+/* Call once, before any thread begins. */
+void courier_library_init(void);
+
+/* Whether the settings can be used. */
+int courier_check(const struct portal_config *config, struct error *err);
+/* stop may be NULL. Once it is true, the message that is being handed over has five seconds left.
+ * NULL: out of memory. */
+struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop);
+void courier_close(struct courier *courier);
+
+/* Whether this portal can send there. */
+bool courier_has(const struct portal_config *config, enum courier_channel channel);
+/* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
+bool courier_address_is_valid(enum courier_channel channel, const char *address);
+
+void courier_send(
+    struct courier *courier, const struct courier_message *message, struct courier_answer *answer);
+
+#endif

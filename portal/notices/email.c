@@ -1,0 +1,78 @@
+#include "portal/notices/email.h"
+
+#include <sodium/utils.h>
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+enum { LINE_BYTES = 57, LINE_SIZE = 77, DATE_SIZE = 64 };
+
+__attribute__((format(printf, 2, 3))) static void add(struct email *email, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    int size = vsnprintf(email->text + email->size, EMAIL_SIZE - email->size, format, values);
+    va_end(values);
+    email->size += size > 0 ? (size_t)size : 0;
+}
+
+/* At most LINE_BYTES, in base64 with its padding, which mail programs want. */
+static const char *encode(const char *text, size_t size, char line[LINE_SIZE])
+{
+    return sodium_bin2base64(
+        line, LINE_SIZE, (const uint8_t *)text, size, sodium_base64_VARIANT_ORIGINAL);
+}
+
+/* Lines of 76 letters, because mail servers may cut longer ones. */
+static void add_text(struct email *email, const char *text)
+{
+    char line[LINE_SIZE];
+    size_t size = strnlen(text, EMAIL_TEXT_MAX);
+    for (size_t at = 0; at < size; at += LINE_BYTES) {
+        size_t bytes = size - at < LINE_BYTES ? size - at : LINE_BYTES;
+        add(email, "%s\r\n", encode(text + at, bytes, line));
+    }
+}
+
+static void add_date(struct email *email)
+{
+    /* By hand: strftime() would use the words of the machine's language. */
+    static const char *const days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
+    static const char *const months[] = {
+        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+    enum { CENTURY = 1900 };
+    time_t now = time(NULL);
+    struct tm t;
+    (void)gmtime_r(&now, &t);
+    add(email, "Date: %s, %02d %s %d %02d:%02d:%02d +0000\r\n", days[t.tm_wday], t.tm_mday,
+        months[t.tm_mon], t.tm_year + CENTURY, t.tm_hour, t.tm_min, t.tm_sec);
+}
+
+void email_write(struct email *email, const char *sender, const struct courier_message *message)
+{
+    char subject[LINE_SIZE];
+    size_t size = strnlen(message->subject, LINE_BYTES);
+    email->size = email->sent = 0;
+    add(email, "From: <%s>\r\nTo: <%s>\r\n", sender, message->address);
+    add(email, "Subject: =?UTF-8?B?%s?=\r\n", encode(message->subject, size, subject));
+    add_date(email);
+    add(email, "Message-ID: <%s%s>\r\n", message->id, strchr(sender, '@'));
+    add(email,
+        "Auto-Submitted: auto-generated\r\n"
+        "MIME-Version: 1.0\r\n"
+        "Content-Type: text/plain; charset=utf-8\r\n"
+        "Content-Transfer-Encoding: base64\r\n\r\n");
+    add_text(email, message->text);
+}
+
+size_t email_read(char *out, size_t one, size_t count, void *arg)
+{
+    struct email *email = arg;
+    size_t left = email->size - email->sent;
+    size_t taken = left < one * count ? left : one * count;
+    memcpy(out, email->text + email->sent, taken);
+    email->sent += taken;
+    return taken;
+}

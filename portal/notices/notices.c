@@ -1,0 +1,384 @@
+#include "portal/notices/notices.h"
+
+#include "portal/notices/notice_text.h"
+#include "portal/notices/unsent.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it exactly. */
+
+enum {
+    POLL_MS = 1000, /* Between two looks at the journal. */
+    /* A server that takes nothing is left alone for so long, and then twice as long each time. */
+    PAUSE_MS = 1000,
+    PAUSE_MAX_MS = 600000,
+    /* So does a notice that was not taken, from `retry` on: at last 64 times as long, an hour. */
+    DOUBLINGS_MAX = 6,
+    GIVE_UP_MS = 3 * 24 * 60 * 60 * 1000,
+    /* So many are taken over and wait for servers that work. The others stay in the journal. */
+    OPEN_MAX = 1000,
+    /* So many in all. A server that takes nothing does not stop the others before that. */
+    OPEN_OF_ALL_MAX = 10000,
+    QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
+    MS_IN_S = 1000,
+};
+
+struct notices {
+    uv_thread_t thread;
+    struct unsent unsent;
+    const struct portal_config *config;
+    struct courier *courier;
+    struct spool spool;
+    TAILQ_HEAD(batch_list, batch) batches;
+    uint64_t deliverer;
+    uint64_t seen_index; /* Up to here there is nothing to take over. */
+    struct {
+        size_t open;                 /* Notices that wait, in all batches. */
+        uint64_t until_ms, pause_ms; /* If the server took nothing. */
+    } channels[COURIER_CHANNELS];
+};
+
+static uint64_t now_ms(void)
+{
+    enum { NS_IN_MS = 1000000 };
+    return uv_hrtime() / NS_IN_MS;
+}
+
+static bool is_stopped(const struct notices *n)
+{
+    return atomic_load(&n->unsent.caller.is_stopped);
+}
+
+static void drop(struct notices *n, struct batch *batch)
+{
+    TAILQ_REMOVE(&n->batches, batch, next);
+    arena_reset(&batch->arena);
+    free(batch);
+}
+
+static void drop_all(struct notices *n)
+{
+    struct batch *next;
+    for (struct batch *batch = TAILQ_FIRST(&n->batches); batch != NULL; batch = next) {
+        next = TAILQ_NEXT(batch, next);
+        drop(n, batch);
+    }
+    for (int i = 0; i < COURIER_CHANNELS; i++) {
+        n->channels[i].open = 0;
+    }
+}
+
+static void end_if_finished(struct notices *n, struct batch *batch)
+{
+    if (batch->open == 0 && unsent_report(&n->unsent, batch)) {
+        spool_remove(&batch->spool);
+        drop(n, batch);
+    }
+}
+
+/* The journal has refused a NoticeProgress. Each refusal stands in its log, so do not hurry. */
+static void wait_after_refusal(struct notices *n, enum grpc_code code)
+{
+    if (code != GRPC_ABORTED) {
+        (void)fprintf(stderr, "zhurnal-portal: notices wait, the journal has refused them: %s\n",
+            n->unsent.caller.sentence);
+    }
+    (void)nodes_blocking_wait(&n->unsent.caller, code == GRPC_ABORTED ? POLL_MS : PAUSE_MAX_MS);
+}
+
+/* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
+ */
+static void begin_batch(struct notices *n, const struct spool_batch *spool, bool is_again)
+{
+    enum grpc_code code = unsent_take_over(&n->unsent, spool, is_again);
+    if (code == GRPC_CANCELLED) {
+        return;
+    }
+    if (code != GRPC_OK) {
+        spool_remove(spool);
+        if (!is_again) { /* Otherwise a restore may have lost the batch's entries. */
+            wait_after_refusal(n, code);
+        }
+        return;
+    }
+    struct batch *batch = calloc(1, sizeof *batch);
+    if (batch == NULL) {
+        return; /* The next start finds it. */
+    }
+    batch->spool = *spool;
+    arena_init(&batch->arena, UNSENT_ARENA_LIMIT);
+    TAILQ_INSERT_TAIL(&n->batches, batch, next);
+    if (unsent_read(&n->unsent, batch)) {
+        for (size_t i = 0; i < batch->count; i++) {
+            struct item *item = &batch->items[i];
+            item->taken_ms = now_ms();
+            n->channels[item->notice->ref->channel].open += !item->is_done;
+        }
+        end_if_finished(n, batch);
+    }
+}
+
+/* Of spool_each(). */
+static void resume(void *arg, const struct spool_batch *spool)
+{
+    begin_batch(arg, spool, true);
+}
+
+/* ---- looking for more ---- */
+
+static void take(struct notices *n, uint64_t from, uint64_t through)
+{
+    struct spool_batch spool = {.from_index = from,
+        .through_index = through,
+        .day = unsent_today(),
+        .deliverer = n->deliverer};
+    uuid7((int64_t)time(NULL) * MS_IN_S, spool.entry_id);
+    if (spool_create(&n->spool, &spool)) {
+        begin_batch(n, &spool, false);
+    } else {
+        (void)fprintf(stderr, "zhurnal-portal: notices wait: the spool cannot be written\n");
+        (void)nodes_blocking_wait(&n->unsent.caller, PAUSE_MAX_MS);
+    }
+}
+
+static bool has_room(const struct notices *n)
+{
+    size_t all = 0;
+    size_t working = 0;
+    for (int i = 0; i < COURIER_CHANNELS; i++) {
+        all += n->channels[i].open;
+        working += n->channels[i].pause_ms == 0 ? n->channels[i].open : 0;
+    }
+    return working < OPEN_MAX && all < OPEN_OF_ALL_MAX;
+}
+
+/* False: there is nothing more for now. */
+static bool look_for_more(struct notices *n)
+{
+    struct arena arena;
+    const void *message;
+    arena_init(&arena, UNSENT_ARENA_LIMIT);
+    if (!has_room(n) || unsent_list(&n->unsent, n->seen_index, &arena, &message) != GRPC_OK) {
+        arena_reset(&arena);
+        return false;
+    }
+    const Zhurnal__V1__ListNoticesResponse *reply = message;
+    const uint64_t progress = reply->progress_index;
+    const uint64_t through = progress != 0 ? reply->through_index : reply->index;
+    const bool is_more = reply->through_index < reply->index;
+    const bool is_found = reply->n_notices > 0;
+    arena_reset(&arena);
+    if (progress > n->seen_index && n->seen_index != 0) {
+        n->seen_index = progress; /* Another portal has taken these over. */
+        return true;
+    }
+    if (is_found || progress == 0 || through - progress >= QUIET_ENTRIES) {
+        take(n, progress, through);
+        n->seen_index = 0; /* The next answer begins after the newest progress. */
+        return true;
+    }
+    n->seen_index = through;
+    return is_more;
+}
+
+/* ---- handing over ---- */
+
+/* It has waited for too long, and is given up. */
+static bool is_late(const struct item *item, uint64_t now)
+{
+    return now - item->taken_ms >= GIVE_UP_MS;
+}
+
+static bool is_due(const struct notices *n, const struct item *item, uint64_t now)
+{
+    return !item->is_done &&
+        (is_late(item, now) ||
+            (item->due_ms <= now && n->channels[item->notice->ref->channel].until_ms <= now));
+}
+
+/* First those that were never tried: a server may fail at one message again and again. */
+static struct item *find_due(struct notices *n, struct batch **of)
+{
+    uint64_t now = now_ms();
+    struct item *first = NULL;
+    struct batch *batch;
+    TAILQ_FOREACH (batch, &n->batches, next) {
+        for (size_t i = 0; i < batch->count; i++) {
+            struct item *item = &batch->items[i];
+            if (is_due(n, item, now) && (first == NULL || item->due_ms < first->due_ms)) {
+                *of = batch;
+                first = item;
+            }
+        }
+    }
+    return first;
+}
+
+static void finish(struct notices *n, struct batch *batch, struct item *item)
+{
+    item->is_done = true;
+    batch->open--;
+    n->channels[item->notice->ref->channel].open--;
+    if (!spool_add(&batch->spool, &item->result)) {
+        (void)fprintf(stderr, "zhurnal-portal: the spool of notices cannot be written\n");
+    }
+    end_if_finished(n, batch);
+}
+
+/* The answer may quote an address, so the log has its number alone. */
+static void note_answer(struct notices *n, int channel, const struct courier_answer *answer)
+{
+    static const char *const names[] = {
+        [COURIER_EMAIL] = "e-mail", [COURIER_SMS] = "SMS", [COURIER_APP] = "app"};
+    uint64_t before = n->channels[channel].pause_ms;
+    uint64_t pause = before != 0 ? 2 * before : PAUSE_MS;
+    if (answer->outcome != COURIER_DOWN) {
+        n->channels[channel].pause_ms = 0;
+        return;
+    }
+    if (before == 0) {
+        (void)fprintf(stderr,
+            "zhurnal-portal: notices by %s wait, the server takes none (answer %u). "
+            "`zhurnal-portal notice` says why\n",
+            names[channel], answer->code);
+    }
+    n->channels[channel].pause_ms = pause < PAUSE_MAX_MS ? pause : PAUSE_MAX_MS;
+    n->channels[channel].until_ms = now_ms() + n->channels[channel].pause_ms;
+}
+
+static void postpone(struct notices *n, struct item *item, bool is_down)
+{
+    uint64_t pause = is_down ? PAUSE_MS : n->config->retry_s * MS_IN_S;
+    unsigned doublings = item->attempts < DOUBLINGS_MAX ? item->attempts : DOUBLINGS_MAX;
+    item->attempts++;
+    item->due_ms = now_ms() + (pause << doublings);
+}
+
+/* Between a fact and its notice hours may pass. False: it is not to be sent, or not now. */
+static bool is_wanted_still(struct notices *n, struct batch *batch, struct item *item)
+{
+    enum grpc_code code = unsent_check(&n->unsent, item->notice);
+    if (code == GRPC_NOT_FOUND) {
+        finish(n, batch, item);
+    } else if (code != GRPC_OK) {
+        (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+    }
+    return code == GRPC_OK && !unsent_is_outdated(&n->unsent);
+}
+
+static void hand_over(struct notices *n, struct batch *batch, struct item *item)
+{
+    char text[NOTICE_TEXT_SIZE];
+    struct courier_answer answer = {.outcome = COURIER_REFUSED};
+    int channel = (int)item->notice->ref->channel;
+    struct courier_message message = {.channel = (enum courier_channel)channel,
+        .address = item->notice->address,
+        .subject = notice_subject(item->notice),
+        .text = notice_text(item->notice, text)};
+    if (!is_wanted_still(n, batch, item)) {
+        return;
+    }
+    memcpy(message.id, item->result.id, sizeof message.id);
+    /* One that waited for a server that the school has given up would hold up the others. */
+    if (courier_has(n->config, message.channel) && !is_late(item, now_ms())) {
+        courier_send(n->courier, &message, &answer);
+        note_answer(n, channel, &answer);
+    }
+    if (answer.outcome == COURIER_DOWN || answer.outcome == COURIER_LATER) {
+        postpone(n, item, answer.outcome == COURIER_DOWN);
+        return;
+    }
+    item->result.has_failed = answer.outcome != COURIER_SENT;
+    item->result.code = answer.code;
+    memcpy(item->result.provider_id, answer.provider_id, sizeof answer.provider_id);
+    finish(n, batch, item);
+}
+
+/* ---- the thread ---- */
+
+/* After a restore no index in memory counts, and a notice that waits may be of a fact that is gone.
+ * So all goes on as after a start: the journal says which batches of the spool it still has. */
+static void begin_anew(struct notices *n)
+{
+    drop_all(n);
+    unsent_renew(&n->unsent);
+    n->seen_index = 0;
+    spool_each(&n->spool, resume, n);
+}
+
+static void run(void *arg)
+{
+    struct notices *n = arg;
+    spool_each(&n->spool, resume, n);
+    while (!is_stopped(n)) {
+        struct batch *batch;
+        struct item *item = find_due(n, &batch);
+        if (unsent_is_outdated(&n->unsent)) {
+            begin_anew(n);
+        } else if (item != NULL) {
+            hand_over(n, batch, item);
+        } else if (!look_for_more(n)) {
+            (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+        }
+    }
+    drop_all(n);
+}
+
+static bool is_wanted(const struct portal_config *config)
+{
+    return courier_has(config, COURIER_EMAIL) || courier_has(config, COURIER_SMS) ||
+        courier_has(config, COURIER_APP);
+}
+
+int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,
+    struct error *err)
+{
+    *out = NULL;
+    if (!is_wanted(config)) {
+        return STATUS_OK;
+    }
+    struct notices *n = calloc(1, sizeof *n);
+    if (n == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    n->config = config;
+    n->unsent.config = config;
+    n->unsent.keys = keys;
+    n->deliverer = random_id() % ID_MAX + 1;
+    TAILQ_INIT(&n->batches);
+    int status = spool_open(&n->spool, config->spool, err);
+    if (status != STATUS_OK) {
+        free(n);
+        return status;
+    }
+    status = nodes_blocking_open(&n->unsent.caller, config, err);
+    n->courier = courier_open(config, &n->unsent.caller.is_stopped);
+    if (status == STATUS_OK && (n->courier == NULL || uv_thread_create(&n->thread, run, n) != 0)) {
+        status = error_set(err, STATUS_NO_MEMORY, "out of memory for the thread of notices");
+    }
+    if (status == STATUS_OK) {
+        *out = n;
+    } else {
+        n->thread = 0;
+        notices_stop(n);
+    }
+    return status;
+}
+
+void notices_stop(struct notices *n)
+{
+    if (n == NULL) {
+        return;
+    }
+    nodes_blocking_stop(&n->unsent.caller);
+    if (n->thread != 0) {
+        (void)uv_thread_join(&n->thread);
+    }
+    courier_close(n->courier);
+    nodes_blocking_close(&n->unsent.caller);
+    spool_close(&n->spool);
+    free(n);
+}

@@ -1,0 +1,23 @@
+/* Sends what families have subscribed to: one message for each fact.
+ *
+ * Works on a thread of its own, with its own connections to the cluster, and one step after the
+ * other. Any number of portals may do so side by side: each takes the notices of some entries over
+ * by a NoticeProgress, and sends those alone. What is taken over stands in the spool until it was
+ * handed over, so a portal that was killed goes on where it was. Only a message whose hand-over was
+ * cut off is sent again, under the same Message-ID. */
+#ifndef PORTAL_NOTICES_NOTICES_H
+#define PORTAL_NOTICES_NOTICES_H
+
+#include "portal/auth/keys.h"
+#include "portal/notices/courier.h"
+
+struct notices;
+
+/* Does nothing where the configuration has no server to send to: *out is NULL then. config and
+ * vault are borrowed. */
+int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,
+    struct error *err);
+/* Waits at most some seconds for the message that is being handed over. May be NULL. */
+void notices_stop(struct notices *notices);
+
+#endif

@@ -1,0 +1,156 @@
+#include "portal/notices/spool.h"
+
+#include "proto/base/hex.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { LINE_SIZE = COURIER_ID_SIZE + COURIER_PROVIDER_ID_SIZE + 16 };
+
+/* ---- the directory ---- */
+
+int spool_open(struct spool *spool, const char *path, struct error *err)
+{
+    (void)mkdir(path, S_IRWXU); /* open() says what is wrong. */
+    spool->directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (spool->directory < 0) {
+        return error_set(err, STATUS_INVALID,
+            "cannot open the directory %s (spool under "
+            "[notices]): %s",
+            path, strerrordesc_np(errno));
+    }
+    if (flock(spool->directory, LOCK_EX | LOCK_NB) != 0) {
+        spool_close(spool);
+        return error_set(err, STATUS_BUSY,
+            "another portal uses the directory %s: give each its own spool under [notices]", path);
+    }
+    return STATUS_OK;
+}
+
+void spool_close(struct spool *spool)
+{
+    if (spool->directory >= 0) {
+        (void)close(spool->directory);
+        spool->directory = -1;
+    }
+}
+
+/* ---- a batch: its file is named FROM-THROUGH-DAY-DELIVERER-ENTRY ---- */
+
+static int open_file(const struct spool_batch *batch, int flags)
+{
+    return openat(
+        batch->directory, batch->name, O_RDWR | O_APPEND | O_CLOEXEC | flags, S_IRUSR | S_IWUSR);
+}
+
+bool spool_create(struct spool *spool, struct spool_batch *batch)
+{
+    char id[2 * UUID_SIZE + 1];
+    snprintf(batch->name, sizeof batch->name, "%" PRIu64 "-%" PRIu64 "-%" PRIu32 "-%" PRIu64 "-%s",
+        batch->from_index, batch->through_index, batch->day, batch->deliverer,
+        hex_encode(batch->entry_id, UUID_SIZE, id));
+    batch->directory = spool->directory;
+    int file = open_file(batch, O_CREAT | O_EXCL);
+    return file >= 0 && close(file) == 0 && fsync(spool->directory) == 0;
+}
+
+bool spool_add(const struct spool_batch *batch, const struct spool_line *line)
+{
+    char text[LINE_SIZE];
+    int file = open_file(batch, 0);
+    int size = snprintf(text, sizeof text, "%s %c %u %s\n", line->id, line->has_failed ? 'f' : 'd',
+        line->code, line->provider_id);
+    bool is_written = file >= 0 && write(file, text, (size_t)size) == size && fdatasync(file) == 0;
+    if (file >= 0) {
+        (void)close(file);
+    }
+    return is_written;
+}
+
+void spool_remove(const struct spool_batch *batch)
+{
+    (void)unlinkat(batch->directory, batch->name, 0);
+}
+
+/* ---- after a start ---- */
+
+/* The next number of a file's name, and the hyphen after it. */
+static bool read_number(const char **at, uint64_t *number)
+{
+    enum { DECIMAL = 10 };
+    char *end;
+    *number = strtoull(*at, &end, DECIMAL);
+    bool is_there = end != *at && *end == '-';
+    *at = end + is_there;
+    return is_there;
+}
+
+static bool read_name(const char *name, struct spool_batch *batch)
+{
+    uint64_t day = 0;
+    const char *at = name;
+    bool is_ours = read_number(&at, &batch->from_index) &&
+        read_number(&at, &batch->through_index) && read_number(&at, &day) &&
+        read_number(&at, &batch->deliverer) && hex_decode(at, batch->entry_id, UUID_SIZE);
+    batch->day = (uint32_t)day;
+    snprintf(batch->name, sizeof batch->name, "%s", name);
+    return is_ours;
+}
+
+void spool_each(
+    struct spool *spool, void (*each)(void *arg, const struct spool_batch *batch), void *arg)
+{
+    struct dirent **entries = NULL;
+    int count = scandirat(spool->directory, ".", &entries, NULL, NULL);
+    for (int i = 0; i < count; i++) {
+        struct spool_batch batch = {.directory = spool->directory};
+        if (read_name(entries[i]->d_name, &batch)) {
+            each(arg, &batch);
+        }
+        free(entries[i]);
+    }
+    free(entries);
+}
+
+/* «ID d 250 PROVIDER'S ID» */
+static bool read_line(char *text, struct spool_line *line)
+{
+    enum { RESULT = COURIER_ID_SIZE, CODE = RESULT + 2, DECIMAL = 10 };
+    size_t size = strcspn(text, "\n");
+    if (text[size] != '\n' || size <= CODE) {
+        return false; /* It was cut off: that notice is sent again. */
+    }
+    char *end;
+    text[size] = '\0';
+    memcpy(line->id, text, COURIER_ID_SIZE - 1);
+    line->has_failed = text[RESULT] == 'f';
+    line->code = (unsigned)strtoul(text + CODE, &end, DECIMAL);
+    snprintf(line->provider_id, sizeof line->provider_id, "%s", *end == ' ' ? end + 1 : "");
+    return true;
+}
+
+void spool_read(const struct spool_batch *batch,
+    void (*each)(void *arg, const struct spool_line *line), void *arg)
+{
+    int descriptor = open_file(batch, 0);
+    FILE *file = descriptor >= 0 ? fdopen(descriptor, "r") : NULL;
+    char text[LINE_SIZE];
+    if (file == NULL) {
+        return;
+    }
+    while (fgets(text, sizeof text, file) != NULL) {
+        struct spool_line line = {0};
+        if (read_line(text, &line)) {
+            each(arg, &line);
+        }
+    }
+    (void)fclose(file);
+}

@@ -1,0 +1,306 @@
+#include "portal/notices/unsent.h"
+
+#include "proto/base/civil_day.h"
+#include "proto/base/hex.h"
+#include "proto/base/sha256.h"
+#include "rpc/outcome.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <string.h>
+#include <time.h>
+
+/* ---- restores ---- */
+
+bool unsent_is_outdated(struct unsent *unsent)
+{
+    uint64_t epoch = nodes_epoch(unsent->caller.cluster);
+    if (unsent->epoch == 0) {
+        unsent->epoch = epoch;
+    }
+    return unsent->epoch != epoch;
+}
+
+void unsent_renew(struct unsent *unsent)
+{
+    unsent->epoch = nodes_epoch(unsent->caller.cluster);
+    unsent->min_index = 0;
+}
+
+/* ---- recording ---- */
+
+uint32_t unsent_today(void)
+{
+    enum { S_IN_A_DAY = 24 * 60 * 60 };
+    return civil_day_of_number((int64_t)time(NULL) / S_IN_A_DAY);
+}
+
+/* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */
+static bool stays_unknown(const struct unsent *unsent, bool was_unknown, enum grpc_code code)
+{
+    bool is_settled =
+        code == GRPC_OK || code == GRPC_INVALID_ARGUMENT || unsent->caller.has_verdict;
+    return !is_settled && (was_unknown || outcome_is_left_open(code));
+}
+
+/* Records the events as SYSTEM. Until the outcome is known, the same bytes are sent again.
+ * GRPC_CANCELLED: stopped before that. */
+static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_SIZE],
+    Zhurnal__V1__Event **events, size_t count, bool is_unknown, uint64_t *index)
+{
+    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
+    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    actor.role = ZHURNAL__V1__ROLE__ROLE_SYSTEM;
+    draft.entry_id.data = (uint8_t *)(uintptr_t)entry_id; /* Only read. */
+    draft.entry_id.len = UUID_SIZE;
+    draft.school = unsent->config->school;
+    draft.actor = &actor;
+    draft.n_events = count;
+    draft.events = events;
+    request.draft = &draft;
+    enum grpc_code code;
+    bool must_repeat;
+    do {
+        struct arena arena;
+        const void *reply;
+        arena_init(&arena, UNSENT_ARENA_LIMIT);
+        code = nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/Append",
+            &request.base, &zhurnal__v1__append_response__descriptor, &arena, &reply);
+        if (code == GRPC_OK) {
+            *index = ((const Zhurnal__V1__AppendResponse *)reply)->index;
+        }
+        arena_reset(&arena);
+        is_unknown = stays_unknown(unsent, is_unknown, code);
+        must_repeat = is_unknown || code == GRPC_RESOURCE_EXHAUSTED;
+    } while (must_repeat && nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS));
+    return must_repeat ? GRPC_CANCELLED : code;
+}
+
+enum grpc_code unsent_take_over(
+    struct unsent *unsent, const struct spool_batch *spool, bool is_again)
+{
+    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    Zhurnal__V1__NoticeProgress progress = ZHURNAL__V1__NOTICE_PROGRESS__INIT;
+    Zhurnal__V1__Event *events[] = {&event};
+    event.day = spool->day;
+    event.kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_PROGRESS;
+    event.notice_progress = &progress;
+    progress.deliverer = spool->deliverer;
+    progress.from_index = spool->from_index;
+    progress.through_index = spool->through_index;
+    return record(unsent, spool->entry_id, events, 1, is_again, &unsent->min_index);
+}
+
+/* ---- what has become of a batch ---- */
+
+static bool has_outcome(const struct item *item)
+{
+    return item->result.has_failed || item->result.provider_id[0] != '\0';
+}
+
+/* The event and its message. */
+union fate {
+    Zhurnal__V1__NoticeFailed failed;
+    Zhurnal__V1__NoticeDelivered delivered;
+};
+
+static void fill_outcome(const struct item *item, Zhurnal__V1__Event *event, union fate *outcome)
+{
+    zhurnal__v1__event__init(event);
+    event->day = unsent_today();
+    if (item->result.has_failed) {
+        zhurnal__v1__notice_failed__init(&outcome->failed);
+        outcome->failed.notice = item->notice->ref;
+        outcome->failed.code = item->result.code;
+        event->kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_FAILED;
+        event->notice_failed = &outcome->failed;
+    } else {
+        zhurnal__v1__notice_delivered__init(&outcome->delivered);
+        outcome->delivered.notice = item->notice->ref;
+        outcome->delivered.provider_id =
+            (char *)(uintptr_t)item->result.provider_id; /* Only read. */
+        event->kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_DELIVERED;
+        event->notice_delivered = &outcome->delivered;
+    }
+}
+
+/* Failures, and ids that providers gave, in entries of some hundred events. Their ids follow from
+ * that of the batch, so after a restart they are not recorded twice. */
+bool unsent_report(struct unsent *unsent, const struct batch *batch)
+{
+    enum { EVENTS_MAX = 500 };
+    static _Thread_local Zhurnal__V1__Event events[EVENTS_MAX];
+    static _Thread_local union fate outcomes[EVENTS_MAX];
+    Zhurnal__V1__Event *list[EVENTS_MAX];
+    uint8_t entry_id[UUID_SIZE];
+    enum grpc_code code = GRPC_OK;
+    size_t count = 0;
+    memcpy(entry_id, batch->spool.entry_id, sizeof entry_id);
+    for (size_t i = 0; i < batch->count && code != GRPC_CANCELLED; i++) {
+        if (has_outcome(&batch->items[i])) {
+            list[count] = &events[count];
+            fill_outcome(&batch->items[i], &events[count], &outcomes[count]);
+            count++;
+        }
+        if (count == EVENTS_MAX || (count > 0 && i + 1 == batch->count)) {
+            uint64_t index;
+            entry_id[UUID_SIZE - 1]++;
+            code = record(unsent, entry_id, list, count, false, &index);
+            count = 0;
+        }
+    }
+    return code != GRPC_CANCELLED;
+}
+
+/* ---- the notices of a batch ---- */
+
+static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *ref, char *id)
+{
+    uint8_t hash[SHA256_SIZE];
+    struct sha256 sha;
+    sha256_init(&sha);
+    sha256_update_u64(&sha, unsent->config->school);
+    sha256_update_u64(&sha, ref->index);
+    sha256_update_u32(&sha, ref->event);
+    sha256_update_u64(&sha, ref->pupil);
+    sha256_update_u64(&sha, ref->person);
+    sha256_update_u32(&sha, (uint32_t)ref->channel);
+    sha256_final(&sha, hash);
+    (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
+}
+
+/* Nobody has proved that he reads what is sent there. */
+static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+{
+    char code[KEYS_ADDRESS_CODE_SIZE];
+    const struct keys_owner owner = {
+        .school = unsent->config->school, .person = notice->ref->person};
+    keys_address_code(unsent->keys, &owner, (unsigned)notice->ref->channel, notice->address, code);
+    return strcmp(code, notice->code) == 0 &&
+        courier_address_is_valid((enum courier_channel)notice->ref->channel, notice->address);
+}
+
+static bool add_items(
+    struct unsent *unsent, struct batch *batch, const Zhurnal__V1__ListNoticesResponse *reply)
+{
+    struct item *grown =
+        arena_alloc(&batch->arena, (batch->count + reply->n_notices) * sizeof *grown);
+    if (grown == NULL) {
+        return false;
+    }
+    if (batch->count > 0) {
+        memcpy(grown, batch->items, batch->count * sizeof *grown);
+    }
+    batch->items = grown;
+    for (size_t i = 0; i < reply->n_notices; i++) {
+        const Zhurnal__V1__Notice *notice = reply->notices[i];
+        if (notice->ref->index <= batch->spool.through_index && is_proved(unsent, notice)) {
+            struct item *item = &batch->items[batch->count++];
+            *item = (struct item){.notice = notice};
+            make_id(unsent, notice->ref, item->result.id);
+        }
+    }
+    return true;
+}
+
+/* Of spool_read(). */
+static void note_done(void *arg, const struct spool_line *line)
+{
+    struct batch *batch = arg;
+    for (size_t i = 0; i < batch->count; i++) {
+        struct item *item = &batch->items[i];
+        if (strcmp(item->result.id, line->id) == 0 && !item->is_done) {
+            item->is_done = true;
+            item->result = *line;
+            batch->open--;
+        }
+    }
+}
+
+enum grpc_code unsent_list(
+    struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply)
+{
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.school = unsent->config->school;
+    request.after_index = after;
+    request.min_index = unsent->min_index;
+    return nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListNotices",
+        &request.base, &zhurnal__v1__list_notices_response__descriptor, arena, reply);
+}
+
+/* Those of the first batch of all are not sent: they are older than the delivery. */
+bool unsent_read(struct unsent *unsent, struct batch *batch)
+{
+    uint64_t after = batch->spool.from_index;
+    while (after != 0 && after < batch->spool.through_index) {
+        const void *message;
+        if (unsent_is_outdated(unsent)) {
+            return false; /* The log may never come to these indexes. */
+        }
+        enum grpc_code code = unsent_list(unsent, after, &batch->arena, &message);
+        const Zhurnal__V1__ListNoticesResponse *reply = message;
+        if (code == GRPC_OK && add_items(unsent, batch, reply)) {
+            after = reply->through_index;
+        } else if (!nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS)) {
+            return false;
+        }
+    }
+    batch->open = batch->count;
+    spool_read(&batch->spool, note_done, batch);
+    return true;
+}
+
+/* Whether the notice still has this subscription, with this address. GRPC_NOT_FOUND: no. */
+static enum grpc_code check_subscription(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+{
+    Zhurnal__V1__ListSubscriptionsRequest request = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
+    struct arena arena;
+    const void *message;
+    request.school = unsent->config->school;
+    request.person = notice->ref->person;
+    request.min_index = unsent->min_index;
+    arena_init(&arena, UNSENT_ARENA_LIMIT);
+    enum grpc_code code =
+        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListSubscriptions",
+            &request.base, &zhurnal__v1__list_subscriptions_response__descriptor, &arena, &message);
+    const Zhurnal__V1__ListSubscriptionsResponse *reply = message;
+    bool holds = false;
+    for (size_t i = 0; code == GRPC_OK && i < reply->n_subscriptions && !holds; i++) {
+        holds = reply->subscriptions[i]->channel == notice->ref->channel &&
+            strcmp(reply->subscriptions[i]->address, notice->address) == 0;
+    }
+    arena_reset(&arena);
+    return code == GRPC_OK && !holds ? GRPC_NOT_FOUND : code;
+}
+
+/* Whether the subscriber may still read about the pupil. GRPC_NOT_FOUND: no. */
+static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__NoticeRef *ref)
+{
+    Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    struct arena arena;
+    const void *message;
+    actor.person = ref->person;
+    request.actor = &actor;
+    request.school = unsent->config->school;
+    request.min_index = unsent->min_index;
+    arena_init(&arena, UNSENT_ARENA_LIMIT);
+    enum grpc_code code =
+        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/GetAccess", &request.base,
+            &zhurnal__v1__get_access_response__descriptor, &arena, &message);
+    const Zhurnal__V1__GetAccessResponse *reply = message;
+    bool may = false;
+    for (size_t i = 0; code == GRPC_OK && i < reply->n_grants && !may; i++) {
+        may = reply->grants[i]->pupil == ref->pupil;
+    }
+    arena_reset(&arena);
+    return code == GRPC_OK && !may ? GRPC_NOT_FOUND : code;
+}
+
+enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+{
+    const Zhurnal__V1__NoticeRef *ref = notice->ref;
+    enum grpc_code code = check_subscription(unsent, notice);
+    bool is_of_another = ref->pupil != 0 && ref->pupil != ref->person;
+    return code == GRPC_OK && is_of_another ? check_access(unsent, ref) : code;
+}

@@ -1,0 +1,70 @@
+/* The notices that are to be sent, as the journal has them: reading them, taking them over, and
+ * telling what has become of them. Calls block; portal/notices/notices.h is the thread that makes
+ * them. */
+#ifndef PORTAL_NOTICES_UNSENT_H
+#define PORTAL_NOTICES_UNSENT_H
+
+#include "portal/auth/keys.h"
+#include "portal/common/nodes_blocking.h"
+#include "portal/notices/spool.h"
+#include <zhurnal/v1/notice.pb-c.h>
+
+#include <sys/queue.h>
+
+struct unsent {
+    struct nodes_blocking caller;
+    const struct portal_config *config;
+    const struct keys *keys;
+    uint64_t min_index; /* Of our last NoticeProgress: a node that lags does not know it. */
+    uint64_t epoch;     /* Of all indexes that the notices keep in memory. 0: not known yet. */
+};
+
+struct item {
+    const Zhurnal__V1__Notice *notice; /* In the arena of its batch. */
+    bool is_done;
+    struct spool_line result; /* With the notice's id from the beginning. */
+    unsigned attempts;
+    uint64_t taken_ms, due_ms; /* When it was taken over, and when it is tried again. */
+};
+
+struct batch {
+    TAILQ_ENTRY(batch) next;
+    struct spool_batch spool;
+    struct arena arena;
+    struct item *items;
+    size_t count, open;
+};
+
+enum { UNSENT_ARENA_LIMIT = 64 << 20, UNSENT_PAUSE_MS = 1000 };
+
+/* True if the cluster was restored or recovered since the notices began, or since unsent_renew().
+ */
+bool unsent_is_outdated(struct unsent *unsent);
+void unsent_renew(struct unsent *unsent);
+
+/* What stands after this entry; 0: after the newest NoticeProgress. *reply is a
+ * ListNoticesResponse in the arena. */
+enum grpc_code unsent_list(
+    struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
+
+/* Records the batch's NoticeProgress. is_again: an attempt before a restart may have done it.
+ * GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody knows, since the caller was
+ * stopped. */
+enum grpc_code unsent_take_over(
+    struct unsent *unsent, const struct spool_batch *spool, bool is_again);
+
+/* Fills in the items of a batch that was taken over, without those that the spool has as done.
+ * False: the caller was stopped, or the outbox is outdated. */
+bool unsent_read(struct unsent *unsent, struct batch *batch);
+
+/* Whether the notice is still to be sent: the subscription holds with this address, and the
+ * subscriber may read about the pupil. GRPC_NOT_FOUND: no. */
+enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
+
+/* Records failures, and ids that providers gave. False: the caller was stopped. */
+bool unsent_report(struct unsent *unsent, const struct batch *batch);
+
+/* UTC's: nothing is judged by the day of these events. */
+uint32_t unsent_today(void);
+
+#endif

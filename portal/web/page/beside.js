@@ -1,0 +1,114 @@
+// What stands beside a cell: a sentence, or a question that has to be answered before the cursor may go on.
+import {button, choices, h, fill} from '../lib/ui.js';
+
+const isTouch = () => matchMedia('(pointer: coarse)').matches;
+
+export function makeBeside(anchor) {
+	const el = h('div.pop', {hidden: true}),
+		live = h('div.sr', {'aria-live': 'polite'});
+	const back = () => anchor().focus({preventScroll: true});
+	function place() {
+		el.hidden = false;
+		const r = anchor().getBoundingClientRect(),
+			p = el.getBoundingClientRect();
+		el.style.left = `${Math.max(8, Math.min(r.left, innerWidth - p.width - 8))}px`;
+		el.style.top = `${Math.max(8, r.bottom + 6 + p.height > innerHeight ? r.top - p.height - 6 : r.bottom + 6)}px`;
+	}
+	const hide = () => {
+		el.hidden = true;
+	};
+	const close = () => {
+		hide();
+		back();
+	};
+	// Esc is none of the answers.
+	function open(label, cancel, ...kids) {
+		el.className = 'pop ask';
+		el.setAttribute('role', 'dialog');
+		el.setAttribute('aria-label', label);
+		el.onkeydown = e => {
+			if (e.key !== 'Escape') return;
+			e.preventDefault();
+			cancel();
+		};
+		fill(el, kids);
+		place();
+	}
+	function tell(text) {
+		el.className = 'pop tip';
+		el.removeAttribute('role');
+		el.removeAttribute('aria-label');
+		fill(el, text);
+		live.textContent = text;
+		place();
+	}
+	// A reason: one of some, or own words. Enter takes it, arrows choose, Esc takes back what was typed.
+	function ask(head, reasons, done, cancel) {
+		let n = 0;
+		const input = h('input', {'aria-label': 'Причина', maxlength: 120});
+		const take = () => {
+			const why = input.value.trim();
+			// A digit is the next mark, and no reason.
+			if (/[^\d\s]/.test(why)) {
+				close();
+				done(why);
+			} else if (why) choose(n);
+			else input.focus();
+		};
+		const giveUp = () => {
+			close();
+			cancel();
+		};
+		const list = reasons.map((r, k) =>
+			h(
+				'button',
+				{
+					tabindex: -1,
+					onclick: () => {
+						choose(k);
+						if (isTouch()) take();
+						else input.focus();
+					}
+				},
+				r
+			)
+		);
+		const choose = k => {
+			n = k;
+			input.value = reasons[k];
+			input.select();
+			list.forEach((x, y) => x.classList.toggle('on', y === k));
+		};
+		input.addEventListener('keydown', e => {
+			const by = {ArrowDown: 1, ArrowUp: reasons.length - 1}[e.key];
+			if (by) {
+				e.preventDefault();
+				choose((n + by) % reasons.length);
+			}
+			if (e.key === 'Enter') {
+				e.preventDefault();
+				e.stopPropagation();
+				take();
+			}
+		});
+		open(
+			'Причина',
+			giveUp,
+			h('p', head),
+			input,
+			h('div.reasons', list),
+			h('p.choice', button('Записать', take, 'button.go'), button('Отмена', giveUp))
+		);
+		// Under a finger one touch is the answer, and the keyboard stays away until own words are wanted.
+		if (isTouch()) input.placeholder = 'Другая причина';
+		else {
+			choose(0);
+			input.focus();
+		}
+	}
+	function choose(question, answers) {
+		open(question, close, h('p', h('b', question)), choices(answers, close));
+		el.querySelector('button').focus();
+	}
+	return {el, live, tell, ask, choose, hide};
+}

@@ -1,0 +1,263 @@
+// The table of a journal page. It draws, and moves the cursor; it knows nothing of recording.
+// The cursor stands on a pupil and a column, not on a place: a page that is read anew never moves it.
+import {fill, h, hundredths, join} from '../lib/ui.js';
+import {dayText, MONTH, month, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {called, cellText, dayOf, isFinal, isShort, markText, mean, onPage, shut, workOf} from '../lib/book.js';
+
+export const WORDS = {
+	'.': 'долг',
+	Н: 'не был на уроке',
+	ОП: 'опоздание',
+	'н/а': 'не аттестован',
+	осв: 'освобождён',
+	зач: 'зачёт',
+	незач: 'незачёт'
+};
+
+// may: who may write. leave(next) is asked before the cursor moves, and may keep it; moved(turned) hears when it has.
+export function makeGrid(first, {may, leave, moved, key}) {
+	const at = {i: 0, j: 0, draft: undefined}; // draft: what is typed in the cursor's cell, and not sent
+	let b = first,
+		td = [],
+		avg = [],
+		rows = [],
+		heads = [],
+		days = [],
+		drawn = [],
+		shape = '';
+	const thead = h('thead'),
+		body = h('tbody'),
+		last = () => b.cols.length - 1,
+		column = key => b.cols.findIndex(c => c.key === key),
+		place = () => ({pupil: b.pupils[at.i].id, key: b.cols[at.j].key}),
+		find = ({pupil, key}) => [b.pupils.findIndex(p => p.id === pupil), column(key)];
+	const el = h('table.grid', {role: 'grid', 'aria-label': b.title}, thead, body),
+		wrap = h('div.gridwrap', el);
+	el.addEventListener('keydown', key);
+	el.addEventListener('mousedown', e => {
+		const cell = e.target.closest('td');
+		if (cell && cell.pos) {
+			e.preventDefault();
+			go(cell.pos.i, cell.pos.j);
+		}
+	});
+
+	const when = lesson => (lesson.day > today() ? 'future' : lesson.day === today() ? 'today' : '');
+
+	// Three lines of heads: month, day, work. A lesson with two works has two columns under one day. A year has no lessons,
+	// and one line.
+	function build() {
+		const months = h('tr', h('th.who', {rowspan: !b.isYear && 3}, 'Ученик')),
+			dayRow = b.isYear ? months : h('tr'),
+			rowspan = !b.isYear && 2,
+			workRow = h('tr');
+		const count = new Map(),
+			works = b.cols.filter(c => c.lesson);
+		for (const c of works) count.set(month(c.lesson.day), (count.get(month(c.lesson.day)) || 0) + 1);
+		for (const [m, n] of count) months.append(h('th.month', {colspan: n}, h('span', n > 1 ? MONTH[m] : MONTH[m].slice(0, 3))));
+		days = b.lessons.map(l => {
+			const j = b.cols.findIndex(c => c.lesson === l);
+			return h(
+				'th',
+				{class: `day ${when(l)}`, colspan: b.cols.filter(c => c.lesson === l).length, onclick: () => go(at.i, j)},
+				h('span', WD[weekday(l.day)]),
+				h('b', l.day % 100)
+			);
+		});
+		heads = works.map((c, j) =>
+			h(
+				'th',
+				{class: `work ${when(c.lesson)}${c.two ? ' two' : ''}`, onclick: () => go(at.i, j)},
+				c.work ? [h('span', workOf(c.work.workKind)[4]), h('span', c.weight > 1 ? `×${c.weight}` : '')] : h('span.sr', 'ответы')
+			)
+		);
+		dayRow.append(...days);
+		workRow.append(...heads);
+		if (!b.isYear) months.append(h('td.month.corner', {colspan: b.cols.length - works.length + 1}));
+		for (let j = works.length; j <= last(); j++) {
+			if (j === b.end)
+				dayRow.append(
+					h('th.avg', {rowspan, title: b.isYear ? 'Средняя отметок за четверти' : 'Средняя с учётом веса работ'}, h('b', 'Ср.'))
+				);
+			heads.push(h('th.final', {rowspan, onclick: () => go(at.i, j)}, h('b', b.cols[j].period?.short || 'Итог')));
+			dayRow.append(heads[j]);
+		}
+		fill(thead, months, !b.isYear && [dayRow, workRow]);
+		td = b.pupils.map(() => []);
+		avg = [];
+		rows = [];
+		drawn = [];
+		fill(body, b.pupils, (p, i) => {
+			rows[i] = h(
+				'tr',
+				h(
+					'th.who',
+					{title: p.name, onclick: () => go(i, at.j)},
+					h('span.no', i + 1),
+					h('span.name', called(b.pupils, p)),
+					p.to ? h('span.dim', ` до ${dayText(p.to)}`) : p.from && h('span.dim', ` с ${dayText(p.from)}`)
+				)
+			);
+			for (let j = 0; j <= last(); j++) {
+				td[i][j] = h('td', {role: 'gridcell', tabindex: -1});
+				td[i][j].pos = {i, j};
+				if (j === b.end) rows[i].append((avg[i] = h('td.avg')));
+				rows[i].append(td[i][j]);
+			}
+			return rows[i];
+		});
+	}
+	// Heads that say something new without a new column: a topic, a roll call that is missing.
+	function headings() {
+		b.lessons.forEach((l, n) => {
+			const open = l.day <= today() && !l.attendanceTaken && !l.isRefused;
+			days[n].title = `${WEEKDAY[weekday(l.day)]}, ${dayText(l.day)}. ${l.topic || ''}`;
+			b.cols.forEach((c, j) => c.lesson === l && heads[j].classList.toggle('open', open));
+		});
+	}
+
+	function paint(i, j) {
+		const c = b.cells[i][j],
+			here = i === at.i && j === at.j,
+			draft = here ? at.draft : undefined,
+			typed = draft !== undefined;
+		const {lesson} = b.cols[j];
+		const state = c.by?.state,
+			roll = c.attBy?.state;
+		const shown = typed ? draft : c.refused && !cellText(c) ? markText(c.refused.mark) : cellText(c);
+		const old = typed
+			? cellText(c)
+			: join(
+					c.marks.map(m => m?.was),
+					'/'
+				);
+		const isLate = !typed && c.marks.some(m => m?.timeliness === 'TIMELINESS_LATE'),
+			fixed = c.marks.some(m => m?.corrections) && !old;
+		const cls = join(
+			[
+				lesson ? when(lesson) : 'final',
+				(shut(b, may, j) || !onPage(b.pupils[i], dayOf(b.cols[j]))) && 'shut',
+				(typed || state === 'saving') && 'pencil',
+				state === 'waiting' && 'waiting',
+				(c.attPencil || roll === 'saving') && 'rollpencil',
+				roll === 'waiting' && 'rollwaiting',
+				c.refused && 'refused',
+				isLate && 'late',
+				(c.comments || fixed) && 'note',
+				b.cols[j].two && 'two',
+				here && 'here'
+			],
+			' '
+		);
+		// In a year each quarter has its own mean, beside its mark.
+		const own = b.isYear && j < b.end && c.mean > 0 && hundredths(c.mean);
+		const now = `${cls}|${shown}|${old}|${c.att || ''}|${own}`;
+		if (drawn[i]?.[j] === now) return;
+		(drawn[i] ||= [])[j] = now;
+		const cell = td[i][j];
+		cell.className = cls;
+		// The former mark is drawn by the style sheet: read aloud, «3» and «4» side by side would be 34.
+		fill(
+			cell,
+			c.att && h('em', c.att),
+			old && old !== shown && h('s', {'data-v': old === '.' ? '•' : old}),
+			shown && h(shown === '.' ? 'b.debt' : 'b', shown === '.' ? '•' : shown),
+			own && h('i.own', {'data-v': own})
+		);
+		if (here) label(cell, i, j);
+	}
+	// What is seen comes first, then what it means.
+	const say = (cell, c) =>
+		join([cell.textContent || 'пусто', c.att && WORDS[c.att], WORDS[cellText(c)], c.refused && 'не записано']);
+	const label = (cell, i, j) => {
+		const place = isFinal(b, j)
+			? b.cols[j].period?.name || 'итог'
+			: `${dayText(b.cols[j].lesson.day)}${b.cols[j].work ? `, ${workOf(b.cols[j].work.workKind)[3]}` : ''}`;
+		cell.setAttribute('aria-label', `${b.pupils[i].name}, ${place}: ${say(cell, b.cells[i][j])}`);
+	};
+	function means(i) {
+		const n = mean(b, i);
+		avg[i].textContent = hundredths(n);
+		avg[i].classList.toggle('low', n > 0 && n < 250);
+		avg[i].title = isShort(b, i) ? `Отметок меньше ${b.minimum}` : '';
+	}
+
+	// Draws what has changed; the table itself only if its pupils or columns have.
+	function show(book) {
+		const was = place(),
+			had = wrap.contains(document.activeElement);
+		b = book;
+		const next = JSON.stringify([b.pupils.map(p => p.id), b.cols.map(c => [c.key, c.weight, c.two, c.lesson?.slot]), today()]);
+		if (next !== shape) {
+			shape = next;
+			const [i, j] = find(was);
+			if (i < 0 || j < 0) at.draft = undefined;
+			Object.assign(at, {i: Math.max(0, i), j: j < 0 ? Math.min(at.j, last()) : j});
+			build();
+			mark(true);
+			td[at.i][at.j].tabIndex = 0;
+		}
+		el.classList.toggle('ends', !b.lessons.length || !shut(b, may, last()));
+		el.classList.toggle('year', b.isYear);
+		headings();
+		b.pupils.forEach((p, i) => {
+			for (let j = 0; j <= last(); j++) paint(i, j);
+			means(i);
+		});
+		if (had && !wrap.contains(document.activeElement)) focus();
+	}
+
+	const mark = on => {
+		for (const x of [rows[at.i], heads[at.j], days[b.lessons.indexOf(b.cols[at.j].lesson)]])
+			if (x) x.classList.toggle('here', on);
+	};
+	function go(i, j, force) {
+		// What is typed beside the table is recorded where the cursor still stands.
+		if (!wrap.contains(document.activeElement)) document.activeElement.blur();
+		i = Math.max(0, Math.min(b.pupils.length - 1, i));
+		j = Math.max(0, Math.min(last(), j));
+		// At the edge of the table the cursor stays, and its mark is recorded all the same.
+		if (!force && !leave(() => go(i, j, true))) return;
+		const turned = at.j !== j,
+			old = {...at};
+		mark(false);
+		td[old.i][old.j].tabIndex = -1;
+		Object.assign(at, {i, j, draft: old.i === i && old.j === j ? at.draft : undefined});
+		mark(true);
+		paint(old.i, old.j);
+		paint(i, j);
+		td[i][j].tabIndex = 0;
+		label(td[i][j], i, j);
+		moved(turned);
+		focus();
+		reveal(td[i][j]);
+	}
+	const focus = () => td[at.i][at.j].focus({preventScroll: true});
+	// Sticky heads hide what scrollIntoView calls visible. The last column is sticky itself.
+	function reveal(cell) {
+		const sides = cell.classList.contains('final')
+			? [0, 0]
+			: [avg[0].offsetWidth + td[0][last()].offsetWidth, rows[0].firstChild.offsetWidth];
+		wrap.style.scrollPadding = `${thead.offsetHeight}px ${sides[0]}px 12px ${sides[1]}px`;
+		cell.scrollIntoView({block: 'nearest', inline: 'nearest'});
+	}
+	return {
+		el: wrap,
+		at,
+		show,
+		go,
+		focus,
+		paint: () => paint(at.i, at.j),
+		td: () => td[at.i][at.j],
+		book: () => b,
+		cell: () => b.cells[at.i][at.j],
+		shut: () => shut(b, may, at.j),
+		place,
+		find,
+		column,
+		begin() {
+			el.style.setProperty('--who', `${rows[0].firstChild.offsetWidth + 4}px`);
+			wrap.scrollLeft = 9999;
+		}
+	};
+}

@@ -1,0 +1,113 @@
+// Reasons for absences of the last four weeks, or of a period. They change nothing in the teachers' roll calls.
+import {chooser, column, fill, go, h, join, many, select, small} from '../lib/ui.js';
+import {addDays, daysBetween, spanText, today} from '../lib/dates.js';
+import {call, whole} from '../lib/api.js';
+import {about} from '../lib/store.js';
+import {classOf, grantsOf, holds, noPeriod, ownClass, periodsOf} from '../lib/me.js';
+import {shortForm} from '../lib/form.js';
+
+const REASONS = [
+	['ABSENCE_REASON_ILLNESS', 'Б – болезнь'],
+	['ABSENCE_REASON_VALID', 'УП – уважительная причина'],
+	['ABSENCE_REASON_NOT_VALID', 'НП – без уважительной причины']
+];
+
+export default async function absences(root, id, when = '') {
+	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0].classId,
+		periods = periodsOf(classOf(classId).grade).filter(p => p.firstDay <= today()),
+		{firstDay: from, lastDay} = periods.find(p => p.period === when) || {firstDay: addDays(today(), -28), lastDay: today()},
+		to = Math.min(lastDay, today()),
+		answer = await call('GetClass', {classId}).catch(noPeriod),
+		found = [];
+	await Promise.all(
+		(answer.pupils || [])
+			.filter(p => holds(p)) // The diary of who has left the class is closed.
+			.map(async p => {
+				const {person} = p,
+					[diary, {facts = []}] = await Promise.all([
+						whole('GetDiary', {pupil: person, fromDay: from, toDay: to}),
+						call('GetPerson', {person})
+					]);
+				const excused = facts.flatMap(({ref, parts, event: {absenceExcused: e}}) =>
+						// Without a last day it goes on.
+						e ? {toDay: today(), ...e, ref, doc: parts?.[e.documentPart - 1] || ''} : []
+					),
+					days = new Map();
+				for (const {lesson} of diary.lessons || []) {
+					if (!lesson) continue;
+					const {day, attendance} = lesson,
+						isAbsent = attendance?.some(a => a.code === 'ATTENDANCE_CODE_ABSENT'),
+						waits = isAbsent && !excused.some(e => e.fromDay <= day && day <= e.toDay);
+					days.set(day, (days.get(day) || 0) + (waits ? 1 : 0));
+				}
+				const said = excused.filter(e => e.toDay >= from && e.fromDay <= to);
+				found.push(...[...runs(days), ...said].map(a => ({...a, pupil: p})));
+			})
+	);
+	// What waits comes first.
+	found.sort((a, b) => !!a.ref - !!b.ref || b.toDay - a.toDay || a.pupil.name.localeCompare(b.pupil.name, 'ru'));
+
+	const list = h('ul.talks', found, item),
+		count = h('span');
+	let left = found.filter(a => !a.ref).length;
+	const tell = () => fill(count, left ? `${many(left, 'ждёт', 'ждут', 'ждут')} причины` : 'все объяснены');
+	tell();
+	column(
+		root,
+		['Пропуски ', ownClass('absences', classId), count],
+		h(
+			'div.tools',
+			chooser('Дни', [['', 'За четыре недели'], ...periods.map(p => [p.period, p.name])], when, p => go('absences', classId, p))
+		),
+		found.length ? list : h('p', 'Пропусков нет.')
+	);
+
+	function item(a) {
+		const li = h('li'),
+			who = h(
+				'div',
+				h('b', a.pupil.name),
+				h('small', spanText(a.fromDay, a.toDay), a.lessons && `, ${many(a.lessons, 'урок', 'урока', 'уроков')}`)
+			);
+		const edit = () => {
+			const code = select([['', 'Причина…'], ...REASONS], {'aria-label': 'Причина', required: true}, a.absenceReason),
+				doc = h('input', {'aria-label': 'Документ', placeholder: 'Справка № … от …', maxlength: 200, value: a.doc});
+			const build = () => {
+				const text = doc.value.trim(),
+					pupil = a.pupil.person;
+				if (code.value !== REASONS[2][0] && !text) throw Error('Нужен документ: номер и дата.');
+				const {fromDay, toDay} = a,
+					excuse = {pupil, fromDay, toDay, absenceReason: code.value, documentPart: about(pupil, text)},
+					again = a.ref && {replaces: a.ref, correctionReason: 'CORRECTION_REASON_SLIP'};
+				return [`Причина пропуска, ${a.pupil.name}`, {day: fromDay, ...again, absenceExcused: excuse}];
+			};
+			const then = entry => {
+				if (!a.ref) left--;
+				tell();
+				Object.assign(a, {ref: {entryId: entry.id, event: 1}, absenceReason: code.value, doc: doc.value});
+				said();
+			};
+			fill(li, who, shortForm('form.add', build, then, code, doc, h('button', 'Записать')));
+		};
+		const said = () =>
+			fill(
+				li,
+				who,
+				h('span.dim', `${join([new Map(REASONS).get(a.absenceReason), a.doc])}. Записано.`),
+				small('Исправить', edit)
+			);
+		(a.ref ? said : edit)();
+		return li;
+	}
+}
+// Days in a row, over a weekend too, are one absence. days: of each day with lessons, how many have no reason yet.
+function runs(days) {
+	const list = [];
+	let last = null;
+	for (const [day, lessons] of [...days].sort((a, b) => a[0] - b[0])) {
+		if (!lessons) last = null;
+		else if (last && daysBetween(last.toDay, day) <= 3) Object.assign(last, {toDay: day, lessons: last.lessons + lessons});
+		else list.push((last = {fromDay: day, toDay: day, lessons, doc: ''}));
+	}
+	return list;
+}

@@ -1,0 +1,100 @@
+// The office's morning: who is away, and who takes the lessons.
+import {choice, dayField, fill, h, initials, select, small as button} from '../lib/ui.js';
+import {addDays, dayText, spanText, today, weekday} from '../lib/dates.js';
+import {call} from '../lib/api.js';
+import {me, school, teachers} from '../lib/me.js';
+import {line, press, shortForm} from '../lib/form.js';
+
+// That day, or the next one with lessons.
+export const schoolDay = day => ((weekday(day) || 7) > (school.year?.weekDays || 6) ? schoolDay(addDays(day, 1)) : day);
+
+// The fields of a first and a last day, which never is the earlier one.
+export function span() {
+	const to = dayField(today()),
+		from = dayField(today(), day => day > to.day && to.set(day));
+	return [from, to];
+}
+
+// staff: teachers(), if they are known.
+export default async function away(staff) {
+	if (!(me.level > 8)) return ''; // The journal does not know it yet.
+	staff ||= await teachers();
+	const names = new Map(staff),
+		name = id => initials(names.get(id) || ''),
+		place = h('div'),
+		list = h('div'),
+		shown = new Set([today(), schoolDay(addDays(today(), 1))]);
+
+	// All who are away, and what they miss in two weeks.
+	async function load() {
+		const {lessons = [], absences = []} = await call('GetTimetable', {
+			away: true,
+			fromDay: today(),
+			toDay: addDays(today(), 13)
+		});
+		absences.sort((a, b) => a.event.staffAway.fromDay - b.event.staffAway.fromDay);
+		fill(
+			list,
+			h('ul.talks', absences.map(absence), !absences.length && h('li', 'Все на месте.')),
+			[...new Set(lessons.map(l => l.day))],
+			day => {
+				const missed = lessons.filter(l => l.day === day),
+					open = missed.filter(l => +l.absent).length,
+					turn = e => shown[e.target.open ? 'add' : 'delete'](day);
+				return h(
+					'details',
+					{open: shown.has(day), ontoggle: turn},
+					h('summary', `${dayText(day)}: `, open ? h('b.warn', `нужны замены: ${open}`) : 'замены есть'),
+					h('ul.talks', missed.map(lesson))
+				);
+			}
+		);
+	}
+	// The days on which somebody was away stay.
+	const absence = ({ref, event: {day, staffAway: a}}) =>
+		h(
+			'li',
+			h('b', name(a.person)),
+			h('span', `Нет: ${spanText(a.fromDay, a.toDay)}`),
+			press(
+				a.fromDay > today() ? 'Отменить' : 'Уже здесь',
+				() => [
+					'Учитель вернулся',
+					a.fromDay < today()
+						? {day, replaces: ref, correctionReason: 'CORRECTION_REASON_OTHER', staffAway: {...a, toDay: addDays(today(), -1)}}
+						: {day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}}
+				],
+				load
+			)
+		);
+	function lesson({day, slot, page, absent, substitute, freeTeachers = []}) {
+		const isOpen = +absent > 0;
+		const who = select(
+			freeTeachers.map(id => [id, name(id)]),
+			{'aria-label': 'Кто ведёт урок'}
+		);
+		const build = () => {
+			const set = {absent, substitute: who.value, fromDay: day, toDay: day, page: page.page, slot};
+			return ['Замена', {day, substitutionSet: set}];
+		};
+		return h(
+			'li',
+			h('span', `${slot}-й урок`),
+			h(
+				'span',
+				`${page.className}, ${page.subjectName}, ${name(isOpen ? absent : page.teachers[0].person)}: `,
+				isOpen ? h('b.warn', 'нужна замена') : `замена: ${name(substitute)}`
+			),
+			// The secretary sends nobody.
+			isOpen && me.role !== 'ROLE_SECRETARY' && shortForm('form.do', build, load, who, h('button', 'Назначить'))
+		);
+	}
+	const add = () => {
+		const [from, to] = span(),
+			fields = {'Кого нет': choice(staff), С: from, По: to};
+		const build = (person, fromDay, last) => ['Отсутствие учителя', {day: fromDay, staffAway: {person, fromDay, toDay: last}}];
+		fill(place, line(fields, 'Записать', build, load));
+	};
+	await load();
+	return [h('div.with', h('h2', 'Кого нет'), button('Нет учителя', add)), place, list];
+}

@@ -1,0 +1,149 @@
+// The class at a glance: who fails, and who is one mark away from better. No field here changes a mark.
+import {add, byText, fill, h, heads, hundredths, join} from '../lib/ui.js';
+import {dayText, today} from '../lib/dates.js';
+import {call} from '../lib/api.js';
+import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt} from '../lib/me.js';
+import {letter} from '../lib/form.js';
+import {called, markWord} from '../lib/book.js';
+
+const GROUPS = [
+	['Не успевают', o => o.means.some(m => m < 250)],
+	['Одна тройка', o => o.means.filter(m => m < 350).length === 1 && !o.means.some(m => m < 250)],
+	['На «4» и «5»', o => o.means.length && o.means.every(m => m >= 350) && o.means.some(m => m < 450)],
+	['Отличники', o => o.means.length && o.means.every(m => m >= 450)],
+	['Есть долги', o => o.debts > 0]
+];
+
+export default async function overview(root, id) {
+	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0].classId,
+		klass = classOf(classId);
+	const answer = await call('GetClass', {classId}).catch(noPeriod),
+		period = periodAt(klass.grade, today());
+	// Of several pages that of the whole class.
+	const pages = (answer.pages || []).sort((a, b) => !+b.classId - !+a.classId),
+		subjects = [...new Map(pages.map(p => [p.subject, [p.subject, p.subjectName, p.page]])).values()].sort(byText(s => s[1]));
+	const all = (answer.pupils || [])
+		.filter(p => holds(p))
+		.map((p, n) => {
+			const results = new Map((answer.results || []).filter(r => r.pupil === p.person).map(r => [r.subject, r])),
+				list = [...results.values()],
+				sum = key => list.reduce((a, r) => a + (r[key] || 0), 0);
+			return {
+				...p,
+				n: n + 1,
+				results,
+				means: list.map(r => r.mean).filter(Boolean),
+				debts: sum('debts'),
+				absences: sum('absences')
+			};
+		});
+	let chosen = null;
+	const body = h('tbody'),
+		hint = h('section', h('p.dim', 'Нажмите на среднюю, чтобы увидеть её отметки.')),
+		panel = h('aside.panel', {'aria-label': 'Отметки', 'aria-live': 'polite'}, hint);
+
+	const diaries = new Map();
+	async function show(o, [subject, name]) {
+		if (!diaries.has(o.person))
+			diaries.set(o.person, call('GetDiary', {pupil: o.person, fromDay: period?.firstDay || 0, toDay: period?.lastDay || 0}));
+		const box = h('section', h('h2', h('span', o.name)), h('p', name));
+		fill(panel, box);
+		const diary = await diaries.get(o.person),
+			r = o.results.get(subject) || {},
+			lessons = (diary.lessons || []).filter(l => l.subjectName === name),
+			marks = lessons.flatMap(l => (l.lesson?.marks || []).map(m => ({...m, day: l.lesson.day})));
+		add(box, [
+			h(
+				'p.sumline',
+				h('b', hundredths(r.mean)),
+				h('span.marks', marks, m => [
+					h(m.weight > 1 ? 'b' : 'span', {title: `${dayText(m.day)}, вес ${m.weight || 1}`}, markWord(m.mark)),
+					' '
+				])
+			),
+			h('p.dim', 'Жирные – за работы с весом больше 1.'),
+			h(
+				'dl',
+				h('dt', 'Пропущено уроков предмета'),
+				h('dd', r.absences || 'нет'),
+				r.debts > 0 && [h('dt', 'Долгов'), h('dd', r.debts)]
+			),
+			letter('Написать семье', {pupils: [o.person]})
+		]);
+	}
+	const cell = (o, s) => {
+		const r = o.results.get(s[0]) || {},
+			m = r.mean || 0,
+			single = o.means.filter(x => x < 350).length === 1;
+		const pick = e => {
+			body.querySelectorAll('.here').forEach(x => x.classList.remove('here'));
+			e.target.parentNode.classList.add('here');
+			show(o, s).catch(error => fill(panel, h('section', h('p.bad', error.message))));
+		};
+		return h(
+			'td',
+			{class: !m ? null : m < 250 ? 'fail' : m < 350 ? (single ? 'one' : 'three') : null},
+			h('button', {'aria-label': `${o.name}, ${s[1]}: ${hundredths(m)}`, onclick: pick}, hundredths(m)),
+			r.debts > 0 && h('i.debt', {title: 'Долг'}, '•')
+		);
+	};
+	const draw = () =>
+		fill(
+			body,
+			all.filter(o => !chosen || chosen[1](o)),
+			o =>
+				h(
+					'tr',
+					h('th.who', h('span.no', o.n), h('span.name', called(all, o))),
+					subjects.map(s => cell(o, s)),
+					h('td', o.absences || '–')
+				)
+		);
+	const up = ([, name, page]) => h('th', h(page ? 'a.up' : 'span.up', {href: page && `#/page/${page}`}, name));
+	const chips = GROUPS.map(g =>
+		h(
+			'button',
+			{
+				'aria-pressed': 'false',
+				disabled: !all.some(g[1]),
+				onclick: () => {
+					chosen = chosen === g ? null : g;
+					chips.forEach((c, i) => c.setAttribute('aria-pressed', GROUPS[i] === chosen));
+					draw();
+				}
+			},
+			g[0],
+			' ',
+			h('b', all.filter(g[1]).length)
+		)
+	);
+	draw();
+	root.append(
+		h(
+			'header.pagehead',
+			h('h1', ownClass('class', classId), h('span', join(['средние', period?.name]))),
+			h('div.chips', chips),
+			paper('list', classId, 0, 'Список'),
+			period && paper('sheet', classId, period.period, 'Ведомость'),
+			paper('diaries', classId, today(), 'Дневники недели')
+		),
+		h(
+			'div.sheet',
+			h(
+				'div.gridwrap',
+				{tabindex: 0, role: 'region', 'aria-label': 'Успеваемость класса'},
+				h('table.grid.over', heads(h('th.who', 'Ученик'), subjects.map(up), up(['', 'Пропущено'])), body)
+			),
+			panel
+		),
+		h(
+			'p.legend',
+			h('span.fail', '2,41'),
+			' не успевает ',
+			h('span.one', '3,38'),
+			' единственная тройка ',
+			h('i.debt', '•'),
+			' долг'
+		)
+	);
+}

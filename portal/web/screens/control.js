@@ -1,0 +1,164 @@
+// The deputies' week: remarks and answers, substitutions, later limits, and what is missing in the journal.
+import {choice, column, dayField, fill, h, initials, small as button, words} from '../lib/ui.js';
+import {addDays, dayText, today, when} from '../lib/dates.js';
+import {call, runReport, timetable} from '../lib/api.js';
+import {about, newNumber} from '../lib/store.js';
+import {me, school, teachers} from '../lib/me.js';
+import {line, press} from '../lib/form.js';
+import away, {schoolDay, span} from './away.js';
+import {table} from '../lib/table.js';
+
+export const nameOf = p => `${p.className}, ${p.subjectName}`;
+export const pageLink = (p, day = '') => h('a', {href: `#/page/${p.page}/${day}`}, nameOf(p));
+export const teachersOf = p => p.teachers?.map(t => initials(t.name)).join(', ');
+// Who has a lesson then takes no other.
+export async function freeFor(teacher, lessons) {
+	const own = await timetable({teacher, fromDay: lessons[0].day, toDay: lessons.at(-1).day}),
+		free = lessons.filter(l => !own.some(x => x.day === l.day && x.slot === l.slot));
+	if (!free.length) throw Error('Учитель занят.');
+	return free;
+}
+
+export default async function control(root) {
+	const list = h('div'),
+		decisions = h('div'),
+		gapsBox = h('div', h('p.dim', 'Журнал проверяется…'));
+	let pages = [];
+	runReport(me.role, 'gaps', {from: addDays(today(), -14), to: addDays(today(), -1)})
+		.then(drawGaps)
+		.catch(error => fill(gapsBox, h('p.bad', error.message)));
+	const [morning] = await Promise.all([away(), load()]);
+	column(
+		root,
+		['Контроль', h('span', dayText(today()))],
+		morning,
+		list,
+		h(
+			'div.with',
+			h('h2', 'Замены и сроки'),
+			button('Замена', () => instead()),
+			button('Продлить срок', () => later())
+		),
+		decisions,
+		h('h2', 'Пробелы за две недели'),
+		gapsBox
+	);
+
+	async function load() {
+		pages = (await call('GetControl')).pages || [];
+		draw();
+	}
+	// Remarks: what was said, what was answered, and what the office makes of it, in one place.
+	function draw() {
+		const open = pages
+				.flatMap(p => (p.remarks || []).map(r => ({...r, page: p.page})))
+				.sort((a, b) => !!b.answers - !!a.answers || a.dueDay - b.dueDay),
+			answered = open.filter(r => r.answers).length;
+		fill(
+			list,
+			h('h2', 'Замечания', h('span.dim', open.length ? `ответили на ${answered} из ${open.length}` : 'открытых нет')),
+			open.length > 0 &&
+				h('ul.talks', open, r => {
+					const li = h(
+						'li',
+						h('div', h('b', pageLink(r.page)), h('small', teachersOf(r.page))),
+						h(
+							'div',
+							h('p', r.text),
+							r.answers
+								? r.answers.map(a => h('p.said', a.text, h('span.dim', ` ${when(+a.recordedAtMs)}`)))
+								: h(r.dueDay < today() ? 'p.warn' : 'small', `Ответа ждём до ${dayText(r.dueDay)}`)
+						),
+						h(
+							'div.do',
+							press('Снять', () => ['Замечание снято', {remarkClosed: {remark: r.remark}}], load),
+							r.answers && button('Вернуть', () => li.append(remark(r.page, r.text, r.remark)))
+						)
+					);
+					return li;
+				})
+		);
+	}
+	// Returned: the old remark is closed, and the new one says what is still missing.
+	function remark(page, said, old) {
+		const fields = {
+			[`Замечание: ${nameOf(page)}`]: words(500, {value: said}),
+			'Ответить до': dayField(schoolDay(addDays(today(), 4)))
+		};
+		const build = (text, dueDay) => {
+			const textPart = about(page.teachers?.[0]?.person || me.person, text),
+				made = {remark: newNumber(), page: page.page, dueDay, textPart},
+				closed = old ? [{remarkClosed: {remark: old}}] : [];
+			return ['Замечание', {inspectionRecorded: {pages: [page.page], remarks: [made]}}, ...closed];
+		};
+		return line(fields, 'Отправить', build, load);
+	}
+
+	const said = (...text) => fill(decisions, h('output', text));
+	async function instead() {
+		const staff = await teachers(),
+			absent = choice(staff),
+			[from, to] = span();
+		let left = [];
+		// Who has a lesson already, or has held it, keeps it.
+		const kept = l => (+l.lesson ? 'Урок уже записан' : +l.substitute && l.substitute !== absent.value && 'Замена уже была');
+		const build = async (teacher, substitute, first, last) => {
+			const sides = {absent: teacher, substitute},
+				set = (fromDay, toDay, more) => ({day: fromDay, substitutionSet: {...sides, fromDay, toDay, ...more}});
+			if (teacher === substitute) throw Error('Выберите двух разных учителей.');
+			const missed = await timetable({teacher, fromDay: first, toDay: last}),
+				open = missed.filter(l => !kept(l));
+			if (!missed.length) return ['Замена', set(first, last)];
+			if (!open.length) throw Error(missed.map(text).join('. '));
+			const free = await freeFor(substitute, open);
+			left = missed.filter(l => !free.includes(l));
+			return ['Замена', ...free.map(l => set(l.day, l.day, {page: l.page.page, slot: l.slot}))];
+		};
+		const text = l => `${kept(l) || 'Без замены'}: ${dayText(l.day)}, ${l.slot}-й, ${nameOf(l.page)}`,
+			then = () =>
+				said(
+					'Замена записана.',
+					left.map(l => h(kept(l) ? 'p' : 'p.warn', text(l)))
+				);
+		const fields = {'Кого нет': absent, 'Кто ведёт': choice(staff), С: from, По: to};
+		fill(decisions, line(fields, 'Записать', build, then));
+	}
+	function later() {
+		const [from, to] = span(),
+			due = dayField(addDays(today(), 1));
+		const fields = {'Сроки с': from, по: to, 'Перенести на': due, Причина: words(200, {value: 'Не было интернета'})};
+		const build = (fromDay, toDay, dueDay, why) => [
+				'Продление срока',
+				{deadlineExtended: {fromDay, toDay, dueDay, reasonPart: about(me.person, why)}}
+			],
+			then = () => said(`Срок продлён всей школе до конца дня ${dayText(due.day)}.`);
+		fill(decisions, line(fields, 'Записать', build, then));
+	}
+
+	// What is missing. Counting takes a while, so nobody waits for it. Today is not over.
+	function drawGaps({rows}) {
+		const isAlone = r => r.Расхождение === 'ученик не в группе',
+			// A group is named after its class.
+			classIn = r => school.classes.findLast(c => r.Класс.startsWith(c.name))?.classId || '';
+		const act = r => {
+			if (isAlone(r)) return h('a', {href: `#/groups/${classIn(r)}`}, 'Учебные группы');
+			const of = pages.find(p => nameOf(p.page) === `${r.Класс}, ${r.Предмет}`);
+			return of && r.Учитель && button('Замечание', e => e.target.replaceWith(remark(of.page, `${r.Расхождение}, ${r.День}`)));
+		};
+		const columns = ['День', 'Урок', 'Класс', 'Предмет', 'Расхождение', 'Ученик']
+				.filter(title => rows.some(r => r[title]))
+				.map(title => ({key: title, title, wrap: title === 'Предмет', show: r => r[title] || ''})),
+			of = {};
+		for (const r of rows.reverse()) (of[r.Учитель || (isAlone(r) ? 'Ученик не в группе' : 'Без учителя')] ||= []).push(r);
+		fill(
+			gapsBox,
+			!rows.length && h('p', 'Пробелов нет.'),
+			Object.entries(of).sort((a, b) => b[1].length - a[1].length),
+			([who, list]) => {
+				const box = h('div'),
+					show = () => fill(box, table([...columns, {key: 'x', title: '', show: act}], list, who));
+				return h('details', {ontoggle: show}, h('summary', who, h('span.dim', ` ${list.length}`)), box);
+			}
+		);
+	}
+}

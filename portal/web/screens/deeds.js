@@ -1,0 +1,122 @@
+// What the office can decide about a person. It is loaded with the first card, so that the list opens sooner.
+import {choice, dayField, fullName, h, select, words} from '../lib/ui.js';
+import {today} from '../lib/dates.js';
+import {call} from '../lib/api.js';
+import {about, newNumber} from '../lib/store.js';
+import {classes, classOf as schoolClass, me, ROLE, school, teachers} from '../lib/me.js';
+import {classOf, ENROLLED, followClass, named, takePupils} from './people.js';
+
+const ALL = ['', 'Все предметы'];
+
+/**
+ * @param {object} p The person.
+ * @param {object[]} facts The events about this person.
+ * @returns {Array[]} Of each deed: whether it may be done, its name, what it asks for, the events of that, and what follows.
+ */
+export function deeds(p, facts) {
+	const pupil = p.person,
+		from = classOf(p),
+		{grade} = schoolClass(from),
+		isOffice = me.role !== 'ROLE_SECRETARY',
+		isHead = me.role === 'ROLE_HEAD' && !from,
+		// An order (приказ) has a number and the day from which it holds. That day may be past.
+		order = () => ({Приказ: words(60, {placeholder: 'Приказ № 140 от 17.12.2026'})}),
+		paper = () => ({Документ: h('input', {maxlength: 100})}),
+		day = label => ({[label]: dayField(today())}),
+		span = () => ({...day('С какого дня'), 'Последний день': dayField(0)});
+	// The class may have gone up already, from a day to come.
+	const classOn = day => {
+		const moves = facts.filter(f => f.pupilMoved && today() < f.day && f.day <= day);
+		return moves.sort((a, b) => a.day - b.day).at(-1)?.pupilMoved.toClass || from;
+	};
+	const to = () => {
+		const others = takePupils().filter(c => c.classId !== from),
+			klass = choice(classes(others), others.find(c => c.grade === grade && !c.firstDay)?.classId),
+			first = dayField(today());
+		followClass(klass, first);
+		return {Класс: klass, 'С какого дня': first, ...order()};
+	};
+	// The pages of the pupil today: subjects, and who teaches them.
+	let pages = [];
+	const subjects = async () => {
+		pages = (await call('ListPages', {pupil})).pages || [];
+		return {Предмет: select([ALL, ...new Map(pages.map(x => [x.subject, x.subjectName]))])};
+	};
+	const isOwn = x => !+x.classId && !+x.group,
+		chosen = id => [...new Map(pages.filter(x => !id || x.subject === id).map(x => [x.subject, x])).values()];
+	const atHome = (id, teacher, fromDay, toDay, text) =>
+		chosen(id).flatMap(({subject, teachers = []}) => {
+			const own = pages.find(x => isOwn(x) && x.subject === subject),
+				page = own?.page || newNumber(),
+				staff = teacher ? [teacher] : teachers.map(t => t.person);
+			return [
+				{individualPlanSet: {pupil, subject, fromDay, toDay, documentPart: about(pupil, text)}},
+				...(own ? [] : [{pageOpened: {page, pupil, subject, year: school.year.year}}]),
+				...staff
+					.filter(t => !own?.teachers?.some(x => x.person === t))
+					.map(t => ({teachingAssigned: {teacher: t, page, fromDay, toDay}}))
+			];
+		});
+	return [
+		[
+			from,
+			'Перевести',
+			to,
+			(toClass, day, orderNumber) => ({day, pupilMoved: {pupil, fromClass: classOn(day), toClass, orderNumber}}),
+			'Прежние отметки видит и новый учитель, они входят в среднюю.'
+		],
+		[
+			from,
+			'Отчислить',
+			() => ({...day('Последний день'), ...order()}),
+			(day, orderNumber) => ({day, pupilLeft: {pupil, classId: from, orderNumber}}),
+			'Это последний день в школе. Журнал и дневник остаются для чтения.'
+		],
+		[
+			!p.grants?.length,
+			'Зачислить в класс',
+			to,
+			(classId, day, orderNumber) => ({day, pupilEnrolled: {pupil, classId, orderNumber}}),
+			ENROLLED
+		],
+		[
+			from && isOffice,
+			'Обучение на дому',
+			async () => ({
+				...(await subjects()),
+				'Кто учит': select([['', 'Учитель предмета'], ...(await teachers())]),
+				...span(),
+				...paper()
+			}),
+			atHome,
+			'У ученика будет своя страница журнала, а на общей его не будет.'
+		],
+		[
+			from && isOffice,
+			'Освободить от предмета',
+			async () => ({...(await subjects()), ...span(), ...paper()}),
+			(id, fromDay, toDay, text) =>
+				chosen(id).map(({subject}) => ({exemptionSet: {pupil, subject, fromDay, toDay, documentPart: about(pupil, text)}})),
+			'Отметок от ученика не ждут.'
+		],
+		// Teachers, parents and pupils have their roles from what they do; these are given.
+		[
+			isHead,
+			'Дать роль',
+			() => ({Роль: select(['ROLE_SECRETARY', 'ROLE_DEPUTY'].map(r => [r, ROLE[r]])), ...span()}),
+			(role, fromDay, toDay) => ({roleGranted: {person: pupil, role, fromDay, toDay}})
+		],
+		[
+			isHead && pupil !== me.person,
+			'Назначить и. о. директора',
+			() => ({...day('С какого дня'), ...day('Последний день'), ...order()}),
+			(fromDay, toDay, orderNumber) => ({actingHeadAppointed: {person: pupil, fromDay, toDay, orderNumber}})
+		],
+		[
+			true,
+			'Исправить имя',
+			() => ({'Фамилия Имя Отчество': words(200, {value: fullName(p)})}),
+			name => ({personUpdated: named(pupil, name)})
+		]
+	];
+}

@@ -1,0 +1,142 @@
+// Messages: the newest first, each with its answers.
+import {choice, column, fill, h, join, many} from '../lib/ui.js';
+import {dayText, today, when} from '../lib/dates.js';
+import {call} from '../lib/api.js';
+import {append} from '../lib/store.js';
+import {classOf, grantsOf, holds, me, school} from '../lib/me.js';
+import {letter} from '../lib/form.js';
+import {children, dot} from '../lib/family.js';
+import {isSame} from '../lib/overlay.js';
+
+// day: of the absence that a parent explains.
+export default async function messages(root, child, day) {
+	const {role} = me,
+		isOffice = /HEAD|DEPUTY/.test(role),
+		list = h('div'),
+		names = {};
+	let all = [];
+	async function load() {
+		const answer = await call('ListMessages', {limit: isOffice ? 500 : 100});
+		all = answer.messages || [];
+		await Promise.all(
+			[...new Set(all.flatMap(m => few(m.pupils)))].map(async id => {
+				names[id] ||= nameOf((await call('GetPerson', {person: id})).person);
+			})
+		);
+		const rootOf = m => {
+			const up = m.replyTo && all.find(x => isSame(x.ref, m.replyTo));
+			// One text for several classes is shown once.
+			return up ? rootOf(up) : all.find(x => x.ref.entryId === m.ref.entryId);
+		};
+		const threads = new Map();
+		for (const m of [...all].reverse())
+			if (m.replyTo || m === rootOf(m)) threads.set(rootOf(m), [...(threads.get(rootOf(m)) || []), m]);
+		fill(
+			list,
+			threads.size
+				? [...threads.values()].sort((a, b) => b.at(-1).recordedAtMs - a.at(-1).recordedAtMs).map(thread)
+				: h('p', 'Сообщений пока нет.'),
+			answer.nextToken && h('p.dim', `Показаны последние ${all.length} сообщений.`)
+		);
+		read(all.filter(m => m.author !== me.person && !+m.readAtMs));
+	}
+	// «3А, Адам»
+	const few = (pupils = []) => (pupils.length < 4 ? pupils : []),
+		nameOf = p => join([classOf(p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name, p.givenName || p.surname]);
+	// Which classes or children a message is for. One text for several classes is one entry.
+	function whom({ref, author}) {
+		const sent = all.filter(m => m.ref.entryId === ref.entryId),
+			to = sent.filter(m => +m.classId).map(m => classOf(m.classId).name),
+			pupils = [...new Set(sent.flatMap(m => m.pupils || []))];
+		if (author === me.person && to.length)
+			return to.length > 1 && to.length === school.classes.length ? 'все классы' : join(to);
+		return (
+			join(
+				pupils.map(id => names[id]),
+				'; '
+			) ||
+			(pupils.length > 0 && many(pupils.length, 'ученик', 'ученика', 'учеников'))
+		);
+	}
+	// Whoever opens the list has seen what is in it.
+	function read(unread) {
+		if (unread.length) append({role, what: 'Прочитано', events: unread.slice(0, 100).map(m => ({messageRead: {ref: m.ref}}))});
+	}
+	// To whose families this person writes: by name, the role in which, and a function for letter(). First the own class.
+	async function families() {
+		const all = new Map(),
+			add = (name, as, to) => all.has(name) || all.set(name, {as, to}),
+			addClass = (classId, as) => add(classOf(classId).name, as, () => [{classId}]);
+		if (isOffice) {
+			for (const c of school.classes) addClass(c.classId, role);
+			add('Все классы', role, () => school.classes.map(({classId}) => ({classId})));
+			return all;
+		}
+		for (const g of grantsOf('ROLE_CLASS_TEACHER')) if (holds(g)) addClass(g.classId, g.role);
+		const as = 'ROLE_SUBJECT_TEACHER',
+			{pages = []} = me.roles.includes(as) ? await call('ListPages') : {};
+		for (const {page, classId, className} of pages)
+			if (+classId) addClass(classId, as);
+			else
+				add(className, as, async () => {
+					const {pupils} = await call('GetPage', {page, fromDay: today(), toDay: today()});
+					return [{pupils: pupils.map(p => p.person)}];
+				});
+		return all;
+	}
+	// The school writes to families, and they to the class teacher.
+	async function begin() {
+		if (!/GUARDIAN|PUPIL/.test(role)) {
+			const all = await families(),
+				names = [...all.keys()],
+				first = isOffice ? '' : names[0], // The office says each time whom it is for.
+				pick = choice(
+					names.map(name => [name, name]),
+					first
+				),
+				to = () => {
+					const {as, to: messages} = all.get(pick.value);
+					me.role = as;
+					return messages();
+				},
+				sent = () => {
+					pick.value = first;
+					return load();
+				};
+			return names.length > 0 && letter('Написать семьям', to, sent, '', {Кому: pick});
+		}
+		const all = role === 'ROLE_GUARDIAN' ? await children() : [];
+		return all
+			.filter(c => c.teacher)
+			.map(c =>
+				letter(
+					`Написать классному руководителю${all.length > 1 ? `, ${c.given}` : ''}`,
+					{staff: [c.teacher]},
+					load,
+					c.id === child && `${c.name}, пропуск ${dayText(+day)}: `
+				)
+			);
+	}
+	function thread(said) {
+		const last = said.filter(m => m.author !== me.person).at(-1);
+		return h(
+			'article.msg',
+			h(
+				'h2',
+				join([said[0].author === me.person ? 'Вы написали' : said[0].authorName, whom(said[0])], ': '),
+				!+(last?.readAtMs || 1) && dot('новое')
+			),
+			said.map(m =>
+				h(
+					m.author === me.person && m !== said[0] ? 'p.mine' : 'p',
+					h('small', `${m === said[0] ? '' : m.author === me.person ? 'Вы, ' : `${m.authorName}, `}${when(+m.recordedAtMs)}`),
+					m.text
+				)
+			),
+			last && letter('Ответить', {replyTo: last.ref}, load)
+		);
+	}
+	column(root, 'Сообщения', await begin(), list);
+	await load();
+	root.querySelector('textarea')?.focus();
+}

@@ -1,0 +1,252 @@
+// The week of a class: its timetable, what changed it, and the bells. Head and deputies change it where it stands.
+import {
+	button,
+	choice,
+	chooser,
+	column,
+	dayField,
+	empty,
+	fill,
+	fullName,
+	go,
+	h,
+	heads,
+	initials,
+	join,
+	region,
+	select,
+	weeks,
+	words
+} from '../lib/ui.js';
+import {clock, dayText, monday, today, WD, weekday} from '../lib/dates.js';
+import {call, timetable} from '../lib/api.js';
+import {about} from '../lib/store.js';
+import {classes, me, refresh, school, schoolDays, teachers} from '../lib/me.js';
+import {form, line} from '../lib/form.js';
+import away from './away.js';
+import {freeFor} from './control.js';
+
+const number = day => weekday(day) || 7;
+const minute = text => {
+	const [, hours, rest] = /^(\d{1,2})[:.](\d\d)$/.exec(text) || [];
+	if (!hours) throw Error(`«${text}» – не время. Напишите так: 8:30–9:10`);
+	return hours * 60 + +rest;
+};
+const isGroup = page => !+page.classId;
+
+export default async function plan(root, id = school.classes[0]?.classId, day = Math.max(today(), school.year?.firstDay)) {
+	if (!id) {
+		root.append(empty('Классов пока нет', 'Их записывают в разделе «Школа».'));
+		return;
+	}
+	const first = monday(+day),
+		days = schoolDays(first),
+		may = me.role !== 'ROLE_SECRETARY',
+		grid = region('Расписание'),
+		beside = h('div', may && h('p.choice.dim', 'Нажмите на урок или на пустую клетку, чтобы изменить расписание.')),
+		bells = h('div'),
+		turn = (c, d) => go('plan', c, d),
+		[{pages = []}, staff] = await Promise.all([may ? call('ListPages', {classId: id}) : {}, teachers()]),
+		names = new Map(staff);
+	let hours = [],
+		told = '';
+
+	async function load() {
+		// Each day by itself: the teachers of a page are those of the days asked for.
+		const answers = await Promise.all(days.map(day => call('GetTimetable', {classId: id, fromDay: day, toDay: day}))),
+			lessons = answers.flatMap(a => a.lessons || []),
+			strangers = new Set(lessons.map(l => l.substitute).filter(person => +person && !names.has(person)));
+		hours = (answers.at(-1).hours || []).map(f => f.event.timetableSet);
+		// Who only substitutes has no pages of his own.
+		for (const person of strangers) names.set(person, fullName((await call('GetPerson', {person})).person));
+		// Who can take a lesson is offered first.
+		if (may && lessons.some(l => +l.absent)) {
+			const missed = await timetable({away: true, fromDay: first, toDay: days.at(-1)}),
+				isSame = (a, b) => a.day === b.day && a.slot === b.slot && a.page.page === b.page.page;
+			for (const l of lessons) l.freeTeachers = missed.find(m => isSame(l, m))?.freeTeachers;
+		}
+		const name = l => [
+			h(l.cancelled ? 's' : 'b', l.page.subjectName),
+			h(
+				'small',
+				join([
+					isGroup(l.page) && l.page.className,
+					l.room,
+					+l.absent
+						? 'нужна замена'
+						: +l.substitute
+							? `замена: ${initials(names.get(l.substitute))}`
+							: l.changes && !l.cancelled && 'перенесён'
+				])
+			)
+		];
+		const cell = (d, slot) => {
+			const here = lessons.filter(l => l.day === d && l.slot === slot);
+			return h(
+				'td',
+				may
+					? h('button', {onclick: () => change(d, slot, here)}, h('span.sr', `${dayText(d)}, урок ${slot} `), here.map(name))
+					: here.map(name)
+			);
+		};
+		const slots = Array.from({length: Math.max(7, ...lessons.map(l => l.slot))}, (x, i) => i + 1);
+		fill(
+			grid,
+			h(
+				'table.week',
+				heads(
+					'№',
+					days.map(d => `${WD[weekday(d)]} ${d % 100}`)
+				),
+				h('tbody', slots, slot => h('tr', h('th', slot), days, d => cell(d, slot)))
+			)
+		);
+	}
+	// What stands at that hour already. Groups and classes may share it: then the second press records it.
+	async function freeAt({page, room}, day, slot) {
+		for (const {person} of page.teachers || []) await freeFor(person, [{day, slot}]);
+		const all = await Promise.all(
+			school.classes.map(async ({classId}) => {
+				const lessons = await timetable({classId, fromDay: day, toDay: day});
+				return lessons.filter(l => l.slot === slot && (classId === id || (room && l.room === room)));
+			})
+		);
+		const taken = new Set(all.flat().map(l => join([l.page.className, l.page.subjectName, l.room && `каб. ${l.room}`]))),
+			text = `${dayText(day)}, урок ${slot}: уже есть ${join([...taken], '; ')}. Если так и нужно, нажмите ещё раз.`;
+		if (!taken.size || told === text) return;
+		told = text;
+		throw Error(text);
+	}
+	const done = () => {
+		fill(beside);
+		return load();
+	};
+
+	function change(d, slot, here) {
+		const place = h('div'),
+			page = select(pages.map(p => [p.page, isGroup(p) ? `${p.subjectName}, ${p.className}` : p.subjectName]));
+		// A page's hours are said anew, whole, from a day on. Lessons before it stay as they were.
+		const set = (of, turn) => [
+			'Расписание',
+			{day: d, timetableSet: {page: of, hours: turn(hours.find(s => s.page === of)?.hours || [])}}
+		];
+		const acts = l => {
+			const at = {page: l.page.page, slot},
+				own = (l.page.teachers || []).map(t => [t.person, initials(t.name)]),
+				free = l.freeTeachers || [],
+				rank = ([person]) => (free.includes(person) ? free.indexOf(person) : free.length),
+				others = staff.filter(([person]) => !own.some(t => t[0] === person)).sort((a, b) => rank(a) - rank(b)),
+				why = title => ({[title]: words(200)}),
+				ask = (text, fields, build) => button(text, () => fill(place, line(fields, text, build, done)));
+			return h(
+				'p.act',
+				h('b', l.page.subjectName),
+				join(own.map(t => t[1])),
+				// It is moved back from where it was.
+				(l.cancelled || l.substitute) &&
+					ask(l.cancelled ? 'Вернуть урок' : 'Отменить замену', why('Почему'), text => [
+						'Отмена',
+						{
+							day: d,
+							entryVoided: {ref: l.changes.at(-1), reason: 'CORRECTION_REASON_OTHER', reasonPart: about(me.person, text)}
+						}
+					]),
+				!l.changes &&
+					own.length > 0 &&
+					ask('Замена', {'Кто ведёт урок': choice(others), Вместо: select(own)}, async (substitute, absent) => {
+						await freeFor(substitute, [{day: d, slot}]);
+						const set = {...at, absent, substitute, fromDay: d, toDay: d};
+						return ['Замена', {day: d, substitutionSet: set}];
+					}),
+				!l.changes &&
+					ask('Перенести', {День: dayField(d), Урок: words(2, {value: slot})}, async (toDay, toSlot) => {
+						await freeAt(l, toDay, +toSlot);
+						return ['Перенос', {day: d, lessonMoved: {...at, toDay, toSlot: +toSlot}}];
+					}),
+				!l.changes &&
+					ask('Отменить урок', why('Почему его не будет'), text => [
+						'Отмена урока',
+						{day: d, lessonCancelled: {...at, reasonPart: about(me.person, text)}}
+					]),
+				ask('Убрать из расписания', {[`С ${dayText(d)} этого урока не будет ни в одну неделю.`]: ''}, () =>
+					set(at.page, list => list.filter(x => x.weekday !== number(d) || x.slot !== slot))
+				)
+			);
+		};
+		const fields = {[`Добавить урок с ${dayText(d)}`]: page, Кабинет: h('input', {maxlength: 20})},
+			build = (of, room) => set(of, list => [...list, {weekday: number(d), slot, room}]),
+			add = () => fill(place, line(fields, 'Добавить', build, done));
+		fill(
+			beside,
+			h('h2', `${dayText(d)}, урок ${slot}`),
+			here.map(acts),
+			place,
+			here.length > 0 && button('Добавить ещё урок', add)
+		);
+		if (!here.length) add();
+	}
+
+	// Of each weekday the bells hold that were set last. A line is a lesson.
+	function drawBells() {
+		const sets = school
+				.of('bellScheduleSet')
+				.filter(s => !s.classIds?.length && s.day <= days.at(-1))
+				.sort((a, b) => a.day - b.day),
+			groups = {},
+			names = list => list.map(d => WD[weekday(d)]).join(', ');
+		for (const d of days) {
+			const list = sets.findLast(s => s.weekdays.includes(number(d)))?.bells || [],
+				text = list.map(b => `${clock(b.fromMinute)}–${clock(b.toMinute)}`).join('\n');
+			(groups[text] ||= []).push(d);
+		}
+		const edit = (list, value) => {
+			const build = (times, day) => {
+				const lines = times.split('\n').filter(x => x.trim()),
+					set = lines.map((x, i) => {
+						const [a, b = ''] = x.trim().split(/\s*[–-]\s*/);
+						return {slot: i + 1, fromMinute: minute(a), toMinute: minute(b)};
+					});
+				return ['Звонки', {day, bellScheduleSet: {weekdays: list.map(number), bells: set}}];
+			};
+			const then = async () => {
+				await refresh();
+				drawBells();
+			};
+			fill(
+				bells,
+				form({
+					title: `Звонки, ${names(list)}`,
+					fields: {'Урок в строке': h('textarea', {rows: 8, value}), 'С какого дня': dayField(today())},
+					build,
+					then,
+					back: drawBells
+				})
+			);
+		};
+		fill(bells, h('h2', 'Звонки'), Object.entries(groups), ([value, list]) =>
+			h(
+				'p.act',
+				h('b', names(list)),
+				value.replaceAll('\n', ', ') || 'не заданы',
+				may && button('Изменить звонки', () => edit(list, value))
+			)
+		);
+	}
+
+	column(
+		root,
+		['Расписание', h('span', school.year.label)],
+		!may && (await away(staff)),
+		h(
+			'div.tools',
+			chooser('Класс', classes(), id, c => turn(c, first)),
+			weeks(first, days.at(-1), d => turn(id, d)),
+			may && h('a', {href: `#/groups/${id}`}, 'Учебные группы')
+		),
+		grid,
+		beside,
+		bells
+	);
+	drawBells();
+	await load();
+}

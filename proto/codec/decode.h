@@ -1,0 +1,44 @@
+/* Decodes messages in their plain form, in one pass: all fields are known, each stands there once,
+ * lists of numbers are packed, and the items of other lists follow each other. All encoders write
+ * this form.
+ *
+ * Threads: the arena's. */
+#ifndef PROTO_CODEC_DECODE_H
+#define PROTO_CODEC_DECODE_H
+
+#include "proto/base/arena.h"
+#include "proto/base/bytes.h"
+
+struct frozen_type;
+
+/* NULL: the message has another form, is damaged, or breaks a limit of guard.h or of the arena.
+ * Ask guard_decode(), which calls this function first. The arena is then as it was before.
+ *
+ * Otherwise the message is the one that guard_decode() would get from protobuf-c, and takes as much
+ * of the arena's limit. */
+ProtobufCMessage *decode_plain(
+    const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
+
+/* For frozen.h: the same by its sizes; what an item of a list counts; and what a message counts for
+ * having so many members on the wire. */
+ProtobufCMessage *decode_plain_frozen(
+    const struct frozen_type *type, struct bytes encoded, struct arena *arena);
+size_t decode_item_size(ProtobufCType type);
+size_t decode_notes_size(size_t members);
+
+/* As protobuf_c_message_descriptor_get_field(). Most messages number their fields from 1 without
+ * gaps, and then this is one comparison. */
+static inline const ProtobufCFieldDescriptor *decode_find_field(
+    const ProtobufCMessageDescriptor *type, uint32_t number)
+{
+    const ProtobufCIntRange *ranges = type->field_ranges; /* One more ends the last. */
+    for (unsigned i = 0; i < type->n_field_ranges; i++) {
+        uint32_t place = number - (uint32_t)ranges[i].start_value;
+        if (place < ranges[i + 1].orig_index - ranges[i].orig_index) {
+            return &type->fields[ranges[i].orig_index + place];
+        }
+    }
+    return NULL;
+}
+
+#endif

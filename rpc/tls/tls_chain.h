@@ -1,0 +1,35 @@
+/* Checks the certificates that a peer sends, before mbedTLS sees them. Private to tls.
+ *
+ * mbedTLS first checks the signatures along the whole chain that the peer has sent, with the keys
+ * in that chain, and only then whether it trusts the last one. One large RSA key costs more than a
+ * second of processor time. So beside the peer's own certificate only our authority's may come;
+ * many gRPC clients send it.
+ *
+ * TLS 1.2 sends certificates unencrypted, so this module can read them. */
+#ifndef RPC_TLS_TLS_CHAIN_H
+#define RPC_TLS_TLS_CHAIN_H
+
+#include "proto/base/buffer.h"
+#include "proto/base/status.h"
+
+#include <mbedtls/x509_crt.h>
+
+enum { TLS_CHAIN_HEAD = 5 };
+
+/* Zeroed at first. */
+struct tls_chain {
+    uint8_t head[TLS_CHAIN_HEAD]; /* Of the current record. */
+    size_t head_size;
+    size_t record_left;    /* Bytes of the current record that have not arrived. */
+    struct buffer message; /* The handshake messages that are not complete. */
+    bool over;             /* From here on everything is encrypted. */
+};
+
+void tls_chain_deinit(struct tls_chain *chain);
+
+/* Looks at received data of a handshake, in pieces of any size. Returns STATUS_UNAUTHENTICATED for
+ * a certificate that is neither the peer's own nor in authority, STATUS_NO_MEMORY, or STATUS_OK. */
+int tls_chain_check(
+    struct tls_chain *chain, const mbedtls_x509_crt *authority, struct bytes received);
+
+#endif

@@ -1,0 +1,17 @@
+/* CRC-32C (Castagnoli; RFC 3720, appendix B.4). Uses the processor's own instruction where there is
+ * one.
+ *
+ * Threads: any. */
+#ifndef STORAGE_DISK_CRC32C_H
+#define STORAGE_DISK_CRC32C_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+/* crc is 0 for the first piece, and the last result for each further one. */
+uint32_t crc32c(uint32_t crc, const void *data, size_t size);
+
+/* The same without that instruction. crc32c() uses it if the processor has none. */
+uint32_t crc32c_portable(uint32_t crc, const void *data, size_t size);
+
+#endif

@@ -1,0 +1,23 @@
+/* How the files `state` and `log/ahead` are reached. The simulation puts its own disk here, which
+ * loses, tears and reorders what was not flushed.
+ *
+ * Threads: one at a time. */
+#ifndef STORAGE_DISK_FILE_IO_H
+#define STORAGE_DISK_FILE_IO_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+/* All return a STATUS_*, and read or write all that is asked for. */
+struct file_io {
+    int (*read)(void *arg, uint64_t offset, void *data, size_t size);
+    int (*write)(void *arg, uint64_t offset, const void *data, size_t size);
+    int (*flush)(void *arg);
+    void *arg;
+};
+
+/* A real file. fd must stay where it is. STATUS_CORRUPT: the file ends before what is read.
+ * STATUS_FULL: the disk has no room. STATUS_IO. */
+struct file_io file_io_of(int *fd);
+
+#endif

@@ -1,0 +1,29 @@
+/* Writes the same data at two places of a file, with one io_submit(2). The disk then works on both
+ * at once. Two direct writes in turn cost a single writer a third of its rate.
+ *
+ * Threads: one at a time. */
+#ifndef STORAGE_DISK_WRITE_TWICE_H
+#define STORAGE_DISK_WRITE_TWICE_H
+
+#include "storage/disk/file_io.h"
+
+#include <linux/aio_abi.h>
+
+/* All zeros: it writes in turn. */
+struct write_twice {
+    aio_context_t context;
+    int fd;
+};
+
+/* fd has O_DIRECT: without it the kernel writes in turn anyway. If the system refuses the calls,
+ * for example by a filter or by fs.aio-max-nr, then the two places are written in turn. */
+void write_twice_open(struct write_twice *twice, int fd);
+/* Takes some milliseconds if it was open. */
+void write_twice_close(struct write_twice *twice);
+
+/* io is the same file. It writes whatever the kernel has not taken, or not finished. Nothing is
+ * flushed. Fails as io does. */
+int write_twice(struct write_twice *twice, const struct file_io *io, const uint64_t offsets[2],
+    const void *data, size_t size);
+
+#endif

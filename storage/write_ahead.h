@@ -1,0 +1,109 @@
+/* The write-ahead file. Each batch of the log is written here and flushed once, before LMDB gets
+ * it. This module knows blocks and frames. storage/log_frame.c knows what is in a frame.
+ *
+ * Each half of the file is the same ring of blocks of 512 bytes, little-endian:
+ *
+ *     offset  size  field
+ *          0     4  CRC-32C over the rest of the block
+ *          4     8  number. Its top bit marks the first block of a frame
+ *         12   500  content
+ *
+ * Blocks have increasing numbers. Block N is at place N modulo the size of the ring. It counts if
+ * either copy has the right checksum and number. With one copy, a write that the disk has lost
+ * would look exactly like a power cut. A new file is filled with blocks numbered 0.
+ *
+ * A frame is the content of consecutive blocks: u32 size of what follows, u32 format 1, the data,
+ * and zeros up to a multiple of 8 blocks, one page of 4 KiB. So every frame begins at such a
+ * multiple. It may run on from the end of the ring to its start.
+ *
+ * A frame is begun only after the one before it was flushed, and numbers are never used twice
+ * (write_ahead_skip()). So the first frame that is not whole means one of three things:
+ *
+ *     Damage   The file has a sound, marked block with a higher number.
+ *     The end  Or else a missing block has a sound copy with another number: it was not written.
+ *     Doubt    Or else all copies of the missing blocks are garbage. A power cut can do that to a
+ *              frame that nobody has acknowledged, and a bad disk to one that was acknowledged.
+ *
+ * An older layout has one ring over the whole file, and no marks. There garbage is damage. Such a
+ * file is only read, and has today's layout from write_ahead_skip() on.
+ *
+ * Threads: one at a time. */
+#ifndef STORAGE_WRITE_AHEAD_H
+#define STORAGE_WRITE_AHEAD_H
+
+#include "proto/base/bytes.h"
+#include "proto/base/status.h"
+#include "storage/disk/write_twice.h"
+
+enum {
+    WRITE_AHEAD_BLOCK_SIZE = 512,
+    WRITE_AHEAD_PAGE_BLOCKS = 8,
+    WRITE_AHEAD_COPIES = 2,
+    WRITE_AHEAD_SIZE = 64 << 20
+};
+
+struct write_ahead {
+    struct file_io io;
+    int fd;
+    struct write_twice twice;
+    uint64_t blocks; /* In the file. */
+    unsigned copies; /* Of each block. The caller sets it to 1 to read the older layout. */
+    uint64_t next;   /* The number of the next frame's first block. */
+    /* The blocks that are being filled. The first one gets the number `next`. */
+    uint8_t *buffer;
+    uint64_t first; /* The number of this frame's first block. */
+    size_t used;    /* So many bytes of content. */
+    int status;     /* The first failure of this frame. */
+    /* What write_ahead_read() has found. */
+    bool in_doubt;
+    uint64_t bad_copies;      /* In the frames before the last one, which were flushed. */
+    uint64_t bad_copies_last; /* In the last one, where a power cut may be the cause. */
+    bool *spoiled;            /* For each page of the file: it has garbage. */
+};
+
+/* The number of blocks in the ring. */
+static inline uint64_t write_ahead_ring(const struct write_ahead *ahead)
+{
+    return ahead->blocks / ahead->copies;
+}
+
+/* Opens an existing file, flushes it, and forgets what the page cache has of it: a process that was
+ * killed may have left a frame that is not on the disk yet. size must be the size that it was made
+ * with. STATUS_NOT_FOUND, STATUS_CORRUPT: it has another size. */
+int write_ahead_open(struct write_ahead *ahead, const char *path, uint64_t size, bool no_flush);
+/* The same over any io. */
+int write_ahead_open_io(struct write_ahead *ahead, const struct file_io *io, uint64_t size);
+/* Does nothing if it is closed or all zeros. */
+void write_ahead_close(struct write_ahead *ahead);
+bool write_ahead_is_open(const struct write_ahead *ahead);
+
+/* Creates the file if it is missing. write_ahead_format() must follow. */
+int write_ahead_create(struct write_ahead *ahead, const char *path, uint64_t size, bool no_flush);
+/* Fills the file with blocks numbered 0 and flushes it. The next frame begins a round later. */
+int write_ahead_format(struct write_ahead *ahead);
+
+/* Moves on by the size of the file. No frame may be needed any more. To be called before the first
+ * frame of a process: it may not use the numbers of a torn frame again. */
+void write_ahead_skip(struct write_ahead *ahead);
+
+/* Overwrites the garbage that write_ahead_read() has found, so that no later start doubts because
+ * of it. No frame may be needed any more, and a doubt must be noted elsewhere. Flushed when it
+ * returns. */
+int write_ahead_blank(struct write_ahead *ahead);
+
+/* So many blocks are needed for a frame with `size` bytes of data. */
+uint64_t write_ahead_blocks(size_t size);
+
+/* Write one frame. `size` is the size of all data that write_ahead_put() will get. After
+ * write_ahead_end() with STATUS_OK the frame is on stable storage. After any other status nobody
+ * knows: the process must end. */
+void write_ahead_begin(struct write_ahead *ahead, size_t size);
+void write_ahead_put(struct write_ahead *ahead, const void *data, size_t size);
+int write_ahead_end(struct write_ahead *ahead);
+
+/* Reads the frame at ahead->next and goes on to the next one. *data is the caller's to free; bytes
+ * are its contents. STATUS_NOT_FOUND: there is none, the log ends here, and in_doubt is set or
+ * cleared. STATUS_CORRUPT: it is damaged. STATUS_UNIMPLEMENTED: a newer version wrote it. */
+int write_ahead_read(struct write_ahead *ahead, uint8_t **data, struct bytes *bytes);
+
+#endif

@@ -1,0 +1,45 @@
+/* What write_ahead.c, which writes, and write_ahead_read.c share. */
+#ifndef STORAGE_WRITE_AHEAD_PRIVATE_H
+#define STORAGE_WRITE_AHEAD_PRIVATE_H
+
+#include "storage/write_ahead.h"
+
+enum {
+    FORMAT = 1,
+    AT_CRC = 0,
+    AT_NUMBER = 4,
+    AT_CONTENT = 12,
+    CONTENT_SIZE = WRITE_AHEAD_BLOCK_SIZE - AT_CONTENT,
+    /* Before the data of a frame. */
+    SIZE_SIZE = 4,
+    FORMAT_SIZE = 4,
+    /* The blocks that are written at once. */
+    BUFFER_BLOCKS = 256,
+    PAGE_SIZE = WRITE_AHEAD_PAGE_BLOCKS * WRITE_AHEAD_BLOCK_SIZE,
+};
+
+/* In the number of a frame's first block. */
+#define WRITE_AHEAD_FIRST_MARK (UINT64_C(1) << 63)
+
+/* How many of `count` blocks stand before the end of the ring. The others are at its start. */
+static inline uint64_t write_ahead_before_end(
+    const struct write_ahead *ahead, uint64_t number, uint64_t count)
+{
+    uint64_t left = write_ahead_ring(ahead) - number % write_ahead_ring(ahead);
+    return count < left ? count : left;
+}
+
+/* Where a copy of a block stands in the file, in bytes. */
+static inline uint64_t write_ahead_offset(
+    const struct write_ahead *ahead, uint64_t number, unsigned copy)
+{
+    return (copy * write_ahead_ring(ahead) + number % write_ahead_ring(ahead)) *
+        WRITE_AHEAD_BLOCK_SIZE;
+}
+
+static inline uint64_t write_ahead_blocks_of(uint64_t content)
+{
+    return (content + CONTENT_SIZE - 1) / CONTENT_SIZE;
+}
+
+#endif
