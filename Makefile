@@ -168,11 +168,13 @@ $(B)/zhurnalctl: $(B)/cli/main.o $(call archives,$(USES_cli))
 	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
-# The portal holds all files of portal/web.
-WEB := $(wildcard portal/web/*.* portal/web/*/*.*)
-$(GEN)/portal_web.S: portal/http/embed.sh $(WEB) | deps
-	@mkdir -p $(@D)
-	$(Q)portal/http/embed.sh portal/web $@
+# The portal holds all files of portal/web, and those that the build makes in $(GEN)/web.
+WEB      := $(wildcard portal/web/*.* portal/web/*/*.*)
+WEB_MADE := $(GEN)/web/help/index.html
+$(GEN)/web/help/index.html: portal/http/help.sh $(wildcard docs/ru/*.md docs/ru/pictures/*.png) | deps
+	$(Q)portal/http/help.sh docs/ru $(@D)
+$(GEN)/portal_web.S: portal/http/embed.sh $(WEB) $(WEB_MADE) | deps
+	$(Q)portal/http/embed.sh $@ portal/web $(GEN)/web
 $(B)/gen/portal_web.o: $(GEN)/portal_web.S
 	@mkdir -p $(@D)
 	$(Q)$(CC) -c -o $@ $<
@@ -327,7 +329,7 @@ layers:
 demo run: all $(TOOLS)
 	$(Q)PATH="$(abspath $(B)):$$PATH" exec tests/demo/$@.sh
 
-# pictures: those in README.md. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
+# pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
 .PHONY: pictures first-pages
 pictures first-pages: all $(TOOLS) try-npm
 	$(Q)PATH="$(abspath $(B)):$$PATH" NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@

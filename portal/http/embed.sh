@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# embed.sh DIRECTORY OUTPUT: writes an assembler file that holds all files of the directory, each also packed by
+# embed.sh OUTPUT DIRECTORY...: writes an assembler file that holds all files of the directories, each also packed by
 # gzip, as the table of portal/http/files.h. The packed files are beside the output. In index.html, @/ becomes @VERSION/.
 set -euo pipefail
-directory=$1 output=$2 packed=$2.packed
+output=$1 packed=$1.packed directory=$1.packed/all
 rm -rf "$packed"
-mkdir -p "$packed"
+mkdir -p "$directory"
+for part in "${@:2}"; do cp -R "$part/." "$directory"; done
 version=$(find "$directory" -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
 version=${version:0:16}
 {
@@ -16,7 +17,8 @@ version=${version:0:16}
             sed "s|@/|@$version/|" "$file" >"$packed/index.html"
             file=$packed/index.html
         fi
-        gzip -9nc "$file" >"$packed/$count"
+        # A picture is packed already, and the program would hold it twice.
+        if [[ $path == *.png ]]; then :; else gzip -9nc "$file"; fi >"$packed/$count"
         tag=$(sha256sum "$file")
         printf 'path%d: .string "%s"\ntag%d: .string "\\"%s\\""\n' $count "$path" $count "${tag:0:16}"
         printf 'start%d: .incbin "%s"\nend%d:\n' $count "$file" $count

@@ -94,7 +94,8 @@ static void answer_embedded(struct http_request *request, const struct files_emb
     out.headers[0] = (struct http_field){"ETag", file->etag};
     if (known != NULL && strcmp(known, file->etag) == 0) {
         out.status = HTTP_NOT_MODIFIED;
-    } else if (takes != NULL && strstr(takes, "gzip") != NULL) {
+    } else if (takes != NULL && strstr(takes, "gzip") != NULL &&
+        file->gzip_start != file->gzip_end) {
         out.body = bytes_of(file->gzip_start, (size_t)(file->gzip_end - file->gzip_start));
         out.headers[1] = (struct http_field){"Content-Encoding", "gzip"};
     } else {
@@ -105,7 +106,8 @@ static void answer_embedded(struct http_request *request, const struct files_emb
 
 /* ---- from a directory ---- */
 
-static void answer_read(struct http_request *request, const char *directory, const char *path)
+/* Returns false, and does not answer, if the file cannot be read. */
+static bool answer_read(struct http_request *request, const char *directory, const char *path)
 {
     char name[PATH_SIZE];
     struct stat stat = {0};
@@ -118,13 +120,12 @@ static void answer_read(struct http_request *request, const char *directory, con
     if (count >= 0) {
         answer(request, path,
             &(struct http_answer){.status = HTTP_OK, .body = bytes_of(bytes, (size_t)count)});
-    } else {
-        answer_missing(request);
     }
     free(bytes);
     if (fd >= 0) {
         (void)close(fd);
     }
+    return count >= 0;
 }
 
 void files_take(struct http_request *request, const char *directory)
@@ -137,8 +138,7 @@ void files_take(struct http_request *request, const char *directory)
         answer_missing(request);
         return;
     }
-    if (directory[0] != '\0') {
-        answer_read(request, directory, path);
+    if (directory[0] != '\0' && answer_read(request, directory, path)) {
         return;
     }
     for (size_t i = 0; i < files_embedded_count; i++) {

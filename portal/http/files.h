@@ -1,5 +1,6 @@
 /* The files of portal/web/: from the program itself, or with the setting `web` from a directory, so
- * that a change is seen at once. Threads: the loop's. */
+ * that a change is seen at once. A file that the directory lacks comes from the program, because
+ * the build generates some. Threads: the loop's. */
 #ifndef PORTAL_HTTP_FILES_H
 #define PORTAL_HTTP_FILES_H
 
@@ -14,7 +15,7 @@ void files_take(struct http_request *request, const char *directory);
 struct files_embedded {
     const char *path; /* "/index.html" */
     const uint8_t *start, *end;
-    const uint8_t *gzip_start, *gzip_end;
+    const uint8_t *gzip_start, *gzip_end; /* Equal if the file is not worth packing. */
     const char *etag;
 };
 extern const struct files_embedded files_embedded[];
