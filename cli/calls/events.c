@@ -40,7 +40,7 @@ const struct command events_command = {
     .name = "events",
     .summary = "lists all events of the journal, and who may record them",
     .help = "zhurnalctl events [-o table|json|markdown]\n"
-            "    Calls no node. The markdown is docs/EVENTS.md.\n",
+            "    Calls no node. The markdown is docs/api/events.md.\n",
     .options = options,
     .run = run,
 };

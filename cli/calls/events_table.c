@@ -139,24 +139,29 @@ int events_table_write_json(FILE *out)
 /* ---- for docs/ ---- */
 
 static const char INTRODUCTION[] =
-    "# The events\n"
+    "# Events\n"
     "\n"
-    "One event is one fact. The number is its field in `Event` (`proto/zhurnal/v1/entry.proto`): "
-    "100 + n, 200 + n and 300 + n\n"
-    "for the first, second and third event of row n of the journal's catalogue, so numbers have "
-    "gaps. Every event has `day`,\n"
-    "the school's day that it belongs to, and `occurred_at_ms`, which the client claims and nobody "
-    "judges by. An event has exactly\n"
-    "one kind. Kinds that a node does not know are stored and replayed byte for byte, and refused "
-    "by all nodes alike.\n"
+    "An event is one fact, and has exactly one kind. Every event has `day`, the school's day "
+    "that it belongs to. It may have\n"
+    "`occurred_at_ms`, which the client claims and no rule reads. An event of an unknown kind "
+    "is refused by all nodes alike, but\n"
+    "its bytes are stored and replayed unchanged.\n"
     "\n"
-    "Fields named `*_part` are numbers of personal parts beside the draft. Ids are the client's, "
-    "unique within the school.\n"
-    "Level is the feature level that knows the event. Recorded by: the roles in which a person may "
-    "record it; founder, operator\n"
-    "and node are certificates. Limit is when it becomes late; docs/API.md explains the limits.\n"
+    "| Column | Meaning |\n"
+    "|---|---|\n"
+    "| No. | The field of this kind in `Event` (`proto/zhurnal/v1/entry.proto`). The numbers "
+    "have gaps. |\n"
+    "| Fields | `a / b` means that one of the two is set. A field `*_part` holds the number of "
+    "a [personal text](writing.md#text-about-persons). The client chooses the ids, which are "
+    "unique within the school. |\n"
+    "| Level | The [feature level](README.md#feature-levels) from which the event is known. `1, "
+    "10+` means level 1, and from level 10 on. |\n"
+    "| Recorded by | The roles in which a person may record it. Founder, operator and node are "
+    "certificates. |\n"
+    "| Limit | When it becomes late, by the default [time limits](rules.md#time-limits). |\n"
     "\n"
-    "`zhurnalctl events` prints this table from the one that the judge reads.\n";
+    "`zhurnalctl events -o markdown` writes this page, from the table that the rules read. Do "
+    "not edit it by hand.\n";
 
 /* Each begins with this event. */
 static const struct {

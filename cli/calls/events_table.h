@@ -1,5 +1,4 @@
-/* The catalogue of events, from the table that the judge reads (node/journal/rules/event_table.h).
- */
+/* Prints all kinds of events, from the table that the judge reads. */
 #ifndef CLI_CALLS_EVENTS_TABLE_H
 #define CLI_CALLS_EVENTS_TABLE_H
 
@@ -13,7 +12,7 @@
 int events_table_write(FILE *out);
 /* One object a line. */
 int events_table_write_json(FILE *out);
-/* docs/EVENTS.md, as it is. */
+/* docs/api/events.md, as it is. */
 int events_table_write_markdown(FILE *out);
 
 #endif

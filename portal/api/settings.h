@@ -1,5 +1,5 @@
 /* What people set themselves: their password, their sessions, one-time codes for others.
- * portal/README.md has the contract. Threads: the loop's. */
+ * docs/api/portal-http.md has the contract. Threads: the loop's. */
 #ifndef PORTAL_API_SETTINGS_H
 #define PORTAL_API_SETTINGS_H
 

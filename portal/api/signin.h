@@ -1,4 +1,5 @@
-/* Signing in and out: /api/session. portal/README.md has the contract. Threads: the loop's. */
+/* Signing in and out: /api/session. docs/api/portal-http.md has the contract. Threads: the loop's.
+ */
 #ifndef PORTAL_API_SIGNIN_H
 #define PORTAL_API_SIGNIN_H
 

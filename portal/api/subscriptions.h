@@ -1,5 +1,5 @@
 /* Where a person's notices go, and the code that proves that he reads them there: /api/notices.
- * portal/README.md has the contract. Threads: the loop's. */
+ * docs/api/portal-http.md has the contract. Threads: the loop's. */
 #ifndef PORTAL_API_SUBSCRIPTIONS_H
 #define PORTAL_API_SUBSCRIPTIONS_H
 

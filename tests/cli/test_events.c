@@ -1,4 +1,4 @@
-/* docs/EVENTS.md is what zhurnalctl prints. Run from the project's root, as make does. */
+/* docs/api/events.md is what zhurnalctl prints. Run from the project's root, as make does. */
 #include "cli/calls/events_table.h"
 #include "tests/lib/test.h"
 
@@ -24,9 +24,9 @@ static void the_document_is_the_table_of_the_judge(void **state)
     assert_non_null(out);
     assert_int_equal(events_table_write_markdown(out), STATUS_OK);
     (void)fclose(out);
-    char *document = read_file(fopen("docs/EVENTS.md", "r"));
+    char *document = read_file(fopen("docs/api/events.md", "r"));
     if (strcmp(printed, document) != 0) {
-        fail_msg("write it anew: zhurnalctl events -o markdown > docs/EVENTS.md");
+        fail_msg("write it anew: zhurnalctl events -o markdown > docs/api/events.md");
     }
     free(document);
     free(printed);

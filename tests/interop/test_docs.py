@@ -1,5 +1,5 @@
-"""R30: runs the programs of docs/API.md as they stand there, against a single zhurnald. A teacher's day has at most 40
-lines."""
+"""R30: runs the programs of docs/api/tutorial.md as they stand there, against a single zhurnald. A teacher's day has at
+most 40 lines. Also holds the list of calls and the examples of docs/api/ against the contract."""
 import datetime
 import os
 import pathlib
@@ -10,15 +10,17 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, PAGE_ID, ROOT, TEACHER, WAIT_S, Count, Node, append, call
-from alone import entry_pb2, page_pb2
+from alone import entry_pb2, journal_pb2, page_pb2
+from google.protobuf import json_format
 
 LINES_MAX = 40
 OUTAGE_S = 3
+PAGES = ROOT / "docs" / "api"
 
 
 def programs(heading):
     """Returns the text of each program of a section by the name of its language."""
-    text = (ROOT / "docs" / "API.md").read_text(encoding="utf-8")
+    text = (PAGES / "tutorial.md").read_text(encoding="utf-8")
     section = text[text.index(f"## {heading}"):]
     return dict(re.findall(r"```(js|python)\n(.*?)```", section[:section.index("\n## ")], re.DOTALL))
 
@@ -71,8 +73,29 @@ def run(count, node, text, language, addresses, printed):
     count.expect(f"{language}: it prints {printed.strip()}", ended.stdout == printed, ended.stdout)
 
 
+def check_calls(count):
+    listed = set(re.findall(r"^\| \[?`(\w+Service\.\w+)`", (PAGES / "README.md").read_text(encoding="utf-8"), re.MULTILINE))
+    contract = "".join(path.read_text(encoding="utf-8") for path in ROOT.glob("proto/zhurnal/v1/*.proto"))
+    offered = {f"{service}.{method}" for service, body in re.findall(r"^service (\w+) {(.*?)^}", contract, re.M | re.S)
+               for method in re.findall(r"rpc (\w+)\(", body)}
+    count.expect("README.md lists the calls of the contract", offered and listed == offered, *(listed ^ offered))
+
+
+def check_examples(count):
+    """Each call that reads has an example, and its request has only fields of the contract."""
+    text = "".join(path.read_text(encoding="utf-8") for path in PAGES.glob("*.md"))
+    examples = re.findall(r"zhurnalctl call (\w+) '(.*?)'", text, re.DOTALL)
+    without = set(journal_pb2.DESCRIPTOR.services_by_name["JournalService"].methods_by_name) - dict(examples).keys()
+    count.expect("only Append has no example of a call", without == {"Append"}, *without)
+    for method, request in examples:
+        kind = getattr(journal_pb2, f"{method}Request", None) or getattr(page_pb2, f"{method}Request")
+        json_format.Parse(request.replace("…", "AAAA"), kind())
+
+
 def main():
     count = Count()
+    check_calls(count)
+    check_examples(count)
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node") as node:
         sys.path.append(generate_details(pathlib.Path(temporary) / "details"))
         address = f"127.0.0.1:{node.port}"

@@ -54,7 +54,7 @@ static inline uint64_t draw_id(struct random_stream *stream)
     return id;
 }
 
-/* The same, and greater than the ids of earlier days (docs/API.md). */
+/* The same, and greater than the ids of earlier days (docs/api/writing.md). */
 static inline uint64_t draw_id_of_day(struct random_stream *stream, uint32_t day)
 {
     enum { DAY_SHIFT = 38, DAYS_TO_2020 = 18262 };
