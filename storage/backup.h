@@ -1,5 +1,6 @@
-/* A backup: one file with the records 1 to last_index of a log, encrypted or not. docs/FORMATS.md
- * describes it for programs that read it without this code. Integers are little-endian:
+/* A backup: one file with the records 1 to last_index of a log, encrypted or not.
+ * docs/internals/formats.md describes it for programs that read it without this code. Integers are
+ * little-endian:
  *
  *     "zhurnal backup 1", and then blocks:
  *     offset  size  field

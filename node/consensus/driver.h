@@ -8,7 +8,7 @@
  *   other members) → driver_written() for this node, driver_receive() for the others' answers → the
  *   core commits → hooks.moved → the caller applies up to driver_status().applicable.
  *
- * What holds (numbers as in docs/CONSENSUS.md):
+ * What holds (numbers as in docs/internals/consensus.md):
  *  - term and vote are on stable storage before a message that depends on them is sent (2);
  *  - a follower acknowledges only what driver_written() reported (5);
  *  - a committed entry is never truncated, and the commit marker on disk never covers an entry that

@@ -108,7 +108,7 @@ static void log_clock(struct daemon *d, const struct group_status *status)
     }
 }
 
-/* It goes on all the same: docs/CONSENSUS.md, "Two clusters after a recovery". */
+/* It goes on all the same: docs/internals/consensus.md, "Two clusters after a recovery". */
 static void log_epoch(struct daemon *d)
 {
     uint64_t newer = d->peers != NULL ? peers_newer_epoch(d->peers) : 0;

@@ -1,4 +1,4 @@
-"""Another reader of the files, written from docs/FORMATS.md alone: the write-ahead file and a backup have the same
+"""Another reader of the files, written from docs/internals/ alone: the write-ahead file and a backup have the same
 records as the node returns."""
 import pathlib
 import struct

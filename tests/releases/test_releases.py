@@ -93,7 +93,7 @@ class Release:
                     *(f"\n  {path}, {len(places)} times; {places[0]}" for path, places in wrong.items()))
 
     def has_digest(self, node, index, digest):
-        """A node adds records of its own when it starts. The digest goes on over them as docs/FORMATS.md says."""
+        """A node adds records when it starts. The digest goes on over them as docs/internals/formats.md says."""
         group, digest = node.group(), base64.b64decode(digest)
         for record in node.ask("auditor", "LogService/Replay", fromIndex=int(index) + 1, kinds=list(KINDS)):
             leaf = struct.pack(">BIQB", 0, group["group"], int(record["index"]), KINDS[record["kind"]])

@@ -1,6 +1,7 @@
 /* The leaf of a record: one hash over its payload and its verdict. Proofs and the running digest
- * are made of leaves. docs/FORMATS.md lists the fields; the leading 0x00 comes from RFC 6962 §2.1.
- * Integers are big-endian. The term is not hashed: a restored cluster may have other terms. Pure.
+ * are made of leaves. docs/internals/formats.md lists the fields; the leading 0x00 comes from RFC
+ * 6962 §2.1. Integers are big-endian. The term is not hashed: a restored cluster may have other
+ * terms. Pure.
  */
 #ifndef NODE_JOURNAL_ENTRY_LEAF_H
 #define NODE_JOURNAL_ENTRY_LEAF_H
