@@ -1,5 +1,4 @@
 #include "proto/base/base64.h"
-#include "proto/base/spare.h"
 #include "rpc/call_private.h"
 #include "rpc/certs/identity.h"
 #include "rpc/metadata.h"
@@ -7,6 +6,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 enum {
     SENTENCE_SIZE = 1536,
@@ -25,7 +25,7 @@ enum {
 struct rpc_call *call_create(struct rpc_server *server, struct caller_limits *caller,
     struct http2_connection *connection, struct http2_stream *stream)
 {
-    struct rpc_call *call = spare_zeroed(sizeof *call);
+    struct rpc_call *call = calloc(1, sizeof *call);
     if (call == NULL) {
         return NULL;
     }
@@ -109,7 +109,7 @@ void rpc_call_unref(struct rpc_call *call)
     server_count(call->server, call->caller, call->counted, 0);
     caller_limits_unref(call->caller);
     server_unref(call->server);
-    spare_free(call);
+    free(call);
 }
 
 /* The stream is closed and its reference to the call is dropped. The call may be freed here. */

@@ -1,5 +1,4 @@
 #include "proto/base/base64.h"
-#include "proto/base/spare.h"
 #include "proto/codec/guard.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"
@@ -84,13 +83,13 @@ static void free_stream(struct rpc_stream *stream)
     framing_deinit(&stream->framing);
     free(stream->details);
     free(stream->path);
-    spare_free(stream);
+    free(stream);
 }
 
 struct rpc_stream *rpc_stream_start(
     struct rpc_channel *channel, const struct rpc_stream_options *options)
 {
-    struct rpc_stream *stream = spare_zeroed(sizeof *stream);
+    struct rpc_stream *stream = calloc(1, sizeof *stream);
     if (stream == NULL) {
         return NULL;
     }

@@ -1,6 +1,5 @@
 #include "node/consensus/tail.h"
 
-#include "proto/base/spare.h"
 #include "proto/base/status.h"
 
 #include <assert.h>
@@ -9,7 +8,7 @@
 struct payload *payload_create(const void *data, size_t size)
 {
     struct payload *payload =
-        data != NULL ? spare_malloc(sizeof *payload + size) : calloc(1, sizeof *payload + size);
+        data != NULL ? malloc(sizeof *payload + size) : calloc(1, sizeof *payload + size);
     if (payload != NULL) {
         payload->refs = 1;
         payload->size = size;
@@ -34,7 +33,7 @@ void payload_unref(struct payload *payload)
     }
     assert(payload->refs > 0);
     if (--payload->refs == 0) {
-        spare_free(payload);
+        free(payload);
     }
 }
 

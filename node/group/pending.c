@@ -1,9 +1,9 @@
 #include "node/group/pending.h"
 
 #include "proto/base/integer.h"
-#include "proto/base/spare.h"
 
 #include <assert.h>
+#include <stdlib.h>
 
 void pending_init(struct pending_table *table)
 {
@@ -33,7 +33,7 @@ struct pending *pending_find(
 struct pending *pending_add(struct pending_table *table, uint64_t school,
     const uint8_t entry_id[ENTRY_ID_SIZE], struct payload *payload)
 {
-    struct pending *pending = spare_zeroed(sizeof *pending);
+    struct pending *pending = calloc(1, sizeof *pending);
     if (pending == NULL) {
         return NULL;
     }
@@ -54,7 +54,7 @@ struct pending *pending_add(struct pending_table *table, uint64_t school,
 int pending_join(struct pending *pending,
     void (*answer)(void *arg, const struct group_answer *answer), void *arg)
 {
-    struct waiter *waiter = spare_malloc(sizeof *waiter);
+    struct waiter *waiter = malloc(sizeof *waiter);
     if (waiter == NULL) {
         return STATUS_NO_MEMORY;
     }
@@ -86,8 +86,8 @@ void pending_answer(
         struct waiter *waiter = STAILQ_FIRST(&pending->waiters);
         STAILQ_REMOVE_HEAD(&pending->waiters, link);
         waiter->answer(waiter->arg, answer);
-        spare_free(waiter);
+        free(waiter);
     }
     payload_unref(pending->payload);
-    spare_free(pending);
+    free(pending);
 }

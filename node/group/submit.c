@@ -1,10 +1,10 @@
 /* The way of a write from the client's bytes to the log. */
 #include "node/group/group_private.h"
-#include "proto/base/spare.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 enum { SENTENCE_SIZE = 160 };
 
@@ -273,7 +273,7 @@ static struct payload *stamp(struct call *call, struct error *err)
     if (payload == NULL) {
         error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
     }
-    spare_free(encoded);
+    free(encoded);
     return payload;
 }
 

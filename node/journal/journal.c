@@ -305,9 +305,7 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
 static void judge(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
-    row_cache_prefetch_slots(&a->journal->row_cache, draft);
     entry_hash(entry, a->draft.hash, a->payload_hash);
-    row_cache_prefetch_rows(&a->journal->row_cache);
 
     const struct school_row *row = schools_get(a->txn, &a->journal->schools, draft->school);
     memcpy(a->journal->entry_id, draft->entry_id.data, ENTRY_ID_SIZE);

@@ -3,12 +3,12 @@
 #include "node/common/logline.h"
 #include "node/service/access.h"
 #include "proto/base/integer.h"
-#include "proto/base/spare.h"
 #include "proto/codec/encode.h"
 #include "rpc/status_details.h"
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdlib.h>
 
 enum {
     REPLY_ARENA = 1 << 20, /* Ten times what a verdict of 1,000 events needs. */
@@ -30,12 +30,12 @@ static void end(struct append *append)
 {
     write_queue_end(&append->queued);
     rpc_call_unref(append->call);
-    spare_free(append);
+    free(append);
 }
 
 static struct append *begin(struct service *service, struct rpc_call *call, struct bytes raw)
 {
-    struct append *append = spare_malloc(sizeof *append);
+    struct append *append = malloc(sizeof *append);
     if (append == NULL) {
         const struct error err = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
         rpc_call_fail(call, &err);

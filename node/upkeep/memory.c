@@ -1,7 +1,5 @@
 #include "node/upkeep/memory.h"
 
-#include "proto/base/spare.h"
-
 #include <malloc.h>
 
 enum { PAUSE_MS = 4000, HELD_MAX = 4 << 20 };
@@ -24,7 +22,6 @@ static void on_timer(uv_timer_t *timer)
     struct rpc_server_stats stats;
     rpc_server_stats(memory->server, &stats);
     if (!memory->trimming && stats.held <= HELD_MAX) {
-        spare_keep(SPARE_BYTES); /* Frees the kept blocks: each holds a whole page back. */
         memory->trimming = true;
         pool_give(memory->pool, &memory->job);
     }
@@ -45,12 +42,10 @@ void memory_start(struct memory *memory, struct pool *pool, const struct rpc_ser
 {
     memory->pool = pool;
     memory->server = server;
-    spare_keep(SPARE_BYTES);
     (void)uv_timer_start(&memory->timer, on_timer, PAUSE_MS, PAUSE_MS);
 }
 
 void memory_stop(struct memory *memory)
 {
     (void)uv_timer_stop(&memory->timer);
-    spare_keep(0);
 }

@@ -2,8 +2,7 @@
  *
  * glibc keeps most freed memory for later, so after many large calls a node would use hundreds of
  * MiB for ever. Every few seconds a thread of the pool returns what is free. It waits while calls
- * use much memory, because other threads cannot allocate meanwhile. The loop keeps some small
- * blocks between these times (proto/base/spare.h).
+ * use much memory, because other threads cannot allocate meanwhile.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_MEMORY_H

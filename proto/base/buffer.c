@@ -1,9 +1,9 @@
 #include "proto/base/buffer.h"
 
-#include "proto/base/spare.h"
 #include "proto/base/status.h"
 
 #include <assert.h>
+#include <stdlib.h>
 
 enum { CAPACITY_MIN = 256 };
 
@@ -22,7 +22,7 @@ void buffer_init(struct buffer *buffer)
 void buffer_deinit(struct buffer *buffer)
 {
     check(buffer);
-    spare_free(buffer->bytes);
+    free(buffer->bytes);
     *buffer = (struct buffer){0};
 }
 
@@ -48,14 +48,14 @@ static bool grow(struct buffer *buffer, size_t needed)
     while (capacity < needed) {
         capacity *= 2;
     }
-    uint8_t *bytes = spare_malloc(capacity);
+    uint8_t *bytes = malloc(capacity);
     if (bytes == NULL) {
         return false;
     }
     if (buffer->size > 0) {
         memcpy(bytes, buffer->bytes + buffer->begin, buffer->size);
     }
-    spare_free(buffer->bytes);
+    free(buffer->bytes);
     buffer->bytes = bytes;
     buffer->begin = 0;
     buffer->capacity = capacity;

@@ -1,6 +1,5 @@
 #include "proto/codec/guard.h"
 
-#include "proto/base/integer.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/wire.h"
 
@@ -44,28 +43,9 @@ static size_t utf8_length(const uint8_t *s, size_t left)
     return n;
 }
 
-/* Our texts consist of ASCII and of Cyrillic letters, U+0400 to U+047F. If these eight bytes do,
- * returns how many of them are whole letters. Otherwise 0. Each mask has the top bit of a byte. */
-static size_t usual_length(uint64_t word)
-{
-    const uint64_t each = 0x0101010101010101;
-    const uint64_t top = 0x80 * each;
-    uint64_t nuls = (word - each) & ~word & top;
-    uint64_t leads = word & word << 1 & top;
-    uint64_t trails = word & ~(word << 1) & top;
-    uint64_t others = (word ^ 0xD0 * each) & (leads >> 7) * 0xFE;
-    return (nuls | others | (leads << 8 ^ trails)) == 0 ? sizeof word - (leads >> 63) : 0;
-}
-
 bool guard_is_text(struct bytes text)
 {
     for (size_t i = 0; i < text.size;) {
-        size_t usual =
-            text.size - i >= sizeof(uint64_t) ? usual_length(get_u64_le(text.data + i)) : 0;
-        if (usual > 0) {
-            i += usual;
-            continue;
-        }
         size_t n = utf8_length(text.data + i, text.size - i);
         if (n == 0 || text.data[i] == 0) {
             return false;

@@ -1,4 +1,3 @@
-#include "proto/base/spare.h"
 #include "rpc/http2/http2_private.h"
 
 #include <assert.h>
@@ -213,34 +212,8 @@ static int on_frame_send(nghttp2_session *session, const nghttp2_frame *frame, v
     return 0;
 }
 
-static void *on_malloc(size_t size, void *user)
-{
-    (void)user;
-    return spare_malloc(size);
-}
-
-static void on_free(void *block, void *user)
-{
-    (void)user;
-    spare_free(block);
-}
-
-static void *on_calloc(size_t count, size_t size, void *user)
-{
-    (void)user;
-    return calloc(count, size);
-}
-
-static void *on_realloc(void *block, size_t size, void *user)
-{
-    (void)user;
-    return realloc(block, size);
-}
-
 static int create_session(struct http2_connection *c, nghttp2_session_callbacks *callbacks)
 {
-    nghttp2_mem memory = {
-        .malloc = on_malloc, .free = on_free, .calloc = on_calloc, .realloc = on_realloc};
     nghttp2_option *option;
     if (nghttp2_option_new(&option) != 0) {
         return NGHTTP2_ERR_NOMEM;
@@ -250,9 +223,8 @@ static int create_session(struct http2_connection *c, nghttp2_session_callbacks 
     nghttp2_option_set_peer_max_concurrent_streams(option, 100);
     nghttp2_option_set_max_settings(option, SETTINGS_ENTRIES_MAX);
     nghttp2_option_set_stream_reset_rate_limit(option, RESET_BURST, RESET_RATE);
-    int error = c->options.server
-        ? nghttp2_session_server_new3(&c->session, callbacks, c, option, &memory)
-        : nghttp2_session_client_new3(&c->session, callbacks, c, option, &memory);
+    int error = c->options.server ? nghttp2_session_server_new2(&c->session, callbacks, c, option)
+                                  : nghttp2_session_client_new2(&c->session, callbacks, c, option);
     nghttp2_option_del(option);
     return error;
 }

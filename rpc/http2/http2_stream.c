@@ -1,11 +1,11 @@
-#include "proto/base/spare.h"
 #include "rpc/http2/http2_private.h"
 
 #include <assert.h>
+#include <stdlib.h>
 
 struct http2_stream *http2_stream_create(void *user)
 {
-    struct http2_stream *stream = spare_zeroed(sizeof *stream);
+    struct http2_stream *stream = calloc(1, sizeof *stream);
     if (stream != NULL) {
         stream->user = user;
     }
@@ -57,8 +57,8 @@ void http2_stream_free(struct http2_stream *stream)
         }
         LIST_REMOVE(stream, link);
     }
-    spare_free(stream->trailer_memory);
-    spare_free(stream);
+    free(stream->trailer_memory);
+    free(stream);
 }
 
 void http2_stream_destroy(struct http2_stream *stream)
@@ -197,7 +197,7 @@ static int keep_trailers(struct http2_stream *stream, const nghttp2_nv *trailers
     for (size_t i = 0; i < count; i++) {
         size += trailers[i].namelen + trailers[i].valuelen;
     }
-    uint8_t *end = spare_malloc(size);
+    uint8_t *end = malloc(size);
     if (end == NULL) {
         return STATUS_NO_MEMORY;
     }

@@ -17,7 +17,6 @@
  * The answer to the first two: entries, seconds, and in microseconds: p50, p99, longest and sum of
  * the latencies, and the generator's own CPU. Exit: 0 end of input, 1 more than a few entries were
  * refused, 2 wrong arguments. */
-#include "proto/base/spare.h"
 #include "rpc/client.h"
 #include "rpc/tls/tls.h"
 #include "tests/bench/supply.h"
@@ -312,7 +311,6 @@ int main(int argc, char **argv)
         .first_day = (uint32_t)strtoul(argv[FIRST_DAY], NULL, 10)};
     load.path = options.for_etcd ? "/etcdserverpb.KV/Put" : "/zhurnal.v1.JournalService/Append";
     tls_library_init();
-    spare_keep(SPARE_BYTES);
     if (load_certificates(&load, argv[TLS], &err) != STATUS_OK) {
         (void)fprintf(stderr, "bench_load: %s\n", err.text);
         return EXIT_FAILURE;

@@ -215,28 +215,6 @@ static void noise_is_refused_or_decoded(void **state)
     assert_true(decoded > 100);
 }
 
-/* Eight bytes are checked at once, and fewer letter by letter. */
-static void any_two_bytes_are_judged_alike_in_a_long_text(void **state)
-{
-    (void)state;
-    static const char *const before[] = {
-        "", "a", "я", "aя", "яЯ", "я Я", "ёЯя", "ёЯя.", "мама", "aмама"};
-    static const char after[] = "я и ты";
-    uint8_t text[32];
-    for (size_t i = 0; i < sizeof before / sizeof *before; i++) {
-        size_t at = strlen(before[i]);
-        memcpy(text, before[i], at);
-        memcpy(text + at + 2, after, sizeof after);
-        for (unsigned pair = 0; pair <= UINT16_MAX; pair++) {
-            text[at] = (uint8_t)(pair >> 8);
-            text[at + 1] = (uint8_t)pair;
-            bool alone = guard_is_text(bytes_of(text + at, 2));
-            assert_int_equal(guard_is_text(bytes_of(text, at + 2)), alone);
-            assert_int_equal(guard_is_text(bytes_of(text, at + 2 + strlen(after))), alone);
-        }
-    }
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -250,7 +228,6 @@ int main(void)
         cmocka_unit_test(the_number_of_messages_is_limited),
         cmocka_unit_test(a_message_that_needs_too_much_memory_is_refused),
         cmocka_unit_test(noise_is_refused_or_decoded),
-        cmocka_unit_test(any_two_bytes_are_judged_alike_in_a_long_text),
     };
     return cmocka_run_group_tests_name("proto/codec/guard", tests, NULL, NULL);
 }

@@ -71,7 +71,6 @@ static void pieces_give_what_the_whole_gives(void **state)
     }
 }
 
-/* Long pieces are hashed in three lanes at once. */
 static void both_agree_on_long_pieces(void **state)
 {
     enum { SIZE = 5000, STEP = 37 };

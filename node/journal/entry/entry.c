@@ -1,6 +1,5 @@
 #include "node/journal/entry/entry.h"
 
-#include "proto/base/spare.h"
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -134,7 +133,7 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     *size = 0;
     if (seal_all(submission, stamp->salt_key, &arena, &message)) {
         *size = zhurnal__v1__entry__get_packed_size(&message);
-        *payload = spare_malloc(*size);
+        *payload = malloc(*size);
     }
     if (*payload != NULL) {
         size_t packed = zhurnal__v1__entry__pack(&message, *payload);

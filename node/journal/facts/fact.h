@@ -270,9 +270,7 @@ static_assert(sizeof(struct fact) <= 96, "a lesson's row holds dozens of them");
 /* Facts are compared and stored by their bytes, so the padding is cleared too. */
 static inline void fact_clear(struct fact *fact)
 {
-    /* For all of it at once, gcc takes an instruction that is slow to start. */
-    memset(fact, 0, offsetof(struct fact, ids));
-    memset((char *)fact + offsetof(struct fact, ids), 0, sizeof *fact - offsetof(struct fact, ids));
+    memset(fact, 0, sizeof *fact);
 }
 
 /* Up to ten days of a page stand together: 2026112 is from the 20th to the 29th. */

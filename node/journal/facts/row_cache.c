@@ -2,8 +2,6 @@
  * and has some bits of its hash. So a search reads no other row than the one that it finds. */
 #include "node/journal/facts/row_cache.h"
 
-#include "node/journal/entry/kind.h"
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,7 +14,6 @@ enum {
     PROBES = 64,
     PLACE_BITS = 20, /* The lower bits of a slot: an index in row_cache_memory.words. */
     WORD = sizeof(uint64_t),
-    SIZE_EXPECTED = 160, /* Of most rows, with their keys. */
 };
 
 static_assert(ROW_CACHE_BYTES / WORD <= 1 << PLACE_BITS, "a slot can name every place");
@@ -161,50 +158,4 @@ void row_cache_drop(struct row_cache *cache, const struct fact_row *key)
     if (row != NULL) {
         row->is_dropped = true;
     }
-}
-
-/* ---- prefetching ---- */
-
-static void want(struct row_cache *cache, uint64_t school, enum fact_row_kind kind, uint64_t a)
-{
-    if (cache->wanted_count < ROW_CACHE_WANTED_MAX) {
-        uint64_t hash = fact_row_hash(&(struct fact_row){.school = school, .kind = kind, .a = a});
-        cache->wanted[cache->wanted_count++] = hash;
-        __builtin_prefetch(probe_of(cache, hash).slot);
-    }
-}
-
-void row_cache_prefetch_slots(struct row_cache *cache, const Zhurnal__V1__Draft *draft)
-{
-    if (cache->memory == NULL) {
-        return;
-    }
-    if (draft->actor != NULL) {
-        want(cache, draft->school, ROW_PERSON, draft->actor->person);
-    }
-    for (size_t k = 0; k < draft->n_events; k++) {
-        const Zhurnal__V1__Event *event = draft->events[k];
-        if (event->kind_case == KIND(MARK_SET)) {
-            want(cache, draft->school, ROW_PUPIL, event->mark_set->pupil);
-        } else if (event->kind_case == KIND(FINAL_MARK_SET)) {
-            want(cache, draft->school, ROW_PUPIL, event->final_mark_set->pupil);
-        } else if (event->kind_case == KIND(LESSON_HELD)) {
-            want(cache, draft->school, ROW_PAGE, event->lesson_held->page);
-        } else if (event->kind_case == KIND(ATTENDANCE_TAKEN)) {
-            for (size_t i = 0; i < event->attendance_taken->n_exceptions; i++) {
-                want(
-                    cache, draft->school, ROW_PUPIL, event->attendance_taken->exceptions[i]->pupil);
-            }
-        }
-    }
-}
-
-void row_cache_prefetch_rows(struct row_cache *cache)
-{
-    for (size_t i = 0; i < cache->wanted_count; i++) {
-        struct probe probe = probe_of(cache, cache->wanted[i]);
-        uintptr_t row = (uintptr_t)next_row(cache, &probe);
-        bytes_prefetch(row, row != 0 ? SIZE_EXPECTED : 0);
-    }
-    cache->wanted_count = 0;
 }

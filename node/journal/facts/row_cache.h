@@ -9,19 +9,16 @@
 #include "node/journal/facts/fact.h"
 #include "proto/base/arena.h"
 #include "proto/base/bytes.h"
-#include <zhurnal/v1/entry.pb-c.h>
 
 #include <stdbool.h>
 
-enum { ROW_CACHE_BYTES = 8 << 20, ROW_CACHE_WANTED_MAX = 64 };
+enum { ROW_CACHE_BYTES = 8 << 20 };
 
 struct row_cache {
     struct arena unpacked;           /* For the user: rows that the present entry has unpacked. */
     struct row_cache_memory *memory; /* NULL: nothing is kept. */
     size_t used, count;              /* Bytes and keys, with those that were dropped. */
     bool is_full;
-    uint64_t wanted[ROW_CACHE_WANTED_MAX]; /* Hashes of the rows that are being prefetched. */
-    size_t wanted_count;
 };
 
 void row_cache_init(struct row_cache *cache);
@@ -36,10 +33,5 @@ bool row_cache_find(const struct row_cache *cache, const struct fact_row *key, s
 void row_cache_put(struct row_cache *cache, const struct fact_row *key, struct bytes value);
 /* For a row that has changed. Does nothing if it is not kept. */
 void row_cache_drop(struct row_cache *cache, const struct fact_row *key);
-
-/* The rows that an entry will ask for lie anywhere in memory. These let the processor fetch them
- * side by side, in two steps. The caller does other work after each. They can only save time. */
-void row_cache_prefetch_slots(struct row_cache *cache, const Zhurnal__V1__Draft *draft);
-void row_cache_prefetch_rows(struct row_cache *cache);
 
 #endif
