@@ -8,9 +8,7 @@
 #include "node/journal/reads/shared/pages.h"
 #include "node/journal/reads/shared/plan.h"
 #include "node/journal/reads/shared/quote.h"
-#include "node/journal/rules/deadlines.h"
-#include "node/journal/rules/event_table.h"
-#include "node/journal/rules/rights.h"
+#include "node/journal/reads/shared/schedule.h"
 #include "proto/base/civil_day.h"
 
 #include <inttypes.h>
@@ -30,6 +28,7 @@ struct planned_page {
     const struct fact *substitution; /* Only the lessons that it gives to somebody; NULL: all. */
     Zhurnal__V1__PageSummary *summary;
     struct plan plan;
+    struct schedule schedule;
 };
 
 struct timetable {
@@ -58,7 +57,8 @@ static bool add_page(struct timetable *t, const struct fact *opened, struct day_
     *page = (struct planned_page){.opened = opened,
         .shown = held != NULL ? held : opened,
         .days = days,
-        .substitution = substitution};
+        .substitution = substitution,
+        .schedule = {.source = t->source, .bells = &t->bells, .opened = opened}};
     page->summary = pages_summary(t->source, page->shown, days);
     plan_open(&page->plan, t->source, opened);
     return page->summary != NULL && SOURCE_ADD(t->source, t, pages, page);
@@ -141,148 +141,12 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
     }
 }
 
-/* ---- lessons of one page and day ---- */
-
-struct day {
-    struct timetable *t;
-    struct planned_page *page;
-    uint32_t day;
-    size_t first; /* Of the day's lessons in the reply. */
-    struct fact_list facts;
-};
-
-static Zhurnal__V1__PlannedLesson *find_slot(const struct day *d, uint32_t slot)
-{
-    for (size_t i = d->first; i < d->t->reply->n_lessons; i++) {
-        if (d->t->reply->lessons[i]->slot == slot) {
-            return d->t->reply->lessons[i];
-        }
-    }
-    return NULL;
-}
-
-/* The lesson at this bell, which is new where none is there yet. NULL: no memory. */
-static Zhurnal__V1__PlannedLesson *put_slot(struct day *d, uint32_t slot)
-{
-    Zhurnal__V1__PlannedLesson *lesson = find_slot(d, slot);
-    if (lesson != NULL) {
-        return lesson;
-    }
-    lesson = source_new(d->t->source, &zhurnal__v1__planned_lesson__descriptor);
-    if (!SOURCE_ADD(d->t->source, d->t->reply, lessons, lesson)) {
-        return NULL;
-    }
-    lesson->day = d->day;
-    lesson->slot = slot;
-    lesson->page = d->page->summary;
-    bells_find(&d->t->bells, d->page->opened, d->day, lesson);
-    return lesson;
-}
-
-static bool add_change(struct day *d, Zhurnal__V1__PlannedLesson *lesson, const struct fact *change)
-{
-    Zhurnal__V1__EventRef *ref = lesson != NULL ? source_ref(d->t->source, change) : NULL;
-    return lesson != NULL && SOURCE_ADD(d->t->source, lesson, changes, ref);
-}
-
-static bool add_planned(struct day *d)
-{
-    const struct fact *set = source_latest(d->t->source,
-        facts_of(&d->t->source->facts, ROW_PAGE, d->page->opened->page.page, 0),
-        KIND(TIMETABLE_SET), d->day);
-    struct bells_day day = bells_day(&d->t->bells, d->page->opened, d->day);
-    if (set == NULL || day.weekday == 0) {
-        return true;
-    }
-    const Zhurnal__V1__Event *event = source_event(d->t->source, set);
-    bool ok = true;
-    for (size_t i = 0;
-         ok && event->kind_case == KIND(TIMETABLE_SET) && i < event->timetable_set->n_hours; i++) {
-        const Zhurnal__V1__TimetableHour *hour = event->timetable_set->hours[i];
-        if (hour->weekday == day.weekday && (hour->week == 0 || hour->week == day.week)) {
-            Zhurnal__V1__PlannedLesson *lesson = put_slot(d, hour->slot);
-            ok = lesson != NULL;
-            if (ok) {
-                lesson->room = hour->room;
-            }
-        }
-    }
-    return ok;
-}
-
-static bool apply_change(struct day *d, const struct fact *fact)
-{
-    Zhurnal__V1__PlannedLesson *lesson;
-    switch (fact->kind) {
-    case KIND(LESSON_HELD):
-        lesson = put_slot(d, fact->slot);
-        if (lesson != NULL) {
-            lesson->lesson = fact->lesson.lesson;
-        }
-        return lesson != NULL;
-    case KIND(LESSON_CANCELLED):
-    case KIND(LESSON_MOVED):
-        if (fact->day == d->day) {
-            lesson = put_slot(d, fact->slot);
-            if (!add_change(d, lesson, fact)) {
-                return false;
-            }
-            lesson->cancelled = true;
-        }
-        if (fact->kind == KIND(LESSON_MOVED) && fact->change.to_day == d->day) {
-            lesson = put_slot(d, fact->change.to_slot);
-            if (!add_change(d, lesson, fact)) {
-                return false;
-            }
-            lesson->cancelled = false; /* Another one may have left this bell. */
-        }
-        return true;
-    default:
-        return true;
-    }
-}
-
-/* ---- who holds them, and until when they are to be recorded ---- */
+/* ---- one lesson ---- */
 
 struct holder {
-    uint64_t person;
-    const struct fact *page;         /* On which he writes. */
-    const struct fact *substitution; /* NULL: he is the page's own teacher. */
+    struct schedule_holder who;
     bool is_away;
 };
-
-static bool is_same_event(const struct fact *a, const struct fact *b)
-{
-    return a->index == b->index && a->event == b->event;
-}
-
-static bool is_for_lesson(
-    const struct day *d, const struct fact *fact, uint32_t slot, const struct holder *absent)
-{
-    uint64_t page = fact->substitution.page;
-    return fact->kind == KIND(SUBSTITUTION_SET) && source_holds(d->t->source, fact) &&
-        fact->substitution.absent == absent->person && fact->substitution.from_day <= d->day &&
-        (fact->substitution.to_day == 0 || fact->substitution.to_day >= d->day) &&
-        (page == d->page->opened->page.page || (page == 0 && absent->substitution == NULL)) &&
-        (fact->slot == 0 || fact->slot == slot);
-}
-
-/* The newest substitution for this person. What was said before he was called himself does not
- * count, so a chain of them ends. */
-static const struct fact *find_substitution(
-    const struct day *d, uint32_t slot, const struct holder *absent)
-{
-    const struct fact_list list = facts_of(&d->t->source->facts, ROW_PERSON, absent->person, 0);
-    const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        if (absent->substitution != NULL && is_same_event(&list.at[i], absent->substitution)) {
-            found = NULL;
-        } else if (is_for_lesson(d, &list.at[i], slot, absent)) {
-            found = &list.at[i];
-        }
-    }
-    return found;
-}
 
 static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t day, uint32_t slot)
 {
@@ -296,99 +160,84 @@ static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t da
     return 0;
 }
 
-/* From the page's teacher to his substitute, and to the substitute's own. */
-static bool follow_substitutions(
-    struct day *d, Zhurnal__V1__PlannedLesson *lesson, struct holder *holder)
-{
-    uint64_t teacher = holder->person;
-    const struct fact *next = find_substitution(d, lesson->slot, holder);
-    bool ok = true;
-    while (ok && next != NULL) {
-        *holder = (struct holder){
-            .person = next->substitution.substitute, .page = d->page->opened, .substitution = next};
-        ok = add_change(d, lesson, next);
-        next = find_substitution(d, lesson->slot, holder);
-    }
-    if (holder->person == teacher) { /* Nobody was sent, or he has come back. */
-        holder->substitution = NULL;
-        return ok;
-    }
-    lesson->substitute = holder->person;
-    const struct fact *held =
-        pages_find(d->t->source, holder->substitution->substitution.held_page);
-    if (held != NULL) {
-        holder->page = held;
-        lesson->lesson = lesson->lesson != 0
-            ? lesson->lesson
-            : lesson_held_on(d->t->source, held->page.page, d->day, lesson->slot);
-    }
-    return ok;
-}
-
-static bool is_away(const struct day *d, uint64_t person)
-{
-    return people_away(&d->t->source->facts, person, d->day, d->day);
-}
-
 /* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
  * One of them who is away is not missed. */
-static bool find_holder(struct day *d, Zhurnal__V1__PlannedLesson *lesson, struct holder *holder)
+static bool find_holder(struct timetable *t, struct planned_page *page,
+    struct schedule_lesson *lesson, struct holder *holder)
 {
-    const struct day_span day = {d->day, d->day};
+    const struct day_span day = {lesson->day, lesson->day};
     struct page_teachers teachers = {0};
-    bool ok = pages_teachers(d->t->source, d->page->opened, day, &teachers);
-    *holder = (struct holder){.page = d->page->opened};
-    for (size_t i = 0; ok && i < teachers.n_at && holder->substitution == NULL; i++) {
-        struct holder one = {.person = teachers.at[i]->person, .page = d->page->opened};
-        ok = follow_substitutions(d, lesson, &one);
-        one.is_away = is_away(d, one.person);
-        if (i == 0 || one.substitution != NULL || holder->is_away ||
-            (one.person == d->t->teacher && !one.is_away)) {
+    bool ok = pages_teachers(t->source, page->opened, day, &teachers);
+    *holder = (struct holder){.who.page = page->opened};
+    for (size_t i = 0; ok && i < teachers.n_at && holder->who.substitution == NULL; i++) {
+        struct holder one;
+        ok = schedule_find_holder(&page->schedule, lesson, teachers.at[i]->person, &one.who);
+        one.is_away = people_away(&t->source->facts, one.who.person, day.from, day.to);
+        if (i == 0 || one.who.substitution != NULL || holder->is_away ||
+            (one.who.person == t->teacher && !one.is_away)) {
             *holder = one;
         }
     }
     return ok;
 }
 
-/* When the holder could write first, as the rules see it. */
-static int64_t possible_since_ms(const struct day *d, uint32_t slot, const struct holder *holder)
-{
-    struct judgement j = {.facts = d->t->reading->access.facts};
-    uint64_t page = holder->page->page.page;
-    const struct fact *right = holder->substitution != NULL
-        ? people_substitution(j.facts, holder->person, page, d->day, (uint8_t)slot)
-        : people_teaching(j.facts, holder->person, page, d->day);
-    int64_t page_ms = rights_since_ms(&j, holder->page, d->day);
-    int64_t right_ms = right != NULL ? rights_since_ms(&j, right, d->day) : 0;
-    return right_ms > page_ms ? right_ms : page_ms;
-}
-
 /* The lesson itself, and then its roll call. */
 static void put_limit(
-    struct day *d, Zhurnal__V1__PlannedLesson *lesson, const struct holder *holder)
+    struct timetable *t, Zhurnal__V1__PlannedLesson *lesson, const struct schedule_holder *holder)
 {
-    uint32_t missing = KIND(LESSON_HELD);
+    struct schedule_duty duty = {.kind = KIND(LESSON_HELD),
+        .day = lesson->day,
+        .slot = lesson->slot,
+        .person = holder->person,
+        .page = holder->page,
+        .is_substitute = holder->substitution != NULL};
     if (lesson->lesson != 0) {
-        const struct fact_list facts =
-            facts_of(&d->t->source->facts, ROW_LESSON, lesson->lesson, 0);
-        missing = source_find(d->t->source, facts, KIND(ATTENDANCE_TAKEN)) == NULL
+        const struct fact_list facts = facts_of(&t->source->facts, ROW_LESSON, lesson->lesson, 0);
+        duty.kind = source_find(t->source, facts, KIND(ATTENDANCE_TAKEN)) == NULL
             ? KIND(ATTENDANCE_TAKEN)
             : 0;
     }
-    if (missing == 0 || lesson->cancelled) {
-        return;
+    if (duty.kind != 0 && !lesson->cancelled) {
+        lesson->due_at_ms =
+            schedule_due_at_ms(t->reading->access.facts, &duty, t->source->reader->now_ms);
     }
-    const struct deadline_question question = {
-        .limit = (enum event_limit)event_table_find(missing)->limit,
-        .day = d->day,
-        .page = holder->page->page.page,
-        .author = holder->person,
-        .recorded_at_ms = d->t->source->reader->now_ms,
-        .possible_since_ms = possible_since_ms(d, lesson->slot, holder)};
-    struct event_verdict verdict = {0};
-    deadlines_judge(d->t->reading->access.facts, &question, &verdict);
-    lesson->due_at_ms = verdict.due_at_ms;
 }
+
+static bool add_lesson(struct timetable *t, struct planned_page *page,
+    const struct schedule_lesson *found, const struct holder *holder)
+{
+    const struct schedule_holder *who = &holder->who;
+    Zhurnal__V1__PlannedLesson *lesson =
+        source_new(t->source, &zhurnal__v1__planned_lesson__descriptor);
+    if (!SOURCE_ADD(t->source, t->reply, lessons, lesson)) {
+        return false;
+    }
+    lesson->day = found->day;
+    lesson->slot = found->slot;
+    lesson->page = page->summary;
+    lesson->room = found->room != NULL ? found->room : lesson->room;
+    lesson->cancelled = found->is_cancelled;
+    lesson->substitute = who->substitution != NULL ? who->person : 0;
+    lesson->lesson = found->held == 0 && who->page != page->opened
+        ? lesson_held_on(t->source, who->page->page.page, found->day, found->slot)
+        : found->held;
+    bells_find(&t->bells, page->opened, found->day, lesson);
+    put_limit(t, lesson, who);
+    if (lesson->lesson == 0 && !lesson->cancelled) {
+        if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
+            lesson->absent = who->person;
+        }
+        plan_next(&page->plan, &lesson->plan_number, &lesson->plan_topic);
+    }
+    bool ok = true;
+    for (size_t i = 0; ok && i < found->n_changes; i++) {
+        Zhurnal__V1__EventRef *ref = source_ref(t->source, found->changes[i]);
+        ok = SOURCE_ADD(t->source, lesson, changes, ref);
+    }
+    return ok;
+}
+
+/* ---- all lessons ---- */
 
 static int compare(uint64_t a, uint64_t b)
 {
@@ -425,44 +274,22 @@ static void sort_lessons(Zhurnal__V1__GetTimetableResponse *reply)
 }
 
 /* Whether the page is there for this lesson. */
-static bool is_shown(const struct planned_page *page, const struct holder *holder)
+static bool is_shown(const struct planned_page *page, const struct fact *substitution)
 {
     return page->substitution == NULL ||
-        (holder->substitution != NULL && is_same_event(page->substitution, holder->substitution));
+        (substitution != NULL && substitution->index == page->substitution->index &&
+            substitution->event == page->substitution->event);
 }
 
 static bool read_day(struct timetable *t, struct planned_page *page, uint32_t day)
 {
-    struct day d = {.t = t,
-        .page = page,
-        .day = day,
-        .first = t->reply->n_lessons,
-        .facts = days_on(&t->source->facts, page->opened->page.page, day)};
-    bool ok = add_planned(&d);
-    for (size_t i = 0; ok && i < d.facts.count; i++) {
-        ok = !source_holds(t->source, &d.facts.at[i]) || apply_change(&d, &d.facts.at[i]);
-    }
-    size_t count = t->reply->n_lessons - d.first;
-    if (count > 1) {
-        qsort(t->reply->lessons + d.first, count, sizeof *t->reply->lessons, by_slot);
-    }
-    t->reply->n_lessons = d.first;
-    for (size_t i = d.first; ok && i < d.first + count; i++) {
-        Zhurnal__V1__PlannedLesson *lesson = t->reply->lessons[i];
+    struct schedule_day lessons;
+    bool ok = schedule_read_day(&page->schedule, day, &lessons);
+    for (size_t i = 0; ok && i < lessons.n_at; i++) {
         struct holder holder;
-        ok = find_holder(&d, lesson, &holder);
-        if (!ok || !is_shown(page, &holder)) {
-            continue;
-        }
-        t->reply->lessons[t->reply->n_lessons++] = lesson;
-        put_limit(&d, lesson, &holder);
-        if (holder.is_away && lesson->lesson == 0 && !lesson->cancelled &&
-            read_rights_to_private(&t->reading->access, holder.person)) {
-            lesson->absent = holder.person;
-        }
-        if (lesson->lesson == 0 && !lesson->cancelled) {
-            plan_next(&page->plan, &lesson->plan_number, &lesson->plan_topic);
-        }
+        ok = find_holder(t, page, lessons.at[i], &holder) &&
+            (!is_shown(page, holder.who.substitution) ||
+                add_lesson(t, page, lessons.at[i], &holder));
     }
     return ok;
 }
