@@ -1,4 +1,5 @@
-/* The report of gaps names written works whose marks are due. */
+/* How long a written work may be checked: what the report of gaps names, and until when a
+ * substitute may give its marks. */
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
@@ -55,10 +56,11 @@ static void works_that_wait_too_long_are_listed(void **state)
     assert_int_equal(report_count(rows, "работа не проверена"), 1);
 }
 
+enum { SENIOR = LESSON + 50 };
+
 /* A class and a group of one pupil, each with a page of the same number. */
 static void form_tenth_grade(struct rules_fixture *f, uint64_t class_id, uint64_t group)
 {
-    enum { PUPIL = LESSON + 50 };
     struct school_draft *draft = begin_office(f, MONDAY);
     Zhurnal__V1__ClassFormed *formed = DRAFT_ADD(draft, class_formed, CLASS_FORMED);
     formed->class_id = class_id;
@@ -68,14 +70,14 @@ static void form_tenth_grade(struct rules_fixture *f, uint64_t class_id, uint64_
     formed_group->group = group;
     formed_group->year = YEAR;
     Zhurnal__V1__PersonRegistered *pupil = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
-    pupil->person = PUPIL;
+    pupil->person = SENIOR;
     Zhurnal__V1__PupilEnrolled *enrolled = DRAFT_ADD(draft, pupil_enrolled, PUPIL_ENROLLED);
-    enrolled->pupil = PUPIL;
+    enrolled->pupil = SENIOR;
     enrolled->class_id = class_id;
     enrolled->order_number = draft_text(draft, "13");
     Zhurnal__V1__GroupJoined *joined = DRAFT_ADD(draft, group_joined, GROUP_JOINED);
     joined->group = group;
-    joined->pupil = PUPIL;
+    joined->pupil = SENIOR;
     rules_open_page(draft, class_id, class_id, SUBJECT);
     Zhurnal__V1__PageOpened *opened = rules_open_page(draft, group, 0, SUBJECT);
     opened->owner_case = ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
@@ -85,13 +87,11 @@ static void form_tenth_grade(struct rules_fixture *f, uint64_t class_id, uint64_
     assert_int_equal(rules_end_at(f, MONDAY, AT(8, 0)), 0);
 }
 
-/* R46: ten days instead of seven. */
-static void compositions_have_more_time_from_the_tenth_grade_on(void **state)
+/* Compositions of Monday: in a class of grade 10, in a group of its pupil, and in grade 5. */
+enum { TENTH = LESSON + 10, GROUP, FIFTH, DECEMBER_3 = 20261203 };
+
+static void set_compositions(struct rules_fixture *f)
 {
-    enum { TENTH = LESSON + 10, GROUP, FIFTH, DECEMBER_3 = 20261203 };
-    struct rules_fixture *f = *state;
-    const struct report_call call = {
-        .name = "gaps", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
     form_tenth_grade(f, TENTH, GROUP);
     for (uint64_t work = TENTH; work <= FIFTH; work++) {
         struct school_draft *draft = begin(f, MONDAY);
@@ -105,12 +105,76 @@ static void compositions_have_more_time_from_the_tenth_grade_on(void **state)
         set->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION;
         assert_int_equal(rules_end(f), 0);
     }
+}
+
+/* R46: ten days instead of seven. */
+static void compositions_have_more_time_from_the_tenth_grade_on(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct report_call call = {
+        .name = "gaps", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
+    set_compositions(f);
     rules_wait_until(f, DECEMBER_3, AT(8, 0));
     rules_hold_lesson(f, LESSON, MONDAY, 4);
     assert_int_equal(report_count(report_run(f, &call), "работа не проверена"), 1);
     rules_wait_until(f, DECEMBER_3 + 1, AT(8, 0));
     rules_hold_lesson(f, LESSON + 1, MONDAY, 5);
     assert_int_equal(report_count(report_run(f, &call), "работа не проверена"), 3);
+}
+
+static enum rule finish_as_substitute(struct rules_fixture *f, uint64_t work, uint32_t day)
+{
+    Zhurnal__V1__WrittenWorkChecked *checked =
+        DRAFT_ADD(rules_begin(f, OTHER_TEACHER, ROLE(SUBSTITUTE), MONDAY), written_work_checked,
+            WRITTEN_WORK_CHECKED);
+    checked->work = work;
+    checked->finished_day = day;
+    return rules_end(f);
+}
+
+static void call_substitute(struct rules_fixture *f)
+{
+    (void)rules_substitute(begin_office(f, MONDAY), TEACHER, OTHER_TEACHER, MONDAY);
+    assert_int_equal(rules_end(f), 0);
+}
+
+static void a_substitute_has_ten_days_for_a_composition_in_grades_10_and_11_only(void **state)
+{
+    struct rules_fixture *f = *state;
+    set_compositions(f);
+    call_substitute(f);
+    rules_wait_until(f, 20261201, 0);
+    assert_int_equal(finish_as_substitute(f, FIFTH, 20261201), RULE_RIGHT_ENDED);
+    rules_wait_until(f, DECEMBER_3, AT(23, 59));
+    assert_int_equal(finish_as_substitute(f, TENTH, DECEMBER_3), 0);
+    assert_int_equal(finish_as_substitute(f, GROUP, DECEMBER_3), 0);
+}
+
+static void at_level_9_a_composition_has_ten_days_in_every_grade(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_PRESENCE);
+    set_compositions(f);
+    call_substitute(f);
+    rules_wait_until(f, DECEMBER_3, AT(23, 59));
+    assert_int_equal(finish_as_substitute(f, FIFTH, DECEMBER_3), 0);
+    rules_wait_until(f, DECEMBER_3 + 1, 0);
+    assert_int_equal(finish_as_substitute(f, TENTH, DECEMBER_3), RULE_RIGHT_ENDED);
+}
+
+/* The group's only pupil was in grade 5 on the day of the composition. */
+static void a_group_has_the_grade_of_those_who_are_in_it_on_the_day(void **state)
+{
+    struct rules_fixture *f = *state;
+    set_compositions(f);
+    call_substitute(f);
+    Zhurnal__V1__PupilMoved *moved = DRAFT_ADD(begin_office(f, MONDAY), pupil_moved, PUPIL_MOVED);
+    moved->pupil = SENIOR;
+    moved->from_class = TENTH;
+    moved->to_class = CLASS;
+    assert_int_equal(rules_end(f), 0);
+    rules_wait_until(f, 20261201, 0);
+    assert_int_equal(finish_as_substitute(f, GROUP, 20261201), RULE_RIGHT_ENDED);
 }
 
 static void a_policy_gives_more_time_for_checking(void **state)
@@ -140,6 +204,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(works_that_wait_too_long_are_listed),
         TEST(compositions_have_more_time_from_the_tenth_grade_on),
+        TEST(a_substitute_has_ten_days_for_a_composition_in_grades_10_and_11_only),
+        cmocka_unit_test_setup_teardown(at_level_9_a_composition_has_ten_days_in_every_grade,
+            rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_group_has_the_grade_of_those_who_are_in_it_on_the_day),
         TEST(a_policy_gives_more_time_for_checking),
     };
     return cmocka_run_group_tests_name("journal/reports/checking", tests, NULL, NULL);

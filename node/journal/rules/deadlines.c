@@ -1,6 +1,7 @@
 #include "node/journal/rules/deadlines.h"
 
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/people.h"
 #include "proto/base/civil_day.h"
 
 enum {
@@ -12,6 +13,7 @@ enum {
     CHECKING_DAYS = 7,
     COMPOSITION_DAYS = 10,
     MARKS_MINIMUM = 3,
+    FIRST_SENIOR_GRADE = 10,
 };
 
 #define MS_IN_DAY ((int64_t)MINUTES_IN_DAY * MS_IN_MINUTE)
@@ -87,6 +89,53 @@ struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day)
         .refuse_after_days = said->policy.refuse_after_days,
         .marks_minimum = or_else(said->policy.marks_minimum, MARKS_MINIMUM),
         .next_school_day = said->policy.next_school_day};
+}
+
+/* ---- written works ---- */
+
+static bool is_senior_class(struct facts *facts, uint64_t class_id)
+{
+    const struct fact *formed = facts_first(facts, ROW_CLASS, class_id, KIND(CLASS_FORMED));
+    return formed != NULL && formed->class_formed.grade >= FIRST_SENIOR_GRADE;
+}
+
+static bool is_senior_on(struct facts *facts, const struct fact *page, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    return enrolled != NULL && is_senior_class(facts, enrolled->move.to) &&
+        people_on_page(facts, page, pupil, day) != NULL;
+}
+
+static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
+{
+    const struct fact *page = people_in_force(facts_of(facts, ROW_PAGE, id, 0), KIND(PAGE_OPENED));
+    if (page == NULL) {
+        return false;
+    }
+    if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return is_senior_on(facts, page, page->page.owner, day);
+    }
+    if (page->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
+        return is_senior_class(facts, page->page.owner);
+    }
+    const struct fact_list list = facts_of(facts, ROW_GROUP, page->page.owner, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 &&
+            is_senior_on(facts, page, fact->move.pupil, day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_work *work)
+{
+    const struct deadlines_policy policy = deadlines_policy_of(facts, work->day);
+    bool is_long = work->is_composition &&
+        (work->of_any_grade || is_senior_page(facts, work->page, work->day));
+    uint32_t days = is_long ? policy.composition_days : policy.checking_days;
+    return civil_day_of_number(civil_day_number(work->day) + days);
 }
 
 /* ---- the next day ---- */

@@ -5,6 +5,9 @@
  * DeadlineExtended; a right, page or enrolment that was recorded so late that nobody could have
  * been in time; and the day on which a written work was checked.
  *
+ * The defaults of a policy stand in deadlines.c alone. Reports ask for limits by SQL functions, and
+ * front ends get the policies from GetSchool.
+ *
  * Pure; threads: those of the facts' transaction. */
 #ifndef NODE_JOURNAL_RULES_DEADLINES_H
 #define NODE_JOURNAL_RULES_DEADLINES_H
@@ -39,5 +42,15 @@ struct deadlines_policy {
     bool next_school_day;
 };
 struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day);
+
+struct deadline_work {
+    uint64_t page;
+    uint32_t day; /* Of its lesson. */
+    bool is_composition;
+    bool of_any_grade; /* Before feature level 10 every composition has the longer limit. */
+};
+/* The last day on which a written work may be checked. A composition in grades 10 and 11 has more
+ * days. The page of a group or of a pupil has the highest grade of those who are on it that day. */
+uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_work *work);
 
 #endif

@@ -6,7 +6,6 @@
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
-#include "proto/base/civil_day.h"
 
 /* Enumerators by the generated names. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
@@ -22,12 +21,14 @@ static bool ends_with_checking(const struct judgement *j, const struct lesson_pl
     return place->until_limit && j->level >= LEVEL_OF_LEAVERS;
 }
 
-static uint32_t last_checking_day(struct judgement *j, const struct fact *work)
+static uint32_t last_checking_day(
+    struct judgement *j, const struct lesson_place *place, const struct fact *work)
 {
-    const struct deadlines_policy policy = deadlines_policy_of(j->facts, work->day);
-    bool is_long = work->work.work_kind == ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION;
-    uint32_t days = is_long ? policy.composition_days : policy.checking_days;
-    return civil_day_of_number(civil_day_number(work->day) + days);
+    const struct deadline_work asked = {.page = place->page->page.page,
+        .day = work->day,
+        .is_composition = work->work.work_kind == ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION,
+        .of_any_grade = j->level < LEVEL_OF_PROMISES};
+    return deadlines_last_checking_day(j->facts, &asked);
 }
 
 bool rule_work_set(struct judgement *j)
@@ -76,7 +77,7 @@ bool rule_written_work_checked(struct judgement *j)
         return lessons_judge_time(j, &place, LIMIT_MARK, j->replaced->work.finished_day);
     }
     return (!ends_with_checking(j, &place) ||
-               lessons_judge_time(j, &place, LIMIT_MARK, last_checking_day(j, work))) &&
+               lessons_judge_time(j, &place, LIMIT_MARK, last_checking_day(j, &place, work))) &&
         lessons_judge_time(j, &place, LIMIT_NONE, place.day);
 }
 
@@ -186,7 +187,7 @@ static uint32_t due_day(
     if (j->replaced != NULL) {
         return deadlines_day_at(j->facts, j->replaced->recorded_at_ms);
     }
-    return ends_with_checking(j, place) ? last_checking_day(j, work) : j->today;
+    return ends_with_checking(j, place) ? last_checking_day(j, place, work) : j->today;
 }
 
 bool marks_judge_time(
