@@ -124,7 +124,7 @@ static void a_lesson_that_nobody_recorded_counts_after_its_limit(void **state)
     add_mark(f, ANNA, 5);
     assert_int_equal(report_count(report_run(f, &call), "| 0 | 0,00 | 0 | 0"), 1);
     rules_wait_until(f, TUESDAY, AT(12, 0));
-    extend(f, TUESDAY, PAGE, TEACHER);
+    extend(f, TUESDAY, OTHER_PAGE, TEACHER);
     assert_int_equal(report_count(report_run(f, &call), "| 0 | 0,00 | 1 | 0"), 1);
 }
 

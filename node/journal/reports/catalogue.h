@@ -7,7 +7,8 @@
  *
  * and goes on with one query. A parameter's kind is day, class, period or person, and the query
  * names it as :from. across: the last two columns hold a heading and a value, and become a column
- * for each heading.
+ * for each heading. A column's name that begins with = is an expression, whose value becomes the
+ * heading: AS "='Меньше ' || marks_minimum(:to)".
  *
  * Threads: any. */
 #ifndef NODE_JOURNAL_REPORTS_CATALOGUE_H

@@ -1,6 +1,10 @@
 #include "node/journal/reports/functions.h"
 
+#include "node/journal/entry/kind.h"
+#include "node/journal/reads/shared/pages.h"
+#include "node/journal/reads/shared/schedule.h"
 #include "node/journal/reports/schema.h"
+#include "node/journal/rules/deadlines.h"
 #include "proto/base/civil_day.h"
 #include "proto/words/collate.h"
 
@@ -94,6 +98,62 @@ static void on_days_between(sqlite3_context *context, int count, sqlite3_value *
     }
 }
 
+/* ---- the school's time limits ---- */
+
+static struct source *source_of(sqlite3_context *context)
+{
+    const struct functions *functions = sqlite3_user_data(context);
+    return functions->source;
+}
+
+static struct deadlines_policy policy_of(sqlite3_context *context, sqlite3_value *day)
+{
+    return deadlines_policy_of(&source_of(context)->facts, (uint32_t)sqlite3_value_int64(day));
+}
+
+static void on_marks_minimum(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    sqlite3_result_int64(context, policy_of(context, values[0]).marks_minimum);
+}
+
+static void on_next_day_minutes(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    sqlite3_result_int64(context, policy_of(context, values[0]).next_day_minutes);
+}
+
+static void on_last_checking_day(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct deadline_work work = {.page = (uint64_t)sqlite3_value_int64(values[0]),
+        .day = (uint32_t)sqlite3_value_int64(values[1]),
+        .is_composition = sqlite3_value_int(values[2]) != 0};
+    (void)count;
+    if (civil_day_exists(work.day)) {
+        sqlite3_result_int64(
+            context, deadlines_last_checking_day(&source_of(context)->facts, &work));
+    }
+}
+
+static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    enum { DAY, SLOT, PAGE, TEACHER, ABSENT, AT_MS };
+    struct source *source = source_of(context);
+    const struct schedule_duty duty = {.kind = KIND(LESSON_HELD),
+        .day = (uint32_t)sqlite3_value_int64(values[DAY]),
+        .slot = (uint32_t)sqlite3_value_int64(values[SLOT]),
+        .page = pages_find(source, (uint64_t)sqlite3_value_int64(values[PAGE])),
+        .person = (uint64_t)sqlite3_value_int64(values[TEACHER]),
+        .is_substitute = sqlite3_value_int64(values[ABSENT]) != 0};
+    int64_t at_ms = sqlite3_value_int64(values[AT_MS]);
+    (void)count;
+    if (duty.page != NULL && civil_day_exists(duty.day)) {
+        sqlite3_result_int(context, at_ms >= schedule_due_at_ms(&source->facts, &duty, at_ms));
+    }
+}
+
+/* ---- all functions ---- */
+
 /* SQLite's strings need not end with a NUL; those that it compares are short. */
 static int on_collate(void *arg, int left_size, const void *left, int right_size, const void *right)
 {
@@ -113,7 +173,10 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         int arguments;
         void (*function)(sqlite3_context *, int, sqlite3_value **);
     } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"date_text", 1, on_date_text},
-        {"mark_text", 2, on_mark_text}, {"days_between", 2, on_days_between}};
+        {"mark_text", 2, on_mark_text}, {"days_between", 2, on_days_between},
+        {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
+        {"last_checking_day", 3, on_last_checking_day},
+        {"lesson_is_overdue", 6, on_lesson_is_overdue}};
     *functions = (struct functions){.source = source};
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);
     for (size_t i = 0; i < sizeof all / sizeof *all && result == SQLITE_OK; i++) {

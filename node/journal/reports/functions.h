@@ -7,6 +7,13 @@
  *     days_between(a, b) how many days day b is after day a
  *     COLLATE ru         the order of a class list
  *
+ * A report never computes a time limit itself. These ask rules/deadlines.h:
+ *
+ *     marks_minimum(day), next_day_minutes(day)     of the school's policy on that day
+ *     last_checking_day(page, day, is_composition)  of a written work of that day
+ *     lesson_is_overdue(day, slot, page, teacher, absent, at_ms)
+ *                        whether a lesson of the table `planned` is late if it is recorded then
+ *
  * Names and texts stand in the log alone, so an erasure there reaches all reports. */
 #ifndef NODE_JOURNAL_REPORTS_FUNCTIONS_H
 #define NODE_JOURNAL_REPORTS_FUNCTIONS_H

@@ -49,25 +49,29 @@ static int fail(struct run *run, int result)
 
 /* ---- opening ---- */
 
-static int open_query(struct run *run, const char *path)
+/* Gives the statement those arguments that it names. */
+static int prepare(struct run *run, const char *sql, sqlite3_stmt **statement)
 {
     const struct report *report = run->query->report;
+    int result = sqlite3_prepare_v2(run->db, sql, -1, statement, NULL);
+    for (size_t i = 0; i < report->parameter_count && result == SQLITE_OK; i++) {
+        char name[REPORT_WORD_SIZE + 1];
+        snprintf(name, sizeof name, ":%s", report->parameters[i].name);
+        int at = sqlite3_bind_parameter_index(*statement, name);
+        result = at > 0 ? sqlite3_bind_int64(*statement, at, run->query->arguments[i]) : result;
+    }
+    return result;
+}
+
+static int open_query(struct run *run, const char *path)
+{
     int result = sqlite3_open_v2(path, &run->db, SQLITE_OPEN_READONLY, NULL);
     if (result == SQLITE_OK) {
         (void)sqlite3_busy_timeout(run->db, FILL_BUSY_MS);
         sqlite3_progress_handler(run->db, QUERY_STEPS, on_pause, run);
         result = functions_add(run->db, &run->functions, run->source);
     }
-    if (result == SQLITE_OK) {
-        result = sqlite3_prepare_v2(run->db, report->sql, -1, &run->statement, NULL);
-    }
-    for (size_t i = 0; i < report->parameter_count && result == SQLITE_OK; i++) {
-        char name[REPORT_WORD_SIZE + 1];
-        snprintf(name, sizeof name, ":%s", report->parameters[i].name);
-        int at = sqlite3_bind_parameter_index(run->statement, name);
-        result = sqlite3_bind_int64(run->statement, at, run->query->arguments[i]);
-    }
-    return result;
+    return result == SQLITE_OK ? prepare(run, run->query->report->sql, &run->statement) : result;
 }
 
 /* ---- reading ---- */
@@ -101,18 +105,36 @@ static bool read_value(struct run *run, int column, Zhurnal__V1__Value *value)
     }
 }
 
-static bool read_columns(struct run *run)
+/* A name that begins with = is an expression (catalogue.h). Returns an SQLite result code. */
+static int read_heading(struct run *run, const char *name, char **heading)
+{
+    sqlite3_stmt *statement = NULL;
+    int result = SQLITE_OK;
+    if (name != NULL && name[0] == '=') {
+        char *sql = sqlite3_mprintf("SELECT %s", name + 1);
+        result = sql != NULL ? prepare(run, sql, &statement) : SQLITE_NOMEM;
+        sqlite3_free(sql);
+        result = result == SQLITE_OK ? sqlite3_step(statement) : result;
+        name = result == SQLITE_ROW ? (const char *)sqlite3_column_text(statement, 0) : NULL;
+    }
+    *heading = name != NULL ? source_copy(run->source, name) : NULL;
+    (void)sqlite3_finalize(statement);
+    if (result != SQLITE_OK && result != SQLITE_ROW) {
+        return result;
+    }
+    return *heading != NULL ? SQLITE_OK : SQLITE_NOMEM;
+}
+
+static int read_columns(struct run *run)
 {
     struct report_table *table = &run->table;
     table->column_count = (size_t)sqlite3_column_count(run->statement);
     table->columns = arena_alloc(run->source->arena, table->column_count * sizeof(char *));
-    for (size_t i = 0; i < table->column_count && table->columns != NULL; i++) {
-        table->columns[i] = source_copy(run->source, sqlite3_column_name(run->statement, (int)i));
-        if (table->columns[i] == NULL) {
-            return false;
-        }
+    int result = table->columns != NULL ? SQLITE_OK : SQLITE_NOMEM;
+    for (size_t i = 0; i < table->column_count && result == SQLITE_OK; i++) {
+        result = read_heading(run, sqlite3_column_name(run->statement, (int)i), &table->columns[i]);
     }
-    return table->columns != NULL;
+    return result;
 }
 
 static bool read_row(struct run *run)
@@ -129,8 +151,9 @@ static bool read_row(struct run *run)
 
 static int read_rows(struct run *run)
 {
-    int result = sqlite3_step(run->statement);
-    bool ok = read_columns(run);
+    int result = read_columns(run);
+    result = result == SQLITE_OK ? sqlite3_step(run->statement) : result;
+    bool ok = true;
     while (ok && result == SQLITE_ROW && run->table.n_rows < QUERY_ROWS_MAX) {
         ok = read_row(run);
         result = ok ? sqlite3_step(run->statement) : result;

@@ -16,23 +16,15 @@ to_absent AS ( -- from absences to their marks, because there are more marks
     UNION ALL SELECT m.* FROM work_set w CROSS JOIN absence a USING (lesson)
     CROSS JOIN mark_set m ON m.work = w.work AND m.pupil = a.pupil
     WHERE a.code = 'ABSENT' AND a.day BETWEEN :from AND :to),
--- A written work is checked in 7 days, a composition of grades 10 and 11 in 10, or as the school's policy has it.
-policy AS (SELECT id, day, checking_days, composition_days FROM policy_adopted),
-members AS MATERIALIZED (SELECT * FROM member),
 work AS MATERIALIZED (
-    SELECT w.lesson, w.day, iif(w.work_kind = 'COMPOSITION' AND ifnull(c.grade, ( -- a group has that of its pupils
-                   SELECT max(k.grade) FROM on_page r JOIN members m USING (pupil) JOIN class_formed k USING (class_id)
-                   WHERE r.page = o.page AND w.day >= m.from_day AND w.day < m.until)) >= 10,
-               ifnull(nullif(p.composition_days, 0), 10), ifnull(nullif(p.checking_days, 0), 7)) AS days,
+    SELECT w.lesson, last_checking_day(l.page, w.day, w.work_kind = 'COMPOSITION') AS last_day,
            ifnull((SELECT finished_day FROM written_work_checked k WHERE k.work = w.work),
                   (SELECT min(recorded) / 1000000 FROM mark_set m WHERE m.work = w.work)) AS checked
-    FROM work_set w JOIN lesson_held l USING (lesson) JOIN page_opened o USING (page)
-    LEFT JOIN class_formed c ON c.class_id = o.class_id
-    LEFT JOIN policy p ON p.id = (SELECT id FROM policy WHERE day <= w.day ORDER BY day DESC, id DESC LIMIT 1)
+    FROM work_set w JOIN lesson_held l USING (lesson)
     WHERE w.day BETWEEN :from AND :to AND w.work_kind <> 'ANSWER'),
 -- Where a class learns a subject in groups, a pupil who is in none of them has no lessons.
 here AS MATERIALIZED (
-    SELECT m.pupil, m.class_id, m.from_day FROM last JOIN members m ON last.day >= m.from_day AND last.day < m.until),
+    SELECT m.pupil, m.class_id, m.from_day FROM last JOIN member m ON last.day >= m.from_day AND last.day < m.until),
 learns AS MATERIALIZED (
     SELECT r.pupil, o.subject, o.page, o."group" FROM last JOIN on_page r ON last.day >= r.from_day AND last.day < r.until
     JOIN page_opened o USING (page)),
@@ -61,7 +53,7 @@ found (day, slot, page, teacher, what, pupil) AS (
     UNION ALL SELECT day, slot, page, teacher, 'урока нет в расписании', NULL FROM wrong WHERE not_planned
     UNION ALL SELECT l.day, l.slot, l.page, l.teacher,
         iif(w.checked IS NULL, 'работа не проверена', 'работа проверена поздно'), NULL
-    FROM work w JOIN held l USING (lesson) WHERE days_between(w.day, ifnull(w.checked, (SELECT day FROM last))) > w.days
+    FROM work w JOIN held l USING (lesson) WHERE days_between(w.last_day, ifnull(w.checked, (SELECT day FROM last))) > 0
     UNION ALL SELECT l.day, l.slot, l.page, m.actor, 'отметка отсутствующему', m.pupil
     FROM to_absent m LEFT JOIN work_set w USING (work) JOIN lesson_held l ON l.lesson = ifnull(m.lesson, w.lesson)
     WHERE m.mark_kind <> 'DEBT')

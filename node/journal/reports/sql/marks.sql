@@ -32,7 +32,9 @@ SELECT ifnull(p.owner, name(p.pupil)) AS "Класс", p.subject_name AS "Пре
        (SELECT name(t.teacher) FROM teaching t
         WHERE t.page = p.page AND :to BETWEEN t.from_day AND t.to_day) AS "Учитель",
        count(*) AS "Учеников", sum(o.marks) AS "Отметок", 1.0 * sum(o.marks) / count(*) AS "На ученика",
-       sum(o.marks = 0) AS "Без отметок", sum(o.marks < 3) AS "Меньше трёх", sum(o.debts) AS "Долгов"
+       sum(o.marks = 0) AS "Без отметок",
+       sum(o.marks < marks_minimum(:to)) AS "='Меньше ' || iif(marks_minimum(:to) = 3, 'трёх', marks_minimum(:to))",
+       sum(o.debts) AS "Долгов"
 FROM own o JOIN page p USING (page)
 GROUP BY p.page
 ORDER BY 1 COLLATE ru, 2 COLLATE ru;

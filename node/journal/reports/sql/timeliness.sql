@@ -17,7 +17,7 @@ place AS NOT MATERIALIZED (     -- the page of an event
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN lesson_held_all l USING (lesson)
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN work_set_all w USING (work)
               JOIN lesson_held_all l ON l.lesson = w.lesson),
-late AS MATERIALIZED (          -- marks and roll calls were due on the lesson's own day, before their limit of 12:00
+late AS MATERIALIZED (          -- marks and roll calls were due on the lesson's own day, before their limit on the next one
     SELECT actor, timeliness, due, recorded / 1000000 AS recorded,
            iif(kind = 'attendance_taken' OR kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
                JOIN work_set_all w USING (work) WHERE m.id = event.id), 'ANSWER') = 'ANSWER', day, 0) AS due_day,
@@ -43,16 +43,18 @@ reset AS MATERIALIZED (SELECT entry FROM entry WHERE clock_reset IS NOT NULL),
 ahead AS MATERIALIZED (
     SELECT actor FROM event WHERE EXISTS (SELECT 1 FROM reset) AND id >> 10 IN (SELECT entry FROM reset)
                               AND timeliness <> 'NA' AND day BETWEEN :from AND :to),
-last AS MATERIALIZED (SELECT max(recorded) AS moment FROM entry),
-missing AS MATERIALIZED (       -- lessons whose limit, 12:00 of the next day, has passed
-    SELECT p.teacher AS actor, count(*) AS lessons FROM last CROSS JOIN planned p
-    WHERE p.day BETWEEN :from AND :to AND p.teacher IS NOT NULL
+last AS MATERIALIZED (SELECT max(recorded) / 1000000 AS day, max(recorded_at_ms) AS at_ms FROM entry),
+unrecorded AS MATERIALIZED (
+    SELECT p.* FROM last CROSS JOIN planned p
+    WHERE p.day BETWEEN :from AND min(:to, last.day) AND p.teacher IS NOT NULL
       AND NOT EXISTS (SELECT 1 FROM lesson_held l WHERE l.day = p.day AND l.slot = p.slot AND l.page = p.page)
-      AND days_between(p.day, moment / 1000000) > (moment % 1000000 < 120000)
-      AND NOT EXISTS (SELECT 1 FROM staff_away a WHERE a.person = p.teacher AND p.day BETWEEN a.from_day AND a.to_day)
-    GROUP BY p.teacher)
+      AND NOT EXISTS (SELECT 1 FROM staff_away a WHERE a.person = p.teacher AND p.day BETWEEN a.from_day AND a.to_day)),
+missing AS MATERIALIZED (
+    SELECT p.teacher AS actor, count(*) AS lessons FROM last CROSS JOIN unrecorded p
+    WHERE lesson_is_overdue(p.day, p.slot, p.page, p.teacher, p.absent, last.at_ms) GROUP BY p.teacher)
 SELECT name(t.actor) AS "Учитель", ifnull(c.entries, 0) AS "Записей", ifnull(c.on_time, 0) AS "В срок",
-       ifnull(c.grace, 0) - ifnull(x.grace, 0) AS "До 12:00 следующего дня",
+       ifnull(c.grace, 0) - ifnull(x.grace, 0)
+           AS "=printf('До %d:%02d следующего дня', next_day_minutes(:to) / 60, next_day_minutes(:to) % 60)",
        ifnull(c.extended, 0) + ifnull(x.grace + x.late, 0) AS "Срок продлён",
        ifnull(c.opened, 0) AS "Раньше было нельзя",
        ifnull(c.late, 0) - ifnull(x.late, 0) AS "Поздно",
