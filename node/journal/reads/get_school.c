@@ -2,10 +2,10 @@
 #include "node/journal/entry/kind.h"
 #include "node/journal/reads/calls.h"
 #include "node/journal/reads/shared/quote.h"
+#include "node/journal/rules/deadlines.h"
 
 #include <inttypes.h>
 
-/* Enumerators by the generated names. */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
 struct response {
@@ -79,6 +79,53 @@ static bool quote_year(struct response *r, enum fact_row_kind row_kind, uint16_t
     return ok;
 }
 
+static bool add_policy(struct source *source, uint32_t day, Zhurnal__V1__GetSchoolResponse *out)
+{
+    const struct deadlines_policy holds = deadlines_policy_of(&source->facts, day);
+    Zhurnal__V1__PolicyAdopted *policy =
+        source_new(source, &zhurnal__v1__policy_adopted__descriptor);
+    Zhurnal__V1__PolicyInForce *in_force =
+        source_new(source, &zhurnal__v1__policy_in_force__descriptor);
+    if (policy == NULL || !SOURCE_ADD(source, out, policies, in_force)) {
+        return false;
+    }
+    in_force->from_day = day;
+    in_force->policy = policy;
+    policy->day_end_minutes = holds.day_end_minutes;
+    policy->next_day_minutes = holds.next_day_minutes;
+    policy->next_school_day = holds.next_school_day;
+    policy->checking_days = holds.checking_days;
+    policy->composition_days = holds.composition_days;
+    policy->refuse_after_days = holds.refuse_after_days;
+    policy->marks_minimum = holds.marks_minimum;
+    return true;
+}
+
+/* The first day after this one from which a policy holds; 0: there is none. */
+static uint32_t next_policy_day(struct source *source, uint32_t day)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_SCHOOL, 0, 0);
+    uint32_t next = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(POLICY_ADOPTED) && source_holds(source, fact) && fact->day > day &&
+            (next == 0 || fact->day < next)) {
+            next = fact->day;
+        }
+    }
+    return next;
+}
+
+static bool add_policies(struct source *source, Zhurnal__V1__GetSchoolResponse *out)
+{
+    bool ok = add_policy(source, 0, out);
+    for (uint32_t day = next_policy_day(source, 0); ok && day != 0;
+         day = next_policy_day(source, day)) {
+        ok = add_policy(source, day, out);
+    }
+    return ok;
+}
+
 int reads_get_school(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetSchoolRequest *asked = request;
@@ -105,7 +152,7 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
         quote(&r, facts_of(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
         quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
         quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
-        quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED));
+        quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out);
     out->facts = r.facts.at;
     out->n_facts = r.facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -1,19 +1,14 @@
 // Until when an entry is in time: what the browser says before the journal judges, as node/journal/rules/deadlines.c does.
+// tests/portal/browser_rules.json has the cases that test both.
 import {addDays, moment, now, weekday} from './dates.js';
 import {school} from './me.js';
 
 const DAY = 1440,
-	NOON = 720,
 	DAYS_OFF_MAX = 30;
 
-// The newest one that holds on the day. Where the school says nothing, the regulation's own limits do.
-const policyOn = day =>
-	school
-		.of('policyAdopted')
-		.filter(p => p.day <= day)
-		.sort((a, b) => a.day - b.day)
-		.at(-1) || {};
-export const marksMinimum = day => policyOn(day).marksMinimum || 3;
+// The node has filled in the defaults, and its first policy has no first day.
+const policyOn = day => school.policies.findLast(p => (p.fromDay || 0) <= day)?.policy || {};
+export const marksMinimum = day => policyOn(day).marksMinimum;
 
 function hasLessons(day) {
 	const set = school.of('calendarDaySet').findLast(d => d.day === day && !d.classIds?.length),
@@ -25,7 +20,7 @@ function nextDay(day) {
 	if (policyOn(day).nextSchoolDay) for (let i = 0; i < DAYS_OFF_MAX && !hasLessons(next); i++) next = addDays(next, 1);
 	return next;
 }
-export const markLimit = day => moment(day, policyOn(day).dayEndMinutes || DAY);
-export const lessonLimit = day => moment(nextDay(day), policyOn(day).nextDayMinutes || NOON);
+export const markLimit = day => moment(day, policyOn(day).dayEndMinutes);
+export const lessonLimit = day => moment(nextDay(day), policyOn(day).nextDayMinutes);
 export const periodLimit = period => moment(period.lastDay, DAY);
 export const isPast = limit => now() >= limit;

@@ -7,7 +7,7 @@ import {chooser, fullName, go, h, initials, tabs} from './ui.js';
 const NOBODY = {person: '', name: '', short: '', grants: [], roles: []};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
-export const school = {name: '', year: null, periods: [], classes: [], subjects: []};
+export const school = {name: '', year: null, periods: [], classes: [], subjects: [], policies: []};
 
 export const ROLE = {
 	ROLE_HEAD: 'директор',
@@ -51,7 +51,7 @@ export async function turnYear(isForPreparing) {
 // Reads anew what has changed: roles, and the school.
 export async function refresh(person = me.person) {
 	const year = wanted(),
-		[access, {facts = []}, self] = await Promise.all([
+		[access, {facts = [], policies = []}, self] = await Promise.all([
 			api.call('GetAccess'),
 			mayRead('GetSchool', {year}),
 			mayRead('GetPerson', {person})
@@ -60,7 +60,7 @@ export async function refresh(person = me.person) {
 	// Meanwhile somebody may have gone to a screen of another year.
 	if (year !== wanted()) return;
 	shown = year;
-	setSchool(facts);
+	setSchool(facts, policies);
 	// Nobody ends the post of a class teacher with the school year.
 	const grants = (access.grants || []).filter(g => g.role !== 'ROLE_CLASS_TEACHER' || classOf(g.classId).grade);
 	const roles = [...new Set(grants.filter(g => holds(g)).map(g => g.role))];
@@ -123,7 +123,7 @@ export async function classesAhead() {
 		firstDay: year.firstDay
 	}));
 }
-function setSchool(facts) {
+function setSchool(facts, policies) {
 	const of = kind => facts.filter(f => f.event[kind]).map(f => ({...f.event[kind], day: f.event.day, ref: f.ref}));
 	const years = of('schoolYearOpened').sort((a, b) => a.firstDay - b.firstDay),
 		year = years.find(y => y.year === shown) || years.findLast(y => y.firstDay <= today()) || years[0] || null;
@@ -134,6 +134,7 @@ function setSchool(facts) {
 		year,
 		name: registered.name || '',
 		of,
+		policies,
 		classes: classList(of('classFormed').filter(c => !year || c.year === year.year)),
 		subjects: of('subjectDefined').sort(byName),
 		periods: of('periodDefined')

@@ -13,14 +13,14 @@ const SUBJECTS =
 	' География, Биология, Физика, Химия, Окружающий мир, Изобразительное искусство, Музыка, Труд (технология), Физическая культура, Основы безопасности и защиты Родины';
 const NO_HOMEWORK = /^(Изо|Музыка|Труд|Физическая)/;
 const LETTERS = 'АБВГДЕЖЗИК';
-// The school's own limits: of PolicyAdopted, in words, by the regulation, and in what unit.
+// The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
-	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 24, 60],
-	['nextDayMinutes', 'Остальное: до какого часа на следующий день', 12, 60],
-	['checkingDays', 'Проверка письменной работы, дней', 7],
-	['compositionDays', 'Проверка сочинения в 10–11 классах, дней', 10],
-	['refuseAfterDays', 'Урок закрыт для записей через, дней (0 – никогда)', 0],
-	['marksMinimum', 'Отметок за период, не меньше', 3]
+	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
+	['nextDayMinutes', 'Остальное: до какого часа на следующий день', 60],
+	['checkingDays', 'Проверка письменной работы, дней'],
+	['compositionDays', 'Проверка сочинения в 10–11 классах, дней'],
+	['refuseAfterDays', 'Урок закрыт для записей через, дней (0 – никогда)'],
+	['marksMinimum', 'Отметок за период, не меньше']
 ];
 
 // Nobody waits for it before the first step.
@@ -103,7 +103,7 @@ export default async function start(root) {
 			['Ученики', there.reduce((sum, c) => sum + c.count, 0), () => pupilForm(pupils, free), 'Добавить'],
 			['Первый урок', ready.length && `Можно вести: ${join(ready.map(c => c.name))}`],
 			...(me.role === 'ROLE_HEAD'
-				? [['Сроки записей', limits() ? 'по приказу школы' : 'по положению', limitsForm, 'Изменить']]
+				? [['Сроки записей', school.of('policyAdopted').length ? 'по приказу школы' : 'по положению', limitsForm, 'Изменить']]
 				: [])
 		];
 	}
@@ -228,19 +228,18 @@ export default async function start(root) {
 			})
 		];
 	}
-	const limits = () => school.of('policyAdopted').at(-1);
 	function limitsForm() {
-		const now = limits() || {},
+		const now = school.policies.at(-1).policy,
 			next = [
 				['', 'календарный'],
 				['1', 'учебный']
 			],
-			number = ([key, label, usual, unit = 1]) => [
+			number = ([key, label, unit = 1]) => [
 				label,
-				h('input', {type: 'number', min: 0, step: 'any', required: true, value: now[key] / unit || usual})
+				h('input', {type: 'number', min: 0, step: 'any', required: true, value: now[key] / unit || 0})
 			];
 		const build = (day, orderNumber, nextSchoolDay, ...values) => {
-			const set = LIMITS.map(([key, , , unit = 1], i) => [key, values[i] * unit]);
+			const set = LIMITS.map(([key, , unit = 1], i) => [key, values[i] * unit]);
 			return ['Сроки', {day, policyAdopted: {...Object.fromEntries(set), nextSchoolDay: !!nextSchoolDay, orderNumber}}];
 		};
 		const fields = {
