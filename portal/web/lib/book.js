@@ -129,7 +129,10 @@ export const cellText = c =>
 		.join('/');
 
 const given = (b, i) => b.cells[i].slice(0, b.end);
-const numbers = (b, i) => [...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought].filter(m => +m?.text);
+// A debt is no mark.
+const marksOf = (b, i) =>
+	[...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought].filter(m => m?.mark && m.mark.markKind !== 'MARK_KIND_DEBT');
+const numbers = (b, i) => marksOf(b, i).filter(m => +m.text);
 // Weighted, in hundredths, rounded as the journal does. Of what is recorded or on its way; debts do not count.
 export function mean(b, i, j = b.end) {
 	const known = b.cells[i][j].mean;
@@ -142,7 +145,7 @@ export function mean(b, i, j = b.end) {
 	}
 	return weight ? Math.floor((200 * sum + weight) / (2 * weight)) : 0;
 }
-export const isShort = (b, i) => !b.isYear && numbers(b, i).length < b.minimum;
+export const isShort = (b, i) => !b.isYear && marksOf(b, i).length < b.minimum;
 
 // Surname and given name; the patronymic too where two have both in common.
 export const called = (all, p) => {

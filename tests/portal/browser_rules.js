@@ -1,0 +1,75 @@
+// Gives the cases of browser_rules.json to the portal's scripts. The argument is a folder with those scripts.
+const assert = require('node:assert/strict');
+const path = require('node:path');
+const {pathToFileURL} = require('node:url');
+const cases = require('./browser_rules.json');
+
+const load = name => import(pathToFileURL(path.join(process.argv[2], 'lib', name)));
+const PUPIL = '41';
+const QUARTER = {period: '101', firstDay: 20261105, lastDay: 20261230};
+let passed = 0,
+	failed = 0;
+
+function check(name, got, wanted) {
+	try {
+		assert.deepEqual(got, wanted);
+		passed++;
+	} catch (error) {
+		console.log(`${name}: ${error.message}`);
+		failed++;
+	}
+}
+
+// The scripts read the school as they do from a portal. The test in C proves that a node answers with these policies.
+async function openSchool({events = [], policies = []}) {
+	const answer = {
+		facts: [{schoolRegistered: {utcOffsetMinutes: 180}}, {schoolYearOpened: cases.year}, ...events].map(event => ({event})),
+		policies: [{policy: cases.regulation}, ...policies]
+	};
+	globalThis.fetch = async address => new Response(JSON.stringify(address.endsWith('/GetSchool') ? answer : {}));
+	await (await load('me.js')).refresh();
+}
+
+async function checkLimits() {
+	const {markLimit, lessonLimit} = await load('limits.js'),
+		moment = text => Date.parse(`${text}+03:00`);
+	for (const each of cases.limits) {
+		await openSchool(each);
+		for (const {day, marks, rest} of each.lessons)
+			check(`${each.name}, ${day}`, [markLimit(day), lessonLimit(day)], [moment(marks), moment(rest)]);
+	}
+}
+
+// An answer of GetPage without results, so that the browser has to compute the mean. Each mark is for a work of its own.
+function pageOf({marks, brought = []}) {
+	const markOf = ({markKind = 'MARK_KIND_NUMBER', number}) => ({markKind, number}),
+		lesson = {
+			day: 20261123,
+			works: marks.map(({weight}, i) => ({work: `${i + 1}`, weight})),
+			marks: marks.map((each, i) => ({pupil: PUPIL, work: `${i + 1}`, mark: markOf(each), weight: each.weight}))
+		};
+	return {
+		pupils: [{person: PUPIL, brought: brought.map(each => ({period: QUARTER.period, mark: markOf(each)}))}],
+		lessons: [lesson],
+		results: []
+	};
+}
+
+async function checkMeans() {
+	const {makeBook, mean, isShort} = await load('book.js');
+	await openSchool({});
+	for (const each of cases.means) {
+		const book = makeBook(pageOf(each), {period: QUARTER});
+		check(each.name, [mean(book, 0), isShort(book, 0)], [each.mean, each.tooFew]);
+	}
+}
+
+async function main() {
+	globalThis.addEventListener = () => {};
+	await checkLimits();
+	await checkMeans();
+	console.log(`${passed} passed, ${failed} failed`);
+	process.exitCode = failed > 0 ? 1 : 0;
+}
+
+main();
