@@ -359,18 +359,28 @@ PREFIX  ?= /usr/local
 SYSTEMD ?= $(PREFIX)/lib
 INSTALL ?= install
 CONF    := /etc/zhurnal/zhurnald.conf
-install:
+install: install-docs
 	$(Q)$(MAKE) --no-print-directory VARIANT=release all
 	$(INSTALL) -D -t $(DESTDIR)$(PREFIX)/bin $(addprefix $(O)/release/,zhurnald zhurnalctl zhurnal-portal)
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man1 docs/zhurnalctl.1
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man8 docs/zhurnald.8 docs/zhurnal-portal.8
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/doc/zhurnal docs/*.md deploy/zhurnald.conf \
-	    deploy/zhurnal-portal.conf deploy/school.json deploy/alerts.yml
 	$(INSTALL) -D -m 644 deploy/zhurnal.sysusers $(DESTDIR)$(SYSTEMD)/sysusers.d/zhurnal.conf
 	for unit in zhurnald zhurnal-portal; do \
 	    sed 's|/usr/bin/|$(PREFIX)/bin/|' deploy/$$unit.service | \
 	        $(INSTALL) -D -m 644 /dev/stdin $(DESTDIR)$(SYSTEMD)/systemd/system/$$unit.service || exit 1; done
 	[ -e $(DESTDIR)$(CONF) ] || $(INSTALL) -D -m 644 deploy/zhurnald.conf $(DESTDIR)$(CONF)
+
+# The pages keep their paths, so that their links work. The examples also stand at the top, where other files name them.
+# The first line removes pages that an older version has installed.
+DOC      := $(DESTDIR)$(PREFIX)/share/doc/zhurnal
+EXAMPLES := $(addprefix deploy/,zhurnald.conf zhurnal-portal.conf school.json alerts.yml)
+.PHONY: install-docs
+install-docs:
+	rm -rf "$(DOC)"/*.md "$(DOC)/docs"
+	$(Q)for file in README.md $(EXAMPLES) $$(find docs -type f ! -name '*.[18]') \
+	    $$(find proto storage rpc node portal cli tests -name README.md); do \
+	    $(INSTALL) -D -m 644 $$file "$(DOC)/$$file" || exit 1; done
+	$(INSTALL) -m 644 -t "$(DOC)" $(EXAMPLES)
+	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man1 $(call below,docs,1)
+	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man8 $(call below,docs,8)
 
 clean:
 	$(Q)rm -rf $(O)

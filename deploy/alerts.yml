@@ -1,5 +1,6 @@
-# Alerts for Prometheus, from the metrics of zhurnald (docs/OPERATING.md, "Check the cluster"). Each has the words of
-# `zhurnalctl status`. Prometheus reads this file through rule_files in its configuration, and each node is a target.
+# Alerts for Prometheus, from the metrics of zhurnald (docs/operating/monitoring.md). Each has the words of
+# `zhurnalctl status`, and docs/operating/troubleshooting.md says what to do about them.
+# Prometheus reads this file through rule_files in its configuration, and each node is a target.
 groups:
   - name: zhurnal
     rules:

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What each level adds to the one before. docs/API.md has the details. */
+/* What each level adds to the one before. docs/operating/upgrade.md has the details. */
 static const char *const NEWS[] = {
     [2] = "the school's rules: who may record what, when, and after what else",
     [3] = "accounts, so that people can sign in to a portal",

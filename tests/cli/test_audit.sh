@@ -114,12 +114,12 @@ expect 0 "  has names" tables "$home/full.db" \
     'SELECT count(*) FROM member m JOIN person p ON p.person = m.pupil WHERE length(p.surname) > 2'
 shows "^$pupils\$"
 # Prints how many rows each query of the document returns.
-expect 0 "the queries in docs/REPORTS.md" /usr/bin/python3 -c '
+expect 0 "the queries in docs/audit.md" /usr/bin/python3 -c '
 import re, sqlite3, sys
 file = sqlite3.connect(sys.argv[1])
 queries = re.findall("```sql\n(.*?)```", open(sys.argv[2]).read(), re.S)
 print(len(queries), "queries", *[len(file.execute(query).fetchall()) > 0 for query in queries])' \
-    "$home/full.db" "$(dirname "$0")/../../docs/REPORTS.md"
+    "$home/full.db" "$(dirname "$0")/../../docs/audit.md"
 shows '^6 queries True True True True True True$'
 expect 1 "export over a file" ctl --as auditor export --school "$school_id" --sqlite "$home/full.db"
 

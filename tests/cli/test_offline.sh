@@ -2,7 +2,8 @@
 # The commands of zhurnalctl that need no node: help, cert and init. Finds zhurnalctl in PATH.
 set -uo pipefail
 
-manual=$(cd "$(dirname "$0")/../../docs" && pwd)/zhurnalctl.1
+docs=$(cd "$(dirname "$0")/../../docs" && pwd)
+manual=$docs/man/zhurnalctl.1
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir" || exit 1
@@ -59,7 +60,7 @@ for command in $commands; do
     grep -q "^zhurnalctl $command" out
     count $? "  prints the usage"
 done
-for command in $(grep -rhoE '(^ {4,}|`)zhurnalctl [a-z]+' "${manual%/*}"/*.md | sed 's/.* //' | sort -u); do
+for command in $(grep -rhoE '(^ {4,}|`)zhurnalctl [a-z]+' --include='*.md' "$docs" | sed 's/.* //' | sort -u); do
     expect 0 "the documents name $command, which exists" zhurnalctl help "$command"
 done
 expect 0 "--version" zhurnalctl --version

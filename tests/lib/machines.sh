@@ -1,4 +1,4 @@
-# Machines for tests that follow docs/OPERATING.md. Each has a network address, a /etc/zhurnal, a /var/lib and a /srv of
+# Machines for tests that follow docs/operating/. Each has a network address, a /etc/zhurnal, a /var/lib and a /srv of
 # its own, so names, ports and paths are those of the document. Sourced by a script that runs in a mount, network and
 # process namespace of its own: when it ends, all processes end.
 #

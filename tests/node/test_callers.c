@@ -1,5 +1,5 @@
 /* Who may call what: every method of a node, and every kind of caller. The table is written by
- * hand, from docs/SECURITY.md. */
+ * hand, from docs/operating/security.md. */
 #include "node/peers/peers.h"
 #include "node/service/append.h"
 #include "rpc/client.h"

@@ -27,12 +27,12 @@ holds() {
 
 shows() { holds "  shows $1" "$(grep -cE -- "$1" "$home/out")" -ge 1; }
 
-# as_printed COMMAND...: runs a command of docs/OPERATING.md. Fails if the document does not have it. There, the data
+# as_printed COMMAND...: runs a command of docs/operating/. Fails if the manual does not have it. There, the data
 # directory is /var/lib/zhurnal.
-manual=$(cd "$(dirname "$0")/../../docs" && pwd)/OPERATING.md
+manual=$(cd "$(dirname "$0")/../../docs" && pwd)/operating
 as_printed() {
-    grep -qxF -- "    $*" <(sed 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' "$manual") ||
-        { echo "docs/OPERATING.md does not have: $*" && return 99; }
+    grep -qxF -- "    $*" <(sed 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' "$manual"/*.md) ||
+        { echo "docs/operating/ does not have: $*" && return 99; }
     "$@"
 }
 

@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
-# What an operator does in the life of a cluster, with the commands of docs/OPERATING.md as they are printed there: from
+# What an operator does in the life of a cluster, with the commands of docs/operating/ as they are printed there: from
 # `make install` until everything has burned. Each node has a machine of its own.
 set -euo pipefail
-manual=$(cd "$(dirname "$0")/../../docs" && pwd)/OPERATING.md
+docs=$(cd "$(dirname "$0")/../../docs" && pwd)
+# In the order of reading, because the first command that fits is taken.
+manual=("$docs"/operating/{install,school-import,certificates,portal,monitoring,members,backups,recovery}.md
+    "$docs"/operating/{troubleshooting,security}.md "$docs/audit.md")
 
 if [ "${1:-}" != inside ]; then
     unshare --mount --net --pid --fork true 2>/dev/null || { echo "needs root for networks of its own" && exit 77; }
@@ -28,7 +31,7 @@ trap clean_up EXIT
 documented() {
     local command
     # No pipe: grep ends before sed, whose failure would count.
-    command=$(grep -F -m 1 -- "$1" < <(sed -n 's/^ \{4,7\}//p' "$manual" |
+    command=$(grep -F -m 1 -- "$1" < <(sed -n 's/^ \{4,7\}//p' "${manual[@]}" |
         sed -e ':again' -e '/\\$/{N;s/\\\n *//;b again' -e '}')) || die "the document has no command with '$1'"
     printf '%s' "${command%%  #*}"
 }
@@ -117,9 +120,10 @@ done
 for kind in founder frontend operator auditor; do run office "cert issue --tls ca --$kind"; done
 eval "$(documented 'export ZHURNAL_ENDPOINTS=')"
 eval "$(documented 'export ZHURNAL_TLS=')"
-await_well 'the cluster does not work'
+run office 'zhurnalctl status --wait'
+grep -q 'All is well' "$home/said" || die 'the cluster does not work'
 pass 'the cluster of the document works'
-cp "$(dirname "$manual")/../deploy/school.json" "$office"
+cp "$docs/../deploy/school.json" "$office"
 run office 'import school.json --found'
 head=$(sed -nE 's/.* person ([0-9]+).*/\1/p' "$home/said")
 run office 'import school.json --dry-run'
@@ -127,6 +131,15 @@ run office 'import school.json --dry-run' 's/ --dry-run//'
 pass 'the school of the example is in the journal'
 run office 'zhurnalctl check |' 's/.*zhurnalctl/zhurnalctl/; s/$/ || true/'
 [ ! -s "$home/said" ] || die 'cron would send a mail, although all is well'
+
+printf '\n---- an inspection ----\n'
+audit() { ZHURNAL_TLS=ministry run office "$@"; }
+audit 'zhurnalctl verify --by'
+audit 'zhurnalctl report --school 77'
+audit 'timeliness from=20260901 to=20261231 -o csv'
+audit 'zhurnalctl export'
+audit 'backup save inspection.backup'
+pass 'an auditor verifies, reports, exports and keeps a backup'
 
 printf '\n---- a portal ----\n'
 machine portal 101
@@ -152,6 +165,9 @@ run office 'import school.json --dry-run' 's/ --dry-run//'
 ip link set "$leader" up
 await_well 'a node does not come back when its network is repaired'
 pass 'two nodes take writes while the leader is cut off, and it comes back'
+audit 'verify --backup inspection.backup'
+grep -q 'Узлы, запись.* до .*, .* до ' "$home/said" || die 'the backup was not compared with a node'
+pass 'the journal still begins with the backup of the inspection'
 
 printf '\n---- certificates are renewed ----\n'
 run office 'cert issue --tls ca --node a1 --address school1.example --out node-a1-next'
@@ -194,7 +210,7 @@ await_well 'a certificate of the renewed authority is not accepted'
 pass 'the authority has a new certificate'
 
 printf '\n---- all addresses change on one day ----\n'
-mapfile -t section < <(sed -n '/^    \[peers\]/,/^$/s/^    //p' "$manual")
+mapfile -t section < <(sed -n '/^    \[peers\]/,/^$/s/^    //p' "$docs/operating/members.md")
 for i in 1 2 3; do
     address "a$i" "1$i"
     cp "$home/a$i/zhurnal/zhurnald.conf" "$home/a$i.conf"
@@ -282,6 +298,17 @@ run office 'member add a6='
 run office 'member remove a6'
 grep -qx 'a6 is removed. Members: a1 a4 a5' "$home/said" || die 'a6 is not removed'
 pass 'a6 came and went'
+
+printf '\n---- a laptop was stolen ----\n'
+run office 'cert issue --tls ca --operator duty2'
+ZHURNAL_TLS=duty2
+for machine in a1 a2 a4; do
+    sed -i "s/^\[tls\]/&\n$(documented 'refuse = ')/" "$home/$machine/zhurnal/zhurnald.conf"
+    on "$machine" systemctl restart zhurnald
+done
+await_well 'the new operator is not accepted'
+! on office zhurnalctl --tls duty status || die 'the stolen certificate is still accepted'
+pass 'the stolen certificate is refused'
 
 printf '\n---- two of three are lost ----\n'
 run office 'backup key ca/backup.key'
