@@ -2,6 +2,7 @@
 
 #include "cli/common/table.h"
 #include "cli/common/text.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdbool.h>
@@ -52,24 +53,13 @@ static void put_day(struct line *line, uint32_t day)
 static void put_mark(struct line *line, const Zhurnal__V1__Mark *mark)
 {
     char text[DAY_SIZE];
-    switch (mark == NULL ? 0 : (int)mark->mark_kind) {
-    case ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER:
+    if (mark != NULL && mark->mark_kind == ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER) {
         snprintf(text, sizeof text, "%u", mark->number);
         put(line, text);
-        break;
-    case ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED:
-        put(line, "зач");
-        break;
-    case ZHURNAL__V1__MARK_KIND__MARK_KIND_FAILED:
-        put(line, "незач");
-        break;
-    case ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT:
-        put(line, ".");
-        break;
-    default:
-        put(line, "?");
-        break;
+        return;
     }
+    const char *word = mark != NULL ? words_of(WORDS_MARK_KIND, mark->mark_kind)->report_short : "";
+    put(line, word[0] != '\0' ? word : "?");
 }
 
 static void put_attendance(struct line *line, const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
@@ -78,8 +68,7 @@ static void put_attendance(struct line *line, const Zhurnal__V1__PageLesson *les
         const Zhurnal__V1__AttendanceException *exception = lesson->attendance[i];
         if (exception->pupil == pupil) {
             put(line, line->text[line->used - 1] != '\t' ? " " : "");
-            put(line,
-                exception->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE ? "ОП" : "Н");
+            put(line, words_of(WORDS_ATTENDANCE_CODE, exception->code)->report_short);
         }
     }
 }
@@ -194,10 +183,15 @@ static void look_at_lesson(const Zhurnal__V1__PageLesson *lesson, bool seen[SIGN
 /* Explains only the signs that the page contains. */
 static void write_legend(const Zhurnal__V1__GetPageResponse *page, FILE *out)
 {
-    static const char *const meanings[SIGNS] = {[SIGN_ABSENT] = "Н — отсутствие",
-        [SIGN_LATE] = "ОП — опоздание",
-        [SIGN_DEBT] = ". — долг",
-        [SIGN_SEVERAL] = "/ — между отметками одного урока"};
+    static const struct words_row several = {
+        .report_short = "/", .report = "между отметками одного урока"};
+    const struct words_row *const signs[SIGNS] = {
+        [SIGN_ABSENT] =
+            words_of(WORDS_ATTENDANCE_CODE, ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT),
+        [SIGN_LATE] =
+            words_of(WORDS_ATTENDANCE_CODE, ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE),
+        [SIGN_DEBT] = words_of(WORDS_MARK_KIND, ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT),
+        [SIGN_SEVERAL] = &several};
     bool seen[SIGNS] = {false};
     bool any = false;
     for (size_t i = 0; i < page->n_lessons; i++) {
@@ -205,7 +199,8 @@ static void write_legend(const Zhurnal__V1__GetPageResponse *page, FILE *out)
     }
     for (size_t i = 0; i < SIGNS; i++) {
         if (seen[i]) {
-            (void)fprintf(out, "%s%s", any ? "; " : "", meanings[i]);
+            (void)fprintf(
+                out, "%s%s — %s", any ? "; " : "", signs[i]->report_short, signs[i]->report);
             any = true;
         }
     }
@@ -226,10 +221,10 @@ static const char *name_of(const Zhurnal__V1__GetPageResponse *page, uint64_t pu
 
 static const char *work_text(Zhurnal__V1__WorkKind kind)
 {
-    static const char *const names[] = {"работа", "ответ", "контрольная", "диктант", "изложение",
-        "сочинение", "лабораторная", "самостоятельная"};
-    size_t i = (size_t)kind;
-    return i < sizeof names / sizeof *names ? names[i] : names[0];
+    const char *word = words_of(WORDS_WORK_KIND, kind)->report;
+    return word[0] != '\0'
+        ? word
+        : words_of(WORDS_WORK_KIND, ZHURNAL__V1__WORK_KIND__WORK_KIND_UNSPECIFIED)->report;
 }
 
 static void write_text(const char *text, FILE *out)

@@ -2,6 +2,7 @@
 #include "cli/import/import_plan.h"
 #include "proto/base/civil_day.h"
 #include "proto/base/wall_clock.h"
+#include "proto/words/scales.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -297,20 +298,22 @@ void import_year(struct import_plan *plan)
 
 void import_subjects(struct import_plan *plan)
 {
-    static const char *const scales[] = {"five", "pass", "none", NULL};
+    const char *names[SCALES_COUNT + 2] = {[SCALES_COUNT] = "none"};
+    for (size_t i = 0; i < SCALES_COUNT; i++) {
+        names[i] = scales[i].import_name;
+    }
     const struct roster_rows *courses = &plan->roster->tables[ROSTER_COURSES];
     for (size_t i = 0; i < courses->count; i++) {
         const struct roster_row *row = &courses->at[i];
-        unsigned scale = import_word(plan, row, COLUMN_SCALE, scales);
+        unsigned scale = import_word(plan, row, COLUMN_SCALE, names);
         Zhurnal__V1__SubjectDefined *subject =
             IMPORT_ADD(plan, row, SUBJECTS, HEAD, subject_defined, SUBJECT_DEFINED);
         (void)import_text(plan, row, COLUMN_SOURCED_ID);
         subject->subject = row->id;
         subject->name = (char *)(uintptr_t)import_text(plan, row, COLUMN_TITLE);
-        subject->marked = scale < 2;
-        subject->scale = scale == 0 ? ZHURNAL__V1__SCALE__SCALE_FIVE
-            : scale == 1            ? ZHURNAL__V1__SCALE__SCALE_PASS
-                                    : ZHURNAL__V1__SCALE__SCALE_UNSPECIFIED;
+        subject->marked = scale < SCALES_COUNT;
+        subject->scale =
+            scale < SCALES_COUNT ? scales[scale].value : ZHURNAL__V1__SCALE__SCALE_UNSPECIFIED;
         subject->homework = import_word(plan, row, COLUMN_HOMEWORK, yes_no) == 0;
     }
 }

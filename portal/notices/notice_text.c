@@ -1,5 +1,7 @@
 #include "portal/notices/notice_text.h"
 
+#include "proto/words/words.h"
+
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -8,6 +10,7 @@
 enum { DATE_SIZE = 32, MONTH = 100 };
 
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
+#define CODE(name)  ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 
 __attribute__((format(printf, 2, 3))) static void add(
     char out[NOTICE_TEXT_SIZE], const char *format, ...)
@@ -21,21 +24,13 @@ __attribute__((format(printf, 2, 3))) static void add(
 
 static const char *date(uint32_t day, char out[DATE_SIZE])
 {
-    static const char *const months[] = {"января", "февраля", "марта", "апреля", "мая", "июня",
-        "июля", "августа", "сентября", "октября", "ноября", "декабря"};
-    uint32_t month = day / MONTH % MONTH;
     snprintf(out, DATE_SIZE, "%u %s", (unsigned)(day % MONTH),
-        month >= 1 && month <= sizeof months / sizeof *months ? months[month - 1] : "");
+        words_of(WORDS_MONTH_IN_DATE, day / MONTH % MONTH)->notice);
     return out;
 }
 
 static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    static const char *const words[] = {[ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED] = "зачёт",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_FAILED] = "незачёт",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT] = "долг",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_NOT_ASSESSED] = "не аттестован(а)",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_EXEMPT] = "освобождён(а)"};
     const Zhurnal__V1__Mark *mark = notice->mark;
     const char *what = notice->for_period ? "итоговая отметка" : "отметка";
     if (notice->taken_back) {
@@ -45,16 +40,15 @@ static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZ
     add(out, "%s%s ", what, notice->corrected ? " исправлена:" : "");
     if (mark != NULL && mark->number != 0) {
         add(out, "%u", (unsigned)mark->number);
-    } else if (mark != NULL && (size_t)mark->mark_kind < sizeof words / sizeof *words &&
-        words[mark->mark_kind] != NULL) {
-        add(out, "%s", words[mark->mark_kind]);
+    } else if (mark != NULL) {
+        add(out, "%s", words_of(WORDS_MARK_KIND, mark->mark_kind)->notice);
     }
 }
 
 static void add_absence(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    bool is_late = notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE;
-    const char *what = is_late ? "опоздание" : "отсутствие на уроке";
+    bool is_late = notice->absence == CODE(LATE);
+    const char *what = words_of(WORDS_ATTENDANCE_CODE, is_late ? CODE(LATE) : CODE(ABSENT))->notice;
     if (notice->taken_back) {
         add(out, "запись отменена (%s)", what);
         return;

@@ -4,6 +4,7 @@
 #include "proto/words/words.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 enum { LEAF_DAYS = 3 }; /* As in a paper diary, on each of its two pages. */
@@ -90,9 +91,9 @@ static void write_marks(struct html *html, const Zhurnal__V1__PageLesson *lesson
     char text[WORDS_SIZE];
     html_begin(html, "td", "got");
     for (size_t i = 0; i < lesson->n_attendance; i++) {
-        bool is_absent =
-            lesson->attendance[i]->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
-        html_put(html, "small", NULL, is_absent ? "Н " : "ОП ");
+        snprintf(text, sizeof text, "%s ",
+            words_of(WORDS_ATTENDANCE_CODE, lesson->attendance[i]->code)->paper_short);
+        html_put(html, "small", NULL, text);
     }
     for (size_t i = 0; i < lesson->n_marks; i++) {
         html_text(html, i > 0 ? " " : "");
@@ -131,7 +132,7 @@ static void write_day(struct html *html, const struct work *w, uint32_t day)
     html_begin(html, "thead", NULL);
     html_begin(html, "tr", NULL);
     html_begin_wide(html, "th", NULL, (struct html_span){.columns = 2});
-    html_text(html, words_weekdays[civil_day_weekday(day)]);
+    html_text(html, words_of(WORDS_WEEKDAY, civil_day_weekday(day))->paper);
     html_format(html, ", %s", words_day(day, text));
     html_end(html, "th");
     html_put(html, "th", "got", "Отм.");

@@ -4,10 +4,10 @@
 #include "proto/words/words.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
-#define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum {
@@ -186,29 +186,27 @@ static uint32_t month_of(const struct column *column)
 
 static const char *name_of_work(const Zhurnal__V1__PageLesson *lesson)
 {
-    static const char *const names[] = {"", "", "к/р", "дикт", "изл", "соч", "л/р", "с/р"};
     const char *name = "";
     for (size_t i = 0; i < lesson->n_works; i++) {
-        unsigned kind = (unsigned)lesson->works[i]->work_kind;
-        name = kind < sizeof names / sizeof *names && names[kind][0] != '\0' ? names[kind] : name;
+        const char *word = words_of(WORDS_WORK_KIND, lesson->works[i]->work_kind)->paper_short;
+        name = word[0] != '\0' ? word : name;
     }
     return name;
 }
 
 static void write_period_head(struct html *html, const struct column *column)
 {
-    static const char *const roman[] = {"", "I", "II", "III", "IV", "V", "VI"};
-    static const char *const kinds[] = {"", "четв.", "трим.", "пол.", "Год", "Экз.", "Итог"};
-    unsigned kind = (unsigned)column->period->period_kind;
+    const Zhurnal__V1__PeriodDefined *period = column->period;
+    const char *number = words_of(WORDS_PERIOD_NUMBER, period->number)->paper;
     html_begin_wide(html, "th", "end", (struct html_span){.rows = 2});
     if (column->is_mean) {
         html_text(html, "Ср.");
     } else {
-        if (kind < PERIOD(YEAR) && column->period->number < sizeof roman / sizeof *roman) {
-            html_text(html, roman[column->period->number]);
+        if (words_is_numbered(period->period_kind) && number[0] != '\0') {
+            html_text(html, number);
             html_begin(html, "br", NULL);
         }
-        html_text(html, kind < sizeof kinds / sizeof *kinds ? kinds[kind] : "");
+        html_text(html, words_of(WORDS_PERIOD_KIND, period->period_kind)->paper_short);
     }
     html_end(html, "th");
 }
@@ -225,7 +223,7 @@ static void write_months(struct html *html, const struct column *columns, size_t
             n++;
         }
         html_begin_wide(html, "th", "month", (struct html_span){.columns = n});
-        html_text(html, words_months[month_of(&columns[i]) % MONTH]);
+        html_text(html, words_of(WORDS_MONTH, month_of(&columns[i]) % MONTH)->paper);
         html_end(html, "th");
         i += n;
     }
@@ -243,6 +241,20 @@ static void write_days(struct html *html, const struct column *columns, size_t c
     }
 }
 
+static void write_key(struct html *html)
+{
+    const struct words_row *absent =
+        words_of(WORDS_ATTENDANCE_CODE, ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT);
+    const struct words_row *late =
+        words_of(WORDS_ATTENDANCE_CODE, ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE);
+    const struct words_row *debt =
+        words_of(WORDS_MARK_KIND, ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT);
+    char key[WORDS_NAME_SIZE];
+    snprintf(key, sizeof key, "%s – %s, %s – %s, %s – %s.", absent->paper_short, absent->paper,
+        late->paper_short, late->paper, debt->paper_short, debt->paper);
+    html_put(html, "p", "key", key);
+}
+
 static void write_lesson_cell(
     struct html *html, const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
 {
@@ -253,9 +265,7 @@ static void write_lesson_cell(
     for (size_t i = 0; i < lesson->n_attendance; i++) {
         if (lesson->attendance[i]->pupil == pupil) {
             html_put(html, "small", NULL,
-                lesson->attendance[i]->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT
-                    ? "Н"
-                    : "ОП");
+                words_of(WORDS_ATTENDANCE_CODE, lesson->attendance[i]->code)->paper_short);
         }
     }
     for (size_t i = 0; i < lesson->n_marks; i++) {
@@ -355,7 +365,7 @@ static void write_marks(struct paper *paper, struct work *w)
         write_block(paper, w, done, count);
         done += count;
     }
-    html_put(&paper->html, "p", "key", "Н – не был на уроке, ОП – опоздал, • – долг.");
+    write_key(&paper->html);
 }
 
 /* ---- topics ---- */
@@ -422,15 +432,12 @@ static const char *name_of_pupil(const struct work *w, uint64_t pupil)
 /* In the teacher's words, or one of those that the journal offers. */
 static const char *reason_of(const Zhurnal__V1__Fact *fact)
 {
-    static const char *const words[] = {[REASON(SLIP)] = "ошибка при вводе",
-        [REASON(REASSESSED)] = "пересдача",
-        [REASON(CAME_LATER)] = "пришёл позже"};
     const Zhurnal__V1__Event *event = fact->event;
-    size_t reason = (size_t)event->correction_reason;
     if (event->correction_reason_part > 0 && event->correction_reason_part <= fact->n_parts) {
         return fact->parts[event->correction_reason_part - 1];
     }
-    return reason < sizeof words / sizeof *words ? words[reason] : NULL;
+    const char *word = words_of(WORDS_CORRECTION_REASON, event->correction_reason)->paper;
+    return word[0] != '\0' ? word : NULL;
 }
 
 static void write_correction(

@@ -2,16 +2,53 @@
 
 #include "proto/base/civil_day.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 enum { IN_YEAR = 10000, IN_MONTH = 100, MINUTE_MS = 60000, DAY_MINUTES = 1440, HUNDRED = 100 };
 
-const char *const words_months[] = {"", "январь", "февраль", "март", "апрель", "май", "июнь",
-    "июль", "август", "сентябрь", "октябрь", "ноябрь", "декабрь"};
-const char *const words_weekdays[] = {
-    "", "Понедельник", "Вторник", "Среда", "Четверг", "Пятница", "Суббота", "Воскресенье"};
+/* ---- the table ---- */
+
+/* A row with a larger value, or a second row for one value, does not compile. */
+enum { VALUES = 16 };
+
+static const struct words_row table[WORDS_LISTS][VALUES] = {
+#define ROW(list, value, name, ...) [list][value] = {value, name, __VA_ARGS__},
+#define WORD(list, name, ...) \
+    ROW(WORDS_##list, ZHURNAL__V1__##list##__##list##_##name, #name, __VA_ARGS__)
+#define NTH(list, number, ...) ROW(WORDS_##list, number, #number, __VA_ARGS__)
+#include "proto/words/words.def"
+#undef ROW
+#undef WORD
+#undef NTH
+};
+static const struct words_row no_row = {0, "", "", "", "", "", "", "", ""};
+
+const struct words_row *words_of(enum words_list list, uint32_t value)
+{
+    assert(list < WORDS_LISTS);
+    return value < VALUES && table[list][value].name != NULL ? &table[list][value] : &no_row;
+}
+
+const struct words_row *words_named(enum words_list list, const char *name)
+{
+    for (uint32_t value = 0; name != NULL && value < VALUES; value++) {
+        const struct words_row *row = words_of(list, value);
+        if (strcmp(row->name, name) == 0) {
+            return row;
+        }
+    }
+    return &no_row;
+}
+
+bool words_is_numbered(Zhurnal__V1__PeriodKind kind)
+{
+    return (uint32_t)kind < ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+}
+
+/* ---- on paper ---- */
 
 const char *words_day(uint32_t day, char out[WORDS_SIZE])
 {
@@ -38,31 +75,25 @@ const char *words_moment(int64_t ms, int32_t offset_minutes, char out[WORDS_SIZE
 
 const char *words_period(const Zhurnal__V1__PeriodDefined *period, char out[WORDS_SIZE])
 {
-    static const char *const roman[] = {"", "I ", "II ", "III ", "IV ", "V ", "VI "};
-    static const char *const kinds[] = {
-        "", "четверть", "триместр", "полугодие", "год", "экзамен", "итог"};
-    unsigned kind = (unsigned)period->period_kind;
-    bool is_numbered = kind < ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
-    snprintf(out, WORDS_SIZE, "%s%s",
-        is_numbered && period->number < sizeof roman / sizeof *roman ? roman[period->number] : "",
-        kind < sizeof kinds / sizeof *kinds ? kinds[kind] : "");
+    const char *number = words_is_numbered(period->period_kind)
+        ? words_of(WORDS_PERIOD_NUMBER, period->number)->paper
+        : "";
+    snprintf(out, WORDS_SIZE, "%s%s%s", number, number[0] != '\0' ? " " : "",
+        words_of(WORDS_PERIOD_KIND, period->period_kind)->paper);
     return out;
 }
 
 const char *words_mark(const Zhurnal__V1__Mark *mark, char out[WORDS_SIZE])
 {
-    static const char *const kinds[] = {[ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED] = "зач",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_FAILED] = "нез",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT] = "•",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_NOT_ASSESSED] = "н/а",
-        [ZHURNAL__V1__MARK_KIND__MARK_KIND_EXEMPT] = "осв"};
-    unsigned kind = mark != NULL ? (unsigned)mark->mark_kind : 0;
-    const char *word = kind < sizeof kinds / sizeof *kinds ? kinds[kind] : NULL;
-    if (mark != NULL && word == NULL && mark->number != 0) {
+    if (mark == NULL) {
+        return "";
+    }
+    const char *word = words_of(WORDS_MARK_KIND, mark->mark_kind)->paper_short;
+    if (word[0] == '\0' && mark->number != 0) {
         snprintf(out, WORDS_SIZE, "%" PRIu32, mark->number);
         return out;
     }
-    return word != NULL ? word : "";
+    return word;
 }
 
 const char *words_mean(uint32_t mean, char out[WORDS_SIZE])

@@ -1,17 +1,53 @@
-/* Days, marks, periods and names as Russian schools write them. Texts go to buffers of the caller.
- * Pure; any thread. */
-#ifndef PAPER_WORDS_H
-#define PAPER_WORDS_H
+/* The words of words.def, and days, marks, periods and names as they stand on paper. Texts go to
+ * buffers of the caller. Pure; any thread. */
+#ifndef PROTO_WORDS_WORDS_H
+#define PROTO_WORDS_WORDS_H
 
 #include <zhurnal/v1/entry.pb-c.h>
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 enum { WORDS_SIZE = 64, WORDS_NAME_SIZE = 256 };
 
-extern const char *const words_months[];   /* "январь" is 1. */
-extern const char *const words_weekdays[]; /* "Понедельник" is 1. */
+/* ---- the table ---- */
+
+enum words_list {
+    /* These are indexed by the values of the contract's enum of the same name. */
+    WORDS_MARK_KIND,
+    WORDS_ATTENDANCE_CODE,
+    WORDS_ABSENCE_REASON,
+    WORDS_CORRECTION_REASON,
+    WORDS_WORK_KIND,
+    WORDS_PERIOD_KIND,
+    /* These count from 1. The first weekday is Monday. */
+    WORDS_PERIOD_NUMBER,
+    WORDS_MONTH,
+    WORDS_MONTH_IN_DATE,
+    WORDS_WEEKDAY,
+    WORDS_LISTS
+};
+
+/* words.def explains the columns. None is NULL. */
+struct words_row {
+    uint32_t value;
+    const char *name; /* The value without its prefix, "PASSED", or the number, "12". */
+    const char *screen, *screen_short;
+    const char *paper, *paper_short;
+    const char *notice;
+    const char *report, *report_short;
+};
+
+/* Both return a row of empty strings if the table has no such row: a node of a later version may
+ * send values that this program does not know. The name may be NULL. */
+const struct words_row *words_of(enum words_list list, uint32_t value);
+const struct words_row *words_named(enum words_list list, const char *name);
+
+/* Quarters, trimesters and half-years are named with their number. */
+bool words_is_numbered(Zhurnal__V1__PeriodKind kind);
+
+/* ---- on paper ---- */
 
 /* "17.12" and "17.12.2026". */
 const char *words_day(uint32_t day, char out[WORDS_SIZE]);

@@ -453,6 +453,51 @@ static void the_footer_has_the_hash_of_the_text(void **state)
     assert_string_not_equal(hashes[0], hashes[2]);
 }
 
+/* A page with a lesson in each month, and with every kind of mark, work and absence. */
+static void fill_page_with_all_words(struct nodes *nodes)
+{
+    char *text = nodes->page;
+    text[0] = '\0';
+    add(text,
+        "{\"className\": \"7Б\", \"pupils\": [{\"person\": 41, \"name\": \"Анна\"}], \"results\": ["
+        "{\"pupil\": 41, \"period\": 101, \"finalMark\": {\"markKind\": 5}},"
+        "{\"pupil\": 41, \"period\": 104, \"finalMark\": {\"markKind\": 6}},"
+        "{\"pupil\": 41, \"period\": 102, \"finalMark\": {\"markKind\": 2}}], \"lessons\": [");
+    for (unsigned i = 0; i < 12; i++) {
+        add(text,
+            "%s{\"day\": %u, \"works\": [{\"workKind\": %u}], "
+            "\"attendance\": [{\"pupil\": 41, \"code\": %u}], "
+            "\"marks\": [{\"pupil\": 41, \"mark\": {\"markKind\": %u, \"number\": %u}}]}",
+            i > 0 ? "," : "", 20260115 + 100 * i, i % 8, 1 + i % 2, 1 + i % 4,
+            i % 4 == 0 ? 5U : 0U);
+    }
+    add(text, "]}");
+}
+
+static void assert_hash(struct paper *paper, const char *expected)
+{
+    char hash[2 * SHA256_SIZE + 1];
+    hash_of(paper, hash);
+    assert_string_equal(hash, expected);
+    paper_free(paper);
+}
+
+/* Journals hold the hashes of papers that are already printed. If this test fails, those papers can
+ * no longer be verified: mend the code, and keep the hashes. */
+static void papers_keep_their_hashes(void **state)
+{
+    struct nodes *nodes = *state;
+    assert_hash(print(nodes, PAPER_PAGE, PAGE, false),
+        "5391718733cb5317b083c107017692b456c17de3aa1430124f446f1a0d8cbcfd");
+    assert_hash(print(nodes, PAPER_DIARY, ANNA, false),
+        "3d4da965b41c5763e31773ebf9f2ea32b6e47c95ffa00f336c27a66e1131aa36");
+    assert_hash(print_period(nodes, PAPER_SHEET, CLASS, YEAR, false),
+        "941876beeefe5a4977614eeb263500a77d8b512763b39285059f3b1ae3e2cc19");
+    fill_page_with_all_words(nodes);
+    assert_hash(print_period(nodes, PAPER_PAGE, PAGE, YEAR, false),
+        "58040e26811db28c23b30e5136d2a1554ed52796c6e117463d6ee91603fd08c8");
+}
+
 /* R08, R27 */
 static void a_printout_is_registered_with_its_hash(void **state)
 {
@@ -589,6 +634,7 @@ int main(void)
         TEST(a_composition_is_named_as_one),
         TEST(an_empty_page_says_so),
         TEST(the_footer_has_the_hash_of_the_text),
+        TEST(papers_keep_their_hashes),
         TEST(a_printout_is_registered_with_its_hash),
         TEST(each_diary_of_a_class_is_a_document_of_its_own),
         TEST(one_paper_has_all_diaries_that_families_wait_for),

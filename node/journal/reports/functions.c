@@ -7,6 +7,7 @@
 #include "node/journal/rules/deadlines.h"
 #include "proto/base/civil_day.h"
 #include "proto/words/collate.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -67,26 +68,58 @@ static void on_date_text(sqlite3_context *context, int count, sqlite3_value **va
     sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
 }
 
-/* As people write it in a journal. */
+/* ---- the words of proto/words/words.def ---- */
+
+static const struct words_row *row_of(enum words_list list, sqlite3_value *name)
+{
+    return words_named(list, (const char *)sqlite3_value_text(name));
+}
+
+/* The result stays NULL if the table has no word. */
+static void give_word(sqlite3_context *context, const char *word)
+{
+    if (word[0] != '\0') {
+        sqlite3_result_text(context, word, -1, SQLITE_STATIC);
+    }
+}
+
 static void on_mark_text(sqlite3_context *context, int count, sqlite3_value **values)
 {
-    static const struct {
-        const char *kind, *text;
-    } marks[] = {{"PASSED", "зач"}, {"FAILED", "незач"}, {"DEBT", "."}, {"NOT_ASSESSED", "н/а"},
-        {"EXEMPT", "осв."}};
-    const char *kind = (const char *)sqlite3_value_text(values[0]);
+    const char *word = row_of(WORDS_MARK_KIND, values[0])->report_short;
     (void)count;
-    if (kind == NULL) {
-        return; /* NULL */
+    if (word[0] == '\0' && sqlite3_value_type(values[0]) != SQLITE_NULL) {
+        sqlite3_result_value(context, values[1]);
+    } else {
+        give_word(context, word);
     }
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
-        if (strcmp(marks[i].kind, kind) == 0) {
-            sqlite3_result_text(context, marks[i].text, -1, SQLITE_STATIC);
-            return;
-        }
-    }
-    sqlite3_result_value(context, values[1]);
 }
+
+static void on_attendance_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_ATTENDANCE_CODE, values[0])->report_short);
+}
+
+static void on_correction_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_CORRECTION_REASON, values[0])->report);
+}
+
+static void on_period_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct words_row *kind = row_of(WORDS_PERIOD_KIND, values[0]);
+    char text[WORDS_SIZE];
+    (void)count;
+    if (kind->report[0] != '\0' && words_is_numbered((Zhurnal__V1__PeriodKind)kind->value)) {
+        snprintf(text, sizeof text, "%lld %s", sqlite3_value_int64(values[1]), kind->report);
+        sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+    } else {
+        give_word(context, kind->report);
+    }
+}
+
+/* ---- days and order ---- */
 
 static void on_days_between(sqlite3_context *context, int count, sqlite3_value **values)
 {
@@ -173,8 +206,10 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         int arguments;
         void (*function)(sqlite3_context *, int, sqlite3_value **);
     } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"date_text", 1, on_date_text},
-        {"mark_text", 2, on_mark_text}, {"days_between", 2, on_days_between},
-        {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
+        {"mark_text", 2, on_mark_text}, {"attendance_text", 1, on_attendance_text},
+        {"correction_text", 1, on_correction_text}, {"period_text", 2, on_period_text},
+        {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
+        {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day},
         {"lesson_is_overdue", 6, on_lesson_is_overdue}};
     *functions = (struct functions){.source = source};

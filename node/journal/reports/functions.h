@@ -3,6 +3,9 @@
  *     name(person)       «Абдулаев Ислам Русланович», read from the log
  *     text(id, part)     the text of a part of the entry in which row id stands, read from the log
  *     mark_text(mark_kind, number)  5, «зач», «.», «н/а» …
+ *     attendance_text(code)         «Н», «ОП»
+ *     correction_text(reason)       «описка» …
+ *     period_text(period_kind, number)  «2 четверть», «год» …
  *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»
  *     days_between(a, b) how many days day b is after day a
  *     COLLATE ru         the order of a class list

@@ -74,7 +74,7 @@ static void warn(struct judgement *j, const struct fact *subject, const struct f
         j->result->warnings |= WARNING_FEW_MARKS;
     }
     if (set->mark->mark_kind == ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER &&
-        means_is_far(&mean, set->mark->number)) {
+        means_is_far(&mean, set->mark->number, scales_find(subject->subject.scale, j->level))) {
         j->result->warnings |= WARNING_FAR_FROM_MEAN;
     }
 }

@@ -6,11 +6,12 @@
 #include "node/journal/rules/deadlines.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
+#include "proto/words/scales.h"
 
 /* Enumerators by the generated names. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
-enum { MARK_MIN = 2, MARK_MAX = 5, MARKS_MAX = 2 };
+enum { MARKS_MAX = 2 };
 
 /* ---- works ---- */
 
@@ -92,15 +93,15 @@ uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day)
     return formed != NULL ? formed->class_formed.grade : 0;
 }
 
-static bool is_on_scale(const Zhurnal__V1__Mark *mark, uint8_t scale, enum marks_use use)
+static bool is_on_scale(
+    const Zhurnal__V1__Mark *mark, const struct scale *scale, enum marks_use use)
 {
     switch ((int)mark->mark_kind) {
     case MARK(NUMBER):
-        return scale == ZHURNAL__V1__SCALE__SCALE_FIVE && mark->number >= MARK_MIN &&
-            mark->number <= MARK_MAX;
+        return scale != NULL && scales_has_number(scale, mark->number);
     case MARK(PASSED):
     case MARK(FAILED):
-        return scale == ZHURNAL__V1__SCALE__SCALE_PASS;
+        return scale != NULL && scale->has_pass;
     case MARK(DEBT):
         return use == MARKS_OF_LESSON;
     case MARK(NOT_ASSESSED):
@@ -117,8 +118,8 @@ bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t 
     if (grade == 1 || !subject->subject.marked) {
         return judge_refuse(j, RULE_NOT_MARKED);
     }
-    return (mark != NULL && is_on_scale(mark, subject->subject.scale, use)) ||
-        judge_refuse(j, RULE_NOT_ON_SCALE);
+    const struct scale *scale = scales_find(subject->subject.scale, j->level);
+    return (mark != NULL && is_on_scale(mark, scale, use)) || judge_refuse(j, RULE_NOT_ON_SCALE);
 }
 
 static bool check_value(struct judgement *j, const struct lesson_place *place)

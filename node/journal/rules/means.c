@@ -230,10 +230,10 @@ struct mean means_of(
         .count = q.sum.marks, .sum = q.sum.sum, .weight = q.sum.weight, .of_lessons = q.of_lessons};
 }
 
-bool means_is_far(const struct mean *mean, uint32_t number)
+bool means_is_far(const struct mean *mean, uint32_t number, const struct scale *scale)
 {
-    enum { FAR = 6, TENTHS = 10 };
+    enum { HUNDREDTHS = 100 };
     int64_t difference = (int64_t)number * mean->weight - mean->sum;
     difference = difference < 0 ? -difference : difference;
-    return difference * TENTHS > (int64_t)FAR * mean->weight;
+    return difference * HUNDREDTHS > (int64_t)scale->far_hundredths * mean->weight;
 }

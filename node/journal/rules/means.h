@@ -5,6 +5,7 @@
 
 #include "node/journal/facts/tally.h"
 #include "node/journal/rules/judge.h"
+#include "proto/words/scales.h"
 
 /* What a page has in the days of a period, before this entry. */
 struct means_sums {
@@ -44,7 +45,7 @@ struct mean {
 struct mean means_of(
     struct judgement *judgement, uint64_t pupil, uint64_t subject, const struct fact *period);
 
-/* By more than 0.6. */
-bool means_is_far(const struct mean *mean, uint32_t number);
+/* Whether a final mark is farther from the mean than its scale allows without a warning. */
+bool means_is_far(const struct mean *mean, uint32_t number, const struct scale *scale);
 
 #endif

@@ -3,6 +3,7 @@
 #include "node/journal/facts/people.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/rules.h"
+#include "proto/words/scales.h"
 
 enum {
     MINUTES_IN_DAY = 24 * 60,
@@ -248,8 +249,7 @@ bool rule_class_closed(struct judgement *j)
 bool rule_subject_defined(struct judgement *j)
 {
     const Zhurnal__V1__SubjectDefined *defined = j->event->subject_defined;
-    bool has_scale = defined->scale == ZHURNAL__V1__SCALE__SCALE_FIVE ||
-        defined->scale == ZHURNAL__V1__SCALE__SCALE_PASS;
+    bool has_scale = scales_find(defined->scale, j->level) != NULL;
     return check(j, is_text(defined->name) && (has_scale || !defined->marked)) &&
         check_free(j, ROW_SUBJECT, defined->subject, KIND(SUBJECT_DEFINED));
 }

@@ -7,7 +7,7 @@ called AS (
     SELECT o.id, e.pupil, max(iif(e.id = o.id, e.code, NULL)) AS was, max(iif(e.id = o.gone, e.code, NULL)) AS is_now
     FROM attendance_taken_all o JOIN attendance_taken_exceptions e ON e.id IN (o.id, o.gone)
     WHERE o.gone IS NOT NULL GROUP BY o.id, e.pupil HAVING was IS NOT is_now),
-code (code, text) AS (VALUES ('ABSENT', 'Н'), ('LATE', 'ОП'), (NULL, 'был')),
+code (code, text) AS (VALUES ('ABSENT', attendance_text('ABSENT')), ('LATE', attendance_text('LATE')), (NULL, 'был')),
 -- o is what was said first, and n what was said in its place, if anything.
 changed (gone, what, pupil, actor, day, value, new, why, why_part) AS (
     SELECT o.gone, 'отметка', o.pupil, o.actor, o.day, mark_text(o.mark_kind, o.number),
@@ -39,8 +39,7 @@ changed (gone, what, pupil, actor, day, value, new, why, why_part) AS (
 SELECT date_text(e.recorded) AS "Исправлено", c.what AS "Что", date_text(c.day) AS "Урок от", name(c.pupil) AS "Ученик",
        c.value AS "Было", iif(v.id IS NULL, c.new, 'снято') AS "Стало", name(e.actor) AS "Кто",
        ifnull(nullif(text(c.gone, ifnull(v.reason_part, c.why_part)), ''),
-              CASE ifnull(v.reason, c.why) WHEN 'SLIP' THEN 'описка' WHEN 'REASSESSED' THEN 'работа переоценена'
-                   WHEN 'CAME_LATER' THEN 'ученик пришёл позже' WHEN 'OTHER' THEN 'другая' END) AS "Причина",
+              correction_text(ifnull(v.reason, c.why))) AS "Причина",
        trim(iif(e.actor = c.actor, '', 'исправил не автор') || iif(e.clock_reset IS NULL, '', ' неверное время сервера'))
            AS "Замечание"
 FROM changed c JOIN entry e ON e.entry = c.gone >> 10 LEFT JOIN entry_voided v ON v.id = c.gone
