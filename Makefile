@@ -1,9 +1,10 @@
-# make            builds zhurnald and zhurnalctl            make demo     shows a cluster that survives kill -9
-# make test       runs all tests                            make run      runs three nodes to play with
-# make test-X     runs the tests of the folder tests/X      make bench    measures rates and latencies
-# make lint       checks format, style and layers           make campaign runs the long random tests
-# make format     formats the C files                       make install [DESTDIR=] [PREFIX=/usr/local]
-# make test-upgrade   upgrades clusters of the releases     make bench-release   measures beside the last release
+# make            builds the three programs                 make demo     shows a cluster that survives kill -9
+# make test       runs all tests but those in a browser     make run      runs three nodes and a portal to play with
+# make test T=NAME [CASE=PATTERN]   runs one test           make test-X   runs the tests of the folder tests/X
+# make lint       checks format, style and layers           make format   formats the C files
+# make compile_commands.json   is for editors               make install [DESTDIR=] [PREFIX=/usr/local]
+#
+# tests/tests.mk has the targets for tests, campaigns and benchmarks, and .ci/lint.mk those for lint.
 #
 # Options: VARIANT=debug|release|asan|tsan|coverage, O=DIR for the output, V=1 to print each command.
 # Missing Debian packages are installed first, by deploy/deps. DEPS=none turns this off.
@@ -83,30 +84,21 @@ PB_O     := $(PROTOS:%.proto=$(B)/gen/%.pb-c.o)
 REPORTS  := $(GEN)/reports
 MAINS    := node/main.c cli/main.c portal/main.c
 objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(call sources_of,$(1))))
-# A browser takes minutes: make test-browser.
-SCRIPTS  := $(filter-out tests/browser/%,$(wildcard tests/*/test_*.sh tests/*/test_*.py))
-TEST_LIB := $(patsubst %.c,$(B)/%.o,$(call below,tests/lib,c))
-SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school/*.c))
-TEST_DIRS := $(sort $(patsubst tests/%/,%,$(dir $(wildcard tests/*/test_*))))
-TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
-FORMATTED = $(call below,proto storage rpc node portal cli tests,[ch])
-PROGRAMS := $(patsubst %,$(B)/%,$(if $(wildcard node/main.c),zhurnald) $(if $(wildcard cli/main.c),zhurnalctl) \
-    $(if $(wildcard portal/main.c),zhurnal-portal))
+PROGRAMS := $(addprefix $(B)/,zhurnald zhurnalctl zhurnal-portal)
 
 Q := $(if $(V),,@)
 say = $(if $(V),,@printf '  %-7s %s\n' $(1) $(2))
 
-.PHONY: FORCE all deps deps-test deps-lint deps-node deps-fuzz try-npm test asan tsan coverage format lint layers \
-        lint-format lint-c lint-cppcheck lint-proto demo run bench install clean
+.PHONY: FORCE all deps deps-test deps-lint deps-node deps-fuzz install clean
 .DELETE_ON_ERROR:
 all: $(PROGRAMS)
 
 # ---- packages ----
 # One call of deploy/deps installs all that the goals need. Without root it names all of it at once.
 goal   = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
-NEEDED = build $(call goal,test test-% campaign lint lint-c,test) $(call goal,format lint lint-%,lint) \
+NEEDED = build $(call goal,test test-% sanitize campaign lint lint-c,test) $(call goal,format lint lint-%,lint) \
           $(call goal,test-browser pictures first-pages,browser node) $(call goal,bench-here,bench)
-LATER  = $(call goal,test test-interop lint lint-proto,node) $(call goal,fuzz,test fuzz)
+LATER  = $(call goal,test test-interop lint lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
 deps:
 ifneq ($(DEPS),none)
 	$(Q)deploy/deps $(NEEDED) -- $(LATER)
@@ -156,9 +148,6 @@ $(B)/lib$(1).a: $(call objects,$(1)) $(if $(filter proto,$(1)),$(PB_O))
 	$(Q)ar qcs $$@ $$^
 endef
 $(foreach l,$(LAYERS),$(eval $(call layer,$(l))))
-$(B)/libtests.a: $(TEST_LIB)
-	@rm -f $@ && mkdir -p $(@D)
-	$(Q)ar qcs $@ $^
 archives = $(patsubst %,$(B)/lib%.a,$(1))
 
 $(B)/zhurnald: $(B)/node/main.o $(call archives,$(USES_node))
@@ -185,176 +174,7 @@ $(B)/zhurnal-portal: $(B)/portal/main.o $(B)/gen/portal_web.o $(call archives,$(
 	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
-# Tools for tests, the demo and benchmarks. school_day writes the entries of a realistic school; long_log
-# makes a log of any length, bench_load loads nodes with entries. They need no package that only tests need.
-TOOLS := $(B)/school_day $(B)/long_log $(B)/bench_load
-$(B)/school_day: $(B)/tests/demo/school_day.o
-$(B)/long_log: $(B)/tests/process/long_log.o
-$(B)/bench_load: $(B)/tests/bench/load.o $(B)/tests/bench/supply.o
-# Measure the replay of a school year, and what is read of it.
-BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports
-$(B)/replay_year: $(B)/tests/bench/replay_year.o
-$(B)/bench_reads: $(B)/tests/bench/reads.o
-$(B)/bench_reports: $(B)/tests/bench/reports.o
-$(BENCH): $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir year)
-$(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
-	$(call say,LD,$@)
-	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
-
-# Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB.
-PRELOADS := $(B)/power_cut.so $(B)/crash.so
-$(PRELOADS): $(B)/%.so: tests/process/%.c Makefile
-	$(call say,LD,$@)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
-
-# ---- tests: every file tests/*/test_*.c, .sh or .py is a test ----
-$(filter-out $(SCHOOL),$(TEST_LIB)) $(TESTS:%=%.o): | deps-test
-NPM := $(O)/npm/installed
-define test_dir
-$(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(B)/libtests.a \
-    $(call archives,$(or $(USES_$(1)),$(USES_lib)))
-	$$(call say,LD,$$@)
-	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
-.PHONY: test-$(1)
-test-$(1): $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)) $(if $(wildcard tests/$(1)/test_*.sh tests/$(1)/test_*.py),all $(TOOLS) $(PRELOADS) $(if $(filter interop browser,$(1)),try-npm))
-	$(Q)V=1 NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(patsubst %.c,$(B)/%,$(wildcard tests/$(1)/test_*.c)) $(wildcard tests/$(1)/test_*.sh tests/$(1)/test_*.py)
-endef
-$(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
-
-test: $(TESTS) all $(TOOLS) $(PRELOADS) deps-test $(if $(wildcard tests/interop/test_*),try-npm)
-	$(Q)V=$(V) NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(TESTS) $(SCRIPTS)
-
-# Builds each released commit from the git history, and upgrades a cluster of it.
-.PHONY: test-upgrade
-test-upgrade: all deps-test
-	$(Q)tests/releases/build.sh $(O)/releases
-	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
-
-# Takes long: LIVES random runs of the simulated cluster, then KILLS kills and CUTS power cuts of real nodes. SEED=n
-# sets the first seed; without it, each campaign uses new ones. docs/CAMPAIGNS.md has the results so far. Before them come
-# FAULTS random faults in the views, and every bit of a list of free pages.
-LIVES ?= 20000
-KILLS ?= 100
-READS ?= 100000
-CUTS ?= 1000
-FAULTS ?= 10000
-.PHONY: campaign
-campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
-	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
-	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
-	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
-	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
-	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
-	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
-	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
-	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_READS=$(READS) ZHURNAL_SEED=$(or $(SEED),$$$$) tests/run $(B) tests/process/test_partitions.py
-
-# Puts known bugs back, one at a time, and counts the lives until the simulation finds each.
-.PHONY: sim-plants
-sim-plants: deps-test
-	$(Q)tests/plants/run.py
-
-asan tsan coverage:
-	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test
-
-# ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----
-FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
-SECONDS ?= 60
-$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,$(USES_node))
-	$(call say,LD,$@)
-	$(Q)$(CC) $(ALL_LDFLAGS) $(LDFLAGS_$(@F)) -o $@ $^ $(LIBS) $(TEST_LIBS)
-# A node without TLS: the target itself says who calls.
-LDFLAGS_fuzz_server := -Wl,--wrap=rpc_server_create,--wrap=http2_connection_identity,--wrap=peers_is_member,--wrap=_exit
-.PHONY: fuzz fuzzers
-fuzzers: $(FUZZERS)
-fuzz: deps-test deps-fuzz $(O)/fuzz/corpus
-	$(Q)$(MAKE) --no-print-directory VARIANT=fuzz CC=clang W=-w DEPS=none fuzzers
-	$(Q)tests/fuzz/run $(O)/fuzz $(SECONDS) $(FUZZERS:$(B)/%=$(O)/fuzz/%)
-$(O)/fuzz/corpus: tests/fuzz/seeds.py | all $(TOOLS) deps-test
-	$(Q)PATH="$(abspath $(B)):$$PATH" /usr/bin/python3 $< $@
-	@touch $@
-
-# ---- npm packages: buf for lint, grpc-js for tests/interop; installed into $(O) in the locked versions ----
-$(NPM): tests/interop/package.json tests/interop/package-lock.json | deps-node
-	$(call say,NPM,$(@D))
-	@mkdir -p $(O)/npm && cp $^ $(O)/npm
-	$(Q)cd $(O)/npm && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
-	@touch $@
-# Without these packages only one test fails, so the others still run.
-try-npm: | deps
-	$(Q)$(MAKE) --no-print-directory $(NPM) || echo "npm brought nothing: what Node.js calls is not tested" >&2
-
-# ---- lint: checks only files that changed, or whose headers changed ----
-LINTED  = $(patsubst %.c,$(O)/lint/%.ok,$(filter %.c,$(FORMATTED)))
-
-format: deps-lint
-	$(Q)clang-format -i $(FORMATTED)
-
-# -k: a failed check does not stop the others.
-lint: deps deps-lint deps-test
-	$(Q)$(MAKE) --no-print-directory -k layers lint-format lint-c lint-cppcheck lint-proto
-
-lint-format: deps-lint
-	$(Q)clang-format --dry-run --Werror $(FORMATTED)
-
-lint-c: deps-lint deps-test $(PB_C) $(REPORTS)
-	$(Q)$(MAKE) --no-print-directory -k -j$$(nproc) --output-sync=target DEPS=none $(LINTED)
-
-# It takes a pointer out of a struct that was passed by value (struct fact_list) for one into the struct.
-lint-cppcheck: deps-lint
-	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
-	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
-	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal cli
-
-# The contract of the newest release has all that the older ones had.
-RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)
-lint-proto: $(NPM) deps-lint
-	$(Q)$(O)/npm/node_modules/.bin/buf lint proto --path proto/zhurnal
-	$(Q)$(O)/npm/node_modules/.bin/buf breaking proto --against $(RELEASED)
-
-# banned.h is left out here, because it could hide a missing include. gcc's analyzer finds most at -Og. Neither
-# analyzer checks tests: they do not know that a failed cmocka assertion ends the function.
-$(O)/lint/%.ok: %.c .clang-tidy Makefile
-	$(call say,LINT,$<)
-	@mkdir -p $(@D)
-	$(Q)$(CC) $(SEEN_CFLAGS) $(W) $(W_LINT) -Og -MMD -MP -MF $(@:.ok=.d) -MT $@ -c -o /dev/null $<
-	$(Q)clang-tidy --quiet $(if $(filter tests/%,$<),--checks=-clang-analyzer-*) $< -- \
-	    $(SEEN_CFLAGS) $(filter-out -Werror,$(W)) 2>/dev/null
-	@touch $@
-W_LINT = -Wlogical-op -Wduplicated-cond -Wduplicated-branches -Wjump-misses-init -Walloca \
-         -Wcast-align=strict $(if $(filter tests/%,$<),,-fanalyzer)
-
-layers:
-	$(Q).ci/check
-
-# ---- demo and benchmarks ----
-demo run: all $(TOOLS)
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec tests/demo/$@.sh
-
-# pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
-.PHONY: pictures first-pages
-pictures first-pages: all $(TOOLS) try-npm
-	$(Q)PATH="$(abspath $(B)):$$PATH" NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@
-
-# Measures the release build, and etcd beside it, in ROUNDS rounds. ONLY="PART..." measures parts of the report, which
-# is in $(O)/bench/report.md.
-ROUNDS ?= 10
-.PHONY: bench-here
-bench:
-	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-here
-bench-here: all $(TOOLS) $(BENCH)
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
-
-# Measures writes and a rebuild beside the last release, which is built from the git history.
-LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))
-.PHONY: bench-release bench-release-here
-bench-release:
-	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-release-here
-bench-release-here: all $(TOOLS)
-	$(Q)tests/releases/build.sh $(O)/releases release $(LAST_FORMAT)
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
-	    $(O)/releases/$$(cat tests/releases/format-$(LAST_FORMAT)/commit)/build/release
+include tests/tests.mk .ci/lint.mk
 
 # ---- installation ----
 PREFIX  ?= /usr/local
@@ -385,7 +205,13 @@ install-docs:
 	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man1 $(call below,docs,1)
 	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man8 $(call below,docs,8)
 
+# ---- for clangd and other tools of editors; it needs the generated headers too ----
+compile_commands.json: FORCE | $(PB_C) $(REPORTS)
+	$(file >$@,[$(foreach c,$(SOURCES) $(call below,tests,c),$(call command_of,$(c)))])
+	$(Q)sed -i 's/},]$$/}]/; s/}, /},\n /g' $@
+command_of = {"directory": "$(CURDIR)", "file": "$(1)", "command": "$(subst ",\",$(CC) $(ALL_CFLAGS)) -c $(1)"},
+
 clean:
-	$(Q)rm -rf $(O)
+	$(Q)rm -rf $(O) compile_commands.json
 
 -include $(patsubst %.c,$(B)/%.d,$(SOURCES) $(call below,tests,c)) $(PB_O:.o=.d) $(LINTED:.ok=.d)

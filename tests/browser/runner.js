@@ -3,7 +3,7 @@
 // The tests share a journal, and the windows that setUp() opens. After a failure all windows are closed, and setUp() opens
 // new ones. So a test goes to its screen itself, and records what it needs, or says with needs() which test does.
 //
-// ONLY=PATTERN runs the tests with such a name. FRESH=1 gives each test new windows, as after a failure.
+// ZHURNAL_CASE=PATTERN runs the tests with such a name. FRESH=1 gives each test new windows, as after a failure.
 const assert = require('node:assert/strict');
 const {bounded} = require('./windows.js');
 
@@ -34,7 +34,7 @@ const isExpected = (text, isRough) =>
  * @returns {Promise<boolean>} whether none has failed
  */
 async function run(tests, windows, setUp = async () => {}) {
-	const only = new RegExp(process.env.ONLY || ''),
+	const only = new RegExp(process.env.ZHURNAL_CASE || ''),
 		// An error in the handler of a route would end the process.
 		stray = error => windows.errors.push(error?.stack || String(error));
 	let passed = 0,

@@ -4,7 +4,7 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/browser/school.sh
 . "$here/school.sh"
-if env -u ONLY -u FRESH node "$here/broken.js" >"$TMPDIR/said"; then
+if env -u ZHURNAL_CASE -u FRESH node "$here/broken.js" >"$TMPDIR/said"; then
     echo "FAIL the exit code hides the failures"
     exit 1
 fi

@@ -3,7 +3,7 @@
  *   SIM_SEED=n           this life alone, in this process, for a debugger
  *   ZHURNAL_SIM_FIRST=n  the first seed, 1 by default
  *   ZHURNAL_SIM_LIVES=n  how many lives of each kind
- *   SIM_ONLY=pattern     only the tests with such a name, as in members_*
+ *   ZHURNAL_CASE=pattern only the tests with such a name, as in members_*
  *   SIM_STOP=n           end after so many violations
  * Lives run in a child process, so that a failed assertion too is reported with its seed. */
 #include "tests/lib/sim/sim_group.h"
@@ -264,8 +264,5 @@ int main(void)
         cmocka_unit_test(clients_of_three_nodes_are_answered_once_and_truly),
         cmocka_unit_test(clients_of_five_nodes_are_answered_once_and_truly),
     };
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    const char *only = getenv("SIM_ONLY");
-    cmocka_set_test_filter(only != NULL ? only : "*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -55,7 +55,7 @@ def build(folder, program):
 
 def lives_until_found(folder, tests, lives):
     """Returns how many lives it took, and what was found; or None."""
-    env = dict(os.environ, SIM_ONLY=tests, SIM_STOP="1", ZHURNAL_SIM_LIVES=str(lives))
+    env = dict(os.environ, ZHURNAL_CASE=tests, SIM_STOP="1", ZHURNAL_SIM_LIVES=str(lives))
     run = subprocess.run([TEST], cwd=folder, env=env, capture_output=True, text=True)
     found = re.search(r"SIM_SEED=(\d+) [^:]*: (.*)", run.stdout + run.stderr)
     died = re.search(r"Assertion (.*) failed", run.stderr)
@@ -109,6 +109,7 @@ def main():
         for name in FOLDERS:
             shutil.copytree(os.path.join(ROOT, name), os.path.join(folder, name))
         shutil.copy(os.path.join(ROOT, "Makefile"), folder)
+        shutil.copytree(os.path.join(ROOT, ".ci"), os.path.join(folder, ".ci"))
         print("| Known bug | Found in | As |\n|---|---|---|", flush=True)
         for plant in read_plants():
             if wanted not in plant.name and wanted != plant.table:

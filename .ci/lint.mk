@@ -1,0 +1,54 @@
+# The part of the Makefile that checks the sources. C files are checked only if they or their headers have changed.
+.PHONY: format lint layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man
+
+FORMATTED = $(call below,proto storage rpc node portal cli tests,[ch])
+LINTED  = $(patsubst %.c,$(O)/lint/%.ok,$(filter %.c,$(FORMATTED)))
+
+format: deps-lint
+	$(Q)clang-format -i $(FORMATTED)
+
+# -k: a failed check does not stop the others.
+lint: deps deps-lint deps-test
+	$(Q)$(MAKE) --no-print-directory -k layers lint-format lint-proto lint-scripts lint-man lint-cppcheck lint-c
+
+lint-format: deps-lint
+	$(Q)clang-format --dry-run --Werror $(FORMATTED)
+
+lint-c: deps-lint deps-test $(PB_C) $(REPORTS)
+	$(Q)$(MAKE) --no-print-directory -k -j$$(nproc) --output-sync=target DEPS=none $(LINTED)
+
+# It takes a pointer out of a struct that was passed by value (struct fact_list) for one into the struct.
+lint-cppcheck: deps-lint
+	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
+	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
+	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal cli
+
+# The contract of the newest release has all that the older ones had.
+RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)
+lint-proto: $(NPM) deps-lint
+	$(Q)$(O)/npm/node_modules/.bin/buf lint proto --path proto/zhurnal
+	$(Q)$(O)/npm/node_modules/.bin/buf breaking proto --against $(RELEASED)
+
+LINT_NPM := $(O)/lint/npm
+$(LINT_NPM)/installed: .ci/package.json .ci/package-lock.json | deps-node
+	$(install_npm)
+lint-scripts: $(LINT_NPM)/installed $(WEB_MADE) deps-lint
+	$(Q).ci/lint-scripts $(LINT_NPM) $(GEN)/web
+
+lint-man: deps-lint
+	$(Q)mandoc -Tlint -Wwarning $(call below,docs,[18])
+
+# banned.h is left out here, because it could hide a missing include. gcc's analyzer finds most at -Og. Neither
+# analyzer checks tests: they do not know that a failed cmocka assertion ends the function.
+$(O)/lint/%.ok: %.c .clang-tidy Makefile .ci/lint.mk
+	$(call say,LINT,$<)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(SEEN_CFLAGS) $(W) $(W_LINT) -Og -MMD -MP -MF $(@:.ok=.d) -MT $@ -c -o /dev/null $<
+	$(Q)clang-tidy --quiet $(if $(filter tests/%,$<),--checks=-clang-analyzer-*) $< -- \
+	    $(SEEN_CFLAGS) $(filter-out -Werror,$(W)) 2>/dev/null
+	@touch $@
+W_LINT = -Wlogical-op -Wduplicated-cond -Wduplicated-branches -Wjump-misses-init -Walloca \
+         -Wcast-align=strict $(if $(filter tests/%,$<),,-fanalyzer)
+
+layers:
+	$(Q).ci/check

@@ -1,0 +1,168 @@
+# The part of the Makefile that builds and runs tests, campaigns, the demo and benchmarks.
+# docs/internals/testing.md says when to run which.
+.PHONY: try-npm test test-programs sanitize asan tsan coverage demo run bench
+
+TEST_LIB := $(patsubst %.c,$(B)/%.o,$(filter-out %/choose_case.c,$(call below,tests/lib,c)))
+SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school/*.c))
+TEST_DIRS := $(sort $(patsubst tests/%/,%,$(dir $(wildcard tests/*/test_*))))
+TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
+
+$(B)/libtests.a: $(TEST_LIB)
+	@rm -f $@ && mkdir -p $(@D)
+	$(Q)ar qcs $@ $^
+
+# Tools for tests, the demo and benchmarks. school_day writes the entries of a realistic school; long_log
+# makes a log of any length, bench_load loads nodes with entries. They need no package that only tests need.
+TOOLS := $(B)/school_day $(B)/long_log $(B)/bench_load
+$(B)/school_day: $(B)/tests/demo/school_day.o
+$(B)/long_log: $(B)/tests/process/long_log.o
+$(B)/bench_load: $(B)/tests/bench/load.o $(B)/tests/bench/supply.o
+# Measure the replay of a school year, and what is read of it.
+BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports
+$(B)/replay_year: $(B)/tests/bench/replay_year.o
+$(B)/bench_reads: $(B)/tests/bench/reads.o
+$(B)/bench_reports: $(B)/tests/bench/reports.o
+$(BENCH): $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir year)
+$(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
+	$(call say,LD,$@)
+	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
+
+# Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB.
+PRELOADS := $(B)/power_cut.so $(B)/crash.so
+$(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk
+	$(call say,LD,$@)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
+
+# ---- tests: every file tests/*/test_*.c, .sh or .py is a test ----
+CHOOSER := $(B)/tests/lib/choose_case.o
+$(filter-out $(SCHOOL),$(TEST_LIB)) $(CHOOSER) $(TESTS:%=%.o): | deps-test
+NPM := $(O)/npm/installed
+
+# Of some files of tests: what tests/run is given, and what must be built for them.
+tests_in  = $(wildcard $(foreach ending,c sh py,tests/$(1).$(ending)))
+runnable  = $(patsubst %.c,$(B)/%,$(1))
+needed_by = $(call runnable,$(filter %.c,$(1))) deps-test $(if $(filter-out %.c,$(1)),all $(TOOLS) $(PRELOADS)) \
+            $(if $(filter tests/interop/% tests/browser/%,$(1)),try-npm)
+run_tests = ZHURNAL_CASE='$(CASE)' NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(call runnable,$(1))
+
+define test_dir
+$(call runnable,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(CHOOSER) $(B)/libtests.a \
+    $(call archives,$(or $(USES_$(1)),$(USES_lib)))
+	$$(call say,LD,$$@)
+	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
+.PHONY: test-$(1)
+test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
+	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
+endef
+$(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
+
+# T names tests by their files, as journal/test_rules_finals. The folder and the ending may be left out, and tests/ may
+# stand before it. Without T all tests run but those in a browser, which take minutes: make test-browser.
+named  = $(or $(call tests_in,$(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))), \
+             $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
+CHOSEN := $(if $(T),$(foreach name,$(T),$(call named,$(name))),$(filter-out tests/browser/%,$(call tests_in,*/test_*)))
+NEEDED += $(if $(filter tests/browser/%,$(CHOSEN)),browser node)
+test: $(call needed_by,$(CHOSEN))
+	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
+	$(Q)V=$(or $(V),$(if $(T),1)) $(call run_tests,$(CHOSEN))
+
+# The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with a tenth of the simulated lives.
+# `make asan` runs all tests so.
+test-programs: $(TESTS)
+sanitize:
+	$(Q)ZHURNAL_SIM_LIVES=125 $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
+.PHONY: sanitize-here
+sanitize-here: $(TESTS)
+	$(Q)tests/run $(B) $(TESTS)
+
+# Builds each released commit from the git history, and upgrades a cluster of it.
+.PHONY: test-upgrade
+test-upgrade: all deps-test
+	$(Q)tests/releases/build.sh $(O)/releases
+	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
+
+# Takes long: LIVES random runs of the simulated cluster, then KILLS kills and CUTS power cuts of real nodes. SEED=n
+# sets the first seed; without it, each campaign uses new ones. Before them come
+# FAULTS random faults in the views, and every bit of a list of free pages.
+LIVES ?= 20000
+KILLS ?= 100
+READS ?= 100000
+CUTS ?= 1000
+FAULTS ?= 10000
+.PHONY: campaign
+campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
+	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
+	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
+	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
+	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
+	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
+	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
+	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
+	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_READS=$(READS) ZHURNAL_SEED=$(or $(SEED),$$$$) tests/run $(B) tests/process/test_partitions.py
+
+# Puts known bugs back, one at a time, and counts the lives until the simulation finds each.
+.PHONY: sim-plants
+sim-plants: deps-test
+	$(Q)tests/plants/run.py
+
+asan tsan coverage:
+	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test
+
+# ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----
+FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
+SECONDS ?= 60
+$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,$(USES_node))
+	$(call say,LD,$@)
+	$(Q)$(CC) $(ALL_LDFLAGS) $(LDFLAGS_$(@F)) -o $@ $^ $(LIBS) $(TEST_LIBS)
+# A node without TLS: the target itself says who calls.
+LDFLAGS_fuzz_server := -Wl,--wrap=rpc_server_create,--wrap=http2_connection_identity,--wrap=peers_is_member,--wrap=_exit
+.PHONY: fuzz fuzzers
+fuzzers: $(FUZZERS)
+fuzz: deps-test deps-fuzz $(O)/fuzz/corpus
+	$(Q)$(MAKE) --no-print-directory VARIANT=fuzz CC=clang W=-w DEPS=none fuzzers
+	$(Q)tests/fuzz/run $(O)/fuzz $(SECONDS) $(FUZZERS:$(B)/%=$(O)/fuzz/%)
+$(O)/fuzz/corpus: tests/fuzz/seeds.py | all $(TOOLS) deps-test
+	$(Q)PATH="$(abspath $(B)):$$PATH" /usr/bin/python3 $< $@
+	@touch $@
+
+# ---- npm packages: buf for lint, grpc-js for tests/interop; installed into $(O) in the locked versions ----
+define install_npm
+$(call say,NPM,$(@D))
+@mkdir -p $(@D) && cp $^ $(@D)
+$(Q)cd $(@D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+@touch $@
+endef
+$(NPM): tests/interop/package.json tests/interop/package-lock.json | deps-node
+	$(install_npm)
+# Without these packages only one test fails, so the others still run.
+try-npm: | deps
+	$(Q)$(MAKE) --no-print-directory $(NPM) || echo "npm brought nothing: what Node.js calls is not tested" >&2
+
+# ---- demo and benchmarks ----
+demo run: all $(TOOLS)
+	$(Q)PATH="$(abspath $(B)):$$PATH" exec tests/demo/$@.sh
+
+# pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
+.PHONY: pictures first-pages
+pictures first-pages: all $(TOOLS) try-npm
+	$(Q)PATH="$(abspath $(B)):$$PATH" NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@
+
+# Measures the release build, and etcd beside it, in ROUNDS rounds. ONLY="PART..." measures parts of the report, which
+# is in $(O)/bench/report.md.
+ROUNDS ?= 10
+.PHONY: bench-here
+bench:
+	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-here
+bench-here: all $(TOOLS) $(BENCH)
+	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
+
+# Measures writes and a rebuild beside the last release, which is built from the git history.
+LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))
+.PHONY: bench-release bench-release-here
+bench-release:
+	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-release-here
+bench-release-here: all $(TOOLS)
+	$(Q)tests/releases/build.sh $(O)/releases release $(LAST_FORMAT)
+	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
+	    $(O)/releases/$$(cat tests/releases/format-$(LAST_FORMAT)/commit)/build/release
