@@ -10,28 +10,20 @@ expand() {
     "${compiler[@]}" -E -P -x c "${@:2}" "$tables/$1"
 }
 
+# Every first page loads this module, so it is kept short.
 cat <<'END'
-// The build writes this file from the tables in proto/words/. Change those, not this.
+// Generated from the tables in proto/words/, which explain the fields.
 /** @typedef {{name: string, short: string}} Word */
-/**
- * @typedef {object} Scale
- * @property {string} value its name in the contract
- * @property {string} word what the office writes after a subject to choose it
- * @property {number} lowest 0 if it has no numbers
- * @property {number} highest
- * @property {boolean} hasPass
- * @property {number} far in hundredths, as are the next three
- * @property {number} fair
- * @property {number} good
- * @property {number} top
- */
+/** @typedef {{value: string, word: string, hasPass: boolean} & Record<'lowest'|'highest'|'far'|'fair'|'good'|'top', number>} Scale */
+/** @type {(name: string, short: string) => Word} */
+const w = (name, short) => ({name, short});
 END
 
 # Each line begins with the name of its list. A row without a word for screens is left out.
 words=$(expand words.def \
-    '-DWORD(list, value, screen, brief, ...)=list list##_##value: {name: screen, short: brief},' \
-    '-DNTH(list, number, screen, brief, ...)=list number: {name: screen, short: brief},' | grep -v 'name: ""')
-for list in $(awk 'NF && !seen[$1]++ { print $1 }' <<<"$words"); do
+    '-DWORD(list, value, screen, brief, ...)=list list##_##value: w(screen, brief),' \
+    '-DNTH(list, number, screen, brief, ...)=list number: w(screen, brief),' | grep -vF 'w("",')
+awk 'NF && !seen[$1]++ { print $1 }' <<<"$words" | while read -r list; do
     printf '/** @type {Record<string, Word>} */\nexport const %s = {\n' "$list"
     sed -n "s/^$list /\t/p" <<<"$words"
     printf '};\n'

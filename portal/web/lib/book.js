@@ -2,40 +2,32 @@
 import {addDays, dayText, today} from './dates.js';
 import {marksMinimum} from './limits.js';
 import {holds} from './me.js';
+import {ATT, markText, markWord} from './marks.js';
+import {WORK_KIND} from './words.js';
 
-// What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, words, short name.
+// What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
+// A name is recorded as the title of a work and as its announcement, so journals hold every name that a release has used.
+// Those follow the numbers here, and stay when the kind is reworded in proto/words/words.def.
 export const WORKS = [
-	['WORK_KIND_INDEPENDENT', 2, 1, 'Самостоятельная работа', 'с/р'],
-	['WORK_KIND_TEST', 3, 1, 'Контрольная работа', 'к/р'],
-	['WORK_KIND_DICTATION', 3, 2, 'Диктант', 'дикт'],
-	['WORK_KIND_COMPOSITION', 3, 2, 'Сочинение', 'соч'],
-	['WORK_KIND_ESSAY', 3, 2, 'Изложение', 'изл'],
-	['WORK_KIND_LABORATORY', 1, 1, 'Лабораторная работа', 'л/р'],
-	['WORK_KIND_ANSWER', 1, 1, 'Работа на уроке', 'раб']
-];
+	['WORK_KIND_INDEPENDENT', 2, 1, 'Самостоятельная работа'],
+	['WORK_KIND_TEST', 3, 1, 'Контрольная работа'],
+	['WORK_KIND_DICTATION', 3, 2, 'Диктант'],
+	['WORK_KIND_COMPOSITION', 3, 2, 'Сочинение'],
+	['WORK_KIND_ESSAY', 3, 2, 'Изложение'],
+	['WORK_KIND_LABORATORY', 1, 1, 'Лабораторная работа'],
+	['WORK_KIND_ANSWER', 1, 1, 'Работа на уроке']
+].map(([kind, weight, marks, ...recorded]) => {
+	const {name, short} = WORK_KIND[kind];
+	return [kind, weight, marks, name, short, [name, ...recorded]];
+});
 export const workOf = kind => WORKS.find(w => w[0] === kind) || WORKS.at(-1);
 export function nameOf(work) {
-	const name = workOf(work.workKind)[3];
-	return work.title && work.title.toLowerCase() !== name.toLowerCase() ? `${name}: ${work.title}` : name;
+	const [, , , name, , recorded] = workOf(work.workKind),
+		title = work.title?.toLowerCase();
+	return title && !recorded.some(x => x.toLowerCase() === title) ? `${name}: ${work.title}` : name;
 }
 // A work of a lesson to come is announced as homework for that day, by its name alone.
-export const isAnnounced = homework => WORKS.some(w => w[3] === homework.text);
-
-const TEXT = {
-	MARK_KIND_PASSED: 'зач',
-	MARK_KIND_FAILED: 'незач',
-	MARK_KIND_DEBT: '.',
-	MARK_KIND_NOT_ASSESSED: 'н/а',
-	MARK_KIND_EXEMPT: 'осв'
-};
-export const markText = mark => (!mark ? '' : TEXT[mark.markKind] || String(mark.number || ''));
-export const markWord = mark => markText(mark).replace('.', 'долг');
-export const markOf = text =>
-	/^[2-5]$/.test(text)
-		? {markKind: 'MARK_KIND_NUMBER', number: +text}
-		: {markKind: Object.keys(TEXT).find(k => TEXT[k] === text)};
-export const ATT = {ATTENDANCE_CODE_ABSENT: 'Н', ATTENDANCE_CODE_LATE: 'ОП'};
-export const CODE = {Н: 'ATTENDANCE_CODE_ABSENT', ОП: 'ATTENDANCE_CODE_LATE'};
+export const isAnnounced = homework => WORKS.some(w => w[5].includes(homework.text));
 
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.
 // periods: those whose final marks have a column. A year has no lessons here: its quarters stand in their place.

@@ -1,10 +1,11 @@
 // Days and hours of the school. A day is a number: 20261217. The time is the server's, the time zone the school's.
+import {MONTH_IN_DATE, WEEKDAY as WEEKDAYS} from './words.js';
+
 const NB = '\u00a0';
-// Intl has these words, and takes a while to say them.
-const MONTHS = 'января февраля марта апреля мая июня июля августа сентября октября ноября декабря'.split(' ');
-export const MONTH = MONTHS.map(m => m.replace(/та$/, 'т').replace(/я$/, m === 'мая' ? 'й' : 'ь'));
-export const WD = ['вс', 'пн', 'вт', 'ср', 'чт', 'пт', 'сб'];
-export const WEEKDAY = ['Воскресенье', 'Понедельник', 'Вторник', 'Среда', 'Четверг', 'Пятница', 'Суббота'];
+// By weekday(), which gives 0 for Sunday.
+const WEEK = [7, 1, 2, 3, 4, 5, 6].map(n => WEEKDAYS[n]);
+export const WD = WEEK.map(w => w.short);
+export const WEEKDAY = WEEK.map(w => w.name);
 
 let skew = 0,
 	offset = 180;
@@ -30,10 +31,11 @@ export const monday = day => addDays(day, -((weekday(day) + 6) % 7));
 // The moment when a minute of a day begins, for example its end: minute 1440.
 export const moment = (day, minute) => +toDate(day) + (minute - offset) * 60000;
 
-export const dayText = day => `${day % 100}${NB}${MONTHS[month(day)]}`;
+const monthIn = day => MONTH_IN_DATE[month(day) + 1];
+export const dayText = day => `${day % 100}${NB}${monthIn(day)?.name}`;
 export const spanText = (a, b) =>
 	a === b ? dayText(a) : month(a) === month(b) ? `${a % 100}–${dayText(b)}` : `${dayText(a)} – ${dayText(b)}`;
-export const shortDay = day => `${WD[weekday(day)]}${NB}${day % 100}${NB}${MONTHS[month(day)].slice(0, 3)}`;
+export const shortDay = day => `${WD[weekday(day)]}${NB}${day % 100}${NB}${monthIn(day).short}`;
 export const clock = minute => `${Math.floor(minute / 60)}:${String(minute % 60).padStart(2, '0')}`;
 export function when(ms) {
 	const d = local(ms),

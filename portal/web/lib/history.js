@@ -2,13 +2,8 @@
 import {h} from './ui.js';
 import {when} from './dates.js';
 import {call} from './api.js';
-import {markWord} from './book.js';
-
-const WHY = {
-	CORRECTION_REASON_SLIP: 'ошибка при вводе',
-	CORRECTION_REASON_REASSESSED: 'пересдача',
-	CORRECTION_REASON_CAME_LATER: 'пришёл позже'
-};
+import {markWord} from './marks.js';
+import {CORRECTION_REASON} from './words.js';
 
 // refs: of the events in force.
 export async function history(refs) {
@@ -26,7 +21,7 @@ export async function history(refs) {
 				'li',
 				h('b', text),
 				` ${when(+recordedAtMs)}`,
-				code && `, ${parts[part - 1] || WHY[code] || 'исправлено'}`,
+				code && `, ${parts[part - 1] || (CORRECTION_REASON[code] || CORRECTION_REASON.CORRECTION_REASON_OTHER).name}`,
 				h('span.dim', ` ${authorName}`)
 			);
 		}

@@ -3,6 +3,7 @@ import * as api from './api.js';
 import * as store from './store.js';
 import {addDays, dayText, setOffset, today} from './dates.js';
 import {chooser, fullName, go, h, initials, tabs} from './ui.js';
+import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
 const NOBODY = {person: '', name: '', short: '', grants: [], roles: []};
 // role: the one that the present screen acts in.
@@ -100,15 +101,6 @@ export function ownClass(place, id) {
 }
 export const classes = (list = school.classes) => list.map(c => [c.classId, c.name]);
 
-const ROMAN = ['', 'I', 'II', 'III', 'IV', 'V', 'VI'];
-const KIND = {
-	PERIOD_KIND_QUARTER: 'четверть',
-	PERIOD_KIND_TRIMESTER: 'триместр',
-	PERIOD_KIND_HALF_YEAR: 'полугодие',
-	PERIOD_KIND_YEAR: 'Год',
-	PERIOD_KIND_EXAM: 'Экзамен',
-	PERIOD_KIND_OVERALL: 'Итог'
-};
 // A locale takes a while to load.
 const byName = (a, b) => (a.name < b.name ? -1 : 1);
 const classList = formed =>
@@ -141,8 +133,8 @@ function setSchool(facts, policies) {
 			.filter(p => !year || p.year === year.year)
 			.sort((a, b) => a.firstDay - b.firstDay || b.lastDay - a.lastDay)
 			.map(p => {
-				const number = /QUARTER|TRIMESTER|HALF/.test(p.periodKind) ? `${ROMAN[p.number]} ` : '',
-					kind = KIND[p.periodKind];
+				const number = /QUARTER|TRIMESTER|HALF/.test(p.periodKind) ? `${PERIOD_NUMBER[p.number]?.name || p.number} ` : '',
+					kind = PERIOD_KIND[p.periodKind]?.name;
 				return {...p, short: number.trim() || kind, name: number + kind};
 			})
 	});
@@ -157,7 +149,7 @@ export const isEnd = p => /D_YEAR|EXAM|OVERALL/.test(p.periodKind);
 export const periodsOf = grade => school.periods.filter(p => !isEnd(p) && isFor(p, grade));
 // The year itself, then its exams and the overall mark.
 export const endsOf = grade =>
-	Object.keys(KIND).flatMap(kind => school.periods.filter(p => p.periodKind === kind && isEnd(p) && isFor(p, grade)));
+	Object.keys(PERIOD_KIND).flatMap(kind => school.periods.filter(p => p.periodKind === kind && isEnd(p) && isFor(p, grade)));
 export const gradeOf = page => page.grade || parseInt(page.className, 10) || 0;
 // In the holidays it is the one before.
 export const periodAt = (grade, day) => periodsOf(grade).findLast(p => p.firstDay <= day);

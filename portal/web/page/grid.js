@@ -1,21 +1,13 @@
 // The table of a journal page. It draws, and moves the cursor; it knows nothing of recording.
 // The cursor stands on a pupil and a column, not on a place: a page that is read anew never moves it.
 import {fill, h, hundredths, join} from '../lib/ui.js';
-import {dayText, MONTH, month, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
-import {called, cellText, dayOf, isFinal, isShort, markText, mean, onPage, shut, workOf} from '../lib/book.js';
-
-export const WORDS = {
-	'.': 'долг',
-	Н: 'не был на уроке',
-	ОП: 'опоздание',
-	'н/а': 'не аттестован',
-	осв: 'освобождён',
-	зач: 'зачёт',
-	незач: 'незачёт'
-};
+import {dayText, month, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {called, cellText, dayOf, isFinal, isShort, mean, onPage, shut, workOf} from '../lib/book.js';
+import {DEBT, FAILING, WORDS, markText, rankOf} from '../lib/marks.js';
+import {MONTH} from '../lib/words.js';
 
 // may: who may write. leave(next) is asked before the cursor moves, and may keep it; moved(turned) hears when it has.
-export function makeGrid(first, {may, leave, moved, key}) {
+export function makeGrid(first, {may, scale, leave, moved, key}) {
 	const at = {i: 0, j: 0, draft: undefined}; // draft: what is typed in the cursor's cell, and not sent
 	let b = first,
 		td = [],
@@ -54,7 +46,7 @@ export function makeGrid(first, {may, leave, moved, key}) {
 		const count = new Map(),
 			works = b.cols.filter(c => c.lesson);
 		for (const c of works) count.set(month(c.lesson.day), (count.get(month(c.lesson.day)) || 0) + 1);
-		for (const [m, n] of count) months.append(h('th.month', {colspan: n}, h('span', n > 1 ? MONTH[m] : MONTH[m].slice(0, 3))));
+		for (const [m, n] of count) months.append(h('th.month', {colspan: n}, h('span', MONTH[m + 1][n > 1 ? 'name' : 'short'])));
 		days = b.lessons.map(l => {
 			const j = b.cols.findIndex(c => c.lesson === l);
 			return h(
@@ -160,8 +152,8 @@ export function makeGrid(first, {may, leave, moved, key}) {
 		fill(
 			cell,
 			c.att && h('em', c.att),
-			old && old !== shown && h('s', {'data-v': old === '.' ? '•' : old}),
-			shown && h(shown === '.' ? 'b.debt' : 'b', shown === '.' ? '•' : shown),
+			old && old !== shown && h('s', {'data-v': old === DEBT ? '•' : old}),
+			shown && h(shown === DEBT ? 'b.debt' : 'b', shown === DEBT ? '•' : shown),
 			own && h('i.own', {'data-v': own})
 		);
 		if (here) label(cell, i, j);
@@ -178,7 +170,7 @@ export function makeGrid(first, {may, leave, moved, key}) {
 	function means(i) {
 		const n = mean(b, i);
 		avg[i].textContent = hundredths(n);
-		avg[i].classList.toggle('low', n > 0 && n < 250);
+		avg[i].classList.toggle('low', n > 0 && rankOf(n, scale) === FAILING);
 		avg[i].title = isShort(b, i) ? `Отметок меньше ${b.minimum}` : '';
 	}
 

@@ -3,15 +3,15 @@ import {button, chooser, fill, h, hundredths, initials, join, select, small} fro
 import {dayText, shortDay, today, until, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {history} from '../lib/history.js';
 import * as store from '../lib/store.js';
-import {ATT, WORKS, cellText, isFinal, isShort, mean, onPage, rollAt, surname, nameOf} from '../lib/book.js';
+import {WORKS, cellText, isFinal, isShort, mean, onPage, rollAt, surname, nameOf} from '../lib/book.js';
+import {ABSENT, ATT, DEBT, EXEMPT, FAILED, LATE, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {isPast, lessonLimit, markLimit} from '../lib/limits.js';
-import {WORDS} from './grid.js';
 import {isTouched} from './writing.js';
 
 const KEYS = {
 	Н: 'не был',
 	О: 'опоздал',
-	'.': 'долг',
+	'.': WORDS[DEBT],
 	К: 'комментарий',
 	Д: 'задание',
 	Esc: 'не записывать',
@@ -23,7 +23,11 @@ const sent = by => by && SENT[by.state];
 
 export function makePanel(page, grid, write) {
 	const isTouch = matchMedia('(pointer: coarse)').matches,
-		first = page.isPass ? {'+ −': 'зачёт, незачёт'} : {'2–5': 'отметка'},
+		{scale} = page,
+		first = {
+			...(scale.highest && {[rangeOf(scale)]: 'отметка'}),
+			...(scale.hasPass && {'+ −': `${WORDS[PASSED]}, ${WORDS[FAILED]}`})
+		},
 		keys = () => h('p.keys', Object.entries({...first, ...KEYS}), ([k, t]) => h('span', h('kbd', k), ' ', t));
 	const mark = h('section.cellbox'),
 		lesson = h('section.lessonbox'),
@@ -75,7 +79,7 @@ export function makePanel(page, grid, write) {
 		else if (grid.shut()) line(grid.shut());
 		else line(c.att ? WORDS[c.att] : 'Отметки нет');
 		if (first?.timeliness === 'TIMELINESS_LATE') warn('Позже срока');
-		if (text && roll.att === 'Н' && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
+		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
 		if (text && !typed && c.marks.some(m => m?.corrections))
 			line(
 				small('Что было раньше', async e => {
@@ -105,7 +109,7 @@ export function makePanel(page, grid, write) {
 		const big = typed || c.attPencil || sent(c.by) ? 'b.big.pencil' : 'b.big';
 		fill(
 			mark,
-			h('h2', h('span', p.name), h(big, (typed ? draft : text || c.att || '').replace('.', 'долг'))),
+			h('h2', h('span', p.name), h(big, spelled(typed ? draft : text || c.att || ''))),
 			h('ul', lines),
 			may
 				? h('input.comment', {
@@ -285,7 +289,7 @@ export function makePanel(page, grid, write) {
 				.filter(Boolean)
 				.map(p => surname(b, p))
 				.join(', ');
-		return join([names('Н') && `Нет: ${names('Н')}`, names('ОП') && `Опоздали: ${names('ОП')}`], '. ') || 'Все на месте';
+		return join([names(ABSENT) && `Нет: ${names(ABSENT)}`, names(LATE) && `Опоздали: ${names(LATE)}`], '. ') || 'Все на месте';
 	}
 	function drawRoll() {
 		const box = lesson.querySelector('.roll'),
@@ -295,7 +299,7 @@ export function makePanel(page, grid, write) {
 		const pencil = [...(page.pencil.get(l.place) || new Map()).values()],
 			isTaken = l.attendanceTaken && !pencil.length,
 			codes = isTaken ? (l.attendance || []).map(a => ATT[a.code]) : pencil,
-			n = codes.filter(c => c === 'Н').length,
+			n = codes.filter(c => c === ABSENT).length,
 			late = codes.length - n;
 		const found = join([n && `нет ${n}`, late && `опоздали ${late}`]);
 		fill(
@@ -311,12 +315,13 @@ export function makePanel(page, grid, write) {
 		const {j} = grid.at,
 			put = b.cells.filter(row => cellText(row[j])).length,
 			short = b.pupils.filter((p, i) => isShort(b, i)),
-			owe = b.pupils.filter((p, i) => b.cells[i].some(c => c.marks.some(m => m?.text === '.')));
+			owe = b.pupils.filter((p, i) => b.cells[i].some(c => c.marks.some(m => m?.text === DEBT)));
 		const names = list => list.map(p => surname(b, p)).join(', '),
+			far = ` Если отметка дальше ${String(scale.far / 100).replace('.', ',')} от средней, журнал спросит причину.`,
 			no = grid.shut();
 		return [
 			h('h2', b.cols[j].period?.name || 'Итог'),
-			h('p', no || 'Н – не аттестован, О – освобождён. Если отметка дальше 0,6 от средней, журнал спросит причину.'),
+			h('p', no || `Н – ${WORDS[NOT_ASSESSED]}, О – ${WORDS[EXEMPT]}.${scale.far ? far : ''}`),
 			h(
 				'dl',
 				said('Отметки стоят', `у ${put} из ${b.pupils.length}`),

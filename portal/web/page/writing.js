@@ -3,25 +3,44 @@ import {h, hundredths, join} from '../lib/ui.js';
 import {addDays, dayText, today} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {ATT, CODE, cellText, dayOf, isAnnounced, isFinal, markOf, mean, onPage, rollAt} from '../lib/book.js';
+import {cellText, dayOf, isAnnounced, isFinal, mean, onPage, rollAt} from '../lib/book.js';
+import {
+	ABSENT,
+	ATT,
+	CODE,
+	DEBT,
+	EXEMPT,
+	FAILED,
+	LATE,
+	NOT_ASSESSED,
+	PASSED,
+	WORDS,
+	lengthened,
+	markOf,
+	numbersOf,
+	spelled
+} from '../lib/marks.js';
+import {CORRECTION_REASON} from '../lib/words.js';
 import {lessonLimit, markLimit, periodLimit} from '../lib/limits.js';
 
 // The same physical key in both layouts: who forgot to switch still writes «Н».
-const KEY = {н: 'Н', y: 'Н', n: 'Н', о: 'ОП', j: 'ОП', o: 'ОП', '.': '.', ',': '.', ю: '.', б: '.', '/': '.'},
-	PASS = {'+': 'зач', '=': 'зач', '-': 'незач'};
+const KEY = {н: ABSENT, y: ABSENT, n: ABSENT, о: LATE, j: LATE, o: LATE, '.': DEBT, ',': DEBT, ю: DEBT, б: DEBT, '/': DEBT},
+	PASS = {'+': PASSED, '=': PASSED, '-': FAILED};
 // Reasons that the journal knows. Others are words.
-const SLIP = 'Ошибка при вводе',
+const [SLIP, REASSESSED, CAME_LATER] = ['SLIP', 'REASSESSED', 'CAME_LATER'].map(code =>
+		CORRECTION_REASON[`CORRECTION_REASON_${code}`].name.replace(/./, c => c.toUpperCase())
+	),
 	REASON = {
 		[SLIP]: 'CORRECTION_REASON_SLIP',
-		Пересдача: 'CORRECTION_REASON_REASSESSED',
+		[REASSESSED]: 'CORRECTION_REASON_REASSESSED',
 		'Работа над ошибками': 'CORRECTION_REASON_REASSESSED',
-		'Пришёл позже': 'CORRECTION_REASON_CAME_LATER'
+		[CAME_LATER]: 'CORRECTION_REASON_CAME_LATER'
 	},
-	WHY = [SLIP, 'Пересдача', 'Работа над ошибками'],
+	WHY = [SLIP, REASSESSED, 'Работа над ошибками'],
 	WHY_FINAL = ['Итоговая работа', 'Сданы долги', 'Последние отметки другие'];
 export const isTouched = form => Object.keys(form.was).some(key => form[key] !== form.was[key]);
 
-// page: {id, title, may, isPass: no digits; pencil: roll calls, forms: topics and homework that are being written; both by the lesson's place}
+// page: {id, title, may, scale; pencil: roll calls, forms: topics and homework that are being written; both by the lesson's place}
 // changed() draws the page anew; focusPanel(selector) goes to a field beside the table.
 export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 	const {at} = grid,
@@ -94,7 +113,7 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 				End: [99, 0]
 			}[k],
 			field = {к: '.comment', r: '.comment', д: '.hw', l: '.hw'}[k.toLowerCase()],
-			put = /^\d$/.test(k) ? k : KEY[k.toLowerCase()] || (page.isPass && PASS[k]);
+			put = /^\d$/.test(k) ? k : KEY[k.toLowerCase()] || (page.scale.hasPass && PASS[k]);
 		if (e.ctrlKey) return k === 'Enter' ? saveLesson : e.code === 'KeyZ' && again;
 		if (e.altKey || e.metaKey) return null;
 		if (move) return () => grid.go(at.i + move[0], at.j + move[1]);
@@ -117,21 +136,27 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 			no = grid.shut(),
 			final = isFinal(b, j);
 		if (no) return tell(no);
-		if (/\d/.test(k) && (page.isPass || !/[2-5]/.test(k)))
-			return tell(`Отметки «${k}» нет. Ставят ${page.isPass ? 'зачёт (+) и незачёт (−)' : '2, 3, 4, 5'}.`);
+		const longer = at.draft && lengthened(at.draft, b.cols[j].two && !at.half ? 1 : 0, k, page.scale);
+		if (longer) return pencilIn(longer);
+		const numbers = numbersOf(page.scale),
+			passing = page.scale.hasPass && `${WORDS[PASSED]} (+) и ${WORDS[FAILED]} (−)`;
+		if (/\d/.test(k) && !numbers.includes(k)) return tell(`Отметки «${k}» нет. Ставят ${join([...numbers, passing])}.`);
 		if ((!final || !cellText(cell)) && !onPage(b.pupils[i], dayOf(b.cols[j])))
 			return tell('В этот день ученика не было на этой странице.');
 		if (final) {
-			if (k === '.') return tell('Долг за период не ставят. «Н» – не аттестован, «О» – освобождён.');
-			k = {Н: 'н/а', ОП: 'осв'}[k] || k;
-		} else if (k === 'Н' || k === 'ОП') return absent(k);
+			if (k === DEBT) return tell(`Долг за период не ставят. «Н» – ${WORDS[NOT_ASSESSED]}, «О» – ${WORDS[EXEMPT]}.`);
+			k = {[ABSENT]: NOT_ASSESSED, [LATE]: EXEMPT}[k] || k;
+		} else if (k === ABSENT || k === LATE) return absent(k);
 		if (cell.refused) drop();
 		// A work with two marks takes two digits in a row, and one digit leaves the second mark as it was. Elsewhere the
 		// second digit replaces the first.
-		const two = !final && b.cols[j].two && k !== '.',
+		const two = !final && b.cols[j].two && k !== DEBT,
 			isSecond = two && at.half && at.draft;
-		at.draft = isSecond ? `${at.draft.split('/')[0]}/${k}` : join([k, two && cell.marks[1]?.text], '/');
 		at.half = two && !isSecond;
+		return pencilIn(isSecond ? `${at.draft.split('/')[0]}/${k}` : join([k, two && cell.marks[1]?.text], '/'));
+	}
+	function pencilIn(draft) {
+		at.draft = draft;
 		clearTimeout(timer);
 		timer = setTimeout(finish, 3000);
 		return redraw();
@@ -165,7 +190,7 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 		if (reason || lesson.day === today()) return put(reason);
 		return beside.ask(
 			[h('b', pupil.name), h('br'), h('s', old || 'был'), ' → ', h('b', next || 'был')],
-			[SLIP, 'Пришёл позже'],
+			[SLIP, CAME_LATER],
 			put,
 			() => {}
 		);
@@ -189,12 +214,12 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 	const turn = (pupil, old, next) => [
 		h('b', pupil.name),
 		h('br'),
-		h('s', old.replace('.', 'долг')),
+		h('s', spelled(old)),
 		' → ',
-		h('b', next.replace('.', 'долг')),
+		h('b', spelled(next)),
 		h('span.dim', ' Прежняя запись останется в истории.')
 	];
-	const isFar = (b, i, j, final) => final && mean(b, i, j) && Math.abs(final * 100 - mean(b, i, j)) > 60;
+	const isFar = (b, i, j, final) => final && mean(b, i, j) && Math.abs(final * 100 - mean(b, i, j)) > page.scale.far;
 	// What has to be answered before a mark is recorded; null if nothing.
 	function question() {
 		const b = grid.book(),
@@ -210,16 +235,16 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 		if (old && (isOthers || isFinal(b, j) || b.cols[j].lesson.day !== today()))
 			return {head: turn(b.pupils[i], old, draft || 'убрать'), reasons: WHY};
 		// The roll call is wrong, or the work was written on another day: then both stand. Enter takes what is more likely.
-		if (!old && draft !== '.' && rollAt(b, i, j).att === 'Н')
+		if (!old && draft !== DEBT && rollAt(b, i, j).att === ABSENT)
 			return {
-				head: `${b.pupils[i].name}: стоит «Н». Ученик был на уроке?`,
+				head: `${b.pupils[i].name}: стоит «${ABSENT}». Ученик был на уроке?`,
 				answers: done => {
 					const late = () => {
-							absent('ОП', 'Пришёл позже');
+							absent(LATE, CAME_LATER);
 							done();
 						},
 						both = [
-							['Да, опоздал (ОП)', late],
+							[`Да, опоздал (${LATE})`, late],
 							['Нет, сдал позже', done]
 						];
 					return b.cols[j].work ? both.reverse() : both;
@@ -266,12 +291,7 @@ export function makeWriting(page, grid, beside, {changed, focusPanel}) {
 			const set = {pupil: pupil.id, ...(work ? {work: work.work} : {lesson: lesson.lesson}), slot: n + 1, mark: markOf(text)};
 			return instead(old?.ref, text && {markSet: set}, why, pupil.id);
 		});
-		record(
-			lesson,
-			events,
-			`отметка ${draft.replace('.', 'долг') || 'убрана'}, ${pupil.name}`,
-			work ? 0 : markLimit(lesson.day)
-		);
+		record(lesson, events, `отметка ${spelled(draft) || 'убрана'}, ${pupil.name}`, work ? 0 : markLimit(lesson.day));
 		return changed();
 	}
 	function writeFinal(text, old, why) {

@@ -5,12 +5,9 @@ import {call, whole} from '../lib/api.js';
 import {about} from '../lib/store.js';
 import {classOf, grantsOf, holds, noPeriod, ownClass, periodsOf} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
+import {ABSENCE_REASON} from '../lib/words.js';
 
-const REASONS = [
-	['ABSENCE_REASON_ILLNESS', 'Б – болезнь'],
-	['ABSENCE_REASON_VALID', 'УП – уважительная причина'],
-	['ABSENCE_REASON_NOT_VALID', 'НП – без уважительной причины']
-];
+const REASONS = Object.entries(ABSENCE_REASON).map(([code, w]) => [code, `${w.short} – ${w.name}`]);
 
 export default async function absences(root, id, when = '') {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0].classId,
@@ -75,7 +72,7 @@ export default async function absences(root, id, when = '') {
 			const build = () => {
 				const text = doc.value.trim(),
 					pupil = a.pupil.person;
-				if (code.value !== REASONS[2][0] && !text) throw Error('Нужен документ: номер и дата.');
+				if (code.value !== 'ABSENCE_REASON_NOT_VALID' && !text) throw Error('Нужен документ: номер и дата.');
 				const {fromDay, toDay} = a,
 					excuse = {pupil, fromDay, toDay, absenceReason: code.value, documentPart: about(pupil, text)},
 					again = a.ref && {replaces: a.ref, correctionReason: 'CORRECTION_REASON_SLIP'};

@@ -3,7 +3,7 @@ import {byText, choice, h, heads, join, words} from '../lib/ui.js';
 import {call} from '../lib/api.js';
 import {about} from '../lib/store.js';
 import {periodsOf, school, subjectOf} from '../lib/me.js';
-import {markOf, markWord} from '../lib/book.js';
+import {markOf, markWord} from '../lib/marks.js';
 
 // What an event says: «Алгебра 5 4 4 (итоговая 4)».
 export const told = ({subject, marks = [], finalMark}) =>

@@ -2,15 +2,17 @@
 import {add, byText, fill, h, heads, hundredths, join} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
-import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt} from '../lib/me.js';
+import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt, subjectOf} from '../lib/me.js';
 import {letter} from '../lib/form.js';
-import {called, markWord} from '../lib/book.js';
+import {called} from '../lib/book.js';
+import {DEBT, FAILING, FAIR, GOOD, TOP, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
 
+const rank = result => rankOf(result.mean, scaleOf(subjectOf(result.subject)));
 const GROUPS = [
-	['Не успевают', o => o.means.some(m => m < 250)],
-	['Одна тройка', o => o.means.filter(m => m < 350).length === 1 && !o.means.some(m => m < 250)],
-	['На «4» и «5»', o => o.means.length && o.means.every(m => m >= 350) && o.means.some(m => m < 450)],
-	['Отличники', o => o.means.length && o.means.every(m => m >= 450)],
+	['Не успевают', o => o.ranks.includes(FAILING)],
+	['Одна тройка', o => o.ranks.filter(r => r < GOOD).length === 1 && !o.ranks.includes(FAILING)],
+	['На «4» и «5»', o => Math.min(...o.ranks) === GOOD],
+	['Отличники', o => Math.min(...o.ranks) === TOP],
 	['Есть долги', o => o.debts > 0]
 ];
 
@@ -32,7 +34,7 @@ export default async function overview(root, id) {
 				...p,
 				n: n + 1,
 				results,
-				means: list.map(r => r.mean).filter(Boolean),
+				ranks: list.filter(r => r.mean).map(rank),
 				debts: sum('debts'),
 				absences: sum('absences')
 			};
@@ -74,7 +76,7 @@ export default async function overview(root, id) {
 	const cell = (o, s) => {
 		const r = o.results.get(s[0]) || {},
 			m = r.mean || 0,
-			single = o.means.filter(x => x < 350).length === 1;
+			single = o.ranks.filter(x => x < GOOD).length === 1;
 		const pick = e => {
 			body.querySelectorAll('.here').forEach(x => x.classList.remove('here'));
 			e.target.parentNode.classList.add('here');
@@ -82,7 +84,7 @@ export default async function overview(root, id) {
 		};
 		return h(
 			'td',
-			{class: !m ? null : m < 250 ? 'fail' : m < 350 ? (single ? 'one' : 'three') : null},
+			{class: !m ? null : rank(r) === FAILING ? 'fail' : rank(r) === FAIR ? (single ? 'one' : 'three') : null},
 			h('button', {'aria-label': `${o.name}, ${s[1]}: ${hundredths(m)}`, onclick: pick}, hundredths(m)),
 			r.debts > 0 && h('i.debt', {title: 'Долг'}, '•')
 		);
@@ -143,7 +145,7 @@ export default async function overview(root, id) {
 			h('span.one', '3,38'),
 			' единственная тройка ',
 			h('i.debt', '•'),
-			' долг'
+			` ${WORDS[DEBT]}`
 		)
 	);
 }

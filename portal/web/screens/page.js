@@ -20,7 +20,8 @@ import {
 import * as store from '../lib/store.js';
 import {overlay} from '../lib/overlay.js';
 import {makeBook} from '../lib/book.js';
-import {makeGrid, WORDS} from '../page/grid.js';
+import {ABSENT, DEBT, FAILED, LATE, PASSED, WORDS, numbersOf, scaleOf} from '../lib/marks.js';
+import {makeGrid} from '../page/grid.js';
 import {makeBeside} from '../page/beside.js';
 import {isTouched, makeWriting} from '../page/writing.js';
 import {makePanel} from '../page/panel.js';
@@ -75,7 +76,7 @@ export default async function page(root, id, day, slot) {
 		grade = gradeOf(here),
 		period = periodFor(grade, day),
 		isYear = !!period && isEnd(period);
-	me.isPass = subjectOf(here.subject).scale === 'SCALE_PASS';
+	me.scale = scaleOf(subjectOf(here.subject));
 	let planned = [],
 		all = planned,
 		busy = [],
@@ -153,6 +154,7 @@ export default async function page(root, id, day, slot) {
 	let write, panel;
 	const grid = makeGrid(book(), {
 		may: me.may,
+		scale: me.scale,
 		leave: then => write.commit(then),
 		moved: turned => {
 			beside.hide();
@@ -184,17 +186,17 @@ export default async function page(root, id, day, slot) {
 	const pad = h(
 		'div.pad',
 		{role: 'group', 'aria-label': 'Отметки'},
-		[...(me.isPass ? ['зач', 'незач'] : '5432'), 'Н', 'ОП', '.', '⌫', '↓'],
+		[...numbersOf(me.scale).reverse(), ...(me.scale.hasPass ? [PASSED, FAILED] : []), ABSENT, LATE, DEBT, '⌫', '↓'],
 		k =>
 			h(
 				'button',
 				{
-					'aria-label': {'⌫': 'Стереть', '↓': 'Дальше', '.': 'Долг'}[k],
+					'aria-label': {'⌫': 'Стереть', '↓': 'Дальше', [DEBT]: 'Долг'}[k],
 					title: WORDS[k],
 					onmousedown: e => e.preventDefault(),
 					onclick: () => (k === '⌫' ? write.erase() : k === '↓' ? grid.go(grid.at.i + 1, grid.at.j) : write.type(k))
 				},
-				k === '.' ? '•' : k
+				k === DEBT ? '•' : k
 			)
 	);
 	function draw(turned) {

@@ -7,6 +7,8 @@ import {newNumber, record} from '../lib/store.js';
 import {classes as classNames, me, periodsOf, prepare, prepared, refresh, school} from '../lib/me.js';
 import {form as makeForm, press} from '../lib/form.js';
 import {schoolDay} from './away.js';
+import {rangeOf, readSubject} from '../lib/marks.js';
+import {SCALES} from '../lib/words.js';
 
 const SUBJECTS =
 	'Русский язык, Литература, Родной язык, Родная литература, Английский язык, Математика, Алгебра, Геометрия, Вероятность и статистика, Информатика, История, Обществознание,' +
@@ -297,12 +299,17 @@ export default async function start(root) {
 		const build = () => [
 			'Предметы',
 			...[...new Set(text.value.trim().split(/\s*\n\s*/))].map(line => {
-				const [, name, isPass] = /^(.*?)(, *зач[её]т)?$/i.exec(line),
-					scale = isPass ? 'SCALE_PASS' : 'SCALE_FIVE';
+				const {name, scale} = readSubject(line);
 				return {subjectDefined: {subject: newNumber(), name, scale, marked: true, homework: !NO_HOMEWORK.test(name)}};
 			})
 		];
-		return form('Предмет в строке. Без отметок 2–5 так: «Проект, зачёт».', text, build, 'Записать предметы');
+		const others = SCALES.slice(1).map(s => `«Проект, ${s.word}»`);
+		return form(
+			`Предмет в строке. Без отметок ${rangeOf(SCALES[0])} так: ${others.join(' или ')}.`,
+			text,
+			build,
+			'Записать предметы'
+		);
 	}
 	function classes() {
 		const now = grade => school.classes.filter(c => c.grade === grade),

@@ -5,7 +5,8 @@ import {call, whole} from '../lib/api.js';
 import {endsOf, isEnd, periodFor, periodsOf, periodTabs, school, subjectOf} from '../lib/me.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, lastVisit, others, peek} from '../lib/family.js';
-import {isAnnounced, markText, markWord, nameOf} from '../lib/book.js';
+import {isAnnounced, nameOf} from '../lib/book.js';
+import {markText, markWord} from '../lib/marks.js';
 
 export default async function subjects(root, id, day) {
 	const pupil = choose(id),

@@ -5,7 +5,7 @@ import {call, timetable, watch} from '../lib/api.js';
 import {grantsOf, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, lastVisit, others, peek} from '../lib/family.js';
-import {ATT, markWord} from '../lib/book.js';
+import {ATT, DEBT, WORDS, markWord} from '../lib/marks.js';
 import {history} from '../lib/history.js';
 
 export default async function week(root, id, day) {
@@ -107,7 +107,7 @@ export default async function week(root, id, day) {
 				text &&
 					(fixed.length
 						? h('button.fixed', {title: 'Исправлена. Что было раньше?', onclick: show}, text)
-						: h(text === 'долг' ? 'b.debt' : 'b', text)),
+						: h(text === WORDS[DEBT] ? 'b.debt' : 'b', text)),
 				r.marks.map(mark).find(Boolean)
 			)
 		);
