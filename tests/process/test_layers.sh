@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Makes one offence of each kind in a copy of the sources, and expects `make layers` to name each.
+set -euo pipefail
+project=$(cd "$(dirname "$0")/../.." && pwd)
+copy=$(mktemp -d)
+trap 'rm -rf "$copy"' EXIT
+cp -r "$project"/{.ci,proto,storage,rpc,node,portal,cli} "$copy"
+cd "$copy"
+git init --quiet
+
+echo '#include "node/journal/rules/rules.h"' >>node/journal/facts/days.c
+echo '#include "node/upkeep/memory.h"' >>node/members/join.c
+echo '#include "portal/portal.h"' >>portal/api/signin.c
+echo '#include "proto/codec/wire.h"' >>proto/base/hex.c
+echo "import '../screens/today.js';" >>portal/web/lib/dates.js
+echo '#include <lmdb.h>' >>cli/main.c
+printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
+mkdir cli/crowd
+touch cli/crowd/{1..46}.c rpc/tls/unlisted.c
+seq 701 >rpc/long.c
+
+said=$(.ci/check 2>&1) && { echo "the check has passed" && exit 1; }
+passed=0 failed=0
+for offence in \
+    'node/journal/facts/days.c:.*walls' \
+    'node/members/join.c:.*walls' \
+    'portal/api/signin.c:.*walls' \
+    'proto/base/hex.c:.*walls' \
+    'portal/web/lib/dates.js:.*walls' \
+    'cli/main.c:.*lmdb' \
+    'storage/log.h:.*type arena of proto/base/arena.h' \
+    'storage/log.h:.*hex_encode of proto/base/hex.h' \
+    'cli/crowd: 46 source files' \
+    'unlisted' \
+    'rpc/long.c .*700 lines'; do
+    if grep -q "$offence" <<<"$said"; then
+        passed=$((passed + 1))
+    else
+        echo "not named: $offence"
+        failed=$((failed + 1))
+    fi
+done
+echo "$passed passed, $failed failed"
+[ "$failed" = 0 ]
