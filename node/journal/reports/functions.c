@@ -1,8 +1,6 @@
 #include "node/journal/reports/functions.h"
 
 #include "node/journal/entry/kind.h"
-#include "node/journal/reads/shared/pages.h"
-#include "node/journal/reads/shared/schedule.h"
 #include "node/journal/reports/schema.h"
 #include "node/journal/rules/deadlines.h"
 #include "proto/base/civil_day.h"
@@ -170,18 +168,17 @@ static void on_last_checking_day(sqlite3_context *context, int count, sqlite3_va
 
 static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_value **values)
 {
-    enum { DAY, SLOT, PAGE, TEACHER, ABSENT, AT_MS };
-    struct source *source = source_of(context);
-    const struct schedule_duty duty = {.kind = KIND(LESSON_HELD),
-        .day = (uint32_t)sqlite3_value_int64(values[DAY]),
-        .slot = (uint32_t)sqlite3_value_int64(values[SLOT]),
-        .page = pages_find(source, (uint64_t)sqlite3_value_int64(values[PAGE])),
-        .person = (uint64_t)sqlite3_value_int64(values[TEACHER]),
-        .is_substitute = sqlite3_value_int64(values[ABSENT]) != 0};
-    int64_t at_ms = sqlite3_value_int64(values[AT_MS]);
+    const struct deadline_question question = {
+        .limit = (enum event_limit)event_table_find(KIND(LESSON_HELD))->limit,
+        .page = (uint64_t)sqlite3_value_int64(values[0]),
+        .day = (uint32_t)sqlite3_value_int64(values[1]),
+        .author = (uint64_t)sqlite3_value_int64(values[2]),
+        .recorded_at_ms = sqlite3_value_int64(values[3])};
+    struct event_verdict verdict = {0};
     (void)count;
-    if (duty.page != NULL && civil_day_exists(duty.day)) {
-        sqlite3_result_int(context, at_ms >= schedule_due_at_ms(&source->facts, &duty, at_ms));
+    if (civil_day_exists(question.day)) {
+        deadlines_judge(&source_of(context)->facts, &question, &verdict);
+        sqlite3_result_int(context, verdict.timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE);
     }
 }
 
@@ -211,7 +208,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
         {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day},
-        {"lesson_is_overdue", 6, on_lesson_is_overdue}};
+        {"lesson_is_overdue", 4, on_lesson_is_overdue}};
     *functions = (struct functions){.source = source};
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);
     for (size_t i = 0; i < sizeof all / sizeof *all && result == SQLITE_OK; i++) {

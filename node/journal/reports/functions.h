@@ -14,8 +14,8 @@
  *
  *     marks_minimum(day), next_day_minutes(day)     of the school's policy on that day
  *     last_checking_day(page, day, is_composition)  of a written work of that day
- *     lesson_is_overdue(day, slot, page, teacher, absent, at_ms)
- *                        whether a lesson of the table `planned` is late if it is recorded then
+ *     lesson_is_overdue(page, day, teacher, at_ms)  whether the lesson's limit has passed by then,
+ *                                                   with its extensions
  *
  * Names and texts stand in the log alone, so an erasure there reaches all reports. */
 #ifndef NODE_JOURNAL_REPORTS_FUNCTIONS_H

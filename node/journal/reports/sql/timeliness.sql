@@ -51,7 +51,7 @@ unrecorded AS MATERIALIZED (
       AND NOT EXISTS (SELECT 1 FROM staff_away a WHERE a.person = p.teacher AND p.day BETWEEN a.from_day AND a.to_day)),
 missing AS MATERIALIZED (
     SELECT p.teacher AS actor, count(*) AS lessons FROM last CROSS JOIN unrecorded p
-    WHERE lesson_is_overdue(p.day, p.slot, p.page, p.teacher, p.absent, last.at_ms) GROUP BY p.teacher)
+    WHERE lesson_is_overdue(p.page, p.day, p.teacher, last.at_ms) GROUP BY p.teacher)
 SELECT name(t.actor) AS "Учитель", ifnull(c.entries, 0) AS "Записей", ifnull(c.on_time, 0) AS "В срок",
        ifnull(c.grace, 0) - ifnull(x.grace, 0)
            AS "=printf('До %d:%02d следующего дня', next_day_minutes(:to) / 60, next_day_minutes(:to) % 60)",
