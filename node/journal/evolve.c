@@ -49,6 +49,7 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
         .index = at->index,
         .level = at->level};
     facts->until_level_8 = at->level < LEVEL_OF_PRESENCE;
+    facts->until_level_9 = at->level < LEVEL_OF_PROMISES;
     facts->counts_reads = at->level >= LEVEL_OF_PROMISES;
     find_offsets(e);
 }

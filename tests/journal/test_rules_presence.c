@@ -282,6 +282,33 @@ static void groups_of_a_class_end_with_a_move(void **state)
     assert_true(is_on_page(f, GROUP_PAGE, ANNA, MONDAY));
 }
 
+/* ANNA was to join the group on Tuesday. She leaves before, returns, and joins it for Monday. */
+static void a_plan_from_before_a_leaving_does_not_end_a_group(void **state)
+{
+    struct rules_fixture *f = *state;
+    uint32_t level = ledger_state(&f->journal).level;
+    rules_raise_level(f, level < LEVEL_OF_PRESENCE ? LEVEL_OF_PRESENCE : level);
+    struct school_draft *draft = by_deputy(f, TUESDAY);
+    rules_form_group(draft, GROUP, GROUP_PAGE);
+    join(draft, GROUP, ANNA);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(leave(f, ANNA, CLASS, 20261001), 0);
+    assert_int_equal(enrol(f, ANNA, CLASS, MONDAY), 0);
+    join(by_deputy(f, MONDAY), GROUP, ANNA);
+    assert_int_equal(rules_end(f), 0);
+    rules_assign(by_deputy(f, MONDAY), TEACHER, GROUP_PAGE, MONDAY);
+    assert_int_equal(rules_end(f), 0);
+
+    draft = rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), TUESDAY);
+    Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
+    held->lesson = LESSON;
+    held->page = GROUP_PAGE;
+    held->slot = 1;
+    rules_add_mark(draft, ANNA, 4);
+    assert_int_equal(rules_end_at(f, TUESDAY, AT(9, 0)),
+        level >= LEVEL_OF_PROMISES ? 0 : RULE_PUPIL_NOT_ON_PAGE);
+}
+
 #define TESTS(name)                                                                  \
     cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down),            \
     {                                                                                \
@@ -299,6 +326,7 @@ int main(void)
         TESTS(a_leaving_is_not_dated_back_before_a_return),
         TESTS(a_plan_without_an_end_is_for_its_school_year),
         TESTS(groups_of_a_class_end_with_a_move),
+        TESTS(a_plan_from_before_a_leaving_does_not_end_a_group),
     };
     return cmocka_run_group_tests_name("journal/rules/presence", tests, NULL, NULL);
 }

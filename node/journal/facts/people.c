@@ -242,6 +242,20 @@ static bool has_left_since(
     return false;
 }
 
+/* The same as people_is_forestalled(), for a move that was found in its group's row. */
+static bool is_forestalled_in_group(struct facts *facts, const struct fact *move)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, move->move.pupil, 0);
+    for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
+        if (fact->index == move->index && fact->event == move->event && fact->kind == move->kind) {
+            return people_is_forestalled(facts, list, fact);
+        }
+    }
+    return false;
+}
+
+/* From feature level 10 on, what was planned for the time after a pupil's leaving does not end a
+ * group that he has joined anew. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {
@@ -251,7 +265,8 @@ const struct fact *people_in_group(
         const struct fact *fact = &list.at[i];
         bool is_move = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
         if (holds(facts, fact) && is_move && fact->move.pupil == pupil && has_effect(fact, day) &&
-            is_later(fact, last)) {
+            is_later(fact, last) &&
+            (facts->until_level_9 || !is_forestalled_in_group(facts, fact))) {
             last = fact;
         }
     }

@@ -42,7 +42,7 @@ enum { LEVEL_OF_PRESENCE = 9 };
 /* From this one on programs of level 1 work again: EntryCorrected is judged as the same correction
  * by Event.replaces, and a role that follows from other events may be granted, without effect. All
  * that the judge reads counts against its limit. A composition has its longer time for checking in
- * grades 10 and 11 only. */
+ * grades 10 and 11 only. A pupil who has left and returned stays in a group that he joins anew. */
 enum { LEVEL_OF_PROMISES = 10 };
 
 struct judgement {
