@@ -1,5 +1,7 @@
 /* zhurnalctl export: one school's journal as an SQLite file, for an auditor. */
 #include "cli/client/records.h"
+#include "cli/common/scratch.h"
+#include "node/journal/reports/extract.h"
 #include "node/journal/reports/fill.h"
 
 #include <errno.h>
@@ -13,6 +15,7 @@
 static struct {
     struct cli_session session;
     struct fill fill;
+    struct extract extract;
     uint64_t school, last;
     const char *file;
     bool with_texts;
@@ -22,11 +25,14 @@ static int take(
     void *arg, const struct record *record, const struct verdict *said, struct error *err)
 {
     (void)arg;
-    if (said != NULL) {
-        fill_add(&export.fill, record, said);
-    }
     export.last = record->index;
-    return error_set(err, export.fill.status, "%s", export.fill.reason);
+    if (said == NULL) {
+        return STATUS_OK;
+    }
+    fill_add(&export.fill, record, said);
+    return export.fill.status != STATUS_OK
+        ? error_set(err, export.fill.status, "%s", export.fill.reason)
+        : extract_add(&export.extract, record, said, err);
 }
 
 /* School 0 tells when the school was registered. */
@@ -60,7 +66,11 @@ static int write_file(void)
         .school = export.school, .is_export = true, .with_texts = export.with_texts};
     int status = fill_open(&export.fill, export.file, &options, &err);
     int code = status == STATUS_OK ? read_school(&err) : EXIT_REFUSED;
-    int closed = fill_close(&export.fill, export.last, true, code == EXIT_OK ? &err : NULL);
+    const struct journal_reader *facts = NULL;
+    if (code == EXIT_OK && extract_read(&export.extract, &facts, &err) != STATUS_OK) {
+        code = EXIT_REFUSED;
+    }
+    int closed = fill_close(&export.fill, export.last, facts, code == EXIT_OK ? &err : NULL);
     if (err.status != STATUS_OK) {
         (void)say_error(&err);
     }
@@ -72,6 +82,25 @@ static int write_file(void)
     return EXIT_OK;
 }
 
+/* The school's facts stand in a temporary directory meanwhile. */
+static int export_school(void)
+{
+    char path[CLI_PATH_SIZE];
+    struct error err;
+    int code;
+    if (!scratch_make(path)) {
+        return EXIT_REFUSED;
+    }
+    if (extract_open(&export.extract, path, &err) != STATUS_OK) {
+        code = say_error(&err);
+    } else {
+        code = make_file() ? write_file() : EXIT_REFUSED;
+        extract_close(&export.extract);
+    }
+    scratch_remove(path);
+    return code;
+}
+
 static int run(const struct context *context, int argc, char **argv)
 {
     (void)argc, (void)argv;
@@ -81,7 +110,7 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = session_open(&export.session, context);
     if (code == EXIT_OK) {
-        code = make_file() ? write_file() : EXIT_REFUSED;
+        code = export_school();
         session_close(&export.session);
     }
     return code;
@@ -98,7 +127,7 @@ const struct command export_command = {
     .name = "export",
     .summary = "writes a school's journal into an SQLite file",
     .help = "zhurnalctl export --school ID --sqlite FILE [--with-texts]\n"
-            "    For auditors. The file has a table for each kind of event: docs/REPORTS.md\n"
+            "    For auditors. The file has a table for each kind of event: docs/audit.md\n"
             "    shows queries to begin with. Only its owner can read it.\n"
             "  --with-texts  also writes names and other texts about persons\n",
     .options = options,

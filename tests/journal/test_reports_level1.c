@@ -24,9 +24,10 @@ static void fill_tables(struct class_fixture *f, const char *path)
         assert_true(journal_verdict(&txn, &f->journal, i, &f->arena, &verdict));
         fill_add(&fill, &record, &verdict);
     }
+    const struct journal_reader reader = {.views = &txn, .journal = &f->journal, .log = &log};
+    assert_int_equal(fill_close(&fill, f->ledger.last, &reader, &err), STATUS_OK);
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     txn_abort(&txn);
-    assert_int_equal(fill_close(&fill, f->ledger.last, true, &err), STATUS_OK);
 }
 
 static void expect(const char *path, const char *sql, const char *wanted)

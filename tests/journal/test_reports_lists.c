@@ -1,5 +1,6 @@
 /* Reports and the rules must agree who is on a page. Pupils come, leave, change groups and get
- * plans at random, and the table on_page is compared with people_on_page() for each day. */
+ * plans at random, and the table on_page is compared with people_on_page() for each day. An export
+ * must have the same tables. Every third school raises its feature level on the way. */
 #include "node/journal/entry/kind.h"
 #include "node/journal/facts/people.h"
 #include "tests/lib/random.h"
@@ -20,7 +21,7 @@ enum {
     MONTH = 20261000,
     DAYS = 30,
     STEPS = 60,
-    SEEDS = 70
+    SEEDS = 100 /* In seeds 30 and 92 a pupil leaves and returns around the day of a group. */
 };
 
 static const uint64_t pupils[] = {ANNA, BORIS, VERA};
@@ -147,6 +148,18 @@ static int64_t ask(sqlite3_stmt *statement, uint64_t page, uint64_t pupil, uint3
     return count;
 }
 
+static void print_facts(struct facts *facts, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
+        if (fact->gone_index == 0 && fact->kind != KIND(INDIVIDUAL_PLAN_SET)) {
+            print_message("index %" PRIu64 ": kind %u, day %u, from %" PRIu64 " to %" PRIu64 "%s\n",
+                fact->index, fact->kind, fact->day, fact->move.from, fact->move.to,
+                fact->move.for_good ? ", for good" : "");
+        }
+    }
+}
+
 static void compare_days(
     struct facts *facts, sqlite3_stmt *statement, uint64_t page, uint64_t pupil)
 {
@@ -156,6 +169,7 @@ static void compare_days(
         bool is_there = people_on_page(facts, opened, pupil, day) != NULL;
         int64_t rows = ask(statement, page, pupil, day);
         if (rows != is_there) {
+            print_facts(facts, pupil);
             fail_msg("page %" PRIu64 ", pupil %" PRIu64 ", %u: %" PRId64
                      " rows, and the rules say %d",
                 page, pupil, day, rows, is_there);
@@ -189,12 +203,17 @@ static void reports_and_rules_agree_who_is_on_a_page(void **state)
         char path[DIRECTORY_PATH_SIZE];
         sqlite3 *db;
         sqlite3_stmt *statement;
-        (void)rules_set_up(&school);
+        (void)(seed % 3 == 0 ? rules_set_up_at_level_4 : rules_set_up)(&school);
         struct rules_fixture *f = school;
         open_pages(f);
         rules_wait_until(f, MONDAY, AT(9, 0));
         assert_in_range(change(f, &random), STEPS / 8, STEPS);
-        (void)report_run(f, &call); /* Fills the tables. */
+        if (seed % 3 == 0) {
+            (void)report_run(f, &call); /* The next report finds its tables stale. */
+            rules_raise_level(f, JOURNAL_LEVEL_MAX);
+            (void)change(f, &random);
+        }
+        report_check_export(f); /* Fills the node's tables too. */
         (void)snprintf(
             path, sizeof path, "%s/reports-%d", f->journal.views.path, (int)LEDGER_SCHOOL);
         assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);

@@ -301,7 +301,32 @@ static void a_class_can_have_days_of_its_own(void **state)
     }
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
+/* The school year has ended, and the lesson is made up for in the summer. */
+static void a_lesson_is_expected_where_it_was_moved_out_of_its_year(void **state)
+{
+    enum { JUNE = 20270607 };
+    struct rules_fixture *f = *state;
+    const struct report_call call = {.name = "gaps", .arguments = {{"from", JUNE}, {"to", JUNE}}};
+    report_set_timetable(f, PAGE, SET_UP_DAY, 1);
+    Zhurnal__V1__LessonMoved *moved =
+        DRAFT_ADD(rules_begin(f, DEPUTY, ROLE(DEPUTY), MONDAY), lesson_moved, LESSON_MOVED);
+    moved->page = PAGE;
+    moved->slot = moved->to_slot = 1;
+    moved->to_day = JUNE;
+    assert_int_equal(rules_end(f), 0);
+    rules_wait_until(f, JUNE + 1, AT(8, 0));
+    report_set_timetable(f, OTHER_PAGE, JUNE + 1, 1);
+    assert_int_equal(report_count(report_run(f, &call), "Магомадов | урок не записан"), 1);
+}
+
+/* Whatever a test has recorded, an export has the same tables as the node. */
+static int tear_down(void **state)
+{
+    report_check_export(*state);
+    return rules_tear_down(state);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, tear_down)
 
 int main(void)
 {
@@ -316,6 +341,7 @@ int main(void)
         TEST(a_substitution_without_a_last_day_goes_on),
         TEST(a_lesson_without_teacher_and_substitute_is_nobodys_fault),
         TEST(a_class_can_have_days_of_its_own),
+        TEST(a_lesson_is_expected_where_it_was_moved_out_of_its_year),
     };
     return cmocka_run_group_tests_name("journal/reports/planned", tests, NULL, NULL);
 }

@@ -1,5 +1,7 @@
 #include "tests/lib/report_fixture.h"
 
+#include "node/journal/reports/extract.h"
+#include "node/journal/reports/fill.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
@@ -146,6 +148,75 @@ unsigned report_count(const char *rows, const char *text_wanted)
         line = end;
     }
     return count;
+}
+
+/* ---- export ---- */
+
+static void export_school(struct rules_fixture *f, const char *directory, const char *file)
+{
+    const struct fill_options options = {.school = LEDGER_SCHOOL, .is_export = true};
+    const struct journal_reader *facts;
+    struct extract extract;
+    struct fill fill;
+    struct error err;
+    struct opened o;
+    assert_int_equal(extract_open(&extract, directory, &err), STATUS_OK);
+    assert_int_equal(fill_open(&fill, file, &options, &err), STATUS_OK);
+    open_reader(f, &o, true);
+    for (uint64_t i = 1; i <= f->ledger.last; i++) {
+        struct record record;
+        struct verdict verdict;
+        assert_true(log_read(&o.log, i, &record));
+        if (fill_wants(&record, LEDGER_SCHOOL)) {
+            assert_true(journal_verdict(&o.views, &f->journal, i, &f->arena, &verdict));
+            fill_add(&fill, &record, &verdict);
+            assert_int_equal(extract_add(&extract, &record, &verdict, &err), STATUS_OK);
+        }
+    }
+    close_reader(&o);
+    assert_int_equal(extract_read(&extract, &facts, &err), STATUS_OK);
+    assert_int_equal(fill_close(&fill, f->ledger.last, facts, &err), STATUS_OK);
+    extract_close(&extract);
+}
+
+static void expect_same_rows(sqlite3 *db, const char *table)
+{
+    char sql[256];
+    sqlite3_stmt *statement;
+    (void)snprintf(sql, sizeof sql,
+        "SELECT (SELECT count(*) FROM main.%s) <> (SELECT count(*) FROM node.%s) OR "
+        "EXISTS (SELECT * FROM node.%s EXCEPT SELECT * FROM main.%s)",
+        table, table, table, table);
+    assert_int_equal(sqlite3_prepare_v2(db, sql, -1, &statement, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_step(statement), SQLITE_ROW);
+    if (sqlite3_column_int(statement, 0) != 0) {
+        fail_msg("the export and the node differ in the table %s", table);
+    }
+    (void)sqlite3_finalize(statement);
+}
+
+void report_check_export(struct rules_fixture *f)
+{
+    static const char *const tables[] = {"member", "on_page", "teaching", "planned"};
+    const struct report_call call = {
+        .name = "movements", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
+    char directory[DIRECTORY_PATH_SIZE];
+    char file[DIRECTORY_PATH_SIZE];
+    char attach[DIRECTORY_PATH_SIZE];
+    sqlite3 *db;
+    (void)report_run(f, &call); /* Fills the node's tables. */
+    (void)snprintf(
+        directory, sizeof directory, "%s-extract-%" PRIu64, f->journal.views.path, f->ledger.last);
+    (void)snprintf(file, sizeof file, "%s.db", directory);
+    (void)snprintf(attach, sizeof attach, "ATTACH '%s/reports-%d' AS node", f->journal.views.path,
+        (int)LEDGER_SCHOOL);
+    export_school(f, directory, file);
+    assert_int_equal(sqlite3_open(file, &db), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(db, attach, NULL, NULL, NULL), SQLITE_OK);
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        expect_same_rows(db, tables[i]);
+    }
+    assert_int_equal(sqlite3_close(db), SQLITE_OK);
 }
 
 /* ---- the timetable ---- */

@@ -24,6 +24,10 @@ const char *report_run(struct rules_fixture *f, const struct report_call *call);
 /* The same for a report that fails. Returns the status. */
 int report_refusal(struct rules_fixture *f, const struct report_call *call);
 
+/* Exports the school as zhurnalctl does, from its records alone. The tables that are filled from
+ * facts must be the same as the node's. */
+void report_check_export(struct rules_fixture *f);
+
 /* How many rows, without that of the columns, have this text in them. */
 unsigned report_count(const char *rows, const char *text_wanted);
 

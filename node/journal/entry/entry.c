@@ -155,6 +155,11 @@ int64_t entry_recorded_at(struct bytes payload)
     return (int64_t)wire_scalar(payload, FIELD_RECORDED_AT, 0);
 }
 
+uint32_t entry_stamped_level(struct bytes payload)
+{
+    return (uint32_t)wire_scalar(payload, FIELD_LEVEL, 1);
+}
+
 bool entry_is_of_level_1(struct bytes payload)
 {
     return wire_scalar(payload, FIELD_LEVEL, 1) <= 1;

@@ -34,8 +34,9 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
 /* Reads this one field. 0 where it is missing. */
 int64_t entry_recorded_at(struct bytes payload);
 
-/* By the level that its leader stamped. That may be older than the one that judged it, but an entry
+/* The level that its leader stamped. That may be older than the one that judged it, but an entry
  * is not on its way while several levels are raised. */
+uint32_t entry_stamped_level(struct bytes payload);
 bool entry_is_of_level_1(struct bytes payload);
 
 /* A decoded entry. draft and principal are in the arena, slice is borrowed from the payload. */

@@ -17,7 +17,6 @@
 
 enum {
     ENTRY_DRAFT = 1,
-    ENTRY_LEVEL = 8,
     DRAFT_SCHOOL = 2,
     MS_IN_MINUTE = 60 * 1000,
     S_IN_DAY = 24 * 60 * 60,
@@ -53,7 +52,7 @@ bool fill_check(struct fill *fill, int result)
     return fill->status == STATUS_OK;
 }
 
-static bool run(struct fill *fill, const char *sql)
+bool fill_run(struct fill *fill, const char *sql)
 {
     return fill_check(fill, sqlite3_exec(fill->db, sql, NULL, NULL, NULL));
 }
@@ -69,7 +68,7 @@ int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement)
     return value;
 }
 
-static int64_t ask_once(struct fill *fill, const char *sql)
+int64_t fill_ask_once(struct fill *fill, const char *sql)
 {
     sqlite3_stmt *statement = NULL;
     int64_t value = 0;
@@ -108,8 +107,8 @@ static void create(struct fill *fill)
     }
     snprintf(
         insert, sizeof insert, "INSERT INTO filled VALUES (%lld, 0, 0)", (long long)fill->school);
-    (void)(run(fill, sql) && run(fill, base.sql) && run(fill, insert) &&
-        (!fill->with_texts || run(fill, text_tables)));
+    (void)(fill_run(fill, sql) && fill_run(fill, base.sql) && fill_run(fill, insert) &&
+        (!fill->with_texts || fill_run(fill, text_tables)));
     free(sql);
 }
 
@@ -120,6 +119,8 @@ static void prepare(struct fill *fill)
     static const char find_entry[] =
         "SELECT entry FROM entry WHERE entry_id = ? AND outcome = 'ACCEPTED'";
     static const char find_kind[] = "SELECT kind, gone FROM event WHERE id = ?";
+    static const char find_moved[] =
+        "SELECT DISTINCT to_day FROM lesson_moved WHERE page = ? AND to_day NOT BETWEEN ? AND ?";
     static const char find_offset[] =
         "SELECT ifnull((SELECT minutes FROM utc_offset_set WHERE from_ms <= ? "
         "ORDER BY from_ms DESC, id DESC LIMIT 1), (SELECT utc_offset_minutes FROM "
@@ -127,6 +128,7 @@ static void prepare(struct fill *fill)
     (void)(fill_check(fill, rows_prepare(fill->db, add_entry, &fill->add_entry)) &&
         fill_check(fill, rows_prepare(fill->db, find_entry, &fill->find_entry)) &&
         fill_check(fill, rows_prepare(fill->db, find_kind, &fill->find_kind)) &&
+        fill_check(fill, rows_prepare(fill->db, find_moved, &fill->find_moved)) &&
         fill_check(fill, rows_prepare(fill->db, find_offset, &fill->find_offset)) &&
         (!fill->with_texts || fill_check(fill, rows_prepare(fill->db, add_text, &fill->add_text))));
 }
@@ -142,16 +144,17 @@ int fill_open(
     fill->status = schema_init(&fill->schema);
     if (fill->status == STATUS_OK && fill_check(fill, sqlite3_open(path, &fill->db))) {
         (void)sqlite3_busy_timeout(fill->db, FILL_BUSY_MS);
-        (void)(run(fill, mode) && run(fill, "PRAGMA cache_size = -65536; BEGIN IMMEDIATE"));
+        (void)(fill_run(fill, mode) &&
+            fill_run(fill, "PRAGMA cache_size = -65536; BEGIN IMMEDIATE"));
     }
     fill->rows = (struct rows){.db = fill->db, .find = fill_find_row, .arg = fill};
     if (fill->status == STATUS_OK &&
-        ask_once(fill, "SELECT count(*) FROM sqlite_schema WHERE name = 'filled'") == 0) {
+        fill_ask_once(fill, "SELECT count(*) FROM sqlite_schema WHERE name = 'filled'") == 0) {
         create(fill);
     }
     if (fill->status == STATUS_OK) {
-        fill->upto = (uint64_t)ask_once(fill, "SELECT upto FROM filled");
-        fill->derived = (uint64_t)ask_once(fill, "SELECT derived FROM filled");
+        fill->upto = (uint64_t)fill_ask_once(fill, "SELECT upto FROM filled");
+        fill->derived = (uint64_t)fill_ask_once(fill, "SELECT derived FROM filled");
         prepare(fill);
     }
     return fill->status == STATUS_OK
@@ -213,7 +216,7 @@ static void add_entry(struct fill *fill, const struct record *record, const stru
     bind_text(add, column++,
         verdict->rule != 0 ? schema_enum_name(&zhurnal__v1__rule__descriptor, (int)verdict->rule)
                            : NULL);
-    (void)sqlite3_bind_int64(add, column++, (int64_t)wire_scalar(record->payload, ENTRY_LEVEL, 1));
+    (void)sqlite3_bind_int64(add, column++, entry_stamped_level(record->payload));
     (void)fill_check(fill, rows_run(add));
 }
 
@@ -329,7 +332,7 @@ static void mark_ahead(struct fill *fill, uint64_t index, int64_t reset_ms)
         "UPDATE entry SET clock_reset = %" PRIu64 " WHERE clock_reset IS NULL AND recorded_at_ms > "
         "%" PRId64,
         index, reset_ms);
-    (void)run(fill, sql);
+    (void)fill_run(fill, sql);
 }
 
 void fill_add(struct fill *fill, const struct record *record, const struct verdict *verdict)
@@ -380,32 +383,35 @@ static void derive(struct fill *fill)
     }
 }
 
-static void keep(struct fill *fill, uint64_t upto, bool is_complete)
+static void keep(struct fill *fill, uint64_t upto, const struct journal_reader *reader)
 {
     char sql[96];
-    uint64_t derived = is_complete ? upto : fill->derived;
+    uint64_t derived = reader != NULL ? upto : fill->derived;
     if (upto == fill->upto && derived == fill->derived) {
         return;
     }
     snprintf(
         sql, sizeof sql, "UPDATE filled SET upto = %" PRIu64 ", derived = %" PRIu64, upto, derived);
     /* Without statistics SQLite chooses joins that take a hundred times as long. */
-    (void)(run(fill, sql) && run(fill, "PRAGMA analysis_limit = 400; ANALYZE"));
+    (void)(fill_run(fill, sql) && fill_run(fill, "PRAGMA analysis_limit = 400; ANALYZE"));
     if (derived > fill->derived) {
         derive(fill);
+        fill_from_facts(fill, reader);
     }
-    (void)run(fill, "COMMIT");
+    (void)(fill->status == STATUS_OK && fill_run(fill, "COMMIT"));
 }
 
-int fill_close(struct fill *fill, uint64_t upto, bool is_complete, struct error *err)
+int fill_close(
+    struct fill *fill, uint64_t upto, const struct journal_reader *reader, struct error *err)
 {
     if (fill->db != NULL && fill->status == STATUS_OK) {
-        keep(fill, upto, is_complete);
+        keep(fill, upto, reader);
     }
     (void)sqlite3_finalize(fill->add_entry);
     (void)sqlite3_finalize(fill->add_text);
     (void)sqlite3_finalize(fill->find_entry);
     (void)sqlite3_finalize(fill->find_kind);
+    (void)sqlite3_finalize(fill->find_moved);
     (void)sqlite3_finalize(fill->find_offset);
     schema_deinit(&fill->schema);
     (void)sqlite3_close(fill->db); /* Rolls back what was not committed. */

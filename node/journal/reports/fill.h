@@ -1,5 +1,5 @@
-/* Fills the tables of one school from the records of a log, in their order. It needs nothing but
- * records and verdicts: a node fills them for its reports, and zhurnalctl export for an auditor.
+/* Fills the tables of one school from the records of a log, in their order. A node
+ * fills them for its reports, and zhurnalctl export for an auditor.
  *
  *     fill_open()  →  from fill_next() on, each record: fill_add()  →  fill_close()
  *
@@ -11,6 +11,7 @@
 #ifndef NODE_JOURNAL_REPORTS_FILL_H
 #define NODE_JOURNAL_REPORTS_FILL_H
 
+#include "node/journal/reads/shared/source.h"
 #include "node/journal/reports/rows.h"
 #include "node/journal/rules/verdict.h"
 #include "storage/record.h"
@@ -31,11 +32,11 @@ struct fill {
     bool with_texts;
     bool is_of_level_1; /* The entry is. That level accepts what stands already. */
     uint64_t upto;      /* The last index that was read. */
-    uint64_t derived;   /* The last index that the tables of derived.sql know. */
+    uint64_t derived;   /* The last index that the computed tables know. */
     struct schema schema;
     struct rows rows;
-    sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_offset;
-    struct arena arena; /* Of one entry. */
+    sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_moved, *find_offset;
+    struct arena arena; /* Of one entry, pupil or page. */
     int status;         /* The first failure; after it nothing is added. */
     char reason[128];   /* SQLite's own words for it. */
 };
@@ -52,10 +53,13 @@ uint64_t fill_next(const struct fill *fill);
 void fill_add(struct fill *fill, const struct record *record, const struct verdict *verdict);
 
 /* Keeps what was added if nothing has failed, and otherwise leaves the file as it was. upto: the
- * last index that was read, whether or not it was the school's. is_complete: reports are run now,
- * so the tables of derived.sql must know all. STATUS_OK, STATUS_FULL, STATUS_NO_MEMORY, or
- * STATUS_IO: delete the file. */
-int fill_close(struct fill *fill, uint64_t upto, bool is_complete, struct error *err);
+ * last index that was read, whether or not it was the school's. STATUS_OK, STATUS_FULL,
+ * STATUS_NO_MEMORY, a status of the reader, or STATUS_IO: delete the file.
+ *
+ * reader has the school's facts as they were at upto. From them and by derived.sql the computed
+ * tables are brought up to date, as reports need them. NULL: more records follow first. */
+int fill_close(
+    struct fill *fill, uint64_t upto, const struct journal_reader *reader, struct error *err);
 
 /* False for a command that does not name the school. Reads a few bytes of the payload. */
 bool fill_wants(const struct record *record, uint64_t school);

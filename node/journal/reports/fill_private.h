@@ -7,13 +7,21 @@
 
 /* Remembers the first failure. Returns true while there is none. */
 bool fill_check(struct fill *fill, int result);
+bool fill_run(struct fill *fill, const char *sql);
 /* The first column of the only row; 0: there is none. */
 int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement);
+int64_t fill_ask_once(struct fill *fill, const char *sql);
 
 static inline int64_t fill_row_id(uint64_t index, uint32_t event)
 {
     return (int64_t)(index << SCHEMA_EVENT_BITS | event);
 }
+
+/* ---- fill_facts.c ---- */
+
+/* Fills member, on_page, teaching and planned anew, where events after fill->derived concern them.
+ */
+void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
 
 /* ---- fill_changes.c ---- */
 

@@ -130,11 +130,14 @@ static int fill_piece(const struct journal_reader *reader, const char *path, uin
         status = read_records(reader, &fill, applied, &index, err);
         fill.status = fill.status == STATUS_OK ? status : fill.status;
     }
-    int closed = fill_close(&fill, index, index >= applied, err);
+    /* Another call may have filled the file beyond this reader's facts. If it has not completed the
+     * tables, the next piece does. */
+    bool has_all = index == applied || (index > applied && fill.derived == index);
+    int closed = fill_close(&fill, index, index == applied ? reader : NULL, err);
     if (closed == STATUS_IO) {
         (void)unlink(path); /* The next call makes it anew. */
     }
-    *is_complete = closed == STATUS_OK && index >= applied;
+    *is_complete = closed == STATUS_OK && has_all;
     return closed == STATUS_BUSY ? STATUS_OK : status != STATUS_OK ? status : closed;
 }
 

@@ -14,9 +14,7 @@ const struct fact *pages_find(struct source *source, uint64_t page)
 
 /* ---- days ---- */
 
-/* At level 1 an event may name a day that is not in the calendar. Then the neighbouring number does
- * as a limit. */
-static uint32_t day_beside(uint32_t day, int step)
+uint32_t pages_day_beside(uint32_t day, int step)
 {
     return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + step)
                                  : day + (uint32_t)step;
@@ -59,10 +57,10 @@ static struct day_span without_other_years(
             continue;
         }
         if (other->year.first_day > year->year.last_day && other->year.first_day <= days.to) {
-            days.to = day_beside(other->year.first_day, -1);
+            days.to = pages_day_beside(other->year.first_day, -1);
         }
         if (other->year.last_day < year->year.first_day && other->year.last_day >= days.from) {
-            days.from = day_beside(other->year.last_day, 1);
+            days.from = pages_day_beside(other->year.last_day, 1);
         }
     }
     return days;
@@ -115,10 +113,10 @@ static bool add_without_plans(struct source *source, const struct fact *opened, 
             return add_stay(source, opened, days, list);
         }
         if (plan > days.from) {
-            const struct day_span before = {days.from, day_beside(plan, -1)};
+            const struct day_span before = {days.from, pages_day_beside(plan, -1)};
             ok = add_stay(source, opened, before, list);
         }
-        days.from = day_beside(plan_end, 1);
+        days.from = pages_day_beside(plan_end, 1);
     }
     return ok;
 }
@@ -138,15 +136,17 @@ static bool is_group_move(const struct fact *fact)
  * in any number of groups. Whoever leaves the school leaves them all. */
 static bool ends(const struct fact *fact, const struct fact *begin)
 {
+    if (is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
+        return fact->day >= begin->day; /* Also where he joined on his last day. */
+    }
     if (fact->day < begin->day || (fact->day == begin->day && fact <= begin)) {
         return false;
     }
     if (is_class_move(begin)) {
         return is_class_move(fact);
     }
-    return fact->kind == KIND(PUPIL_LEFT) ||
-        (is_group_move(fact) &&
-            (fact->move.to == begin->move.to || fact->move.from == begin->move.to));
+    return is_group_move(fact) &&
+        (fact->move.to == begin->move.to || fact->move.from == begin->move.to);
 }
 
 /* From the move on, until the next one: PupilLeft and GroupLeft name the last day, all others the
@@ -159,7 +159,7 @@ static struct day_span days_from(
         const struct fact *fact = &person.at[i];
         if (fact->move.pupil == begin->move.pupil && source_holds(source, fact) &&
             ends(fact, begin) && !people_is_forestalled(&source->facts, person, fact)) {
-            uint32_t last = fact->move.to == 0 ? fact->day : day_beside(fact->day, -1);
+            uint32_t last = fact->move.to == 0 ? fact->day : pages_day_beside(fact->day, -1);
             days.to = last < days.to ? last : days.to;
         }
     }
@@ -218,8 +218,7 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
     return ok;
 }
 
-/* The next class of the pupil on some of the days, from person.at[*at] on. NULL: there is none. */
-static const struct fact *next_class(
+const struct fact *pages_next_class(
     struct source *source, uint64_t pupil, size_t *at, struct day_span days, struct day_span *stay)
 {
     const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
@@ -242,8 +241,8 @@ bool pages_add_stays(struct source *source, const struct fact *opened, uint64_t 
     struct day_span stay;
     size_t at = 0;
     bool ok = true;
-    for (const struct fact *entered = next_class(source, pupil, &at, days, &stay);
-         ok && entered != NULL; entered = next_class(source, pupil, &at, days, &stay)) {
+    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &stay);
+         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &stay)) {
         ok = add_owner(source, opened, pupil, entered, stay, list);
     }
     return ok;
@@ -284,7 +283,7 @@ static bool add_pages_of(struct source *source, uint64_t owner, uint64_t pupil,
 static bool is_again(const struct source *source, struct fact_list person, size_t i)
 {
     for (size_t k = 0; k < i; k++) {
-        if (person.at[k].kind == KIND(GROUP_JOINED) && source_holds(source, &person.at[k]) &&
+        if (person.at[k].kind == KIND(GROUP_JOINED) && is_begin(source, person, k) &&
             person.at[k].move.to == person.at[i].move.to) {
             return true;
         }
@@ -299,8 +298,8 @@ bool pages_of_pupil(
     struct day_span stay;
     size_t at = 0;
     bool ok = true;
-    for (const struct fact *entered = next_class(source, pupil, &at, days, &stay);
-         ok && entered != NULL; entered = next_class(source, pupil, &at, days, &stay)) {
+    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &stay);
+         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &stay)) {
         ok = add_pages_of(source, entered->move.to, pupil, entered, stay, list) &&
             add_pages_of(source, pupil, pupil, entered, stay, list);
         for (size_t i = 0; ok && i < person.count; i++) {

@@ -24,6 +24,10 @@ struct page_list {
 /* The page's PageOpened; NULL: there is no such page. */
 const struct fact *pages_find(struct source *source, uint64_t page);
 
+/* The day after (step 1) or before (-1). At level 1 an event may name a day that is not in the
+ * calendar. Then the neighbouring number does as a limit. */
+uint32_t pages_day_beside(uint32_t day, int step);
+
 /* Its SchoolYearOpened; NULL: there is none. */
 const struct fact *pages_year(struct source *source, const struct fact *opened);
 /* Whether its school year has one of the days. */
@@ -34,6 +38,10 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);
 /* As PageSummary has it. */
 uint8_t pages_grade(struct source *source, const struct fact *opened);
 
+/* The move into the pupil's next class on some of the days, and his stay there. *at begins as 0.
+ * NULL: there is none left. */
+const struct fact *pages_next_class(
+    struct source *source, uint64_t pupil, size_t *at, struct day_span days, struct day_span *stay);
 /* When the pupil was on this page, within the days; one stay or more, by day. */
 bool pages_add_stays(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list);

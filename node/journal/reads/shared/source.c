@@ -32,8 +32,10 @@ void source_init(struct source *source, const struct journal_reader *reader, uin
 
 int source_status(const struct source *source)
 {
-    return source->reader->views->status != STATUS_OK ? source->reader->views->status
-                                                      : log_reader_status(source->reader->log);
+    const struct journal_reader *reader = source->reader;
+    return reader->views->status != STATUS_OK || reader->log == NULL
+        ? reader->views->status
+        : log_reader_status(reader->log);
 }
 
 uint64_t source_index(const struct source *source)
@@ -104,7 +106,9 @@ static bool read_entry(struct source *source, struct source_entry *entry)
 {
     struct record record;
     struct bytes draft;
-    if (!log_read(source->reader->log, entry->index, &record)) {
+    const struct journal_reader *reader = source->reader;
+    if (reader->log != NULL ? !log_read(reader->log, entry->index, &record)
+                            : !reader->read_record(reader->arg, entry->index, &record)) {
         return false;
     }
     entry->payload = record.kind == RECORD_COMMAND ? record.payload : bytes_of("", 0);

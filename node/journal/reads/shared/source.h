@@ -21,6 +21,10 @@ struct journal_reader {
     struct log_reader *log; /* Opened after views, so that it holds all that facts refer to. */
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     int64_t now_ms;                       /* Since 1970 UTC. It decides which rights hold today. */
+    /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
+     */
+    bool (*read_record)(void *arg, uint64_t index, struct record *record);
+    void *arg;
 };
 
 enum { SOURCE_BUCKETS = 64 };

@@ -11,19 +11,3 @@ version (id, place) AS (
     WHERE l.replaces NOT IN (SELECT id FROM link)
     UNION ALL SELECT l.id, v.place FROM version v JOIN link l ON l.replaces = v.id)
 SELECT id, place FROM version;
-
--- Whatever on_page_anew reads, and planned_anew. A correction is an event of the same kind.
-DELETE FROM on_page WHERE EXISTS (
-    SELECT 1 FROM event
-    WHERE id >= :first AND kind IN ('school_year_opened', 'page_opened', 'pupil_enrolled', 'pupil_moved', 'pupil_left',
-        'group_joined', 'group_left', 'individual_plan_set', 'entry_voided'));
-INSERT INTO on_page SELECT * FROM on_page_anew WHERE NOT EXISTS (SELECT 1 FROM on_page);
-
-DELETE FROM planned WHERE EXISTS (
-    SELECT 1 FROM event
-    WHERE id >= :first AND kind IN ('school_year_opened', 'calendar_day_set', 'page_opened', 'timetable_set',
-        'teaching_assigned', 'teaching_ended', 'substitution_set', 'lesson_cancelled', 'lesson_moved', 'entry_voided'));
-INSERT INTO planned SELECT * FROM planned_anew WHERE NOT EXISTS (SELECT 1 FROM planned) ORDER BY day;
-
-ANALYZE on_page;
-ANALYZE planned;

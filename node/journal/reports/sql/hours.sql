@@ -1,10 +1,9 @@
 -- title: Проведённые уроки и замены
 -- parameters: from day, to day
 -- roles: head, deputy
-WITH holder AS MATERIALIZED (SELECT * FROM teaching),
-by_page AS (
+WITH by_page AS (
     SELECT l.teacher, l.page, t.page IS NULL AS is_other
-    FROM held l LEFT JOIN holder t ON t.page = l.page AND t.teacher = l.teacher AND l.day BETWEEN t.from_day AND t.to_day
+    FROM held l LEFT JOIN teaching t ON t.page = l.page AND t.teacher = l.teacher AND l.day BETWEEN t.from_day AND t.to_day
     WHERE l.day BETWEEN :from AND :to),
 row (teacher, page, own, other, missed) AS (
     SELECT teacher, page, NOT is_other, is_other, 0 FROM by_page
