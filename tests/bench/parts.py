@@ -195,8 +195,8 @@ def year(bench):
     for program in ("replay_year", "bench_reads", "bench_reports"):
         printed = run(program, cwd=bench.home).decode().rstrip()
         bench.say(printed)
-        lines += [printed, ""]
-    return {"title": "A school year in one process", "lines": ["```", *lines[:-1], "```"]}
+        lines += [*printed.splitlines(), ""]
+    return {"title": "A school year in one process", "lines": lines[:-1]}
 
 
 # ---- a portal before three nodes ----
@@ -205,7 +205,7 @@ def portal(bench):
     program = os.path.join(os.path.dirname(os.path.abspath(__file__)), "portal.sh")
     printed = run(program, cwd=bench.home).decode().rstrip()
     bench.say(printed)
-    return {"title": "Families read their diaries in a browser", "lines": ["```", printed, "```"]}
+    return {"title": "Families read their diaries in a browser", "lines": ["| | |", "|---|---|", *printed.splitlines()]}
 
 
 PARTS = {"writes": pairs.writes, "failover": pairs.failover, "catch-up": pairs.catch_up, "million": million,

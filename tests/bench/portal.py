@@ -114,8 +114,8 @@ async def open_diaries(port, pupils, portal):
         live += status == 200
         browsers.append((browser, listening))
     await in_turns(one(*pupils[i % len(pupils)]) for i in range(SESSIONS))
-    print(f"portal.sessions   {SESSIONS} with open diaries take {memory(portal):.1f} MB ({before:.1f} MB before); "
-          f"{live} hear of changes at once, the others ask again each half minute")
+    print(f"| Memory of the portal with {SESSIONS} open diaries | {memory(portal):.1f} MB, without them {before:.1f} MB |\n"
+          f"| Diaries that hear of a change at once; the others ask again each half minute | {live} |")
     return browsers
 
 
@@ -137,10 +137,11 @@ async def load_diaries(browsers, pupils, portal, nodes):
     cpu = [(cpu_seconds(p) - was) * 1000 / len(took) for p, was in zip(processes, cpu)]
     took.sort()
     usage = resource.getrusage(resource.RUSAGE_SELF)
-    print(f"portal.loads      {len(took) / seconds:.0f}/s, p50 {took[len(took) // 2] * 1000:.1f} ms, "
-          f"p99 {took[len(took) * 99 // 100] * 1000:.1f} ms")
-    print(f"portal.load_cpu   {cpu[0]:.2f} ms in the portal, {sum(cpu[1:]):.2f} ms in the nodes: "
-          f"{2000 / sum(cpu):.0f}/s on two cores (this client itself: {usage.ru_utime + usage.ru_stime:.1f} s in all)")
+    print(f"| Diaries loaded a second | {len(took) / seconds:.0f}, p50 {took[len(took) // 2] * 1000:.1f} ms, "
+          f"p99 {took[len(took) * 99 // 100] * 1000:.1f} ms |")
+    print(f"| CPU of a diary | {cpu[0]:.2f} ms in the portal, {sum(cpu[1:]):.2f} ms in the nodes |\n"
+          f"| Diaries a second that two cores could load | {2000 / sum(cpu):.0f} |\n"
+          f"| CPU of the client that measures | {usage.ru_utime + usage.ru_stime:.1f} s in all |")
 
 
 async def main():

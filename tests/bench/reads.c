@@ -88,9 +88,8 @@ static void report(struct bench *b, const char *what)
     qsort(b->took_ns, b->reads, sizeof *b->took_ns, by_time);
     int64_t median = b->took_ns[b->reads / 2];
     int64_t slow = b->took_ns[b->reads * 99 / 100];
-    printf("%-24s %7.0f/s on one core   p50 %6.1f µs   p99 %6.1f µs   %zu bytes\n", what,
-        (double)b->reads * 1e9 / (double)sum, (double)median / 1e3, (double)slow / 1e3,
-        b->bytes / b->reads);
+    printf("| %s | %.0f | %.0f µs | %.0f µs | %zu |\n", what, (double)b->reads * 1e9 / (double)sum,
+        (double)median / 1e3, (double)slow / 1e3, b->bytes / b->reads);
     b->bytes = 0;
 }
 
@@ -236,7 +235,9 @@ int main(int argc, char **argv)
     (void)ledger_open_journal(&b->year.ledger, &b->journal, "views");
     apply(b, b->year.ledger.last / 2);
     find_pupils(b, &arena);
-    printf("a school year: %" PRIu64 " entries, %zu pupils\n", b->year.ledger.last, b->pupil_count);
+    printf("Reads in a school year of %" PRIu64 " entries and %zu pupils:\n\n"
+           "| Call | A second, on one core | p50 | p99 | Bytes |\n|---|---|---|---|---|\n",
+        b->year.ledger.last, b->pupil_count);
     read_evening(b, &arena, b->year.ledger.last / 2);
     report(b, "GetDiary of this week");
     apply(b, b->year.ledger.last);

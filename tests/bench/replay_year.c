@@ -40,9 +40,8 @@ int main(int argc, char **argv)
     int status = ledger_apply(&year->ledger, &journal, year->ledger.last, records);
     double took = processor_seconds() - begun;
     uint64_t refused = status == STATUS_OK ? year_count(year, &journal, counts) : 0;
-    printf("a school year: %" PRIu64 " entries, %" PRIu64
-           " events; replayed in %.2f s of processor "
-           "time\n",
+    printf("A school year of %" PRIu64 " entries and %" PRIu64
+           " events is replayed in %.2f s of CPU.\n",
         year->ledger.last, year->events, took);
     if (refused != 0) {
         struct verdict verdict = ledger_verdict(&journal, refused);

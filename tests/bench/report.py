@@ -7,9 +7,9 @@ HEAD = """# Benchmarks
 
 ![Writes of zhurnal and etcd](benchmarks.svg)
 
-`make bench` measures all of this anew, with etcd beside zhurnal: three nodes each on one machine, with mutual TLS, in
-turns. Both get the same bytes from the same client: entries as teachers write them, each of them once. zhurnal also
-judges every entry by the rules of the school journal, and updates its pages.
+`make bench` writes this page, down to "Other figures". It runs etcd beside zhurnal: three nodes each on one machine, with
+mutual TLS, in turns. Both get the same bytes from the same client: entries as teachers write them, each of them once.
+zhurnal also judges every entry by the rules of the school journal, and updates its views.
 
 All nodes share the processors here, and followers of zhurnal apply entries with a lower priority. What followers still
 have to do after the last answer is added to the time. On three machines the ratios will differ.
@@ -20,6 +20,9 @@ the others.
 
 `make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look.
 """
+
+# From this heading on, the page in docs/ is written by hand.
+BY_HAND = "\n## Other figures\n"
 
 # Readable on white and on black.
 TEXT, OURS, THEIRS = "#6e7781", "#2f81f7", "#8c959f"
@@ -48,8 +51,8 @@ def chart(rows):
 
 
 def wrapped(line):
-    """Tables and what programs printed stay as they are."""
-    return line if line.startswith("|") or "\n" in line else textwrap.fill(line, 120)
+    """Tables stay as they are."""
+    return line if line.startswith("|") else textwrap.fill(line, 120)
 
 
 def section(name, result):
@@ -66,8 +69,9 @@ def write(output, names, docs):
                for name in names if (output / f"{name}.json").exists()}
     complete = len(results) == len(names) and all(r["full"] and r["quiet"] for r in results.values())
     text = "\n".join([HEAD, *(section(*item) for item in results.items())])
-    for directory, page in [(output, "report.md")] + ([(docs, "BENCHMARKS.md")] if complete else []):
-        (directory / page).write_text(text, encoding="utf-8")
+    by_hand = "".join((docs / "benchmarks.md").read_text(encoding="utf-8").partition(BY_HAND)[1:])
+    for directory, page, end in [(output, "report.md", "")] + ([(docs, "benchmarks.md", by_hand)] if complete else []):
+        (directory / page).write_text(text + end, encoding="utf-8")
         if "writes" in results:
             (directory / "benchmarks.svg").write_text(chart(results["writes"]["chart"]), encoding="utf-8")
     return text

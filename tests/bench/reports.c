@@ -35,7 +35,9 @@ static void write_year(struct bench *b, unsigned parallels)
         .seed = 1, .parallels = parallels, .day = FIRST_DAY, .utc_offset_minutes = 180};
     year_write(&b->year, &options, JOURNAL_LEVEL_MAX);
     b->school = b->year.schools[0];
-    (void)printf("reports on another school: %" PRIu64 " entries, %" PRIu64 " events\n",
+    (void)printf("Reports on another school year, of %" PRIu64 " entries and %" PRIu64
+                 " events:\n\n"
+                 "| Report | Time | Rows |\n|---|---|---|\n",
         b->year.ledger.last, b->year.events);
     (void)ledger_open_journal(&b->year.ledger, &b->journal, "views");
     int status = ledger_apply(&b->year.ledger, &b->journal, b->year.ledger.last, BATCH);
@@ -107,7 +109,7 @@ static void measure(struct bench *b, const struct report *report, const char *wh
 {
     double begun = now_ms();
     size_t rows = run(b, report);
-    (void)printf("%-12s %8.1f ms  %6zu rows%s\n", report->name, now_ms() - begun, rows, which);
+    (void)printf("| `%s`%s | %.0f ms | %zu |\n", report->name, which, now_ms() - begun, rows);
 }
 
 /* Any class and period of the school. */
