@@ -32,7 +32,7 @@ convert() {
 
 # menu FILE: prints the links to all pages, and marks the link to this one.
 menu() {
-    printf '<a href="./">Вход и пароль</a>\n%s\n' "$pages" | sed "s|href=\"${1/index.html/./}\"|& aria-current=\"page\"|"
+    printf '<a href="./">Для всех</a>\n%s\n' "$pages" | sed "s|href=\"${1/index.html/./}\"|& aria-current=\"page\"|"
 }
 
 # page MARKDOWN FILE: prints a whole page. A list of its sections stands before the first of them.

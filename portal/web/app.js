@@ -4,7 +4,7 @@ import {now, until} from './lib/dates.js';
 import * as api from './lib/api.js';
 import * as store from './lib/store.js';
 import {ROLE, begin, end, me, refresh, school, turnYear} from './lib/me.js';
-import signin, {ownPassword} from './screens/signin.js';
+import signin, {help, ownPassword} from './screens/signin.js';
 
 // What people do here, in the first of these roles that they have: its places; more are reached from these.
 // Whoever does several things changes in the menu.
@@ -44,6 +44,8 @@ const SCREENS = {
 // Here the office prepares a year, also the next one.
 const PREPARING = ['start', 'plan', 'groups'];
 const link = (place, props) => h('a', {href: `#/${place}`, ...props}, SCREENS[place][0]);
+// The page of docs/ru that «Помощь» opens for each role.
+const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family'};
 const roleOf = r => ROLES[r].of.find(x => me.roles.includes(x));
 const roles = () => Object.keys(ROLES).filter(roleOf);
 // Whoever only substitutes is a teacher too.
@@ -168,6 +170,7 @@ function frame(place) {
 					.map(x => h('a', {href: `#/${ROLES[x].places[0]}`}, `Я – ${nameOf(x)}`)),
 				role === 'family' && link('notices'),
 				link('account'),
+				help(`${HELP[role]}.html`),
 				button('Выйти', signOut)
 			)
 		)
@@ -235,7 +238,7 @@ async function show() {
 	bar.hidden = !mayGo.length;
 	if (bar.hidden) {
 		const why = 'Сегодня у вас нет роли в журнале. Если это ошибка, скажите секретарю школы.';
-		main.append(empty(me.name || school.name, why, button('Выйти', signOut)));
+		main.append(empty(me.name || school.name, why, h('p', help()), button('Выйти', signOut)));
 		return;
 	}
 	role = role && mayGo.includes(role) && has(role, place) ? role : mayGo.find(r => has(r, place)) || mayGo[0];

@@ -11,6 +11,29 @@ const SCREENS = {
 	head: ['start'],
 	secretary: ['people']
 };
+// The heading of the page that «Помощь» opens for each of them.
+const HELP = {
+	teacher: 'Учителю',
+	'class-teacher': 'Классному руководителю',
+	guardian: 'Родителям и ученикам',
+	pupil: 'Родителям и ученикам',
+	deputy: 'Директору и завучу',
+	head: 'Директору и завучу',
+	secretary: 'Секретарю'
+};
+
+// Follows «Помощь» on a phone. The page must have this heading, all its pictures and no flaws.
+async function readsHelp(p, heading) {
+	await p.setViewportSize(PHONE.viewport);
+	if (await p.isVisible('.me summary')) await p.click('.me summary');
+	const [help] = await Promise.all([p.context().waitForEvent('page'), p.click('a >> text="Помощь"')]);
+	await help.setViewportSize(PHONE.viewport);
+	assert.equal(await help.textContent('h1'), heading);
+	assert.deepEqual(await flaws(help), []);
+	const missing = await help.evaluate(() => [...document.images].filter(x => !x.naturalWidth).map(x => x.src));
+	assert.deepEqual(missing, []);
+	await help.close();
+}
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -51,6 +74,14 @@ const SCREENS = {
 			async () => {
 				const p = await visit('class-teacher');
 				assert.equal((await p.textContent('h1')).replace(/\s/g, ' '), 'Четверг, 17 декабря');
+			}
+		],
+		[
+			'somebody who cannot sign in finds help',
+			async () => {
+				const p = await school.windows.open(PHONE);
+				await p.goto(school.address);
+				await readsHelp(p, 'Как пользоваться журналом');
 			}
 		],
 		[
@@ -573,7 +604,7 @@ const SCREENS = {
 	];
 	for (const [who, places] of Object.entries(SCREENS)) {
 		tests.push([
-			`every screen of the ${who} on a phone, and dark on a wide screen; the first one has at most 100 KB`,
+			`every screen of the ${who} on a phone, and dark on a wide screen, and the help; the first one has at most 100 KB`,
 			async () => {
 				const wrong = [];
 				const p = await visit(who),
@@ -591,6 +622,7 @@ const SCREENS = {
 					}
 				}
 				assert.deepEqual(wrong, []);
+				await readsHelp(p, HELP[who]);
 				await p.context().close();
 			}
 		]);

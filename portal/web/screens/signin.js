@@ -4,6 +4,9 @@ import * as api from '../lib/api.js';
 import {alert, attempt} from '../lib/form.js';
 import {others} from '../lib/vault.js';
 
+// A link to the manual. It opens in a tab of its own, so that no draft is lost.
+export const help = (page = '') => h('a', {href: `help/${page}`, target: '_blank'}, 'Помощь');
+
 export default async function signin(root, done) {
 	const name = h('input', {id: 'n', name: 'username', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false'});
 	const secret = password('s');
@@ -27,7 +30,7 @@ export default async function signin(root, done) {
 			h('div.secret', secret, eye),
 			alert(),
 			go,
-			h('p.dim', 'Нет кода или забыли пароль? Новый код напечатает секретарь школы.')
+			h('p.dim', 'Нет кода или забыли пароль? Новый код напечатает секретарь школы. ', help())
 		)
 	);
 	name.focus();
