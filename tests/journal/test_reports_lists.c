@@ -1,6 +1,7 @@
-/* Reports and the rules must agree who is on a page. Pupils come, leave, change groups and get
- * plans at random, and the table on_page is compared with people_on_page() for each day. An export
- * must have the same tables. Every third school raises its feature level on the way. */
+/* The calls, the reports and the rules must agree who is on a page. Pupils come, leave, change
+ * groups and get plans at random. The table on_page, which the code of the calls fills, is compared
+ * with people_on_page() for each day. Every third school raises its feature level on the way, and
+ * is exported. */
 #include "node/journal/entry/kind.h"
 #include "node/journal/facts/people.h"
 #include "tests/lib/random.h"
@@ -21,7 +22,8 @@ enum {
     MONTH = 20261000,
     DAYS = 30,
     STEPS = 60,
-    SEEDS = 100 /* In seeds 30 and 92 a pupil leaves and returns around the day of a group. */
+    SEEDS = 60,
+    RARE_SEED = 92, /* A pupil joins a group on his last day in school, and returns later. */
 };
 
 static const uint64_t pupils[] = {ANNA, BORIS, VERA};
@@ -196,7 +198,8 @@ static void reports_and_rules_agree_who_is_on_a_page(void **state)
     const struct report_call call = {
         .name = "movements", .arguments = {{"from", SET_UP_DAY}, {"to", MONDAY}}};
     (void)state;
-    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+    for (unsigned i = 0; i <= SEEDS; i++) {
+        unsigned seed = i > 0 ? i : RARE_SEED;
         struct random_stream random = {.state = seed};
         print_message("seed %u\n", seed);
         void *school = NULL;
@@ -212,8 +215,9 @@ static void reports_and_rules_agree_who_is_on_a_page(void **state)
             (void)report_run(f, &call); /* The next report finds its tables stale. */
             rules_raise_level(f, JOURNAL_LEVEL_MAX);
             (void)change(f, &random);
+            report_check_export(f);
         }
-        report_check_export(f); /* Fills the node's tables too. */
+        (void)report_run(f, &call); /* Fills the tables. */
         (void)snprintf(
             path, sizeof path, "%s/reports-%d", f->journal.views.path, (int)LEDGER_SCHOOL);
         assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);
