@@ -159,7 +159,7 @@ async function open(output) {
 	}
 	// The id of who is signed in there.
 	const person = p => p.evaluate(async () => (await (await fetch('/api/session')).json()).person);
-	// What a role's first page takes: [{who, bytes, ms, busy}]. bytes: unpacked, without answers of the journal. ms: from the
+	// What a role's first page takes: [{who, bytes, ms, busy}]. bytes: as sent, without answers of the journal. ms: from the
 	// address to the screen. busy: ms of the processor, which do not tell how busy the machine is. Medians of so many loads.
 	async function firstPages(loads) {
 		const all = [],
@@ -216,10 +216,10 @@ async function open(output) {
 	};
 }
 
-// The size of all files that the page has loaded, unpacked.
+// The size of all files that the page has loaded, as they were sent.
 async function bytes(p) {
 	const sizes = await p.evaluate(() =>
-		performance.getEntriesByType('resource').map(r => (r.name.includes('/api/') ? 0 : r.decodedBodySize))
+		performance.getEntriesByType('resource').map(r => (r.name.includes('/api/') ? 0 : r.encodedBodySize))
 	);
 	return sizes.reduce((a, b) => a + b);
 }
