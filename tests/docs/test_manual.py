@@ -91,7 +91,7 @@ def missing_pages(tree):
         elif re.search(r"\.[1-8]$", path):
             text = re.sub(r"\\f[BIPR]|\\[&:%]", "", text).replace("\\-", "-")
         for found in NAMED_PAGE.finditer(text):
-            name = re.sub(r".*\bdoc/zhurnal/", "docs/", found[1])  # Where `make install` puts docs/.
+            name = re.sub(r".*\bdoc/zhurnal/", "", found[1])  # Where `make install` puts the pages.
             if name.split("/")[0] not in folders:
                 continue
             if name not in tree:
@@ -136,7 +136,7 @@ SOUND = {
     "docs/api/events.md": "word " * (WORDS_MAX + 1),
     "docs/p.png": "",
     "docs/man/x.8": "\\fIdocs/a\\-b.md\\fR",
-    "src/x.c": "/* docs/api/README.md#calls, other.md, docs/*.md, /usr/share/doc/zhurnal/api/events.md */",
+    "src/x.c": "/* docs/api/README.md#calls, other.md, docs/*.md, /usr/share/doc/zhurnal/docs/a-b.md */",
 }
 # The check that must find it, a file, and the text that is added to the file.
 FAULTS = [
@@ -151,7 +151,7 @@ FAULTS = [
     (missing_pages, "src/x.c", "docs/a-b.md#gone"),
     (missing_pages, "docs/a-b.md", "`src/README.md` says more."),
     (missing_pages, "docs/man/x.8", "\\fIdocs/a\\-c.md\\fR"),
-    (missing_pages, "deploy/x.service", "Documentation=file:/usr/share/doc/zhurnal/gone.md"),
+    (missing_pages, "deploy/x.service", "Documentation=file:/usr/share/doc/zhurnal/docs/gone.md"),
     (long_pages, "docs/a-b.md", "word " * WORDS_MAX),
     (lost_pages, "docs/lost.md", "[Only itself](lost.md)"),
 ]

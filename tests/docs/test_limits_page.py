@@ -1,0 +1,58 @@
+"""Each row of docs/limits.md states the value that its constant has in the code."""
+import pathlib
+import re
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+PRODUCT = ("proto", "storage", "rpc", "node", "portal", "cli")
+BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
+MILLISECONDS = {"ms": 1, "s": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
+# A constant that ends so counts time in units of so many milliseconds.
+TIME_SUFFIXES = {"_US": 0.001, "_MS": 1, "_S": 1000}
+
+
+def value_in(source, name):
+    """The value of an enumerator or a macro, or None. It may be made of other constants of the same file."""
+    found = re.search(rf"\b{name} = ([^,}}\n]+)|#define {name} (.+)", source)
+    if not found:
+        return None
+    expression = re.sub(r"/\*.*|UINT64_C", "", found[1] or found[2])
+    expression = re.sub(r"[A-Z][A-Z0-9_]+", lambda other: str(value_in(source, other[0])), expression)
+    assert re.fullmatch(r"[0-9 ()<*/+-]+", expression), f"{name} is {expression}"
+    return eval(expression.replace("/", "//"))
+
+
+def values_in_code(file, name):
+    sources = (path.read_text(encoding="utf-8") for folder in PRODUCT for path in (ROOT / folder).rglob(file))
+    return {value_in(source, name) for source in sources} - {None}
+
+
+def values_in_words(words, name):
+    """The numbers that the words state, in the unit of the constant."""
+    unit_ms = next((ms for end, ms in TIME_SUFFIXES.items() if name.endswith(end) and "_PER_" not in name), None)
+    values = {(1 << int(bits)) - 1 for bits in re.findall(r"2\^(\d+) − 1", words)}
+    for below, digits, unit in re.findall(r"(less than )?(\d+(?:,\d{3})*)(?: (\w+))?", words):
+        number = int(digits.replace(",", ""))
+        if unit_ms is None:
+            values.add(number * BYTES.get(unit, 1) - bool(below))
+        elif ms := MILLISECONDS.get(unit) or MILLISECONDS.get(unit.removesuffix("s")):
+            values.add(round(number * ms / unit_ms))
+    return values
+
+
+def main():
+    passed = failed = 0
+    for row in (ROOT / "docs" / "limits.md").read_text(encoding="utf-8").splitlines():
+        for file, name in re.findall(r"`(\w+\.[ch]):(\w+)`", row):
+            values = values_in_code(file, name)
+            if len(values) == 1 and values <= values_in_words(row.split("|")[2], name):
+                passed += 1
+            else:
+                failed += 1
+                print(f"FAILED: {name} of {file} is {sorted(values) or 'not there'}, but the page says {row}")
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed or not passed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
