@@ -199,11 +199,6 @@ static bool has_lost_data(const struct health_node *node)
     return group != NULL && group->refill != NULL && group->refill[0] != '\0';
 }
 
-static bool is_in_doubt(const group_status *group)
-{
-    return group->doubt != NULL && group->doubt[0] != '\0';
-}
-
 /* What must be done before this voter records entries again: "start a2". Returns false if it does.
  * The leader knows of those that are no endpoint. */
 static bool cure_of(

@@ -117,7 +117,7 @@ static void judge_log(struct health *health, const char *name, const group_statu
             "from an older one, with zhurnalctl backup mend",
             name, group->damaged_index);
     }
-    if (group->doubt != NULL && group->doubt[0] != '\0') {
+    if (is_in_doubt(group)) {
         problem(health, "%s %s", name, group->doubt);
     }
     if (group->mended_records > 0) {

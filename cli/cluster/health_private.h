@@ -15,6 +15,12 @@ static inline const group_status *group_of(const struct health_node *node)
     return counts ? node->status->groups[0] : NULL;
 }
 
+/* The node may have lost the last entries that it confirmed. group->doubt says why. */
+static inline bool is_in_doubt(const group_status *group)
+{
+    return group->doubt != NULL && group->doubt[0] != '\0';
+}
+
 /* Whether all members that a node names have answered. */
 bool health_all_members_answer(const struct health_node *nodes, unsigned count);
 
