@@ -27,6 +27,7 @@ enum {
     ROW_SIZE = 16,
 };
 
+static const char DAMAGED[] = "they were damaged";
 static const uint8_t magic[8] = "zhviews";
 static const struct bytes index_key = {.data = (const uint8_t *)"index", .size = 5};
 
@@ -145,8 +146,12 @@ static int write_stamp(struct views *views, bool clean)
 static const char *why_untrusted(struct views *views, const struct stamp *now)
 {
     struct stamp found;
+    char path[DIRECTORY_PATH_SIZE];
     if (!read_stamp(views, &found)) {
-        return "they were left in an unknown state"; /* Also by a kill while they were opened. */
+        bool were_damaged = directory_join(path, views->path, "stamp.damaged") == STATUS_OK &&
+            access(path, F_OK) == 0;
+        /* The stamp is also missing after a kill while the views were opened. */
+        return were_damaged ? DAMAGED : "they were left in an unknown state";
     }
     if (found.schema != now->schema) {
         return "another version of zhurnald made them";
@@ -179,8 +184,8 @@ static void read_boot_id(char out[VIEWS_BOOT_ID_SIZE])
 
 static int drop(struct views *views, struct error *err)
 {
-    static const char *const names[] = {
-        "stamp", "stamp.new", "stamp.aside", "data.mdb", "lock.mdb", FREE_LIST_NOTE};
+    static const char *const names[] = {"stamp", "stamp.new", "stamp.aside", "stamp.damaged",
+        "data.mdb", "lock.mdb", FREE_LIST_NOTE};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         char path[DIRECTORY_PATH_SIZE];
         int status = directory_join(path, views->path, names[i]);
@@ -324,7 +329,7 @@ int views_open(struct views *views, const char *path, const struct views_options
     status = STATUS_CORRUPT;
     if (identify(views, &now) && (views->why_dropped = why_untrusted(views, &now)) == NULL) {
         status = open_trusted(views, options, index, err);
-        views->why_dropped = status == STATUS_CORRUPT ? "they were damaged" : NULL;
+        views->why_dropped = status == STATUS_CORRUPT ? DAMAGED : NULL;
         if (status == STATUS_OK && *index == 0) { /* A stale page may make them look empty. */
             env_close(&views->env);
             status = STATUS_CORRUPT;
@@ -364,7 +369,9 @@ void views_stamp(struct txn *txn, struct views *views, uint64_t index)
 void views_distrust(struct views *views)
 {
     char path[DIRECTORY_PATH_SIZE];
-    if (directory_join(path, views->path, "stamp") == STATUS_OK && unlink(path) == 0) {
+    /* On a full disk the new name may find no room. Then only the reason is lost. */
+    if (rename_stamp(views, "stamp", "stamp.damaged", NULL) == STATUS_OK ||
+        (directory_join(path, views->path, "stamp") == STATUS_OK && unlink(path) == 0)) {
         (void)directory_sync(views->path);
     }
 }

@@ -18,6 +18,7 @@
  *     free.sum             the checksum of its list of free pages (free_list.h)
  *     stamp                "zhviews" and a NUL, then little-endian: format u32 = 1, schema u32,
  *                          device u64, inode u64, clean u32, boot id 40 bytes, CRC-32C u32
+ *     stamp.damaged        the stamp of views in which damage was found; it is never read
  *
  * Threads: the apply thread writes; any thread reads. */
 #ifndef STORAGE_VIEWS_H
@@ -58,7 +59,7 @@ int views_open(struct views *views, const char *path, const struct views_options
  * mark. */
 void views_stamp(struct txn *txn, struct views *views, uint64_t index);
 
-/* Makes the next views_open() drop them. Until then they can still be read. */
+/* Makes the next views_open() drop them as damaged. Until then they can still be read. */
 void views_distrust(struct views *views);
 
 /* Flushes the views and sets the clean mark. broken: the next views_open() drops them instead. */

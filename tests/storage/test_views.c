@@ -199,6 +199,12 @@ static void broken_views_are_dropped(void **state)
     write_index(f, 7);
     views_close(&f->views, true);
     assert_int_equal(open_views(f, first_boot), 0);
+    assert_string_equal(f->views.why_dropped, "they were damaged");
+    write_index(f, 7);
+    views_close(&f->views, false);
+    assert_int_equal(unlink(tmpdir_path(&f->dir, "views/1/stamp")), 0);
+    assert_int_equal(open_views(f, first_boot), 0); /* The old damage is forgotten. */
+    assert_string_equal(f->views.why_dropped, "they were left in an unknown state");
 }
 
 static void views_that_are_distrusted_are_read_on_and_dropped_by_the_next(void **state)
@@ -210,6 +216,7 @@ static void views_that_are_distrusted_are_read_on_and_dropped_by_the_next(void *
     assert_true(holds(f, 7));
     env_close(&f->views.env); /* Like a process that is killed. */
     assert_int_equal(open_views(f, first_boot), 0);
+    assert_string_equal(f->views.why_dropped, "they were damaged");
 }
 
 /* Makes the root of the table `stamp` an impossible page. The process ends when LMDB reads one. */
