@@ -281,7 +281,7 @@ static void hand_over(struct notices *n, struct batch *batch, struct item *item)
     if (!is_wanted_still(n, batch, item)) {
         return;
     }
-    memcpy(message.id, item->result.id, sizeof message.id);
+    unsent_message_id(batch, item, message.id);
     /* One that waited for a server that the school has given up would hold up the others. */
     if (courier_has(n->config, message.channel) && !is_late(item, now_ms())) {
         courier_send(n->courier, &message, &answer);

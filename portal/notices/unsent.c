@@ -154,6 +154,7 @@ bool unsent_report(struct unsent *unsent, const struct batch *batch)
 
 /* ---- the notices of a batch ---- */
 
+/* Names the notice in the spool of its batch. */
 static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *ref, char *id)
 {
     uint8_t hash[SHA256_SIZE];
@@ -165,6 +166,19 @@ static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *r
     sha256_update_u64(&sha, ref->pupil);
     sha256_update_u64(&sha, ref->person);
     sha256_update_u32(&sha, (uint32_t)ref->channel);
+    sha256_final(&sha, hash);
+    (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
+}
+
+/* After a restore another fact may have the same index, but its batch has another entry id. The
+ * epoch would not do: a message that was cut off by the restore would come again under a new id. */
+void unsent_message_id(const struct batch *batch, const struct item *item, char id[COURIER_ID_SIZE])
+{
+    uint8_t hash[SHA256_SIZE];
+    struct sha256 sha;
+    sha256_init(&sha);
+    sha256_update(&sha, batch->spool.entry_id, UUID_SIZE);
+    sha256_update(&sha, item->result.id, COURIER_ID_SIZE);
     sha256_final(&sha, hash);
     (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
 }

@@ -67,4 +67,8 @@ bool unsent_report(struct unsent *unsent, const struct batch *batch);
 /* UTC's: nothing is judged by the day of these events. */
 uint32_t unsent_today(void);
 
+/* The id under which the message goes out. It is the same each time that it is sent. */
+void unsent_message_id(
+    const struct batch *batch, const struct item *item, char id[COURIER_ID_SIZE]);
+
 #endif

@@ -79,6 +79,23 @@ def across_a_restore(node, portal, mail, here):
                  marks_in(mail))
 
 
+def same_index_again(node, mail, here):
+    """A mail program shows only one of two messages with the same Message-ID."""
+    def announced(number):
+        mail.messages.clear()
+        index = mark(node, number)
+        wait_for(lambda: number in marks_in(mail) and not any((here / "spool").iterdir()))
+        return index, mail.messages[0]["Message-ID"]
+
+    backup = save(node, here / "second-backup")
+    restore(node, backup)
+    first = announced(2)
+    restore(node, backup)
+    second = announced(5)
+    count.expect("another mark at the same index has another Message-ID",
+                 first[0] == second[0] and first[1] != second[1], (first, second))
+
+
 class Unsure(grpc.GenericRpcHandler):
     """Passes calls on to a node. For each code in `faults` one Append ends with it, and the first is recorded."""
 
@@ -142,6 +159,7 @@ def main():
             with Portal(node, here, settings(here / "spool", mail)) as portal:
                 subscribed(node, portal, mail)
                 across_a_restore(node, portal, mail, here)
+                same_index_again(node, mail, here)
             unknown_outcomes(node, mail, here)
     return count.end()
 
