@@ -77,8 +77,7 @@ ALL_CFLAGS  = $(SEEN_CFLAGS) -include proto/base/banned.h $(W) $(FLAGS_$(VARIANT
 ALL_LDFLAGS = -pthread $(LDFLAGS_$(VARIANT)) $(LDFLAGS)
 
 # ---- files ----
-# google/rpc is there for clients: rpc/status_details.c encodes it by hand.
-PROTOS   := $(patsubst proto/%,%,$(filter-out proto/google/%,$(wildcard proto/*/*/*.proto proto/*/*/*/*.proto)))
+PROTOS   := $(patsubst proto/%,%,$(wildcard proto/*/*/*.proto proto/*/*/*/*.proto))
 PB_C     := $(PROTOS:%.proto=$(GEN)/%.pb-c.c)
 PB_O     := $(PROTOS:%.proto=$(B)/gen/%.pb-c.o)
 REPORTS  := $(GEN)/reports

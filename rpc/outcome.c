@@ -21,10 +21,9 @@ bool outcome_is_left_open(enum grpc_code code)
 
 struct rpc_result outcome_note(struct outcome *outcome, const struct rpc_result *result)
 {
-    struct bytes verdict;
     struct rpc_result told = *result;
-    bool is_settled = result->code == GRPC_OK ||
-        status_details_find(result->details, STATUS_DETAILS_VERDICT, &verdict) == STATUS_OK;
+    bool is_settled =
+        result->code == GRPC_OK || status_details_has(result->details, STATUS_DETAILS_VERDICT);
     outcome->is_unknown = outcome->is_write && !is_settled &&
         (outcome->is_unknown || (!result->not_sent && outcome_is_left_open(result->code)));
     if (!outcome->is_unknown) {

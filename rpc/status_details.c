@@ -1,248 +1,206 @@
 #include "rpc/status_details.h"
 
 #include "proto/base/status.h"
-#include "proto/codec/wire.h"
 
+#include <assert.h>
+#include <google/rpc/error_details.pb-c.h>
+#include <google/rpc/status.pb-c.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    STATUS_CODE = 1,
-    STATUS_MESSAGE = 2,
-    STATUS_DETAILS = 3,
-    ANY_TYPE_URL = 1,
-    ANY_VALUE = 2,
-    TEXT_LOCALE = 1,
-    TEXT_MESSAGE = 2,
-    BAD_REQUEST_VIOLATIONS = 1,
-    VIOLATION_FIELD = 1,
-    VIOLATION_DESCRIPTION = 2,
-    INFO_REASON = 1,
-    INFO_DOMAIN = 2,
-    INFO_METADATA = 3,
-    PAIR_KEY = 1,
-    PAIR_VALUE = 2,
-    VARINT_MAX = 10,
-    NUMBER_SIZE = 21,
-};
+enum { NUMBER_SIZE = 21, TYPE_URL_SIZE = 128, DECIMAL = 10 };
 
-static struct bytes text_of(const char *text)
+typedef Google__Rpc__ErrorInfo__MetadataEntry metadata_entry;
+
+static const char *type_url_of(const ProtobufCMessageDescriptor *type, char url[TYPE_URL_SIZE])
 {
-    return bytes_of(text, strlen(text));
+    (void)snprintf(url, TYPE_URL_SIZE, "type.googleapis.com/%s", type->name);
+    return url;
 }
 
-static size_t varint(uint64_t value, uint8_t out[VARINT_MAX])
+/* ---- encoding ---- */
+
+/* protobuf-c has no const in its messages, but it does not change them when it encodes. */
+static char *borrow(const char *text)
 {
-    size_t size = 0;
-    while (value >= 0x80) {
-        out[size++] = (uint8_t)(value | 0x80);
-        value >>= 7;
+    return (char *)(uintptr_t)text;
+}
+
+static int append(struct buffer *out, const ProtobufCMessage *message)
+{
+    uint8_t *room = buffer_reserve(out, protobuf_c_message_get_packed_size(message) + 1);
+    if (room == NULL) {
+        return STATUS_NO_MEMORY;
     }
-    out[size++] = (uint8_t)value;
-    return size;
+    buffer_commit(out, protobuf_c_message_pack(message, room));
+    return STATUS_OK;
 }
 
-static int put_varint(struct buffer *out, uint64_t value)
+int status_details_begin(struct buffer *out, enum grpc_code code, const char *sentence)
 {
-    uint8_t bytes[VARINT_MAX];
-    return buffer_append(out, bytes, varint(value, bytes));
+    Google__Rpc__Status status = GOOGLE__RPC__STATUS__INIT;
+    status.code = (int32_t)code;
+    status.message = borrow(sentence != NULL ? sentence : "");
+    return append(out, &status.base);
 }
 
-static int put_header(struct buffer *out, uint32_t number, enum wire_type type)
-{
-    return put_varint(out, number << 3 | (uint32_t)type);
-}
-
-static int put_bytes(struct buffer *out, uint32_t number, struct bytes bytes)
-{
-    int status = put_header(out, number, WIRE_BYTES);
-    if (status == STATUS_OK) {
-        status = put_varint(out, bytes.size);
-    }
-    return status == STATUS_OK ? buffer_append(out, bytes.data, bytes.size) : status;
-}
-
-static size_t bytes_field_size(size_t size)
-{
-    uint8_t bytes[VARINT_MAX];
-    return 1 + varint(size, bytes) + size;
-}
-
+/* Two encoded messages in a row are read as one, so a Status with one detail adds that detail. */
 int status_details_add(struct buffer *out, const char *type_url, struct bytes value)
 {
-    struct bytes url = text_of(type_url);
-    int status = put_header(out, STATUS_DETAILS, WIRE_BYTES);
+    Google__Rpc__Status status = GOOGLE__RPC__STATUS__INIT;
+    Google__Protobuf__Any any = GOOGLE__PROTOBUF__ANY__INIT;
+    Google__Protobuf__Any *details = &any;
+    any.type_url = borrow(type_url);
+    any.value = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)value.data, .len = value.size};
+    status.details = &details;
+    status.n_details = 1;
+    return append(out, &status.base);
+}
+
+int status_details_add_message(struct buffer *out, const ProtobufCMessage *message)
+{
+    char url[TYPE_URL_SIZE];
+    struct buffer value = {0};
+    int status = append(&value, message);
     if (status == STATUS_OK) {
-        status = put_varint(out, bytes_field_size(url.size) + bytes_field_size(value.size));
+        status =
+            status_details_add(out, type_url_of(message->descriptor, url), buffer_bytes(&value));
     }
-    if (status == STATUS_OK) {
-        status = put_bytes(out, ANY_TYPE_URL, url);
-    }
-    return status == STATUS_OK ? put_bytes(out, ANY_VALUE, value) : status;
+    buffer_deinit(&value);
+    return status;
 }
 
 int status_details_add_text(struct buffer *out, const char *locale, const char *text)
 {
-    struct buffer message;
-    buffer_init(&message);
-    int status = put_bytes(&message, TEXT_LOCALE, text_of(locale));
-    if (status == STATUS_OK) {
-        status = put_bytes(&message, TEXT_MESSAGE, text_of(text));
-    }
-    if (status == STATUS_OK) {
-        status = status_details_add(out, STATUS_DETAILS_TEXT, buffer_bytes(&message));
-    }
-    buffer_deinit(&message);
-    return status;
+    Google__Rpc__LocalizedMessage message = GOOGLE__RPC__LOCALIZED_MESSAGE__INIT;
+    message.locale = borrow(locale);
+    message.message = borrow(text);
+    return status_details_add_message(out, &message.base);
 }
 
 int status_details_add_violation(struct buffer *out, const char *field, const char *sentence)
 {
-    struct buffer violation;
-    struct buffer request;
-    buffer_init(&violation);
-    buffer_init(&request);
-    int status = put_bytes(&violation, VIOLATION_FIELD, text_of(field));
-    if (status == STATUS_OK) {
-        status = put_bytes(&violation, VIOLATION_DESCRIPTION, text_of(sentence));
-    }
-    if (status == STATUS_OK) {
-        status = put_bytes(&request, BAD_REQUEST_VIOLATIONS, buffer_bytes(&violation));
-    }
-    if (status == STATUS_OK) {
-        status = status_details_add(out, STATUS_DETAILS_BAD, buffer_bytes(&request));
-    }
-    buffer_deinit(&violation);
-    buffer_deinit(&request);
-    return status;
-}
-
-static int put_number(struct buffer *out, const struct status_number *number)
-{
-    char digits[NUMBER_SIZE];
-    (void)snprintf(digits, sizeof digits, "%" PRIu64, number->value);
-    int status = put_header(out, INFO_METADATA, WIRE_BYTES);
-    if (status == STATUS_OK) {
-        status = put_varint(
-            out, bytes_field_size(strlen(number->name)) + bytes_field_size(strlen(digits)));
-    }
-    if (status == STATUS_OK) {
-        status = put_bytes(out, PAIR_KEY, text_of(number->name));
-    }
-    return status == STATUS_OK ? put_bytes(out, PAIR_VALUE, text_of(digits)) : status;
+    Google__Rpc__BadRequest request = GOOGLE__RPC__BAD_REQUEST__INIT;
+    Google__Rpc__BadRequest__FieldViolation violation =
+        GOOGLE__RPC__BAD_REQUEST__FIELD_VIOLATION__INIT;
+    Google__Rpc__BadRequest__FieldViolation *violations = &violation;
+    violation.field = borrow(field);
+    violation.description = borrow(sentence);
+    request.field_violations = &violations;
+    request.n_field_violations = 1;
+    return status_details_add_message(out, &request.base);
 }
 
 int status_details_add_reason(
     struct buffer *out, const char *reason, const struct status_number *numbers, size_t count)
 {
-    struct buffer info;
-    buffer_init(&info);
-    int status = put_bytes(&info, INFO_REASON, text_of(reason));
-    if (status == STATUS_OK) {
-        status = put_bytes(&info, INFO_DOMAIN, text_of("zhurnal"));
+    char digits[STATUS_NUMBERS_MAX][NUMBER_SIZE];
+    metadata_entry entries[STATUS_NUMBERS_MAX];
+    metadata_entry *metadata[STATUS_NUMBERS_MAX];
+    assert(count <= STATUS_NUMBERS_MAX);
+    for (size_t i = 0; i < count; i++) {
+        (void)snprintf(digits[i], NUMBER_SIZE, "%" PRIu64, numbers[i].value);
+        entries[i] = (metadata_entry)GOOGLE__RPC__ERROR_INFO__METADATA_ENTRY__INIT;
+        entries[i].key = borrow(numbers[i].name);
+        entries[i].value = digits[i];
+        metadata[i] = &entries[i];
     }
-    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
-        status = put_number(&info, &numbers[i]);
-    }
-    if (status == STATUS_OK) {
-        status = status_details_add(out, STATUS_DETAILS_INFO, buffer_bytes(&info));
-    }
-    buffer_deinit(&info);
-    return status;
+    Google__Rpc__ErrorInfo info = GOOGLE__RPC__ERROR_INFO__INIT;
+    info.reason = borrow(reason);
+    info.domain = borrow("zhurnal");
+    info.metadata = metadata;
+    info.n_metadata = count;
+    return status_details_add_message(out, &info.base);
 }
 
-int status_details_begin(struct buffer *out, enum grpc_code code, const char *sentence)
+/* ---- decoding ---- */
+
+/* guard_decode() would refuse a sentence that was cut inside a letter, and the verdict would be
+ * lost with it. No message here contains itself, and the arena has a limit, so protobuf-c is safe.
+ */
+static const void *unpack(
+    const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena)
 {
-    int status = put_header(out, STATUS_CODE, WIRE_VARINT);
-    if (status == STATUS_OK) {
-        status = put_varint(out, (uint64_t)code);
-    }
-    return status == STATUS_OK && sentence != NULL
-        ? put_bytes(out, STATUS_MESSAGE, text_of(sentence))
-        : status;
+    return encoded.size > 0
+        ? protobuf_c_message_unpack(type, &arena->allocator, encoded.size, encoded.data)
+        : NULL;
 }
 
-static bool any_is(struct bytes any, struct bytes type_url, bool *malformed)
+/* Finds the next detail of this type from *at on, and moves *at behind it. status may be NULL. */
+static bool next(
+    const Google__Rpc__Status *status, const char *type_url, size_t *at, struct bytes *value)
 {
-    struct bytes url;
-    int status = wire_slice(any, ANY_TYPE_URL, &url);
-    *malformed = status == STATUS_MALFORMED;
-    return status == STATUS_OK && bytes_equal(url, type_url);
-}
-
-int status_details_find(struct bytes details, const char *type_url, struct bytes *value)
-{
-    struct bytes url = text_of(type_url);
-    struct wire_reader reader = wire_reader_of(details);
-    struct wire_field field;
-    bool malformed = false;
-    while (!malformed && wire_next(&reader, &field)) {
-        if (field.number != STATUS_DETAILS || field.type != WIRE_BYTES ||
-            !any_is(field.bytes, url, &malformed)) {
-            continue;
-        }
-        int status = wire_slice(field.bytes, ANY_VALUE, value);
-        if (status == STATUS_NOT_FOUND) { /* proto3 omits empty fields. */
-            *value = bytes_of(NULL, 0);
-            return STATUS_OK;
-        }
-        return status;
-    }
-    return malformed || reader.malformed ? STATUS_MALFORMED : STATUS_NOT_FOUND;
-}
-
-int status_details_find_text(struct bytes details, const char *locale, struct bytes *text)
-{
-    struct bytes url = text_of(STATUS_DETAILS_TEXT);
-    struct bytes wanted = text_of(locale);
-    struct wire_reader reader = wire_reader_of(details);
-    struct wire_field field;
-    bool malformed = false;
-    while (!malformed && wire_next(&reader, &field)) {
-        struct bytes value;
-        struct bytes found;
-        if (field.number == STATUS_DETAILS && field.type == WIRE_BYTES &&
-            any_is(field.bytes, url, &malformed) &&
-            wire_slice(field.bytes, ANY_VALUE, &value) == STATUS_OK &&
-            wire_slice(value, TEXT_LOCALE, &found) == STATUS_OK && bytes_equal(found, wanted)) {
-            return wire_slice(value, TEXT_MESSAGE, text);
+    while (status != NULL && *at < status->n_details) {
+        const Google__Protobuf__Any *any = status->details[(*at)++];
+        if (strcmp(any->type_url, type_url) == 0) {
+            *value = bytes_of(any->value.data, any->value.len);
+            return true;
         }
     }
-    return malformed || reader.malformed ? STATUS_MALFORMED : STATUS_NOT_FOUND;
+    return false;
 }
 
-/* Sets the number if pair, an element of the metadata, has its name. */
-static void take_number(struct bytes pair, struct status_number *number)
+bool status_details_find(
+    struct bytes details, const char *type_url, struct arena *arena, struct bytes *value)
 {
-    struct bytes key;
+    size_t at = 0;
+    return next(unpack(&google__rpc__status__descriptor, details, arena), type_url, &at, value);
+}
+
+bool status_details_has(struct bytes details, const char *type_url)
+{
+    struct arena_start start;
+    struct arena arena;
     struct bytes value;
-    char digits[NUMBER_SIZE] = "";
-    if (wire_slice(pair, PAIR_KEY, &key) == STATUS_OK && bytes_equal(key, text_of(number->name)) &&
-        wire_slice(pair, PAIR_VALUE, &value) == STATUS_OK && value.size < sizeof digits) {
-        memcpy(digits, value.data, value.size);
-        number->value = strtoull(digits, NULL, 10);
+    arena_init_in(&arena, STATUS_DETAILS_ARENA, &start);
+    bool has = status_details_find(details, type_url, &arena, &value);
+    arena_reset(&arena);
+    return has;
+}
+
+const void *status_details_find_message(
+    struct bytes details, const ProtobufCMessageDescriptor *type, struct arena *arena)
+{
+    char url[TYPE_URL_SIZE];
+    struct bytes value;
+    return status_details_find(details, type_url_of(type, url), arena, &value)
+        ? unpack(type, value, arena)
+        : NULL;
+}
+
+const char *status_details_find_text(struct bytes details, const char *locale, struct arena *arena)
+{
+    const ProtobufCMessageDescriptor *type = &google__rpc__localized_message__descriptor;
+    const Google__Rpc__Status *status = unpack(&google__rpc__status__descriptor, details, arena);
+    char url[TYPE_URL_SIZE];
+    struct bytes value;
+    for (size_t at = 0; next(status, type_url_of(type, url), &at, &value);) {
+        const Google__Rpc__LocalizedMessage *text = unpack(type, value, arena);
+        if (text != NULL && strcmp(text->locale, locale) == 0 && text->message[0] != '\0') {
+            return text->message;
+        }
     }
+    return NULL;
 }
 
 bool status_details_find_reason(
     struct bytes details, const char *reason, struct status_number *numbers, size_t count)
 {
-    struct bytes info;
-    struct bytes found;
-    struct wire_field field;
-    if (status_details_find(details, STATUS_DETAILS_INFO, &info) != STATUS_OK ||
-        wire_slice(info, INFO_REASON, &found) != STATUS_OK ||
-        !bytes_equal(found, text_of(reason))) {
-        return false;
-    }
-    struct wire_reader reader = wire_reader_of(info);
-    while (wire_next(&reader, &field)) {
-        bool is_pair = field.number == INFO_METADATA && field.type == WIRE_BYTES;
-        for (size_t i = 0; is_pair && i < count; i++) {
-            take_number(field.bytes, &numbers[i]);
+    struct arena_start start;
+    struct arena arena;
+    arena_init_in(&arena, STATUS_DETAILS_ARENA, &start);
+    const Google__Rpc__ErrorInfo *info =
+        status_details_find_message(details, &google__rpc__error_info__descriptor, &arena);
+    bool is_given = info != NULL && strcmp(info->reason, reason) == 0;
+    for (size_t at = 0; is_given && at < info->n_metadata; at++) {
+        for (size_t i = 0; i < count; i++) {
+            if (strcmp(info->metadata[at]->key, numbers[i].name) == 0) {
+                numbers[i].value = strtoull(info->metadata[at]->value, NULL, DECIMAL);
+            }
         }
     }
-    return true;
+    arena_reset(&arena);
+    return is_given;
 }

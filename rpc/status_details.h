@@ -1,17 +1,19 @@
 /* The value of grpc-status-details-bin: an encoded google.rpc.Status
- * (proto/google/rpc/status.proto). It has three fields, so it is encoded and decoded here without
- * generated code. Any thread. */
+ * (proto/google/rpc/status.proto). Any thread. */
 #ifndef RPC_STATUS_DETAILS_H
 #define RPC_STATUS_DETAILS_H
 
+#include "proto/base/arena.h"
 #include "proto/base/buffer.h"
 #include "proto/base/bytes.h"
 #include "proto/base/grpc_code.h"
 
 #define STATUS_DETAILS_VERDICT "type.googleapis.com/zhurnal.v1.Verdict"
-#define STATUS_DETAILS_TEXT    "type.googleapis.com/google.rpc.LocalizedMessage"
-#define STATUS_DETAILS_BAD     "type.googleapis.com/google.rpc.BadRequest"
-#define STATUS_DETAILS_INFO    "type.googleapis.com/google.rpc.ErrorInfo"
+
+enum {
+    STATUS_DETAILS_ARENA = 4 << 20, /* A limit for the arena in which details are decoded. */
+    STATUS_NUMBERS_MAX = 4,
+};
 
 /* The reason of a node whose data is older than the read allows, and the numbers that go with it:
  * how far it has applied the log, and the time of its newest entry. */
@@ -29,6 +31,7 @@ struct status_number {
 /* Begins a Status without details. sentence may be NULL. */
 int status_details_begin(struct buffer *out, enum grpc_code code, const char *sentence);
 int status_details_add(struct buffer *out, const char *type_url, struct bytes value);
+int status_details_add_message(struct buffer *out, const ProtobufCMessage *message);
 /* Adds a google.rpc.LocalizedMessage. locale: "ru", "en". */
 int status_details_add_text(struct buffer *out, const char *locale, const char *text);
 
@@ -39,11 +42,19 @@ int status_details_add_violation(struct buffer *out, const char *field, const ch
 int status_details_add_reason(
     struct buffer *out, const char *reason, const struct status_number *numbers, size_t count);
 
-/* Finds the first detail of this type. *value is borrowed from details. Returns STATUS_NOT_FOUND or
- * STATUS_MALFORMED otherwise. */
-int status_details_find(struct bytes details, const char *type_url, struct bytes *value);
-/* Finds the sentence in this language, as status_details_add_text() wrote it. */
-int status_details_find_text(struct bytes details, const char *locale, struct bytes *text);
+/* The functions that decode find nothing in details that are malformed. What they find is in the
+ * arena. Its texts may be invalid UTF-8. */
+
+bool status_details_has(struct bytes details, const char *type_url);
+/* Finds the first detail of this type. */
+bool status_details_find(
+    struct bytes details, const char *type_url, struct arena *arena, struct bytes *value);
+/* The same, decoded. Returns NULL if there is none, or an empty one. The type must not contain
+ * itself: decode others by guard_decode(). */
+const void *status_details_find_message(
+    struct bytes details, const ProtobufCMessageDescriptor *type, struct arena *arena);
+/* Returns the sentence in this language, as status_details_add_text() wrote it, or NULL. */
+const char *status_details_find_text(struct bytes details, const char *locale, struct arena *arena);
 /* Whether the details give this reason. If so, it sets the value of each number that they name. */
 bool status_details_find_reason(
     struct bytes details, const char *reason, struct status_number *numbers, size_t count);

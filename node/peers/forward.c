@@ -50,11 +50,9 @@ static bool is_unknown(const struct rpc_result *result)
  * older leader gives no details. */
 static bool is_expelled(const struct rpc_result *result)
 {
-    struct bytes epoch;
     return result->code == GRPC_PERMISSION_DENIED &&
-        (result->details.size == 0 ||
-            status_details_find(result->details, PEERS_REMOVED, &epoch) == STATUS_OK ||
-            status_details_find(result->details, PEERS_EPOCH, &epoch) == STATUS_OK);
+        (result->details.size == 0 || status_details_has(result->details, PEERS_REMOVED) ||
+            status_details_has(result->details, PEERS_EPOCH));
 }
 
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)

@@ -49,9 +49,14 @@ bool peers_admit(const struct peers *peers, struct rpc_call *call)
 
 uint64_t peers_epoch_in(struct bytes details, const char *name)
 {
+    struct arena_start start;
+    struct arena arena;
     struct bytes value;
-    bool said = status_details_find(details, name, &value) == STATUS_OK;
-    return said && value.size == sizeof(uint64_t) ? get_u64_be(value.data) : 0;
+    arena_init_in(&arena, STATUS_DETAILS_ARENA, &start);
+    bool said = status_details_find(details, name, &arena, &value);
+    uint64_t epoch = said && value.size == sizeof epoch ? get_u64_be(value.data) : 0;
+    arena_reset(&arena);
+    return epoch;
 }
 
 uint64_t peers_removed_in(struct bytes details)

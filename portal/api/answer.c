@@ -4,18 +4,18 @@
 #include "proto/base/arena.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
-#include "proto/codec/wire.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 #include <jansson.h>
 
+#include <google/rpc/error_details.pb-c.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { OWN_HEADERS = 4, DETAILS_ARENA = 4 << 20, NUMBER_SIZE = 24, MS_IN_S = 1000 };
+enum { OWN_HEADERS = 4, NUMBER_SIZE = 24, MS_IN_S = 1000 };
 
 /* ---- codes ---- */
 
@@ -142,7 +142,7 @@ void answer_error(struct http_request *request, const struct answer_error *error
 static void add_verdict(json_t *object, struct bytes details, struct arena *arena)
 {
     struct bytes encoded;
-    if (status_details_find(details, STATUS_DETAILS_VERDICT, &encoded) != STATUS_OK) {
+    if (!status_details_find(details, STATUS_DETAILS_VERDICT, arena, &encoded)) {
         return;
     }
     const ProtobufCMessage *message =
@@ -154,33 +154,26 @@ static void add_verdict(json_t *object, struct bytes details, struct arena *aren
     }
 }
 
-/* A text of the message that was sent; "" where it has none. */
-static json_t *text_of(struct bytes message, uint32_t number)
+/* Returns "" for a text that is not UTF-8. */
+static json_t *text_of(const char *text)
 {
-    struct bytes text = {0};
-    (void)wire_slice(message, number, &text);
-    json_t *string = json_stringn((const char *)text.data, text.size);
+    json_t *string = json_string(text);
     return string != NULL ? string : json_string("");
 }
 
-/* google.rpc.BadRequest (proto/google/rpc/error_details.proto). */
-static void add_fields(json_t *object, struct bytes details)
+static void add_fields(json_t *object, struct bytes details, struct arena *arena)
 {
-    static const char type[] = "type.googleapis.com/google.rpc.BadRequest";
-    enum { VIOLATIONS = 1, FIELD = 1, DESCRIPTION = 2 };
-    struct bytes encoded;
-    struct wire_field violation;
-    if (status_details_find(details, type, &encoded) != STATUS_OK) {
+    const Google__Rpc__BadRequest *request =
+        status_details_find_message(details, &google__rpc__bad_request__descriptor, arena);
+    if (request == NULL) {
         return;
     }
     json_t *fields = json_array();
-    struct wire_reader reader = wire_reader_of(encoded);
-    while (wire_next(&reader, &violation)) {
-        if (violation.number == VIOLATIONS && violation.type == WIRE_BYTES) {
-            (void)json_array_append_new(fields,
-                json_pack("{s:o, s:o}", "field", text_of(violation.bytes, FIELD), "description",
-                    text_of(violation.bytes, DESCRIPTION)));
-        }
+    for (size_t i = 0; i < request->n_field_violations; i++) {
+        const Google__Rpc__BadRequest__FieldViolation *violation = request->field_violations[i];
+        (void)json_array_append_new(fields,
+            json_pack("{s:o, s:o}", "field", text_of(violation->field), "description",
+                text_of(violation->description)));
     }
     (void)json_object_set_new(object, "fields", fields);
 }
@@ -188,17 +181,13 @@ static void add_fields(json_t *object, struct bytes details)
 json_t *answer_describe(const struct nodes_answer *refusal)
 {
     struct arena arena;
-    struct bytes text;
-    char *russian = NULL;
-    arena_init(&arena, DETAILS_ARENA);
-    if (status_details_find_text(refusal->details, "ru", &text) == STATUS_OK) {
-        russian = arena_copy(&arena, text.data, text.size);
-    }
+    arena_init(&arena, STATUS_DETAILS_ARENA);
+    const char *russian = status_details_find_text(refusal->details, "ru", &arena);
     json_t *object = error_object(refusal->code, refusal->sentence,
         refusal->is_unknown ? "Неизвестно, записано ли это. Повторите запрос чуть позже."
                             : russian);
     add_verdict(object, refusal->details, &arena);
-    add_fields(object, refusal->details);
+    add_fields(object, refusal->details, &arena);
     arena_reset(&arena);
     return object;
 }

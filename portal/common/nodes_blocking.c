@@ -69,9 +69,7 @@ struct call {
 static void on_answer(void *arg, const struct nodes_answer *answer)
 {
     struct call *call = arg;
-    struct bytes verdict;
-    call->caller->has_verdict =
-        status_details_find(answer->details, STATUS_DETAILS_VERDICT, &verdict) == STATUS_OK;
+    call->caller->has_verdict = status_details_has(answer->details, STATUS_DETAILS_VERDICT);
     call->is_done = true;
     call->code = answer->code;
     if (answer->sentence != NULL) {

@@ -4,6 +4,7 @@
 #include "proto/base/control_chars.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "rpc/epoch_changed.h"
 #include "rpc/framing.h"
 #include "rpc/metadata.h"
 #include "rpc/status_details.h"
@@ -101,6 +102,17 @@ static void read_metadata(struct bytes value)
     free(decoded);
 }
 
+static void read_details(struct bytes details)
+{
+    struct arena arena;
+    struct epoch_changed changed;
+    arena_init(&arena, STATUS_DETAILS_ARENA);
+    (void)status_details_has(details, STATUS_DETAILS_VERDICT);
+    (void)status_details_find_text(details, "ru", &arena);
+    (void)epoch_changed_decode(details, &changed);
+    arena_reset(&arena);
+}
+
 static void check_chain(struct bytes received)
 {
     struct tls_chain chain = {0};
@@ -113,7 +125,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct input input = input_of(data, size);
     unsigned kind = input_byte(&input);
     struct bytes rest = bytes_of(input.at, (size_t)(input.end - input.at));
-    struct bytes value;
     switch (kind) {
     case FRAMING:
         take_messages(rest);
@@ -122,7 +133,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         read_metadata(rest);
         break;
     case DETAILS:
-        (void)status_details_find(rest, STATUS_DETAILS_VERDICT, &value);
+        read_details(rest);
         break;
     case CHAIN:
         check_chain(rest);

@@ -6,11 +6,13 @@
 #include <string.h>
 
 static struct buffer details;
+static struct arena arena;
 
 static int set_up(void **state)
 {
     (void)state;
     buffer_init(&details);
+    arena_init(&arena, STATUS_DETAILS_ARENA);
     assert_int_equal(status_details_begin(&details, GRPC_NOT_FOUND, "none"), STATUS_OK);
     assert_int_equal(
         status_details_add(&details, STATUS_DETAILS_VERDICT, bytes_of("v", 1)), STATUS_OK);
@@ -23,30 +25,61 @@ static int tear_down(void **state)
 {
     (void)state;
     buffer_deinit(&details);
+    arena_reset(&arena);
     return 0;
 }
 
 static void a_sentence_is_found_by_its_language(void **state)
 {
-    struct bytes text;
+    struct bytes all = buffer_bytes(&details);
     (void)state;
-    assert_int_equal(status_details_find_text(buffer_bytes(&details), "ru", &text), STATUS_OK);
-    assert_true(bytes_equal(text, bytes_of("этого нет", strlen("этого нет"))));
-    assert_int_equal(status_details_find_text(buffer_bytes(&details), "en", &text), STATUS_OK);
-    assert_true(bytes_equal(text, bytes_of("no such thing", strlen("no such thing"))));
-    assert_int_equal(
-        status_details_find_text(buffer_bytes(&details), "de", &text), STATUS_NOT_FOUND);
+    assert_string_equal(status_details_find_text(all, "ru", &arena), "этого нет");
+    assert_string_equal(status_details_find_text(all, "en", &arena), "no such thing");
+    assert_null(status_details_find_text(all, "de", &arena));
 }
 
 /* A node that is cut off, or none of ours. */
 static void damaged_details_are_no_text(void **state)
 {
-    struct bytes text;
     (void)state;
     for (size_t size = 0; size < details.size; size++) {
-        assert_int_not_equal(
-            status_details_find_text(bytes_of(details.bytes, size), "ru", &text), STATUS_OK);
+        assert_null(status_details_find_text(bytes_of(details.bytes, size), "ru", &arena));
     }
+}
+
+/* Without its verdict, a refused write would count as one whose outcome is unknown. */
+static void a_sentence_that_is_cut_inside_a_letter_hides_no_verdict(void **state)
+{
+    struct bytes value;
+    (void)state;
+    buffer_clear(&details);
+    assert_int_equal(status_details_begin(&details, GRPC_NOT_FOUND, "\xd0"), STATUS_OK);
+    assert_false(status_details_has(buffer_bytes(&details), STATUS_DETAILS_VERDICT));
+    assert_int_equal(
+        status_details_add(&details, STATUS_DETAILS_VERDICT, bytes_of(NULL, 0)), STATUS_OK);
+    assert_true(
+        status_details_find(buffer_bytes(&details), STATUS_DETAILS_VERDICT, &arena, &value));
+    assert_int_equal(value.size, 0);
+}
+
+static void the_bytes_are_those_that_the_releases_send(void **state)
+{
+    static const char sent[] = "\x08\x0e\x12\x02no"
+                               "\x1a\x3c\x0a\x2ftype.googleapis.com/google.rpc.LocalizedMessage"
+                               "\x12\x09\x0a\x02ru\x12\x03not"
+                               "\x1a\x35\x0a\x29type.googleapis.com/google.rpc.BadRequest"
+                               "\x12\x08\x0a\x06\x0a\x01p\x12\x01q"
+                               "\x1a\x40\x0a\x28type.googleapis.com/google.rpc.ErrorInfo"
+                               "\x12\x14\x0a\x01R\x12\x07zhurnal\x1a\x06\x0a\x01n\x12\x01"
+                               "7";
+    (void)state;
+    buffer_clear(&details);
+    assert_int_equal(status_details_begin(&details, GRPC_UNAVAILABLE, "no"), STATUS_OK);
+    assert_int_equal(status_details_add_text(&details, "ru", "not"), STATUS_OK);
+    assert_int_equal(status_details_add_violation(&details, "p", "q"), STATUS_OK);
+    assert_int_equal(
+        status_details_add_reason(&details, "R", &(struct status_number){"n", 7}, 1), STATUS_OK);
+    assert_true(bytes_equal(buffer_bytes(&details), bytes_of(sent, sizeof sent - 1)));
 }
 
 static void a_reason_is_found_with_its_numbers(void **state)
@@ -72,6 +105,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_sentence_is_found_by_its_language),
         TEST(damaged_details_are_no_text),
+        TEST(a_sentence_that_is_cut_inside_a_letter_hides_no_verdict),
+        TEST(the_bytes_are_those_that_the_releases_send),
         TEST(a_reason_is_found_with_its_numbers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
