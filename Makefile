@@ -35,7 +35,7 @@ USES_cli     := cli paper journal storage rpc proto
 # Tests in tests/x are linked like the layer x. All other tests are linked with everything.
 USES_lib     := $(USES_node)
 
-PACKAGES   := lmdb libnghttp2 libprotobuf-c libuv jansson inih sqlite3 libmicrohttpd libsodium nettle zlib libcurl
+PACKAGES   := lmdb libnghttp2 libprotobuf-c libuv jansson sqlite3 libmicrohttpd libsodium nettle zlib libcurl
 RAFT       := 0.22.1
 PKG_CONFIG ?= pkg-config
 # Runs pkg-config once, and only when a recipe needs the result: `deps` has installed the libraries by then.

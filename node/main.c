@@ -8,20 +8,22 @@ enum { EXIT_USAGE = 2 };
 
 int main(int argc, char **argv)
 {
+    static char program[] = "zhurnald";
     static struct node_config config;
-    struct error err;
-    enum daemon_command command;
-    if (command_line_parse(argc, argv, &command, &config, &err) != STATUS_OK) {
-        (void)fprintf(stderr, "zhurnald: %s\n", err.text);
-        return EXIT_USAGE;
-    }
-    switch (command) {
+    struct config_file file = {.program = program, .messages = stderr};
+    argv[0] = program; /* getopt_long() begins its sentences with it. */
+    switch (command_line_parse(argc, argv, &config, &file)) {
     case COMMAND_HELP:
         return fputs(command_line_help(), stdout) < 0;
     case COMMAND_VERSION:
         return printf("zhurnald %s\n", zhurnal_version) < 0;
+    case COMMAND_CHECK:
+        daemon_check(&config, &file);
+        return config_check_end(&file) ? DAEMON_OK : EXIT_USAGE;
     case COMMAND_RUN:
-        break;
+        return daemon_run(&config);
+    case COMMAND_WRONG:
+    default:
+        return EXIT_USAGE;
     }
-    return daemon_run(&config);
 }

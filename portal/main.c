@@ -1,13 +1,13 @@
 /* zhurnal-portal: people read and write the journal in a browser. */
 #include "portal/api/accounts.h"
+#include "portal/check.h"
 #include "portal/notices/courier.h"
 #include "portal/portal.h"
 #include "proto/base/hex.h"
 #include "proto/base/uuid.h"
 #include "proto/base/version.h"
+#include "proto/config/option_rows.h"
 
-#include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,16 +15,25 @@
 enum { EXIT_USE = 2, DECIMAL = 10 };
 
 static const char HELP[] =
-    "zhurnal-portal --config FILE\n"
-    "    Serves browsers until SIGTERM.\n"
-    "zhurnal-portal init FILE\n"
-    "    Makes the key that all portals of a school share.\n"
-    "zhurnal-portal code --config FILE PERSON LOGIN\n"
-    "    Prints a one-time code with which the person signs in under this login and chooses a\n"
-    "    password. It replaces the person's password. A new school's head begins so.\n"
-    "zhurnal-portal notice --config FILE ADDRESS\n"
-    "    Sends a test message to an e-mail address or a number (+79281234567), and says what the\n"
-    "    server answers.\n";
+    "zhurnal-portal, the school journal in a browser\n"
+    "\n"
+    "  zhurnal-portal --config FILE\n"
+    "      Serves browsers until SIGTERM. man zhurnal-portal describes the file.\n"
+    "  zhurnal-portal --check --config FILE\n"
+    "      Names every fault of FILE and of the files that it names. Changes nothing.\n"
+    "  zhurnal-portal init FILE\n"
+    "      Makes the key that all portals of a school share.\n"
+    "  zhurnal-portal code --config FILE PERSON LOGIN\n"
+    "      Prints a one-time code with which the person signs in under this login and\n"
+    "      chooses a password. It replaces the person's password. The head of a new\n"
+    "      school begins in this way.\n"
+    "  zhurnal-portal notice --config FILE ADDRESS\n"
+    "      Sends a test message to an e-mail address or a number (+79281234567), and\n"
+    "      says what the server answers.\n"
+    "\n"
+    "  --help, --version\n";
+
+static char program[] = "zhurnal-portal";
 
 static int fail(const struct error *err)
 {
@@ -48,9 +57,11 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
     uv_stop(&issue->portal->loop);
 }
 
-static int issue_code(const char *config, const char *person, const char *login)
+static int issue_code(const struct portal_config *config, char **operands)
 {
     static struct portal portal;
+    const char *person = operands[0];
+    const char *login = operands[1];
     char code[KEYS_CODE_SIZE];
     struct issue issue = {.portal = &portal};
     int status = portal_open(&portal, config, &issue.err);
@@ -100,19 +111,10 @@ static int hand_over(const struct portal_config *config, const char *address, st
 }
 
 /* Sends a test message at once, and says what the server answers. */
-static int send_notice(const char *path, const char *address)
+static int send_notice(const struct portal_config *config, char **operands)
 {
-    static struct portal_config config;
     struct error err = {0};
-    courier_library_init();
-    int status = portal_config_read(&config, path, &err);
-    if (status == STATUS_OK) {
-        status = courier_check(&config, &err);
-    }
-    if (status == STATUS_OK) {
-        status = hand_over(&config, address, &err);
-    }
-    if (status != STATUS_OK) {
+    if (hand_over(config, operands[0], &err) != STATUS_OK) {
         return fail(&err);
     }
     printf("the server has taken the message\n");
@@ -121,16 +123,18 @@ static int send_notice(const char *path, const char *address)
 
 /* ---- the other commands ---- */
 
-static int init(const char *path)
+static int init(const struct portal_config *config, char **operands)
 {
     struct error err = {0};
-    return keys_create(path, &err) == STATUS_OK ? EXIT_SUCCESS : fail(&err);
+    (void)config;
+    return keys_create(operands[0], &err) == STATUS_OK ? EXIT_SUCCESS : fail(&err);
 }
 
-static int serve(const char *config)
+static int serve(const struct portal_config *config, char **operands)
 {
     static struct portal portal;
     struct error err = {0};
+    (void)operands;
     int status = portal_open(&portal, config, &err);
     if (status == STATUS_OK) {
         status = portal_serve(&portal, &err);
@@ -139,24 +143,96 @@ static int serve(const char *config)
     return status == STATUS_OK ? EXIT_SUCCESS : fail(&err);
 }
 
+/* ---- the command line ---- */
+
+static const struct portal_command {
+    const char *name, *usage;
+    int operands;
+    bool has_config;
+    int (*run)(const struct portal_config *config, char **operands);
+} commands[] = {
+    {"", "[--check] --config FILE", 0, true, serve},
+    {"init", "init FILE", 1, false, init},
+    {"code", "code --config FILE PERSON LOGIN", 2, true, issue_code},
+    {"notice", "notice --config FILE ADDRESS", 1, true, send_notice},
+};
+
+static const struct portal_command *find(const char *name)
+{
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        if (strcmp(commands[i].name, name) == 0) {
+            return &commands[i];
+        }
+    }
+    return NULL;
+}
+
+/* A login or the address of an app may begin with a dash. In `COMMAND --config FILE OPERAND…` it
+ * is no option, so this returns how many of the last arguments are not searched for options. */
+static int literal_operands(int argc, char **argv)
+{
+    enum { BEFORE = 4 };
+    const struct portal_command *command = argc > BEFORE ? find(argv[1]) : NULL;
+    bool is_plain = command != NULL && argc == BEFORE + command->operands &&
+        strcmp(argv[2], "--config") == 0 && strcmp(argv[argc - 1], "--help") != 0;
+    return is_plain ? command->operands : 0;
+}
+
+static int run(const struct portal_command *command, const char *path, bool check, char **operands)
+{
+    static struct portal_config config;
+    struct config_file file = {.program = program, .path = path, .messages = stderr};
+    if (command->has_config) {
+        courier_library_init();
+        portal_config_read(&config, &file);
+        courier_check(&config, &file);
+    }
+    if (check && file.is_read) {
+        portal_check(&config, &file);
+        return config_check_end(&file) ? EXIT_SUCCESS : EXIT_USE;
+    }
+    return file.faults == 0 ? command->run(&config, operands) : EXIT_USE;
+}
+
 int main(int argc, char **argv)
 {
-    if (argc == 2 && strcmp(argv[1], "--help") == 0) {
-        (void)fputs(HELP, stdout);
-        return EXIT_SUCCESS;
+    const char *path = NULL;
+    bool check = false;
+    bool help = false;
+    bool version = false;
+    const struct option_row options[] = {
+        {"config", .text = &path},
+        {"check", .flag = &check},
+        {"help", .flag = &help, .ends = true},
+        {"h", .flag = &help, .ends = true},
+        {"version", .flag = &version, .ends = true},
+        {0},
+    };
+    const struct option_rows rows = {.own = options, .command = program};
+    struct error err;
+    int first;
+    argv[0] = program; /* getopt_long() begins its sentences with it. */
+    if (option_rows_read(&rows, argc - literal_operands(argc, argv), argv, &first, &err) !=
+        STATUS_OK) {
+        return fail(&err);
     }
-    if (argc == 3 && strcmp(argv[1], "--config") == 0) {
-        return serve(argv[2]);
+    if (version) {
+        return printf("%s %s\n", program, zhurnal_version) < 0;
     }
-    if (argc == 3 && strcmp(argv[1], "init") == 0) {
-        return init(argv[2]);
+    if (help || argc == 1) {
+        (void)fputs(HELP, help ? stdout : stderr);
+        return help ? EXIT_SUCCESS : EXIT_USE;
     }
-    if (argc == 5 && strcmp(argv[1], "notice") == 0 && strcmp(argv[2], "--config") == 0) {
-        return send_notice(argv[3], argv[4]);
+    const char *name = first < argc ? argv[first++] : "";
+    const struct portal_command *command = find(name);
+    if (command == NULL) {
+        (void)error_set(&err, STATUS_INVALID, "there is no command '%.80s': see --help", name);
+        return fail(&err);
     }
-    if (argc == 6 && strcmp(argv[1], "code") == 0 && strcmp(argv[2], "--config") == 0) {
-        return issue_code(argv[3], argv[4], argv[5]);
+    if (argc - first != command->operands || (path != NULL) != command->has_config ||
+        (check && command->run != serve)) {
+        (void)error_set(&err, STATUS_INVALID, "the usage is: %s %s", program, command->usage);
+        return fail(&err);
     }
-    (void)fputs(HELP, stderr);
-    return EXIT_USE;
+    return run(command, path, check, argv + first);
 }

@@ -96,20 +96,14 @@ static unsigned on_large(void *arg, struct http_request *request)
 
 /* ---- start and end ---- */
 
-int portal_open(struct portal *portal, const char *config, struct error *err)
+int portal_open(struct portal *portal, const struct portal_config *config, struct error *err)
 {
     memset(portal, 0, sizeof *portal);
+    portal->config = *config;
     tls_library_init();
-    courier_library_init();
     sessions_init(&portal->sessions);
     login_limits_init(&portal->login_limits);
-    int status = portal_config_read(&portal->config, config, err);
-    if (status == STATUS_OK) {
-        status = courier_check(&portal->config, err);
-    }
-    if (status == STATUS_OK) {
-        status = keys_open(&portal->keys, portal->config.key, err);
-    }
+    int status = keys_open(&portal->keys, config->key, err);
     if (status == STATUS_OK && uv_loop_init(&portal->loop) != 0) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
@@ -156,11 +150,26 @@ static char *read_pem(const char *path, struct error *err)
     return text;
 }
 
+int portal_try_https(const struct portal_config *config, struct error *err)
+{
+    char *certificate = read_pem(config->https_certificate, err);
+    char *key = certificate != NULL ? read_pem(config->https_key, err) : NULL;
+    int status = key != NULL ? STATUS_OK : STATUS_INVALID;
+    if (key != NULL && !http_takes_certificate(certificate, key)) {
+        status =
+            error_set(err, STATUS_INVALID, "%s and %s are not a certificate and its key in PEM",
+                config->https_certificate, config->https_key);
+    }
+    free(certificate);
+    free(key);
+    return status;
+}
+
 static int open_http(struct portal *portal, struct error *err)
 {
     const struct portal_config *config = &portal->config;
-    struct http_options options = {.host = config->host,
-        .port = config->port,
+    struct http_options options = {.host = config->listen.host,
+        .port = config->listen.port,
         .connections_max = HTTP_CONNECTIONS_MAX,
         .handle = on_request,
         .admit_large = on_large,
@@ -201,8 +210,8 @@ int portal_serve(struct portal *portal, struct error *err)
     }
     printf("zhurnal-portal: school %llu at %s://%s:%d/\n",
         (unsigned long long)portal->config.school,
-        portal->config.https_key[0] != '\0' ? "https" : "http", portal->config.host,
-        portal->config.port);
+        portal->config.https_key[0] != '\0' ? "https" : "http", portal->config.listen.host,
+        portal->config.listen.port);
     (void)fflush(stdout);
     (void)uv_run(&portal->loop, UV_RUN_DEFAULT);
     notices_stop(portal->notices);

@@ -10,7 +10,7 @@
  * belongs to a founding that did not end. No node has run on it, and the next founding removes it.
  * A log with neither file may belong to a node that lost its state, and is never removed.
  *
- * The founding file is INI:
+ * The founding file has the syntax of proto/config/ini.h:
  *
  *     [cluster]
  *     id = 0123…       ; 32 hexadecimal digits
@@ -28,8 +28,8 @@
 
 enum {
     FOUNDING_MEMBERS_MAX = 9,
-    FOUNDING_ADDRESS_SIZE = 180, /* libinih reads at most 198 characters of a line. */
-    FOUNDING_GROUP = 1,          /* The one group of a new cluster. 0 is no group. */
+    FOUNDING_ADDRESS_SIZE = 180,
+    FOUNDING_GROUP = 1, /* The one group of a new cluster. 0 is no group. */
     FOUNDING_TERM = 1,
 };
 

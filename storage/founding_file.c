@@ -1,9 +1,7 @@
-/* The founding file. libinih reports neither empty sections nor line numbers, so both are counted
- * here. */
+/* Reads and writes the founding file. */
 #include "proto/base/hex.h"
+#include "proto/config/ini.h"
 #include "storage/founding.h"
-
-#include <ini.h>
 
 #include <errno.h>
 #include <inttypes.h>
@@ -15,7 +13,6 @@
 static const char member_prefix[] = "member ";
 
 struct reading {
-    FILE *file;
     const char *path;
     struct founding *founding;
     struct error *err;
@@ -24,25 +21,10 @@ struct reading {
     bool has_id;
 };
 
-static char *read_line(char *out, int size, void *arg)
-{
-    struct reading *reading = arg;
-    char *line = fgets(out, size, reading->file);
-    if (line != NULL) {
-        reading->line++;
-        reading->sections += line[strspn(line, " \t")] == '[';
-    }
-    return line;
-}
-
-/* Keeps the first error. Returns 0, which is how libinih learns that a line is wrong. */
 static int refuse(struct reading *reading, const char *reason, const char *what)
 {
-    if (reading->err->status == STATUS_OK) {
-        error_set(reading->err, STATUS_INVALID, "%s:%d: %s '%s'", reading->path, reading->line,
-            reason, what);
-    }
-    return 0;
+    return error_set(
+        reading->err, STATUS_INVALID, "%s:%d: %s '%s'", reading->path, reading->line, reason, what);
 }
 
 /* A number from 1. `reason` says what it must be. */
@@ -56,7 +38,7 @@ static int read_number(
         return refuse(reading, reason, value);
     }
     *number = strtoull(value, NULL, 10);
-    return 1;
+    return STATUS_OK;
 }
 
 static int on_cluster(struct reading *reading, const char *name, const char *value)
@@ -66,7 +48,7 @@ static int on_cluster(struct reading *reading, const char *name, const char *val
             return refuse(reading, "the cluster's id must be 32 hexadecimal digits, once:", value);
         }
         reading->has_id = true;
-        return 1;
+        return STATUS_OK;
     }
     if (strcmp(name, "epoch") == 0) {
         return read_number(
@@ -74,10 +56,10 @@ static int on_cluster(struct reading *reading, const char *name, const char *val
     }
     if (strcmp(name, "level") == 0) {
         uint64_t level = reading->founding->level;
-        int is_read =
+        int status =
             read_number(reading, value, "the feature level must be a number from 1, once:", &level);
         reading->founding->level = (uint32_t)level;
-        return is_read;
+        return status;
     }
     return refuse(reading, "[cluster] has no", name);
 }
@@ -95,19 +77,27 @@ static int on_member(struct reading *reading, const char *id, const char *name, 
     if (founding_add(reading->founding, node, value, &why) != STATUS_OK) {
         return refuse(reading, why.text, value);
     }
-    return 1;
+    return STATUS_OK;
 }
 
-static int on_line(void *arg, const char *section, const char *name, const char *value)
+static int on_line(struct reading *reading, const struct ini_line *line)
 {
-    struct reading *reading = arg;
-    if (strcmp(section, "cluster") == 0) {
-        return on_cluster(reading, name, value);
+    reading->line = line->number;
+    if (line->kind == INI_SECTION) {
+        reading->sections++;
+        return STATUS_OK;
     }
-    if (strncmp(section, member_prefix, sizeof member_prefix - 1) == 0) {
-        return on_member(reading, section + sizeof member_prefix - 1, name, value);
+    if (line->kind == INI_NONSENSE) {
+        return refuse(reading, "neither a [section] nor a name = value:", line->value);
     }
-    return refuse(reading, "no such section:", section);
+    if (strcmp(line->section, "cluster") == 0) {
+        return on_cluster(reading, line->name, line->value);
+    }
+    if (strncmp(line->section, member_prefix, sizeof member_prefix - 1) == 0) {
+        return on_member(
+            reading, line->section + sizeof member_prefix - 1, line->name, line->value);
+    }
+    return refuse(reading, "no such section:", line->section);
 }
 
 static int check_complete(struct reading *reading)
@@ -127,25 +117,17 @@ static int check_complete(struct reading *reading)
 int founding_read(struct founding *founding, const char *path, struct error *err)
 {
     *founding = (struct founding){0};
-    struct error why = {0};
-    struct reading reading = {.path = path, .founding = founding, .err = &why};
-    reading.file = fopen(path, "re");
-    if (reading.file == NULL) {
-        int status = errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO;
-        return error_set(err, status, "cannot open %s: %s", path, strerrordesc_np(errno));
+    struct reading reading = {.path = path, .founding = founding, .err = err};
+    struct ini ini;
+    int status = ini_load(&ini, path, err);
+    if (status != STATUS_OK) {
+        (void)error_wrap(err, status, "%s", path);
     }
-    int line = ini_parse_stream(read_line, &reading, on_line, &reading);
-    bool unreadable = ferror(reading.file) != 0;
-    (void)fclose(reading.file);
-    if (unreadable) {
-        error_set(&why, STATUS_IO, "cannot read %s", path);
-    } else if (line != 0 && why.status == STATUS_OK) {
-        error_set(
-            &why, STATUS_INVALID, "%s:%d: neither a [section] nor a name = value", path, line);
-    } else if (why.status == STATUS_OK) {
-        (void)check_complete(&reading);
+    for (size_t i = 0; i < ini.count && status == STATUS_OK; i++) {
+        status = on_line(&reading, &ini.lines[i]);
     }
-    return why.status == STATUS_OK ? STATUS_OK : error_set(err, why.status, "%s", why.text);
+    ini_close(&ini);
+    return status == STATUS_OK ? check_complete(&reading) : status;
 }
 
 static void print(const struct founding *founding, FILE *file)

@@ -112,7 +112,7 @@ asan tsan coverage:
 # ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----
 FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
 SECONDS ?= 60
-$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,$(USES_node))
+$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,portal $(USES_node))
 	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(LDFLAGS_$(@F)) -o $@ $^ $(LIBS) $(TEST_LIBS)
 # A node without TLS: the target itself says who calls.

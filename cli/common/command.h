@@ -3,6 +3,7 @@
 #define CLI_COMMON_COMMAND_H
 
 #include "cli/common/say.h"
+#include "proto/config/option_rows.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -26,20 +27,6 @@ struct context {
     const char *tls, *as;
     bool json;
     uint64_t timeout_s;
-};
-
-/* One option of a command. Set one of the pointers: it says where the value goes. */
-struct option_row {
-    const char *name;   /* "school" is --school, "o" is -o. */
-    bool *flag;         /* The option takes no value. */
-    const char **text;  /* The value as it was given. */
-    uint64_t *number;   /* Decimal, or hexadecimal with 0x. */
-    uint64_t low, high; /* Limits of the number. high 0: no limit. */
-    uint64_t *node;     /* A node's id: hexadecimal. */
-    uint32_t *day;      /* YYYYMMDD */
-    /* Anything else. Returns false after it has said what is wrong. */
-    bool (*take)(void *arg, const char *text);
-    void *arg;
 };
 
 struct command {

@@ -2,19 +2,13 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/endpoint.h"
-#include "proto/base/hex.h"
 
 #include <ctype.h>
-#include <errno.h>
-#include <getopt.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { DECIMAL = 10, HEXADECIMAL = 16, PORT_DIGITS_MAX = 5, TIMEOUT_MAX_S = 86400 };
-enum { ROWS_MAX = 48, FIRST_LONG = 1000 };
-enum { FIRST_DAY = 19000101, LAST_DAY = 99991231 };
+enum { TIMEOUT_MAX_S = 86400 };
 
 /* ---- where to call ---- */
 
@@ -105,97 +99,18 @@ bool options_take_role(void *arg, const char *text)
 
 bool options_number(const char *name, const char *text, uint64_t low, uint64_t high, uint64_t *out)
 {
-    char *end;
-    errno = 0;
-    int base = strncasecmp(text, "0x", 2) == 0 ? HEXADECIMAL : DECIMAL;
-    unsigned long long value = strtoull(text, &end, base);
-    *out = value;
-    high = high != 0 ? high : UINT64_MAX;
-    if (text[0] >= '0' && text[0] <= '9' && *end == '\0' && errno == 0 && value >= low &&
-        value <= high) {
-        return true;
-    }
-    say("--%s is a number from %" PRIu64 " to %" PRIu64 ", not '%s'", name, low, high, text);
-    return false;
-}
-
-static bool take_day(const char *name, const char *text, uint32_t *day)
-{
-    uint64_t number;
-    bool is = options_number(name, text, FIRST_DAY, LAST_DAY, &number);
-    *day = is ? (uint32_t)number : 0;
-    return is;
-}
-
-static bool take_node(const char *text, uint64_t *node)
-{
-    if (!hex_parse_id(text, node)) {
-        say("a node's id is 1 to 16 hexadecimal digits, not '%s'", text);
+    struct error err;
+    if (option_rows_number(name, text, low, high, out, &err) != STATUS_OK) {
+        say("%s", err.text);
         return false;
-    }
-    return true;
-}
-
-static bool take(const struct option_row *row, const char *text)
-{
-    if (row->flag != NULL) {
-        *row->flag = true;
-    } else if (row->text != NULL) {
-        *row->text = text;
-    } else if (row->number != NULL) {
-        return options_number(row->name, text, row->low, row->high, row->number);
-    } else if (row->node != NULL) {
-        return take_node(text, row->node);
-    } else if (row->day != NULL) {
-        return take_day(row->name, text, row->day);
-    } else {
-        return row->take(row->arg, text);
     }
     return true;
 }
 
 /* ---- the command line ---- */
 
-/* The rows of a command, in the form of getopt_long(3). */
-struct parser {
-    const struct option_row *rows[ROWS_MAX];
-    struct option longs[ROWS_MAX + 1];
-    char shorts[2 * ROWS_MAX + 2];
-    int count, long_count;
-};
-
-static void add_rows(struct parser *parser, const struct option_row *rows)
-{
-    for (; rows != NULL && rows->name != NULL && parser->count < ROWS_MAX; rows++) {
-        size_t used = strlen(parser->shorts);
-        if (rows->name[1] == '\0') {
-            snprintf(parser->shorts + used, sizeof parser->shorts - used, "%c%s", rows->name[0],
-                rows->flag == NULL ? ":" : "");
-        } else {
-            parser->longs[parser->long_count++] = (struct option){.name = rows->name,
-                .has_arg = rows->flag == NULL ? required_argument : no_argument,
-                .val = FIRST_LONG + parser->count};
-        }
-        parser->rows[parser->count++] = rows;
-    }
-}
-
-/* NULL: the command has no such option. Its own rows stand before those of all commands. */
-static const struct option_row *row_of(const struct parser *parser, int option)
-{
-    if (option >= FIRST_LONG) {
-        return parser->rows[option - FIRST_LONG];
-    }
-    for (int i = 0; i < parser->count; i++) {
-        if (parser->rows[i]->name[0] == option && parser->rows[i]->name[1] == '\0') {
-            return parser->rows[i];
-        }
-    }
-    return NULL;
-}
-
-static enum options_result read_all(
-    struct context *context, const struct command *command, const char *mode, int argc, char **argv)
+static enum options_result read_all(struct context *context, const struct command *command,
+    bool stops_at_operand, int argc, char **argv, int *operands)
 {
     bool help = false;
     const struct option_row common[] = {
@@ -208,49 +123,40 @@ static enum options_result read_all(
         {"output", .take = take_output, .arg = context},
         {"o", .take = take_output, .arg = context},
         {"timeout", .number = &context->timeout_s, .low = 1, .high = TIMEOUT_MAX_S},
-        {"help", .flag = &help},
-        {"h", .flag = &help},
+        {"help", .flag = &help, .ends = true},
+        {"h", .flag = &help, .ends = true},
         {0},
     };
-    struct parser parser = {0};
-    int option;
-    snprintf(parser.shorts, sizeof parser.shorts, "%s", mode);
-    add_rows(&parser, command->options);
-    add_rows(&parser, common);
-    optind = 0; /* getopt_long() begins anew. */
-    /* One thread. NOLINTNEXTLINE(concurrency-mt-unsafe) */
-    while ((option = getopt_long(argc, argv, parser.shorts, parser.longs, NULL)) != -1) {
-        const struct option_row *row = row_of(&parser, option);
-        if (row == NULL) { /* getopt_long() has named it. */
-            say("see 'zhurnalctl%s%s --help'", command->name[0] != '\0' ? " " : "", command->name);
-            return OPTIONS_WRONG;
-        }
-        if (!take(row, optarg)) {
-            return OPTIONS_WRONG;
-        }
-        if (help) {
-            return OPTIONS_HELP;
-        }
+    char name[64];
+    struct error err;
+    snprintf(
+        name, sizeof name, "zhurnalctl%s%s", command->name[0] != '\0' ? " " : "", command->name);
+    const struct option_rows rows = {.own = command->options,
+        .common = common,
+        .stops_at_operand = stops_at_operand,
+        .command = name};
+    if (option_rows_read(&rows, argc, argv, operands, &err) == STATUS_OK) {
+        return help ? OPTIONS_HELP : OPTIONS_READ;
     }
-    return OPTIONS_READ;
+    if (err.text[0] != '\0') {
+        say("%s", err.text);
+    }
+    return OPTIONS_WRONG;
 }
 
 enum options_result options_read_first(
     struct context *context, const struct command *command, int argc, char **argv, int *operands)
 {
-    enum options_result result = read_all(context, command, "+", argc, argv);
-    *operands = optind;
-    return result;
+    return read_all(context, command, true, argc, argv, operands);
 }
 
 enum options_result options_read(
     struct context *context, const struct command *command, int argc, char **argv, int *operands)
 {
-    enum options_result result = read_all(context, command, "", argc, argv);
-    *operands = optind;
-    if (result == OPTIONS_READ && argc - optind > command->operands_max) {
+    enum options_result result = read_all(context, command, false, argc, argv, operands);
+    if (result == OPTIONS_READ && argc - *operands > command->operands_max) {
         say("'%s' is not expected here: see 'zhurnalctl %s --help'",
-            argv[optind + command->operands_max], command->name);
+            argv[*operands + command->operands_max], command->name);
         return OPTIONS_WRONG;
     }
     return result;

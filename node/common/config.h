@@ -1,37 +1,10 @@
-/* The configuration of a node: an INI file, or only a data directory.
- *
- *     [node]
- *     data = /var/lib/zhurnal        ; required
- *     listen = 0.0.0.0:7400          ; may be repeated
- *     log = info                     ; debug, info, warn, error
- *     join = host:port               ; a member, for the first start of a new node; may be repeated
- *     [peers]
- *     a2 = host:port                 ; instead of the address of a2 in the log
- *     [tls]
- *     authority = …  certificate = …  key = …    ; default: files in <data>/tls
- *     refuse = operator duty         ; a caller whose key was stolen; may be repeated
- *     [metrics]
- *     listen = 127.0.0.1:7401        ; for Prometheus; without it there are none
- *     [limits]
- *     connections = 1024
- *     log_gib = 256                  ; address space, not disk space
- *     copy_mib = 20                  ; a second, when it copies the log from others; default: 16
- *     views_gib = 64
- *     [backup]
- *     directory = …                  ; the node saves its backups there; default: it makes none
- *     every = 24 h                   ; or min, d
- *     keep = 7                       ; so many backups stay
- *     recipient = 0123…              ; the public key of zhurnalctl backup key
- *
- * Relative paths start at the current directory. The options --data and --listen override the file.
- *
- * Threads: any. Errors: STATUS_INVALID or STATUS_NOT_FOUND. The sentence names the file, the line
- * and what is expected. */
+/* The configuration of a node: a file, or only a data directory. config.c has a row for each key,
+ * and docs/man/zhurnald.8 describes them. Threads: any. */
 #ifndef NODE_COMMON_CONFIG_H
 #define NODE_COMMON_CONFIG_H
 
 #include "node/common/logline.h"
-#include "proto/base/status.h"
+#include "proto/config/config_file.h"
 #include "rpc/certs/identity.h"
 #include "storage/backup_cipher.h"
 #include "storage/disk/directory.h"
@@ -41,11 +14,9 @@ enum {
     CONFIG_LISTEN_MAX = 8,
     CONFIG_HOST_SIZE = 46, /* Enough for every IPv6 address. */
     CONFIG_DEFAULT_PORT = 7400,
-    CONFIG_COPY_RATE = 16 << 20, /* At full speed writes would wait too long beside it. */
     CONFIG_JOIN_MAX = 8,
     CONFIG_PEERS_MAX = 16,
     CONFIG_REFUSED_MAX = 64,
-    CONFIG_BACKUPS_KEPT = 7,
 };
 
 struct config_listen {
@@ -56,6 +27,7 @@ struct config_listen {
 struct config_peer {
     uint64_t node;
     char address[FOUNDING_ADDRESS_SIZE]; /* host:port */
+    int line;                            /* In the file. */
 };
 
 /* Every certificate of this caller is refused. */
@@ -67,7 +39,7 @@ struct config_refused {
 struct config_backup {
     char directory[DIRECTORY_PATH_SIZE]; /* Empty: the node makes no backups by itself. */
     int64_t every_ms;
-    unsigned keep;
+    uint64_t keep;
     bool sealed; /* A recipient is given. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
 };
@@ -91,23 +63,24 @@ struct node_config {
     struct config_refused refused[CONFIG_REFUSED_MAX];
     unsigned refused_count;
     enum logline_level level;
-    unsigned connections_max;  /* 0: the default of the server. */
-    size_t log_map, views_map; /* 0: the defaults of storage/. */
-    uint64_t copy_rate;        /* Bytes a second, for fetching entries in bulk. */
+    uint64_t connections_max;
+    uint64_t log_map, views_map; /* Bytes of address space. */
+    uint64_t copy_rate;          /* Bytes a second, for fetching entries in bulk. */
     struct config_backup backup;
 };
+
+extern const struct config_key node_config_keys[];
 
 /* Sets the defaults. */
 void config_init(struct node_config *config);
 
-int node_config_read(struct node_config *config, const char *path, struct error *err);
+/* Call config_init() first. A node may run with config only if file->faults stays 0. */
+void node_config_read(struct node_config *config, struct config_file *file);
 
-/* Adds an address such as 127.0.0.1:7400 or [::1]:7400. Returns STATUS_INVALID or STATUS_FULL on
- * failure. */
-int config_add_listen(struct node_config *config, const char *text, struct error *err);
-
-/* Adds a member to ask, as host:port. Returns STATUS_INVALID or STATUS_FULL on failure. */
-int config_add_join(struct node_config *config, const char *text, struct error *err);
+/* Takes a value for a key of [node], as a line of the file would give it. Returns STATUS_INVALID
+ * with a sentence. */
+int node_config_add(
+    struct node_config *config, const char *name, const char *value, struct error *err);
 
 /* Sets all values that are still missing. Returns STATUS_INVALID if the data directory is
  * missing. */

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 /* root could read and write the directory of anybody. */
-static int check_owner(const char *path, struct error *err)
+int store_check_owner(const char *path, struct error *err)
 {
     struct stat st;
     if (stat(path, &st) != 0 || st.st_uid == geteuid()) {
@@ -33,7 +33,7 @@ int store_lock(struct store *store, const char *path, struct error *err)
 {
     *store = (struct store){.state.fd = -1};
     (void)snprintf(store->path, sizeof store->path, "%s", path);
-    int status = check_owner(path, err);
+    int status = store_check_owner(path, err);
     return status == STATUS_OK ? lock_take(&store->lock, path, err) : status;
 }
 

@@ -49,6 +49,9 @@ int store_refuse_empty(const char *path, struct error *err);
  * STATUS_DENIED: it belongs to another user. */
 int store_lock(struct store *store, const char *path, struct error *err);
 
+/* Returns STATUS_DENIED if the directory belongs to another user than that of this process. */
+int store_check_owner(const char *path, struct error *err);
+
 /* Opens a locked directory. Refuses one that was not founded, is not complete or is damaged; err
  * says what to do. A refused start changes neither state nor log. After a failure only the lock is
  * still held. */

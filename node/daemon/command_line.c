@@ -1,44 +1,28 @@
 #include "node/daemon/command_line.h"
 
-#include "proto/base/hex.h"
+#include "proto/config/option_rows.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <string.h>
-
-enum { OPTION_CONFIG = 'c', OPTION_DATA = 'd', OPTION_LISTEN = 'l', OPTION_HELP = 'h' };
-enum { OPTION_VERSION = 'V', OPTION_JOIN = 'j', OPTION_NODE = 'n' };
-
-static const struct option options[] = {
-    {"config", required_argument, NULL, OPTION_CONFIG},
-    {"data", required_argument, NULL, OPTION_DATA},
-    {"listen", required_argument, NULL, OPTION_LISTEN},
-    {"join", required_argument, NULL, OPTION_JOIN},
-    {"node", required_argument, NULL, OPTION_NODE},
-    {"help", no_argument, NULL, OPTION_HELP},
-    {"version", no_argument, NULL, OPTION_VERSION},
-    {0},
-};
 
 const char *command_line_help(void)
 {
     return "zhurnald, a node of the school journal\n"
            "\n"
            "  zhurnald --config FILE\n"
-           "      A node of a cluster, as FILE says (deploy/zhurnald.conf is an example). Its "
-           "data\n"
-           "      directory was made by zhurnalctl init.\n"
+           "      Runs a node of a cluster, as FILE says. Its data directory was made by\n"
+           "      zhurnalctl init. man zhurnald describes the file.\n"
            "  zhurnald --data DIR [--listen ADDRESS:PORT]\n"
-           "      One node by itself on loopback. In an empty DIR it founds a cluster of one, "
-           "with\n"
-           "      certificates in DIR/tls, and says how to call it.\n"
+           "      Runs one node by itself on loopback. In an empty DIR it founds a cluster\n"
+           "      of one, with certificates in DIR/tls, and says how to call it.\n"
+           "  zhurnald --check --config FILE\n"
+           "      Names every fault of FILE and of the files that it names. Changes nothing.\n"
            "\n"
            "  --join HOST:PORT --node ID\n"
-           "                          with --config: a new node joins the cluster of this "
-           "member,\n"
-           "                          when an operator adds it by zhurnalctl member add\n"
-           "  --listen ADDRESS:PORT   instead of 127.0.0.1:7400; port 0 takes any; may be "
-           "repeated\n"
+           "                          with --config: a new node joins the cluster of this\n"
+           "                          member, when an operator adds it by zhurnalctl member add\n"
+           "  --listen ADDRESS:PORT   instead of 127.0.0.1:7400; port 0 takes any; may be\n"
+           "                          repeated\n"
            "  --help, --version\n"
            "\n"
            "SIGTERM and SIGINT stop it in order, SIGHUP reads the certificates anew.\n";
@@ -46,94 +30,115 @@ const char *command_line_help(void)
 
 /* The options. They override the configuration file, which is read after them. */
 struct said {
-    const char *config, *data;
+    const char *data;
+    bool check, help, version;
     struct node_config values; /* listen, join and join_as. */
+    struct error why;          /* Why listen or join was refused. */
 };
 
-static int take_option(
-    int option, enum daemon_command *command, struct said *said, char **argv, struct error *err)
+static bool take_listen(void *arg, const char *text)
 {
-    switch (option) {
-    case OPTION_CONFIG:
-        said->config = optarg;
-        return STATUS_OK;
-    case OPTION_DATA:
-        said->data = optarg;
-        return STATUS_OK;
-    case OPTION_LISTEN:
-        return config_add_listen(&said->values, optarg, err);
-    case OPTION_JOIN:
-        return config_add_join(&said->values, optarg, err);
-    case OPTION_NODE:
-        return hex_parse_id(optarg, &said->values.join_as)
-            ? STATUS_OK
-            : error_set(err, STATUS_INVALID,
-                  "--node needs an id of 1 to 16 hexadecimal digits, not '%.80s'", optarg);
-    case OPTION_HELP:
-        *command = COMMAND_HELP;
-        return STATUS_OK;
-    case OPTION_VERSION:
-        *command = COMMAND_VERSION;
-        return STATUS_OK;
-    case ':':
-        return error_set(err, STATUS_INVALID, "%s needs a value: see --help", argv[optind - 1]);
-    default:
-        return error_set(err, STATUS_INVALID, "unknown option %s: see --help", argv[optind - 1]);
-    }
+    struct said *said = arg;
+    return node_config_add(&said->values, "listen", text, &said->why) == STATUS_OK;
 }
 
-static int combine(const struct said *said, struct node_config *config, struct error *err)
+static bool take_join(void *arg, const char *text)
 {
-    if (said->config == NULL && said->data == NULL) {
-        return error_set(err, STATUS_INVALID, "give --config FILE or --data DIR: see --help");
+    struct said *said = arg;
+    return node_config_add(&said->values, "join", text, &said->why) == STATUS_OK;
+}
+
+static int read_options(
+    int argc, char **argv, struct said *said, const char **path, struct error *err)
+{
+    const struct option_row options[] = {
+        {"config", .text = path},
+        {"data", .text = &said->data},
+        {"listen", .take = take_listen, .arg = said},
+        {"join", .take = take_join, .arg = said},
+        {"node", .node = &said->values.join_as},
+        {"check", .flag = &said->check},
+        {"help", .flag = &said->help, .ends = true},
+        {"h", .flag = &said->help, .ends = true},
+        {"version", .flag = &said->version, .ends = true},
+        {0},
+    };
+    const struct option_rows rows = {.own = options, .command = "zhurnald"};
+    int operands;
+    int status = option_rows_read(&rows, argc, argv, &operands, err);
+    if (said->why.status != STATUS_OK) {
+        return error_set(err, STATUS_INVALID, "--%s", said->why.text);
     }
-    int status = said->config == NULL ? STATUS_OK : node_config_read(config, said->config, err);
-    if (status != STATUS_OK) {
+    if (status != STATUS_OK || said->help || said->version) {
         return status;
     }
+    if (operands < argc) {
+        return error_set(
+            err, STATUS_INVALID, "'%.80s' is not expected here: see --help", argv[operands]);
+    }
+    if (*path == NULL && said->check) {
+        return error_set(err, STATUS_INVALID, "--check needs --config FILE");
+    }
+    if (*path == NULL && said->data == NULL) {
+        return error_set(err, STATUS_INVALID, "give --config FILE or --data DIR: see --help");
+    }
+    bool data_fits =
+        said->data == NULL || (said->data[0] != '\0' && strlen(said->data) < DIRECTORY_PATH_SIZE);
+    return data_fits ? STATUS_OK : error_set(err, STATUS_INVALID, "--data is empty or too long");
+}
+
+static void override(const struct said *said, struct node_config *config)
+{
     if (said->data != NULL) {
-        int n = snprintf(config->data, sizeof config->data, "%s", said->data);
-        if (n <= 0 || (size_t)n >= sizeof config->data) {
-            return error_set(err, STATUS_INVALID, "--data is empty or too long");
-        }
+        (void)snprintf(config->data, sizeof config->data, "%s", said->data);
     }
     if (said->values.listen_count > 0) {
         config->listen_count = said->values.listen_count;
-        for (unsigned i = 0; i < config->listen_count; i++) {
-            config->listen[i] = said->values.listen[i];
-        }
+        memcpy(config->listen, said->values.listen, sizeof config->listen);
     }
     if (said->values.join_count > 0) {
         config->join_count = said->values.join_count;
         memcpy(config->join, said->values.join, sizeof config->join);
     }
     config->join_as = said->values.join_as;
-    if (config->join_as != 0 && config->join_count == 0) {
-        return error_set(err, STATUS_INVALID, "--node goes with --join HOST:PORT: see --help");
-    }
-    return config_complete(config, err);
 }
 
-int command_line_parse(int argc, char **argv, enum daemon_command *command,
-    struct node_config *config, struct error *err)
+static enum daemon_command refuse(const struct config_file *file, const char *sentence)
+{
+    (void)fprintf(file->messages, "%s: %s\n", file->program, sentence);
+    return COMMAND_WRONG;
+}
+
+enum daemon_command command_line_parse(
+    int argc, char **argv, struct node_config *config, struct config_file *file)
 {
     struct said said = {0};
-    int status = STATUS_OK;
-    int option;
-    *command = COMMAND_RUN;
+    struct error err;
     config_init(config);
-    optind = 0;
-    opterr = 0;
-    /* getopt is safe here: no other thread runs yet. */
-    while (status == STATUS_OK &&
-        (option = getopt_long(argc, argv, ":", options, NULL)) != -1) { /* NOLINT */
-        status = take_option(option, command, &said, argv, err);
+    if (read_options(argc, argv, &said, &file->path, &err) != STATUS_OK) {
+        return refuse(file, err.text);
     }
-    if (status != STATUS_OK || *command != COMMAND_RUN) {
-        return status;
+    if (said.help || said.version) {
+        return said.help ? COMMAND_HELP : COMMAND_VERSION;
     }
-    if (optind < argc) {
-        return error_set(err, STATUS_INVALID, "unknown argument '%.80s': see --help", argv[optind]);
+    if (file->path != NULL) {
+        node_config_read(config, file);
+        if (!file->is_read) {
+            return COMMAND_WRONG;
+        }
     }
-    return combine(&said, config, err);
+    override(&said, config);
+    if (config->join_as != 0 && config->join_count == 0) {
+        return refuse(file, "--node goes with --join HOST:PORT: see --help");
+    }
+    if (config_complete(config, &err) != STATUS_OK) {
+        if (file->path == NULL) {
+            return refuse(file, err.text);
+        }
+        config_fault(file, config_line(file, "node", "data"), "%s", err.text);
+    }
+    if (said.check) {
+        return COMMAND_CHECK;
+    }
+    return file->faults == 0 ? COMMAND_RUN : COMMAND_WRONG;
 }

@@ -153,7 +153,7 @@ static bool is_refused(void *context, const struct identity *identity)
 
 static unsigned connections_max(const struct node_config *config)
 {
-    unsigned wanted = config->connections_max > 0 ? config->connections_max : RPC_CONNECTIONS_MAX;
+    unsigned wanted = (unsigned)config->connections_max;
     unsigned most = daemon_connections_max(wanted);
     if (most < wanted) {
         log_warn("too few file descriptors for the configured connections, raise LimitNOFILE or "

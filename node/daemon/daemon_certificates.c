@@ -6,11 +6,11 @@
 #include <sys/stat.h>
 #include <time.h>
 
-enum { MS_IN_S = 1000, DAY_S = 86400, DAY_MS = MS_IN_S * DAY_S, WARN_DAYS = 30 };
+enum { MS_IN_S = 1000, DAY_S = 86400, DAY_MS = MS_IN_S * DAY_S };
 
 /* Whoever can read the key can pose as this node. A key that belongs to root may be shared with the
  * group of the daemon. */
-static int check_key(const char *path, struct error *err)
+int daemon_check_key(const char *path, struct error *err)
 {
     struct stat st;
     if (stat(path, &st) != 0) {
@@ -25,44 +25,40 @@ static int check_key(const char *path, struct error *err)
               path);
 }
 
-static int check_certificate(
-    const struct daemon *d, const struct tls_context *context, struct error *err)
+static int check_certificate(const struct node_config *config, const struct state_identity *own,
+    const struct tls_context *context, struct error *err)
 {
-    const struct state_identity *own = &d->store.state.identity;
     const struct identity *identity = tls_context_identity(context);
     int status = identity_check_cluster(identity, own->cluster, err);
     if (status != STATUS_OK) {
-        return error_wrap(err, status, "%s", d->config->certificate);
+        return error_wrap(err, status, "%s", config->certificate);
     }
     if (identity->kind != IDENTITY_NODE || identity->node != own->node) {
         return error_set(err, STATUS_INVALID,
             "%s belongs to %s %s, but %s holds the data of node %" PRIx64
             ": use the certificate of that node",
-            d->config->certificate, identity_kind_text(identity->kind), identity->name,
-            d->store.path, own->node);
+            config->certificate, identity_kind_text(identity->kind), identity->name, config->data,
+            own->node);
     }
     return STATUS_OK;
 }
 
-static int load(const struct daemon *d, struct daemon_certificates *certificates, struct error *err)
+int daemon_read_certificates(const struct node_config *config, const struct state_identity *own,
+    struct daemon_certificates *certificates, struct error *err)
 {
-    const struct tls_files files = {.authority = d->config->authority,
-        .certificate = d->config->certificate,
-        .key = d->config->key};
-    struct certificate own = {0};
-    int status = check_key(files.key, err);
-    if (status == STATUS_OK) {
-        status = tls_context_load(&certificates->server, TLS_SERVER, &files, err);
-    }
+    const struct tls_files files = {
+        .authority = config->authority, .certificate = config->certificate, .key = config->key};
+    struct certificate described = {0};
+    int status = tls_context_load(&certificates->server, TLS_SERVER, &files, err);
     if (status == STATUS_OK) {
         status = tls_context_load(&certificates->client, TLS_CLIENT, &files, err);
     }
-    if (status == STATUS_OK) {
-        status = check_certificate(d, certificates->server, err);
+    if (status == STATUS_OK && own != NULL) {
+        status = check_certificate(config, own, certificates->server, err);
     }
     if (status == STATUS_OK) {
-        status = certificate_describe(files.certificate, &own, err);
-        certificates->ends_s = own.not_after_s;
+        status = certificate_describe(files.certificate, &described, err);
+        certificates->ends_s = described.not_after_s;
     }
     return status;
 }
@@ -95,7 +91,10 @@ static int check_dates(const struct daemon *d, int64_t ends_s, struct error *err
 int daemon_load_certificates(struct daemon *d, struct error *err)
 {
     struct daemon_certificates loaded = {0};
-    int status = load(d, &loaded, err);
+    int status = daemon_check_key(d->config->key, err);
+    if (status == STATUS_OK) {
+        status = daemon_read_certificates(d->config, &d->store.state.identity, &loaded, err);
+    }
     if (status == STATUS_OK) {
         status = check_dates(d, loaded.ends_s, err);
     }
@@ -128,7 +127,7 @@ void daemon_warn_of_expiry(struct daemon *d, uint64_t now_ms)
         log_error("the node's certificate has expired: no client and no node can connect until it "
                   "is renewed: file=%s",
             path);
-    } else if (left_s < (int64_t)WARN_DAYS * DAY_S) {
+    } else if (left_s < (int64_t)CONFIG_EXPIRY_WARN_DAYS * DAY_S) {
         log_warn("the node's certificate expires soon, renew it: days=%d file=%s",
             (int)(left_s / DAY_S), path);
     }

@@ -112,6 +112,12 @@ struct daemon {
 unsigned daemon_connections_max(unsigned wanted);
 
 /* daemon_certificates.c */
+/* Returns STATUS_INVALID if other users can read the key. */
+int daemon_check_key(const char *path, struct error *err);
+/* Reads the files of [tls]. They must belong to the node `own`, unless that is NULL. Free the
+ * certificates also after a failure. */
+int daemon_read_certificates(const struct node_config *config, const struct state_identity *own,
+    struct daemon_certificates *certificates, struct error *err);
 /* Reads the certificate, at the start or after its renewal. On failure the old one stays in use. */
 int daemon_load_certificates(struct daemon *daemon, struct error *err);
 void daemon_free_certificates(struct daemon_certificates *certificates);

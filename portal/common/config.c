@@ -1,102 +1,67 @@
 #include "portal/common/config.h"
 
-#include "proto/base/duration.h"
 #include "proto/base/endpoint.h"
 
-#include <ini.h>
-
-#include <errno.h>
-#include <inttypes.h>
-#include <stddef.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-
-enum { DECIMAL = 10, RETRY_S = 60, RETRY_MAX_S = 3600, OLD_DATA_MS = 72 * 3600 * 1000 };
 
 /* ---- values ---- */
 
-static bool parse_number(const char *text, uint64_t most, uint64_t *number)
+static bool parse_listen(const struct ini_line *line, void *field)
 {
-    char *end;
-    errno = 0;
-    *number = strtoull(text, &end, DECIMAL);
-    return text[0] >= '0' && text[0] <= '9' && *end == '\0' && errno == 0 && *number >= 1 &&
-        *number <= most;
+    struct portal_address address = {0};
+    bool is_valid = endpoint_split(line->value, address.host, sizeof address.host, &address.port) &&
+        address.port != 0;
+    if (is_valid) {
+        *(struct portal_address *)field = address;
+    }
+    return is_valid;
 }
 
-/* ---- the file ---- */
+static bool parse_node(const struct ini_line *line, void *field)
+{
+    struct portal_address address;
+    return parse_listen(line, &address) &&
+        snprintf(field, CONFIG_NAME_SIZE, "%s", line->value) < CONFIG_NAME_SIZE;
+}
 
-/* Settings that are a text. */
-static const struct {
-    const char *section, *name;
-    size_t offset;
-} texts[] = {
-    {"portal", "key", offsetof(struct portal_config, key)},
-    {"portal", "web", offsetof(struct portal_config, web)},
-    {"proxy", "address_header", offsetof(struct portal_config, address_header)},
-    {"proxy", "login_header", offsetof(struct portal_config, login_header)},
-    {"https", "certificate", offsetof(struct portal_config, https_certificate)},
-    {"https", "key", offsetof(struct portal_config, https_key)},
-    {"notices", "smtp", offsetof(struct portal_config, smtp)},
-    {"notices", "sms", offsetof(struct portal_config, sms)},
-    {"notices", "app", offsetof(struct portal_config, app)},
-    {"notices", "sender", offsetof(struct portal_config, sender)},
-    {"notices", "netrc", offsetof(struct portal_config, netrc)},
-    {"notices", "spool", offsetof(struct portal_config, spool)},
-    {"cluster", "authority", offsetof(struct portal_config, authority)},
-    {"cluster", "certificate", offsetof(struct portal_config, certificate)},
-    {"cluster", "key", offsetof(struct portal_config, certificate_key)},
+/* ---- the keys ---- */
+
+#define FIELD(field)       CONFIG_FIELD(struct portal_config, field)
+#define LIST(array, count) CONFIG_LIST(struct portal_config, array, count)
+
+const struct config_key portal_config_keys[] = {
+    {"portal", "school", CONFIG_NUMBER, FIELD(school), .is_required = true, .low = 1,
+        .high = UINT64_MAX},
+    {"portal", "listen", CONFIG_PARSED, FIELD(listen), .is_required = true, .parse = parse_listen,
+        .needs = "an address and a port, such as 127.0.0.1:8080"},
+    {"portal", "key", CONFIG_PATH, FIELD(key), .is_required = true},
+    {"portal", "web", CONFIG_PATH, FIELD(web)},
+
+    {"cluster", "node", CONFIG_PARSED, LIST(nodes, node_count), .is_required = true,
+        .parse = parse_node, .needs = "one host and its port, such as school1.example:7400"},
+    {"cluster", "authority", CONFIG_PATH, FIELD(authority), .is_required = true},
+    {"cluster", "certificate", CONFIG_PATH, FIELD(certificate), .is_required = true},
+    {"cluster", "key", CONFIG_PATH, FIELD(certificate_key), .is_required = true},
+    {"cluster", "old_data", CONFIG_DURATION, FIELD(old_data_ms), .low = 0, .otherwise = "72 h"},
+
+    {"proxy", "address_header", CONFIG_TEXT, FIELD(address_header)},
+    {"proxy", "login_header", CONFIG_TEXT, FIELD(login_header)},
+
+    {"https", "certificate", CONFIG_PATH, FIELD(https_certificate)},
+    {"https", "key", CONFIG_PATH, FIELD(https_key)},
+
+    {"notices", "smtp", CONFIG_TEXT, FIELD(smtp)},
+    {"notices", "sender", CONFIG_TEXT, FIELD(sender)},
+    {"notices", "sms", CONFIG_TEXT, FIELD(sms)},
+    {"notices", "app", CONFIG_TEXT, FIELD(app)},
+    {"notices", "netrc", CONFIG_PATH, FIELD(netrc)},
+    {"notices", "spool", CONFIG_PATH, FIELD(spool)},
+    {"notices", "retry", CONFIG_NUMBER, FIELD(retry_s), .low = 1, .high = 3600, .otherwise = "60"},
+    {0},
 };
 
-static bool set_text(
-    struct portal_config *config, const char *section, const char *name, const char *value)
-{
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-        if (strcmp(section, texts[i].section) == 0 && strcmp(name, texts[i].name) == 0) {
-            char *text = (char *)config + texts[i].offset;
-            int size = snprintf(text, CONFIG_TEXT_SIZE, "%s", value);
-            return size > 0 && size < CONFIG_TEXT_SIZE;
-        }
-    }
-    return false;
-}
-
-static bool add_node(struct portal_config *config, const char *value)
-{
-    char host[CONFIG_TEXT_SIZE];
-    int port;
-    if (config->node_count == CONFIG_NODES_MAX ||
-        !endpoint_split(value, host, sizeof host, &port) || port == 0) {
-        return false;
-    }
-    snprintf(config->nodes[config->node_count++], CONFIG_TEXT_SIZE, "%s", value);
-    return true;
-}
-
-/* inih's: 0 is a failure. */
-static int on_line(void *arg, const char *section, const char *name, const char *value)
-{
-    struct portal_config *config = arg;
-    if (strcmp(section, "portal") == 0 && strcmp(name, "school") == 0) {
-        return parse_number(value, UINT64_MAX, &config->school);
-    }
-    if (strcmp(section, "portal") == 0 && strcmp(name, "listen") == 0) {
-        return endpoint_split(value, config->host, sizeof config->host, &config->port) &&
-            config->port != 0;
-    }
-    if (strcmp(section, "notices") == 0 && strcmp(name, "retry") == 0) {
-        return parse_number(value, RETRY_MAX_S, &config->retry_s);
-    }
-    if (strcmp(section, "cluster") == 0 && strcmp(name, "node") == 0) {
-        return add_node(config, value);
-    }
-    if (strcmp(section, "cluster") == 0 && strcmp(name, "old_data") == 0) {
-        config->old_data_ms = 0;
-        return strcmp(value, "0") == 0 || duration_parse(value, &config->old_data_ms);
-    }
-    return set_text(config, section, name, value);
-}
+/* ---- what would be unsafe ---- */
 
 static bool is_loopback(const char *host)
 {
@@ -104,49 +69,37 @@ static bool is_loopback(const char *host)
         strcmp(host, "localhost") == 0;
 }
 
-static int check(const struct portal_config *config, const char *path, struct error *err)
+static void check_safety(const struct portal_config *config, struct config_file *file)
 {
-    const char *missing = config->school == 0 ? "school under [portal]"
-        : config->port == 0                   ? "listen under [portal]"
-        : config->key[0] == '\0'              ? "key under [portal]"
-        : config->node_count == 0             ? "node under [cluster]"
-        : config->authority[0] == '\0'        ? "authority under [cluster]"
-        : config->certificate[0] == '\0'      ? "certificate under [cluster]"
-        : config->certificate_key[0] == '\0'  ? "key under [cluster]"
-                                              : NULL;
-    if (missing != NULL) {
-        return error_set(err, STATUS_INVALID, "%s: set %s", path, missing);
+    int certificate = config_line(file, "https", "certificate");
+    int key = config_line(file, "https", "key");
+    if ((certificate == 0) != (key == 0)) {
+        config_fault(file, certificate + key, "[https] needs both certificate and key");
     }
-    if ((config->https_certificate[0] == '\0') != (config->https_key[0] == '\0')) {
-        return error_set(err, STATUS_INVALID, "%s: [https] needs both certificate and key", path);
+    if (config->listen.port == 0 || is_loopback(config->listen.host)) {
+        return;
     }
-    if (is_loopback(config->host)) {
-        return STATUS_OK;
+    if (certificate == 0 && key == 0) {
+        config_fault(file, config_line(file, "portal", "listen"),
+            "passwords would cross the network unencrypted: set certificate and key under [https], "
+            "or listen on 127.0.0.1 behind a proxy that has them");
     }
-    if (config->https_key[0] == '\0') {
-        return error_set(err, STATUS_INVALID,
-            "%s: passwords would cross the network unencrypted: set certificate and key under "
-            "[https], or listen on 127.0.0.1 behind a proxy that has them",
-            path);
+    static const char *const headers[] = {"address_header", "login_header"};
+    for (size_t i = 0; i < sizeof headers / sizeof *headers; i++) {
+        int line = config_line(file, "proxy", headers[i]);
+        if (line != 0) {
+            config_fault(file, line,
+                "anybody could send this header: listen on 127.0.0.1, where only the proxy comes, "
+                "or remove %s",
+                headers[i]);
+        }
     }
-    if (config->address_header[0] != '\0' || config->login_header[0] != '\0') {
-        return error_set(err, STATUS_INVALID,
-            "%s: anybody could send the headers of [proxy]: listen on 127.0.0.1, where only the "
-            "proxy comes",
-            path);
-    }
-    return STATUS_OK;
 }
 
-int portal_config_read(struct portal_config *config, const char *path, struct error *err)
+void portal_config_read(struct portal_config *config, struct config_file *file)
 {
-    *config = (struct portal_config){.retry_s = RETRY_S, .old_data_ms = OLD_DATA_MS};
-    int line = ini_parse(path, on_line, config);
-    if (line < 0) {
-        return error_set(err, STATUS_INVALID, "cannot read the configuration %s: %s", path,
-            strerrordesc_np(errno));
-    }
-    return line > 0 ? error_set(err, STATUS_INVALID,
-                          "%s:%d: no such setting, or not a value that it can have", path, line)
-                    : check(config, path, err);
+    *config = (struct portal_config){0};
+    config_set_defaults(portal_config_keys, config);
+    config_file_read(file, portal_config_keys, config);
+    check_safety(config, file);
 }

@@ -155,7 +155,7 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
 
 static int connect_to(struct nodes *cluster, const char *endpoint, struct error *err)
 {
-    char host[CONFIG_TEXT_SIZE];
+    char host[CONFIG_NAME_SIZE];
     int port;
     struct nodes_link *node = &cluster->nodes[cluster->count++];
     (void)endpoint_split(endpoint, host, sizeof host, &port); /* The configuration has only such. */

@@ -472,6 +472,18 @@ static struct MHD_Daemon *start(struct http *http, int fd)
         MHD_OPTION_ARRAY, tls, MHD_OPTION_END);
 }
 
+bool http_takes_certificate(const char *certificate, const char *key)
+{
+    struct MHD_Daemon *daemon =
+        MHD_start_daemon(MHD_USE_TLS | MHD_USE_NO_LISTEN_SOCKET, 0, NULL, NULL, on_request, NULL,
+            MHD_OPTION_HTTPS_MEM_CERT, certificate, MHD_OPTION_HTTPS_MEM_KEY, key, MHD_OPTION_END);
+    if (daemon == NULL) {
+        return false;
+    }
+    MHD_stop_daemon(daemon);
+    return true;
+}
+
 int http_open(
     struct http **out, uv_loop_t *loop, const struct http_options *options, struct error *err)
 {

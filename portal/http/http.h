@@ -84,6 +84,9 @@ struct http_options {
     void *arg;
 };
 
+/* Whether a server would start with this certificate and key, both as PEM text. Opens no port. */
+bool http_takes_certificate(const char *certificate, const char *key);
+
 int http_open(
     struct http **out, uv_loop_t *loop, const struct http_options *options, struct error *err);
 /* Takes no new requests, and ends when those that are open have been answered. Run the loop until

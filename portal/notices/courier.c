@@ -86,37 +86,36 @@ static struct url read_url(const char *text)
     return url;
 }
 
-int courier_check(const struct portal_config *config, struct error *err)
+void courier_check(const struct portal_config *config, struct config_file *file)
 {
     static const char *const names[] = {
         [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
-    bool any = false;
+    int line = 0; /* Of the last server. */
     for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
         if (!courier_has(config, (enum courier_channel)channel)) {
             continue;
         }
         struct url url = read_url(url_of(config, (enum courier_channel)channel));
         bool is_mail = channel == COURIER_EMAIL;
-        any = true;
+        line = config_line(file, "notices", names[channel]);
         if (!url.is_valid || url.is_mail != is_mail) {
-            return error_set(err, STATUS_INVALID, "%s under [notices] must begin with %s://",
-                names[channel], is_mail ? "smtp:// or smtps" : "https");
-        }
-        if (!is_mail && !url.is_secure && !url.is_local) {
-            return error_set(err, STATUS_INVALID,
-                "%s under [notices]: numbers would cross the network unencrypted: use https://",
-                names[channel]);
+            config_fault(file, line, "%s needs a URL that begins with %s://", names[channel],
+                is_mail ? "smtp:// or smtps" : "https");
+        } else if (!is_mail && !url.is_secure && !url.is_local) {
+            config_fault(file, line, "numbers would cross the network unencrypted: use https://");
         }
     }
     if (courier_has(config, COURIER_EMAIL) &&
         !courier_address_is_valid(COURIER_EMAIL, config->sender)) {
-        return error_set(
-            err, STATUS_INVALID, "set sender under [notices]: the address from which e-mails come");
+        int sender = config_line(file, "notices", "sender");
+        config_fault(file, sender != 0 ? sender : config_line(file, "notices", "smtp"),
+            "set sender under [notices] to the address from which e-mails come, such as "
+            "journal@school.example");
     }
-    return !any || config->spool[0] != '\0'
-        ? STATUS_OK
-        : error_set(err, STATUS_INVALID,
-              "set spool under [notices]: a directory that remembers what was handed over");
+    if (line != 0 && config->spool[0] == '\0') {
+        config_fault(file, line,
+            "set spool under [notices]: a directory that remembers what was handed over");
+    }
 }
 
 /* ---- addresses ---- */

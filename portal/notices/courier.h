@@ -1,5 +1,5 @@
 /* Hands one message over: an e-mail to the school's mail server, by SMTP; an SMS or a message for
- * an app to a provider, by an HTTP request that docs/OPERATING.md describes.
+ * an app to a provider, by an HTTP request that docs/operating/notices.md describes.
  *
  * courier_send() blocks for up to a minute: call it on a thread of its own, or on the pool.
  * Threads: one at a time. */
@@ -49,8 +49,8 @@ struct courier;
 /* Call once, before any thread begins. */
 void courier_library_init(void);
 
-/* Whether the settings can be used. */
-int courier_check(const struct portal_config *config, struct error *err);
+/* Reports the settings of [notices] that cannot be used. */
+void courier_check(const struct portal_config *config, struct config_file *file);
 /* stop may be NULL. Once it is true, the message that is being handed over has five seconds left.
  * NULL: out of memory. */
 struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop);

@@ -1,6 +1,5 @@
 /* What a node reads from its disk, but for LMDB's own pages. The first byte says what the rest is.
  */
-#include "node/common/config.h"
 #include "node/journal/entry/entry.h"
 #include "proto/base/integer.h"
 #include "storage/backup.h"
@@ -15,7 +14,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { RECORD, ENTRY, STATE, FOUNDING, CONFIG, BACKUP, AHEAD, KINDS };
+enum { RECORD, ENTRY, STATE, FOUNDING, BACKUP, AHEAD, KINDS };
 enum { ARENA_LIMIT = 8 << 20, GROUP = 1, INDEX = 5, PATH_SIZE = 32 };
 
 static void read_entry(struct bytes payload)
@@ -168,7 +167,6 @@ static void read_backup(const char *path)
 static void read_file(struct bytes text, unsigned kind)
 {
     static struct founding founding;
-    static struct node_config config;
     char path[PATH_SIZE];
     struct error err;
     int fd = memfd_create("fuzz", MFD_CLOEXEC);
@@ -181,12 +179,7 @@ static void read_file(struct bytes text, unsigned kind)
         return;
     }
     add(fd, text.data, text.size);
-    if (kind == FOUNDING) {
-        (void)founding_read(&founding, path, &err);
-    } else {
-        config_init(&config);
-        (void)node_config_read(&config, path, &err);
-    }
+    (void)founding_read(&founding, path, &err);
     (void)close(fd);
 }
 

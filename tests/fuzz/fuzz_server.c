@@ -138,7 +138,7 @@ static void start(void)
     config_init(&config);
     (void)snprintf(config.data, sizeof config.data, "%s", tmpdir_path(&dir, "node"));
     (void)snprintf(address, sizeof address, "127.0.0.1:%d", port);
-    expect(config_add_listen(&config, address, &err) == STATUS_OK);
+    expect(node_config_add(&config, "listen", address, &err) == STATUS_OK);
     expect(config_complete(&config, &err) == STATUS_OK);
     config.level = LOGLINE_ERROR;
     config.log_map = config.views_map = LOG_MAP;

@@ -245,7 +245,7 @@ def write_backup(node):
         size, count = (int.from_bytes(data[at + i:at + i + 4], "little") for i in (0, 4))
         blocks += piece([count], data[at + 24:at + 24 + size])
         at += 24 + size
-    write("disk", b"\x05" + blocks)
+    write("disk", b"\x04" + blocks)
 
 
 def write_answers(entry):
@@ -274,9 +274,10 @@ def write_files(node):
     write("disk", b"\x02" + (node.data / "state").read_bytes())
     # A write-ahead file as fuzz_disk.c builds it: a frame of two blocks, one of them from the second copy, and the end.
     head = (600).to_bytes(4, "little") + (1).to_bytes(4, "little")
-    write("disk", b"\x06\x01" + piece([0, 128, 1], head) + piece([33, 129, 0], b"") + piece([8, 104, 1], b""))
-    configuration = pathlib.Path(__file__).resolve().parents[2] / "deploy" / "zhurnald.conf"
-    write("disk", b"\x04" + configuration.read_bytes())
+    write("disk", b"\x05\x01" + piece([0, 128, 1], head) + piece([33, 129, 0], b"") + piece([8, 104, 1], b""))
+    for example in sorted(TESTS.parent.glob("deploy/*.conf")):
+        write("config", example.read_bytes())
+        write("config", example.read_text(encoding="utf-8").replace("\n#", "\n").encode("utf-16"))
     write("disk", b"\x03[cluster]\nid = " + b"01" * 16 + b"\nepoch = 1\n[member a1]\naddress = host:1\n")
 
 

@@ -146,7 +146,7 @@ static void a_single_node_listens_only_on_loopback(void **state)
     struct node_config narrow = config;
     struct error err = {0};
     config.listen_count = 0;
-    assert_int_equal(config_add_listen(&config, "0.0.0.0:7400", &err), STATUS_OK);
+    assert_int_equal(node_config_add(&config, "listen", "0.0.0.0:7400", &err), STATUS_OK);
     struct node_config wide = config;
     assert_int_equal(refuse(&err), STATUS_INVALID);
     assert_non_null(strstr(err.text, "zhurnalctl init"));

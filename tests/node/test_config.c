@@ -1,54 +1,57 @@
 /* The configuration file and the command line, with the messages for mistakes. */
 #include "node/daemon/command_line.h"
+#include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
-static struct tmpdir dir;
+static struct config_fixture f;
+static struct node_config config;
 
 static int set_up(void **state)
 {
     (void)state;
-    tmpdir_make(&dir);
+    config_fixture_open(&f);
     return 0;
 }
 
 static int tear_down(void **state)
 {
     (void)state;
-    tmpdir_remove(&dir);
+    config_fixture_close(&f);
     return 0;
 }
 
-static const char *file_of(const char *text)
+static void read_file(struct config_file *file)
 {
-    const char *path = tmpdir_path(&dir, "zhurnald.conf");
-    FILE *file = fopen(path, "w");
-    assert_non_null(file);
-    assert_true(fputs(text, file) >= 0);
-    assert_int_equal(fclose(file), 0);
-    return path;
+    config_init(&config);
+    node_config_read(&config, file);
+}
+
+/* Returns the number of faults. */
+static unsigned read_text(const char *text)
+{
+    read_file(config_fixture_write(&f, text));
+    return f.file.faults;
 }
 
 static void a_complete_file_is_read(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err = {0};
-    config_init(&config);
-    const char *path =
-        file_of("[node]\ndata = /srv/zh ; here\nlisten = 0.0.0.0:7400\n"
-                "listen = [::1]:7401\nlog = debug\n"
-                "[tls]\nauthority = a.pem\ncertificate = c.pem\nkey = k.pem\n"
-                "refuse = operator duty\nrefuse = frontend  portal\n"
-                "[limits]\nconnections = 32\nlog_gib = 2\nviews_gib = 1\ncopy_mib = 3\n"
-                "[peers]\na2 = school2.example:7400\n"
-                "[backup]\ndirectory = /srv/b\nevery = 90 min\nkeep = 3\nrecipient = "
-                "0102030405060708091011121314151617181920212223242526272829303132\n");
-    assert_int_equal(node_config_read(&config, path, &err), STATUS_OK);
-    assert_int_equal(config_complete(&config, &err), STATUS_OK);
+    unsigned faults =
+        read_text("[node]\ndata = /srv/zh ; here\nlisten = 0.0.0.0:7400\n"
+                  "listen = [::1]:7401\nlog = debug\n"
+                  "[tls]\nauthority = a.pem\ncertificate = c.pem\nkey = k.pem\n"
+                  "refuse = operator duty\nrefuse = frontend  portal\n"
+                  "[limits]\nconnections = 32\nlog_gib = 2\nviews_gib = 1\ncopy_mib = 3\n"
+                  "[peers]\na2 = school2.example:7400\n"
+                  "[backup]\ndirectory = /srv/b\nevery = 90 min\nkeep = 3\nrecipient = "
+                  "0102030405060708091011121314151617181920212223242526272829303132\n");
+    assert_int_equal(faults + f.file.warnings, 0);
+    assert_int_equal(config_complete(&config, NULL), STATUS_OK);
     assert_true(config.from_file);
     assert_string_equal(config.data, "/srv/zh");
     assert_int_equal(config.listen_count, 2);
@@ -83,11 +86,8 @@ static void a_complete_file_is_read(void **state)
 static void missing_settings_have_defaults(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err = {0};
-    config_init(&config);
-    assert_int_equal(node_config_read(&config, file_of("[node]\ndata = d\n"), &err), STATUS_OK);
-    assert_int_equal(config_complete(&config, &err), STATUS_OK);
+    assert_int_equal(read_text("[node]\ndata = d\n"), 0);
+    assert_int_equal(config_complete(&config, NULL), STATUS_OK);
     assert_int_equal(config.listen_count, 1);
     assert_string_equal(config.listen[0].host, "127.0.0.1");
     assert_int_equal(config.listen[0].port, CONFIG_DEFAULT_PORT);
@@ -95,21 +95,41 @@ static void missing_settings_have_defaults(void **state)
     assert_string_equal(config.certificate, "d/tls/node.pem");
     assert_string_equal(config.key, "d/tls/node.key");
     assert_int_equal(config.level, LOGLINE_INFO);
-    assert_int_equal(config.copy_rate, CONFIG_COPY_RATE);
+    assert_int_equal(config.copy_rate, 16 << 20);
+    assert_int_equal(config.connections_max, 1024);
+    assert_int_equal(config.log_map, UINT64_C(256) << 30);
+    assert_int_equal(config.views_map, UINT64_C(64) << 30);
+    assert_int_equal(config.backup.every_ms, 24 * 3600 * 1000);
+    assert_int_equal(config.backup.keep, 7);
 }
 
-static void the_example_file_is_valid(void **state)
+static void the_examples_of_today_and_of_each_release_are_read(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err = {0};
-    config_init(&config);
-    if (node_config_read(&config, "deploy/zhurnald.conf", &err) == STATUS_NOT_FOUND) {
-        skip(); /* The test does not run in the project's root. */
+    static const char *const paths[] = {"tests/releases/format-1/zhurnald.conf",
+        "tests/releases/format-2/zhurnald.conf", "deploy/zhurnald.conf"};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        read_file(config_fixture_name(&f, paths[i]));
+        assert_string_equal(config_fixture_said(&f), "");
+        assert_string_equal(config.data, "/var/lib/zhurnal");
+        assert_int_equal(config.listen_count, 1);
+        assert_string_equal(config.key, "/etc/zhurnal/tls/node.key");
+        assert_string_equal(config.backup.directory, i > 0 ? "/var/lib/zhurnal-backup" : "");
+        assert_int_equal(config.backup.sealed, i == 1);
     }
-    assert_string_equal(err.text, "");
-    assert_int_equal(config_complete(&config, &err), STATUS_OK);
-    assert_string_equal(config.backup.directory, "/var/lib/zhurnal-backup"); /* On by default. */
+}
+
+static void each_key_is_in_the_example_and_works_there_without_its_hash(void **state)
+{
+    (void)state;
+    static const char *const no_companions[] = {NULL};
+    config_fixture_try_example(&f, "deploy/zhurnald.conf", read_file, no_companions);
+}
+
+static void each_key_is_in_the_man_page(void **state)
+{
+    (void)state;
+    config_fixture_check_man_page(node_config_keys, "docs/man/zhurnald.8");
 }
 
 static void a_mistake_is_reported_with_file_line_and_advice(void **state)
@@ -123,79 +143,76 @@ static void a_mistake_is_reported_with_file_line_and_advice(void **state)
         {"[node]\nlisten = 127.0.0.1:70000\n", ":2:", "an address and a port"},
         {"[node]\nlisten = ::1:7400\n", ":2:", "an address and a port"},
         {"[node]\nlog = loud\n", ":2:", "debug, info, warn or error"},
-        {"[node]\ndate = d\n", ":2:", "[node] may contain data"},
-        {"[node]\ndata = d\ndata = e\n", ":3:", "once"},
-        {"\n[tls]\nca = x\n", ":3:", "[tls] may contain authority"},
+        {"[node]\ndate = d\n", ":2:", "its keys are data, listen, join, log"},
+        {"[node]\ndata =\n", ":2:", "needs a path"},
+        {"[node]\nkeep = 3\n", ":2:", "such as [backup]"},
+        {"\n[tls]\nca = x\n", ":3:", "its keys are authority"},
         {"[tls]\nrefuse = duty\n", ":2:", "such as operator duty"},
         {"[tls]\nrefuse = node a2\n", ":2:", "such as operator duty"},
         {"[limits]\nconnections = 0\n", ":2:", "from 1 to"},
         {"[limits]\nlog_gib = many\n", ":2:", "from 1 to 4096"},
-        {"[metrics]\nlisten = 7401\n", ":2:", "one address and port"},
-        {"[metrics]\nlisten = ::1\n", ":2:", "one address and port"},
+        {"[metrics]\nlisten = 7401\n", ":2:", "an address and a port"},
+        {"[metrics]\nlisten = ::1\n", ":2:", "an address and a port"},
         {"[node]\njoin = school1\n", ":2:", "such as school1.example:7400"},
-        {"[peers]\nschool2 = a:1\n", ":2:", "by their ids"},
-        {"[peers]\na2 = school2\n", ":2:", "host:port"},
-        {"[peers]\na2 = a:1\na2 = b:1\n", ":3:", "an address already"},
+        {"[peers]\nschool2 = a:1\n", ":2:", "the id of a node"},
+        {"[peers]\na2 = school2\n", ":2:", "a2 = school2.example:7400"},
         {"[backup]\nevery = daily\n", ":2:", "such as 24 h"},
+        {"[backup]\nevery = 0\n", ":2:", "such as 24 h"},
         {"[backup]\nevery = 0 h\n", ":2:", "such as 24 h"},
         {"[backup]\nrecipient = 01\n", ":2:", "zhurnalctl backup key"},
-        {"[nodes]\ndata = d\n", ":2:", "the only sections are"},
+        {"[nodes]\ndata = d\n", ":1:", "the sections are [node], [tls]"},
         {"[node]\njust words\n", ":2:", "name = value"},
-        {"data = d\n", ":1:", "the only sections are"},
+        {"data = d\n", ":1:", "such as [node]"},
     };
     for (size_t i = 0; i < sizeof mistakes / sizeof *mistakes; i++) {
-        struct node_config config;
-        struct error err = {0};
-        config_init(&config);
-        const char *path = file_of(mistakes[i].text);
-        print_message("%s", mistakes[i].text);
-        assert_int_equal(node_config_read(&config, path, &err), STATUS_INVALID);
-        assert_ptr_equal(strstr(err.text, path), err.text);
-        assert_non_null(strstr(err.text, mistakes[i].line));
-        assert_non_null(strstr(err.text, mistakes[i].cure));
+        assert_int_equal(read_text(mistakes[i].text), 1);
+        config_fixture_expect(&f, mistakes[i].line, mistakes[i].cure);
     }
 }
 
-/* libinih reads 200 bytes at a time. A comment in Russian is easily longer. */
-static void a_long_comment_is_accepted_and_a_long_setting_refused(void **state)
+static void the_last_address_of_a_peer_counts(void **state)
 {
     (void)state;
-    enum { LONG = 100 };
-    static const char LETTER[] = "Ж"; /* Has two bytes. */
-    char comment[LONG * (sizeof LETTER - 1) + 1];
-    char text[sizeof comment + 64];
-    for (size_t i = 0; i < LONG; i++) {
-        (void)snprintf(comment + i * (sizeof LETTER - 1), sizeof LETTER, "%s", LETTER);
-    }
-    (void)snprintf(text, sizeof text, "[node]\n  # %s\nlog = loud\n", comment);
-    struct node_config config;
-    struct error err = {0};
-    config_init(&config);
-    assert_int_equal(node_config_read(&config, file_of(text), &err), STATUS_INVALID);
-    assert_non_null(strstr(err.text, ":3: log must be"));
-    text[strcspn(text, "#")] = 'd';
-    assert_int_equal(node_config_read(&config, file_of(text), &err), STATUS_INVALID);
-    assert_non_null(strstr(err.text, ":2: "));
-    assert_non_null(strstr(err.text, "longer than"));
+    assert_int_equal(read_text("[peers]\na2 = a:1\na3 = c:1\n00A2 = b:1\n"), 0);
+    config_fixture_expect(&f, ":4: warning:", "line 2");
+    assert_int_equal(config.peer_count, 2);
+    assert_string_equal(config.peers[0].address, "b:1");
+    assert_string_equal(config.peers[1].address, "c:1");
 }
 
-static void a_missing_file_is_named(void **state)
+static void a_list_of_addresses_goes_on_in_indented_lines(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err = {0};
-    config_init(&config);
-    const char *path = tmpdir_path(&dir, "none.conf");
-    assert_int_equal(node_config_read(&config, path, &err), STATUS_NOT_FOUND);
-    assert_non_null(strstr(err.text, path));
+    assert_int_equal(read_text("[node]\nlisten = 127.0.0.1:1\n  [::1]:2 # v6\n\t127.0.0.2:3\n"
+                               "join: a:1\n  join:7400\n[tls]\nrefuse =\n operator a\n auditor b"),
+        0);
+    assert_int_equal(config.listen_count, 3);
+    assert_string_equal(config.listen[1].host, "::1");
+    assert_int_equal(config.join_count, 2);
+    assert_string_equal(config.join[1], "join:7400");
+    assert_int_equal(config.refused_count, 2);
+}
+
+static void a_remark_is_no_part_of_a_path_unless_that_path_exists(void **state)
+{
+    (void)state;
+    char path[DIRECTORY_PATH_SIZE];
+    char text[2 * DIRECTORY_PATH_SIZE];
+    snprintf(path, sizeof path, "%s", tmpdir_path(&f.dir, "disk #2"));
+    snprintf(text, sizeof text, "[node]\ndata = %s ; here\n", path);
+    assert_int_equal(read_text(text) + f.file.warnings, 0);
+    assert_string_equal(config.data, tmpdir_path(&f.dir, "disk"));
+    assert_int_equal(mkdir(path, 0700), 0);
+    assert_int_equal(read_text(text), 0);
+    assert_string_equal(config.data, path);
+    config_fixture_expect(&f, ":2: warning:", "begins no remark");
 }
 
 /* ---- the command line ---- */
 
 enum { WORDS_MAX = 16 };
 
-static int parse(const char *const *words, enum daemon_command *command, struct node_config *config,
-    struct error *err)
+static enum daemon_command parse(const char *const *words)
 {
     static char texts[WORDS_MAX][256];
     char *argv[WORDS_MAX + 1] = {0};
@@ -204,19 +221,14 @@ static int parse(const char *const *words, enum daemon_command *command, struct 
         snprintf(texts[argc], sizeof texts[argc], "%s", words[argc]);
         argv[argc] = texts[argc];
     }
-    *err = (struct error){0};
-    return command_line_parse(argc, argv, command, config, err);
+    return command_line_parse(argc, argv, &config, config_fixture_name(&f, NULL));
 }
 
 static void a_directory_is_enough(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err;
-    enum daemon_command command;
     const char *const words[] = {"zhurnald", "--data", "d", "--listen", "127.0.0.1:0", NULL};
-    assert_int_equal(parse(words, &command, &config, &err), STATUS_OK);
-    assert_int_equal(command, COMMAND_RUN);
+    assert_int_equal(parse(words), COMMAND_RUN);
     assert_false(config.from_file);
     assert_string_equal(config.data, "d");
     assert_int_equal(config.listen_count, 1);
@@ -226,13 +238,12 @@ static void a_directory_is_enough(void **state)
 static void the_command_line_overrides_the_file(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err;
-    enum daemon_command command;
-    const char *path = file_of("[node]\ndata = d\nlisten = 0.0.0.0:1\nlisten = 0.0.0.0:2\n");
+    const char *path =
+        config_fixture_write(&f, "[node]\ndata = d\nlisten = 0.0.0.0:1\nlisten = 0.0.0.0:2\n")
+            ->path;
     const char *const words[] = {
         "zhurnald", "--config", path, "--listen", "127.0.0.1:3", "--data", "e", NULL};
-    assert_int_equal(parse(words, &command, &config, &err), STATUS_OK);
+    assert_int_equal(parse(words), COMMAND_RUN);
     assert_true(config.from_file);
     assert_string_equal(config.data, "e");
     assert_int_equal(config.listen_count, 1);
@@ -243,13 +254,11 @@ static void the_command_line_overrides_the_file(void **state)
 static void a_new_node_joins_by_the_command_line(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err;
-    enum daemon_command command;
-    const char *path = file_of("[node]\ndata = d\njoin = old.example:7400\n");
+    const char *path =
+        config_fixture_write(&f, "[node]\ndata = d\njoin = old.example:7400\n")->path;
     const char *const words[] = {"zhurnald", "--config", path, "--join", "school1.example:7400",
         "--join", "[::1]:7400", "--node", "a4", NULL};
-    assert_int_equal(parse(words, &command, &config, &err), STATUS_OK);
+    assert_int_equal(parse(words), COMMAND_RUN);
     assert_int_equal(config.join_count, 2);
     assert_string_equal(config.join[0], "school1.example:7400");
     assert_string_equal(config.join[1], "[::1]:7400");
@@ -266,31 +275,39 @@ static void an_incomplete_or_contradictory_command_line_is_refused(void **state)
         {"zhurnald", "--dada", "x", NULL},
         {"zhurnald", "--data", "x", "y", NULL},
         {"zhurnald", "--listen", "all", NULL},
+        {"zhurnald", "--check", "--data", "x", NULL},
+        {"zhurnald", "--config", "no/such.conf", NULL},
         {"zhurnald", "--data=x", "--join", "school1", NULL},
         {"zhurnald", "--data=x", "--node", "a4", NULL},
         {"zhurnald", "--data=x", "--join=a:1", "--node=new", NULL},
     };
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        struct node_config config;
-        struct error err;
-        enum daemon_command command;
-        assert_int_equal(parse(lines[i], &command, &config, &err), STATUS_INVALID);
-        assert_true(err.text[0] != 0);
+        assert_int_equal(parse(lines[i]), COMMAND_WRONG);
+        assert_string_not_equal(config_fixture_said(&f), "");
     }
+}
+
+static void a_fault_keeps_the_node_from_running_and_a_warning_does_not(void **state)
+{
+    (void)state;
+    const char *path = config_fixture_write(&f, "[node]\ndata = d\ndata = e\n")->path;
+    const char *const words[] = {"zhurnald", "--config", path, NULL};
+    assert_int_equal(parse(words), COMMAND_RUN);
+    assert_string_equal(config.data, "e");
+    (void)config_fixture_write(&f, "[node]\ndata = d\nlog = loud\n");
+    assert_int_equal(parse(words), COMMAND_WRONG);
+    (void)config_fixture_write(&f, "[node]\nlog = info\n");
+    assert_int_equal(parse(words), COMMAND_WRONG);
+    config_fixture_expect(&f, ": ", "set data under [node]");
 }
 
 static void help_and_version_are_recognised(void **state)
 {
     (void)state;
-    struct node_config config;
-    struct error err;
-    enum daemon_command command;
     const char *const help[] = {"zhurnald", "--help", NULL};
     const char *const version[] = {"zhurnald", "--version", NULL};
-    assert_int_equal(parse(help, &command, &config, &err), STATUS_OK);
-    assert_int_equal(command, COMMAND_HELP);
-    assert_int_equal(parse(version, &command, &config, &err), STATUS_OK);
-    assert_int_equal(command, COMMAND_VERSION);
+    assert_int_equal(parse(help), COMMAND_HELP);
+    assert_int_equal(parse(version), COMMAND_VERSION);
     assert_non_null(strstr(command_line_help(), "--data"));
 }
 
@@ -299,15 +316,19 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_complete_file_is_read),
         TEST_WITH_FIXTURE(missing_settings_have_defaults),
-        cmocka_unit_test(the_example_file_is_valid),
+        TEST_WITH_FIXTURE(the_examples_of_today_and_of_each_release_are_read),
+        TEST_WITH_FIXTURE(each_key_is_in_the_example_and_works_there_without_its_hash),
+        TEST_WITH_FIXTURE(each_key_is_in_the_man_page),
         TEST_WITH_FIXTURE(a_mistake_is_reported_with_file_line_and_advice),
-        TEST_WITH_FIXTURE(a_long_comment_is_accepted_and_a_long_setting_refused),
-        TEST_WITH_FIXTURE(a_missing_file_is_named),
-        cmocka_unit_test(a_directory_is_enough),
+        TEST_WITH_FIXTURE(the_last_address_of_a_peer_counts),
+        TEST_WITH_FIXTURE(a_list_of_addresses_goes_on_in_indented_lines),
+        TEST_WITH_FIXTURE(a_remark_is_no_part_of_a_path_unless_that_path_exists),
+        TEST_WITH_FIXTURE(a_directory_is_enough),
         TEST_WITH_FIXTURE(the_command_line_overrides_the_file),
         TEST_WITH_FIXTURE(a_new_node_joins_by_the_command_line),
-        cmocka_unit_test(an_incomplete_or_contradictory_command_line_is_refused),
-        cmocka_unit_test(help_and_version_are_recognised),
+        TEST_WITH_FIXTURE(an_incomplete_or_contradictory_command_line_is_refused),
+        TEST_WITH_FIXTURE(a_fault_keeps_the_node_from_running_and_a_warning_does_not),
+        TEST_WITH_FIXTURE(help_and_version_are_recognised),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

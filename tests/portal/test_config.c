@@ -1,7 +1,8 @@
 /* What a configuration must say, and what would be unsafe. */
 #include "portal/common/config.h"
+#include "portal/notices/courier.h"
+#include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
-#include "tests/lib/tmpdir.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -14,29 +15,42 @@
 #define PROXY          "[proxy]\nlogin_header = X-Remote-User\n"
 
 static struct portal_config config;
-static struct error err;
+static struct config_fixture f;
 
-static int read_text(const char *text)
+static int set_up(void **state)
 {
-    struct tmpdir dir;
-    tmpdir_make(&dir);
-    const char *path = tmpdir_path(&dir, "conf");
-    FILE *file = fopen(path, "w");
-    assert_non_null(file);
-    (void)fputs(text, file);
-    (void)fclose(file);
-    int status = portal_config_read(&config, path, &err);
-    tmpdir_remove(&dir);
-    return status;
+    (void)state;
+    config_fixture_open(&f);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    config_fixture_close(&f);
+    return 0;
+}
+
+static void read_file(struct config_file *file)
+{
+    portal_config_read(&config, file);
+    courier_check(&config, file);
+}
+
+/* Returns the number of faults. */
+static unsigned read_text(const char *text)
+{
+    read_file(config_fixture_write(&f, text));
+    return f.file.faults;
 }
 
 static void a_whole_configuration_is_read(void **state)
 {
     (void)state;
-    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER PROXY), STATUS_OK);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER PROXY), 0);
     assert_int_equal(config.school, 77);
-    assert_string_equal(config.host, "127.0.0.1");
-    assert_int_equal(config.port, 8080);
+    assert_string_equal(config.listen.host, "127.0.0.1");
+    assert_int_equal(config.listen.port, 8080);
     assert_int_equal(config.node_count, 2);
     assert_string_equal(config.nodes[0], "[::1]:7400");
     assert_string_equal(config.login_header, "X-Remote-User");
@@ -45,52 +59,114 @@ static void a_whole_configuration_is_read(void **state)
 static void old_data_is_read_for_72_hours_or_as_long_as_it_says(void **state)
 {
     (void)state;
-    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER), STATUS_OK);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER), 0);
     assert_int_equal(config.old_data_ms, 72 * 3600 * 1000);
-    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 7 d\n"), STATUS_OK);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 7 d\n"), 0);
     assert_int_equal(config.old_data_ms, 7 * 24 * 3600 * 1000);
-    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 0\n"), STATUS_OK);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 0\n"), 0);
     assert_int_equal(config.old_data_ms, 0);
-    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 72\n"), STATUS_INVALID);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER "old_data = 72\n"), 1);
 }
 
 static void what_is_missing_or_wrong_is_named(void **state)
 {
+#define NOTICES PORTAL("127.0.0.1:8080") CLUSTER "[notices]\n"
     static const struct {
-        const char *text, *word;
+        const char *text, *line, *words;
     } cases[] = {
-        {CLUSTER, "school under [portal]"},
-        {PORTAL("127.0.0.1:8080"), "node under [cluster]"},
-        {PORTAL("127.0.0.1:8080") "colour = red\n" CLUSTER, ":5:"},
-        {PORTAL("127.0.0.1") CLUSTER, ":4:"},
-        {PORTAL("127.0.0.1:0") CLUSTER, ":4:"},
-        {PORTAL("127.0.0.1:8080") CLUSTER "[https]\nkey = k\n", "[https] needs both"},
+        {CLUSTER, ": ", "school under [portal]"},
+        {CLUSTER, ": ", "key under [portal]"},
+        {PORTAL("127.0.0.1:8080"), ": ", "node under [cluster]"},
+        {PORTAL("127.0.0.1:8080") "colour = red\n" CLUSTER, ":5:", "'colour'"},
+        {PORTAL("127.0.0.1") CLUSTER, ":4:", "an address and a port"},
+        {PORTAL("127.0.0.1:0") CLUSTER, ":4:", "an address and a port"},
+        {PORTAL("127.0.0.1:8080") CLUSTER "node = a:1, b:2\n", ":11:", "one host"},
+        {PORTAL("127.0.0.1:8080") CLUSTER "[https]\nkey = k\n", ":12:", "[https] needs both"},
+        {NOTICES "sms = http://sms.example/send\nspool = s\n", ":12:", "unencrypted"},
+        {NOTICES "sms = https://sms.example/send\n", ":12:", "set spool"},
+        {NOTICES "smtp = smtp://mail.example\nspool = s\n", ":12:", "set sender"},
+        {NOTICES "smtp = smtp://mail.example\nsender = me\nspool = s\n", ":13:", "set sender"},
+        {NOTICES "smtp = https://mail.example\n", ":12:", "smtp:// or smtps://"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        assert_int_equal(read_text(cases[i].text), STATUS_INVALID);
-        if (strstr(err.text, cases[i].word) == NULL) {
-            fail_msg("'%s' does not name %s", err.text, cases[i].word);
-        }
+        assert_int_not_equal(read_text(cases[i].text), 0);
+        config_fixture_expect(&f, cases[i].line, cases[i].words);
     }
+}
+
+static void a_url_keeps_its_signs(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        read_text(NOTICES "spool = s\nsms: https://u:p;w@sms.example/?a=b;c#d # ours\n"), 0);
+    assert_string_equal(config.sms, "https://u:p;w@sms.example/?a=b;c#d");
+}
+
+static void the_examples_of_today_and_of_each_release_are_read(void **state)
+{
+    (void)state;
+    static const char *const paths[] = {
+        "tests/releases/format-2/zhurnal-portal.conf", "deploy/zhurnal-portal.conf"};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        read_file(config_fixture_name(&f, paths[i]));
+        assert_string_equal(config_fixture_said(&f), "");
+        assert_int_equal(config.node_count, 3);
+        assert_string_equal(config.certificate_key, "/etc/zhurnal/portal/frontend.key");
+        assert_string_equal(config.address_header, "X-Forwarded-For");
+        assert_string_equal(config.login_header, "");
+        assert_string_equal(config.smtp, "");
+    }
+}
+
+/* A released example has a space after each #, and the space stays when the # is deleted. */
+static void an_indented_key_does_not_replace_the_value_above_it(void **state)
+{
+    (void)state;
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER
+                         " old_data = 1 h\n[proxy]\naddress_header = A\n login_header = L\n"
+                         " [https]\n certificate = c\n key = k\n"),
+        0);
+    assert_string_equal(config.certificate_key, "k");
+    assert_string_equal(config.address_header, "A");
+    assert_string_equal(config.login_header, "L");
+    assert_string_equal(config.https_certificate, "c");
+}
+
+static void each_key_is_in_the_example_and_works_there_without_its_hash(void **state)
+{
+    (void)state;
+    static const char *const companions[] = {"needs both", "set spool", "set sender", NULL};
+    config_fixture_try_example(&f, "deploy/zhurnal-portal.conf", read_file, companions);
+}
+
+static void each_key_is_in_the_man_page(void **state)
+{
+    (void)state;
+    config_fixture_check_man_page(portal_config_keys, "docs/man/zhurnal-portal.8");
 }
 
 /* Passwords in clear, or a header that anybody can send and be the head. */
 static void nothing_unsafe_is_accepted(void **state)
 {
     (void)state;
-    assert_int_equal(read_text(PORTAL("0.0.0.0:8080") CLUSTER), STATUS_INVALID);
-    assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS), STATUS_OK);
-    assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS PROXY), STATUS_INVALID);
+    assert_int_equal(read_text(PORTAL("0.0.0.0:8080") CLUSTER), 1);
+    assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS), 0);
+    assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS PROXY), 1);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_whole_configuration_is_read),
-        cmocka_unit_test(old_data_is_read_for_72_hours_or_as_long_as_it_says),
-        cmocka_unit_test(what_is_missing_or_wrong_is_named),
-        cmocka_unit_test(nothing_unsafe_is_accepted),
+        TEST_WITH_FIXTURE(a_whole_configuration_is_read),
+        TEST_WITH_FIXTURE(old_data_is_read_for_72_hours_or_as_long_as_it_says),
+        TEST_WITH_FIXTURE(what_is_missing_or_wrong_is_named),
+        TEST_WITH_FIXTURE(a_url_keeps_its_signs),
+        TEST_WITH_FIXTURE(the_examples_of_today_and_of_each_release_are_read),
+        TEST_WITH_FIXTURE(an_indented_key_does_not_replace_the_value_above_it),
+        TEST_WITH_FIXTURE(each_key_is_in_the_example_and_works_there_without_its_hash),
+        TEST_WITH_FIXTURE(each_key_is_in_the_man_page),
+        TEST_WITH_FIXTURE(nothing_unsafe_is_accepted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

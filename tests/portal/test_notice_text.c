@@ -112,25 +112,6 @@ static void an_address_holds_no_command(void **state)
     }
 }
 
-static void what_would_be_unsafe_is_refused(void **state)
-{
-    struct error err;
-    struct portal_config config = {.smtp = "smtp://mail.example:587",
-        .sender = "journal@school.example",
-        .spool = "/var/lib/zhurnal-portal"};
-    (void)state;
-    assert_int_equal(courier_check(&config, &err), STATUS_OK);
-    snprintf(config.sms, sizeof config.sms, "http://sms.example/send");
-    assert_int_equal(courier_check(&config, &err), STATUS_INVALID);
-    assert_non_null(strstr(err.text, "unencrypted"));
-    snprintf(config.sms, sizeof config.sms, "https://sms.example/send");
-    assert_int_equal(courier_check(&config, &err), STATUS_OK);
-    config.sender[0] = '\0';
-    assert_int_equal(courier_check(&config, &err), STATUS_INVALID);
-    snprintf(config.smtp, sizeof config.smtp, "https://mail.example");
-    assert_int_equal(courier_check(&config, &err), STATUS_INVALID);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -140,7 +121,6 @@ int main(void)
         cmocka_unit_test(a_message_stays_in_the_diary),
         cmocka_unit_test(an_email_has_short_lines),
         cmocka_unit_test(an_address_holds_no_command),
-        cmocka_unit_test(what_would_be_unsafe_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,86 @@
+/* zhurnald --check: looks at the files that the configuration names. It takes no lock, writes
+ * nothing and opens no port, so the node may be running. */
+#include "node/daemon/daemon_private.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Returns true if the directory says to which node it belongs. */
+static bool check_data(
+    const struct node_config *config, struct config_file *file, struct state_identity *own)
+{
+    struct error err;
+    char path[DIRECTORY_PATH_SIZE];
+    int line = config_line(file, "node", "data");
+    if (access(config->data, F_OK) == 0 || errno != ENOENT || config->join_count > 0) {
+        unsigned faults = file->faults;
+        config_check_directory(file, line, config->data);
+        if (file->faults > faults) {
+            return false;
+        }
+    }
+    if (store_check_owner(config->data, &err) != STATUS_OK) {
+        config_warn(file, line, "%s", err.text); /* The service may run as another user. */
+    }
+    if (!founding_stands(config->data)) {
+        if (config->join_count == 0) {
+            (void)store_refuse_empty(config->data, &err);
+            config_fault(file, line, "%s", err.text);
+        }
+        return false;
+    }
+    int status = directory_join(path, config->data, "state");
+    status = status == STATUS_OK ? state_identify(path, own) : status;
+    if (status != STATUS_OK) { /* A member of a cluster can get its data back from the others. */
+        config_warn(file, line, "cannot read %s/state: %s. The next start says what to do",
+            config->data, status_text(status));
+    }
+    return status == STATUS_OK;
+}
+
+/* own: the node whose data the directory holds, or NULL. */
+static void check_tls(
+    const struct node_config *config, struct config_file *file, const struct state_identity *own)
+{
+    const struct {
+        const char *name, *path;
+    } files[] = {
+        {"authority", config->authority},
+        {"certificate", config->certificate},
+        {"key", config->key},
+    };
+    struct error err;
+    bool can_load = true;
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        /* A path is empty only after a fault in its line or in `data`. */
+        can_load &= files[i].path[0] != '\0' &&
+            config_check_readable(file, config_line(file, "tls", files[i].name), files[i].path);
+    }
+    if (daemon_check_key(config->key, &err) != STATUS_OK) {
+        config_fault(file, config_line(file, "tls", "key"), "%s", err.text);
+    }
+    if (!can_load) {
+        return;
+    }
+    struct daemon_certificates certificates = {0};
+    int line = config_line(file, "tls", "certificate");
+    if (daemon_read_certificates(config, own, &certificates, &err) != STATUS_OK) {
+        config_fault(file, line, "%s", err.text);
+    } else {
+        config_check_expiry(file, line, config->certificate, certificates.ends_s);
+    }
+    daemon_free_certificates(&certificates);
+}
+
+void daemon_check(const struct node_config *config, struct config_file *file)
+{
+    struct state_identity own;
+    tls_library_init();
+    bool is_known = config->data[0] != '\0' && check_data(config, file, &own);
+    check_tls(config, file, is_known ? &own : NULL);
+    if (config->backup.directory[0] != '\0') {
+        config_check_directory(
+            file, config_line(file, "backup", "directory"), config->backup.directory);
+    }
+}

@@ -1,0 +1,78 @@
+/* A path is empty if its key is missing or has a fault. The reader has reported that already. */
+#include "portal/check.h"
+
+#include "portal/auth/keys.h"
+#include "portal/portal.h"
+#include "rpc/certs/certificate.h"
+#include "rpc/tls/tls.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+static bool can_read(
+    struct config_file *file, const char *section, const char *name, const char *path)
+{
+    return path[0] != '\0' && config_check_readable(file, config_line(file, section, name), path);
+}
+
+static void check_cluster(const struct portal_config *config, struct config_file *file)
+{
+    const struct tls_files files = {.authority = config->authority,
+        .certificate = config->certificate,
+        .key = config->certificate_key};
+    bool can_load = can_read(file, "cluster", "authority", files.authority);
+    can_load &= can_read(file, "cluster", "certificate", files.certificate);
+    can_load &= can_read(file, "cluster", "key", files.key);
+    if (!can_load) {
+        return;
+    }
+    struct error err;
+    struct certificate certificate;
+    struct tls_context *context;
+    int line = config_line(file, "cluster", "certificate");
+    if (tls_context_load(&context, TLS_CLIENT, &files, &err) != STATUS_OK ||
+        certificate_describe(files.certificate, &certificate, &err) != STATUS_OK) {
+        config_fault(file, line, "%s", err.text);
+    } else if (config->school != 0 &&
+        !identity_serves(tls_context_identity(context), config->school)) {
+        config_fault(file, line,
+            "%s is not the certificate of a front end of school %" PRIu64
+            ": correct school under [portal], or issue one by zhurnalctl cert issue --frontend",
+            files.certificate, config->school);
+    } else {
+        config_check_expiry(file, line, files.certificate, certificate.not_after_s);
+    }
+    tls_context_destroy(context);
+}
+
+static void check_https(const struct portal_config *config, struct config_file *file)
+{
+    struct error err;
+    bool can_load = can_read(file, "https", "certificate", config->https_certificate);
+    can_load &= can_read(file, "https", "key", config->https_key);
+    if (can_load && portal_try_https(config, &err) != STATUS_OK) {
+        config_fault(file, config_line(file, "https", "certificate"), "%s", err.text);
+    }
+}
+
+void portal_check(const struct portal_config *config, struct config_file *file)
+{
+    struct error err;
+    struct keys keys;
+    tls_library_init();
+    if (config->key[0] != '\0' && keys_open(&keys, config->key, &err) != STATUS_OK) {
+        config_fault(file, config_line(file, "portal", "key"), "%s", err.text);
+    }
+    if (config->web[0] != '\0' && access(config->web, R_OK | X_OK) != 0) {
+        config_fault(file, config_line(file, "portal", "web"), "cannot read the directory %s: %s",
+            config->web, strerrordesc_np(errno));
+    }
+    check_cluster(config, file);
+    check_https(config, file);
+    (void)can_read(file, "notices", "netrc", config->netrc);
+    if (config->spool[0] != '\0') {
+        config_check_directory(file, config_line(file, "notices", "spool"), config->spool);
+    }
+}
