@@ -85,6 +85,14 @@ static void check_policies(struct rules_fixture *f, const json_t *wanted)
     for (size_t i = 1; i < school->n_policies; i++) {
         expect_json(&school->policies[i]->base, json_array_get(wanted, i - 1));
     }
+    /* A program that writes a fact back must not adopt defaults that the school has left open. */
+    for (size_t i = 0; i < school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = school->facts[i]->event;
+        if (event->kind_case == ZHURNAL__V1__EVENT__KIND_POLICY_ADOPTED) {
+            assert_true(event->policy_adopted->day_end_minutes == 0 ||
+                event->policy_adopted->next_day_minutes == 0);
+        }
+    }
 }
 
 /* An event is in time a millisecond before the moment, which is of the school's time, and not at

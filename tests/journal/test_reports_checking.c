@@ -87,24 +87,30 @@ static void form_tenth_grade(struct rules_fixture *f, uint64_t class_id, uint64_
     assert_int_equal(rules_end_at(f, MONDAY, AT(8, 0)), 0);
 }
 
+/* The lesson has the id of the work. */
+static void set_composition(struct rules_fixture *f, uint64_t work, uint64_t page, uint32_t slot)
+{
+    struct school_draft *draft = begin(f, MONDAY);
+    Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
+    held->lesson = work;
+    held->page = page;
+    held->slot = slot;
+    Zhurnal__V1__WorkSet *set = DRAFT_ADD(draft, work_set, WORK_SET);
+    set->work = work;
+    set->lesson = work;
+    set->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION;
+    assert_int_equal(rules_end(f), 0);
+}
+
 /* Compositions of Monday: in a class of grade 10, in a group of its pupil, and in grade 5. */
 enum { TENTH = LESSON + 10, GROUP, FIFTH, DECEMBER_3 = 20261203 };
 
 static void set_compositions(struct rules_fixture *f)
 {
     form_tenth_grade(f, TENTH, GROUP);
-    for (uint64_t work = TENTH; work <= FIFTH; work++) {
-        struct school_draft *draft = begin(f, MONDAY);
-        Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
-        held->lesson = work;
-        held->page = work == FIFTH ? PAGE : work;
-        held->slot = (uint32_t)(work - TENTH) + 1;
-        Zhurnal__V1__WorkSet *set = DRAFT_ADD(draft, work_set, WORK_SET);
-        set->work = work;
-        set->lesson = work;
-        set->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION;
-        assert_int_equal(rules_end(f), 0);
-    }
+    set_composition(f, TENTH, TENTH, 1);
+    set_composition(f, GROUP, GROUP, 2);
+    set_composition(f, FIFTH, PAGE, 3);
 }
 
 /* R46: ten days instead of seven. */
@@ -177,6 +183,27 @@ static void a_group_has_the_grade_of_those_who_are_in_it_on_the_day(void **state
     assert_int_equal(finish_as_substitute(f, GROUP, 20261201), RULE_RIGHT_ENDED);
 }
 
+static void the_own_page_of_a_pupil_has_his_grade(void **state)
+{
+    enum { OWN = LESSON + 20 };
+    struct rules_fixture *f = *state;
+    const uint64_t pupils[] = {ANNA, SENIOR};
+    form_tenth_grade(f, TENTH, GROUP);
+    for (uint32_t i = 0; i < 2; i++) {
+        struct school_draft *draft = begin_office(f, MONDAY);
+        Zhurnal__V1__PageOpened *opened = rules_open_page(draft, OWN + i, 0, SUBJECT);
+        opened->owner_case = ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL;
+        opened->pupil = pupils[i];
+        rules_assign(draft, TEACHER, OWN + i, SET_UP_DAY);
+        assert_int_equal(rules_end(f), 0);
+        set_composition(f, OWN + i, OWN + i, i + 1);
+    }
+    call_substitute(f);
+    rules_wait_until(f, DECEMBER_3, 0);
+    assert_int_equal(finish_as_substitute(f, OWN, DECEMBER_3), RULE_RIGHT_ENDED);
+    assert_int_equal(finish_as_substitute(f, OWN + 1, DECEMBER_3), 0);
+}
+
 static void a_policy_gives_more_time_for_checking(void **state)
 {
     enum { WORK = LESSON + 10, DECEMBER = 20261210 };
@@ -208,6 +235,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(at_level_9_a_composition_has_ten_days_in_every_grade,
             rules_set_up_at_level_4, rules_tear_down),
         TEST(a_group_has_the_grade_of_those_who_are_in_it_on_the_day),
+        TEST(the_own_page_of_a_pupil_has_his_grade),
         TEST(a_policy_gives_more_time_for_checking),
     };
     return cmocka_run_group_tests_name("journal/reports/checking", tests, NULL, NULL);

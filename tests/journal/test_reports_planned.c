@@ -319,6 +319,27 @@ static void a_lesson_is_expected_where_it_was_moved_out_of_its_year(void **state
     assert_int_equal(report_count(report_run(f, &call), "Магомадов | урок не записан"), 1);
 }
 
+/* The school has five days a week. GetTimetable shows the teacher this lesson all the same. */
+static void a_lesson_that_the_timetable_has_on_saturday_is_expected(void **state)
+{
+    enum { SATURDAY = 20261121 };
+    struct rules_fixture *f = *state;
+    const struct report_call call = {
+        .name = "gaps", .arguments = {{"from", SATURDAY}, {"to", SATURDAY}}};
+    struct school_draft *draft = rules_begin(f, DEPUTY, ROLE(DEPUTY), SET_UP_DAY);
+    Zhurnal__V1__TimetableSet *set = DRAFT_ADD(draft, timetable_set, TIMETABLE_SET);
+    Zhurnal__V1__TimetableHour *hour =
+        draft_message(draft, &zhurnal__v1__timetable_hour__descriptor);
+    hour->weekday = 6;
+    hour->slot = 1;
+    set->page = PAGE;
+    set->hours = &hour;
+    set->n_hours = 1;
+    assert_int_equal(rules_end(f), 0);
+    hold_on_tuesday(f);
+    assert_int_equal(report_count(report_run(f, &call), "Магомадов | урок не записан"), 1);
+}
+
 /* Whatever a test has recorded, an export has the same tables as the node. */
 static int tear_down(void **state)
 {
@@ -342,6 +363,7 @@ int main(void)
         TEST(a_lesson_without_teacher_and_substitute_is_nobodys_fault),
         TEST(a_class_can_have_days_of_its_own),
         TEST(a_lesson_is_expected_where_it_was_moved_out_of_its_year),
+        TEST(a_lesson_that_the_timetable_has_on_saturday_is_expected),
     };
     return cmocka_run_group_tests_name("journal/reports/planned", tests, NULL, NULL);
 }
