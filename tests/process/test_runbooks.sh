@@ -115,6 +115,8 @@ for i in 1 2 3; do
     install_node "a$i"
     run "a$i" 'install -m 0644 founding.ini'
     run "a$i" 'zhurnalctl init --data /var/lib/zhurnal' "s/a1$/a$i/"
+    run "a$i" 'zhurnald --check'
+    grep -q 'no faults' "$home/said" || die 'the check does not say what the document says'
     run "a$i" 'systemctl enable --now zhurnald'
 done
 for kind in founder frontend operator auditor; do run office "cert issue --tls ca --$kind"; done
@@ -148,6 +150,7 @@ run portal 'install -d -m 0700 -o zhurnal-portal'
 run portal 'install -m 0600 -o zhurnal-portal'
 run portal 'zhurnal-portal init'
 run portal 'share/doc/zhurnal/zhurnal-portal.conf'
+run portal 'zhurnal-portal --check'
 run portal 'systemctl enable --now' 's/zhurnald/zhurnal-portal/'
 run portal 'zhurnal-portal code' "s/ 5 / $head /"
 # shellcheck disable=SC2016
