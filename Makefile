@@ -81,6 +81,7 @@ PROTOS   := $(patsubst proto/%,%,$(wildcard proto/*/*/*.proto proto/*/*/*/*.prot
 PB_C     := $(PROTOS:%.proto=$(GEN)/%.pb-c.c)
 PB_O     := $(PROTOS:%.proto=$(B)/gen/%.pb-c.o)
 REPORTS  := $(GEN)/reports
+KINDS    := $(GEN)/event_kinds.def
 MAINS    := node/main.c cli/main.c portal/main.c
 objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(call sources_of,$(1))))
 PROGRAMS := $(addprefix $(B)/,zhurnald zhurnalctl zhurnal-portal)
@@ -118,6 +119,10 @@ $(GEN)/%.pb-c.c $(GEN)/%.pb-c.h: proto/%.proto | deps
 $(REPORTS): $(wildcard node/journal/reports/sql/*.sql)
 	@mkdir -p $(GEN)
 	$(Q)for file in $^; do printf '%s\0' "$$(basename "$$file" .sql)"; cat "$$file"; printf '\0'; done >$@
+# The list of all kinds of events, from which node/journal/rules/event_table.c collects their rows.
+$(KINDS): node/journal/events/list_kinds.sh proto/zhurnal/v1/entry.proto $(wildcard node/journal/events/*.c)
+	@mkdir -p $(GEN)
+	$(Q)$^ >$@
 # The generated files include each other, so the first one is compiled only after all are there.
 $(B)/gen/%.o: $(GEN)/%.c | $(PB_C)
 	@mkdir -p $(@D)
@@ -135,7 +140,7 @@ FORCE:
 $(B)/proto/base/version.o: $(B)/commit
 $(B)/proto/base/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
 
-$(B)/%.o: %.c Makefile | $(PB_C) $(REPORTS)
+$(B)/%.o: %.c Makefile | $(PB_C) $(REPORTS) $(KINDS)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -MD -MP -c -o $@ $<
@@ -205,7 +210,7 @@ install-docs:
 	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man8 $(call below,docs,8)
 
 # ---- for clangd and other tools of editors; it needs the generated headers too ----
-compile_commands.json: FORCE | $(PB_C) $(REPORTS)
+compile_commands.json: FORCE | $(PB_C) $(REPORTS) $(KINDS)
 	$(file >$@,[$(foreach c,$(SOURCES) $(call below,tests,c),$(call command_of,$(c)))])
 	$(Q)sed -i 's/},]$$/}]/; s/}, /},\n /g' $@
 command_of = {"directory": "$(CURDIR)", "file": "$(1)", "command": "$(subst ",\",$(CC) $(ALL_CFLAGS)) -c $(1)"},

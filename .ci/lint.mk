@@ -14,7 +14,7 @@ lint: deps deps-lint deps-test
 lint-format: deps-lint
 	$(Q)clang-format --dry-run --Werror $(FORMATTED)
 
-lint-c: deps-lint deps-test $(PB_C) $(REPORTS)
+lint-c: deps-lint deps-test $(PB_C) $(REPORTS) $(KINDS)
 	$(Q)$(MAKE) --no-print-directory -k -j$$(nproc) --output-sync=target DEPS=none $(LINTED)
 
 # It takes a pointer out of a struct that was passed by value (struct fact_list) for one into the struct.

@@ -93,7 +93,7 @@ int events_table_write(FILE *out)
     char levels[TEXT_SIZE];
     table_init(&table, ">NO.\tEVENT\tLEVEL\tRECORDED BY");
     for (size_t i = 0; i < events_count; i++) {
-        const struct event_row *row = &events_table[i];
+        const struct event_row *row = events_table[i];
         table_add(&table, "%u\t%s\t%s\t%s", row->kind, event_table_name(row->kind),
             list_levels(row, levels), list_who(row, by));
     }
@@ -119,7 +119,7 @@ int events_table_write_json(FILE *out)
 {
     char fields[TEXT_SIZE];
     for (size_t i = 0; i < events_count; i++) {
-        const struct event_row *row = &events_table[i];
+        const struct event_row *row = events_table[i];
         /* The newest level knows every event, so none has a last one. */
         json_t *object = json_pack("{si ss si si si so ss ss ss ss}", "number", row->kind, "event",
             event_table_name(row->kind), "level", row->level, "last_level", 0, "gap_until",
@@ -199,7 +199,7 @@ int events_table_write_markdown(FILE *out)
     char levels[TEXT_SIZE];
     (void)fputs(INTRODUCTION, out);
     for (size_t i = 0; i < events_count; i++) {
-        const struct event_row *row = &events_table[i];
+        const struct event_row *row = events_table[i];
         begin_section(row->kind, out);
         (void)fprintf(out, "| %u | %s | %s | %s | %s | %s | %s | %s |\n", row->kind,
             event_table_name(row->kind), list_fields(row, fields), list_levels(row, levels),

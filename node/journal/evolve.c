@@ -157,13 +157,21 @@ const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRe
 
 /* ---- retiring ---- */
 
+/* Event number k of this entry replaces or voids the fact. */
+static void retire(struct evolution *e, const struct fact *fact, size_t k)
+{
+    struct fact_rows rows;
+    event_table_rows(e->facts->school, fact, &rows);
+    facts_retire(e->facts, fact, &rows, e->index, (uint32_t)k);
+}
+
 /* Level 1 corrected the pupils of a roll call singly, each by an event of its own. */
 static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
 {
     const struct fact_list list = facts_of(e->facts, ROW_LESSON, lesson, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].gone_index == 0) {
-            facts_retire(e->facts, &list.at[i], e->index, (uint32_t)k);
+            retire(e, &list.at[i], k);
         }
     }
 }
@@ -188,7 +196,7 @@ static void retire_event(struct evolution *e, const Zhurnal__V1__EventRef *ref, 
                 &list.at[e->level >= LEVEL_OF_LEAVERS ? list.count - 1 - i : i];
             if (fact->index == target.index && fact->event == target.event &&
                 fact->gone_index == 0) {
-                facts_retire(e->facts, fact, e->index, (uint32_t)k);
+                retire(e, fact, k);
             }
         }
     }
@@ -216,19 +224,17 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
         facts_of(e->facts, ROW_LESSON, is_lesson ? gone.lesson.lesson : gone.work.lesson, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].gone_index == 0 && belongs_to(&list.at[i], &gone)) {
-            facts_retire(e->facts, &list.at[i], e->index, (uint32_t)k);
+            retire(e, &list.at[i], k);
         }
     }
 }
 
 static void retire_clashing(struct evolution *e, const struct fact *fact)
 {
-    struct fact_row rows[FACT_ROWS_MAX];
-    size_t count = fact_rows(e->facts->school, fact, rows);
-    const struct fact_list list = count > 0 ? facts_row(e->facts, &rows[0]) : (struct fact_list){0};
+    const struct fact_list list = event_table_first_row(e->facts, fact);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].gone_index == 0 && fact_clashes(&list.at[i], fact)) {
-            facts_retire(e->facts, &list.at[i], e->index, fact->event);
+            retire(e, &list.at[i], fact->event);
         }
     }
 }
@@ -250,11 +256,11 @@ static void make_head(
     head->timeliness = verdict->timeliness;
 }
 
-/* Of derive_facts(). */
+/* A derive_cb. */
 static void add_fact(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;
-    struct fact_row rows[FACT_ROWS_MAX];
+    struct fact_rows rows;
     if (e->is_full || e->txn->status != STATUS_OK) {
         return;
     }
@@ -262,14 +268,16 @@ static void add_fact(void *arg, const struct fact *fact)
     if (e->level == 1) {
         retire_clashing(e, fact);
     }
-    if (fact_rows(e->facts->school, fact, rows) == 0) {
+    event_table_rows(e->facts->school, fact, &rows);
+    if (rows.count == 0) {
         return;
     }
-    if (!facts_add(e->facts, fact, e->event->replaces != NULL && e->level >= LEVEL_OF_PLACES)) {
+    if (!facts_add(
+            e->facts, fact, &rows, e->event->replaces != NULL && e->level >= LEVEL_OF_PLACES)) {
         e->is_full = true;
         return;
     }
-    note_place(e, fact->event, &rows[0]);
+    note_place(e, fact->event, &rows.at[0]);
 }
 
 /* From level 8 on the end of a post concerns what has begun by then, so it has a first day too. */
@@ -332,7 +340,7 @@ static void correct(struct evolution *e, size_t k, const struct event_verdict *v
         return;
     }
     lead_to_whole(&fact, &old);
-    facts_retire(e->facts, &old, e->index, (uint32_t)k);
+    retire(e, &old, k);
     add_fact(e, &fact);
     if (fact.kind == KIND(ATTENDANCE_TAKEN)) {
         fact.attendance.pupil = corrected->attendance->pupil;
@@ -352,7 +360,7 @@ static void void_event(struct evolution *e, size_t k)
     const struct fact fact = *found;
     retire_along(e, &fact, k);
     retire_event(e, voided->ref, k);
-    facts_retire(e->facts, &fact, e->index, (uint32_t)k);
+    retire(e, &fact, k);
 }
 
 /* Level 1 let anybody make a head. Only the founder's grants count, so others leave no fact. */
@@ -371,7 +379,7 @@ static bool changes_nothing(const struct evolution *e, const Zhurnal__V1__Event 
     return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && event_table_is_idle(event));
 }
 
-/* Of derive_facts(). A lesson keeps the number that level 1 recorded, through all corrections. */
+/* A derive_cb. A lesson keeps the number that level 1 recorded, through all corrections. */
 static void add_lesson(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;
@@ -439,13 +447,12 @@ static void leave_groups(
     }
 }
 
-static struct derive_target find_message(struct evolution *e, const Zhurnal__V1__EventRef *ref)
+static struct derive_target find_referred(struct evolution *e, const Zhurnal__V1__EventRef *ref)
 {
     const struct target target = find_target(e, ref);
-    const struct fact *message = evolve_target(e, ref);
-    return (struct derive_target){.index = target.index,
-        .event = target.event,
-        .author = message != NULL ? message->author : 0};
+    const struct fact *fact = evolve_target(e, ref);
+    return (struct derive_target){
+        .index = target.index, .event = target.event, .author = fact != NULL ? fact->author : 0};
 }
 
 static void set_event(struct evolution *e, size_t k, const struct event_verdict *verdict)
@@ -454,20 +461,16 @@ static void set_event(struct evolution *e, size_t k, const struct event_verdict 
     if (changes_nothing(e, event)) {
         return;
     }
-    const Zhurnal__V1__EventRef *refers_to = NULL;
-    if (event->kind_case == KIND(MESSAGE_READ)) {
-        refers_to = event->message_read->ref;
-    } else if (event->kind_case == KIND(MESSAGE_SENT)) {
-        refers_to = event->message_sent->reply_to;
-    }
+    const struct event_row *row = event_table_find((uint32_t)event->kind_case);
+    const Zhurnal__V1__EventRef *refers_to = row->refers_to != NULL ? row->refers_to(event) : NULL;
     const struct derive_target target =
-        refers_to != NULL ? find_message(e, refers_to) : (struct derive_target){0};
+        refers_to != NULL ? find_referred(e, refers_to) : (struct derive_target){0};
     struct fact head;
     make_head(e, k, verdict, &head);
     if (e->level > 1 && event->replaces != NULL) {
         retire_event(e, event->replaces, k);
     }
-    derive_facts(e->facts, &head, event, target, adder_of(e, k), e);
+    event_table_derive(e->facts, &head, event, target, adder_of(e, k), e);
     if (head.kind == KIND(PUPIL_MOVED) && e->level >= LEVEL_OF_PRESENCE) {
         leave_groups(e, &head, event->pupil_moved);
     }

@@ -209,18 +209,8 @@ static struct decide_state state_for(struct txn *txn, struct journal *journal, u
 /* The event that this one corrects, voids, answers or has read; NULL: none. */
 static const Zhurnal__V1__EventRef *named_by(const Zhurnal__V1__Event *event)
 {
-    switch ((int)event->kind_case) {
-    case ZHURNAL__V1__EVENT__KIND_ENTRY_CORRECTED:
-        return event->entry_corrected->ref;
-    case ZHURNAL__V1__EVENT__KIND_ENTRY_VOIDED:
-        return event->entry_voided->ref;
-    case ZHURNAL__V1__EVENT__KIND_MESSAGE_READ:
-        return event->message_read->ref;
-    case ZHURNAL__V1__EVENT__KIND_MESSAGE_SENT:
-        return event->message_sent->reply_to;
-    default:
-        return event->replaces;
-    }
+    const struct event_row *row = event_table_find((uint32_t)event->kind_case);
+    return row->refers_to != NULL ? row->refers_to(event) : event->replaces;
 }
 
 /* Judges the events one after the other, each with those before it in force. False: refused. */

@@ -3,6 +3,7 @@
 #include "node/journal/entry/kind.h"
 #include "node/journal/facts/days.h"
 #include "node/journal/journal.h"
+#include "node/journal/rules/event_table.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 
@@ -59,6 +60,20 @@ static void next_entry(struct fixture *f)
     facts_next(&f->facts, &f->txn, &f->entry, LEDGER_SCHOOL);
 }
 
+static bool add(struct fixture *f, const struct fact *fact)
+{
+    struct fact_rows rows;
+    event_table_rows(f->facts.school, fact, &rows);
+    return facts_add(&f->facts, fact, &rows, false);
+}
+
+static void retire(struct fixture *f, const struct fact *fact)
+{
+    struct fact_rows rows;
+    event_table_rows(f->facts.school, fact, &rows);
+    facts_retire(&f->facts, fact, &rows, 100, 1);
+}
+
 static bool add_person(struct fixture *f, uint64_t person, uint64_t index)
 {
     struct fact fact;
@@ -66,7 +81,7 @@ static bool add_person(struct fixture *f, uint64_t person, uint64_t index)
     fact.kind = KIND(PERSON_REGISTERED);
     fact.index = index;
     fact.person.person = person;
-    return facts_add(&f->facts, &fact, false);
+    return add(f, &fact);
 }
 
 static size_t count_of(struct fixture *f, uint64_t person)
@@ -150,7 +165,7 @@ static void add_post(struct fixture *f, uint64_t page)
     fact.index = page;
     fact.post.person = TEACHER;
     fact.post.of = page;
-    assert_true(facts_add(&f->facts, &fact, false));
+    assert_true(add(f, &fact));
 }
 
 /* 0: there is none. */
@@ -201,7 +216,7 @@ static void the_first_fact_follows_each_change(void **state)
         const struct fact *post =
             facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
         assert_int_equal(post->post.of, page);
-        facts_retire(&f->facts, post, 100, 1);
+        retire(f, post);
         assert_int_equal(first_post(f), page < POSTS ? page + 1 : 0);
         facts_write(&f->facts);
         next_entry(f);
@@ -218,7 +233,7 @@ static void add_lesson(struct fixture *f, uint64_t page, uint32_t day)
     fact.day = day;
     fact.lesson.lesson = (page << 32) + day;
     fact.lesson.page = page;
-    assert_true(facts_add(&f->facts, &fact, false));
+    assert_true(add(f, &fact));
 }
 
 static void move_lesson(struct fixture *f, uint64_t page, uint32_t day, uint32_t to_day)
@@ -229,7 +244,7 @@ static void move_lesson(struct fixture *f, uint64_t page, uint32_t day, uint32_t
     fact.day = day;
     fact.change.page = page;
     fact.change.to_day = to_day;
-    assert_true(facts_add(&f->facts, &fact, false));
+    assert_true(add(f, &fact));
 }
 
 static void assert_days(struct fixture *f, uint64_t page, uint32_t first, uint32_t last,
@@ -326,7 +341,7 @@ static void marks_count_when_their_entry_is_written(void **state)
     add_lesson(f, PAGE, DAY); /* Corrected: the same lesson. */
     facts_write(&f->facts);
     next_entry(f);
-    assert_true(facts_add(&f->facts, &mark, false));
+    assert_true(add(f, &mark));
     assert_int_equal(results_on(f, PAGE, DAY), 0);
     facts_write(&f->facts);
     assert_int_equal(results_on(f, PAGE, DAY), 1);
@@ -344,7 +359,7 @@ static void a_mark_may_have_another_day_than_its_lesson(void **state)
     mark.mark.other_day = true;
     next_entry(f);
     add_lesson(f, PAGE, DAY);
-    assert_true(facts_add(&f->facts, &mark, false));
+    assert_true(add(f, &mark));
     facts_write(&f->facts);
     assert_int_equal(results_on(f, PAGE, DAY), 0);
     assert_int_equal(results_on(f, PAGE, DAY + 1), 1);
@@ -363,7 +378,7 @@ static void an_entry_that_could_not_be_written_leaves_nothing(void **state)
     formed.kind = KIND(CLASS_FORMED);
     formed.class_formed.class_id = CLASS;
     next_entry(f);
-    assert_true(facts_add(&f->facts, &formed, false));
+    assert_true(add(f, &formed));
     txn_fail(&f->txn, STATUS_TOO_LARGE);
     facts_write(&f->facts);
     facts_undo(&f->facts);
@@ -388,9 +403,9 @@ static void a_kept_part_hears_of_each_mark(void **state)
     held.lesson.lesson = mark.mark.lesson;
     held.lesson.page = BEFORE;
     next_entry(f);
-    assert_true(facts_add(&f->facts, &held, false));
+    assert_true(add(f, &held));
     held.lesson.page = PAGE;
-    assert_true(facts_add(&f->facts, &held, false));
+    assert_true(add(f, &held));
     facts_write(&f->facts);
 
     assert_int_equal(txn_commit(&f->txn), STATUS_OK);
@@ -403,7 +418,7 @@ static void a_kept_part_hears_of_each_mark(void **state)
     struct bytes part;
     cache_put(f->journal.cache, &key, reader.txn, &rows, bytes_of("none", 4));
     assert_true(cache_find(f->journal.cache, &key, &reader, &part));
-    assert_true(facts_add(&f->facts, &mark, false));
+    assert_true(add(f, &mark));
     facts_write(&f->facts);
     reader.txn++; /* Who begins to read after the commit. */
     assert_false(cache_find(f->journal.cache, &key, &reader, &part));
@@ -436,7 +451,7 @@ static void a_kept_row_follows_each_change(void **state)
     for (size_t i = 0; i < (size_t)PUPILS * MOVES; i++) {
         moved.move.pupil = 1 + i % PUPILS;
         next_entry(f);
-        assert_true(facts_add(&f->facts, &moved, false));
+        assert_true(add(f, &moved));
         facts_write(&f->facts);
         next_entry(f);
         assert_int_equal(facts_of(&f->facts, ROW_PUPIL, moved.move.pupil, 0).count, 1 + i / PUPILS);

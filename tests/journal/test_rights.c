@@ -2,6 +2,7 @@
  * compared with rights.txt, which was written by hand. rights_events.json has one valid event of
  * each kind. Run from the project's root, as make does. */
 #include "node/journal/entry/kind.h"
+#include "node/journal/verdicts.h"
 #include "proto/base/grpc_code.h"
 #include "proto/codec/json.h"
 #include "tests/lib/rules_fixture.h"
@@ -21,7 +22,7 @@ enum {
     WHOLE_YEAR = 1300, /* A period. */
     ROLES = 11,
     COLUMNS = ROLES + 3,
-    KINDS_MAX = 80,
+    KINDS_MAX = 256,
     LINE_SIZE = 256,
 };
 
@@ -114,7 +115,8 @@ static const struct line *find_line(uint32_t kind)
             return &lines[i];
         }
     }
-    fail_msg("rights.txt has no line for %s", event_table_name(kind));
+    fail_msg("add a line to tests/journal/rights.txt that says who may record %s",
+        event_table_name(kind));
     return NULL;
 }
 
@@ -408,6 +410,25 @@ static void refuse_others(Zhurnal__V1__Event *event, const struct line *line)
     close_school(&s);
 }
 
+/* A fact whose `derive` forgets the id or derive_add() is stored nowhere. A printout leaves a fact
+ * only if somebody asked for it. */
+static void assert_stored(struct rules_fixture *f, uint32_t kind)
+{
+    bool is_expected = (event_table_find(kind)->flags & EVENT_LEAVES_NO_FACT) == 0 &&
+        kind != KIND(PRINTOUT_ISSUED);
+    struct txn txn;
+    struct verdicts_draft draft;
+    txn_begin_read(&txn, &f->journal.views.env);
+    bool is_stored = verdicts_get_draft(&txn, f->journal.verdicts, f->ledger.last, &draft) &&
+        draft.places.size > 0;
+    txn_abort(&txn);
+    if (is_expected && !is_stored) {
+        fail_msg("%s was accepted and left no fact: its .derive must fill the ids that its "
+                 ".stored_in reads, and call derive_add()",
+            event_table_name(kind));
+    }
+}
+
 static void accept_from(Zhurnal__V1__Event *event, size_t column)
 {
     struct school s;
@@ -415,6 +436,7 @@ static void accept_from(Zhurnal__V1__Event *event, size_t column)
     if (record_as(&s, event, column, columns[column].person) != 0) {
         fail_msg("%s is refused: %s", columns[column].name, s.f->sentence);
     }
+    assert_stored(s.f, (uint32_t)event->kind_case);
     close_school(&s);
 }
 
@@ -436,17 +458,20 @@ static void every_role_records_what_it_may_and_nothing_else(void **state)
 static void the_matrix_has_every_event_once(void **state)
 {
     (void)state;
-    size_t known = 0;
-    for (size_t i = 0; i < events_count; i++) {
-        known += event_table_known(events_table[i].kind, JOURNAL_LEVEL_MAX);
-    }
-    assert_int_equal(line_count, known);
-    assert_int_equal(event_count, known);
-    for (size_t i = 0; i < event_count; i++) {
-        for (size_t k = 0; k < i; k++) {
-            assert_int_not_equal(events[i]->kind_case, events[k]->kind_case);
+    for (size_t k = 0; k < events_count; k++) {
+        const struct event_row *row = events_table[k];
+        size_t samples = 0;
+        for (size_t i = 0; i < event_count; i++) {
+            samples += events[i]->kind_case == row->kind;
         }
+        if (samples != 1) {
+            fail_msg("tests/journal/rights_events.json needs one valid %s, and has %zu",
+                event_table_name(row->kind), samples);
+        }
+        (void)find_line(row->kind);
     }
+    assert_int_equal(line_count, events_count);
+    assert_int_equal(event_count, events_count);
 }
 
 int main(void)

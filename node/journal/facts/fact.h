@@ -19,7 +19,8 @@
 #include <stdint.h>
 #include <string.h>
 
-/* What a row is about: its ids are in brackets. */
+/* What a row is about: its ids are in brackets. A new kind goes at the end, and may need a place in
+ * fact_row_has_two_ids() or fact_row_is_single(). */
 enum fact_row_kind {
     ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, acting heads, extended limits. */
     ROW_YEARS = 2,    /* (): school years and their periods. */
@@ -42,7 +43,7 @@ enum fact_row_kind {
     ROW_NAMED_BY = 18, /* (year or subject): the classes, groups and pages that name it. */
     ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
     ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
-    /* These keep the newest fact alone. */
+    /* The next three keep only their newest fact. */
     ROW_SUBSCRIPTION = 21, /* (person, channel) */
     ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
     ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
@@ -56,6 +57,13 @@ struct fact_row {
 };
 
 enum { FACT_ROWS_MAX = 4 };
+
+/* The rows in which one fact stands. A reference to its event leads to the first of them. */
+struct fact_rows {
+    uint64_t school;
+    size_t count;
+    struct fact_row at[FACT_ROWS_MAX];
+};
 
 struct fact {
     uint64_t index;      /* Of the entry. */
@@ -311,7 +319,7 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
 /* Whether a row of this kind holds its newest fact alone. */
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
-    return kind >= ROW_SUBSCRIPTION;
+    return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES;
 }
 
 /* Whether rows of this kind are told apart by a and b, and not by a alone. */
@@ -321,17 +329,17 @@ static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
         kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT;
 }
 
-/* The rows in which the fact stands; returns how many. The first is the one that a reference leads
- * to. 0: the event leaves no fact. */
-size_t fact_rows(uint64_t school, const struct fact *fact, struct fact_row rows[FACT_ROWS_MAX]);
+/* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher
+ * who is his own substitute has one row, not two. */
+void fact_rows_add(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b);
+/* Adds a row of which a school has only one, such as ROW_SCHOOL. */
+void fact_rows_add_one(struct fact_rows *rows, enum fact_row_kind kind);
+/* Adds the ROW_DAYS row of the page that holds this day. It adds nothing if the page is 0. */
+void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page);
 
-/* Whether both say the same thing of the same: one pupil's mark for one work, one lesson at one
- * bell. Only one of them may be in force. Of messages, notes and the like any number may. Both
- * stand in the same first row. */
+/* For feature level 1 only: whether two facts of the same first row have the same key, such as one
+ * pupil's mark for one work. The later fact then retires the earlier one. From level 2 on the rule
+ * of each event refuses the later one instead. */
 bool fact_clashes(const struct fact *a, const struct fact *b);
-
-/* Whether the fact may stand in place of the other one: both have the same kind, day, ids and
- * natural key, and differ in their values alone. */
-bool fact_is_of_same(uint64_t school, const struct fact *fact, const struct fact *other);
 
 #endif

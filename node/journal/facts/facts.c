@@ -479,23 +479,23 @@ static void insert(struct loaded_row *loaded, const struct fact *fact, size_t at
     loaded->count++;
 }
 
-bool facts_add(struct facts *facts, const struct fact *fact, bool in_place)
+bool facts_add(
+    struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place)
 {
-    struct fact_row rows[FACT_ROWS_MAX];
-    struct loaded_row *pages[FACT_ROWS_MAX];
-    size_t count = fact_rows(facts->school, fact, rows);
+    struct loaded_row *loaded[FACT_ROWS_MAX];
+    const size_t count = rows->count;
     for (size_t i = 0; i < count; i++) {
-        pages[i] = find_row(facts, &rows[i]);
-        if (pages[i] == NULL || pages[i]->count >= FACTS_ROW_MAX || !grow(facts, pages[i])) {
+        loaded[i] = find_row(facts, &rows->at[i]);
+        if (loaded[i] == NULL || loaded[i]->count >= FACTS_ROW_MAX || !grow(facts, loaded[i])) {
             return false;
         }
     }
     for (size_t i = 0; i < count; i++) {
-        if (fact_row_is_single(rows[i].kind)) {
-            pages[i]->count = 0;
+        if (fact_row_is_single(rows->at[i].kind)) {
+            loaded[i]->count = 0;
         }
-        insert(pages[i], fact, in_place ? place_of(pages[i], fact) : pages[i]->count);
-        note_change(facts, pages[i]);
+        insert(loaded[i], fact, in_place ? place_of(loaded[i], fact) : loaded[i]->count);
+        note_change(facts, loaded[i]);
     }
     return true;
 }
@@ -509,13 +509,12 @@ static bool is_same(const struct fact *a, const struct fact *b)
             sizeof *a - offsetof(struct fact, school)) == 0;
 }
 
-void facts_retire(struct facts *facts, const struct fact *fact, uint64_t index, uint32_t event)
+void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
+    uint64_t index, uint32_t event)
 {
     const struct fact gone = *fact; /* It may be the one that is changed below. */
-    struct fact_row rows[FACT_ROWS_MAX];
-    size_t count = fact_rows(facts->school, &gone, rows);
-    for (size_t i = 0; i < count; i++) {
-        struct loaded_row *loaded = find_row(facts, &rows[i]);
+    for (size_t i = 0; i < rows->count; i++) {
+        struct loaded_row *loaded = find_row(facts, &rows->at[i]);
         for (size_t k = loaded != NULL ? loaded->count : 0; k > 0; k--) {
             struct fact *found = &loaded->list[k - 1];
             if (found->gone_index == 0 && is_same(found, &gone)) {

@@ -87,7 +87,7 @@ struct fact_list facts_row(struct facts *facts, const struct fact_row *row);
 /* The same for a row of the facts' own school. */
 struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
 
-/* The fact in force, of a kind of which a row has only one (fact_clashes()). NULL: there is none.
+/* The fact in force, of a kind of which a row has only one. NULL: there is none.
  */
 const struct fact *facts_only(struct fact_list list, uint16_t kind);
 
@@ -98,9 +98,11 @@ const struct fact *facts_first(
 
 /* Adds the fact to all its rows, at the end. in_place: right behind what its event has retired
  * there. False where one of them is full: then nothing was added. */
-bool facts_add(struct facts *facts, const struct fact *fact, bool in_place);
+bool facts_add(
+    struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place);
 /* The event of the entry at index replaces or voids the fact, in all its rows. */
-void facts_retire(struct facts *facts, const struct fact *fact, uint64_t index, uint32_t event);
+void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
+    uint64_t index, uint32_t event);
 
 /* The event's first fact in this row; NULL: there is none. */
 const struct fact *facts_find(

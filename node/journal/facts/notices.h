@@ -5,7 +5,6 @@
 #define NODE_JOURNAL_FACTS_NOTICES_H
 
 #include "node/journal/facts/facts.h"
-#include <zhurnal/v1/entry.pb-c.h>
 
 /* The person's SubscriptionSet in force; NULL: there is none. */
 const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel);
@@ -18,8 +17,5 @@ uint32_t notices_printed_to(struct facts *facts, uint64_t pupil);
 /* Whether the family waits for it; or did, and it was printed less than a week ago: the paper may
  * have jammed. */
 bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today);
-
-/* Fills in what the event says, for derive.h. False: it leaves no fact. */
-bool notices_fact(struct facts *facts, const Zhurnal__V1__Event *event, struct fact *fact);
 
 #endif

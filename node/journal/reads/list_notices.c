@@ -7,6 +7,7 @@
 #include "node/journal/reads/shared/pages.h"
 #include "node/journal/reads/shared/recorded.h"
 #include "node/journal/reads/subscribers.h"
+#include "node/journal/rules/event_table.h"
 
 enum {
     /* An answer ends after so many entries or notices, or so much memory. */
@@ -272,10 +273,7 @@ static bool add_message(struct response *r, const struct fact *fact)
 static const struct fact *counterpart(
     struct response *r, const struct fact *fact, uint32_t k, bool is_before)
 {
-    struct fact_row rows[FACT_ROWS_MAX];
-    size_t count = fact_rows(r->source->facts.school, fact, rows);
-    const struct fact_list list =
-        count > 0 ? facts_row(&r->source->facts, &rows[0]) : (struct fact_list){0};
+    const struct fact_list list = event_table_first_row(&r->source->facts, fact);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *other = &list.at[i];
         bool is_of_event = is_before ? other->gone_index == r->index && other->gone_event == k

@@ -54,8 +54,8 @@ static bool add_for_pupil(
     struct response *r, const struct fact *fact, const struct event_scope *about, uint64_t pupil)
 {
     bool is_for_all = about->is_for_page || fact->kind == KIND(ATTENDANCE_TAKEN);
-    bool concerns = about->pupil != 0
-        ? about->pupil == pupil
+    bool concerns = about->person != 0
+        ? about->person == pupil
         : is_for_all && event_scope_has_pupil(r->source, fact, about, pupil);
     return !concerns || !read_rights_to_person(&r->reading->access, READ_RIGHTS_DIARY, pupil) ||
         add_change(r, fact, about->page, pupil);
@@ -107,13 +107,14 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     bool is_wanted = wants_all(r) || has_id(r->asked->pages, r->asked->n_pages, about.page);
     if (about.page != 0) {
         bool may = is_wanted && read_rights_to_page(access, pages_find(r->source, about.page));
-        return may ? add_change(r, fact, about.page, about.pupil) : add_for_pupils(r, fact, &about);
+        return may ? add_change(r, fact, about.page, about.person)
+                   : add_for_pupils(r, fact, &about);
     }
-    is_wanted = wants_all(r) || has_id(r->asked->pupils, r->asked->n_pupils, about.pupil);
-    bool may = about.is_private ? read_rights_to_private(access, about.pupil)
-        : about.pupil != 0      ? read_rights_to_person(access, READ_RIGHTS_ROSTER, about.pupil)
+    is_wanted = wants_all(r) || has_id(r->asked->pupils, r->asked->n_pupils, about.person);
+    bool may = about.is_private ? read_rights_to_private(access, about.person)
+        : about.person != 0     ? read_rights_to_person(access, READ_RIGHTS_ROSTER, about.person)
                                 : read_rights_to_school(access);
-    return !is_wanted || !may || add_change(r, fact, 0, about.pupil);
+    return !is_wanted || !may || add_change(r, fact, 0, about.person);
 }
 
 int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChangesRequest *request,

@@ -106,6 +106,16 @@ bool known_as_free(struct judgement *j, uint64_t id)
     return !is_taken || judge_refuse_about(j, RULE_ID_TAKEN, id);
 }
 
+bool known_unheld(struct judgement *j, const struct fact *holder)
+{
+    return holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder);
+}
+
+bool known_to_end(struct judgement *j, const struct fact *fact, uint64_t about)
+{
+    return fact != NULL || j->replaced != NULL || judge_refuse_about(j, RULE_NOTHING_TO_END, about);
+}
+
 /* ---- days ---- */
 
 bool known_day(struct judgement *j)

@@ -24,4 +24,27 @@ bool known_day(struct judgement *j);
 /* False, with the entry refused: the last day is before the first. 0 is open. */
 bool known_days(struct judgement *j, uint32_t from_day, uint32_t to_day);
 
+/* False, with the entry refused: `holder` has the same key, and this event does not correct it.
+ * NULL is no holder. */
+bool known_unheld(struct judgement *j, const struct fact *holder);
+/* False, with the entry refused: there is no fact that this event could end. A correction of an end
+ * needs none. about is the id that the refusal names. */
+bool known_to_end(struct judgement *j, const struct fact *fact, uint64_t about);
+
+enum {
+    KNOWN_GRADE_MAX = 12, /* Evening schools have a twelfth grade. */
+    KNOWN_WEEKDAYS = 7,
+};
+
+/* Refuses the entry with RULE_VALUE_MISSING unless is_valid is true, and returns is_valid. */
+static inline bool known_value(struct judgement *j, bool is_valid)
+{
+    return is_valid || judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static inline bool known_is_text(const char *text)
+{
+    return text != NULL && text[0] != '\0';
+}
+
 #endif

@@ -1,14 +1,13 @@
 #include "node/journal/rules/lessons.h"
 
 #include "node/journal/entry/kind.h"
-#include "node/journal/facts/days.h"
 #include "node/journal/facts/derive.h"
 #include "node/journal/facts/people.h"
 #include "node/journal/rules/corrections.h"
 #include "node/journal/rules/deadlines.h"
+#include "node/journal/rules/judge.h"
 #include "node/journal/rules/locks.h"
 #include "node/journal/rules/rights.h"
-#include "node/journal/rules/rules.h"
 #include "proto/base/civil_day.h"
 
 /* ---- where ---- */
@@ -186,105 +185,9 @@ bool lessons_judge_time(
     return true;
 }
 
-static bool judge_time(struct judgement *j, const struct lesson_place *place)
-{
-    return lessons_judge_time(j, place, j->row->limit, place->day);
-}
-
-/* ---- the rules ---- */
-
-static const struct fact *lesson_at(struct judgement *j, uint64_t page, uint32_t day, uint8_t slot)
-{
-    const struct fact_list list = days_on(j->facts, page, day);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->slot == slot) {
-            return fact;
-        }
-    }
-    return NULL;
-}
-
-bool rule_lesson_held(struct judgement *j)
-{
-    const Zhurnal__V1__LessonHeld *held = j->event->lesson_held;
-    struct lesson_place place;
-    if (held->lesson == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
-    }
-    if (held->slot == 0 || held->slot > UINT8_MAX) {
-        return judge_refuse(j, RULE_SLOT_MISSING);
-    }
-    if (!lessons_open_page(j, held->page, (uint8_t)held->slot, &place)) {
-        return false;
-    }
-    const struct fact *holder = derive_lesson(j->facts, held->lesson);
-    holder = holder != NULL ? holder : lesson_at(j, held->page, place.day, place.slot);
-    if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
-    }
-    return judge_time(j, &place);
-}
-
-/* Whoever is named was absent or late, and is named once. */
-static bool check_exception(struct judgement *j, size_t i)
-{
-    const Zhurnal__V1__AttendanceTaken *taken = j->event->attendance_taken;
-    const Zhurnal__V1__AttendanceException *exception = taken->exceptions[i];
-    bool is_valid = exception->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT ||
-        exception->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE;
-    for (size_t k = 0; is_valid && k < i; k++) {
-        is_valid = taken->exceptions[k]->pupil != exception->pupil;
-    }
-    return is_valid || judge_refuse(j, RULE_VALUE_MISSING);
-}
-
-bool rule_attendance_taken(struct judgement *j)
-{
-    const Zhurnal__V1__AttendanceTaken *taken = j->event->attendance_taken;
-    struct lesson_place place;
-    if (!lessons_open(j, taken->lesson, &place)) {
-        return false;
-    }
-    const struct fact *holder =
-        people_in_force(facts_of(j->facts, ROW_LESSON, taken->lesson, 0), KIND(ATTENDANCE_TAKEN));
-    if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
-    }
-    for (size_t i = 0; i < taken->n_exceptions; i++) {
-        if (!check_exception(j, i) ||
-            !lessons_check_pupil(j, taken->exceptions[i]->pupil, &place)) {
-            return false;
-        }
-    }
-    return judge_time(j, &place);
-}
-
-bool rule_homework_set(struct judgement *j)
-{
-    const Zhurnal__V1__HomeworkSet *set = j->event->homework_set;
-    struct lesson_place place;
-    if (!lessons_open(j, set->lesson, &place)) {
-        return false;
-    }
-    for (size_t i = 0; i < set->n_pupils; i++) {
-        if (!lessons_check_pupil(j, set->pupils[i], &place)) {
-            return false;
-        }
-    }
-    return judge_time(j, &place);
-}
-
-bool rule_note_added(struct judgement *j)
+bool lessons_may_void(struct judgement *j, uint64_t lesson)
 {
     struct lesson_place place;
-    return lessons_open(j, j->event->note_added->lesson, &place) && judge_time(j, &place);
-}
-
-bool rule_comment_added(struct judgement *j)
-{
-    const Zhurnal__V1__CommentAdded *added = j->event->comment_added;
-    struct lesson_place place;
-    return lessons_open(j, added->lesson, &place) && lessons_check_pupil(j, added->pupil, &place) &&
-        judge_time(j, &place);
+    return lessons_open(j, lesson, &place) &&
+        lessons_judge_time(j, &place, event_table_find(j->replaced->kind)->limit, j->replaced->day);
 }

@@ -36,5 +36,8 @@ bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_plac
  * the event corrects what this person may not change. day: of the limit. */
 bool lessons_judge_time(
     struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
+/* Whether the actor may void j->replaced, which was recorded at this lesson. The same right and the
+ * same time limit hold as for recording it. */
+bool lessons_may_void(struct judgement *j, uint64_t lesson);
 
 #endif

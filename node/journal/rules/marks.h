@@ -17,8 +17,4 @@ bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t 
 /* Of the class that the pupil is in on that day; 0: of none. */
 uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day);
 
-/* lessons_judge_time() for a mark. work: NULL for a mark of the lesson. */
-bool marks_judge_time(
-    struct judgement *j, const struct lesson_place *place, const struct fact *work);
-
 #endif

@@ -99,6 +99,17 @@ bool rights_check_role(struct judgement *j)
         judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor->person);
 }
 
+bool rights_to_pupil(struct judgement *j, uint64_t pupil)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    const struct fact *enrolled = people_enrolment(j->facts, pupil, j->today);
+    uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
+    return (int)actor->role != ROLE(CLASS_TEACHER) ||
+        (class_id != 0 &&
+            people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL) ||
+        judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+}
+
 /* ---- since when ---- */
 
 static bool held_of(const struct fact *fact, uint32_t day)
@@ -115,9 +126,7 @@ static bool held_of(const struct fact *fact, uint32_t day)
 
 int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day)
 {
-    struct fact_row rows[FACT_ROWS_MAX];
-    size_t count = fact_rows(j->facts->school, fact, rows);
-    const struct fact_list list = count > 0 ? facts_row(j->facts, &rows[0]) : (struct fact_list){0};
+    const struct fact_list list = event_table_first_row(j->facts, fact);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *before = &list.at[i - 1];
         if (before->gone_index == fact->index && before->gone_event == fact->event &&

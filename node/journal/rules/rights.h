@@ -13,6 +13,9 @@ bool rights_check_actor(struct judgement *j);
  */
 bool rights_check_role(struct judgement *j);
 
+/* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
+bool rights_to_pupil(struct judgement *j, uint64_t pupil);
+
 /* When it was first recorded that the right, the page or the enrolment holds of that day: its
  * corrections do not begin it anew. */
 int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day);

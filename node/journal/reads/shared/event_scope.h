@@ -4,15 +4,9 @@
 #define NODE_JOURNAL_READS_SHARED_EVENT_SCOPE_H
 
 #include "node/journal/reads/shared/reading.h"
+#include "node/journal/rules/event_table.h"
 
-struct event_scope {
-    uint64_t page;  /* 0: none. */
-    uint64_t pupil; /* The only pupil whom it concerns, or another person. 0: none, or several. */
-    /* Every pupil of the page may know it: a topic, homework. Not a roll call. */
-    bool is_for_page;
-    bool is_private; /* About the pupil: for the office, the class teacher and the family. */
-    bool is_message;
-};
+/* The scope that the row of the fact's kind gives, with `page` filled in from `lesson`. */
 struct event_scope event_scope_fact(struct source *source, const struct fact *fact);
 
 /* Whether the actor may read the event itself. */

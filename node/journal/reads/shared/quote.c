@@ -1,5 +1,6 @@
 #include "node/journal/reads/shared/quote.h"
 
+#include "node/journal/rules/event_table.h"
 #include "proto/codec/wire.h"
 
 #include <string.h>
@@ -29,14 +30,26 @@ static bool is_part(const ProtobufCFieldDescriptor *field)
         strcmp(field->name + size - (sizeof suffix - 1), suffix) == 0;
 }
 
+/* The parts that the message names, and those in its lists, such as the remarks of an inspection.
+ */
 static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const char *place = (const char *)message + field->offset;
         if (is_part(field)) {
             uint32_t number;
-            memcpy(&number, (const char *)message + field->offset, sizeof number);
+            memcpy(&number, place, sizeof number);
             add_number(numbers, number);
+        } else if (field->label == PROTOBUF_C_LABEL_REPEATED &&
+            field->type == PROTOBUF_C_TYPE_MESSAGE) {
+            size_t count;
+            ProtobufCMessage *const *list;
+            memcpy(&count, (const char *)message + field->quantifier_offset, sizeof count);
+            memcpy(&list, place, sizeof list);
+            for (size_t k = 0; k < count; k++) {
+                find_in(list[k], numbers);
+            }
         }
     }
 }
@@ -47,11 +60,6 @@ static struct numbers numbers_of(const Zhurnal__V1__Event *event)
     find_in(&event->base, &numbers);
     if (event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET) {
         find_in(&event->school_registered->base, &numbers); /* Whatever kind it is: a union. */
-    }
-    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_INSPECTION_RECORDED) {
-        for (size_t i = 0; i < event->inspection_recorded->n_remarks; i++) {
-            find_in(&event->inspection_recorded->remarks[i]->base, &numbers);
-        }
     }
     return numbers;
 }
@@ -78,6 +86,12 @@ static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V
     return true;
 }
 
+static bool has_secret_parts(uint32_t kind)
+{
+    const struct event_row *row = event_table_find(kind);
+    return row != NULL && (row->flags & EVENT_HAS_SECRET_PARTS) != 0;
+}
+
 Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts)
 {
     Zhurnal__V1__Fact *quote = source_new(source, &zhurnal__v1__fact__descriptor);
@@ -87,11 +101,8 @@ Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bo
     quote->ref = source_ref(source, fact);
     /* The cast is safe: the message is only encoded. */
     quote->event = (Zhurnal__V1__Event *)(uintptr_t)source_shown_event(source, fact);
-    /* By the hash of a password somebody could guess it. The address of a subscription is read
-     * by its subscriber and its deliverer alone. */
-    bool is_secret = fact->kind == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET ||
-        quote->event->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET ||
-        quote->event->kind_case == ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET;
+    bool is_secret =
+        has_secret_parts(fact->kind) || has_secret_parts((uint32_t)quote->event->kind_case);
     bool ok = quote->ref != NULL && (!with_parts || is_secret || add_parts(source, fact, quote));
     return ok ? quote : NULL;
 }

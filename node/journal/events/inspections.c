@@ -1,14 +1,15 @@
 /* How the office controls the journal: inspections, sign-offs, unlocks, limits that are moved, and
  * the end of the year. */
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
 #include "node/journal/facts/people.h"
+#include "node/journal/rules/corrections.h"
 #include "node/journal/rules/deadlines.h"
-#include "node/journal/rules/families.h"
+#include "node/journal/rules/judge.h"
 #include "node/journal/rules/known.h"
 #include "node/journal/rules/locks.h"
 #include "node/journal/rules/page_changed.h"
 #include "node/journal/rules/rights.h"
-#include "node/journal/rules/rules.h"
 #include "proto/base/civil_day.h"
 #include "proto/base/sha256.h"
 
@@ -61,7 +62,7 @@ static bool check_remark(struct judgement *j, size_t i)
     return holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder);
 }
 
-bool rule_inspection_recorded(struct judgement *j)
+static bool rule_inspection_recorded(struct judgement *j)
 {
     const Zhurnal__V1__InspectionRecorded *inspection = j->event->inspection_recorded;
     if (inspection->n_pages == 0 || inspection->n_pages > INSPECTED_MAX ||
@@ -84,6 +85,48 @@ bool rule_inspection_recorded(struct judgement *j)
     return true;
 }
 
+/* Each page has a fact without a remark, also a page on which nothing was found. */
+static void derive_inspection_recorded(struct derivation *d)
+{
+    const Zhurnal__V1__InspectionRecorded *e = d->event->inspection_recorded;
+    for (size_t i = 0; i < e->n_pages; i++) {
+        d->fact.remark.page = e->pages[i];
+        derive_add(d);
+    }
+    for (size_t i = 0; i < e->n_remarks; i++) {
+        d->fact.remark.remark = e->remarks[i]->remark;
+        d->fact.remark.page = e->remarks[i]->page;
+        d->fact.remark.due_day = e->remarks[i]->due_day;
+        derive_add(d);
+    }
+}
+
+static void rows_of_remark(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_REMARK, fact->remark.remark, 0);
+    fact_rows_add(rows, ROW_PAGE, fact->remark.page, 0);
+}
+
+static struct event_scope scope_of_remark(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->remark.page};
+}
+
+const struct event_row event_inspection_recorded = {
+    .kind = KIND(INSPECTION_RECORDED),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_KEPT,
+    .needs = "the pages",
+    .meaning = "an inspection (проверка журнала) with its remarks",
+    .russian = "Проверка журнала",
+    .rule = rule_inspection_recorded,
+    .derive = derive_inspection_recorded,
+    .stored_in = rows_of_remark,
+    .scope = scope_of_remark,
+    .same_key = event_key_is_row,
+};
+
 /* NULL, with the entry refused: there is no such remark, or it is closed. */
 static const struct fact *open_remark(struct judgement *j, uint64_t remark)
 {
@@ -96,7 +139,7 @@ static const struct fact *open_remark(struct judgement *j, uint64_t remark)
     return recorded;
 }
 
-bool rule_remark_answered(struct judgement *j)
+static bool rule_remark_answered(struct judgement *j)
 {
     const Zhurnal__V1__RemarkAnswered *answered = j->event->remark_answered;
     uint64_t person = j->entry->draft->actor->person;
@@ -121,10 +164,65 @@ bool rule_remark_answered(struct judgement *j)
     return true;
 }
 
-bool rule_remark_closed(struct judgement *j)
+static void add_to_remark(struct derivation *d, uint64_t remark)
+{
+    const struct fact *recorded =
+        people_in_force(facts_of(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+    d->fact.remark.remark = remark;
+    d->fact.remark.page = recorded != NULL ? recorded->remark.page : 0;
+    derive_add(d);
+}
+
+static void derive_remark_answered(struct derivation *d)
+{
+    add_to_remark(d, d->event->remark_answered->remark);
+}
+
+/* Only its author takes an answer back. */
+static bool may_void_answer(struct judgement *j)
+{
+    return corrections_may_change(j, false, false);
+}
+
+const struct event_row event_remark_answered = {
+    .kind = KIND(REMARK_ANSWERED),
+    .level = 2,
+    .by = BY_SUBJECT_TEACHER,
+    .limit = LIMIT_REMARK,
+    .flags = EVENT_IS_ACT,
+    .needs = "the remark, open",
+    .meaning = "the teacher's answer to a remark",
+    .russian = "Ответ на замечание",
+    .rule = rule_remark_answered,
+    .derive = derive_remark_answered,
+    .stored_in = rows_of_remark,
+    .scope = scope_of_remark,
+    .may_void = may_void_answer,
+};
+
+static bool rule_remark_closed(struct judgement *j)
 {
     return open_remark(j, j->event->remark_closed->remark) != NULL;
 }
+
+static void derive_remark_closed(struct derivation *d)
+{
+    add_to_remark(d, d->event->remark_closed->remark);
+}
+
+const struct event_row event_remark_closed = {
+    .kind = KIND(REMARK_CLOSED),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT | EVENT_IS_OF_OFFICE,
+    .needs = "the remark, open",
+    .meaning = "the remark is settled",
+    .russian = "Снятие замечания",
+    .rule = rule_remark_closed,
+    .derive = derive_remark_closed,
+    .stored_in = rows_of_remark,
+    .scope = scope_of_remark,
+};
 
 /* ---- pages and periods ---- */
 
@@ -141,7 +239,7 @@ static const struct fact *period_of_page(struct judgement *j, uint64_t page, uin
 }
 
 /* What was signed is the page as the signer saw it. */
-bool rule_page_signed_off(struct judgement *j)
+static bool rule_page_signed_off(struct judgement *j)
 {
     const Zhurnal__V1__PageSignedOff *signed_off = j->event->page_signed_off;
     const struct fact *period = period_of_page(j, signed_off->page, signed_off->period);
@@ -161,7 +259,39 @@ bool rule_page_signed_off(struct judgement *j)
         judge_refuse_about(j, RULE_PAGE_CHANGED, signed_off->page);
 }
 
-bool rule_unlock_granted(struct judgement *j)
+static void derive_page_signed_off(struct derivation *d)
+{
+    const Zhurnal__V1__PageSignedOff *e = d->event->page_signed_off;
+    d->fact.control.page = e->page;
+    d->fact.control.period = e->period;
+    derive_add(d);
+}
+
+static void rows_of_lock(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PAGE, fact->control.page, 0);
+}
+
+static struct event_scope scope_of_lock(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->control.page};
+}
+
+const struct event_row event_page_signed_off = {
+    .kind = KIND(PAGE_SIGNED_OFF),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the page and the period",
+    .meaning = "the page is signed off for the period, and locked; a year's by the head",
+    .russian = "Сдача страницы",
+    .rule = rule_page_signed_off,
+    .derive = derive_page_signed_off,
+    .stored_in = rows_of_lock,
+    .scope = scope_of_lock,
+};
+
+static bool rule_unlock_granted(struct judgement *j)
 {
     const Zhurnal__V1__UnlockGranted *granted = j->event->unlock_granted;
     const struct fact *period = period_of_page(j, granted->page, granted->period);
@@ -181,7 +311,30 @@ bool rule_unlock_granted(struct judgement *j)
         judge_refuse(j, RULE_UNLOCK_TOO_LONG);
 }
 
-bool rule_deadline_extended(struct judgement *j)
+static void derive_unlock_granted(struct derivation *d)
+{
+    const Zhurnal__V1__UnlockGranted *e = d->event->unlock_granted;
+    d->fact.control.page = e->page;
+    d->fact.control.period = e->period;
+    d->fact.control.to_day = e->to_day;
+    derive_add(d);
+}
+
+const struct event_row event_unlock_granted = {
+    .kind = KIND(UNLOCK_GRANTED),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT | EVENT_IS_OF_OFFICE,
+    .needs = "the page and the period",
+    .meaning = "opens what is signed off, for three days at most",
+    .russian = "Открытие страницы",
+    .rule = rule_unlock_granted,
+    .derive = derive_unlock_granted,
+    .stored_in = rows_of_lock,
+    .scope = scope_of_lock,
+};
+
+static bool rule_deadline_extended(struct judgement *j)
 {
     const Zhurnal__V1__DeadlineExtended *extended = j->event->deadline_extended;
     if (extended->from_day == 0 || extended->to_day == 0 || extended->due_day == 0) {
@@ -197,10 +350,47 @@ bool rule_deadline_extended(struct judgement *j)
         (extended->teacher == 0 || known_person(j, extended->teacher) != NULL);
 }
 
+static void derive_deadline_extended(struct derivation *d)
+{
+    const Zhurnal__V1__DeadlineExtended *e = d->event->deadline_extended;
+    d->fact.extension.page = e->page;
+    d->fact.extension.teacher = e->teacher;
+    d->fact.extension.from_day = e->from_day;
+    d->fact.extension.to_day = e->to_day;
+    d->fact.extension.due_day = e->due_day;
+    derive_add(d);
+}
+
+static void rows_of_extension(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+static bool is_same_extension(const struct fact *a, const struct fact *b)
+{
+    return a->extension.page == b->extension.page && a->extension.teacher == b->extension.teacher;
+}
+
+const struct event_row event_deadline_extended = {
+    .kind = KIND(DEADLINE_EXTENDED),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_OF_OFFICE,
+    .needs = "",
+    .meaning = "time limits that fall on some days are moved, after an outage or an illness",
+    .russian = "Продление срока",
+    .rule = rule_deadline_extended,
+    .derive = derive_deadline_extended,
+    .stored_in = rows_of_extension,
+    .scope = event_scope_of_school,
+    .same_key = is_same_extension,
+};
+
 /* ---- the end of a period and of the year ---- */
 
 /* The sheet itself lists pages that are not signed off. */
-bool rule_summary_sheet_issued(struct judgement *j)
+static bool rule_summary_sheet_issued(struct judgement *j)
 {
     const Zhurnal__V1__SummarySheetIssued *issued = j->event->summary_sheet_issued;
     const struct fact *formed = known_class(j, issued->class_id, 0);
@@ -226,6 +416,34 @@ bool rule_summary_sheet_issued(struct judgement *j)
         judge_refuse(j, RULE_VALUE_MISSING);
 }
 
+static void derive_summary_sheet_issued(struct derivation *d)
+{
+    const Zhurnal__V1__SummarySheetIssued *e = d->event->summary_sheet_issued;
+    d->fact.closing.of = e->class_id;
+    d->fact.closing.period = e->period;
+    d->fact.closing.revision = e->revision;
+    derive_add(d);
+}
+
+static void rows_of_sheet(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_CLASS, fact->closing.of, 0);
+}
+
+const struct event_row event_summary_sheet_issued = {
+    .kind = KIND(SUMMARY_SHEET_ISSUED),
+    .level = 2,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_LASTING,
+    .needs = "the class and the period",
+    .meaning = "the summary sheet (сводная ведомость) was issued, with its hash",
+    .russian = "Сводная ведомость",
+    .rule = rule_summary_sheet_issued,
+    .derive = derive_summary_sheet_issued,
+    .stored_in = rows_of_sheet,
+    .scope = event_scope_of_school,
+};
+
 /* Signed off for the year, and not unlocked since. */
 static bool is_settled(struct judgement *j, uint64_t page)
 {
@@ -243,7 +461,7 @@ static bool is_settled(struct judgement *j, uint64_t page)
     return settled;
 }
 
-bool rule_year_closed(struct judgement *j)
+static bool rule_year_closed(struct judgement *j)
 {
     uint64_t year = j->event->year_closed->year;
     const struct fact *holder = locks_find_closing(j->facts, year);
@@ -264,38 +482,28 @@ bool rule_year_closed(struct judgement *j)
     return true;
 }
 
-/* ---- paper ---- */
-
-/* A class teacher prints what is of the own class. */
-static bool check_own_class(struct judgement *j, uint64_t class_id)
+static void derive_year_closed(struct derivation *d)
 {
-    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
-    return (int)actor->role != ZHURNAL__V1__ROLE__ROLE_CLASS_TEACHER ||
-        people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL ||
-        judge_refuse_about(j, RULE_ROLE_MAY_NOT, class_id);
+    d->fact.closing.of = d->event->year_closed->year;
+    derive_add(d);
 }
 
-static bool check_printed(struct judgement *j)
+static void rows_of_closing(struct fact_rows *rows, const struct fact *fact)
 {
-    const Zhurnal__V1__PrintoutIssued *issued = j->event->printout_issued;
-    switch ((int)issued->printout_kind) {
-    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_PAGE:
-        return known_page(j, issued->page) != NULL;
-    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_DIARY:
-        return known_pupil(j, issued->pupil) != NULL && families_check_pupil(j, issued->pupil);
-    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_LIST:
-    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_JOURNAL:
-        return known_class(j, issued->class_id, 0) != NULL && check_own_class(j, issued->class_id);
-    default:
-        return judge_refuse(j, RULE_VALUE_MISSING);
-    }
+    (void)fact;
+    fact_rows_add_one(rows, ROW_YEARS);
 }
 
-bool rule_printout_issued(struct judgement *j)
-{
-    const Zhurnal__V1__PrintoutIssued *issued = j->event->printout_issued;
-    if (issued->sha256.len != SHA256_SIZE) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
-    }
-    return known_days(j, issued->from_day, issued->to_day) && check_printed(j);
-}
+const struct event_row event_year_closed = {
+    .kind = KIND(YEAR_CLOSED),
+    .level = 2,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the year, all its pages signed off",
+    .meaning = "the year is closed: only the head unlocks from then on",
+    .russian = "Закрытие года",
+    .rule = rule_year_closed,
+    .derive = derive_year_closed,
+    .stored_in = rows_of_closing,
+    .scope = event_scope_of_school,
+};

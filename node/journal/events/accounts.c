@@ -2,9 +2,10 @@
 #include "node/journal/facts/accounts.h"
 
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
 #include "node/journal/facts/people.h"
+#include "node/journal/rules/judge.h"
 #include "node/journal/rules/known.h"
-#include "node/journal/rules/rules.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
@@ -48,7 +49,7 @@ static bool check_giver(struct judgement *j, const Zhurnal__V1__CredentialSet *s
     return known_person(j, set->person) != NULL;
 }
 
-bool rule_credential_set(struct judgement *j)
+static bool rule_credential_set(struct judgement *j)
 {
     const Zhurnal__V1__CredentialSet *set = j->event->credential_set;
     uint64_t login[2];
@@ -63,3 +64,39 @@ bool rule_credential_set(struct judgement *j)
     return holder == NULL || holder->credential.person == set->person ||
         judge_refuse_clash(j, holder);
 }
+
+static void derive_credential_set(struct derivation *d)
+{
+    const Zhurnal__V1__CredentialSet *e = d->event->credential_set;
+    d->fact.credential.person = e->person;
+    accounts_login(bytes_of(e->login_hmac.data, e->login_hmac.len), d->fact.credential.login);
+    d->fact.credential.expires_ms = e->expires_ms;
+    d->fact.credential.one_time = e->one_time;
+    derive_add(d);
+}
+
+static void rows_of_credential(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_ACCOUNT, fact->credential.person, 0);
+    fact_rows_add(rows, ROW_LOGIN, fact->credential.login[0], fact->credential.login[1]);
+}
+
+static struct event_scope scope_of_credential(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->credential.person, .is_private = true};
+}
+
+const struct event_row event_credential_set = {
+    .kind = KIND(CREDENTIAL_SET),
+    .level = 3,
+    .by = BY_ALL_WHO_RECORD | BY_TECH | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS,
+    .needs = "",
+    .meaning =
+        "a person's password or one-time code (учётная запись) for front ends; the newest holds",
+    .russian = "Пароль или код",
+    .rule = rule_credential_set,
+    .derive = derive_credential_set,
+    .stored_in = rows_of_credential,
+    .scope = scope_of_credential,
+};

@@ -1,10 +1,10 @@
 /* What passes between school and home: excused absences, messages, the signature in the diary. */
-#include "node/journal/rules/families.h"
-
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
 #include "node/journal/facts/people.h"
+#include "node/journal/rules/judge.h"
 #include "node/journal/rules/known.h"
-#include "node/journal/rules/rules.h"
+#include "node/journal/rules/rights.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -29,18 +29,10 @@ static uint64_t class_of(struct judgement *j, uint64_t pupil)
 
 /* ---- absences ---- */
 
-bool families_check_pupil(struct judgement *j, uint64_t pupil)
-{
-    uint64_t class_id = class_of(j, pupil);
-    return (int)j->entry->draft->actor->role != ROLE(CLASS_TEACHER) ||
-        (class_id != 0 && people_class_teacher(j->facts, actor(j), class_id, j->today) != NULL) ||
-        judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
-}
-
-bool rule_absence_excused(struct judgement *j)
+static bool rule_absence_excused(struct judgement *j)
 {
     const Zhurnal__V1__AbsenceExcused *excused = j->event->absence_excused;
-    if (known_pupil(j, excused->pupil) == NULL || !families_check_pupil(j, excused->pupil)) {
+    if (known_pupil(j, excused->pupil) == NULL || !rights_to_pupil(j, excused->pupil)) {
         return false;
     }
     if (excused->from_day == 0) {
@@ -52,6 +44,48 @@ bool rule_absence_excused(struct judgement *j)
     }
     return known_days(j, excused->from_day, excused->to_day);
 }
+
+static void derive_absence_excused(struct derivation *d)
+{
+    const Zhurnal__V1__AbsenceExcused *e = d->event->absence_excused;
+    d->fact.excuse.pupil = e->pupil;
+    d->fact.excuse.from_day = e->from_day;
+    d->fact.excuse.to_day = e->to_day;
+    d->fact.excuse.reason = derive_byte((uint32_t)e->absence_reason);
+    derive_add(d);
+}
+
+static void rows_of_excuse(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->excuse.pupil, 0);
+}
+
+static struct event_scope scope_of_excuse(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->excuse.pupil, .is_private = true};
+}
+
+static bool may_void_excuse(struct judgement *j)
+{
+    return rights_to_pupil(j, j->replaced->excuse.pupil);
+}
+
+const struct event_row event_absence_excused = {
+    .kind = KIND(ABSENCE_EXCUSED),
+    .level = 2,
+    .by = BY_CLASS_TEACHER | BY_SECRETARY,
+    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .needs = "the pupil",
+    .meaning = "the reason of an absence: УП, Б or НП; stands beside the roll call and changes "
+               "nothing in it",
+    .russian = "Причина отсутствия",
+    .rule = rule_absence_excused,
+    .derive = derive_absence_excused,
+    .stored_in = rows_of_excuse,
+    .scope = scope_of_excuse,
+    .same_key = event_key_is_row,
+    .may_void = may_void_excuse,
+};
 
 /* ---- whom one may write to ---- */
 
@@ -215,7 +249,7 @@ static bool check_recipients(struct judgement *j, const Zhurnal__V1__MessageSent
     return may || judge_refuse(j, RULE_NO_RECIPIENT);
 }
 
-bool rule_message_sent(struct judgement *j)
+static bool rule_message_sent(struct judgement *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
     int role = (int)j->entry->draft->actor->role;
@@ -234,12 +268,95 @@ bool rule_message_sent(struct judgement *j)
     return check_recipients(j, sent);
 }
 
-bool rule_message_read(struct judgement *j)
+static const Zhurnal__V1__EventRef *answered_message(const Zhurnal__V1__Event *event)
+{
+    return event->message_sent->reply_to;
+}
+
+static void add_for_each(struct derivation *d, const uint64_t *ids, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        d->fact.message.of = ids[i];
+        derive_add(d);
+    }
+}
+
+/* A message has a fact for its author, and one for each recipient. An answer goes to the author of
+ * the message that it answers. */
+static void derive_message_sent(struct derivation *d)
+{
+    const Zhurnal__V1__MessageSent *e = d->event->message_sent;
+    d->fact.message.message = d->target.index;
+    d->fact.message.message_event = (uint16_t)d->target.event;
+    add_for_each(d, &d->fact.author, 1);
+    add_for_each(d, &d->target.author, d->target.author != d->fact.author);
+    add_for_each(d, &e->class_id, 1);
+    add_for_each(d, e->pupils, e->n_pupils);
+    add_for_each(d, e->guardians, e->n_guardians);
+    add_for_each(d, e->staff, e->n_staff);
+}
+
+static void rows_of_message(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_MESSAGES, fact->message.of, fact_month(fact->day));
+}
+
+static struct event_scope scope_of_message(const struct fact *fact)
+{
+    (void)fact;
+    return (struct event_scope){.is_message = true};
+}
+
+const struct event_row event_message_sent = {
+    .kind = KIND(MESSAGE_SENT),
+    .level = 1,
+    .by = BY_STAFF | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "whom it is for",
+    .meaning = "a message (сообщение) to guardians or staff; guardians write to the class teacher "
+               "of their child, and pupils only answer",
+    .russian = "Сообщение",
+    .rule = rule_message_sent,
+    .refers_to = answered_message,
+    .derive = derive_message_sent,
+    .stored_in = rows_of_message,
+    .scope = scope_of_message,
+};
+
+static bool rule_message_read(struct judgement *j)
 {
     return check_received(j);
 }
 
-bool rule_diary_acknowledged(struct judgement *j)
+static const Zhurnal__V1__EventRef *read_message(const Zhurnal__V1__Event *event)
+{
+    return event->message_read->ref;
+}
+
+static void derive_message_read(struct derivation *d)
+{
+    d->fact.message.of = d->fact.author;
+    d->fact.message.message = d->target.index;
+    d->fact.message.message_event = (uint16_t)d->target.event;
+    derive_add(d);
+}
+
+const struct event_row event_message_read = {
+    .kind = KIND(MESSAGE_READ),
+    .level = 2,
+    .by = BY_ALL_WHO_RECORD | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the message",
+    .meaning = "its reader has seen it",
+    .russian = "Прочтение сообщения",
+    .rule = rule_message_read,
+    .refers_to = read_message,
+    .derive = derive_message_read,
+    .stored_in = rows_of_message,
+    .scope = scope_of_message,
+};
+
+static bool rule_diary_acknowledged(struct judgement *j)
 {
     uint64_t pupil = j->event->diary_acknowledged->pupil;
     const struct fact *link = people_guardian(j->facts, actor(j), pupil, j->today);
@@ -247,3 +364,28 @@ bool rule_diary_acknowledged(struct judgement *j)
         ((link != NULL && !link->guardian.restricted) ||
             judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil));
 }
+
+static void derive_diary_acknowledged(struct derivation *d)
+{
+    d->fact.message.of = d->event->diary_acknowledged->pupil;
+    derive_add(d);
+}
+
+static struct event_scope scope_of_signature(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->message.of, .is_private = true};
+}
+
+const struct event_row event_diary_acknowledged = {
+    .kind = KIND(DIARY_ACKNOWLEDGED),
+    .level = 2,
+    .by = BY_GUARDIAN,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the pupil",
+    .meaning = "the parent's signature under the week that `day` is in",
+    .russian = "Подпись в дневнике",
+    .rule = rule_diary_acknowledged,
+    .derive = derive_diary_acknowledged,
+    .stored_in = rows_of_message,
+    .scope = scope_of_signature,
+};

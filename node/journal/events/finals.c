@@ -1,14 +1,16 @@
-/* Final marks: one of a pupil, subject and period. */
-#include "node/journal/rules/finals.h"
-
+/* Final marks, and marks that a pupil brings from another school. */
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/derive.h"
+#include "node/journal/facts/people.h"
 #include "node/journal/rules/deadlines.h"
+#include "node/journal/rules/judge.h"
 #include "node/journal/rules/known.h"
+#include "node/journal/rules/lessons.h"
 #include "node/journal/rules/locks.h"
 #include "node/journal/rules/marks.h"
 #include "node/journal/rules/means.h"
 #include "node/journal/rules/rights.h"
-#include "node/journal/rules/rules.h"
+#include "proto/words/scales.h"
 
 /* ---- what stands already ---- */
 
@@ -55,7 +57,8 @@ static bool open_period(struct judgement *j, const struct fact *period, struct l
     return true;
 }
 
-bool finals_void(struct judgement *j)
+/* A final mark is voided by the same right and the same limit by which it is set. */
+static bool may_void_final(struct judgement *j)
 {
     struct lesson_place place = {.page = known_page(j, j->replaced->final.page)};
     const struct fact *period =
@@ -79,7 +82,7 @@ static void warn(struct judgement *j, const struct fact *subject, const struct f
     }
 }
 
-bool rule_final_mark_set(struct judgement *j)
+static bool rule_final_mark_set(struct judgement *j)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
     struct lesson_place place = {.page = known_page(j, set->page)};
@@ -109,9 +112,62 @@ bool rule_final_mark_set(struct judgement *j)
     return lessons_judge_time(j, &place, j->row->limit, period->period.last_day);
 }
 
+static void put_mark(struct derivation *d, const Zhurnal__V1__Mark *mark)
+{
+    if (mark != NULL) {
+        d->fact.final.mark_kind = derive_byte((uint32_t)mark->mark_kind);
+        d->fact.final.number = derive_byte(mark->number);
+    }
+}
+
+static void derive_final_mark_set(struct derivation *d)
+{
+    const Zhurnal__V1__FinalMarkSet *e = d->event->final_mark_set;
+    const struct fact *opened =
+        people_in_force(facts_of(d->facts, ROW_PAGE, e->page, 0), KIND(PAGE_OPENED));
+    d->fact.final.pupil = e->pupil;
+    d->fact.final.page = e->page;
+    d->fact.final.period = e->period;
+    d->fact.final.subject = opened != NULL ? opened->page.subject : 0;
+    put_mark(d, e->mark);
+    derive_add(d);
+}
+
+static void rows_of_final(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_FINALS, fact->final.pupil, fact->final.subject);
+}
+
+static struct event_scope scope_of_final(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->final.page, .person = fact->final.pupil};
+}
+
+static bool is_same_final(const struct fact *a, const struct fact *b)
+{
+    return a->final.period == b->final.period && a->final.page == b->final.page;
+}
+
+const struct event_row event_final_mark_set = {
+    .kind = KIND(FINAL_MARK_SET),
+    .level = 2,
+    .by = BY_SUBJECT_TEACHER,
+    .limit = LIMIT_PERIOD,
+    .flags = EVENT_IS_LASTING,
+    .needs = "the page, the period, and the pupil on the page",
+    .meaning = "a final mark (итоговая отметка) of a period; н/а and осв. are possible",
+    .russian = "Итоговая отметка",
+    .rule = rule_final_mark_set,
+    .derive = derive_final_mark_set,
+    .stored_in = rows_of_final,
+    .scope = scope_of_final,
+    .same_key = is_same_final,
+    .may_void = may_void_final,
+};
+
 /* ---- from elsewhere ---- */
 
-bool rule_marks_brought(struct judgement *j)
+static bool rule_marks_brought(struct judgement *j)
 {
     const Zhurnal__V1__MarksBrought *brought = j->event->marks_brought;
     const struct fact *subject =
@@ -132,3 +188,33 @@ bool rule_marks_brought(struct judgement *j)
         (marks_check_value(j, subject, grade, brought->final_mark, MARKS_FINAL) &&
             check_key(j, brought->pupil, brought->subject, brought->period));
 }
+
+static void derive_marks_brought(struct derivation *d)
+{
+    const Zhurnal__V1__MarksBrought *e = d->event->marks_brought;
+    d->fact.final.pupil = e->pupil;
+    d->fact.final.period = e->period;
+    d->fact.final.subject = e->subject;
+    put_mark(d, e->final_mark);
+    derive_add(d);
+    d->fact.final.of_lessons = true;
+    for (size_t i = 0; i < e->n_marks; i++) {
+        put_mark(d, e->marks[i]);
+        derive_add(d);
+    }
+}
+
+const struct event_row event_marks_brought = {
+    .kind = KIND(MARKS_BROUGHT),
+    .level = 2,
+    .by = BY_SECRETARY,
+    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_LASTING,
+    .needs = "the pupil, the subject and the period",
+    .meaning = "marks of another school, a hospital or a sanatorium, as its sheet has them",
+    .russian = "Отметки из другой школы",
+    .rule = rule_marks_brought,
+    .derive = derive_marks_brought,
+    .stored_in = rows_of_final,
+    .scope = scope_of_final,
+    .same_key = is_same_final,
+};
