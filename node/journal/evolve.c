@@ -4,6 +4,7 @@
 #include "node/journal/entry/kind.h"
 #include "node/journal/facts/derive.h"
 #include "node/journal/facts/entries.h"
+#include "node/journal/facts/homework.h"
 #include "node/journal/facts/people.h"
 #include "node/journal/rules/judge.h"
 #include "proto/base/civil_day.h"
@@ -75,6 +76,17 @@ static void note_place(struct evolution *e, uint16_t event, const struct fact_ro
         (struct verdicts_place){.first = event, .last = event, .row = *row};
 }
 
+static void write_homework_pupils(struct evolution *e)
+{
+    const Zhurnal__V1__Draft *draft = e->entry->draft;
+    for (size_t i = 0; i < draft->n_events && e->txn->status == STATUS_OK; i++) {
+        const Zhurnal__V1__Event *event = draft->events[i];
+        if (event->kind_case == KIND(HOMEWORK_SET) && event->homework_set->n_pupils > 0) {
+            homework_put_pupils(e->facts, e->index, e->offsets[i], event->homework_set);
+        }
+    }
+}
+
 void evolve_end(struct evolution *e, struct bytes *places)
 {
     /* This allocates, so it is first: if it fails, nothing is written. */
@@ -82,6 +94,7 @@ void evolve_end(struct evolution *e, struct bytes *places)
         txn_fail(e->txn, e->arena->status);
     }
     facts_write(e->facts);
+    write_homework_pupils(e);
 }
 
 /* ---- references ---- */

@@ -18,6 +18,7 @@
 #define VALUE(name) ZHURNAL__V1__ENTRY_CORRECTED__VALUE_##name
 
 enum { LIVES = 6, STEPS = 250, WORK = 2000, STRANGER = 49, PUPILS = 3, RULES = 128 };
+enum { FRIDAY_BEFORE = 20261120 };
 enum form { WHOLE, VALUE_ALONE, FORMS };
 
 /* What stands at the lesson, in the order of its entry. */
@@ -85,12 +86,17 @@ static void add_homework(struct school_draft *draft, const struct saying *s)
 {
     rules_set_homework(draft, text_of(draft, s), s->thing == OWN_HOMEWORK ? ANNA : 0);
     Zhurnal__V1__HomeworkSet *set = draft->events[draft_last_event(draft) - 1]->homework_set;
+    if (s->thing == OWN_HOMEWORK) {
+        static uint64_t pupils[] = {ANNA, VERA};
+        set->pupils = pupils;
+        set->n_pupils = sizeof pupils / sizeof *pupils;
+    }
     set->attachments = draft_alloc(draft, sizeof(void *));
     set->attachments[set->n_attachments++] =
         draft_message(draft, &zhurnal__v1__attachment__descriptor);
     set->attachments[0]->name = draft_text(draft, "задачи.pdf");
     if (s->ref == NULL && s->thing == OWN_HOMEWORK) {
-        set->text_part = part_of(draft, "Только для Анны");
+        set->text_part = part_of(draft, "Только для Анны и Веры");
     }
 }
 
@@ -211,6 +217,16 @@ static void act_as_office(struct life *life, struct rules_fixture *f, unsigned s
     }
 }
 
+/* The secretary records that Vera left before the lesson. */
+static void let_vera_leave(struct rules_fixture *f)
+{
+    struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), FRIDAY_BEFORE);
+    Zhurnal__V1__PupilLeft *left = DRAFT_ADD(draft, pupil_left, PUPIL_LEFT);
+    left->pupil = VERA;
+    left->class_id = CLASS;
+    assert_int_equal(rules_end(f), 0);
+}
+
 static void go_on(struct life *life, unsigned step)
 {
     bool is_new_day = step % (STEPS / 10) == STEPS / 20;
@@ -222,6 +238,8 @@ static void go_on(struct life *life, unsigned step)
             rules_wait_until(life->schools[form], life->today, AT(13, 0));
         } else if (step == STEPS * 4 / 10 || step == STEPS * 7 / 10 || step == STEPS * 8 / 10) {
             act_as_office(life, life->schools[form], step);
+        } else if (step == STEPS * 5 / 10) {
+            let_vera_leave(life->schools[form]);
         }
     }
 }
@@ -415,8 +433,89 @@ static void both_forms_are_judged_and_shown_alike(void **state)
     }
 }
 
+/* ---- homework for named pupils ---- */
+
+static struct rules_event set_homework(struct rules_fixture *f, enum thing thing)
+{
+    add_whole(
+        rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), &(struct saying){.thing = thing});
+    assert_int_equal(rules_end(f), 0);
+    return rules_event(f, 1);
+}
+
+/* If the correction is accepted, *ref names it from then on. */
+static enum rule correct_homework(
+    struct rules_fixture *f, enum form form, enum thing thing, struct rules_event *ref)
+{
+    struct school_draft *draft = rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY);
+    (form == WHOLE ? add_whole : add_value_alone)(
+        draft, &(struct saying){.thing = thing, .ref = ref});
+    enum rule rule = rules_end(f);
+    *ref = rule == 0 ? rules_event(f, 1) : *ref;
+    return rule;
+}
+
+/* The homework may be older than level 10, and may have been corrected before. */
+static void homework_for_a_pupil_who_has_left_is_refused_in_both_forms(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    struct rules_event for_all = set_homework(f, HOMEWORK);
+    struct rules_event named[] = {set_homework(f, OWN_HOMEWORK), set_homework(f, OWN_HOMEWORK),
+        set_homework(f, OWN_HOMEWORK)};
+    rules_raise_level(f, JOURNAL_LEVEL_MAX);
+    assert_int_equal(correct_homework(f, WHOLE, OWN_HOMEWORK, &named[1]), 0);
+    assert_int_equal(correct_homework(f, VALUE_ALONE, OWN_HOMEWORK, &named[2]), 0);
+    let_vera_leave(f);
+    for (enum form form = 0; form < FORMS; form++) {
+        for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
+            assert_int_equal(
+                correct_homework(f, form, OWN_HOMEWORK, &named[i]), RULE_PUPIL_NOT_ON_PAGE);
+            assert_int_equal(f->verdict.about, VERA);
+        }
+        assert_int_equal(correct_homework(f, form, HOMEWORK, &for_all), 0);
+    }
+}
+
+/* The time limit begins when the pupil's enrolment is recorded. Until it ends, a correction needs
+ * no reason. The first two corrections stand in the same entry as the homework. */
+static void a_late_enrolment_moves_the_limit_in_both_forms(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    let_vera_leave(f);
+    struct rules_event for_all = set_homework(f, HOMEWORK);
+    rules_wait_until(f, WEDNESDAY, AT(15, 0));
+    struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), MONDAY);
+    Zhurnal__V1__PupilEnrolled *enrolled = DRAFT_ADD(draft, pupil_enrolled, PUPIL_ENROLLED);
+    enrolled->pupil = VERA;
+    enrolled->class_id = CLASS;
+    assert_int_equal(rules_end(f), 0);
+    for (enum form form = 0; form < FORMS; form++) {
+        draft = rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY);
+        add_whole(draft, &(struct saying){.thing = OWN_HOMEWORK});
+        struct rules_event own = {0};
+        memcpy(own.entry_id, draft->draft.entry_id.data, sizeof own.entry_id);
+        for (own.number = 1; own.number <= 2; own.number++) {
+            (form == WHOLE ? add_whole : add_value_alone)(
+                draft, &(struct saying){.thing = OWN_HOMEWORK, .ref = &own});
+        }
+        assert_int_equal(rules_end(f), 0);
+        assert_int_equal(correct_homework(f, form, OWN_HOMEWORK, &own), 0);
+        assert_int_equal(correct_homework(f, form, HOMEWORK, &for_all), RULE_REASON_MISSING);
+    }
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(both_forms_are_judged_and_shown_alike)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(both_forms_are_judged_and_shown_alike),
+        cmocka_unit_test_setup_teardown(homework_for_a_pupil_who_has_left_is_refused_in_both_forms,
+            rules_set_up_whole_at_level_1, rules_tear_down),
+        cmocka_unit_test_setup_teardown(homework_for_a_pupil_who_has_left_is_refused_in_both_forms,
+            rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_late_enrolment_moves_the_limit_in_both_forms, rules_set_up, rules_tear_down),
+    };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

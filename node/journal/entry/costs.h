@@ -36,6 +36,7 @@ enum {
     /* From level 10 on: an EntryCorrected as a whole event, and each pupil of its roll call. */
     COST_RESTATED = 256,
     COST_RESTATED_PUPIL = 48,
+    COST_HOMEWORK_PUPIL = 8, /* Each pupil whom its homework names. */
 };
 
 #endif

@@ -47,6 +47,7 @@ enum fact_row_kind {
     ROW_SUBSCRIPTION = 21, /* (person, channel) */
     ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
     ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
+    ROW_HOMEWORK_PUPILS = 24, /* It holds no facts: see homework.h. */
     ROW_KINDS,
 };
 

@@ -1,6 +1,7 @@
 #include "node/journal/rules/judge.h"
 
 #include "node/journal/entry/kind.h"
+#include "node/journal/facts/homework.h"
 #include "node/journal/facts/people.h"
 #include "node/journal/facts/restate.h"
 #include "node/journal/rules/corrections.h"
@@ -65,6 +66,39 @@ bool judge_entry(struct judgement *j)
 
 /* ---- one event ---- */
 
+/* Gives restated homework the pupils of the HomeworkSet that it corrects, so that its rule checks
+ * them again. Those of this entry are not stored yet. */
+static void name_pupils(
+    struct judgement *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
+{
+    uint64_t index = homework->text.whole_index != 0 ? homework->text.whole_index : homework->index;
+    if (index != j->index) {
+        homework_get_pupils(j->facts, homework, set);
+        return;
+    }
+    Zhurnal__V1__Event *const *events = j->entry->draft->events;
+    const Zhurnal__V1__Event *event = events[homework->event - 1];
+    while (event->kind_case ==
+        KIND(ENTRY_CORRECTED)) { /* It was accepted, so it names an earlier event. */
+        event = events[event->entry_corrected->ref->event - 1];
+    }
+    assert(event->kind_case == KIND(HOMEWORK_SET));
+    set->pupils = event->homework_set->pupils;
+    set->n_pupils = event->homework_set->n_pupils;
+}
+
+/* The whole event for which an EntryCorrected stands; itself, if it lacks its reference or its
+ * value. */
+static const Zhurnal__V1__Event *make_whole(struct judgement *j, const struct fact *named)
+{
+    Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
+    if (whole != NULL && whole->kind_case == KIND(HOMEWORK_SET) && named != NULL &&
+        named->kind == KIND(HOMEWORK_SET)) {
+        name_pupils(j, named, whole->homework_set);
+    }
+    return whole != NULL ? whole : j->event;
+}
+
 bool judge_event(struct judgement *j, size_t k, const struct fact *named)
 {
     assert(k >= 1 && k <= j->entry->draft->n_events);
@@ -72,8 +106,7 @@ bool judge_event(struct judgement *j, size_t k, const struct fact *named)
     j->number = k;
     j->event = j->entry->draft->events[k - 1];
     if (j->event->kind_case == KIND(ENTRY_CORRECTED) && j->event->replaces == NULL) {
-        const Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
-        j->event = whole != NULL ? whole : j->event;
+        j->event = make_whole(j, named);
     }
     j->row = event_table_find((uint32_t)j->event->kind_case);
     j->named = named;

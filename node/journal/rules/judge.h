@@ -48,7 +48,7 @@ enum { LEVEL_OF_PROMISES = 10 };
 struct judgement {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */
     const struct entry *entry;
-    uint64_t index; /* Of the entry; 0 in a check. */
+    uint64_t index; /* Of the entry; in a check, the next free one. */
     uint32_t level;
     uint32_t today; /* The school's day at recorded_at. */
     struct verdict *verdict;
