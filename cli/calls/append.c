@@ -174,7 +174,9 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
         uv_timer_start(&flight->timer, send_again, PAUSE_MS, 0);
         return;
     }
-    if (helps && !append->exhausted) { /* The next entries would wait just as long. */
+    /* No node has answered this entry in time. The next entries would wait just as long, so the
+     * command takes no more of them. */
+    if (helps && !append->exhausted) {
         append->exhausted = true;
         append->stopped = EXIT_UNREACHABLE;
     }

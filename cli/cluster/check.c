@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* As monitoring plugins end. */
+/* The exit codes that Nagios and similar monitoring systems expect of a plugin. */
 enum { CHECK_OK, CHECK_WARNING, CHECK_CRITICAL, CHECK_UNKNOWN };
 
 static void print_lines(const struct health *health, enum health_level level, const char *word)

@@ -16,7 +16,7 @@ struct saving {
     struct progress progress;
     uint64_t end;     /* So many records have come. */
     unsigned empty;   /* Blocks that brought none. */
-    struct error err; /* Of the file, or of what came. */
+    struct error err; /* Why the file could not be written, or why a received block is invalid. */
     enum grpc_code code;
     char sentence[RPC_SENTENCE_MAX];
 };

@@ -74,8 +74,9 @@ static bool is_behind(uint64_t last_term, uint64_t last_index, const struct driv
                                          : last_index < other->last_index;
 }
 
-/* No voter that this node hears has more than a log that ends like this. A member that cannot lead
- * does not count: it might have entries for ever that nobody else has. */
+/* Whether a log that ends at this term and index is at least as up to date as the log of each voter
+ * that has answered this node. Members without a vote do not count: they cannot lead, so they might
+ * keep entries for ever that nobody else gets. */
 static bool is_newest(const struct driver *d, uint64_t last_term, uint64_t last_index)
 {
     for (unsigned i = 0; i < d->peer_count; i++) {

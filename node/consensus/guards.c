@@ -283,10 +283,11 @@ static bool keeps_order(const struct raft_configuration *now, const struct raft_
     return true;
 }
 
-/* A node that holds a change by which it does not vote any more does not stand for election. If
- * only that node and a dead leader hold the change, its log is longer than all others, so it
- * refuses its vote to them, and no leader is found. A node that is removed never gets the change;
- * the leader has it, and must hand over first. */
+/* Whether the next configuration takes the vote from a node that will have this change in its log.
+ * That could leave the group without a leader. Such a node does not stand for election. If the
+ * leader dies and only this node has the change, its log is the longest, so it also refuses its
+ * vote to all others. Removing a follower is safe, because it never receives the change. The leader
+ * always has the change, so it must hand over before it is removed. */
 static bool loses_its_vote(const struct raft *raft, const struct raft_configuration *next)
 {
     for (unsigned i = 0; i < raft->configuration.n; i++) {

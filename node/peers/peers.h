@@ -116,7 +116,8 @@ void peers_turn(struct peers *peers);
  * this term; with term 0 the member must know `to` as committed. The records come through
  * hooks.pulled. If no member has them all, hooks.pull_failed is called. */
 void peers_pull(struct peers *peers, uint64_t from, uint64_t to, uint64_t to_term);
-/* The records that hooks.pulled took are written. The fetch goes on where hooks.wants_pull says. */
+/* Call this when the records that hooks.pulled received are written to the log. The fetch then
+ * continues at the index that hooks.wants_pull returns. */
 void peers_pull_on(struct peers *peers);
 
 /* Fetches at most so many bytes a second, so that a node which copies a long log leaves room on the

@@ -11,9 +11,9 @@
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum {
-    COLUMNS_MAX = 22,       /* Beside the names, on a sheet that stands upright. */
-    COLUMNS_FEW = 12,       /* They would be too wide if they filled the sheet. */
-    CORRECTIONS_MAX = 1000, /* Each is one more call. */
+    COLUMNS_MAX = 22, /* So many columns fit beside the names on an upright sheet. */
+    COLUMNS_FEW = 12, /* A table with fewer columns is not stretched to the width of the sheet. */
+    CORRECTIONS_MAX = 1000, /* Each correction costs one more call to a node. */
     PERIODS_MAX = 32,
     PARTS_MAX = 400, /* Each answer has at least one day, and a school year has fewer. */
     MONTH = 100,

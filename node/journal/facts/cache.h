@@ -37,7 +37,8 @@ void cache_destroy(struct cache *cache);
 /* The transaction with this number writes the row. */
 void cache_note_change(struct cache *cache, struct bytes key, uint64_t txn);
 
-/* What a part is made from. Functions that note take NULL. */
+/* The rows that a cached part depends on. The cache_note_*() functions below accept NULL for
+ * `rows`, and then do nothing. */
 struct cache_rows {
     size_t count; /* More than CACHE_ROWS_MAX: it is not kept. */
     uint32_t at[CACHE_ROWS_MAX];
@@ -45,7 +46,7 @@ struct cache_rows {
 void cache_note_row(struct cache_rows *rows, struct bytes key);
 /* The same for a search through all rows that begin with the key's first prefix_size bytes. */
 void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix_size);
-/* What is made from a part is made from its rows. */
+/* Adds the rows of another part, which this part is made from. */
 void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
 
 enum cache_kind {
