@@ -40,7 +40,7 @@ struct command {
     int (*run)(const struct context *context, int argc, char **argv);
 };
 
-/* To add a command, write cli/NAME.c with a struct command NAME_command, and add a row here. */
+/* To add a command, define a struct command NAME_command in a folder of cli/, and add its row. */
 #define COMMANDS(ROW) \
     ROW(cert)         \
     ROW(init)         \

@@ -49,7 +49,7 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
  * place now. NULL: there is none. */
 const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
 
-/* Event number k, from 1, is accepted. event: as it was judged (state/restate.h). False: a row is
+/* Event number k, from 1, is accepted. event: as it was judged (facts/restate.h). False: a row is
  * full, and the entry is to be refused. */
 bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
     const struct event_verdict *verdict);

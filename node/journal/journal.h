@@ -2,13 +2,13 @@
  * what they say.
  *
  *     table      key → value
- *     state      how far the journal is; feature level, clock epoch (state/progress.h)
- *                and what each recovery has kept                   (state/epochs.h)
+ *     state      how far the journal is; feature level, clock epoch (facts/progress.h)
+ *                and what each recovery has kept                   (facts/epochs.h)
  *                and the sums of the other tables                  (sums.h)
- *     entries    school, entry id → index                          (state/entries.h)
- *     schools    school → number of commands, leaf of the last     (state/schools.h)
+ *     entries    school, entry id → index                          (facts/entries.h)
+ *     schools    school → number of commands, leaf of the last     (facts/schools.h)
  *     verdicts   index → what became of the command                (verdicts.h)
- *     facts      what accepted events say, in rows by what it is about  (state/facts.h)
+ *     facts      what accepted events say, in rows by what it is about  (facts/facts.h)
  *
  * All tables are derived from the log alone. Nodes that have applied the same index hold the same
  * rows. So nothing here reads a clock, random bytes, the environment or a floating-point number.

@@ -16,7 +16,8 @@ static const struct rpc_method append_method = {.path = "/zhurnal.v1.JournalServ
     .on_start = append_start,
     .on_message = on_append};
 
-#define READ(call, message, view) READ_METHOD("/zhurnal.v1.JournalService/" call, message, view)
+#define READ(call, message, function) \
+    READ_METHOD("/zhurnal.v1.JournalService/" call, message, function)
 
 static const struct read_method reads[] = {
     READ("GetAccess", get_access, reads_get_access),

@@ -1,4 +1,4 @@
-/* What nodes.c and the files cluster_*.c share. */
+/* What nodes.c and the files nodes_*.c share. */
 #ifndef PORTAL_COMMON_NODES_PRIVATE_H
 #define PORTAL_COMMON_NODES_PRIVATE_H
 

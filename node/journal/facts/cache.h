@@ -2,7 +2,7 @@
  *
  * A part is used only while no row that it was made from has changed. Each read notes its row, and
  * each write too, with the number of its transaction (checked.h). For lessons both note their page
- * instead, because a part is made from hundreds of them (state/facts.c). Rows are known by a hash,
+ * instead, because a part is made from hundreds of them (facts/facts.c). Rows are known by a hash,
  * so a part may be dropped too early, but is never used too late.
  *
  * A text about a person is never kept here: it is read from the log each time, so that an erasure
@@ -50,7 +50,7 @@ void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix
 void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
 
 enum cache_kind {
-    CACHE_SHEET = 1,    /* (page, first day, last day): views/sheet.h */
+    CACHE_SHEET = 1,    /* (page, first day, last day): reads/shared/diary_cache.h */
     CACHE_ENTRY_ID = 2, /* (index): the id of an entry, for references. */
     CACHE_WORKS = 3,    /* (page): the facts of its corrected works. */
     CACHE_RESULTS = 4,  /* (pupil, periods): means and final marks for a diary. */

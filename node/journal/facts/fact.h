@@ -5,7 +5,7 @@
  * fact of its own. So the journal as it stood at any index is a question of comparing two numbers
  * (fact_stood_at()).
  *
- * Facts stand in rows (state/facts.h). A row holds all that one question asks for: everything
+ * Facts stand in rows (facts/facts.h). A row holds all that one question asks for: everything
  * recorded at a lesson, everybody who was ever in a class. One fact may stand in several rows.
  *
  * Rows are packed by their words in memory (packed.h). They never leave the machine, and are made

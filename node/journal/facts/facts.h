@@ -1,4 +1,4 @@
-/* The journal's state: facts in their rows, as rules and readers see them.
+/* The facts of the journal in their rows, as rules and readers see them.
  *
  * A row that was asked for is kept in memory, and all changes stay there until facts_write() puts
  * each changed row once. So the events of an entry see each other; an entry that is refused at its

@@ -136,7 +136,7 @@ static void prepare(struct fill *fill)
 int fill_open(
     struct fill *fill, const char *path, const struct fill_options *options, struct error *err)
 {
-    /* A reader of a node's file goes on with the state that it began with. */
+    /* A reader of a node's file goes on with the tables that it began with. */
     const char *mode = options->is_export ? "PRAGMA journal_mode = MEMORY"
                                           : "PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF";
     *fill = (struct fill){.school = options->school, .with_texts = options->with_texts};

@@ -2,7 +2,7 @@
  * been recorded before, and has only events that the level knows. Level 1, "The journal runs",
  * judges nothing else, and its timeliness is NA; judge.h goes on from level 2.
  *
- * Pure. The same state and the same entry give the same verdict on every node and in every later
+ * Pure. The same facts and the same entry give the same verdict on every node and in every later
  * version. Therefore the kind of an event is read from the draft's bytes: a newer schema decodes
  * kinds that an older one skips. */
 #ifndef NODE_JOURNAL_RULES_DECIDE_H
@@ -14,7 +14,7 @@
 /* The highest feature level this software knows. */
 enum { JOURNAL_LEVEL_MAX = 10 };
 
-/* What the judge sees of the state. */
+/* What decide() needs to know beside the entry itself. */
 struct decide_state {
     uint32_t level;
     uint64_t first_index; /* The first entry under this id in the school; 0: none. */

@@ -57,7 +57,7 @@ struct judgement {
 
     /* Of the event that is judged now. */
     size_t number;                   /* From 1. */
-    const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: state/restate.h. */
+    const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: facts/restate.h. */
     const struct event_row *row;
     /* The first fact of the event that this one names: by Event.replaces, in an EntryCorrected
      * or EntryVoided, or as the message that it answers or has read. NULL: there is none. */

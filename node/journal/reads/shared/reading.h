@@ -4,7 +4,7 @@
  * but for `index`, and returns STATUS_OK or what reading_refuse() and its like return. What it
  * allocates lives in the source's arena.
  *
- *     int reads_get_diary(struct reading *view, const void *request, void *reply);
+ *     int reads_get_diary(struct reading *reading, const void *request, void *reply);
  *
  * Threads: any one, over read transactions. */
 #ifndef NODE_JOURNAL_READS_SHARED_READING_H

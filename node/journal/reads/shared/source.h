@@ -51,7 +51,7 @@ struct source_finals {
     size_t n_at;
 };
 
-/* What the pupils of a page have on these days: views/results.h. */
+/* What the pupils of a page have on these days: results.h. */
 struct source_tallies {
     uint64_t page;
     uint32_t from_day, to_day;
@@ -91,7 +91,7 @@ const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day);
 
 /* The event of the fact. Never NULL: an event that cannot be read, because it was erased or there
- * is no memory, is empty. An EntryCorrected is given as the whole event (state/restate.h). */
+ * is no memory, is empty. An EntryCorrected is given as the whole event (facts/restate.h). */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
 /* The same, for answers that show the event itself. An EntryCorrected of level 1 was judged by no
  * rule, so it is given as it was recorded. */
