@@ -77,6 +77,35 @@ async function readsHelp(p, heading) {
 			}
 		],
 		[
+			'the class overview groups pupils by the thresholds of the scale',
+			async () => {
+				const p = await visit('class-teacher'),
+					means = [
+						[249, 500],
+						[250, 500],
+						[349, 350],
+						[349, 349],
+						[350, 500],
+						[449, 450],
+						[450, 450],
+						[450, 0]
+					];
+				await p.route('**/GetClass', async route => {
+					const json = await (await route.fetch()).json(),
+						subjects = [...new Set(json.pages.map(page => page.subject))],
+						pupils = json.pupils.filter(pupil => !pupil.toDay);
+					json.results = means.flatMap((own, i) =>
+						own.map((mean, k) => ({pupil: pupils[i].person, subject: subjects[k], mean}))
+					);
+					await route.fulfill({json});
+				});
+				await go(p, 'class');
+				assert.deepEqual(await p.locator('.chips b').allTextContents(), ['1', '2', '2', '2', '0']);
+				assert.deepEqual(await p.locator('td.fail, td.one').allTextContents(), ['2,49', '2,50', '3,49']);
+				await p.context().close();
+			}
+		],
+		[
 			'somebody who cannot sign in finds help',
 			async () => {
 				const p = await school.windows.open(PHONE);
@@ -120,6 +149,24 @@ async function readsHelp(p, heading) {
 				}
 				await guardian.waitForSelector(`text=${HOMEWORK}`);
 				assert.equal(await guardian.locator('img').count(), 0);
+			}
+		],
+		[
+			'the page takes the marks of whatever scale the table has',
+			async () => {
+				await atLesson();
+				const p = await visit('teacher');
+				await p.route('**/lib/words.js', async route => {
+					const response = await route.fetch();
+					await route.fulfill({response, body: `${await response.text()}Object.assign(SCALES[0], {lowest: 1, highest: 10});`});
+				});
+				await reload(p);
+				await school.atLesson(p, pageId, 12);
+				await cell(p).click();
+				await p.keyboard.type('710');
+				assert.equal(await cell(p).locator('b').textContent(), '10');
+				await p.keyboard.press('Escape');
+				await p.context().close();
 			}
 		],
 		[

@@ -78,6 +78,15 @@ static void assert_filled(enum words_list list, uint32_t value, const size_t *co
     }
 }
 
+static void assert_row(enum words_list list, const ProtobufCEnumValue *value)
+{
+    const struct words_row *row = words_of(list, (uint32_t)value->value);
+    if (row->name[0] == '\0') {
+        fail_msg("words.def has no row for %s", value->name);
+    }
+    assert_ptr_equal(words_named(list, row->name), row);
+}
+
 static void every_value_of_the_contract_has_its_row(void **state)
 {
     static const struct {
@@ -106,13 +115,9 @@ static void every_value_of_the_contract_has_its_row(void **state)
     for (size_t i = 0; i < sizeof enums / sizeof *enums; i++) {
         for (unsigned k = 0; k < enums[i].type->n_values; k++) {
             const ProtobufCEnumValue *value = &enums[i].type->values[k];
-            const struct words_row *row = words_of(enums[i].list, (uint32_t)value->value);
-            if (row->name[0] == '\0') {
-                fail_msg("words.def has no row for %s", value->name);
-            }
-            assert_ptr_equal(words_named(enums[i].list, row->name), row);
+            assert_row(enums[i].list, value);
             if (value->value >= enums[i].first) {
-                assert_filled(enums[i].list, row->value, enums[i].columns);
+                assert_filled(enums[i].list, (uint32_t)value->value, enums[i].columns);
             }
         }
     }
