@@ -1,7 +1,6 @@
 #include "proto/config/ini.h"
 
 #include <errno.h>
-#include <iconv.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,40 +10,56 @@ enum { ARENA_LIMIT = 256 << 20 };
 
 /* ---- the encoding ---- */
 
-/* Returns NULL for other text. Without a byte order mark, the NUL of the first letter tells. */
-static const char *utf16_of(struct bytes content)
+/* Without a byte order mark, the NUL in the first letter tells. */
+static bool is_utf16(struct bytes content, bool *is_big_endian)
 {
     if (content.size < 2) {
-        return NULL;
+        return false;
     }
     uint8_t first = content.data[0];
     uint8_t second = content.data[1];
-    if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
-        return "UTF-16LE";
-    }
-    return (first == 0xfe && second == 0xff) || (first == 0 && second != 0) ? "UTF-16BE" : NULL;
+    *is_big_endian = (first == 0xfe && second == 0xff) || (first == 0 && second != 0);
+    return *is_big_endian || (first == 0xff && second == 0xfe) || (first != 0 && second == 0);
 }
 
-/* Returns a copy that is not in UTF-16 and has a NUL after it, or NULL. */
+/* Writes one letter as UTF-8, and returns its size. */
+static size_t put_letter(uint32_t letter, char *out)
+{
+    static const uint8_t first_bits[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    size_t size = 1U + (letter >= 0x80) + (letter >= 0x800) + (letter >= 0x10000);
+    for (size_t i = size - 1; i > 0; i--, letter >>= 6) {
+        out[i] = (char)(0x80 | (letter & 0x3f));
+    }
+    out[0] = (char)(first_bits[size] | letter);
+    return size;
+}
+
+/* Returns a copy that is not in UTF-16 and has a NUL after it, or NULL. iconv(3) would load modules
+ * that a minimal system may lack. */
 static char *decode(struct bytes content, struct arena *arena, size_t *size)
 {
-    const char *encoding = utf16_of(content);
-    if (encoding == NULL) {
+    bool big = false;
+    if (!is_utf16(content, &big)) {
         *size = content.size;
         return arena_copy(arena, content.data, content.size);
     }
-    size_t room = 2 * content.size;
-    char *text = arena_alloc(arena, room + 1);
-    iconv_t converter = iconv_open("UTF-8", encoding);
-    if ((intptr_t)converter == -1) {
-        return NULL;
+    char *text = content.size % 2 == 0 ? arena_alloc(arena, 2 * content.size + 1) : NULL;
+    uint32_t high = 0; /* The first half of a surrogate pair. */
+    *size = 0;
+    for (size_t at = 0; text != NULL && at < content.size; at += 2) {
+        uint32_t unit = (uint32_t)content.data[at + !big] << 8 | content.data[at + big];
+        if ((high != 0) != (unit >= 0xdc00 && unit < 0xe000)) {
+            return NULL;
+        }
+        if (unit >= 0xd800 && unit < 0xdc00) {
+            high = unit;
+            continue;
+        }
+        *size += put_letter(
+            high != 0 ? 0x10000 + ((high & 0x3ff) << 10 | (unit & 0x3ff)) : unit, text + *size);
+        high = 0;
     }
-    char *in = (char *)(uintptr_t)content.data;
-    char *out = text;
-    bool converted = text != NULL && iconv(converter, &in, &content.size, &out, &room) == 0;
-    (void)iconv_close(converter);
-    *size = converted ? (size_t)(out - text) : 0;
-    return converted ? text : NULL;
+    return high == 0 ? text : NULL;
 }
 
 /* ---- pieces of a line ---- */

@@ -178,6 +178,19 @@ static void a_file_that_is_no_text_is_refused(void **state)
     assert_false(f.file.is_read);
 }
 
+static void utf16_gives_letters_of_every_size(void **state)
+{
+    (void)state;
+    /* The last letter is a surrogate pair. */
+    static const uint16_t text[] = {0xfeff, '[', 'a', ']', '\r', '\n', 't', 'e', 'x', 't', '=', 'z',
+        0x44f, 0x2116, 0xd83c, 0xdfeb};
+    const size_t size = sizeof text;
+    assert_int_equal(read_file(config_fixture_write_bytes(&f, bytes_of(text, size))), 0);
+    assert_string_equal(sample.text, "zя№\U0001f3eb");
+    assert_int_equal(read_file(config_fixture_write_bytes(&f, bytes_of(text, size - 2))), 1);
+    config_fixture_expect(&f, ": ", "save it as UTF-8");
+}
+
 /* ---- any way to write the same settings ---- */
 
 struct writer {
@@ -304,6 +317,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_may_be_a_mistake_is_a_warning),
         TEST_WITH_FIXTURE(what_does_not_fit_is_a_fault),
         TEST_WITH_FIXTURE(a_file_that_is_no_text_is_refused),
+        TEST_WITH_FIXTURE(utf16_gives_letters_of_every_size),
         TEST_WITH_FIXTURE(every_way_to_write_the_settings_gives_the_same_values),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
