@@ -8,7 +8,7 @@ cp -r "$project"/{.ci,proto,storage,rpc,node,portal,cli} "$copy"
 cd "$copy"
 git init --quiet
 
-echo '#include "node/journal/rules/rules.h"' >>node/journal/facts/days.c
+echo '#include "node/journal/rules/judge.h"' >>node/journal/facts/days.c
 echo '#include "node/upkeep/memory.h"' >>node/members/join.c
 echo '#include "portal/portal.h"' >>portal/api/signin.c
 echo '#include "proto/codec/wire.h"' >>proto/base/hex.c

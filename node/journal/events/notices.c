@@ -111,9 +111,9 @@ static bool rule_notice_progress(struct judgement *j)
     if (progress->from_index != notices_through(j->facts)) {
         return judge_refuse(j, RULE_TAKEN_OVER);
     }
-    /* Entries to come have no notices yet: whoever took them over would keep them from everybody. A
-     * check has no index. */
-    bool is_past = j->index == 0 || progress->through_index < j->index;
+    /* Entries to come have no notices yet: whoever took them over would keep them from everybody.
+     */
+    bool is_past = progress->through_index < j->index;
     return (is_past && progress->through_index > progress->from_index) ||
         judge_refuse(j, RULE_VALUE_MISSING);
 }
