@@ -2,7 +2,9 @@
 
 static const struct frozen_row rows[] = {
 #define MESSAGE(name, level, size, ...) {#name, level, size, (const uint32_t[]){__VA_ARGS__, 0}},
-#include "node/journal/message_costs.def"
+#define OPTIONAL(name, field)
+#include "node/journal/entry/messages.def"
+#undef OPTIONAL
 #undef MESSAGE
 };
 

@@ -1,4 +1,4 @@
-/* The messages of an entry as each feature level knows them: made from message_costs.def.
+/* The messages of an entry as each feature level knows them: made from messages.def.
  * Threads: any, once they are made. */
 #ifndef NODE_JOURNAL_LEVELS_H
 #define NODE_JOURNAL_LEVELS_H
@@ -6,7 +6,7 @@
 #include "node/journal/rules/decide.h"
 #include "proto/codec/frozen.h"
 
-/* The rows of message_costs.def. */
+/* The rows of messages.def. */
 extern const struct frozen_list levels_messages;
 
 /* Must not move. */

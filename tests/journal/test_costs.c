@@ -97,7 +97,7 @@ static void every_message_and_field_has_a_frozen_size(void **state)
     }
     if (!is_complete) {
         fail_msg("the judge does not see these fields: add the rows above to the end of "
-                 "node/journal/message_costs.def");
+                 "node/journal/entry/messages.def");
     }
 }
 
@@ -168,7 +168,7 @@ static void rows_of_released_levels_never_change(void **state)
     sha256_final(&sha, hash);
     if (strcmp(hex_encode(hash, sizeof hash, text),
             "477f2a41d3ad1b241ad2aa6a2b9899ba0b4bcdf352715be24c8d3d1d8148b59f") != 0) {
-        fail_msg("old logs would get other verdicts: take back the change to message_costs.def, "
+        fail_msg("old logs would get other verdicts: take back the change to messages.def, "
                  "and add a row of level %d (the hash is %s)",
             JOURNAL_LEVEL_MAX, text);
     }

@@ -1,7 +1,7 @@
 /* What the memory of the judge counts against JOURNAL_ARENA_LIMIT, in bytes. An entry that reaches
  * the limit is refused, so these numbers decide verdicts. They were the sizes of the structs once,
  * and stay as they are when a struct or the format of a row changes. Messages are listed in
- * message_costs.def.
+ * messages.def.
  *
  * So a rule allocates by arena_alloc_as() and its like, with a number from here and never with
  * sizeof alone. A new rule adds its own numbers. */

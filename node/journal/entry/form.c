@@ -36,27 +36,21 @@ struct form {
 
 /* Fields that may be left out, or 0. All others are needed. */
 static const struct {
-    const ProtobufCMessageDescriptor *type;
-    const char *field;
+    const char *message, *field;
 } optional[] = {
-    {&zhurnal__v1__substitution_set__descriptor, "page"},
-    {&zhurnal__v1__substitution_set__descriptor, "held_page"},
-    {&zhurnal__v1__role_granted__descriptor, "class_id"},
-    {&zhurnal__v1__role_revoked__descriptor, "class_id"},
-    {&zhurnal__v1__homework_set__descriptor, "due_lesson"},
-    {&zhurnal__v1__message_sent__descriptor, "class_id"},
-    {&zhurnal__v1__message_sent__descriptor, "reply_to"},
-    {&zhurnal__v1__marks_brought__descriptor, "final_mark"},
-    {&zhurnal__v1__notice_ref__descriptor, "pupil"},
-    {&zhurnal__v1__deadline_extended__descriptor, "page"},
-    {&zhurnal__v1__deadline_extended__descriptor, "teacher"},
+#define MESSAGE(...)
+#define OPTIONAL(message, field) {#message, #field},
+#include "node/journal/entry/messages.def"
+#undef OPTIONAL
+#undef MESSAGE
 };
 
 static bool is_optional(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field)
 {
     for (size_t i = 0; i < sizeof optional / sizeof *optional; i++) {
-        if (optional[i].type == type && strcmp(optional[i].field, field->name) == 0) {
+        if (strcmp(optional[i].field, field->name) == 0 &&
+            strcmp(optional[i].message, type->short_name) == 0) {
             return true;
         }
     }

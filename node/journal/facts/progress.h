@@ -24,6 +24,6 @@ struct journal_progress {
 /* Of a journal that has applied nothing: zeros, and level 1. */
 struct journal_progress progress_get(struct txn *txn, struct checked_table table);
 void progress_put(
-    struct txn *txn, struct checked_table table, const struct journal_progress *state);
+    struct txn *txn, struct checked_table table, const struct journal_progress *progress);
 
 #endif
