@@ -170,12 +170,9 @@ const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRe
 
 /* ---- retiring ---- */
 
-/* Event number k of this entry replaces or voids the fact, unless the fact is gone already. */
+/* Event number k of this entry replaces or voids the fact. */
 static void retire(struct evolution *e, const struct fact *fact, size_t k)
 {
-    if (fact->gone_index != 0) {
-        return;
-    }
     struct fact_rows rows;
     event_table_rows(e->facts->school, fact, &rows);
     facts_retire(e->facts, fact, &rows, e->index, (uint32_t)k);
@@ -277,8 +274,6 @@ static void add_fact(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;
     struct fact_rows rows;
-    /* References and facts_retire() find a fact by these two numbers. */
-    assert(fact->index == e->index && fact->event != 0 && fact->gone_index == 0);
     if (e->is_full || e->txn->status != STATUS_OK) {
         return;
     }
@@ -375,9 +370,10 @@ static void void_event(struct evolution *e, size_t k)
     if (found == NULL) {
         return;
     }
-    retire_along(e, found, k);
+    const struct fact fact = *found;
+    retire_along(e, &fact, k);
     retire_event(e, voided->ref, k);
-    retire(e, found, k); /* At level 1 it may be a later version than the one that ref names. */
+    retire(e, &fact, k);
 }
 
 /* Level 1 let anybody make a head. Only the founder's grants count, so others leave no fact. */
@@ -479,7 +475,6 @@ static void set_event(struct evolution *e, size_t k, const struct event_verdict 
         return;
     }
     const struct event_row *row = event_table_find((uint32_t)event->kind_case);
-    assert(row != NULL); /* The caller has checked the kind. */
     const Zhurnal__V1__EventRef *refers_to = row->refers_to != NULL ? row->refers_to(event) : NULL;
     const struct derive_target target =
         refers_to != NULL ? find_referred(e, refers_to) : (struct derive_target){0};

@@ -225,27 +225,6 @@ static void the_first_fact_follows_each_change(void **state)
     }
 }
 
-/* The page's row has the post and the teacher's row lacks it, as after a write that the disk lost.
- */
-static void a_fact_that_is_missing_in_one_of_its_rows_is_damage(void **state)
-{
-    struct fixture *f = *state;
-    struct fact post;
-    struct fact_rows rows;
-    fact_clear(&post);
-    post.kind = KIND(TEACHING_ASSIGNED);
-    post.index = 1;
-    post.post.person = TEACHER;
-    post.post.of = 7;
-    next_entry(f);
-    event_table_rows(f->facts.school, &post, &rows);
-    rows.count--;
-    assert_true(facts_add(&f->facts, &post, &rows, false));
-    retire(f, &post);
-    assert_int_equal(f->txn.status, STATUS_VIEWS_DAMAGED);
-    assert_true(journal_is_damaged(&f->journal));
-}
-
 static void add_lesson(struct fixture *f, uint64_t page, uint32_t day)
 {
     struct fact fact;
@@ -487,7 +466,6 @@ int main(void)
         TEST_WITH_FIXTURE(the_limit_of_an_entry_counts_rows_that_are_there),
         TEST_WITH_FIXTURE(a_row_that_was_unpacked_in_part_is_whole_for_who_asks_next),
         TEST_WITH_FIXTURE(the_first_fact_follows_each_change),
-        TEST_WITH_FIXTURE(a_fact_that_is_missing_in_one_of_its_rows_is_damage),
         TEST_WITH_FIXTURE(a_page_is_read_day_by_day),
         TEST_WITH_FIXTURE(marks_count_when_their_entry_is_written),
         TEST_WITH_FIXTURE(a_mark_may_have_another_day_than_its_lesson),

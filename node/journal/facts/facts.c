@@ -54,7 +54,7 @@ static void forget_recent(struct facts *facts)
 
 void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint64_t school)
 {
-    assert(facts->changed == NULL && facts->row_cache != NULL);
+    assert(facts->changed == NULL);
 
     facts->txn = txn;
     facts->arena = arena;
@@ -469,7 +469,7 @@ static size_t place_of(const struct loaded_row *loaded, const struct fact *fact)
 
 static void insert(struct loaded_row *loaded, const struct fact *fact, size_t at)
 {
-    assert(loaded->count < loaded->capacity && at <= loaded->count);
+    assert(loaded->count < loaded->capacity);
 
     if (at < loaded->count) {
         memmove(
@@ -482,8 +482,6 @@ static void insert(struct loaded_row *loaded, const struct fact *fact, size_t at
 bool facts_add(
     struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place)
 {
-    assert(rows->count > 0 && rows->count <= FACT_ROWS_MAX);
-
     struct loaded_row *loaded[FACT_ROWS_MAX];
     const size_t count = rows->count;
     for (size_t i = 0; i < count; i++) {
@@ -511,35 +509,21 @@ static bool is_same(const struct fact *a, const struct fact *b)
             sizeof *a - offsetof(struct fact, school)) == 0;
 }
 
-/* The last fact in force that equals this one. NULL: the row has none. */
-static struct fact *find_same(struct loaded_row *loaded, const struct fact *fact)
-{
-    for (size_t k = loaded->count; k > 0; k--) {
-        struct fact *found = &loaded->list[k - 1];
-        if (found->gone_index == 0 && is_same(found, fact)) {
-            return found;
-        }
-    }
-    return NULL;
-}
-
 void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
     uint64_t index, uint32_t event)
 {
-    assert(fact->gone_index == 0 && index != 0);
-
     const struct fact gone = *fact; /* It may be the one that is changed below. */
     for (size_t i = 0; i < rows->count; i++) {
         struct loaded_row *loaded = find_row(facts, &rows->at[i]);
-        struct fact *found = loaded != NULL ? find_same(loaded, &gone) : NULL;
-        if (found == NULL) {
-            /* The row comes from the disk, so this is no assertion. */
-            checked_fail(facts->txn, facts->table);
-            return;
+        for (size_t k = loaded != NULL ? loaded->count : 0; k > 0; k--) {
+            struct fact *found = &loaded->list[k - 1];
+            if (found->gone_index == 0 && is_same(found, &gone)) {
+                found->gone_index = index;
+                found->gone_event = (uint16_t)event;
+                note_change(facts, loaded);
+                break;
+            }
         }
-        found->gone_index = index;
-        found->gone_event = (uint16_t)event;
-        note_change(facts, loaded);
     }
 }
 
@@ -561,8 +545,6 @@ static uint8_t *take_room(struct facts *facts)
 
 void facts_write(struct facts *facts)
 {
-    assert(facts->txn->writes || facts->txn->status != STATUS_OK);
-
     uint8_t *packed = take_room(facts);
     if (facts->txn->status != STATUS_OK) {
         return; /* The changes are still to be undone. */

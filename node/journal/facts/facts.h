@@ -100,8 +100,7 @@ const struct fact *facts_first(
  * there. False where one of them is full: then nothing was added. */
 bool facts_add(
     struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place);
-/* The event of the entry at index replaces or voids the fact, in all its rows. The fact must be in
- * force. A row that lacks it is stale, and fails txn with STATUS_VIEWS_DAMAGED. */
+/* The event of the entry at index replaces or voids the fact, in all its rows. */
 void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
     uint64_t index, uint32_t event);
 

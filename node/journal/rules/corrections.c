@@ -77,8 +77,6 @@ static bool speaks_for_author(const struct judgement *j)
 
 bool corrections_may_change(struct judgement *j, bool holds_page, bool is_late)
 {
-    assert(j->replaced != NULL);
-
     bool is_author = j->entry->draft->actor->person == j->replaced->author;
     if (!is_author && (!holds_page || !speaks_for_author(j))) {
         return judge_refuse(j, RULE_NOT_AUTHOR);

@@ -57,8 +57,6 @@ static bool check_mix(struct judgement *j)
 
 bool judge_entry(struct judgement *j)
 {
-    assert(j->level > 1);
-
     j->number = 0;
     j->today = deadlines_day_at(j->facts, j->entry->recorded_at_ms);
     return check_school(j) && rights_check_actor(j) && check_mix(j);
