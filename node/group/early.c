@@ -3,7 +3,7 @@
  * left. */
 #include "node/group/group_private.h"
 
-/* So long committed entries may wait for later ones that are judged with them. */
+/* The longest time that committed entries wait for later ones that are judged with them. */
 enum { EARLY_WAIT_MS = 50 };
 
 void group_judge_early(struct group *g)

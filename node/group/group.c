@@ -283,7 +283,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
     g->parked = status;
     g->retry_ms = parks ? g->hooks.now_ms(g->world.arg) + PARKED_RETRY_MS : 0;
     if (piece->upto > g->applied.index) {
-        g->applied = piece->state;
+        g->applied = piece->progress;
         driver_tell_applied(g->driver, g->applied.index);
     }
     for (size_t i = 0; i < piece->digests.count; i++) {
@@ -345,7 +345,7 @@ void group_turn(struct group *g)
 {
     follow_leadership(g);
     group_release(g);
-    group_flush(g);
+    group_send_queued(g);
     follow_leadership(g);
     start_applying(g);
     tell_watchers(g);

@@ -98,7 +98,7 @@ struct group_request {
     struct bytes raw; /* An encoded AppendRequest. */
     const Zhurnal__V1__Principal *principal;
     uint64_t received_by;
-    bool held_up; /* The caller has written too much lately: a new entry is refused. */
+    bool over_quota; /* The caller has written too much lately: a new entry is refused. */
     /* Called once. With STATUS_NOT_LEADER nothing was recorded, and the caller may pass the request
      * to the leader. */
     void (*answer)(void *arg, const struct group_answer *answer);

@@ -94,7 +94,7 @@ void group_compare(struct group *group, uint64_t from, const Zhurnal__Peer__V1__
 
 /* submit.c */
 /* Gives the queued entries to the driver. */
-void group_flush(struct group *group);
+void group_send_queued(struct group *group);
 /* Called when leadership is lost. Entries that the driver has get STATUS_OUTCOME_UNKNOWN, the
  * others STATUS_NOT_LEADER. */
 void group_give_up(struct group *group);

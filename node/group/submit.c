@@ -161,7 +161,7 @@ static bool admit(const struct call *call)
         answer_error(call, why, status_text(why));
         return false;
     }
-    if (call->request->held_up) {
+    if (call->request->over_quota) {
         answer_error(call, STATUS_BUSY,
             "too much was recorded for this certificate lately: try again later; nothing was "
             "recorded");
@@ -294,8 +294,8 @@ static void queue(struct call *call)
         return;
     }
     pending->since_ms = g->hooks.now_ms(g->world.arg);
-    /* The entry is recorded without a waiting caller. The client finds it when it sends the same
-     * bytes again. */
+    /* If this fails, the entry is recorded without a waiting caller. The client finds it when it
+     * sends the same bytes again. */
     if (pending_join(pending, call->request->answer, call->request->arg) != STATUS_OK) {
         answer_error(call, STATUS_OUTCOME_UNKNOWN, status_text(STATUS_OUTCOME_UNKNOWN));
     }
@@ -383,7 +383,7 @@ static void answer_unsent(struct group *g, int status)
     }
 }
 
-void group_flush(struct group *g)
+void group_send_queued(struct group *g)
 {
     struct driver_entry entries[GROUP_BATCH_ENTRIES];
     while (g->pending.unsent != NULL && !is_handing_over(g)) {

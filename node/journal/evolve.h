@@ -1,8 +1,8 @@
 /* What accepted events change: from the events of one entry to facts, one event after the other, so
  * that each is judged with those before it in force.
  *
- *     evolve_begin()  →  for each event: judge it, evolve_event()  →  accepted: evolve_end();
- * refused: nothing to do
+ * Call evolve_begin(). Then judge each event, and call evolve_event() for it. If the entry is
+ * accepted, call evolve_end(). A refused entry needs no call.
  *
  * Corrections and voids of all feature levels end here as well: a fact in force is retired, and
  * from level 2 on a voided lesson or work takes along what was recorded for it.

@@ -51,8 +51,8 @@ static uint64_t last_txn(struct journal *journal)
     return number;
 }
 
-/* One page names all tables. If it is stale, they have all gone back together with their sums, and
- * only this process knows better. */
+/* One page of LMDB names all tables. If it is stale, they have all gone back together with their
+ * sums, and only this process knows better. */
 static void guard(void *arg, struct txn *txn, uint64_t committed)
 {
     struct journal *journal = arg;

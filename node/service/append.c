@@ -21,8 +21,8 @@ struct append {
     struct service *service;
     struct rpc_call *call;
     struct bytes raw;
-    /* The caller of another node, which passes it to this one. In the call's memory. NULL: a client
-     * has sent it here. */
+    /* The client's principal, if another node has forwarded the write. In the call's memory. NULL:
+     * a client has sent it here. */
     const Zhurnal__V1__Principal *forwarded;
 };
 
@@ -231,7 +231,7 @@ static void on_answer(void *arg, const struct group_answer *answer)
     end(append);
 }
 
-static bool is_held_up(const struct append *append, const Zhurnal__V1__Principal *principal)
+static bool is_over_quota(const struct append *append, const Zhurnal__V1__Principal *principal)
 {
     struct service *service = append->service;
     bool report;
@@ -259,7 +259,7 @@ static void submit(struct append *append)
         .principal = &principal,
         .received_by = append->forwarded != NULL ? identity->node
                                                  : append->service->store->state.identity.node,
-        .held_up = is_held_up(append, &principal),
+        .over_quota = is_over_quota(append, &principal),
         .answer = on_answer,
         .arg = append};
     group_submit(append->service->group, &request);
@@ -290,7 +290,7 @@ bool append_go_on(struct service *service)
     return false;
 }
 
-void append_start(struct rpc_call *call)
+void append_check_caller(struct rpc_call *call)
 {
     const struct identity *identity = rpc_call_identity(call);
     if (identity != NULL &&

@@ -16,7 +16,7 @@ enum {
 };
 
 /* Refuses auditors and nodes, who write nothing by this call, before the request takes memory. */
-void append_start(struct rpc_call *call);
+void append_check_caller(struct rpc_call *call);
 
 /* raw is the encoded AppendRequest. It stays valid as long as the call's memory. */
 void append_take(struct service *service, struct rpc_call *call, struct bytes raw);

@@ -13,7 +13,7 @@ static void on_append(struct rpc_call *call, const ProtobufCMessage *message, st
 static const struct rpc_method append_method = {.path = "/zhurnal.v1.JournalService/Append",
     .kind = RPC_UNARY,
     .request_max = SUBMISSION_REQUEST_MAX,
-    .on_start = append_start,
+    .on_start = append_check_caller,
     .on_message = on_append};
 
 #define READ(call, message, function) \

@@ -1,6 +1,6 @@
-/* Callers take turns at writing. A write is under way from its bytes to its answer, and waits for
- * all that is under way before it. So each caller may have only a few under way while others write
- * too. The rest of its writes wait here, and keep nobody else waiting.
+/* Callers take turns at writing. A write is under way from leaving this queue until it is answered,
+ * and waits for all that is under way before it. So each caller may have only a few under way while
+ * others write too. The rest of its writes wait here, and keep nobody else waiting.
  *
  * Memory: fixed; a place in the queue is part of its write. Zeroed at first. Threads: the loop. */
 #ifndef NODE_SERVICE_WRITE_QUEUE_H

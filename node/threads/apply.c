@@ -74,7 +74,7 @@ void apply_judge(struct apply_judged *judged, struct journal *journal, const str
         piece->status = apply_record(judged, &records[i], &arena);
     }
     arena_reset(&arena);
-    piece->state = journal->now;
+    piece->progress = journal->now;
 }
 
 int apply_settle(struct apply_judged *judged, bool committed)

@@ -42,9 +42,9 @@ struct apply_piece {
     bool log_failed; /* status is about the log: it cannot be read at upto + 1. */
     struct apply_result *results;
     size_t count;
-    struct journal_progress state; /* After upto. */
-    struct digests digests;        /* Of indexes in this piece. */
-    struct arena arena;            /* Holds the results. */
+    struct journal_progress progress; /* After upto. */
+    struct digests digests;           /* Of indexes in this piece. */
+    struct arena arena;               /* Holds the results. */
 };
 
 /* Applies the records from … to, or the first piece of them. All must be committed and in the log.

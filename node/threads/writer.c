@@ -9,8 +9,7 @@ enum { NS_IN_MS = 1000000, NS_IN_US = 1000 };
 
 /* ---- one batch ---- */
 
-/* The log keeps the newest stamp: older software begins with it when it becomes the leader. Today a
- * leader asks the journal. */
+/* The log keeps the newest stamp: only older releases read it, when they become the leader. */
 static int64_t newest_stamp(const struct log_write *change)
 {
     int64_t newest = 0;

@@ -53,8 +53,9 @@ static void check_functions(const char *name, const struct event_row *row)
     demand(name, (row->same_key == NULL) == has(row, EVENT_IS_ACT),
         "give it either .same_key (event_key_is_row, if the first row is the whole key) or the "
         "flag EVENT_IS_ACT");
-    demand(name, row->may_void != NULL || has(row, EVENT_IS_KEPT) || has(row, EVENT_IS_OF_OFFICE),
-        "add .may_void, or the flag EVENT_IS_KEPT or EVENT_IS_OF_OFFICE");
+    demand(name,
+        row->may_void != NULL || has(row, EVENT_IS_KEPT) || has(row, EVENT_ANY_WRITER_CORRECTS),
+        "add .may_void, or the flag EVENT_IS_KEPT or EVENT_ANY_WRITER_CORRECTS");
     demand(name, row->refers_to == NULL || has(row, EVENT_IS_ACT),
         "add EVENT_IS_ACT: an event with .refers_to cannot use Event.replaces");
 }

@@ -75,7 +75,7 @@ static void a_piece_ends_before_it_changes_too_much(void **state)
         uint64_t used = env_used(&f->journal.views.env);
         assert_int_equal(run(f), STATUS_OK);
         assert_int_equal(f->piece.count, f->piece.upto - upto);
-        assert_int_equal(f->piece.state.index, f->piece.upto);
+        assert_int_equal(f->piece.progress.index, f->piece.upto);
         assert_true(env_used(&f->journal.views.env) - used <= VIEWS_AHEAD / 2);
         pieces++;
     }

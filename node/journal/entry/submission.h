@@ -47,7 +47,7 @@ struct submission {
 int submission_parse(
     struct bytes raw, struct arena *arena, struct submission *submission, struct error *err);
 
-/* The same without the checks of form.h. The log holds entries that are older than these. */
+/* The same without the checks of form.h. Old entries in the log may fail those checks. */
 int submission_decode(
     struct bytes raw, struct arena *arena, struct submission *submission, struct error *err);
 

@@ -74,7 +74,7 @@ const struct event_row event_absence_excused = {
     .kind = KIND(ABSENCE_EXCUSED),
     .level = 2,
     .by = BY_CLASS_TEACHER | BY_SECRETARY,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
     .needs = "the pupil",
     .meaning = "the reason of an absence: УП, Б or НП; stands beside the roll call and changes "
                "nothing in it",

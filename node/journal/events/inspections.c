@@ -115,8 +115,8 @@ static struct event_scope scope_of_remark(const struct fact *fact)
 const struct event_row event_inspection_recorded = {
     .kind = KIND(INSPECTION_RECORDED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_KEPT,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_KEPT,
     .needs = "the pages",
     .meaning = "an inspection (проверка журнала) with its remarks",
     .russian = "Проверка журнала",
@@ -213,8 +213,8 @@ static void derive_remark_closed(struct derivation *d)
 const struct event_row event_remark_closed = {
     .kind = KIND(REMARK_CLOSED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_ACT | EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_IS_ACT | EVENT_ANY_WRITER_CORRECTS,
     .needs = "the remark, open",
     .meaning = "the remark is settled",
     .russian = "Снятие замечания",
@@ -280,7 +280,7 @@ static struct event_scope scope_of_lock(const struct fact *fact)
 const struct event_row event_page_signed_off = {
     .kind = KIND(PAGE_SIGNED_OFF),
     .level = 2,
-    .by = BY_OFFICE,
+    .by = BY_HEADS,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
     .needs = "the page and the period",
     .meaning = "the page is signed off for the period, and locked; a year's by the head",
@@ -323,8 +323,8 @@ static void derive_unlock_granted(struct derivation *d)
 const struct event_row event_unlock_granted = {
     .kind = KIND(UNLOCK_GRANTED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_ACT | EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_IS_ACT | EVENT_ANY_WRITER_CORRECTS,
     .needs = "the page and the period",
     .meaning = "opens what is signed off, for three days at most",
     .russian = "Открытие страницы",
@@ -375,8 +375,8 @@ static bool is_same_extension(const struct fact *a, const struct fact *b)
 const struct event_row event_deadline_extended = {
     .kind = KIND(DEADLINE_EXTENDED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "",
     .meaning = "time limits that fall on some days are moved, after an outage or an illness",
     .russian = "Продление срока",
@@ -433,7 +433,7 @@ static void rows_of_sheet(struct fact_rows *rows, const struct fact *fact)
 const struct event_row event_summary_sheet_issued = {
     .kind = KIND(SUMMARY_SHEET_ISSUED),
     .level = 2,
-    .by = BY_OFFICE,
+    .by = BY_HEADS,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_LASTING,
     .needs = "the class and the period",
     .meaning = "the summary sheet (сводная ведомость) was issued, with its hash",

@@ -325,7 +325,7 @@ static void rows_of_printout(struct fact_rows *rows, const struct fact *fact)
 const struct event_row event_printout_issued = {
     .kind = KIND(PRINTOUT_ISSUED),
     .level = 4,
-    .by = BY_OFFICE | BY_CLASS_TEACHER | BY_SECRETARY,
+    .by = BY_HEADS | BY_CLASS_TEACHER | BY_SECRETARY,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
     .needs = "the page, the pupil or the class",
     .meaning = "a page, a diary, a class list or a whole class journal was printed (распечатка), "

@@ -79,8 +79,8 @@ static bool is_same_move(const struct fact *a, const struct fact *b)
 const struct event_row event_pupil_enrolled = {
     .kind = KIND(PUPIL_ENROLLED),
     .level = 1,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_LASTING,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
     .needs = "the person and the class; the pupil is in no other class",
     .meaning = "enrolled (зачислен) on `day`, by order (приказ); gives the role PUPIL",
     .russian = "Зачисление",
@@ -138,8 +138,8 @@ static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun
 const struct event_row event_pupil_left = {
     .kind = KIND(PUPIL_LEFT),
     .level = 1,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_LASTING,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
     .needs = "the pupil in the class",
     .meaning = "left (выбыл); `day` is the last in the class. A move that was recorded for later "
                "has no effect then",
@@ -177,8 +177,8 @@ static void derive_pupil_moved(struct derivation *d)
 const struct event_row event_pupil_moved = {
     .kind = KIND(PUPIL_MOVED),
     .level = 2,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_LASTING,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
     .needs = "the pupil in the first class, and the second class",
     .meaning = "moved (переведён) to another class, also to that of the next year; `day` is the "
                "first there. Ends the groups of the former class, but not those across classes",
@@ -220,8 +220,8 @@ static void rows_of_group_move(struct fact_rows *rows, const struct fact *fact)
 const struct event_row event_group_joined = {
     .kind = KIND(GROUP_JOINED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "the group and the pupil",
     .meaning = "a pupil is in the group from `day` on",
     .russian = "Зачисление в группу",
@@ -258,8 +258,8 @@ static bool ends_stay_in_group(const struct fact *fact, const struct fact *begun
 const struct event_row event_group_left = {
     .kind = KIND(GROUP_LEFT),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "the group and the pupil in it",
     .meaning = "`day` is the pupil's last in the group",
     .russian = "Выход из группы",
@@ -308,8 +308,8 @@ static bool is_same_subject(const struct fact *a, const struct fact *b)
 const struct event_row event_individual_plan_set = {
     .kind = KIND(INDIVIDUAL_PLAN_SET),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "the pupil and the subject",
     .meaning = "an individual plan (индивидуальный учебный план): the pupil has a page of his own "
                "in the subject; to_day 0 is the end of the school year",
@@ -351,8 +351,8 @@ static struct event_scope scope_of_exemption(const struct fact *fact)
 const struct event_row event_exemption_set = {
     .kind = KIND(EXEMPTION_SET),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "the pupil and the subject",
     .meaning = "exempt (освобождён): no marks are due",
     .russian = "Освобождение",
@@ -407,8 +407,8 @@ static bool is_same_guardian(const struct fact *a, const struct fact *b)
 const struct event_row event_guardian_linked = {
     .kind = KIND(GUARDIAN_LINKED),
     .level = 1,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "both persons",
     .meaning = "a parent or trustee (законный представитель); gives the role GUARDIAN; restricted: "
                "may not read",
@@ -447,8 +447,8 @@ static bool ends_link(const struct fact *fact, const struct fact *begun)
 const struct event_row event_guardian_unlinked = {
     .kind = KIND(GUARDIAN_UNLINKED),
     .level = 1,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "the link",
     .meaning = "`day` is the first without it",
     .russian = "Снятие законного представителя",

@@ -135,7 +135,7 @@ const struct event_row event_policy_adopted = {
     .kind = KIND(POLICY_ADOPTED),
     .level = 2,
     .by = BY_HEAD,
-    .flags = EVENT_IS_OF_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "",
     .meaning = "the school's own time limits (локальный акт), from `day` on; a field that is 0 has "
                "its default",
@@ -220,8 +220,8 @@ static bool is_year_referred_to(struct judgement *j, const struct fact *fact)
 const struct event_row event_school_year_opened = {
     .kind = KIND(SCHOOL_YEAR_OPENED),
     .level = 1,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "",
     .meaning = "a school year (учебный год), of 5- or 6-day weeks",
     .russian = "Учебный год",
@@ -333,8 +333,8 @@ static bool is_same_period(const struct fact *a, const struct fact *b)
 const struct event_row event_period_defined = {
     .kind = KIND(PERIOD_DEFINED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_KEPT,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_KEPT,
     .needs = "the year",
     .meaning = "a quarter, half-year or year (учебный период) for some grades",
     .russian = "Учебный период",
@@ -384,8 +384,8 @@ static void rows_of_calendar(struct fact_rows *rows, const struct fact *fact)
 const struct event_row event_calendar_day_set = {
     .kind = KIND(CALENDAR_DAY_SET),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "",
     .meaning = "a day without lessons (выходной, карантин), or with those of another weekday",
     .russian = "День календаря",
@@ -430,8 +430,8 @@ static void derive_bell_schedule_set(struct derivation *d)
 const struct event_row event_bell_schedule_set = {
     .kind = KIND(BELL_SCHEDULE_SET),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
     .needs = "",
     .meaning = "the times of lessons (расписание звонков), from `day` on",
     .russian = "Расписание звонков",

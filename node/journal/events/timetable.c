@@ -61,8 +61,8 @@ static struct event_scope scope_of_change(const struct fact *fact)
 const struct event_row event_lesson_cancelled = {
     .kind = KIND(LESSON_CANCELLED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
     .needs = "the page",
     .meaning = "the planned lesson of `day` does not take place",
     .russian = "Отмена урока",
@@ -109,8 +109,8 @@ static void rows_of_moved(struct fact_rows *rows, const struct fact *fact)
 const struct event_row event_lesson_moved = {
     .kind = KIND(LESSON_MOVED),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
     .needs = "the page",
     .meaning = "the planned lesson of `day` takes place at another time",
     .russian = "Перенос урока",
@@ -156,8 +156,8 @@ static struct event_scope scope_of_away(const struct fact *fact)
 const struct event_row event_staff_away = {
     .kind = KIND(STAFF_AWAY),
     .level = 9,
-    .by = BY_REGISTRY,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
     .needs = "the person",
     .meaning = "a teacher is away for some days (отсутствие учителя), and needs substitutes",
     .russian = "Отсутствие учителя",
@@ -227,8 +227,8 @@ static bool is_same_substitution(const struct fact *a, const struct fact *b)
 const struct event_row event_substitution_set = {
     .kind = KIND(SUBSTITUTION_SET),
     .level = 2,
-    .by = BY_OFFICE,
-    .flags = EVENT_IS_OF_OFFICE | EVENT_IS_OF_LESSON,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
     .needs = "both persons",
     .meaning = "a substitution (замена); gives the role SUBSTITUTE for those lessons",
     .russian = "Замена",

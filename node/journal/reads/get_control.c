@@ -97,8 +97,8 @@ static bool sign_off(struct response *r, const struct fact *fact)
     return lock->author_name != NULL;
 }
 
-/* Whatever is unlocked undoes the signature of the year (rules/control.c): until it is signed anew,
- * the year has no lock. One that is open itself says until when. */
+/* Whatever is unlocked undoes the signature of the year (events/inspections.c): until it is signed
+ * anew, the year has no lock. One that is open itself says until when. */
 static void undo_year(struct response *r, const struct fact *unlocked)
 {
     Zhurnal__V1__PageControl *page = r->page;

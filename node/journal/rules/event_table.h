@@ -33,10 +33,10 @@ enum event_by {
     BY_OPERATOR = 1 << 13,
     BY_NODE = 1 << 14,
 
-    BY_OFFICE = BY_HEAD | BY_DEPUTY,
+    BY_HEADS = BY_HEAD | BY_DEPUTY,
     BY_TEACHER = BY_SUBJECT_TEACHER | BY_SUBSTITUTE,
-    BY_STAFF = BY_OFFICE | BY_SUBJECT_TEACHER | BY_CLASS_TEACHER,
-    BY_REGISTRY = BY_OFFICE | BY_SECRETARY, /* They keep the rosters and the orders. */
+    BY_STAFF = BY_HEADS | BY_SUBJECT_TEACHER | BY_CLASS_TEACHER,
+    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* They keep the rosters and the orders. */
     BY_FAMILY = BY_PUPIL | BY_GUARDIAN,
     BY_ALL_WHO_RECORD = BY_STAFF | BY_SUBSTITUTE | BY_SECRETARY,
 };
@@ -53,14 +53,15 @@ enum event_limit {
 };
 
 enum event_flag {
-    EVENT_IS_ACT = 1 << 0,        /* Never replaced: it is done, not said. */
-    EVENT_IS_KEPT = 1 << 1,       /* Never voided. */
-    EVENT_IS_OF_OFFICE = 1 << 2,  /* Corrected by whoever may record it, not by its author alone. */
+    EVENT_IS_ACT = 1 << 0,  /* An action: it cannot be corrected. */
+    EVENT_IS_KEPT = 1 << 1, /* Never voided. */
+    EVENT_ANY_WRITER_CORRECTS =
+        1 << 2,                   /* Corrected by whoever may record it, not by its author alone. */
     EVENT_IS_OF_CLUSTER = 1 << 3, /* Recorded in school 0, and all others never there. */
     /* The law keeps final marks and movements of pupils for decades, and lessons for five years.
      * So they never share an entry. */
     EVENT_IS_LASTING = 1 << 4,
-    EVENT_IS_OF_LESSON = 1 << 5,
+    EVENT_IS_OF_LESSON = 1 << 5, /* Kept as long as lessons, so never beside a lasting event. */
     /* The event stays in the log alone. Its row has no `derive`, `stored_in` and `scope`. */
     EVENT_LEAVES_NO_FACT = 1 << 6,
     /* No answer that quotes the event shows its personal parts: the hash of a password, or the
@@ -87,7 +88,7 @@ struct judgement;
 struct event_row {
     uint16_t kind;       /* Its field in zhurnal.v1.Event. */
     uint16_t level;      /* The first feature level that knows it. */
-    uint16_t gap_until;  /* Later levels up to this one do not; 0: all do. */
+    uint16_t gap_until;  /* Levels above `level`, up to this one, refuse it. 0: none does. */
     uint16_t by;         /* enum event_by. */
     uint16_t flags;      /* enum event_flag. */
     uint8_t limit;       /* enum event_limit. */
@@ -114,7 +115,7 @@ struct event_row {
      * what else it must keep. An EVENT_IS_ACT has none. */
     bool (*same_key)(const struct fact *a, const struct fact *b);
     /* Whether the actor may void j->replaced; it refuses as a rule does. An EVENT_IS_KEPT has none.
-     * An EVENT_IS_OF_OFFICE needs none if everybody in `by` may. */
+     * An EVENT_ANY_WRITER_CORRECTS needs none if everybody in `by` may. */
     bool (*may_void)(struct judgement *j);
     /* Optional: whether other facts refer to this one, so that it cannot be voided. Without it, a
      * fact is referred to if a later fact in its first row `ends` it. */
@@ -140,7 +141,8 @@ bool event_table_known(uint32_t kind, uint32_t level);
 
 /* The event that gives a role which nobody grants; 0: none does. */
 uint16_t event_table_giving(uint32_t role);
-/* Whether it grants such a role. From level 10 on that is accepted, and changes nothing. */
+/* Whether the event is a RoleGranted for a role that another event gives. From level 10 on that is
+ * accepted, and changes nothing. */
 bool event_table_is_idle(const Zhurnal__V1__Event *event);
 
 /* "MarkSet"; static. */
