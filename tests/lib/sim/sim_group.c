@@ -200,11 +200,11 @@ static void check_judged(struct sim_node *node, const struct apply_piece *piece)
     assert(piece->upto < INDEXES_MAX);
     uint8_t *judged = g->judged[piece->upto];
     if (memcmp(judged, not_yet, SHA256_SIZE) != 0 &&
-        memcmp(judged, piece->state.digest, SHA256_SIZE) != 0) {
+        memcmp(judged, piece->progress.digest, SHA256_SIZE) != 0) {
         sim_violation(node->sim, "node %" PRIu64 " judges differently, at %" PRIu64 " or before",
             node->id, piece->upto);
     }
-    memcpy(judged, piece->state.digest, SHA256_SIZE);
+    memcpy(judged, piece->progress.digest, SHA256_SIZE);
 }
 
 static void report(struct sim_node *node, struct apply_piece *piece)
