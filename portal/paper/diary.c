@@ -232,6 +232,8 @@ static int64_t monday_of(const struct paper *paper)
     return civil_day_number(paper->order.day) - (int64_t)civil_day_weekday(paper->order.day) + 1;
 }
 
+/* A lesson on a day off is left out: with it, a diary that was printed before would get another
+ * hash when it is printed again. */
 static uint32_t last_day_of(const struct paper *paper)
 {
     return civil_day_of_number(monday_of(paper) + paper_school_week_days(paper) - 1);

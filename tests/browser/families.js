@@ -132,6 +132,22 @@ const {open, flaws, run, needs} = require('./lib.js');
 				await teacher.locator('tr:has(th[title^="Дадаев"]) td').first().click();
 				await teacher.waitForSelector('summary >> text=/Из.другой школы: 5 4/');
 			}
+		],
+		[
+			'the diary of a five-day school shows a Saturday or a Sunday that has a lesson',
+			async () => {
+				const days = async day => {
+					await go(guardian, `week/101/${day}`);
+					await guardian.waitForSelector(`#d${day}`);
+					return guardian.locator('.dday').evaluateAll(all => all.map(day => day.id.slice(-2)).join(' '));
+				};
+				assert.equal(await days(20260914), '14 15 16 17 18');
+				for (const day of [20260926, 20260920]) await miss(day);
+				assert.equal(await days(20260921), '21 22 23 24 25 26');
+				assert.match(await guardian.textContent('#d20260926'), /Математика.*Пропуск урока.*Сообщить причину/);
+				assert.equal(await days(20260914), '14 15 16 17 18 20');
+				assert.deepEqual(await flaws(guardian), []);
+			}
 		]
 	];
 	const good = await run(tests, school.windows, setUp);

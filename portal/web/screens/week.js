@@ -12,7 +12,9 @@ export default async function week(root, id, day) {
 	const pupil = choose(id),
 		first = monday(+day || today()),
 		since = lastVisit();
-	const days = schoolDays(first),
+	const usual = schoolDays(first);
+	let days = usual;
+	const whole = Array.from({length: 7}, (x, i) => addDays(first, i)),
 		box = h('div'),
 		isParent = grantsOf('ROLE_GUARDIAN').some(g => g.pupil === pupil),
 		isNew = x => +x.recordedAtMs > since,
@@ -26,7 +28,7 @@ export default async function week(root, id, day) {
 		one = null;
 
 	async function load() {
-		const week = {pupil, fromDay: first, toDay: days.at(-1)};
+		const week = {pupil, fromDay: first, toDay: whole.at(-1)};
 		let diary;
 		[diary, planned, all] = await Promise.all([call('GetDiary', week), planned.length ? planned : timetable(week), children()]);
 		one = all.find(c => c.id === pupil);
@@ -35,6 +37,8 @@ export default async function week(root, id, day) {
 	}
 	function draw(diary) {
 		const rows = join(diary.lessons || [], planned);
+		// A lesson may be held on a day off.
+		days = whole.filter(d => usual.includes(d) || rows.some(r => r.day === d));
 		// Once a day, where the school does not know the reason.
 		for (const d of days) {
 			const first = rows.find(r => r.day === d && r.att?.code === 'ATTENDANCE_CODE_ABSENT');
@@ -116,7 +120,7 @@ export default async function week(root, id, day) {
 	function sign(diary) {
 		const signed = diary.acknowledgedAtMs?.[diary.acknowledgedWeeks.indexOf(first)];
 		if ((!isParent && !signed) || first > today()) return null;
-		const last = days.at(-1);
+		const last = usual.at(-1);
 		const build = () => ['Подпись за неделю', {day: last, diaryAcknowledged: {pupil}}];
 		return h(
 			'section.sign',
