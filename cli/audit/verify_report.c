@@ -22,7 +22,7 @@ static const char *time_text(int64_t s, char text[TIME_SIZE])
         : "";
 }
 
-/* "a1 до 1500, a2 до 1498" */
+/* "a1 до 1500, a2 до 1498, резервная копия узла a1 до 900" */
 static void name_nodes(const struct verify_report *report, char text[NODES_SIZE])
 {
     char name[NODE_NAME_SIZE];
@@ -30,8 +30,9 @@ static void name_nodes(const struct verify_report *report, char text[NODES_SIZE]
     text[0] = '\0';
     for (size_t i = 0; i < report->copy_count && used < NODES_SIZE; i++) {
         const struct verify_copy *copy = &report->copies[i];
-        used += (size_t)snprintf(text + used, NODES_SIZE - used, "%s%s до %" PRIu64,
-            i > 0 ? ", " : "", node_name(copy->node, name), copy->last);
+        used += (size_t)snprintf(text + used, NODES_SIZE - used, "%s%s%s до %" PRIu64,
+            i > 0 ? ", " : "", copy->backup != NULL ? "резервная копия узла " : "",
+            node_name(copy->node, name), copy->last);
     }
 }
 

@@ -81,6 +81,7 @@ shows 'every entry was judged anew'
 expect 0 "an auditor compares the backup with a running node" \
     zhurnalctl --as auditor verify --backup journal.backup --endpoint "127.0.0.1:${port[a1]}"
 shows '^Расхождений +нет'
+shows '^Узлы, запись +a1 до [0-9]+, резервная копия узла a[0-9] до [0-9]+$'
 expect 0 "backup save --clear" zhurnalctl --as auditor backup save clear.backup --clear
 shows 'not encrypted'
 expect 1 "backup save --clear for an operator" zhurnalctl --as operator backup save no.backup --clear
