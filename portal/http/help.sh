@@ -37,7 +37,7 @@ menu() {
 
 # page MARKDOWN FILE: prints a whole page. A list of its sections stands before the first of them.
 page() {
-    local html line anchor title='' opening='' contents='' sections=''
+    local html line anchor picture title='' opening='' contents='' sections=''
     html=$(convert "$1")
     while IFS= read -r line; do
         if [[ $line =~ ^'<h1>'(.*)'</h1>'$ ]]; then
@@ -46,8 +46,11 @@ page() {
             anchor=$(anchor_of "${BASH_REMATCH[1]}")
             contents+="<li><a href=\"#$anchor\">${BASH_REMATCH[1]}</a></li>"$'\n'
             line="<h2 id=\"$anchor\">${BASH_REMATCH[1]}</h2>"
-        elif [[ $line =~ ^(.*'<img src="'([^\"]+)\")(.*)$ ]]; then
-            line="${BASH_REMATCH[1]} $(size_of "${BASH_REMATCH[2]}")${BASH_REMATCH[3]}"
+        elif [[ $line =~ ^(.*)'<img src="'([^\"]+)\"([^\>]*\>)(.*)$ ]]; then
+            # A phone shrinks a wide picture until nobody can read it, so each one is a link to itself.
+            picture=${BASH_REMATCH[2]}
+            line="${BASH_REMATCH[1]}<a href=\"$picture\"><img src=\"$picture\" $(size_of "$picture")"
+            line+="${BASH_REMATCH[3]}</a>${BASH_REMATCH[4]}"
         fi
         if [ -z "$contents" ]; then opening+=$line$'\n'; else sections+=$line$'\n'; fi
     done <<<"$html"

@@ -23,12 +23,16 @@ class Page(html.parser.HTMLParser):
     def __init__(self, text):
         super().__init__()
         self.anchors, self.addresses, self.text, self.has_inline = set(), [], "", False
+        self.last_link, self.unlinked_pictures = None, []
         self.feed(text)
 
     def handle_starttag(self, tag, attrs):
         said = dict(attrs)
         self.anchors.add(said.get("id"))
         self.addresses += [said[key] for key in ("href", "src") if key in said]
+        if tag == "img" and said["src"] != self.last_link:
+            self.unlinked_pictures.append(said["src"])
+        self.last_link = said.get("href")
         self.has_inline |= tag in ("script", "style") or "style" in said
 
     def handle_data(self, data):
@@ -45,10 +49,10 @@ def letters(text):
 
 def is_shown(name, sources):
     """Whether the name is a whole text or a whole sentence of the sources, and not only some words of a longer one.
-    A lone … at its end stands for a value, and a number may come from printf()."""
+    A lone … stands for a value, and a number may come from printf()."""
     before = r"""(?:['"`>]|[.:] |\t|[{,] ?(?=\w+:))"""
     after = "[$«]" if name.endswith(" …") else r"""(?:['"`<.:,\n]|\$\{)"""
-    text = re.escape(re.sub("(?<= )…$", "", name))
+    text = re.escape(re.sub("(?<= )…$", "", name)).replace(r"\ …\ ", r" \$\{\w+\} ")
     return re.search(before + re.sub(r"\d+", r"(?:\g<0>|%[0-9]*d)", text) + after, sources)
 
 
@@ -82,6 +86,7 @@ def serving(count, portal):
         broken = [link.geturl() for link in links if link.netloc or browser.ask("GET", link.path)[0] != 200 or
                   (link.fragment and urllib.parse.unquote(link.fragment) not in pages[link.path].anchors)]
         count.expect(f"each link of {path} leads to something in this portal", not broken, broken)
+        count.expect(f"each picture of {path} opens at full size", not page.unlinked_pictures, page.unlinked_pictures)
         count.expect(f"{path} links to all other pages", set(pages) <= {link.path for link in links})
         reached |= {link.path for link in links}
     pictures = sorted(MANUAL.glob("pictures/*"))

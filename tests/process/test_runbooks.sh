@@ -152,7 +152,7 @@ run portal 'zhurnal-portal init'
 run portal 'share/doc/zhurnal/zhurnal-portal.conf'
 run portal 'zhurnal-portal --check'
 run portal 'systemctl enable --now' 's/zhurnald/zhurnal-portal/'
-run portal 'zhurnal-portal code' "s/ 5 / $head /"
+run portal 'zhurnal-portal code' "s/PERSON-ID/$head/"
 # shellcheck disable=SC2016
 page=$(on portal timeout 30 bash -c 'until exec 3<>/dev/tcp/127.0.0.1/8080; do sleep 0.1; done 2>/dev/null
     printf "GET / HTTP/1.0\r\n\r\n" >&3 && head -n 1 <&3')
