@@ -34,7 +34,8 @@ static void check_cluster(const struct portal_config *config, struct config_file
     int line = config_line(file, "cluster", "certificate");
     if (tls_context_load(&context, TLS_CLIENT, &files, &err) != STATUS_OK ||
         certificate_describe(files.certificate, &certificate, &err) != STATUS_OK) {
-        config_fault(file, line, "%s", err.text);
+        bool is_key = strstr(err.text, TLS_WRONG_KEY) != NULL;
+        config_fault(file, is_key ? config_line(file, "cluster", "key") : line, "%s", err.text);
     } else if (config->school != 0 &&
         !identity_serves(tls_context_identity(context), config->school)) {
         config_fault(file, line,
@@ -57,6 +58,17 @@ static void check_https(const struct portal_config *config, struct config_file *
     }
 }
 
+/* No host has a name that ends in .example (RFC 2606). */
+static void check_example(struct config_file *file, const char *name, const char *value)
+{
+    static const char ending[] = ".example";
+    const char *at = strstr(value, ending);
+    if (at != NULL && strcspn(at + strlen(ending), ":/") == 0) {
+        config_warn(file, config_line(file, "notices", name),
+            "the address in %s is only an example: write your own, or remove the line", name);
+    }
+}
+
 void portal_check(const struct portal_config *config, struct config_file *file)
 {
     struct error err;
@@ -71,6 +83,10 @@ void portal_check(const struct portal_config *config, struct config_file *file)
     }
     check_cluster(config, file);
     check_https(config, file);
+    check_example(file, "smtp", config->smtp);
+    check_example(file, "sender", config->sender);
+    check_example(file, "sms", config->sms);
+    check_example(file, "app", config->app);
     (void)can_read(file, "notices", "netrc", config->netrc);
     if (config->spool[0] != '\0') {
         config_check_directory(file, config_line(file, "notices", "spool"), config->spool);

@@ -52,7 +52,10 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
 {
     struct issue *issue = arg;
     if (answer->code != GRPC_OK) {
-        (void)error_set(&issue->err, STATUS_DENIED, "%s", answer->sentence);
+        (void)error_set(&issue->err, STATUS_DENIED, "%s%s", answer->sentence,
+            strcmp(answer->sentence, ACCOUNTS_NO_ROLE) == 0
+                ? ": check the id that import --found printed"
+                : "");
     }
     uv_stop(&issue->portal->loop);
 }
@@ -225,6 +228,10 @@ int main(int argc, char **argv)
     }
     const char *name = first < argc ? argv[first++] : "";
     const struct portal_command *command = find(name);
+    if (command == NULL && check && path == NULL) {
+        (void)error_set(&err, STATUS_INVALID, "to check this file, write --config %.200s", name);
+        return fail(&err);
+    }
     if (command == NULL) {
         (void)error_set(&err, STATUS_INVALID, "there is no command '%.80s': see --help", name);
         return fail(&err);

@@ -11,7 +11,7 @@
 
 static bool parse_listen(const struct ini_line *line, void *field)
 {
-    struct config_listen listen = {0};
+    struct config_listen listen = {.line = line->number};
     unsigned char address[sizeof(struct in6_addr)];
     bool is_valid = endpoint_split(line->value, listen.host, sizeof listen.host, &listen.port) &&
         (inet_pton(AF_INET, listen.host, address) == 1 ||
@@ -77,7 +77,7 @@ const struct config_key node_config_keys[] = {
     /* It is not required here, because --data may give it. */
     {"node", "data", CONFIG_PATH, FIELD(data)},
     {"node", "listen", CONFIG_PARSED, LIST(listen, listen_count), .parse = parse_listen,
-        .needs = "an address and a port, such as 0.0.0.0:7400 or [::]:7400"},
+        .needs = "an IP address and a port, such as 0.0.0.0:7400 or [::]:7400"},
     {"node", "join", CONFIG_PARSED, LIST(join, join_count), .parse = parse_member,
         .needs = "the address of a member, such as school1.example:7400"},
     {"node", "log", CONFIG_PARSED, FIELD(level), .otherwise = "info", .parse = parse_level,
@@ -90,7 +90,7 @@ const struct config_key node_config_keys[] = {
         .needs = "the kind and the name of a caller, such as operator duty"},
 
     {"metrics", "listen", CONFIG_PARSED, FIELD(metrics), .parse = parse_listen,
-        .needs = "an address and a port, such as 127.0.0.1:7401"},
+        .needs = "an IP address and a port, such as 127.0.0.1:7401"},
 
     {"limits", "connections", CONFIG_NUMBER, FIELD(connections_max), .low = 1, .high = 60000,
         .otherwise = "1024"},
@@ -106,7 +106,7 @@ const struct config_key node_config_keys[] = {
     {"backup", "every", CONFIG_DURATION, FIELD(backup.every_ms), .low = 1, .otherwise = "24 h"},
     {"backup", "keep", CONFIG_NUMBER, FIELD(backup.keep), .low = 1, .high = 1000, .otherwise = "7"},
     {"backup", "recipient", CONFIG_PARSED, FIELD(backup), .parse = parse_recipient,
-        .needs = "the line that zhurnalctl backup key prints"},
+        .needs = "the public key that zhurnalctl backup key FILE makes and prints"},
 
     {"peers", NULL, CONFIG_PARSED, LIST(peers, peer_count), .parse = parse_peer,
         .needs = "the id of a node and its address, such as a2 = school2.example:7400"},
@@ -146,11 +146,25 @@ static void merge_peers(struct node_config *config, struct config_file *file)
     config->peer_count = kept;
 }
 
+/* Files that were copied from an older example have this key. They must keep starting. */
+static void warn_of_example_key(const struct config_backup *backup, struct config_file *file)
+{
+    char key[2 * BACKUP_CIPHER_KEY_SIZE + 1];
+    hex_encode(backup->recipient, sizeof backup->recipient, key);
+    if (strcmp(key, "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef") == 0) {
+        config_warn(file, config_line(file, "backup", "recipient"),
+            "nobody has the private key of this example, so nobody can restore these backups. "
+            "Make a key by zhurnalctl backup key FILE, write the line that it prints here, "
+            "restart the node and save a new backup");
+    }
+}
+
 void node_config_read(struct node_config *config, struct config_file *file)
 {
     config->from_file = true;
     config_file_read(file, node_config_keys, config);
     merge_peers(config, file);
+    warn_of_example_key(&config->backup, file);
 }
 
 bool config_refuses(const struct node_config *config, const struct identity *identity)

@@ -22,6 +22,7 @@ enum {
 struct config_listen {
     char host[CONFIG_HOST_SIZE]; /* Without brackets. */
     int port;                    /* 0: any free port. */
+    int line;                    /* In the file. 0: it is from elsewhere. */
 };
 
 struct config_peer {

@@ -41,12 +41,18 @@ int store_lock(struct store *store, const char *path, struct error *err)
 
 int store_refuse_empty(const char *path, struct error *err)
 {
+    bool is_missing = access(path, F_OK) != 0 && errno == ENOENT;
     return error_set(err, STATUS_PRECONDITION,
-        "%s holds no node's data. If this node was a member of a cluster, its data is lost and its "
+        "%s %s its "
         "id cannot be used again: zhurnalctl member replace puts a node with a new id in its "
         "place. A new node of a running cluster needs join = HOST:PORT in its configuration. Only "
         "for a new cluster: zhurnalctl init --data %s --founding FILE --node ID",
-        path, path);
+        path,
+        is_missing ? "does not exist: check the path, and that its disk is mounted. If a member's "
+                     "data is really gone,"
+                   : "holds no node's data. If this node was a member of a cluster, its data is "
+                     "lost and",
+        is_missing ? "DIR" : path);
 }
 
 static bool has(const struct store *store, const char *name)

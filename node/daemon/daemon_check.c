@@ -2,6 +2,7 @@
  * nothing and opens no port, so the node may be running. */
 #include "node/daemon/daemon_private.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
@@ -66,11 +67,48 @@ static void check_tls(
     struct daemon_certificates certificates = {0};
     int line = config_line(file, "tls", "certificate");
     if (daemon_read_certificates(config, own, &certificates, &err) != STATUS_OK) {
-        config_fault(file, line, "%s", err.text);
+        bool is_key = strstr(err.text, TLS_WRONG_KEY) != NULL;
+        config_fault(file, is_key ? config_line(file, "tls", "key") : line, "%s", err.text);
     } else {
         config_check_expiry(file, line, config->certificate, certificates.ends_s);
     }
     daemon_free_certificates(&certificates);
+}
+
+/* Whether a socket on `wide` also takes the address `host`. One on :: takes IPv4 too. */
+static bool covers(const char *wide, const char *host)
+{
+    struct in6_addr a;
+    struct in6_addr b;
+    bool is_host_v6 = inet_pton(AF_INET6, host, &b) == 1;
+    if (inet_pton(AF_INET6, wide, &a) == 1) {
+        return memcmp(&a, &in6addr_any, sizeof a) == 0 ||
+            (is_host_v6 && memcmp(&a, &b, sizeof a) == 0);
+    }
+    return !is_host_v6 && (strcmp(wide, "0.0.0.0") == 0 || strcmp(wide, host) == 0);
+}
+
+/* Compares `own` with the first `count` addresses of the node. */
+static void check_listen(const struct node_config *config, struct config_file *file,
+    const struct config_listen *own, unsigned count)
+{
+    for (unsigned i = 0; i < count && own->port != 0; i++) {
+        const struct config_listen *other = &config->listen[i];
+        if (other->port != own->port ||
+            !(covers(other->host, own->host) || covers(own->host, other->host))) {
+            continue;
+        }
+        if (other->line > 0) {
+            config_fault(file, own->line,
+                "line %d takes port %d of %s already: choose another port, or remove a line",
+                other->line, other->port, other->host);
+        } else {
+            config_fault(file, own->line,
+                "the node listens on port %d of %s already: choose another port", other->port,
+                other->host);
+        }
+        return;
+    }
 }
 
 void daemon_check(const struct node_config *config, struct config_file *file)
@@ -79,6 +117,10 @@ void daemon_check(const struct node_config *config, struct config_file *file)
     tls_library_init();
     bool is_known = config->data[0] != '\0' && check_data(config, file, &own);
     check_tls(config, file, is_known ? &own : NULL);
+    for (unsigned i = 0; i < config->listen_count; i++) {
+        check_listen(config, file, &config->listen[i], i);
+    }
+    check_listen(config, file, &config->metrics, config->listen_count);
     if (config->backup.directory[0] != '\0') {
         config_check_directory(
             file, config_line(file, "backup", "directory"), config->backup.directory);

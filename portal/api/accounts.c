@@ -462,7 +462,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     if (access == NULL) {
         fail_change(change, GRPC_INTERNAL, UNREADABLE);
     } else if (change->role == 0) {
-        fail_change(change, GRPC_PERMISSION_DENIED, "the person has no role in this school today");
+        fail_change(change, GRPC_PERMISSION_DENIED, ACCOUNTS_NO_ROLE);
     } else if (!queue_hash(change->portal, HASHES_MAX, &change->work, on_hash, on_hashed)) {
         fail_change(change, GRPC_RESOURCE_EXHAUSTED, "too many passwords are being set: try again");
     }

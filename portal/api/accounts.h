@@ -5,6 +5,9 @@
 
 #include "portal/api/context.h"
 
+/* The sentence with which accounts_set() refuses an actor without a role. */
+#define ACCOUNTS_NO_ROLE "the person has no role in this school today"
+
 /* ---- checking a password ---- */
 
 struct accounts_found {

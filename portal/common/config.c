@@ -96,10 +96,25 @@ static void check_safety(const struct portal_config *config, struct config_file 
     }
 }
 
+/* The characters are those of a token (RFC 9110 §5.6.2). */
+static void check_header(struct config_file *file, const char *name, const char *value)
+{
+    static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                  "0123456789!#$%&'*+-.^_`|~";
+    if (value[strspn(value, allowed)] != '\0') {
+        config_warn(file, config_line(file, "proxy", name),
+            "'%s' is not the name of a header, so no request has it: write only the name, in "
+            "Latin letters and without a colon or spaces",
+            value);
+    }
+}
+
 void portal_config_read(struct portal_config *config, struct config_file *file)
 {
     *config = (struct portal_config){0};
     config_set_defaults(portal_config_keys, config);
     config_file_read(file, portal_config_keys, config);
     check_safety(config, file);
+    check_header(file, "address_header", config->address_header);
+    check_header(file, "login_header", config->login_header);
 }

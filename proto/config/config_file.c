@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -204,24 +205,74 @@ void config_set_defaults(const struct config_key *keys, void *config)
 
 /* ---- lines ---- */
 
-static void refuse_name(struct config_file *file, const struct ini_line *line)
+/* A Cyrillic letter may look exactly like a Latin one. */
+static const char *letter_advice(const char *name)
 {
-    char names[NAMES_SIZE];
-    for (const struct config_key *key = file->keys; key->section != NULL; key++) {
-        if (key->name != NULL && strcmp(key->name, line->name) == 0) {
-            size_t used = strlen(list_names(file->keys, line->section, names));
-            config_fault(file, line->number, "%s belongs under a line such as [%s]%s%s", key->name,
-                key->section, used > 0 ? "; the keys of this section are " : "", names);
-            return;
+    for (; *name != '\0'; name++) {
+        if ((unsigned char)*name > SCHAR_MAX) {
+            return " (it has a Cyrillic or other letter that is not Latin: type it again)";
         }
     }
-    if (line->section[0] == '\0') {
+    return "";
+}
+
+/* Lists the sections that have a key with this name. */
+static const char *list_homes(
+    const struct config_key *keys, const char *name, char homes[NAMES_SIZE])
+{
+    homes[0] = '\0';
+    for (const struct config_key *key = keys; key->section != NULL; key++) {
+        size_t used = strlen(homes);
+        if (key->name != NULL && strcmp(key->name, name) == 0) {
+            (void)snprintf(
+                homes + used, NAMES_SIZE - used, "%s[%s]", used > 0 ? " or " : "", key->section);
+        }
+    }
+    return homes;
+}
+
+/* advice ends the message about a name that no section has. */
+static void refuse_name(struct config_file *file, const struct ini_line *line, const char *advice)
+{
+    char names[NAMES_SIZE];
+    char homes[NAMES_SIZE];
+    if (list_homes(file->keys, line->name, homes)[0] != '\0') {
+        size_t used = strlen(list_names(file->keys, line->section, names));
+        config_fault(file, line->number, "%s belongs under a line such as %s%s%s", line->name,
+            homes, used > 0 ? "; the keys of this section are " : "", names);
+    } else if (line->section[0] == '\0') {
         config_fault(file, line->number, "'%.80s' stands before the first section; they are %s",
             line->name, list_names(file->keys, NULL, names));
     } else {
-        config_fault(file, line->number, "[%s] has no key '%.80s'; its keys are %s", line->section,
-            line->name, list_names(file->keys, line->section, names));
+        config_fault(file, line->number, "[%s] has no key '%.80s'%s; its keys are %s%s",
+            line->section, line->name, letter_advice(line->name),
+            list_names(file->keys, line->section, names), advice);
     }
+}
+
+/* For a value that was refused. */
+static const char *value_advice(const struct config_key *key, const char *value)
+{
+    if (strchr(value, '#') != NULL) {
+        return ": put a space before # to begin a remark";
+    }
+    return key->most > 0 && strchr(value, ',') != NULL ? ": write one value a line" : "";
+}
+
+/* Whether the last value of a list of addresses or names equals an earlier one. */
+static bool is_repeated(const struct config_key *key, const void *config)
+{
+    if (key->most == 0 || key->name == NULL || key->type != CONFIG_PARSED) {
+        return false;
+    }
+    const char *values = (const char *)config + key->offset;
+    const unsigned *count = (const void *)((const char *)config + key->count_offset);
+    for (unsigned i = 0; i + 1 < *count; i++) {
+        if (memcmp(values + i * key->size, values + (*count - 1) * key->size, key->size) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A directory such as "/srv/disk #2" must not be taken for "/srv/disk" with a remark. */
@@ -236,13 +287,14 @@ static const char *path_of(struct config_file *file, const struct ini_line *line
     return line->with_remark;
 }
 
-static void take_setting(struct config_file *file, struct ini_line line, void *config)
+static void take_setting(
+    struct config_file *file, struct ini_line line, const char *advice, void *config)
 {
     struct error err;
     const struct config_key *key = find(file->keys, line.section, line.name);
     if (key == NULL) {
         if (!line.continues) {
-            refuse_name(file, &line);
+            refuse_name(file, &line, advice);
         }
         return;
     }
@@ -251,8 +303,12 @@ static void take_setting(struct config_file *file, struct ini_line line, void *c
         line.value = path_of(file, &line);
     }
     if (set(key, &line, config, &err) != STATUS_OK) {
-        config_fault(file, line.number, "%s%s",
-            line.continues ? "this indented line continues the key above it: " : "", err.text);
+        config_fault(file, line.number, "%s%s%s",
+            line.continues ? "this indented line continues the key above it: " : "", err.text,
+            value_advice(key, line.value));
+    } else if (is_repeated(key, config)) {
+        config_warn(file, line.number, "%s has the value '%.100s' already: did you mean another?",
+            key->name, line.value);
     } else if (*before != 0 && key->most == 0) {
         config_warn(file, line.number, "%s has one value, and %s replaces that of line %d",
             key->name, line.continues ? "this indented line" : "this line", *before);
@@ -264,7 +320,8 @@ static void take_setting(struct config_file *file, struct ini_line line, void *c
 }
 
 /* Returns false if the program has no such section. One without settings does no harm. */
-static bool take_section(struct config_file *file, const struct ini_line *line, bool is_empty)
+static bool take_section(
+    struct config_file *file, const struct ini_line *line, bool is_empty, const char *advice)
 {
     char names[NAMES_SIZE];
     if (line->value[0] != '\0') {
@@ -275,24 +332,35 @@ static bool take_section(struct config_file *file, const struct ini_line *line, 
         return true;
     }
     (is_empty ? config_warn : config_fault)(file, line->number,
-        "there is no section [%.80s]; the sections are %s", line->section,
-        list_names(file->keys, NULL, names));
+        "there is no section [%.80s]%s; the sections are %s%s", line->section,
+        letter_advice(line->section), list_names(file->keys, NULL, names), advice);
     return false;
 }
 
 static void take_lines(struct config_file *file, const struct ini *ini, void *config)
 {
     bool is_known = true; /* A wrong section is named once, and not at each of its keys. */
+    const struct config_key *above = NULL; /* The last key of this section. */
     for (size_t i = 0; i < ini->count; i++) {
         const struct ini_line *line = &ini->lines[i];
+        char advice[NAMES_SIZE] = "";
+        if (line->lacks_indent && above != NULL && above->most > 0 && above->name != NULL) {
+            (void)snprintf(advice, sizeof advice,
+                ". For another value of %s, indent this line, or write %s = before it", above->name,
+                above->name);
+        }
         if (line->kind == INI_SECTION) {
-            is_known = take_section(file, line, i + 1 == ini->count || line[1].kind == INI_SECTION);
+            is_known = take_section(
+                file, line, i + 1 == ini->count || line[1].kind == INI_SECTION, advice);
+            above = NULL;
         } else if (line->kind == INI_NONSENSE) {
             config_fault(file, line->number,
-                "'%.80s' is neither a [section] nor a name = value; a remark begins with #",
-                line->value);
+                "'%.80s' is neither a [section] nor a name = value; a remark begins with #%s",
+                line->value, advice);
         } else if (is_known) {
-            take_setting(file, *line, config);
+            const struct config_key *key = find(file->keys, line->section, line->name);
+            above = key != NULL ? key : above;
+            take_setting(file, *line, advice, config);
         }
     }
 }

@@ -156,6 +156,7 @@ static bool read_line(
     size_t value_at = 0;
     size_t name_size = strcspn(text, "=:");
     line->value = text = trim(text);
+    line->lacks_indent = above == NULL && is_bare_value(text);
     if (above != NULL && is_bare_value(text)) {
         line->name = above->name;
         line->continues = true;

@@ -31,7 +31,8 @@ struct ini_line {
     const char *value;   /* For a section: what stands after its bracket, if that is no remark. */
     /* The value together with its # remark, or NULL if it has none. A path may contain " #". */
     const char *with_remark;
-    bool continues; /* The line is indented and has no name of its own. */
+    bool continues;    /* The line is indented and has no name of its own. */
+    bool lacks_indent; /* With an indent it would continue the line above. */
 };
 
 /* The lines of a file, without empty lines and remarks. */

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* HTTP/2 forbids all suites without ephemeral keys and AEAD (RFC 9113, appendix A). RSA is not
  * needed, because all keys are ECDSA; that also excludes CVE-2024-23170. */
@@ -47,6 +48,9 @@ static const int SIGNATURES[] = {
 };
 #endif
 
+/* Each sentence about a fault of the key begins with these words. */
+#define OUR_KEY "our key"
+
 static int parse(
     struct tls_context *context, const struct tls_credentials *credentials, struct error *err)
 {
@@ -59,14 +63,14 @@ static int parse(
         return error_wrap(err, status, "our certificate");
     }
     status = mbed_parse_key(&context->key, credentials->key, err);
-    return status == STATUS_OK ? STATUS_OK : error_wrap(err, status, "our key");
+    return status == STATUS_OK ? STATUS_OK : error_wrap(err, status, OUR_KEY);
 }
 
 static int check_self(struct tls_context *context, struct error *err)
 {
     mbedtls_x509_crt *own = &context->certificate;
     if (!mbed_is_pair(&own->pk, &context->key)) {
-        return error_set(err, STATUS_INVALID, "our key is not that of our certificate");
+        return error_set(err, STATUS_INVALID, OUR_KEY " is not that of our certificate");
     }
     if (identity_from_der(&context->self, bytes_of(own->raw.p, own->raw.len), err) != STATUS_OK) {
         return error_wrap(err, STATUS_INVALID, "our certificate");
@@ -180,7 +184,10 @@ int tls_context_load(struct tls_context **context, enum tls_role role,
             .key = buffer_bytes(&key),
         };
         status = tls_context_create(context, role, &credentials, err);
-        if (status != STATUS_OK) {
+        if (status != STATUS_OK && err != NULL && strstr(err->text, OUR_KEY) == err->text) {
+            status =
+                error_wrap(err, status, "%s" TLS_WRONG_KEY "%s", files->key, files->certificate);
+        } else if (status != STATUS_OK) {
             status = error_wrap(err, status, "%s", files->certificate);
         }
     }

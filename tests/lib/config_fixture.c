@@ -91,6 +91,12 @@ static bool is_switched_off(const char *line)
     return line[0] == '#' && (name[0] == '[' || strncmp(after, " = ", 3) == 0);
 }
 
+static bool has_placeholder(const char *setting)
+{
+    const char *value = setting + strcspn(setting, "=\n");
+    return *value == '=' && value[strspn(value, "= :-ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\n';
+}
+
 static void expect_switched_on(struct config_fixture *f, int number, const char *const *companions)
 {
     bool is_on = false;
@@ -115,6 +121,7 @@ void config_fixture_try_example(struct config_fixture *f, const char *path,
     load(path, example);
     all[0] = '\0';
     int number = 1;
+    unsigned placeholders = 0;
     for (const char *line = example; *line != '\0'; line += strcspn(line, "\n") + 1, number++) {
         assert_non_null(strchr(line, '\n'));
         const char *kept = line + is_switched_off(line);
@@ -123,11 +130,16 @@ void config_fixture_try_example(struct config_fixture *f, const char *path,
         if (kept > line) {
             snprintf(one, sizeof one, "%.*s%s", (int)(line - example), example, kept);
             read(config_fixture_write(f, one));
-            expect_switched_on(f, number, companions);
+            if (has_placeholder(kept)) {
+                assert_int_equal(f->file.faults, 1);
+                placeholders++;
+            } else {
+                expect_switched_on(f, number, companions);
+            }
         }
     }
     read(config_fixture_write(f, all));
-    assert_string_equal(config_fixture_said(f), "");
+    assert_int_equal(f->file.faults + f->file.warnings, placeholders);
     for (const struct config_key *key = f->file.keys; key->section != NULL; key++) {
         if (f->file.lines[key - f->file.keys] == 0) {
             fail_msg("%s lacks %s under [%s]", path, key->name, key->section);

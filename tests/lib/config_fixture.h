@@ -28,7 +28,8 @@ void config_fixture_expect(struct config_fixture *f, const char *place, const ch
 
 /* Deletes the # before each setting of the example, one at a time and then all at once. Fails
  * unless that switches the setting on, or if the example lacks a key. A single setting may have
- * those faults that contain one of the companions, which end with NULL. */
+ * those faults that contain one of the companions, which end with NULL. A value in capitals is a
+ * placeholder, and must be refused. */
 void config_fixture_try_example(struct config_fixture *f, const char *path,
     void (*read)(struct config_file *file), const char *const *companions);
 

@@ -139,9 +139,9 @@ static void a_mistake_is_reported_with_file_line_and_advice(void **state)
         const char *text, *line, *cure;
     } mistakes[] = {
         {"[node]\ndata = d\nlisten = here:1\n", ":3:", "such as 0.0.0.0:7400"},
-        {"[node]\nlisten = 127.0.0.1\n", ":2:", "an address and a port"},
-        {"[node]\nlisten = 127.0.0.1:70000\n", ":2:", "an address and a port"},
-        {"[node]\nlisten = ::1:7400\n", ":2:", "an address and a port"},
+        {"[node]\nlisten = 127.0.0.1\n", ":2:", "an IP address and a port"},
+        {"[node]\nlisten = 127.0.0.1:70000\n", ":2:", "an IP address and a port"},
+        {"[node]\nlisten = ::1:7400\n", ":2:", "an IP address and a port"},
         {"[node]\nlog = loud\n", ":2:", "debug, info, warn or error"},
         {"[node]\ndate = d\n", ":2:", "its keys are data, listen, join, log"},
         {"[node]\ndata =\n", ":2:", "needs a path"},
@@ -151,8 +151,8 @@ static void a_mistake_is_reported_with_file_line_and_advice(void **state)
         {"[tls]\nrefuse = node a2\n", ":2:", "such as operator duty"},
         {"[limits]\nconnections = 0\n", ":2:", "from 1 to"},
         {"[limits]\nlog_gib = many\n", ":2:", "from 1 to 4096"},
-        {"[metrics]\nlisten = 7401\n", ":2:", "an address and a port"},
-        {"[metrics]\nlisten = ::1\n", ":2:", "an address and a port"},
+        {"[metrics]\nlisten = 7401\n", ":2:", "an IP address and a port"},
+        {"[metrics]\nlisten = ::1\n", ":2:", "an IP address and a port"},
         {"[node]\njoin = school1\n", ":2:", "such as school1.example:7400"},
         {"[peers]\nschool2 = a:1\n", ":2:", "the id of a node"},
         {"[peers]\na2 = school2\n", ":2:", "a2 = school2.example:7400"},

@@ -64,13 +64,39 @@ def check_node(node, other, here):
                  {2: f"data = {here}/none", 3: "lisen = 1", 5: "authority = none.pem", 7: f"key = {loose}",
                   9: f"directory = {loose}"}, 2,
                  {2: "zhurnalctl init", 3: "'lisen'", 5: "cannot read none.pem", 7: "chmod 600", 9: "is a file"})
-    check.expect("a key of another certificate", {7: f"key = {other.data}/tls/node.key"}, 2, {6: "key"})
+    check.expect("a key of another certificate", {7: f"key = {other.data}/tls/node.key"}, 2,
+                 {7: f"{other.data}/tls/node.key cannot be the key of {node.data}/tls/node.pem"})
     check.expect("a certificate of another cluster", {2: f"data = {other.data}"}, 2, {6: "cluster"})
     check.expect("a certificate that has expired", {}, 2, {6: "has expired"}, before=("faketime", "+50 years"))
     check.expect("a new node needs no data", {2: f"data = {here}/new", 3: "join = 127.0.0.1:1"}, 0, {2: "warning"})
     check.write({3: "log = loud", 9: "keep = 0"})
     code, said = run("zhurnald", "--config", check.path)
     count.expect("a start names all faults too", code == 2 and ":3: log" in said and ":9: keep" in said, said)
+
+
+def node_causes(node, here):
+    check = node_checker(node, here)
+    missing = f"{here}/none does not exist: check the path, and that its disk is mounted"
+    check.expect("a data directory that does not exist", {2: f"data = {here}/none"}, 2, {2: f"2: {missing}"})
+    key = "recipient = " + "0123456789abcdef" * 4
+    check.expect("the key of an old example is a warning", {9: key}, 0, {9: "warning: nobody has the private key"})
+    check.write({2: f"data = {here}/none", 9: key})
+    code, said = run("zhurnald", "--config", check.path)
+    count.expect("a start says both", code == 1 and missing in said and "nobody has the private key" in said, said)
+    for first, second, collide in (("127.0.0.1:1", "127.0.0.1:1", True), ("0.0.0.0:1", "127.0.0.1:1", True),
+                                   ("0.0.0.0:1", "[::]:1", True), ("[::1]:1", "[0::1]:1", True),
+                                   ("127.0.0.1:1", "127.0.0.2:1", False), ("0.0.0.0:1", "[::1]:1", False),
+                                   ("127.0.0.1:0", "127.0.0.1:0", False), ("[::]:1", "[::]:2", False)):
+        for section in "node", "metrics":
+            check.expect(f"{first}, and {second} under [{section}]",
+                         {3: f"listen = {first}", 8: f"[{section}]", 9: f"listen = {second}"},
+                         2 * collide, {9: "line 3"} if collide else {})
+    for line, cause in (("listen = 127.0.0.1:1, 127.0.0.1:2", "one value a line"),
+                        ("listen = localhost:7400", "an IP address"), ("l\u043eg = info", "Cyrillic")):
+        check.expect(line, {3: line}, 2, {3: cause})
+    check.expect("two callers in a line", {8: "refuse = operator a, operator b", 9: ""}, 2, {8: "one value a line"})
+    check.expect("a section behind a #", {8: "#[metrics]", 9: "listen = 127.0.0.1:1"}, 2, {9: "[node] or [metrics]"})
+    check.expect("a remark without a space", {9: "keep = 7# week"}, 2, {9: "put a space before #"})
 
 
 def portal_checker(node, here):
@@ -89,12 +115,31 @@ def check_portal(node, here):
     check.expect("a good file passes although its port is in use", {}, 0, {})
     check.expect("all faults are named in one run",
                  {4: "key = none.key", 5: "web = none", 7: "node = a", 10: "key = none.key", 12: "certificate = /",
-                  15: "sms = http://sms.example/", 16: f"spool = {tls}/ca.pem", 17: "netrc = none"}, 2,
+                  15: "sms = http://sms.invalid/", 16: f"spool = {tls}/ca.pem", 17: "netrc = none"}, 2,
                  {4: "zhurnal-portal init", 5: "none", 7: "its port", 10: "cannot read", 12: "is a directory",
                   15: "unencrypted", 16: "is a file", 17: "cannot read"})
     check.expect("a certificate of another school", {2: "school = 1"}, 2, {9: "of school 1:"})
     check.expect("a key of another certificate under [https]", {13: f"key = {tls}/ca.key"}, 2, {12: "its key"})
     check.expect("a certificate that has expired", {}, 2, {9: "has expired"}, before=("faketime", "+50 years"))
+
+
+def portal_causes(node, here):
+    check = portal_checker(node, here)
+    tls = node.data / "tls"
+    for key in tls / "ca.pem", tls / "node.key":
+        check.expect(f"{key.name} as the key", {10: f"key = {key}"}, 2,
+                     {10: f"{key} cannot be the key of {tls}/frontend.pem"})
+    for value in "127.0.0.1:27412", "school2.example:7400", "[::1]:7400":
+        check.expect(f"{value} is not indented", {17: f"[cluster]\nnode = a:1\n{value}"}, 0 if "[" in value else 2,
+                     {19: "indent this line, or write node = before it"})
+    check.expect("a node twice", {17: f"[cluster]\nnode = 127.0.0.1:{node.port}"}, 0, {18: "warning: node has"})
+    check.expect("no name of a header", {17: "[proxy]\naddress_header = X-Forwarded-For:\nlogin_header = X User"}, 0,
+                 {18: "warning: 'X-Forwarded-For:' is not the name", 19: "warning: 'X User'"})
+    check.expect("addresses of the example", {15: "sms = https://sms.example/send", 17: "sender = a@school.example"}, 0,
+                 {15: "only an example", 17: "only an example"})
+    check.expect("an address like them", {15: "sms = https://sms.example.invalid/send"}, 0, {})
+    code, said = run("zhurnal-portal", "code", "--config", check.path, "987654", "director")
+    count.expect("a code for an id without a role", code == 1 and "the id that import --found printed" in said, said)
 
 
 def portal_options(node, here):
@@ -112,7 +157,8 @@ def portal_options(node, here):
         count.expect(f"form {number} of a command works", code == 0 and len(said.split()) == 1, said)
     for words, advice in ((["--colour"], "--help"), (["--config"], "requires an argument"), (["start"], "no command"),
                           (["--check"], "--config FILE"), (["code", "--config", check.path, "5"], "PERSON LOGIN"),
-                          (["init", "--check", here / "new.key"], "init FILE"), ([], "--config FILE")):
+                          (["init", "--check", here / "new.key"], "init FILE"), ([], "--config FILE"),
+                          (["--check", "p.conf"], "write --config p.conf")):
         code, said = run("zhurnal-portal", *words)
         count.expect(f"a wrong use is told: {advice}", code == 2 and advice in said, said)
 
@@ -123,7 +169,9 @@ def main():
         subprocess.run(["zhurnal-portal", "init", here / "portal.key"], check=True)
         with Node(here / "node") as node, Node(here / "other", empty=True) as other:
             check_node(node, other, here)
+            node_causes(node, here)
             check_portal(node, here)
+            portal_causes(node, here)
             portal_options(node, here)
         node_checker(node, here).expect_no_change(here, {9: f"directory = {here}/backups"})
         portal_checker(node, here).expect_no_change(here, {16: f"spool = {here}/spool"})
