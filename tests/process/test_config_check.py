@@ -10,6 +10,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import TEACHER, WAIT_S, Count, Node  # noqa: E402
 
 count = Count()
+# faketime loads its library before that of the sanitizer.
+IN_50_YEARS = ("env", "ASAN_OPTIONS=verify_asan_link_order=0", "faketime", "+50 years")
 
 
 def run(*words):
@@ -67,7 +69,7 @@ def check_node(node, other, here):
     check.expect("a key of another certificate", {7: f"key = {other.data}/tls/node.key"}, 2,
                  {7: f"{other.data}/tls/node.key cannot be the key of {node.data}/tls/node.pem"})
     check.expect("a certificate of another cluster", {2: f"data = {other.data}"}, 2, {6: "cluster"})
-    check.expect("a certificate that has expired", {}, 2, {6: "has expired"}, before=("faketime", "+50 years"))
+    check.expect("a certificate that has expired", {}, 2, {6: "has expired"}, before=IN_50_YEARS)
     check.expect("a new node needs no data", {2: f"data = {here}/new", 3: "join = 127.0.0.1:1"}, 0, {2: "warning"})
     check.write({3: "log = loud", 9: "keep = 0"})
     code, said = run("zhurnald", "--config", check.path)
@@ -120,7 +122,7 @@ def check_portal(node, here):
                   15: "unencrypted", 16: "is a file", 17: "cannot read"})
     check.expect("a certificate of another school", {2: "school = 1"}, 2, {9: "of school 1:"})
     check.expect("a key of another certificate under [https]", {13: f"key = {tls}/ca.key"}, 2, {12: "its key"})
-    check.expect("a certificate that has expired", {}, 2, {9: "has expired"}, before=("faketime", "+50 years"))
+    check.expect("a certificate that has expired", {}, 2, {9: "has expired"}, before=IN_50_YEARS)
 
 
 def portal_causes(node, here):
