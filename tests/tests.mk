@@ -106,6 +106,10 @@ campaign: $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/test
 sim-plants: deps-test
 	$(Q)tests/plants/run.py
 
+ifeq ($(VARIANT),tsan)
+$(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o
+LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
+endif
 asan tsan coverage:
 	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test
 
