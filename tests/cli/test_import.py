@@ -393,16 +393,19 @@ def founded_again(count, importer, tables):
 def interrupted(count, importer, tables):
     """Killed after its first entry, wherever it is then, the next run records the rest, and each thing once."""
     tables = copy.deepcopy(tables)
-    new = [f"new-{i}" for i in range(3000)]
-    tables["users"] += [{"sourcedId": each, "role": "student", "familyName": "Иванов"} for each in new]
-    tables["enrollments"] += [{"classSourcedId": "5b", "userSourcedId": each, "role": "student"} for each in new]
-    importer.write(tables)
-    before = importer.node.last_index()
-    with subprocess.Popen(importer.command(importer.file), stdout=subprocess.DEVNULL) as first:
-        while importer.node.last_index() == before and first.poll() is None:
-            pass
-        first.kill()
-    recorded = importer.recorded(tables)
+    for attempt in range(5):  # On a busy machine the import may be complete before the signal comes.
+        new = [f"new-{attempt}-{i}" for i in range(3000)]
+        tables["users"] += [{"sourcedId": each, "role": "student", "familyName": "Иванов"} for each in new]
+        tables["enrollments"] += [{"classSourcedId": "5b", "userSourcedId": each, "role": "student"} for each in new]
+        importer.write(tables)
+        before = importer.node.last_index()
+        with subprocess.Popen(importer.command(importer.file), stdout=subprocess.DEVNULL) as first:
+            while importer.node.last_index() == before and first.poll() is None:
+                pass
+            first.kill()
+        recorded = importer.recorded(tables)
+        if recorded != 0:
+            break
     count.expect("after kill -9 the next run records the rest", isinstance(recorded, int) and recorded > 0, recorded)
     count.expect("  and the one after it nothing", importer.recorded(tables) == 0)
     events = recorded_events(importer.node)
