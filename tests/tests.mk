@@ -59,9 +59,11 @@ $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 
 # T names tests by their files, as journal/test_rules_finals. The folder and the ending may be left out, and tests/ may
 # stand before it. Without T all tests run but those in a browser, which take minutes: make test-browser.
-named  = $(or $(call tests_in,$(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))), \
+stem   = $(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))
+named  = $(or $(filter %$(suffix $(1)),$(call tests_in,$(call stem,$(1)))), \
              $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
-CHOSEN := $(if $(T),$(foreach name,$(T),$(call named,$(name))),$(filter-out tests/browser/%,$(call tests_in,*/test_*)))
+CHOSEN := $(if $(T),$(sort $(foreach name,$(T),$(call named,$(name)))), \
+              $(filter-out tests/browser/%,$(call tests_in,*/test_*)))
 NEEDED += $(if $(filter tests/browser/%,$(CHOSEN)),browser node)
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
