@@ -53,6 +53,8 @@ static int read_options(
 {
     const struct option_row options[] = {
         {"config", .text = path},
+        /* Releases without --check take --c for --config. */
+        {"c", .text = path, .is_long = true},
         {"data", .text = &said->data},
         {"listen", .take = take_listen, .arg = said},
         {"join", .take = take_join, .arg = said},

@@ -71,7 +71,7 @@ static void add_rows(struct parser *parser, const struct option_row *rows)
     for (; rows != NULL && rows->name != NULL; rows++) {
         assert(parser->count < ROWS_MAX);
         size_t used = strlen(parser->shorts);
-        if (rows->name[1] == '\0') {
+        if (rows->name[1] == '\0' && !rows->is_long) {
             snprintf(parser->shorts + used, sizeof parser->shorts - used, "%c%s", rows->name[0],
                 rows->flag == NULL ? ":" : "");
         } else {

@@ -13,6 +13,7 @@ struct option_row {
     const char *name;   /* "school" is --school, "o" is -o. */
     bool *flag;         /* The option takes no value. */
     bool ends;          /* What follows this flag is not read, as after --help. */
+    bool is_long;       /* Its one letter is written with two dashes. */
     const char **text;  /* The value as it was given. */
     uint64_t *number;   /* Decimal, or hexadecimal with 0x. */
     uint64_t low, high; /* Limits of the number. high 0: no limit. */

@@ -74,6 +74,7 @@ def check_node(node, other, here):
     check.write({3: "log = loud", 9: "keep = 0"})
     code, said = run("zhurnald", "--config", check.path)
     count.expect("a start names all faults too", code == 2 and ":3: log" in said and ":9: keep" in said, said)
+    count.expect("--c still stands for --config", run("zhurnald", "--c", check.path) == (code, said))
 
 
 def node_causes(node, here):
