@@ -11,7 +11,11 @@ PAGE = r"(GetPage\.messages|zhurnalctl page\.lines)"
 
 ALWAYS = [
     # A read says how far the node has applied its log, and the node adds a record at each start.
-    Difference([], VALUE, r"((Get|List|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
+    Difference([], VALUE, r"((Get|List|Count|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
+    # A stream says how many milliseconds old its data are.
+    Difference([], VALUE, r"(Replay|RunReport [^.]*)\.messages\.ageMs"),
+    # An act says when it was printed.
+    Difference([], TIME, r"GetAct\.messages\.sheets\.rows\.label"),
     # The marks of one lesson have no promised order, and format 2 gave them another one.
     Difference([1], ORDER, PAGE + r"\.lessons\.marks"),
 
@@ -22,8 +26,8 @@ ALWAYS = [
     Difference([2], ORDER, r"RunReport timeliness\.messages\.rows"),
 ]
 
-# A restore records that it was made, and this command prints the log to its end.
-RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines")]
+# A restore records that it was made, and this command prints the log to its end. It also begins an epoch.
+RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines|Replay\.messages\.epoch")]
 
 RAISED = [Difference([], VALUE, r"GetAccess\.messages\.level")]
 
@@ -41,5 +45,5 @@ NEW_CLUSTER = RECORDED_ANEW + [
     # From level 2 on a page counts its lessons. The front end had numbered them from a September that it did not send.
     Difference([1], VALUE, PAGE + r"\.lessons\.number"),
     # From level 7 on a correction stands in the place of the mark that it corrects.
-    Difference([2], ORDER, PAGE + r"\.lessons\.marks"),
+    Difference([2, 3], ORDER, PAGE + r"\.lessons\.marks"),
 ]

@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 
-from release import HERE, Contract, Node, Programs, delimited, found, portal_configuration, start_portal
+from release import HERE, Contract, Node, Programs, delimited, found, portal_configuration, start_portal, wait_for
 
 sys.path.insert(0, str(HERE.parent / "portal"))
 from test_portal import PASSWORD, Browser  # noqa: E402
@@ -213,6 +213,9 @@ def record(source, folder, files):
         node.stop()
     with node:  # What is written from here on stands in the write-ahead file alone, if the release has one.
         write_days(recorder, days[:cut])
+        if (tls / "orders").exists():  # Otherwise the node would record the certificates later, in the middle of a test.
+            assert node.command("--as", "operator", "cert", "list")["exit"] == 0
+            wait_for(lambda: "order_recorded" in str(node.command("--as", "auditor", "replay")), "the log has no orders")
         if (source / "deploy/zhurnal-portal.conf").exists():
             shipped = pathlib.Path(shutil.copy(source / "deploy/zhurnal-portal.conf", folder)).read_text(encoding="utf-8")
             teacher = recorder.events["teachingAssigned"][0]["teacher"]

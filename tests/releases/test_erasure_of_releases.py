@@ -2,6 +2,7 @@
 import base64
 import json
 import pathlib
+import re
 import shutil
 import sys
 import tempfile
@@ -21,7 +22,7 @@ class Erasure:
         self.release, self.school = release, str(release.recorded["school"])
         self.node = release.node("killed")
         self.backups = pathlib.Path(f"{self.node.data}.backups")
-        self.node.config.write_text(self.node.config.read_text().replace("keep = 7", "keep = 1"))
+        self.node.config.write_text(re.sub(r"(?m)^keep = \d+", "keep = 1", self.node.config.read_text()))
 
     def entries(self):
         records = self.node.ask("auditor", "LogService/Replay", schools=[self.school])
@@ -96,8 +97,9 @@ def main():
         print("the package faketime is missing, or does not go with a sanitizer")
         return 77
     count = Count()
-    with tempfile.TemporaryDirectory() as temporary:
-        Erasure(Release(count, folders()[-1], pathlib.Path(temporary))).run()
+    for folder in folders()[1:]:  # Format 1 has no write-ahead file and no backups.
+        with tempfile.TemporaryDirectory() as temporary:
+            Erasure(Release(count, folder, pathlib.Path(temporary))).run()
     return count.end()
 
 

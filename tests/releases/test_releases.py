@@ -56,12 +56,12 @@ def without(allowed, value, path):
 
 
 class Release:
-    def __init__(self, count, folder, here):
+    def __init__(self, count, folder, here, prefix=""):
         self.count, self.folder, self.here, self.tls = count, folder, here, here / "tls"
-        self.recorded = json.loads(lzma.decompress((folder / "recorded.json.xz").read_bytes()))
+        self.recorded = json.loads(lzma.decompress((folder / f"{prefix}recorded.json.xz").read_bytes()))
         self.contract = Contract(folder / "contract.binpb")
         self.programs = Programs(moment=self.recorded["moment"] + LATER_S)
-        with tarfile.open(folder / "files.tar.xz") as files:
+        with tarfile.open(folder / f"{prefix}files.tar.xz") as files:
             files.extraction_filter = lambda member, _: member  # The modes are part of what was stored.
             files.extractall(here)
 
@@ -158,8 +158,8 @@ class Release:
             stream = node.relays["auditor"].channel.unary_stream(f"/zhurnal.v1.{method}", response_deserializer=answer.FromString)
             return list(stream(request.SerializeToString(), timeout=WAIT_S))
         status = node.command("--as", "operator", "status", "--wait", str(WAIT_S))
-        self.expect("status asks for a key for checkpoints, and exits with 0",
-                    status["exit"] == 0 and "zhurnalctl cert log-key" in str(status["lines"]), status)
+        self.expect("status asks for a key for checkpoints if the release had none, and exits with 0", status["exit"] == 0 and
+                    ("zhurnalctl cert log-key" in str(status["lines"])) != (self.tls / "log.key").exists(), status)
         authority = shutil.copytree(self.tls, self.here / "authority")
         given = node.command("--tls", authority, "--as", "operator", "cert", "log-key")
         self.expect("the running node gets one", given["exit"] == 0, given, node.sentence)

@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 from release import HERE, WAIT_S, Programs, await_port, delimited, folders, free_port, portal_configuration
-from release import start_portal, wait_for
+from release import number_of, start_portal, wait_for
 
 sys.path.insert(0, str(HERE.parent / "portal"))
 from test_portal import PASSWORD, Browser, Count  # noqa: E402
@@ -20,6 +20,7 @@ MOMENT = datetime.datetime(2023, 12, 22, 14, tzinfo=datetime.timezone.utc).times
 SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
 IDS = ("a1", "a2", "a3")
 BATCH = 20  # So many entries are sent during each step, and as many after it.
+SAME_FORMAT = 3  # Releases from this one on know today's newest level, and read all that today's nodes store.
 
 
 def framed(message):
@@ -35,6 +36,7 @@ class Upgrade:
         built = pathlib.Path(os.environ["ZHURNAL_RELEASES"]) / (folder / "commit").read_text().strip() / "build/debug"
         assert (built / "zhurnald").exists(), f"{built} is not built: run make test-upgrade"
         self.old, self.new = Programs(built, MOMENT), Programs(None, MOMENT)
+        self.is_same_format = number_of(folder) >= SAME_FORMAT
         self.ports, self.nodes = {node: free_port() for node in IDS}, {}
         self.endpoints = ["--endpoint", ",".join(f"127.0.0.1:{port}" for port in self.ports.values()), "--tls", self.tls]
         self.acknowledged, self.sent, self.browser = here / "acknowledged", 0, None
@@ -58,6 +60,7 @@ class Upgrade:
         def old(*arguments):
             self.old.run("zhurnalctl", *arguments)
         old("cert", "init", "--tls", self.tls)
+        self.key_notices = [] if (self.tls / "log.key").exists() else ["no-log-key"]
         for who in (["--founder", "district"], ["--operator", "duty"], ["--auditor", "ministry"],
                     ["--frontend", "portal", "--school", self.school_id]):
             old("cert", "issue", "--tls", self.tls, *who)
@@ -157,11 +160,14 @@ class Upgrade:
     def an_old_node_leads(self):
         self.lead_by(set(IDS) - set(self.upgraded))
         self.old_programs_work("an old node leads")
-        self.expect("the mixed versions are a notice", self.notices() == ["mixed-versions", "no-log-key"],
+        self.expect("the mixed versions are a notice", self.notices() == ["mixed-versions", *self.key_notices],
                     self.settle()[0]["notices"])
         result = self.ctl(self.new, "--as", "operator", "level", "raise")
-        self.expect("level raise names the old nodes, and fails", result.returncode == 1 and b"Nothing" not in result.stdout
-                    and result.stdout.count(b"upgrade it") == len(IDS) - len(self.upgraded), result)
+        if self.is_same_format:
+            self.expect("level raise has nothing to do", result.returncode == 0 and b"Nothing" in result.stdout, result)
+        else:
+            self.expect("level raise names the old nodes, and fails", result.returncode == 1 and b"Nothing" not in result.stdout
+                        and result.stdout.count(b"upgrade it") == len(IDS) - len(self.upgraded), result)
         roles = [json.loads(line)["role"] for line in self.ctl(self.new, "member", "list", "-o", "json").stdout.splitlines()]
         self.expect("member list knows that all vote", sorted(roles) == ["leader", "voter", "voter"], roles)
 
@@ -177,7 +183,8 @@ class Upgrade:
     def raise_level(self):
         result = self.ctl(self.new, "cert", "log-key")
         self.expect("the upgraded nodes take a key for checkpoints", result.returncode == 0, result)
-        self.expect("the low level is a notice", self.notices() == ["low-level"], self.settle()[0]["notices"])
+        self.expect("a low level is a notice", self.notices() == ([] if self.is_same_format else ["low-level"]),
+                    self.settle()[0]["notices"])
         result = self.ctl(self.new, "--as", "operator", "level", "raise")
         self.expect("the level is raised, and no notice is left", result.returncode == 0 and not self.notices(), result)
         while self.sent + 2 * BATCH <= len(self.entries):
@@ -217,7 +224,12 @@ class Upgrade:
         self.restart("a3", self.old)
         self.old_programs_work("an old node has caught up with new ones")
         self.upgrade("a3", signal.SIGTERM)
-        self.no_way_back("a1")
+        if self.is_same_format:
+            self.restart("a1", self.old)
+            self.old_programs_work("a node has gone back to the release")
+            self.restart("a1", self.new)
+        else:
+            self.no_way_back("a1")
         self.raise_level()
         self.nothing_is_lost()
 
