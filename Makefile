@@ -8,7 +8,7 @@
 # tests/tests.mk has the targets for tests, campaigns and benchmarks, .ci/lint.mk those for lint, deploy/install.mk
 # those that install, and deploy/packages.mk those for packages.
 #
-# Options: VARIANT=debug|release|asan|tsan|coverage, O=DIR for the output, V=1 to print each command.
+# Options: VARIANT=debug|release|asan|tsan|coverage, O=DIR for the output, V=1 to print each command, -j1 for one core.
 # Missing Debian packages are installed first, by deploy/deps. DEPS=none turns this off.
 #
 VARIANT ?= debug
@@ -16,6 +16,12 @@ CC      ?= cc
 O       ?= build
 B       := $(O)/$(VARIANT)
 GEN     := $(O)/gen
+
+# A make that another one has started shares its jobs. `make clean all` and `make format lint` must keep their order.
+ifeq ($(MAKELEVEL)$(filter clean format,$(MAKECMDGOALS)),0)
+MAKEFLAGS += -j$(shell nproc)
+endif
+MAKEFLAGS += --no-builtin-rules
 
 # Each layer is an archive of the sources in its folder and below. USES_x lists the layers that x is linked with.
 LAYERS       := proto storage rpc journal node paper lists auth portal cli
@@ -68,13 +74,13 @@ CPU            := $(shell uname -m)
 GUARD_x86_64   := -fcf-protection
 GUARD_aarch64  := -mbranch-protection=standard
 # Assertions are on in every variant: never define NDEBUG.
-FLAGS_debug    := -Og -g3
+FLAGS_debug    := -Og -g
 # Messages are filled through their descriptors, with other pointer types than they are read with: no strict aliasing.
 FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
                   -fstack-protector-strong -fstack-clash-protection $(GUARD_$(CPU)) -fPIE
-FLAGS_asan     := -O1 -g3 -fsanitize=address,undefined -fno-sanitize-recover=all \
+FLAGS_asan     := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all \
                   -fno-omit-frame-pointer
-FLAGS_tsan     := -O1 -g3 -fsanitize=thread -fno-omit-frame-pointer
+FLAGS_tsan     := -O1 -g -fsanitize=thread -fno-omit-frame-pointer
 FLAGS_coverage := -O0 -g3 --coverage
 LDFLAGS_release  := $(FLAGS_release) -pie -Wl,-z,relro,-z,now
 LDFLAGS_asan     := $(FLAGS_asan)
@@ -110,7 +116,7 @@ all: $(PROGRAMS)
 goal   = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 NEEDED = build $(call goal,test test-% sanitize campaign lint lint-c,test) $(call goal,format lint lint-%,lint) \
           $(call goal,test-browser pictures first-pages,browser node) $(call goal,bench-here,bench)
-LATER  = $(call goal,test test-interop lint lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
+LATER  = $(call goal,test test-interop lint lint-quick lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
 deps:
 ifneq ($(DEPS),none)
 	$(Q)deploy/deps $(NEEDED) -- $(LATER)
@@ -124,7 +130,6 @@ endif
 
 # ---- generated from proto/ ----
 $(GEN)/%.pb-c.c $(GEN)/%.pb-c.h: proto/%.proto | deps
-	$(call say,PROTO,$*)
 	@mkdir -p $(GEN)
 	$(Q)protoc -Iproto --c_out=$(GEN) $*.proto
 # What rpc/reflection.c tells callers: all files as one FileDescriptorSet, with their comments.
@@ -169,13 +174,13 @@ $(B)/proto/base/version.o: $(B)/commit
 $(B)/proto/base/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
 
 $(B)/%.o: %.c Makefile | $(PB_C) $(REPORTS) $(KINDS)
-	$(call say,CC,$<)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -MD -MP -c -o $@ $<
 
 # One archive for each layer.
 define layer
 $(B)/lib$(1).a: $(call objects,$(1)) $(if $(filter proto,$(1)),$(PB_O))
+	$$(call say,AR,$$@)
 	@rm -f $$@ && mkdir -p $$(@D)
 	$(Q)$(AR) qcs $$@ $$^
 endef
@@ -207,6 +212,10 @@ $(B)/zhurnal-portal: $(B)/portal/main.o $(B)/gen/portal_web.o $(call archives,$(
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
 include tests/tests.mk .ci/lint.mk deploy/install.mk deploy/packages.mk
+
+# These goals start a second make, which must not write into $(GEN) while this one does, as in `make all install`.
+install programs-to-pack lint sanitize asan tsan coverage fuzz bench bench-release: | \
+    $(PB_C) $(REPORTS) $(KINDS) $(addprefix $(GEN)/,descriptors.c archive_files portal_web.S)
 
 # ---- for clangd and other tools of editors; it needs the generated headers too ----
 compile_commands.json: FORCE | $(PB_C) $(REPORTS) $(KINDS)

@@ -1,5 +1,5 @@
 # The part of the Makefile that checks the sources. C files are checked only if they or their headers have changed.
-.PHONY: format lint layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man
+.PHONY: format lint lint-quick layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man
 
 FORMATTED = $(call below,proto storage rpc node portal cli tests,[ch])
 LINTED  = $(patsubst %.c,$(O)/lint/%.ok,$(filter %.c,$(FORMATTED)))
@@ -9,13 +9,16 @@ format: deps-lint
 
 # -k: a failed check does not stop the others.
 lint: deps deps-lint deps-test
-	$(Q)$(MAKE) --no-print-directory -k layers lint-format lint-proto lint-scripts lint-man lint-cppcheck lint-c
+	$(Q)$(MAKE) --no-print-directory -k lint-quick lint-cppcheck lint-c
+
+# All that needs no compiler.
+lint-quick: layers lint-format lint-proto lint-scripts lint-man
 
 lint-format: deps-lint
 	$(Q)clang-format --dry-run --Werror $(FORMATTED)
 
 lint-c: deps-lint deps-test $(PB_C) $(REPORTS) $(KINDS)
-	$(Q)$(MAKE) --no-print-directory -k -j$$(nproc) --output-sync=target DEPS=none $(LINTED)
+	$(Q)$(MAKE) --no-print-directory -k --output-sync=target DEPS=none $(LINTED)
 
 # It takes a pointer out of a struct that was passed by value (struct fact_list) for one into the struct. And
 # SOURCE_ADD() compares each item with NULL, so in reads/ it believes that any item may be NULL.

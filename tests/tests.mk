@@ -4,10 +4,12 @@
 
 TEST_LIB := $(patsubst %.c,$(B)/%.o,$(filter-out %/choose_case.c,$(call below,tests/lib,c)))
 SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school/*.c))
+LEDGER   := $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir)
 TEST_DIRS := $(sort $(patsubst tests/%/,%,$(dir $(wildcard tests/*/test_*))))
 TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
 
 $(B)/libtests.a: $(TEST_LIB)
+	$(call say,AR,$@)
 	@rm -f $@ && mkdir -p $(@D)
 	$(Q)ar qcs $@ $^
 
@@ -19,7 +21,7 @@ TOOLS := $(B)/school_day $(B)/long_log $(B)/erasable_log $(B)/bench_load $(B)/fo
          $(B)/compare_views
 $(B)/district: $(B)/tests/bench/district.o
 $(B)/school_day: $(B)/tests/demo/school_day.o
-$(B)/forge: $(B)/tests/demo/forge.o $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir)
+$(B)/forge: $(B)/tests/demo/forge.o $(LEDGER)
 $(B)/long_log: $(B)/tests/process/long_log.o
 $(B)/compare_views: $(B)/tests/process/compare_views.o
 $(B)/erasable_log: $(B)/tests/process/erasable_log.o
@@ -31,38 +33,33 @@ $(B)/bench_proofs: $(B)/tests/bench/proofs.o
 $(B)/replay_year: $(B)/tests/bench/replay_year.o
 $(B)/bench_reads: $(B)/tests/bench/reads.o
 $(B)/bench_reports: $(B)/tests/bench/reports.o
-$(BENCH): $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir year)
+$(BENCH): $(LEDGER) $(B)/tests/lib/year.o
 $(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
-	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
 
 # Loads PostgreSQL. Nothing else needs libpq, but lint checks this file too.
 NEEDED += $(call goal,bench-here bench-programs lint lint-c,libpq)
 $(B)/bench_insert: $(patsubst %,$(B)/tests/bench/%.o,insert supply tally) $(SCHOOL) $(call archives,$(USES_node))
-	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS) -lpq
 
 # The node as it would be without the schools' trees, to measure what they cost.
 $(B)/zhurnald-without-tree: $(B)/node/main.o $(B)/tests/bench/no_tree.o $(call archives,$(USES_node))
-	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
 # The same without the record of reads.
 $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(call archives,$(USES_node))
-	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB. Loaded
 # into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
 PRELOADS := $(B)/power_cut.so $(B)/crash.so $(B)/interrupt.so $(B)/own_clock.so
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk
-	$(call say,LD,$@)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
 
 # ---- tests: every file tests/*/test_*.c, .sh or .py is a test ----
 CHOOSER := $(B)/tests/lib/choose_case.o
-$(filter-out $(SCHOOL),$(TEST_LIB)) $(CHOOSER) $(TESTS:%=%.o): | deps-test
+$(filter-out $(SCHOOL) $(LEDGER),$(TEST_LIB)) $(CHOOSER) $(TESTS:%=%.o): | deps-test
 NPM := $(O)/npm/installed
 
 # Of some files of tests: what tests/run is given, and what must be built for them.
@@ -75,7 +72,6 @@ run_tests = ZHURNAL_CASE='$(CASE)' NODE_PATH=$(abspath $(O)/npm/node_modules) te
 define test_dir
 $(call runnable,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(CHOOSER) $(B)/libtests.a \
     $(call archives,$(or $(USES_$(1)),$(USES_lib)))
-	$$(call say,LD,$$@)
 	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
 .PHONY: test-$(1)
 test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
@@ -90,6 +86,8 @@ named  = $(or $(filter %$(suffix $(1)),$(call tests_in,$(call stem,$(1)))), \
              $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
 CHOSEN := $(if $(T),$(sort $(foreach name,$(T),$(call named,$(name)))), \
               $(filter-out tests/browser/%,$(call tests_in,*/test_*)))
+# The simulation runs on one thread, where ThreadSanitizer finds nothing.
+CHOSEN := $(filter-out $(if $(T),,$(if $(filter tsan,$(VARIANT)),tests/node/test_simulation.c)),$(CHOSEN))
 NEEDED += $(if $(filter tests/browser/%,$(CHOSEN)),browser node)
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
@@ -109,6 +107,15 @@ sanitize-here: $(TESTS)
 test-upgrade: all $(PRELOADS) deps-test
 	$(Q)tests/releases/build.sh $(O)/releases
 	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
+
+# What CI has no time for. It must pass before a release, and needs root. A failed step does not stop the others.
+.PHONY: test-release
+NEEDED += $(call goal,test-release,node browser package machines fuzz)
+RELEASE_STEPS := test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
+test-release: deps
+	$(Q)failed=; for step in $(RELEASE_STEPS); do echo "== make $$step"; \
+	    CI=true $(MAKE) --no-print-directory $$step || failed="$$failed, make $$step"; done; \
+	    [ -z "$$failed" ] || { echo "FAILED:$${failed#,}"; exit 1; }; echo "== all steps passed"
 
 # Takes long: LIVES random runs of the simulated cluster, then KILLS kills and CUTS power cuts of real nodes. SEED=n
 # sets the first seed; without it, each campaign uses new ones. Before them come
@@ -175,7 +182,6 @@ asan tsan coverage:
 FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
 SECONDS ?= 60
 $(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,cli portal lists paper auth $(USES_node))
-	$(call say,LD,$@)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(LDFLAGS_$(@F)) -o $@ $^ $(LIBS) $(TEST_LIBS)
 # A node without TLS: the target itself says who calls.
 LDFLAGS_fuzz_server := -Wl,--wrap=rpc_server_create,--wrap=http2_connection_identity,--wrap=peers_is_member,--wrap=_exit
@@ -202,7 +208,8 @@ try-npm: | deps
 	$(Q)$(MAKE) --no-print-directory $(NPM) || echo "npm brought nothing: what Node.js calls is not tested" >&2
 
 # ---- demo and benchmarks ----
-demo run: all $(TOOLS)
+demo: $(B)/forge
+demo run: all $(B)/school_day
 	$(Q)PATH="$(abspath $(B)):$$PATH" exec tests/demo/$@.sh
 
 # pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
