@@ -17,10 +17,11 @@ ctl() { zhurnalctl --endpoint "$endpoints" --tls "$home/ca" "$@"; }
 # Sets port[$1] to a free port, below those that the kernel gives to callers. The first one that is tried
 # follows from the directory's name: a cluster that is founded again in the same directory keeps its ports.
 choose_port() {
-    local candidate
+    local candidate range=${ZHURNAL_PORTS:-20000-29999}
+    local first=${range%-*} last=${range#*-}
     candidate=$(printf '%s' "$home/$1" | cksum | cut -d ' ' -f 1)
     for (( ; ; candidate++)); do
-        candidate=$((20000 + candidate % 10000))
+        candidate=$((first + (candidate - first) % (last + 1 - first)))
         case " ${port[*]} " in
         *" $candidate "*) continue ;;
         esac

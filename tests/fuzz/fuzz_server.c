@@ -13,6 +13,7 @@
 #include "rpc/server.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/contract.h"
+#include "tests/lib/ports.h"
 #include "tests/lib/tmpdir.h"
 
 #include <arpa/inet.h>
@@ -115,17 +116,6 @@ static int dial(uint8_t caller)
         return -1;
     }
     return fd;
-}
-
-static int free_port(void)
-{
-    struct sockaddr_in any = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t size = sizeof any;
-    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    expect(fd >= 0 && bind(fd, (struct sockaddr *)&any, size) == 0);
-    expect(getsockname(fd, (struct sockaddr *)&any, &size) == 0);
-    (void)close(fd);
-    return ntohs(any.sin_port);
 }
 
 static void start(void)

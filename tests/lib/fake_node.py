@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 
 import grpc
+from ports import free_port
 
 WAIT_S = 60
 SCHOOL = 77
@@ -76,7 +77,8 @@ class Fake:
             self.service("BackupService", SaveBackup=grpc.unary_stream_rpc_method_handler(
                 lambda *call: self.keep(self.backup, *call))),
         ))
-        self.address = f"127.0.0.1:{self.server.add_secure_port('127.0.0.1:0', credentials)}"
+        self.address = f"127.0.0.1:{free_port()}"
+        self.server.add_secure_port(self.address, credentials)
         self.server.start()
 
     @staticmethod

@@ -1,20 +1,21 @@
 """Ports of loopback for servers that a test starts later, or stops and starts again."""
+import os
 import random
 import socket
 
-given = set()
+first, last = map(int, os.environ.get("ZHURNAL_PORTS", "12000-31999").split("-"))
+unused = random.SystemRandom().sample(range(first, last + 1), last + 1 - first)
 
 
 def free_port():
-    """The kernel may give any of its own ports to somebody else while a server is off. So this port lies below them,
-    and a test gets it only once."""
-    for port in random.SystemRandom().sample(range(15000, 32000), 1000):
+    """The kernel may give any of its own ports to somebody else while a server is off. So this port is one of those
+    that tests/run has reserved for the test, and the test gets it only once."""
+    while unused:
+        port = unused.pop()
         with socket.socket() as trial:
             try:
                 trial.bind(("127.0.0.1", port))
             except OSError:
                 continue
-        if port not in given:
-            given.add(port)
-            return port
-    raise OSError("no port is free")
+        return port
+    raise OSError(f"the test has used all its ports, {first} to {last}")

@@ -8,6 +8,8 @@ import socketserver
 import threading
 import time
 
+from ports import free_port
+
 
 class MailServer:
     """answer(command, argument) may give another reply than usual: "450 4.2.0 greylisted". None is the usual one.
@@ -26,7 +28,7 @@ class MailServer:
         class Server(socketserver.ThreadingTCPServer):
             allow_reuse_address, daemon_threads = True, True
 
-        self.server = Server(("127.0.0.1", port), Session)
+        self.server = Server(("127.0.0.1", port or free_port()), Session)
         self.port = self.server.server_address[1]
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
 

@@ -3,6 +3,7 @@
 #include "node/peers/peers_private.h"
 #include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
+#include "tests/lib/ports.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -219,6 +220,7 @@ static void start_node(struct fixture *f, struct node *n, uint64_t id, uint64_t 
         .pull_silence_ms = SILENCE_MS};
     n->peers = peers_create(&f->loop, n->server, &options, &hooks, n);
     assert_non_null(n->peers);
+    n->port = n->port != 0 ? n->port : free_port();
     assert_int_equal(rpc_server_listen(n->server, "127.0.0.1", &n->port, NULL), STATUS_OK);
     snprintf(n->address, sizeof n->address, "127.0.0.1:%d", n->port);
 }

@@ -1,5 +1,6 @@
 /* The portal's door for browsers, without the portal. */
 #include "portal/http/http.h"
+#include "tests/lib/ports.h"
 #include "tests/lib/test.h"
 
 #include <netinet/in.h>
@@ -34,17 +35,6 @@ static void on_request(void *arg, struct http_request *asked)
 static void on_late(uv_timer_t *timer)
 {
     ((struct fixture *)timer->data)->late = true;
-}
-
-static int free_port(void)
-{
-    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t size = sizeof address;
-    int fd = socket(AF_INET, SOCK_STREAM, 0);
-    assert_int_equal(bind(fd, (struct sockaddr *)&address, size), 0);
-    assert_int_equal(getsockname(fd, (struct sockaddr *)&address, &size), 0);
-    (void)close(fd);
-    return ntohs(address.sin_port);
 }
 
 static int set_up(void **state)

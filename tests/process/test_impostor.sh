@@ -36,11 +36,7 @@ not() { ! "$@"; }
 # Calls a server that has this certificate, and keeps the output of zhurnalctl.
 try() {
     local port
-    port=$(/usr/bin/python3 -c '
-import socket
-with socket.socket() as s:
-    s.bind(("127.0.0.1", 0))
-    print(s.getsockname()[1])')
+    port=$(PYTHONPATH=$(dirname "$0")/../lib /usr/bin/python3 -Bc 'import ports; print(ports.free_port())')
     openssl s_server -accept "127.0.0.1:$port" -tls1_2 -alpn h2 -CAfile "$home/ca.pem" -Verify 1 -quiet \
         -cert "$home/$1.pem" -key "$home/$1.key" <&3 >"$home/server" 2>&1 &
     server=$!

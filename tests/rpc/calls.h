@@ -7,6 +7,7 @@
 #include "rpc/health_service.h"
 #include "rpc/http2/http2_private.h"
 #include "rpc/server.h"
+#include "tests/lib/ports.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
 
@@ -177,7 +178,7 @@ static int set_up(void **state)
 {
     static struct fixture f;
     struct error err;
-    f = (struct fixture){0};
+    f = (struct fixture){.port = free_port()};
     assert_int_equal(uv_loop_init(&f.loop), 0);
     uv_timer_init(&f.loop, &f.timer);
     f.timer.data = &f;
