@@ -1,0 +1,48 @@
+""".ci/run, with a make that only notes its goals, and fails where the test says."""
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests/lib"))
+from paired import Count  # noqa: E402
+
+MAKE = """goal=${!#}
+[ "$CI" = true ] || exit 2
+[ $goal = lint-c ] || echo $goal >>goals
+case $goal:$FAULT in
+test:test) printf 'FAILED a/test_b: the sum\\n1 passed, 2 failed\\n'; exit 2 ;;
+$FAULT:*) echo 'a.c:1: error: wrong'; exit 2 ;;
+test* | sanitize:*) echo '3 passed, 0 failed' ;;
+esac"""
+
+
+def run_ci(fault):
+    here = pathlib.Path(tempfile.mkdtemp())
+    for name, text in ("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/run", ""):
+        (here / name).parent.mkdir(exist_ok=True)
+        (here / name).write_text(f"#!/bin/bash\n{text}\n")
+        (here / name).chmod(0o755)
+    shutil.copy(ROOT / ".ci/run", here / ".ci/run")
+    ended = subprocess.run([here / ".ci/run"], text=True, stdout=subprocess.PIPE,
+                           env={"PATH": f"{here}/bin:{os.environ['PATH']}", "FAULT": fault, "TMPDIR": here})
+    return ended.returncode, (here / "goals").read_text().split(), ended.stdout.splitlines()
+
+
+count = Count()
+GOALS = ["lint-quick", "test", "test-browser", "sanitize", "bench-programs", "test-packages"]
+for fault, code, steps, last in (
+        ("none", 0, 6, ["12 passed, 0 failed"]),
+        ("lint-quick", 1, 1, ["== FAILED: make -k lint-quick", "a.c:1: error: wrong", "0 passed, 1 failed"]),
+        ("test", 1, 2, ["== FAILED: make test", "FAILED a/test_b: the sum", "1 passed, 2 failed"]),
+        ("sanitize", 1, 4, ["== FAILED: make sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
+    got, goals, lines = run_ci(fault)
+    count.expect(f"the steps and the last lines with the fault {fault}",
+                 (got, goals, lines[-len(last):]) == (code, GOALS[:steps], last), got, goals, lines)
+got, goals, lines = run_ci("lint-c")
+count.expect("a fault of the analyzers fails the run",
+             got == 1 and lines[-3:-1] == ["== FAILED: make lint-cppcheck lint-c", "a.c:1: error: wrong"], lines)
+sys.exit(count.end())
