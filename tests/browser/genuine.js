@@ -182,8 +182,10 @@ async function look(...options) {
 				await step('forge');
 				assert.equal(await look(), 2);
 				// The portal connects again within seconds.
-				for (let i = 0; i < 120 && (await school.ask(head, 'GetAccess', {})).status !== 200; i++)
+				for (let i = 0; (await school.ask(head, 'GetAccess', {})).status !== 200; i++) {
+					assert.ok(i < 180, 'waited in vain for the portal to reach the node');
 					await head.waitForTimeout(500);
+				}
 				await school.go(head, 'genuine');
 				assert.equal(await textOf(head, '.verdict.alarm h2'), 'Тревога: старая запись журнала изменена');
 				const facts = await textOf(head, '.facts');

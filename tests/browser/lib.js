@@ -127,7 +127,8 @@ async function open(output) {
 		for (let tries = 1; ; tries++) {
 			const answer = await ask(p, 'Append', request);
 			if (answer.status === 200) knows(answer.body.index);
-			if (answer.status < 500 || tries === TRIES) return answer;
+			if (answer.status < 500) return answer;
+			if (tries === TRIES) throw new Error(`waited in vain for the outcome of an entry: ${JSON.stringify(answer)}`);
 			await p.waitForTimeout(1000);
 		}
 	};

@@ -27,5 +27,6 @@ start_school() {
         sleep 0.25
     done
     cat "$output"
+    echo "waited in vain for the school to start"
     exit 1
 }

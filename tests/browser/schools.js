@@ -228,7 +228,7 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 						await ready(p);
 						await settled(p);
 					}
-					assert.ok(await p.isVisible('.attention'));
+					assert.ok(await p.isVisible('.attention'), 'waited in vain for the line of the head');
 					await look(p, 'attention');
 					await p.route('**/api/school', route => route.fulfill({json: {needsAttention: false}}));
 					await p.evaluate(() => location.assign('#/people'));

@@ -15,7 +15,6 @@ from test_notices import ADDRESS, mark, settings  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 
 SKIPPED = 77
-PATIENCE_S = 90
 
 
 def browse(count, portal, directory, mail):
@@ -26,7 +25,7 @@ def browse(count, portal, directory, mail):
                                text=True)
     for line in browser.stdout:
         if line == "code\n":
-            code = mail.wait_for(1, PATIENCE_S) and re.search(r"\d{6}", mail.messages.pop().text)[0]
+            code = mail.wait_for(1) and re.search(r"\d{6}", mail.messages.pop().text)[0]
             print(code, file=browser.stdin, flush=True)
         elif line.startswith(("ok ", "FAIL ")):
             count.expect(line[5:].strip(), line.startswith("ok"))
@@ -45,7 +44,7 @@ def main():
         with Portal(node, directory, settings(f"{directory}/spool", mail)) as portal:
             browse(count, portal, directory, mail)
             mark(node)
-            count.expect("the next mark comes by e-mail", mail.wait_for(1, PATIENCE_S) and mail.messages[0].to == ADDRESS)
+            count.expect("the next mark comes by e-mail", mail.wait_for(1) and mail.messages[0].to == ADDRESS)
     return count.end()
 
 

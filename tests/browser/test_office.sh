@@ -3,6 +3,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/school.sh"
+. "$here/../lib/waits.sh"
 start_school
 
 # ---- paper: a quarter of lessons, which needs several sheets ----
@@ -16,10 +17,8 @@ printf '#!/bin/sh\nexec env -u LD_PRELOAD %s --disable-component-update --no-fir
 chmod +x "$TMPDIR/bin/chromium"
 ctl() { PATH=$TMPDIR/bin:$PATH env $SCHOOL_CLOCK zhurnalctl --endpoint "$endpoints" --tls "$ZHURNAL_RUN/ca" "$@"; }
 # A follower applies an entry a moment after the leader. Both prints must show the same entries.
-for _ in $(seq 600); do
-    [ "$(ctl status | awk '$1 ~ /^127/ { print $6 }' | sort -u | wc -l)" = 1 ] && break
-    sleep 0.1
-done
+nodes_are_alike() { [ "$(ctl status | awk '$1 ~ /^127/ { print $6 }' | sort -u | wc -l)" = 1 ]; }
+await "the same entries on all nodes" nodes_are_alike
 ctl --as auditor print page "$page" --school "$id" --day 20261217 -o "$TMPDIR/page.pdf"
 ctl --as auditor print page "$page" --school "$id" --day 20261217 -o "$TMPDIR/page.txt"
 hash=$(sha256sum "$TMPDIR/page.txt" | cut -c 1-64)

@@ -8,7 +8,7 @@ import tempfile
 
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib")]
-from alone import HEAD, TEACHER, WAIT_S, Count  # noqa: E402
+from alone import HEAD, TEACHER, Count  # noqa: E402
 from cluster import await_leader, found  # noqa: E402
 from little_school import SKIPPED, has_browser  # noqa: E402
 from portals import GUARDIAN, District, link_parent  # noqa: E402
@@ -18,7 +18,7 @@ from post_office import MailServer  # noqa: E402
 def browse(count, own, portal, mail):
     """schools.js asks for something by a line «do WHAT», and says what is good by «ok» or «FAIL»."""
     def mailed(pattern):
-        return mail.wait_for(1, WAIT_S) and re.search(pattern, mail.messages.pop().text)[0]
+        return mail.wait_for(1) and re.search(pattern, mail.messages.pop().text)[0]
     deeds = {"start own": own.__enter__, "stop own": own.stop, "start": portal.__enter__, "stop": portal.stop,
              "six digits": lambda: mailed(r"\d{6}"), "code": lambda: mailed(r"\d{4}-\d{4}-\d{4}")}
     browser = subprocess.Popen(["node", here / "schools.js", f"http://127.0.0.1:{portal.port}/"], stdin=subprocess.PIPE,

@@ -10,6 +10,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from fake_node import REQUEST_A, SCHOOL, WAIT_S, Tests, delimited, fail_first, number, request, run
+from waits import wait_for
 
 
 class Append(Tests):
@@ -92,10 +93,7 @@ class Append(Tests):
                               stderr=subprocess.PIPE) as process:
             process.stdin.write(sent)
             process.stdin.flush()
-            for _ in range(20 * WAIT_S):
-                if sure(listed):
-                    break
-                time.sleep(0.05)
+            wait_for(lambda: sure(listed))
             process.send_signal(signal.SIGINT)
             code = process.wait(WAIT_S)
             return code, process.stderr.read(), len(listed.read_text().splitlines())

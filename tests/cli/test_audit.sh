@@ -36,7 +36,7 @@ read -r school_id _ < <(school_day --part show "${school[@]}")
 zhurnalctl cert issue --tls "$home/ca" --frontend portal --school "$school_id" >/dev/null
 know_cluster
 start_node a1
-ctl status --wait-leader 30 >/dev/null
+await_leader
 school_day --part founding "${school[@]}" | ctl --as founder append --delimited >/dev/null
 school_day --part setup "${school[@]}" | ctl --as frontend append --delimited >/dev/null
 school_day --part day "${school[@]}" | ctl --as frontend append --delimited >/dev/null
@@ -156,7 +156,7 @@ shows '^Кем +Инспектор'
 
 # A node that stops at once after an entry knows that it counts. An attempt that is refused is recorded too.
 start_node a1
-ctl status --wait-leader 30 >/dev/null
+await_leader
 expect 1 "an attempt just before the stop" ctl --as frontend append "$home/attempt"
 last=$(ctl status -o json | sed -nE 's/.*"lastIndex":"?([0-9]+).*/\1/p')
 stop_cluster

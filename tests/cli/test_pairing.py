@@ -9,7 +9,8 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks  # noqa: E402
-from paired import Count, District, Machine, free_port, run, wait_for  # noqa: E402
+from paired import Count, District, Machine, free_port, run  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 count = Count()
 

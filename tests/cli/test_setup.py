@@ -8,7 +8,8 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, run, wait_for  # noqa: E402
+from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, run  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 count = Count()
 NEW_SCHOOL = ["school", "add", "--name", " Школа  № 12", "--zone", "МСК+2", "--head", "Исаева Малика Юсуповна"]

@@ -2,6 +2,8 @@
 #
 # Needs zhurnald, zhurnalctl and school_day in PATH. Stops only the processes that it started.
 
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/waits.sh"
+
 nodes=(a1 a2 a3)
 declare -A pid=() port=()
 portal_pid=
@@ -107,16 +109,17 @@ found_portal() {
     } >"$home/portal.conf"
 }
 
+portal_listens() {
+    kill -0 "$portal_pid" 2>/dev/null || die "the portal does not start: see $home/portal.output"
+    is_listening "${port[portal]}"
+}
+
 # Waits until the portal listens.
 start_portal() {
     port[portal]=$(<"$home/portal.port")
     setsid zhurnal-portal --config "$home/portal.conf" >>"$home/portal.output" 2>&1 &
     portal_pid=$!
-    for _ in $(seq 100); do
-        (: >"/dev/tcp/127.0.0.1/${port[portal]}") 2>/dev/null && return
-        sleep 0.1
-    done
-    die "the portal does not start: see $home/portal.output"
+    await "the portal: see $home/portal.output" portal_listens
 }
 
 # Ignores further signals, because nodes would stay behind.
@@ -133,6 +136,8 @@ stop_cluster() {
     pid=()
 }
 
+await_leader() { ctl status --wait-leader 120 >/dev/null || die "waited in vain for a leader"; }
+
 # Prints the id of the leader.
 leader() {
     ctl status -o json --wait-leader 30 | sed -nE 's/^\{[^{]*"leader":"([0-9a-f]+)".*/\1/p' | head -n 1
@@ -140,14 +145,12 @@ leader() {
 
 # Waits until the running nodes have applied the same log. A follower learns a moment after the leader which entries
 # are committed. status ends with 1 while a node is dead.
-await_alike() {
+await_alike() { await "the same log on all running nodes" nodes_are_alike; }
+nodes_are_alike() {
     local answers
-    for _ in $(seq 100); do
-        answers=$({ ctl status -o json 2>/dev/null || true; } |
-            sed -nE 's/.*("lastIndex"[^[]*"digest":"[^"]*").*/\1/p')
-        [ "$(wc -l <<<"$answers")" = ${#pid[@]} ] && [ "$(sort -u <<<"$answers" | wc -l)" = 1 ] && break
-        sleep 0.1
-    done
+    answers=$({ ctl status -o json 2>/dev/null || true; } |
+        sed -nE 's/.*("lastIndex"[^[]*"digest":"[^"]*").*/\1/p')
+    [ "$(wc -l <<<"$answers")" = ${#pid[@]} ] && [ "$(sort -u <<<"$answers" | wc -l)" = 1 ]
 }
 
 # compare_nodes FILE: compares the entries in FILE, from append --acknowledged, with the log of each node, and the
@@ -179,7 +182,8 @@ await_applied() {
     last=$(cut -d ' ' -f 3 "$1" | sort -n | tail -n 1)
     for node in "${!pid[@]}"; do
         # One that was just started may not listen yet.
-        zhurnalctl --endpoint "127.0.0.1:${port[$node]}" --tls "$home/ca" status --wait-leader 60 >/dev/null
+        zhurnalctl --endpoint "127.0.0.1:${port[$node]}" --tls "$home/ca" status --wait-leader 60 >/dev/null ||
+            die "$node knows no leader"
         tries=0
         until zhurnalctl --endpoint "127.0.0.1:${port[$node]}" --tls "$home/ca" --as auditor --timeout 60 \
             page --school "$school_id" --page "$page" --min-index "$last" >"$home/$node/page" 2>"$home/$node/refusal"; do

@@ -59,10 +59,8 @@ school_day --part day "${school[@]}" >"$home/day"
 zhurnalctl --endpoint "$endpoints" --tls "$home/ca" --as frontend append --delimited --rate 40 \
     --retry 120 --acknowledged "$acknowledged" "$home/day" >"$home/day.output" &
 writer=$!
-for _ in $(seq 1000); do
-    [ $(($(wc -l <"$acknowledged") - before)) -ge 60 ] && break
-    sleep 0.02
-done
+day_has_begun() { [ $(($(wc -l <"$acknowledged") - before)) -ge 60 ]; }
+await "the first entries of the day" day_has_begun
 killed=$(leader)
 written=$(($(wc -l <"$acknowledged") - before))
 say "5. In the middle of it, after $written entries: kill -9 of the leader, node $killed. The writing goes on"

@@ -10,6 +10,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import HEAD, WAIT_S, Node  # noqa: E402
+from waits import wait_for  # noqa: E402
 from zhurnal.v1 import cluster_pb2, cluster_pb2_grpc, entry_pb2 as e  # noqa: E402
 from zhurnal.v1 import journal_pb2, journal_pb2_grpc, log_pb2, log_pb2_grpc  # noqa: E402
 from zhurnal.v1 import page_pb2, school_pb2  # noqa: E402
@@ -139,10 +140,7 @@ def main():
         journal._append_raw = front_end.unary_unary("/zhurnal.v1.JournalService/Append")
         log = log_pb2_grpc.LogServiceStub(node.channel("auditor"))
         cluster = cluster_pb2_grpc.ClusterServiceStub(node.channel("operator"))
-        deadline = WAIT_S * 10
-        while cluster.Status(cluster_pb2.StatusRequest(), timeout=WAIT_S).groups[0].leader == 0:
-            deadline -= 1
-            assert deadline > 0, "there is no leader"
+        wait_for(lambda: cluster.Status(cluster_pb2.StatusRequest(), timeout=WAIT_S).groups[0].leader)
         for test in tests:
             try:
                 test(node, journal, log)

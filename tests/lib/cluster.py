@@ -5,10 +5,10 @@ import re
 import shutil
 import signal
 import subprocess
-import time
 
 import grpc
 
+import waits
 from alone import WAIT_S, Node, cluster_pb2
 from ports import free_port
 
@@ -122,16 +122,9 @@ def kill_all(nodes):
         node.kill()
 
 
-def wait_for(condition, seconds=WAIT_S):
-    """Waits until the condition is true, and returns its value. Ignores calls that fail."""
-    for _ in range(20 * seconds):
-        try:
-            if value := condition():
-                return value
-        except grpc.RpcError:
-            pass
-        time.sleep(0.05)
-    return None
+def wait_for(condition, seconds=waits.PATIENCE_S, explain=None):
+    """As waits.wait_for(). Ignores calls that fail."""
+    return waits.wait_for(condition, seconds, grpc.RpcError, explain)
 
 
 def agree(nodes):
@@ -151,7 +144,4 @@ def leader_of(nodes):
 
 
 def await_leader(nodes):
-    leader = wait_for(lambda: leader_of(nodes))
-    if leader is None:
-        raise TimeoutError("the nodes have no leader")
-    return leader
+    return wait_for(lambda: leader_of(nodes))

@@ -20,7 +20,7 @@ class Around:
         # Certificates are read now, because the files may be taken away meanwhile.
         self.turns = itertools.cycle([(node, node.channel("frontend")) for node in nodes])
         self.nodes, self.ends, self.written = nodes, False, 0
-        self.threads = [threading.Thread(target=run) for run in (self.supervise, self.write)]
+        self.threads = [threading.Thread(target=run, daemon=True) for run in (self.supervise, self.write)]
 
     def __enter__(self):
         for thread in self.threads:

@@ -10,9 +10,9 @@ import pathlib
 import signal
 import struct
 import subprocess
-import time
 
 from ports import free_port
+from waits import wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCHOOL_FILE = ROOT / "deploy/school.json"
@@ -38,13 +38,6 @@ class Count:
     def end(self):
         print(f"{self.passed} passed, {self.failed} failed")
         return self.failed != 0
-
-
-def wait_for(condition):
-    until = time.monotonic() + WAIT_S
-    while not (found := condition()) and time.monotonic() < until:
-        time.sleep(0.05)
-    return found
 
 
 class Result:

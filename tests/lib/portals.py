@@ -208,7 +208,7 @@ class Site:
         return status, text.decode()
 
     def await_health(self, prefix=""):
-        assert wait_for(lambda: self.health(prefix)[0] == 200), (self.health(prefix), self.said())
+        wait_for(lambda: self.health(prefix)[0] == 200, explain=lambda: (self.health(prefix), self.said()))
 
     def prefix(self, school):
         return "" if "school" in self.settings else f"/s/{school}"

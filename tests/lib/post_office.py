@@ -6,7 +6,8 @@ import json
 import socket
 import socketserver
 import threading
-import time
+
+from waits import wait_for
 
 from ports import free_port
 
@@ -68,9 +69,9 @@ class MailServer:
             except OSError:
                 pass  # It has ended.
 
-    def wait_for(self, count, seconds=30):
+    def wait_for(self, count):
         """At least so many messages."""
-        return wait_until(lambda: len(self.messages) >= count, seconds)
+        return wait_for(lambda: len(self.messages) >= count, explain=lambda: f"{len(self.messages)} of {count} came")
 
 
 class Provider:
@@ -98,10 +99,3 @@ class Provider:
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server.server_address[1]}/send"
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
-
-
-def wait_until(condition, seconds=30):
-    end = time.monotonic() + seconds
-    while not condition() and time.monotonic() < end:
-        time.sleep(0.02)
-    return condition()

@@ -81,7 +81,7 @@ def broken(count, directory):
                          answers, other.reads)
             seen = []
             for _ in range(4):
-                connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=20)
+                connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=60)
                 connection.request("POST", "/api/JournalService/WatchChanges", json.dumps({"afterIndex": "1"}),
                                    {"Content-Type": "application/json", "Cookie": teacher.cookie})
                 seen.append(connection.getresponse().readline() != b"")

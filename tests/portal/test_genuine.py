@@ -367,9 +367,9 @@ def the_archive(school):
 def e_mails(school, mail):
     parent = school.portal.signed_in(GUARDIAN, "parent")
     assert wait_for(lambda: events_of(school.node, "notice_progress"))
-    subscribe(parent, EMAIL, ADDRESS, lambda: mail.wait_for(1, WAIT_S) and mail.messages.pop().text)
+    subscribe(parent, EMAIL, ADDRESS, lambda: mail.wait_for(1) and mail.messages.pop().text)
     marked = school.mark(5)
-    assert mail.wait_for(1, WAIT_S)
+    assert mail.wait_for(1)
     text = mail.messages[0].text
     size = int(text.partition("zhurnal/")[2].split()[1])
     count.expect(
@@ -385,7 +385,7 @@ def e_mails(school, mail):
     school.mark(4)
     count.expect(
         "the next one of the week has none, also after a restart",
-        mail.wait_for(2, WAIT_S) and "zhurnal/" not in mail.messages[1].text,
+        mail.wait_for(2) and "zhurnal/" not in mail.messages[1].text,
     )
 
 

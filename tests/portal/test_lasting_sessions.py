@@ -200,7 +200,7 @@ def a_node_is_cut_off(here):
         first = stayer.at(alone)
         count.expect("NEWEST: a node that has just been cut off confirms no session",
                      first.api("GET", "session")[0] == 200 and
-                     wait_for(lambda: "people get old data" in alone.said(), 1))
+                     "people get old data" in alone.said())
         count.expect("so a portal asks another node", ended.at(both).status() == 401)
 
         alone.stop()

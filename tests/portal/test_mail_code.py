@@ -7,7 +7,7 @@ import tempfile
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, Count, append, school_pb2  # noqa: E402
+from alone import FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, Count, append, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, link_parent  # noqa: E402
 from post_office import MailServer  # noqa: E402
@@ -43,7 +43,7 @@ def ask(portal, login, address="192.0.2.1"):
 def new_code(portal, mail):
     portal.move_clock(10 * MINUTE)
     portal.await_health()
-    assert ask(portal, "Parent")[0][0] == 200 and mail.wait_for(1, WAIT_S)
+    assert ask(portal, "Parent")[0][0] == 200 and mail.wait_for(1)
     return re.search(r"\d{4}-\d{4}-\d{4}", mail.messages.pop().text)[0]
 
 
@@ -55,7 +55,7 @@ def asking(school, portal, mail):
     again = [ask(portal, login) for login in ("nobody", "PARENT")]
     count.expect("and the same refusal when it asks again at once", [each[0][0] for each in again] == [429, 429] and
                  again[0][0][1]["ru"] == again[1][0][1]["ru"])
-    mail.wait_for(1, WAIT_S)
+    mail.wait_for(1)
     # The others were asked first, so their e-mails would be here after one more round through the journal.
     portal.sign_in(77, "teacher")
     count.expect("only the parent with a confirmed address gets an e-mail",

@@ -8,9 +8,9 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node  # noqa: E402
 from exim import Exim  # noqa: E402
-from post_office import wait_until  # noqa: E402
 from test_notices import EMAIL, events_of, mark, subscribe  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 ADDRESS, ASCII_ADDRESS = "parent@почта.рф", "parent@xn--80a1acny.xn--p1ai"
 WARNING = "the server takes none (answer 550)"
@@ -32,7 +32,7 @@ def a_notice(count, node, portal, exim):
     status, answer = subscribe(parent, EMAIL, ADDRESS, lambda: exim.messages()[-1].get_content())
     count.expect("a parent with a Cyrillic domain subscribes, and Exim accepts our greeting", status == 200, answer)
     mark(node)
-    wait_until(lambda: exim.count() == 2)
+    wait_for(lambda: exim.count() == 2)
     code, notice = exim.messages()
     text = notice.get_content()
     count.expect("both addresses go out in ASCII",
@@ -46,7 +46,7 @@ def a_notice(count, node, portal, exim):
 def await_rest(portal):
     """A new configuration ends Exim's connections, and must not cut a hand-over off."""
     spool = pathlib.Path(portal.config).with_name("spool")
-    assert wait_until(lambda: not any(spool.iterdir()))
+    assert wait_for(lambda: not any(spool.iterdir()))
 
 
 def faults_of_the_server(count, node, portal, exim, log):
@@ -59,9 +59,9 @@ def faults_of_the_server(count, node, portal, exim, log):
         count.expect("a test message shows the answer", answer in said and "or this machine" in said, said)
         mark(node, 4)
         count.expect("the log says that the server takes nothing",
-                     wait_until(lambda: log().count(WARNING) == warnings + 1), log())
+                     wait_for(lambda: log().count(WARNING) == warnings + 1), log())
         exim.configure("")
-        count.expect("all notices arrive once it is mended", wait_until(lambda: exim.count() == before + 4, 60))
+        count.expect("all notices arrive once it is mended", wait_for(lambda: exim.count() == before + 4))
     count.expect("and none was given up", not events_of(node, "notice_failed"))
 
 
@@ -69,7 +69,7 @@ def a_wrong_address(count, node, portal, exim):
     await_rest(portal)
     exim.configure("deny message = 550 5.1.1 no such user")
     mark(node)
-    failed = wait_until(lambda: events_of(node, "notice_failed"))
+    failed = wait_for(lambda: events_of(node, "notice_failed"))
     count.expect("a mailbox that does not exist is given up at once", failed and failed[0].code == 550, failed)
 
 

@@ -12,7 +12,7 @@ import uuid
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PUPIL, SECRETARY, Count, FIRST_DAY, Node, append, entry_pb2, school_pb2  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
-from post_office import MailServer, Provider, wait_until  # noqa: E402
+from post_office import MailServer, Provider  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
 EMAIL, SMS, APP = "NOTICE_CHANNEL_EMAIL", "NOTICE_CHANNEL_SMS", "NOTICE_CHANNEL_APP"
@@ -92,16 +92,16 @@ def killed(count, node, portal, mail):
             time.sleep(5)
     mail.answer = hold
     mark(node, 4)
-    count.expect("a hand-over hangs", wait_until(lambda: held))
+    count.expect("a hand-over hangs", wait_for(lambda: held))
     portal.process.kill()
     portal.process.wait()
     mail.answer = lambda command, argument: None
-    wait_until(lambda: len(mail.messages) == 2, 10)
+    wait_for(lambda: len(mail.messages) == 2)
     with portal:
-        count.expect("after a kill the others arrive", wait_until(lambda: len(ids(mail)) == 4), ids(mail))
+        count.expect("after a kill the others arrive", wait_for(lambda: len(ids(mail)) == 4), ids(mail))
         mark(node)
         # The portal is killed here, and would send again what it has not noted as sent.
-        wait_until(lambda: len(ids(mail)) == 5 and not any(pathlib.Path(portal.config).with_name("spool").iterdir()))
+        wait_for(lambda: len(ids(mail)) == 5 and not any(pathlib.Path(portal.config).with_name("spool").iterdir()))
     count.expect("only the message that was cut off comes again, under its Message-ID",
                  sorted(ids(mail).values()) == [1, 1, 1, 1, 2], ids(mail))
     mail.messages.clear()
@@ -113,7 +113,7 @@ def stopped(count, node, portal, mail):
     mail.answer = lambda command, to: "cut" if command == "END" and not held.append(to) and time.sleep(20) is None else None
     with portal:
         mark(node, 2)
-        count.expect("a hand-over hangs again", wait_until(lambda: held))
+        count.expect("a hand-over hangs again", wait_for(lambda: held))
         portal.process.terminate()
         count.expect("the portal ends in time", portal.process.wait(15) == 0)
     mail.answer = lambda command, argument: None
@@ -149,7 +149,7 @@ def refused(count, node, portal, mail):
     count.expect("a notice that was refused for now comes later", mail.wait_for(1) and len(attempts) == 2, attempts)
     mail.answer = lambda command, argument: f"550 5.1.1 no such user {ADDRESS}" if command == "RCPT" else None
     mark(node)
-    failed = wait_until(lambda: events_of(node, "notice_failed"))
+    failed = wait_for(lambda: events_of(node, "notice_failed"))
     count.expect("an address that is refused for good stands in the journal",
                  failed and failed[0].code == 550 and failed[0].notice.pupil == PUPIL, failed)
     mail.answer = lambda command, argument: None
@@ -183,34 +183,34 @@ def by_sms(count, node, directory, mail):
     provider = Provider()
     with Portal(node, directory, settings(f"{directory}/sms", mail, f"sms = {provider.url}\n")) as portal:
         parent = portal.signed_in(GUARDIAN, "parent")
-        code = lambda: wait_until(lambda: provider.requests) and provider.requests.pop()["text"]
+        code = lambda: wait_for(lambda: provider.requests) and provider.requests.pop()["text"]
         status, answer = subscribe(parent, SMS, NUMBER, code)
         count.expect("a parent subscribes to SMS", status == 200, answer)
         provider.status = lambda request: 503 if len(seen) < 2 and not seen.append(request) else 200
         seen = []
         mark(node)
-        arrived = wait_until(lambda: provider.requests)
+        arrived = wait_for(lambda: provider.requests)
         count.expect("a provider that fails is asked again with the same id",
                      arrived and {request["id"] for request in seen} == {arrived[0]["id"]} and arrived[0]["to"] == NUMBER, arrived)
-        delivered = wait_until(lambda: events_of(node, "notice_delivered"))
+        delivered = wait_for(lambda: events_of(node, "notice_delivered"))
         count.expect("the provider's id stands in the journal", delivered and delivered[0].provider_id == "sms-1", delivered)
         provider.requests.clear()
         fails = []
         provider.status = lambda request: 500 if request["id"] in (fails or fails.append(request["id"]) or fails) else 200
         mark(node, 4)
         count.expect("a message at which the provider always fails does not hold up the others",
-                     wait_until(lambda: len(provider.requests) == 3, 15), len(provider.requests))
+                     wait_for(lambda: len(provider.requests) == 3), len(provider.requests))
         provider.status = lambda request: 200
-        count.expect("and arrives when the provider takes it", wait_until(lambda: len(provider.requests) == 4))
+        count.expect("and arrives when the provider takes it", wait_for(lambda: len(provider.requests) == 4))
         # What is not in the journal yet when the portal is killed, the next one gives up.
         by_provider = lambda: [e for e in events_of(node, "notice_delivered") if e.provider_id.startswith("sms-")]
-        count.expect("and all are in the journal", wait_until(lambda: len(by_provider()) == 5), by_provider())
+        count.expect("and all are in the journal", wait_for(lambda: len(by_provider()) == 5), by_provider())
     provider.requests.clear()
     mail.messages.clear()
     failed = len(events_of(node, "notice_failed"))
     with Portal(node, directory, settings(f"{directory}/sms", mail)):
         mark(node)
-        count.expect("without a provider e-mail goes on, and no SMS waits", mail.wait_for(1) and wait_until(
+        count.expect("without a provider e-mail goes on, and no SMS waits", mail.wait_for(1) and wait_for(
             lambda: len(events_of(node, "notice_failed")) == failed + 1))
     with portal:
         parent.sign_in("parent", PASSWORD)
@@ -234,11 +234,11 @@ def by_app(count, node, directory, mail):
     provider = Provider()
     with Portal(node, directory, settings(f"{directory}/app", mail, f"app = {provider.url}\n")) as portal:
         parent = portal.signed_in(GUARDIAN, "parent")
-        read = lambda: wait_until(lambda: provider.requests) and provider.requests.pop()["text"]
+        read = lambda: wait_for(lambda: provider.requests) and provider.requests.pop()["text"]
         status, answer = subscribe(parent, APP, "device-1", read)
         count.expect("a parent subscribes an app", status == 200, answer)
         mark(node)
-        wait_until(lambda: provider.requests)
+        wait_for(lambda: provider.requests)
         seen = [(request["channel"], request["to"], "отметка 4" in request["text"]) for request in provider.requests]
         count.expect("a mark is one message to the app", seen == [("app", "device-1", True)], provider.requests)
     mail.messages.clear()
@@ -250,7 +250,7 @@ def unsubscribed(count, node, portal, mail):
     with portal:
         parent = portal.signed_in(GUARDIAN, "parent")
         mark(node)
-        wait_until(lambda: tried)
+        wait_for(lambda: tried)
         status, answer = parent.call("JournalService/Append", draft={
             "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
             "events": [{"day": FIRST_DAY, "subscriptionEnded": {"channel": EMAIL}}]})
@@ -264,7 +264,7 @@ def provider_is_dead(count, node, directory, mail):
     provider = Provider()
     with Portal(node, directory, settings(f"{directory}/dead", mail, f"sms = {provider.url}\n")) as portal:
         parent = portal.signed_in(GUARDIAN, "parent")
-        subscribe(parent, SMS, NUMBER, lambda: wait_until(lambda: provider.requests) and provider.requests.pop()["text"])
+        subscribe(parent, SMS, NUMBER, lambda: wait_for(lambda: provider.requests) and provider.requests.pop()["text"])
         provider.status = lambda request: 503
         for _ in range(11):
             request = node.mark(4)
@@ -282,7 +282,7 @@ def unlinked(count, node, directory, mail):
     mail.answer = lambda command, argument: "450 4.2.0 later" if command == "RCPT" and not tried.append(argument) else None
     with Portal(node, directory, settings(f"{directory}/unlinked", mail)):
         mark(node)
-        wait_until(lambda: tried)
+        wait_for(lambda: tried)
         request = node.request(SECRETARY, school_pb2.ROLE_SECRETARY)
         link = request.draft.events.add(day=int(time.strftime("%Y%m%d"))).guardian_unlinked
         link.guardian, link.pupil = GUARDIAN, PUPIL

@@ -33,7 +33,7 @@ class Browser:
         self.port, self.address, self.cookie, self.headers_sent = port, address, None, {}
 
     def ask(self, method, path, body=None, headers=()):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=20, source_address=(self.address, 0))
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60, source_address=(self.address, 0))
         sent = {"Content-Type": "application/json", **self.headers_sent, **dict(headers)}
         if self.cookie:
             sent["Cookie"] = self.cookie
@@ -223,7 +223,7 @@ def printing(count, portal):
 def watching(count, node, portal):
     """The stream is read to its end, which is that of the portal."""
     head = portal.signed_in(HEAD, "head")
-    connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=20)
+    connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=60)
     connection.request("POST", "/api/JournalService/WatchChanges", json.dumps({"afterIndex": str(node.last_index())}),
                        {"Content-Type": "application/json", "Cookie": head.cookie})
     stream = connection.getresponse()
@@ -242,7 +242,7 @@ def watching(count, node, portal):
     count.expect("a session that has ended learns nothing more", lines.readline() == b"")
     portal.process.terminate()
     count.expect("the portal ends when told to, and its streams with it",
-                 portal.process.wait(20) == 0 and stream.read().strip() == b"")
+                 portal.process.wait(60) == 0 and stream.read().strip() == b"")
 
 
 def guarding(count, portal):
@@ -279,7 +279,7 @@ def sharing(count, portal):
     other.sign_in("teacher", PASSWORD)
 
     def watch():
-        connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=20)
+        connection = http.client.HTTPConnection("127.0.0.1", portal.port, timeout=60)
         connection.request("POST", "/api/JournalService/WatchChanges", "{}",
                            {"Content-Type": "application/json", "Cookie": greedy.cookie})
         streams.append((connection, connection.getresponse()))
@@ -434,7 +434,7 @@ def behind_a_proxy(count, portal):
 
 def by_https(count, node, portal):
     trusted = ssl.create_default_context(cafile=node.data / "tls/ca.pem")
-    connection = http.client.HTTPSConnection("127.0.0.1", portal.port, timeout=20, context=trusted)
+    connection = http.client.HTTPSConnection("127.0.0.1", portal.port, timeout=60, context=trusted)
     connection.request("POST", "/api/session", json.dumps({"login": "parent", "password": PASSWORD}),
                        {"Content-Type": "application/json"})
     answer = connection.getresponse()

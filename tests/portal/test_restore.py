@@ -46,7 +46,7 @@ def is_taken_over(node, index):
 def subscribed(node, portal, mail):
     parent = portal.signed_in(GUARDIAN, "parent")
     wait_for(lambda: is_taken_over(node, 1))
-    subscribe(parent, EMAIL, ADDRESS, lambda: mail.wait_for(1, WAIT_S) and mail.messages.pop().text)
+    subscribe(parent, EMAIL, ADDRESS, lambda: mail.wait_for(1) and mail.messages.pop().text)
 
 
 def across_a_restore(node, portal, mail, here):

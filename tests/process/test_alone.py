@@ -14,6 +14,7 @@ import grpc
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import HEAD, PAGE, TEACHER, WAIT_S, Count, Node, append, call, refused
 from alone import entry_pb2, page_pb2
+from waits import wait_for
 
 STEPS = 12
 
@@ -178,12 +179,9 @@ def beyond_loopback(count, data):
 
 def reload(count, node):
     node.process.send_signal(signal.SIGHUP)
-    for _ in range(100):
-        said = pathlib.Path(node.errors.name).read_text(encoding="utf-8")
-        if "node uses the new certificate" in said:
-            break
-        time.sleep(0.05)
-    count.expect("SIGHUP reads the certificate again", "node uses the new certificate" in said)
+    log = pathlib.Path(node.errors.name)
+    count.expect("SIGHUP reads the certificate again",
+                 wait_for(lambda: "node uses the new certificate" in log.read_text(encoding="utf-8")))
     count.expect("the node accepts connections after SIGHUP", node.last_index() > 0)
 
 

@@ -2,6 +2,7 @@
 # The first steps of a new user: zhurnald --data DIR, then the zhurnalctl commands that its greeting shows. Finds
 # both programs in PATH. The node chooses a free port.
 set -uo pipefail
+. "$(dirname "$0")/../lib/waits.sh"
 
 dir=$(mktemp -d)
 pid=
@@ -41,10 +42,7 @@ start() {
     : >"$dir/greeting"
     zhurnald --data "$dir/node" --listen 127.0.0.1:0 >"$dir/greeting" 2>>"$dir/log" &
     pid=$!
-    for _ in $(seq 200); do
-        grep -q 'of school' "$dir/greeting" && break
-        sleep 0.05
-    done
+    await "the node's greeting" grep -q 'of school' "$dir/greeting"
     endpoint=$(sed -nE 's/.*--endpoint ([^ ]+) .*/\1/p' "$dir/greeting")
     school=$(sed -nE 's/.*of school ([0-9]+).*/\1/p' "$dir/greeting")
 }

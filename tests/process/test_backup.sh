@@ -60,7 +60,7 @@ for node in "${nodes[@]}"; do
     printf '[backup]\nrecipient = %s\n' "$recipient" >>"$home/$node/zhurnald.conf"
     start_node "$node"
 done
-ctl status --wait-leader 30 >/dev/null
+await_leader
 school_day --part founding "${school[@]}" | ctl --as founder append --delimited >/dev/null
 school_day --part setup "${school[@]}" | ctl --as frontend append --delimited >/dev/null
 school_day --part day --days 5 "${school[@]}" | ctl --as frontend append --delimited >/dev/null &
@@ -133,10 +133,7 @@ cp -a first/log short/log
 sed "s|^data = .*|data = $home/short|" a2/zhurnald.conf >short.conf
 setsid zhurnald --config short.conf >short.output 2>&1 &
 pid[a2]=$!
-for _ in $(seq 300); do
-    grep -q 'the node starts' short.output && break # Before that it may not hear SIGTERM.
-    sleep 0.1
-done
+await 'the start of a2' grep -qs 'the node starts' short.output # Before that it may not hear SIGTERM.
 stop_cluster
 expect 1 "recover a node that has lost its log" zhurnalctl recover --data short --yes "$cluster"
 shows 'had lost its log'

@@ -109,6 +109,8 @@ class Story:
             if list(self.directory.glob("*.new")) or len(self.backups()) > 4:
                 break
             time.sleep(0.005)
+        else:
+            raise TimeoutError("waited in vain for the node to begin a backup")
         self.node.kill()
         whole = self.backups()[-1]
         # The kill may have come too late to leave one.

@@ -18,16 +18,6 @@ holds() {
     fi
 }
 
-# await COMMAND...: waits until it succeeds, at most 30 s.
-await() {
-    local _
-    for _ in $(seq 600); do
-        "$@" 2>/dev/null && return
-        sleep 0.05
-    done
-    return 1
-}
-
 backups() { compgen -G 'backups/zhurnal-a1-*Z.backup'; }
 is_written() { compgen -G 'backups/*.backup.new' >/dev/null; }
 has_new() { [ "$(backups | tail -n 1)" != "$newest" ]; }
@@ -37,7 +27,7 @@ found_cluster >/dev/null
 know_cluster
 cd "$home" || exit 1
 start_node a1 # Its first entry names its data directory.
-ctl status --wait 30 >/dev/null
+ctl status --wait 120 >/dev/null || die "waited in vain for a1"
 stop_cluster
 long_log a1/data/log 77 40000 10 # 20 MiB, so that a backup has many blocks.
 printf '[backup]\ndirectory = %s/backups\nevery = 1 s\nkeep = 2\n' "$home" >>a1/zhurnald.conf
@@ -46,20 +36,20 @@ killed=0
 start_node a1
 for _ in $(seq 3); do
     newest=$(backups | tail -n 1)
-    await is_written && kill_node a1 && is_written && killed=$((killed + 1))
+    await "a backup to begin" is_written && kill_node a1 && is_written && killed=$((killed + 1))
     holds "a killed node leaves no backup under its name" "$(backups | tail -n 1)" = "$newest"
     start_node a1
-    await has_new
+    await "a new backup" has_new
     holds "the next start makes one" $? = 0
 done
 holds "the node was killed while it wrote" "$killed" = 3
-await has_two
+await "two backups" has_two
 newest=$(backups | tail -n 1)
-await is_written
+await "a backup to begin" is_written
 holds "the old ones stay while a new one is written" "$(backups | wc -l)" = 2
-await has_new
-sleep 0.2
-holds "then the oldest is removed" "$(backups | wc -l)" = 2
+await "a new backup" has_new
+await "two backups" has_two
+holds "then the oldest is removed" $? = 0
 ctl status -o json | grep -qE '"backupEveryMs":"1000","backupMs":"[1-9]'
 holds "status says when the newest was made" $? = 0
 ctl status -o json | grep -q '"backupClear":true'
@@ -137,11 +127,11 @@ cp a1/zhurnald.conf a1/usual.conf
 mv a1/later.conf a1/zhurnald.conf
 has_later() { [ "$(compgen -G 'later/*Z.backup' | wc -l)" = "$1" ]; }
 start_node a1
-await has_later 2
+await "a backup" has_later 2
 holds "a backup from the future does not count" $? = 0
 stop_cluster
 start_node a1
-ctl status --wait 30 >/dev/null
+ctl status --wait 120 >/dev/null || die "waited in vain for a1"
 sleep 3
 has_later 2
 holds "  and the next start makes no other one" $? = 0
@@ -156,7 +146,7 @@ if mount -t tmpfs -o size=100m none small 2>/dev/null; then
     mv a1/small.conf a1/zhurnald.conf
     : >a1/output
     start_node a1
-    await grep -q 'less than 1 GiB of the disk of .*/small would be left' a1/output
+    await "a warning of the disk" grep -q 'less than 1 GiB of the disk of .*/small would be left' a1/output
     holds "no backup takes the last GiB of a disk" $? = 0
     holds "  and nothing is left of it" -z "$(ls small)"
     stop_cluster

@@ -22,7 +22,7 @@ found_cluster >"$home/founding.output"
 know_cluster
 zhurnalctl cert issue --tls "$home/ca" --frontend portal --school "$school_id" >/dev/null
 for node in "${nodes[@]}"; do start_node "$node"; done
-ctl status --wait-leader 30 >/dev/null
+await_leader
 school_day --part founding "${school[@]}" | ctl --as founder append --delimited >/dev/null
 school_day --part setup "${school[@]}" | ctl --as frontend append --delimited >/dev/null
 

@@ -146,8 +146,9 @@ class District:
         }
 
     def expect_missing(self, name, is_right, nodes=None):
-        good = wait_for(lambda: (now := self.missing(nodes)) is not None and is_right(now), 20)
-        self.count.expect(name, good, *([] if good else [self.ctl("erasures", nodes=nodes)]))
+        good = wait_for(lambda: (now := self.missing(nodes)) is not None and is_right(now),
+                        explain=lambda: (name, self.ctl("erasures", nodes=nodes)))
+        self.count.expect(name, good)
 
     def all_files(self):
         """Every directory of every member, and its output. An encrypted backup is searched as a restore gives it."""
@@ -456,7 +457,7 @@ class Story:
         self.count.expect("and nothing else", all(path.exists() for path in self.strays))
         self.count.expect(
             "after 20 days check warns of these two nodes",
-            wait_for(lambda: list(map(self.check_warns, district.nodes)) == [True, False, True], 20),
+            wait_for(lambda: list(map(self.check_warns, district.nodes)) == [True, False, True]),
         )
         for path in self.strays:
             shutil.rmtree(path) if path.is_dir() else path.unlink()
@@ -517,13 +518,13 @@ class Story:
         return act_pb2.GetActResponse.FromString(call(channel, "/zhurnal.v1.ActService/GetAct", request))
 
     def act_is_printed(self):
-        assert wait_for(lambda: self.get_act(HEAD, school_pb2.ROLE_HEAD).complete, 20)
+        assert wait_for(lambda: self.get_act(HEAD, school_pb2.ROLE_HEAD).complete)
 
         def without_warning():  # On a busy machine a member may answer too late.
             done = self.district.ctl("erasures", "--act", self.index, nodes=self.district.nodes[1:2])
             return done if "this is a draft" not in done.stderr else None
 
-        printed = wait_for(without_warning, 1)
+        printed = wait_for(without_warning)
         print(printed.stdout)
         self.count.expect(
             "the act is printed with its extract, and is no draft",

@@ -11,7 +11,8 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from paired import Count, free_port, wait_for  # noqa: E402
+from paired import Count, free_port  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 count = Count()
 

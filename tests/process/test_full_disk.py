@@ -6,12 +6,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node, append, refused
+from waits import wait_for
 
 SKIPPED = 77
 WRITES_MAX = 600
@@ -83,12 +83,7 @@ def write_until_full(node, frontend):
 
 
 def write_when_there_is_room(node, frontend):
-    for _ in range(100):
-        try:
-            return append(frontend, node.mark(5), 3).index
-        except grpc.RpcError:
-            time.sleep(0.1)
-    return 0
+    return wait_for(lambda: append(frontend, node.mark(5), 3).index, ignoring=grpc.RpcError)
 
 
 def writes(count):
@@ -114,13 +109,10 @@ def writes(count):
 
 
 def applied(node, index):
-    """Waits until the node has applied the index. Returns false if it ends or takes too long."""
-    end = time.monotonic() + 20 * WAIT_S  # Under ThreadSanitizer these events take minutes.
-    while time.monotonic() < end and node.process.poll() is None:
-        if node.status().groups[0].applied_index >= index:
-            return True
-        time.sleep(0.1)
-    return False
+    """Waits until the node has applied the index. Returns false if it ends."""
+    wait_for(lambda: node.process.poll() is not None or node.status().groups[0].applied_index >= index,
+             20 * WAIT_S)  # Under ThreadSanitizer these events take minutes.
+    return node.process.poll() is None
 
 
 def scattered_rows(count):

@@ -24,5 +24,5 @@ check_all
 
 # The cluster goes on without its first node.
 kill_node a1
-ctl status --wait-leader 30 >/dev/null
+await_leader
 echo "1 passed, 0 failed"

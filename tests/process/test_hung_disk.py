@@ -13,6 +13,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node, append
+from waits import wait_for
 
 FATAL = 3
 STOP_S = 25  # Longest time for a stop: deploy/zhurnald.service kills the node after 30 s.
@@ -61,10 +62,7 @@ def output(node):
 
 def says(node, words):
     """On a busy machine, a write takes a while to reach the disk."""
-    end = time.monotonic() + STOP_S
-    while words not in output(node) and time.monotonic() < end:
-        time.sleep(0.1)
-    return words in output(node)
+    return wait_for(lambda: words in output(node))
 
 
 def run(count, data):

@@ -2,6 +2,7 @@
 # A client's certificate must not be accepted as a node's. The test runs a TLS server with the certificate of a front
 # end. zhurnalctl must refuse it before it sends any data. With a node's certificate, it must continue.
 set -euo pipefail
+. "$(dirname "$0")/../lib/waits.sh"
 home=$(mktemp -d "${TMPDIR:-/tmp}/impostor.XXXXXX")
 server=
 trap '[ -z "$server" ] || kill "$server" 2>/dev/null; rm -rf "$home"' EXIT
@@ -40,10 +41,7 @@ try() {
     openssl s_server -accept "127.0.0.1:$port" -tls1_2 -alpn h2 -CAfile "$home/ca.pem" -Verify 1 -quiet \
         -cert "$home/$1.pem" -key "$home/$1.key" <&3 >"$home/server" 2>&1 &
     server=$!
-    for _ in $(seq 100); do
-        (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null && break
-        sleep 0.05
-    done
+    await "the server of openssl" is_listening "$port"
     zhurnalctl --endpoint "127.0.0.1:$port" --tls "$home" --timeout 2 status >"$home/said" 2>&1 || true
     kill "$server" 2>/dev/null || true
     wait "$server" 2>/dev/null || true

@@ -47,8 +47,7 @@ class Writer:
         """An entry that is sent again gets the index at which it stands."""
         self.over.set()
         self.thread.join()
-        if not wait_for(lambda: agree(self.nodes)):
-            return False
+        wait_for(lambda: agree(self.nodes))
         channel = self.nodes[0].channel("frontend")
         return all(append_surely(channel, request).index == index for request, index in self.acknowledged)
 
@@ -111,8 +110,7 @@ def handed_over(nodes, preferred):
         await_leader(others_of(nodes, preferred))
         before = times()
         preferred.start()
-        if not wait_for(lambda: leader_of(nodes) is preferred):
-            return False
+        wait_for(lambda: leader_of(nodes) is preferred)
         if times() > before:
             return True
     return False

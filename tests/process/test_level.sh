@@ -11,7 +11,7 @@ rm -r "$home/a1/data"
 sed -i 's/^level = .*/level = 1/' "$home/founding.ini"
 zhurnalctl init --data "$home/a1/data" --founding "$home/founding.ini" --node a1 >/dev/null
 start_node a1
-ctl status --wait-leader 30 >/dev/null
+await_leader
 
 passed=0
 # says PATTERN COMMAND...: the command must print this line.

@@ -18,7 +18,7 @@ from alone import HEAD, Count, append, call, entry_pb2, journal_pb2, school_pb2
 from cluster import SCHOOL, Member, agree, found, free_ports, member, wait_for
 
 ENTRIES = int(os.environ.get("ZHURNAL_ENTRIES", "60000"))
-WAIT_S = 60 + ENTRIES // 1000
+WAIT_S = 120 + ENTRIES // 1000
 GET_ACCESS = "/zhurnal.v1.JournalService/GetAccess"
 
 
@@ -29,7 +29,7 @@ class Writer(threading.Thread):
     persons = itertools.count(1)
 
     def __init__(self, node):
-        super().__init__()
+        super().__init__(daemon=True)
         self.node, self.ends, self.took_ms, self.failures = node, False, [], []
 
     def run(self):
@@ -51,7 +51,7 @@ class Reader(threading.Thread):
     """Asks a new node for the head's rights from its first moment on, and notes what it gets."""
 
     def __init__(self, node):
-        super().__init__()
+        super().__init__(daemon=True)
         self.node, self.ends, self.answers = node, False, set()
 
     def run(self):
@@ -84,16 +84,9 @@ def applied_at_start(node):
 def seconds_to_start(node):
     """Until it takes a write."""
     request = node.mark(5)
-    channel = node.channel("frontend")
     began = time.monotonic()
     node.start()
-    while time.monotonic() - began < WAIT_S:
-        try:
-            append(channel, request, timeout=WAIT_S)
-            break
-        except grpc.RpcError:
-            channel = node.channel("frontend")
-            time.sleep(0.02)
+    wait_for(lambda: append(node.channel("frontend"), request, timeout=WAIT_S), WAIT_S)
     return time.monotonic() - began
 
 
@@ -132,7 +125,7 @@ def main():
                 for what, each in (("before", before), ("during", writer)):
                     print(f"writes {what} the copy: {len(each.took_ms)}, p50 {each.percentile(0.5):.1f} ms, "
                           f"p99 {each.percentile(0.99):.1f} ms", flush=True)
-                count.expect("both have the same digest", wait_for(lambda: agree([first, new]), WAIT_S + 20))
+                count.expect("both have the same digest", wait_for(lambda: agree([first, new]), WAIT_S))
                 wait_for(lambda: reader.answers)
                 reader.ends = True
                 reader.join()

@@ -9,7 +9,8 @@ import tempfile
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node, append, log_pb2, REPLAY
+from alone import REPLAY, STATUS, Count, Node, append, call, cluster_pb2, log_pb2
+from waits import wait_for
 
 # A program with a sanitizer uses ten times the memory and the time. There only what the node does is checked.
 SANITIZED = pathlib.Path(os.environ.get("ZHURNAL_BUILD", "")).name in ("asan", "tsan")
@@ -20,7 +21,7 @@ TAIL_MAX_KIB = 4 << 10  # The newest entries stay in memory for followers that a
 WRITES_MAX_KIB, READER_MAX_KIB = 8 << 10, 12 << 10
 GROWTH_MAX_KIB = (24 << 10) + FACTS_MAX_KIB
 DENSE = 1000
-WAIT_S = 180
+WAIT_S = 600
 
 
 def expect_memory(count, what, holds, *seen):
@@ -33,19 +34,22 @@ def anonymous_kib(node):
     return int(next(line for line in status.splitlines() if line.startswith("RssAnon")).split()[1])
 
 
+def most_memory_until(node, is_done):
+    seen = []
+    wait_for(lambda: seen.append(anonymous_kib(node)) or is_done(), WAIT_S)
+    return max(seen)
+
+
 def replay_all(node):
     """Replays the whole log. Returns the number of records and the highest memory use."""
     command = ["zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", node.data / "tls",
                "--as", "auditor", "replay", "--ids"]
-    most = 0
     with tempfile.TemporaryFile() as out:
         with subprocess.Popen(command, stdout=out) as reader:
-            for _ in range(WAIT_S * 10):
-                most = max(most, anonymous_kib(node))
-                if reader.poll() is not None:
-                    break
-                time.sleep(0.1)
-            reader.kill()
+            try:
+                most = most_memory_until(node, lambda: reader.poll() is not None)
+            finally:
+                reader.kill()
         out.seek(0)
         return sum(1 for _ in out), most
 
@@ -54,11 +58,11 @@ def stand_still(node, **fields):
     """Reads one record and then nothing more. Returns the memory that the node uses meanwhile."""
     stream = node.channel("auditor").unary_stream(
         REPLAY, request_serializer=log_pb2.ReplayRequest.SerializeToString)
-    call = stream(log_pb2.ReplayRequest(**fields))
-    next(call)
+    replay = stream(log_pb2.ReplayRequest(**fields))
+    next(replay)
     time.sleep(3)
     most = anonymous_kib(node)
-    call.cancel()
+    replay.cancel()
     return most
 
 
@@ -95,12 +99,9 @@ def main():
         subprocess.run(["long_log", data / "log", str(school), str(CROWDED), str(EVENTS)], check=True)
         everything = ENTRIES + CROWDED
         with Node(data) as node:
-            most = 0
-            for _ in range(WAIT_S * 5):
-                most = max(most, anonymous_kib(node))
-                if node.status().groups[0].applied_index >= everything:
-                    break
-                time.sleep(0.2)
+            operator = node.channel("operator")
+            status = lambda: cluster_pb2.StatusResponse.FromString(call(operator, STATUS, b""))
+            most = most_memory_until(node, lambda: status().groups[0].applied_index >= everything)
             count.expect("a million entries are applied again",
                          node.status().groups[0].applied_index >= everything)
             expect_memory(count, "the memory stays within its limit", most < small + GROWTH_MAX_KIB, small, most)

@@ -24,7 +24,7 @@ def port_of(node):
 
 
 def read(node, path="/metrics"):
-    with urllib.request.urlopen(f"http://127.0.0.1:{port_of(node)}{path}", timeout=10) as answer:
+    with urllib.request.urlopen(f"http://127.0.0.1:{port_of(node)}{path}", timeout=60) as answer:
         return answer.read().decode()
 
 

@@ -26,6 +26,7 @@ import power  # noqa: E402
 from ahead import Ahead  # noqa: E402
 from alone import Count, append  # noqa: E402
 from cluster import agree, found, kill_all, wait_for  # noqa: E402
+from waits import watch_for  # noqa: E402
 
 CUTS = int(os.environ.get("ZHURNAL_CUTS", "5"))
 CLUSTERS = int(os.environ.get("ZHURNAL_CLUSTERS", "4"))
@@ -77,7 +78,6 @@ def listens(node):
 
 
 def write_until_cut(nodes, acknowledged, planned):
-    """Returns False if the cluster took no writes although all its nodes ran."""
     def some_are_off():
         return any(node.process.poll() is not None for node in nodes)
 
@@ -93,7 +93,7 @@ def write_until_cut(nodes, acknowledged, planned):
         for node in nodes:
             power.hang(node)
         wait_for(lambda: any(map(power.hangs, nodes)) or some_are_off())
-        wait_for(lambda: all(map(power.hangs, nodes)), 1)  # Some may get nothing more to write.
+        watch_for(lambda: all(map(power.hangs, nodes)), 1)  # Some may get nothing more to write.
     for writer in writers:
         writer.ends = True
     kill_all(nodes)
@@ -136,7 +136,7 @@ def judge(count, nodes, acknowledged, totals):
     count.expect(f"after {CUTS} power cuts all nodes agree", equal)
     count.expect("no doubt is left", wait_for(lambda: not any(node.group().doubt for node in nodes)))
     for node in nodes:
-        lost = missing(node, acknowledged) if equal else "not known"
+        lost = missing(node, acknowledged)
         count.expect(f"{node.id} has all {len(acknowledged)} acknowledged entries", not lost, lost[:10])
         complaints = [line for line in lines_of(node) if any(word in line for word in BAD_WORDS)]
         aside = list(node.data.glob("log.*"))

@@ -9,7 +9,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import WAIT_S, Count, append
+from alone import Count, append
 from cluster import Member, agree, await_leader, found, free_ports, wait_for
 from damaged import Around, follower_of, restart
 
@@ -111,7 +111,7 @@ def copy_elsewhere(count, here, nodes):
         count.expect("a copy elsewhere: the honest node goes on", wait_for(lambda: agree(nodes)), written[-1])
         count.expect("a copy elsewhere: the copy gets nothing", copied.group().last_index < written[0])
     silent = lambda: all(node.member(honest.id).refused_by_node == "" for node in others)
-    count.expect("a copy elsewhere: when it has ended, status forgets it", wait_for(silent, 2 * WAIT_S))
+    count.expect("a copy elsewhere: when it has ended, status forgets it", wait_for(silent))
 
 
 def main():

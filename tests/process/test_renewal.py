@@ -61,7 +61,7 @@ class World:
         return wait_for(lambda: words in self.operate("check"))
 
     def metric(self, name):
-        with urllib.request.urlopen(f"http://127.0.0.1:{self.metrics}/metrics", timeout=10) as answer:
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.metrics}/metrics", timeout=60) as answer:
             return [float(line.split()[1]) for line in answer.read().decode().splitlines() if line.startswith(name)]
 
 

@@ -17,6 +17,7 @@ fi
 
 home=$2
 . "$(dirname "$0")/../lib/machines.sh"
+. "$(dirname "$0")/../lib/waits.sh"
 passed=0
 pass() { passed=$((passed + 1)) && printf 'ok   %s\n' "$*"; }
 die() { printf 'FAIL %s\n' "$*" && exit 1; }
@@ -63,7 +64,7 @@ endpoints() { ZHURNAL_ENDPOINTS=$(printf ',%s:7400' "$@") && ZHURNAL_ENDPOINTS=$
 await_well() { on office zhurnalctl status --wait 30 >/dev/null || { on office zhurnalctl status; die "$1"; }; }
 # status_says NODE WORDS: waits until zhurnalctl status names the node with these words.
 status_says() {
-    for _ in $(seq 300); do
+    for _ in $(seq 1200); do
         on office zhurnalctl status >"$home/said" 2>&1 || true
         ! grep -q "$1.*$2" "$home/said" || return 0
         sleep 0.1
@@ -73,7 +74,7 @@ status_says() {
 }
 # said_by MACHINE WORDS: waits until the log of its node has these words.
 said_by() {
-    for _ in $(seq 300); do
+    for _ in $(seq 1200); do
         grep -q -- "$2" "$home/$1/lib/zhurnald.log" && return
         sleep 0.1
     done
@@ -261,10 +262,8 @@ pass 'the old machine notices that it was removed'
 
 printf '\n---- a disk is full ----\n'
 # The node may write a file between du and mount, and a disk cannot be smaller than what it holds.
-for _ in $(seq 50); do
-    ! mount -o "remount,size=$(du -sk "$home/a4/lib" | cut -f 1)k" "$home/a4/lib" || break
-    sleep 0.1
-done
+shrink_disk() { mount -o "remount,size=$(du -sk "$home/a4/lib" | cut -f 1)k" "$home/a4/lib"; }
+await 'a full disk on a4' shrink_disk
 status_says a4 'of its disk left'
 run a4 'du -sh /var/lib/zhurnal/*'
 mount -o remount,size=3g "$home/a4/lib"

@@ -23,6 +23,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import power  # noqa: E402
 from alone import Count, append  # noqa: E402
 from cluster import IDS, agree, found, kill_all, wait_for  # noqa: E402
+from waits import watch_for  # noqa: E402
 
 CUTS = int(os.environ.get("ZHURNAL_CUTS", "12"))
 CLUSTERS = int(os.environ.get("ZHURNAL_CLUSTERS", "6"))
@@ -73,8 +74,8 @@ class Trial:
 
     def until(self, what, condition):
         """A node that has reached the step of its cut ends the wait too."""
-        if not wait_for(lambda: any(node.process.poll() is not None for node in self.nodes) or condition()):
-            self.wrong.append(f"it never came to this: {what}")
+        wait_for(lambda: any(node.process.poll() is not None for node in self.nodes) or condition(),
+                 explain=lambda: what)
 
     def until_more(self, count):
         enough = self.newest + count
@@ -92,7 +93,7 @@ class Trial:
         for node in self.nodes:
             power.hang_views(node)
         self.until("a flush of the views", lambda: any(map(power.hangs, self.nodes)))
-        wait_for(lambda: all(map(power.hangs, self.nodes)), 1)
+        watch_for(lambda: all(map(power.hangs, self.nodes)), 1)
 
     def among_few_writes(self):
         self.begin_writes(1, 0.05)
@@ -182,8 +183,7 @@ class Trial:
 
     def judge(self):
         self.start(lambda node: node.start())
-        if not wait_for(lambda: agree(self.nodes) and self.nodes[0].group().applied_index >= self.newest):
-            self.wrong.append("the nodes do not agree")
+        wait_for(lambda: agree(self.nodes) and self.nodes[0].group().applied_index >= self.newest)
         for node in self.nodes:
             self.wrong += [line for line in text_of(node).splitlines() if any(word in line for word in BAD_WORDS)]
             node.stop()
