@@ -53,7 +53,10 @@ def browse(node, portal, directory):
 
 
 def main():
-    if not has_browser() or not shutil.which("zbarimg"):
+    if not has_browser():
+        return SKIPPED
+    if not shutil.which("zbarimg"):
+        print("zbarimg is missing")
         return SKIPPED
     with tempfile.TemporaryDirectory() as directory:
         directory = pathlib.Path(directory)

@@ -53,6 +53,8 @@ def nothing_changes_before_all_are_reached(here, district, a):
             wrong = Machine(here / "wrong", env=environment)
             count.says(f"a clock at {ahead} is named", district("setup", a, wrong), 1, "clock", wrong.address)
             wrong.power_off()
+        else:
+            print(f"skipped: a clock at {ahead}, because faketime is missing or does not go with a sanitizer")
     count.expect("  so far nothing has changed, and both machines wait",
                  not district.path.exists() and not any(a.path.iterdir()) and a.waits() and b.waits())
     b.power_off()
@@ -75,6 +77,8 @@ def door(a):
     with open(f"/proc/{a.process.pid}/task/{a.process.pid}/children") as children:
         status = pathlib.Path(f"/proc/{children.read().strip()}/status").read_text()
     is_real_root = os.geteuid() == 0 and pathlib.Path("/proc/self/uid_map").read_text().split()[2] != "1"
+    if not is_real_root:
+        print("skipped: the user of the child, because only root can change it")
     count.expect("a child without rights listens", "NoNewPrivs:\t1" in status and
                  (not is_real_root or re.search(r"Uid:(\t65534){4}", status) and "CapEff:\t0000000000000000" in status),
                  status)

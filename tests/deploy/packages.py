@@ -73,7 +73,7 @@ def bundle(count, root):
     is_native = arch == run("dpkg", "--print-architecture").stdout.strip()
     qemu = shutil.which("qemu-" + {"arm64": "aarch64", "amd64": "x86_64"}[arch])
     if not is_native and not qemu:
-        print(f"the programs for {arch} are not run: install qemu-user")
+        print(f"skipped: the programs for {arch}, because qemu-user is missing")
         return
     enter = 'mount --rbind /dev "$0/dev" && mount --rbind /proc "$0/proc" && exec unshare -R "$0" -w /tmp "$@"'
 

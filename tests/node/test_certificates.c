@@ -159,6 +159,8 @@ static void a_key_for_a_group_belongs_to_root(void **state)
     if (is_root) {
         assert_int_equal(chown(f->config.key, 1, (gid_t)-1), 0);
         assert_int_equal(daemon_load_certificates(f->daemon, NULL), STATUS_INVALID);
+    } else {
+        print_message("skipped: a key of root, because only root can make one\n");
     }
 }
 

@@ -151,6 +151,8 @@ if mount -t tmpfs -o size=100m none small 2>/dev/null; then
     holds "  and nothing is left of it" -z "$(ls small)"
     stop_cluster
     umount small
+else
+    echo "skipped: the last GiB, because only root can mount a disk"
 fi
 
 echo "$passed passed, $failed failed"

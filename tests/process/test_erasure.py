@@ -231,6 +231,8 @@ class Story:
     def status_notices_clear_data(self):
         done = self.district.ctl("status", "--wait", WAIT_S)
         has_luks = any(path.read_text().startswith("CRYPT") for path in pathlib.Path("/sys/block").glob("*/dm/uuid"))
+        if has_luks:
+            print("skipped: the notice of a clear disk, because this machine has an encrypted one")
         self.count.expect(
             "status has notices of clear backups and disks, and exits with 0",
             done.returncode == 0

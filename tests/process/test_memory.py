@@ -88,6 +88,8 @@ def many_verdicts(count, data):
 
 def main():
     count = Count()
+    if SANITIZED:
+        print("skipped: the limits of memory, because a sanitizer needs much of its own")
     with tempfile.TemporaryDirectory() as here:
         many_verdicts(count, pathlib.Path(here) / "dense")
         data = pathlib.Path(here) / "node"

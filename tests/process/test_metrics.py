@@ -74,6 +74,7 @@ def is_known_to_prometheus(count, text):
     count.expect("the alerts use metrics that exist", used <= offered, used - offered)
     unpacked = subprocess.run([ROOT / "tests/unpack", "prometheus"], stdout=subprocess.PIPE, text=True, check=False)
     if unpacked.returncode == 77:
+        print("skipped: the check by promtool, because apt cannot fetch prometheus")
         return
     done = subprocess.run([f"{unpacked.stdout.strip()}/usr/bin/promtool", "check", "metrics"], input=text, capture_output=True, text=True, check=False)
     count.expect("promtool accepts the metrics", done.returncode == 0, done.stdout, done.stderr)

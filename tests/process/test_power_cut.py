@@ -146,7 +146,10 @@ def judge(count, nodes, acknowledged, totals):
     count.expect("after each cut the cluster took writes", totals["cuts without progress"] == 0)
     count.expect("no node ended by itself", totals["nodes that ended by themselves"] == 0)
     count.expect("the faults happened", CUTS < len(FIRST_CUTS) or totals["frames in flight"] and totals["bad copies"])
-    count.expect("the disk saw io_submit", totals["runs with io_submit"] or not power.can_submit(nodes[0].data.parent))
+    if totals["runs with io_submit"] or power.can_submit(nodes[0].data.parent):
+        count.expect("the disk saw io_submit", totals["runs with io_submit"])
+    else:
+        print("skipped: io_submit, because this kernel or file system lacks it")
 
 
 def one_cluster(count, totals):
@@ -174,6 +177,7 @@ def many_clusters(count, totals):
 
     with concurrent.futures.ThreadPoolExecutor(CLUSTERS) as pool:
         for number, ended in enumerate(pool.map(run, range(0, CUTS, CUTS_OF_A_CLUSTER)), 1):
+            sys.stdout.writelines(line for line in ended.stdout.splitlines(True) if line.startswith("skipped: "))
             good = ended.returncode == 0
             count.expect(f"cluster {number}", good, "" if good else ended.stdout)
             totals.update(json.loads(ended.stdout.splitlines()[-2]) if good else {})

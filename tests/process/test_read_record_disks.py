@@ -115,7 +115,7 @@ def a_disk_that_hangs(here):
 def a_disk_that_is_nearly_full(here):
     here.mkdir()
     if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=600m", "none", here], capture_output=True).returncode != 0:
-        print("no small disk can be mounted without root")
+        print("skipped: a disk that is nearly full, because only root can mount a disk")
         return
     try:
         with start(here) as node:

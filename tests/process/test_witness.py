@@ -151,6 +151,8 @@ def its_directory(count, here, nodes, region):
                 code, said = run("witness", copy)
                 count.expect("root leaves no file that the owner of the directory cannot write",
                              code == 0 and all(path.stat().st_uid == NOBODY for path in copy.rglob("*")), said)
+                return
+    print("skipped: the directory of another user, because only root can make one")
 
 
 def main():
