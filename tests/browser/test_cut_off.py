@@ -6,7 +6,7 @@ import sys
 import tempfile
 
 from little_school import SKIPPED, has_browser, here  # First: it finds the others.
-from alone import HEAD, TEACHER, Count, append
+from alone import HEAD, TEACHER, Count, append_surely
 from cluster import agree, await_leader, wait_for
 from partition import wired_school
 from test_portal import GUARDIAN, Portal, register_guardian
@@ -41,7 +41,7 @@ def main():
     with tempfile.TemporaryDirectory() as directory, wired_school(directory) as wires:
         leader = await_leader(wires.nodes)
         register_guardian(leader)
-        append(leader.channel("frontend"), leader.mark(5, topic="Дроби"))
+        append_surely(leader.channel("frontend"), leader.mark(5, topic="Дроби"))
         wait_for(lambda: agree(wires.nodes))
         with Portal(wires.nodes[0], directory, others=wires.nodes[1:]) as portal:
             browse(count, portal, directory, wires.nodes[1:])

@@ -200,7 +200,7 @@ def append(channel, request, timeout=WAIT_S):
 
 def append_surely(channel, request):
     """On a busy machine a cluster may elect another leader at any time. Then a client sends the same bytes again."""
-    for _ in range(20):
+    for _ in range(2 * WAIT_S):
         try:
             return append(channel, request)
         except grpc.RpcError as error:

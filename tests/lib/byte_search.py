@@ -1,21 +1,28 @@
 """Searches every byte of every file for texts and salts."""
 import collections
+import contextlib
 
 Search = collections.namedtuple("Search", "hits files size")
+
+
+def read_files(*roots):
+    """Yields the path and the content of each file. A running node renames and removes files and folders: those
+    that are gone meanwhile are left out."""
+    for root in roots:
+        with contextlib.suppress(FileNotFoundError):
+            if root.is_dir():
+                yield from read_files(*sorted(root.iterdir()))
+            else:
+                yield root, root.read_bytes()
 
 
 def search(needles, *roots):
     """Returns the files that hold any needle, each with those that it holds; and how many files and bytes were read."""
     hits, files, size = {}, 0, 0
-    for root in roots:
-        for path in [root, *sorted(root.rglob("*"))]:
-            try:
-                content = path.read_bytes()
-            except (IsADirectoryError, FileNotFoundError):  # A running node renames some files.
-                continue
-            files, size = files + 1, size + len(content)
-            if held := {needle for needle in needles if needle in content}:
-                hits[path] = held
+    for path, content in read_files(*roots):
+        files, size = files + 1, size + len(content)
+        if held := {needle for needle in needles if needle in content}:
+            hits[path] = held
     return Search(hits, files, size)
 
 

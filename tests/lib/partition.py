@@ -96,7 +96,7 @@ def wired_school(directory):
     wires.nodes = found(pathlib.Path(directory), way_to=wires.way_to)
     try:
         leader = await_leader(wires.nodes)
-        wait_for(lambda: leader.found_school() or True)
+        leader.found_school()
         wait_for(lambda: agree(wires.nodes))
         yield wires
     finally:

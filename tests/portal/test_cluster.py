@@ -157,7 +157,7 @@ def main():
         nodes = found(pathlib.Path(directory))
         try:
             leader = await_leader(nodes)
-            wait_for(lambda: leader.found_school() or True)
+            leader.found_school()
             wait_for(lambda: agree(nodes))
             with Portal(nodes[0], directory, others=nodes[1:]) as portal:
                 teacher, code = Browser(portal.port), portal.code(TEACHER, "teacher")

@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Two pupils, their mother and a teacher have left. The head blocks their texts, and later erases them. No call, paper,
 export, archive or e-mail has the texts, and none of these fails."""
-import contextlib
 import datetime
 import io
 import json
@@ -16,6 +15,7 @@ import zipfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "browser"))
 from little_school import AUTUMN, SKIPPED, bring_in, clocks, ctl, office, set_clock  # noqa: E402
 from alone import WAIT_S, Count, Node, journal_pb2  # noqa: E402
+from byte_search import read_files  # noqa: E402
 from cluster import wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from test_import import Import, year_of  # noqa: E402
@@ -192,12 +192,9 @@ def expect_hidden(node, head, here, name, text):
 
 def expect_clean_files(here):
     """The log is the scrub's matter. The rest of the directory is the test's own."""
-    files = [*(here / "data/views").rglob("*"), *(here / "portal").rglob("*"), here / "data.log"]
+    files = dict(read_files(here / "data/views", here / "portal", here / "data.log"))
     count.expect("the node has filled its tables of reports", any("reports" in path.name for path in files))
-    left = {}
-    for path in files:
-        with contextlib.suppress(IsADirectoryError, FileNotFoundError):  # A running node renames some files.
-            left[path.name] = found_in(path.read_bytes())
+    left = {str(path.relative_to(here)): found_in(content) for path, content in files.items()}
     count.expect("no secret is in the views, the portal's files or a log line", not any(left.values()), left)
 
 

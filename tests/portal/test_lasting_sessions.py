@@ -8,7 +8,7 @@ import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, Count, entry_pb2  # noqa: E402
-from cluster import agree, await_leader, found, wait_for  # noqa: E402
+from cluster import agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from partition import Wires  # noqa: E402
 from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, link_parent, signed_again  # noqa: E402
 from restores import restore, save  # noqa: E402
@@ -222,8 +222,7 @@ def a_node_is_cut_off(here):
 def the_cluster_is_off(nodes, portal, other):
     leaver, stayer = portal.sign_in(77, "teacher"), portal.sign_in(77, "teacher")
     stolen = leaver.at(portal)
-    for node in nodes:
-        node.kill()
+    kill_all(nodes)
     count.expect("signing out works while the cluster is off", leaver.api("DELETE", "session")[0] == 200)
     portal.stop()
     portal.start()

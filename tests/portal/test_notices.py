@@ -10,7 +10,7 @@ import time
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import PUPIL, SECRETARY, Count, FIRST_DAY, Node, append, entry_pb2, school_pb2  # noqa: E402
+from alone import FIRST_DAY, PUPIL, SECRETARY, Count, Node, append, append_surely, entry_pb2, school_pb2  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
@@ -40,7 +40,7 @@ def subscribe(parent, channel, address, read_text):
 
 def mark(node, count=1):
     for _ in range(count):
-        append(node.channel("frontend"), node.mark(4))
+        append_surely(node.channel("frontend"), node.mark(4))
 
 
 def ids(mail):
@@ -270,7 +270,7 @@ def provider_is_dead(count, node, directory, mail):
             request = node.mark(4)
             for _ in range(99):
                 request.draft.events.extend(node.mark(4).draft.events)
-            append(node.channel("frontend"), request)
+            append_surely(node.channel("frontend"), request)
         subscribe(parent, EMAIL, ADDRESS, lambda: mail.wait_for(1) and mail.messages.pop().text)
         mark(node)
         count.expect("e-mail goes on while the provider of SMS is dead", mail.wait_for(1), len(events_of(node, "notice_progress")))
@@ -286,7 +286,7 @@ def unlinked(count, node, directory, mail):
         request = node.request(SECRETARY, school_pb2.ROLE_SECRETARY)
         link = request.draft.events.add(day=int(time.strftime("%Y%m%d"))).guardian_unlinked
         link.guardian, link.pupil = GUARDIAN, PUPIL
-        append(node.channel("frontend"), request)
+        append_surely(node.channel("frontend"), request)
         mail.answer = lambda command, argument: None
         time.sleep(5)
     count.expect("who has lost the right to a child does not get what still waited", tried and not mail.messages, tried)
@@ -309,7 +309,7 @@ def leader_dies(count, directory, mail):
     try:
         leader = await_leader(nodes)
         others = [node for node in nodes if node is not leader]
-        wait_for(lambda: leader.found_school() or True)
+        leader.found_school()
         register_guardian(leader)
         with Portal(leader, directory, settings(here / "spool", mail), others) as portal:
             text = lambda: mail.wait_for(1) and mail.messages.pop().text

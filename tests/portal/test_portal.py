@@ -17,7 +17,7 @@ import tempfile
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import CLASS, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER  # noqa: E402
+from alone import CLASS, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, append_surely  # noqa: E402
 from alone import Count, Node, append, entry_pb2, school_pb2  # noqa: E402
 from ports import free_port  # noqa: E402
 
@@ -99,7 +99,7 @@ def register_guardian(node):
     request.draft.events.add(day=FIRST_DAY).person_registered.person = GUARDIAN
     linked = request.draft.events.add(day=FIRST_DAY).guardian_linked
     linked.guardian, linked.pupil, linked.guardian_kind = GUARDIAN, PUPIL, school_pb2.GUARDIAN_KIND_PARENT
-    append(node.channel("frontend"), request)
+    append_surely(node.channel("frontend"), request)
 
 
 def signing_in(count, portal):

@@ -34,7 +34,7 @@ def what_was_written_is_read_on_any_node(count, nodes):
     """R20: at once, with min_index."""
     seen = []
     for writer in nodes:
-        index = append(writer.channel("frontend"), writer.mark(4)).index
+        index = append_surely(writer.channel("frontend"), writer.mark(4)).index
         request = page_pb2.GetDiaryRequest(
             actor=entry_pb2.Actor(person=PUPIL), school=SCHOOL, pupil=PUPIL, min_index=index)
         for reader in nodes:
@@ -44,23 +44,24 @@ def what_was_written_is_read_on_any_node(count, nodes):
 
 
 def every_node_takes_writes(count, nodes):
-    indexes = [append(node.channel("frontend"), node.mark(5)).index for node in nodes]
+    indexes = [append_surely(node.channel("frontend"), node.mark(5)).index for node in nodes]
     count.expect("every node takes a write", indexes == sorted(set(indexes)), indexes)
     sizes = []
     for node in nodes:
         request = largest(node)
         sizes.append(request.ByteSize())
-        append(node.channel("frontend"), request)
+        append_surely(node.channel("frontend"), request)
     count.expect("every node takes the largest entry", min(sizes) > (2 << 20) - 1024, sizes)
     count.expect("all nodes have the same log and digest after the writes", wait_for(lambda: agree(nodes)))
 
 
 def refusals_come_through(count, nodes):
-    follower = next(n for n in nodes if n.group().role == cluster_pb2.NODE_ROLE_FOLLOWER)
+    leader = await_leader(nodes)
+    follower = next(n for n in nodes if n is not leader)
     stranger = follower.mark(5)
     stranger.draft.school = SCHOOL + 1
     try:
-        append(follower.channel("frontend"), stranger)
+        append_surely(follower.channel("frontend"), stranger)
         answer = None
     except grpc.RpcError as error:
         answer = error
@@ -84,27 +85,27 @@ def leader_falls_silent(count, nodes):
     count.expect("a write to a silent leader ends soon", took < WAIT_S / 2, f"{took:.1f} s")
     count.expect("another node replaces the silent leader",
                  wait_for(lambda: append(others[0].channel("frontend"), request)))
-    first = append(others[1].channel("frontend"), request)
+    first = append_surely(others[1].channel("frontend"), request)
     leader.process.send_signal(signal.SIGCONT)
     count.expect("the silent leader continues as a follower", wait_for(lambda: agree(nodes)))
     count.expect("the repeated write is recorded once",
-                 append(leader.channel("frontend"), request) == first, first.index)
+                 append_surely(leader.channel("frontend"), request) == first, first.index)
 
 
 def leader_is_killed(count, nodes):
     leader = await_leader(nodes)
     others = [node for node in nodes if node is not leader]
     kept = leader.mark(5)
-    first = append(leader.channel("frontend"), kept)
+    first = append_surely(leader.channel("frontend"), kept)
     leader.kill()
     count.expect("Status of the others says that they cannot reach it",
                  wait_for(lambda: all(n.member(leader.id).unreachable for n in others)))
     count.expect("another node replaces the killed leader",
                  wait_for(lambda: leader_of(others) and others[0].group().leader != 0))
-    again = append(others[0].channel("frontend"), kept)
+    again = append_surely(others[0].channel("frontend"), kept)
     count.expect("the new leader gives the same answer to the same request", again == first)
     for _ in range(50):
-        append(others[1].channel("frontend"), others[1].mark(5))
+        append_surely(others[1].channel("frontend"), others[1].mark(5))
     leader.start()
     count.expect("the killed node catches up", wait_for(lambda: agree(nodes)))
     count.expect("the killed node is reachable again", wait_for(

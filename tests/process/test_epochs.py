@@ -10,7 +10,7 @@ import tempfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import TEACHER, WAIT_S, Count, append, entry_pb2, journal_pb2, log_pb2, refused  # noqa: E402
+from alone import TEACHER, WAIT_S, Count, append_surely, entry_pb2, journal_pb2, log_pb2, refused  # noqa: E402
 from cluster import Member, agree, await_leader, found, free_ports, member, wait_for  # noqa: E402
 from fake_node import nested  # noqa: E402
 from restores import command, recover, restore, save, start_alone  # noqa: E402
@@ -22,7 +22,7 @@ count = Count()
 
 def marks(node, many):
     """Returns the index of the last."""
-    return [append(node.channel("frontend"), node.mark(5)).index for _ in range(many)][-1]
+    return [append_surely(node.channel("frontend"), node.mark(5)).index for _ in range(many)][-1]
 
 
 def watch(node, **fields):

@@ -25,7 +25,7 @@ import clocks  # noqa: E402
 from alone import FIRST_DAY, HEAD, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, WAIT_S, Count  # noqa: E402
 from alone import append, append_surely, call, entry_pb2, refused, school_pb2  # noqa: E402
 from byte_search import all_found, figures, search  # noqa: E402
-from cluster import SCHOOL, Member, agree, found, free_ports, member, wait_for  # noqa: E402
+from cluster import SCHOOL, Member, agree, found, free_ports, kill_all, member, wait_for  # noqa: E402
 from witnesses import Witness, await_proofs, endpoints_of, get_proof  # noqa: E402
 from zhurnal.v1 import act_pb2  # noqa: E402
 
@@ -608,8 +608,7 @@ class Story:
     def backups_are_restored(self):
         district = self.district
         clean = max(district.nodes[0].backups.glob("*.backup"))
-        for node in district.nodes:
-            node.kill()
+        kill_all(district.nodes)
         with self.restored(clean, "b1") as node:
             self.count.expect(
                 "a restore has no text, and the same verdicts",

@@ -216,8 +216,7 @@ def expiry(nodes):
     assert all(is_up(node) for node in others)
     files.set_homework(others[0], named_late)
     count.expect("an upload waits 29 days for its entry", get(others[1], named_late) == named_late)
-    for node in others:
-        node.kill()
+    kill_all(others)
     start_later([behind], 31)
     assert wait_for(lambda: behind.status().uptime_ms > 2000)
     count.expect("a node that is behind deletes nothing",

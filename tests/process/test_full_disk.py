@@ -1,6 +1,7 @@
 """A full disk. Writes are refused with a clear message, acknowledged entries stay, and the node continues by
 itself when there is room. Mounts a small tmpfs, so it needs root and is skipped without."""
 import collections
+import math
 import pathlib
 import shutil
 import subprocess
@@ -54,8 +55,7 @@ class Disk:
 
     def leave(self, spare):
         """Changes the size so that `spare` MiB are free."""
-        used = int(subprocess.run(["du", "-sm", self.path], capture_output=True,
-                                  check=True).stdout.split()[0])
+        used = math.ceil(shutil.disk_usage(self.path).used / (1 << 20))
         return self.mount(f"remount,size={used + spare}m")
 
     def __enter__(self):

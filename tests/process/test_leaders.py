@@ -131,7 +131,7 @@ def prefers(node, id):
 
 def kills_and_preference(count, here):
     nodes = found(here, settings="prefer = a2\nprefer_after = 1 s\n")
-    wait_for(lambda: await_leader(nodes).found_school() or True)
+    await_leader(nodes).found_school()
     writer = Writer(nodes)
     count.expect("each node says which one it prefers", wait_for(lambda: all(n.status().prefer == 0xa2 for n in nodes)))
     count.expect("the preferred node gets the lead back after a stop", handed_over(nodes, nodes[1]))

@@ -5,7 +5,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, append
+from alone import Count, append_surely
 from cluster import agree, found, wait_for
 from damaged import DAMAGED, Around, flip_some, restart, spoil_page
 
@@ -79,7 +79,7 @@ def main():
             wait_for(lambda: all(node.group().leader for node in nodes))
             nodes[0].found_school()
             for _ in range(50):
-                append(nodes[0].channel("frontend"), nodes[0].mark(5))
+                append_surely(nodes[0].channel("frontend"), nodes[0].mark(5))
             mends(count, nodes)
             mends_pages(count, nodes)
     return count.end()

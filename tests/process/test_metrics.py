@@ -10,7 +10,7 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/lib"))
-from alone import Count, append, refused
+from alone import Count, append, append_surely, refused
 from cluster import await_leader, found, leader_of, wait_for
 
 IDLE = 20
@@ -42,7 +42,7 @@ def missing(node, path):
 def says_how_it_stands(count, nodes):
     leader = await_leader(nodes)
     for _ in range(5):
-        append(leader.channel("frontend"), leader.mark(5))
+        append_surely(leader.channel("frontend"), leader.mark(5))
     refused(append, leader.channel("frontend"), b"nonsense")
     text = read(leader)
     append_ok = 'zhurnal_calls_total{method="zhurnal.v1.JournalService/Append",status="%s"}'

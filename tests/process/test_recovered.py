@@ -6,7 +6,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, append
+from alone import Count, append_surely
 from cluster import Member, agree, ctl, found, free_ports, member, wait_for
 
 
@@ -37,7 +37,7 @@ def main():
                 wait_for(lambda: new.said("this node waits to be added to the cluster"))
                 code, said = member([left], "add", f"a4=127.0.0.1:{new.port}")
                 count.expect("a new member joins it", code == 0 and "a4 votes. Members: a1 a4" in said, said)
-                append(new.channel("frontend"), new.mark(5))
+                append_surely(new.channel("frontend"), new.mark(5))
                 count.expect("both have the same log and digest", wait_for(lambda: agree([left, new])))
     return count.end()
 

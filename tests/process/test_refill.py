@@ -9,7 +9,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, append
+from alone import Count, append_surely
 from cluster import Member, agree, await_leader, found, free_ports, wait_for
 from damaged import Around, follower_of, restart
 
@@ -107,7 +107,7 @@ def copy_elsewhere(count, here, nodes):
         count.expect("a copy elsewhere: status says so",
                      any(words in node.member(honest.id).refused_by_node for node in others))
         count.expect("a copy elsewhere: the copy is told", wait_for(lambda: copied.said(f"refuses this node: {words}")))
-        written = [append(node.channel("frontend"), node.mark(5)).index for node in nodes * 5]
+        written = [append_surely(node.channel("frontend"), node.mark(5)).index for node in nodes * 5]
         count.expect("a copy elsewhere: the honest node goes on", wait_for(lambda: agree(nodes)), written[-1])
         count.expect("a copy elsewhere: the copy gets nothing", copied.group().last_index < written[0])
     silent = lambda: all(node.member(honest.id).refused_by_node == "" for node in others)
@@ -125,7 +125,7 @@ def main():
             wait_for(lambda: all(node.group().leader for node in nodes))
             nodes[0].found_school()
             for _ in range(200):
-                append(nodes[0].channel("frontend"), nodes[0].mark(5))
+                append_surely(nodes[0].channel("frontend"), nodes[0].mark(5))
             heals(count, "the log is gone", nodes, follower_of(nodes), lambda data: shutil.rmtree(data / "log"))
             heals(count, "the file state is gone", nodes, follower_of(nodes), lambda data: (data / "state").unlink())
             heals(count, "the file state is damaged", nodes, await_leader(nodes),

@@ -7,8 +7,8 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, WAIT_S, Count, append, entry_pb2, journal_pb2, log_pb2  # noqa: E402
-from cluster import SCHOOL, agree, await_leader, found, wait_for  # noqa: E402
+from alone import FIRST_DAY, HEAD, WAIT_S, Count, append_surely, entry_pb2, journal_pb2, log_pb2  # noqa: E402
+from cluster import SCHOOL, agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from zhurnal.v1 import backup_pb2, report_pb2  # noqa: E402
 
 AS_HEAD = {"actor": entry_pb2.Actor(person=HEAD), "school": SCHOOL}
@@ -53,7 +53,7 @@ def main():
         with nodes[0], nodes[1], nodes[2]:
             leader = await_leader(nodes)
             leader.found_school()
-            append(leader.channel("frontend"), leader.mark(5))
+            append_surely(leader.channel("frontend"), leader.mark(5))
             wait_for(lambda: agree(nodes))
             left = next(node for node in nodes if node is not leader)
             for name in STREAMS:
@@ -61,8 +61,7 @@ def main():
                 said = ages(left, name, ("zhurnal-max-age-ms", "0"))
                 count.expect(f"{name}: a linearizable stream is no older than its call",
                              said and all(age is not None and age <= since_ms(asked) + 1 for age in said), said[:3])
-            for node in set(nodes) - {left}:
-                node.kill()
+            kill_all(set(nodes) - {left})
             cut = time.monotonic()
             for name in STREAMS:
                 count.expect(f"{name}: a node that is cut off refuses a limit of age", is_refused(left, name))

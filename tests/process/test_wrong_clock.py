@@ -12,7 +12,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks
-from alone import Count, append, refused
+from alone import Count, append, append_surely, refused
 from cluster import await_leader, found, leader_of, wait_for
 
 MONTH_S = 30 * 86400
@@ -37,7 +37,7 @@ def restart_with_clock(node, library, offset_s):
 
 def seconds_off(node):
     """Writes an entry. Returns by how much its time is ahead of the true time."""
-    return append(node.channel("frontend"), node.mark(5)).recorded_at_ms / 1000 - time.time()
+    return append_surely(node.channel("frontend"), node.mark(5)).recorded_at_ms / 1000 - time.time()
 
 
 def is_right(node):
