@@ -14,6 +14,7 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, ROOT, WAIT_S, Count, Node, append, call
 from alone import entry_pb2, journal_pb2, lesson_pb2, page_pb2, school_pb2
+from relay import kill_after_appends
 from zhurnal.v1 import report_pb2
 
 EXAMPLE = ROOT / "deploy" / "school.json"
@@ -388,21 +389,14 @@ def founded_again(count, importer, tables):
 
 
 def interrupted(count, importer, tables):
-    """Killed after its first entry, wherever it is then, the next run records the rest, and each thing once."""
+    """Killed after its first entry, the next run records the rest, and each thing once."""
     tables = copy.deepcopy(tables)
-    for attempt in range(5):  # On a busy machine the import may be complete before the signal comes.
-        new = [f"new-{attempt}-{i}" for i in range(3000)]
-        tables["users"] += [{"sourcedId": each, "role": "student", "familyName": "Иванов"} for each in new]
-        tables["enrollments"] += [{"classSourcedId": "5b", "userSourcedId": each, "role": "student"} for each in new]
-        importer.write(tables)
-        before = importer.node.last_index()
-        with subprocess.Popen(importer.command(importer.file), stdout=subprocess.DEVNULL) as first:
-            while importer.node.last_index() == before and first.poll() is None:
-                pass
-            first.kill()
-        recorded = importer.recorded(tables)
-        if recorded != 0:
-            break
+    new = [f"new-{i}" for i in range(3000)]
+    tables["users"] += [{"sourcedId": each, "role": "student", "familyName": "Иванов"} for each in new]
+    tables["enrollments"] += [{"classSourcedId": "5b", "userSourcedId": each, "role": "student"} for each in new]
+    importer.write(tables)
+    kill_after_appends(importer.command(importer.file), importer.node, 1)
+    recorded = importer.recorded(tables)
     count.expect("after kill -9 the next run records the rest", isinstance(recorded, int) and recorded > 0, recorded)
     count.expect("  and the one after it nothing", importer.recorded(tables) == 0)
     events = recorded_events(importer.node)

@@ -2,7 +2,6 @@
 interruption, and takes a load back."""
 import json
 import pathlib
-import subprocess
 import sys
 import tempfile
 
@@ -11,6 +10,7 @@ import openpyxl
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node  # noqa: E402
 from lists import BASE, School, changed, today, write_xlsx  # noqa: E402
+from relay import kill_after_appends  # noqa: E402
 
 HEADER = "ФИО;Дата рождения;Класс;Родитель\n"
 
@@ -245,16 +245,10 @@ def interrupted(count, node):
     rows = HEADER + "".join(f"Ко{a}{b}ов Ю{c}ий;0{1 + i % 9}.0{1 + k % 9}.201{3 + n % 2};6{'АБВГ'[n]};"
                             f"Ко{a}{b}ова И{c}на\n"
                             for i, a in enumerate(letters) for k, b in enumerate(letters) for n, c in enumerate("рлнм"))
-    for _ in range(5):  # On a busy machine the import may be complete before the signal comes.
-        school = School(node, BASE)
-        path, before = school.write(rows), node.last_index()
-        with subprocess.Popen(school.command(path), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as first:
-            while node.last_index() < before + 2 and first.poll() is None:
-                pass
-            first.kill()
-        result = school.load(path)
-        if result.recorded != 0:
-            break
+    school = School(node, BASE)
+    path = school.write(rows)
+    kill_after_appends(school.command(path), node, 2, school.here / "tls")
+    result = school.load(path)
     count.expect("an interrupted list without ids goes on", result.recorded and result.json["unchanged"], result)
     count.expect("  and has each pupil and parent once",
                  (len(school.lines("person Ко")), len(school.lines("guardian_linked", " Ко"))) == (3200, 1600))

@@ -90,10 +90,10 @@ class Wires:
 
 
 @contextlib.contextmanager
-def wired_school(directory):
+def wired_school(directory, settings=""):
     """Three running nodes with the little school of alone.py. Yields their Wires."""
     wires = Wires()
-    wires.nodes = found(pathlib.Path(directory), way_to=wires.way_to)
+    wires.nodes = found(pathlib.Path(directory), settings=settings, way_to=wires.way_to)
     try:
         leader = await_leader(wires.nodes)
         leader.found_school()

@@ -20,6 +20,7 @@ from alone import DEPUTY, FIRST_DAY, HEAD, PUPIL, TEACHER, WAIT_S, YEAR, Count, 
 from alone import journal_pb2, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
+from relay import Relay  # noqa: E402
 from restores import restore, save, start_alone  # noqa: E402
 from test_notices import ADDRESS, EMAIL, events_of, settings, subscribe  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
@@ -30,36 +31,18 @@ HOUR = 3600
 count = Count()
 
 
-class Relay(grpc.GenericRpcHandler):
-    """Passes all calls on to a node. GetProof gets `statements`, and ListWitnesses nothing while `hides` is set."""
+class ChangingRelay(Relay):
+    """GetProof gets `statements`, and ListWitnesses nothing while `hides` is set."""
 
     def __init__(self, node):
-        self.node, self.statements, self.hides, self.refusal = node, [], False, None
-        self.data, self.school, self.tls = node.data, node.school, node.tls
-        self.connect()
-        tls = node.data / "tls"
-        self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(8), handlers=[self])
-        self.port = self.server.add_secure_port(
-            "127.0.0.1:0",
-            grpc.ssl_server_credentials([((tls / "node.key").read_bytes(), (tls / "node.pem").read_bytes())]),
-        )
-        self.server.start()
-
-    def connect(self):
-        self.channel = self.node.channel("frontend")
-
-    def service(self, handler_call_details):
-        return grpc.unary_stream_rpc_method_handler(lambda *each: self.answer(handler_call_details.method, *each))
+        self.statements, self.hides, self.refusal = [], False, None
+        super().__init__(node)
 
     def answer(self, method, request, context):
         if method.endswith("/GetProof") and self.refusal:
             context.abort(self.refusal, "this node signs nothing")
-        try:
-            for message in self.channel.unary_stream(method)(request, timeout=WAIT_S, wait_for_ready=True):
-                yield self.rewrite(method, message)
-        except grpc.RpcError as error:
-            context.set_trailing_metadata(error.trailing_metadata())
-            context.abort(error.code(), error.details())
+        for message in super().answer(method, request, context):
+            yield self.rewrite(method, message)
 
     def rewrite(self, method, message):
         if method.endswith("/GetProof"):
@@ -397,7 +380,7 @@ def main():
         with node:
             await_leader([node]).found_school()
             register_guardian(node)
-            relays = [Relay(node), Relay(node)]
+            relays = [ChangingRelay(node), ChangingRelay(node)]
             college, stranger = Witness(here, "college.example"), Witness(here, "stranger.example")
             with Portal(
                 relays[0], here, f"orders = {here}/orders\n{settings(here / 'spool', mail)}", relays[1:]

@@ -9,10 +9,11 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, Count, Node, entry_pb2, school_pb2  # noqa: E402
+from relay import Relay  # noqa: E402
 from test_portal import Portal  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 MEBIBYTE = 1 << 20
-TRIES = 5
 SYLLABLES = ["ба", "ве", "гу", "до", "жи", "зо", "ки", "лу", "ма", "не", "пы", "ро", "су", "те", "фа", "ху"]
 
 
@@ -101,35 +102,31 @@ def changed_meanwhile(count, node, portal, secretary, class_name):
 
 
 def interrupted(count, node, directory, class_name):
-    """The portal is killed when it has recorded the first entry. It may have finished by then: then once more."""
+    """The portal is killed when it has recorded two entries, and has told the browser of the first."""
     pupils = 1500
-    for attempt in range(1, TRIES + 1):
-        text = as_text(many_pupils([class_name], pupils, attempt * pupils))
-        before = node.last_index()
-        with Portal(node, directory) as portal:
-            secretary = portal.signed_in(SECRETARY, "secretary")
-            whole = preview(secretary, text)
-            assert whole["ready"], (whole["faults"][:1], whole["questions"][:1])
-            answer = send(secretary, "record", text, digest=whole["digest"])
-            while json.loads(answer.readline())["recorded"] == 0:
-                pass
-        with Portal(node, directory) as portal:
-            secretary = portal.signed_in(SECRETARY, "secretary")
-            rest = preview(secretary, text)
-            if rest["events"] == 0:
-                continue
-            count.expect("the preview names who is recorded", rest["unchanged"] and rest["events"] < whole["events"])
-            # The browser leaves at once.
-            send(secretary, "record", text, digest=rest["digest"]).close()
-            while send(secretary, "record", text, digest=rest["digest"]).status == 429:
-                pass
-            registered = sum(event.HasField("person_registered")
-                             for draft in drafts_after(node, before) for event in draft.events)
-            count.expect("the load goes on, and everybody is recorded once", registered == 3 * pupils, registered)
-            loads = json.load(send(secretary, "loads"))["loads"]
-            count.expect("both parts are one load", loads[0]["finished"] and loads[0]["persons"] == 3 * pupils, loads)
-            return
-    count.expect("a load was interrupted", False)
+    text = as_text(many_pupils([class_name], pupils, pupils))
+    before = node.last_index()
+    with Relay(node) as relay, Portal(relay, directory) as portal:
+        secretary = portal.signed_in(SECRETARY, "secretary")
+        whole = preview(secretary, text)
+        assert whole["ready"], (whole["faults"][:1], whole["questions"][:1])
+        relay.hold_after(2)
+        answer = send(secretary, "record", text, digest=whole["digest"])
+        while json.loads(answer.readline())["recorded"] == 0:
+            pass
+        wait_for(lambda: relay.is_holding)
+    with Portal(node, directory) as portal:
+        secretary = portal.signed_in(SECRETARY, "secretary")
+        rest = preview(secretary, text)
+        count.expect("the preview names who is recorded", rest["unchanged"] and 0 < rest["events"] < whole["events"])
+        # The browser leaves at once.
+        send(secretary, "record", text, digest=rest["digest"]).close()
+        wait_for(lambda: send(secretary, "record", text, digest=rest["digest"]).status != 429)
+        registered = sum(event.HasField("person_registered")
+                         for draft in drafts_after(node, before) for event in draft.events)
+        count.expect("the load goes on, and everybody is recorded once", registered == 3 * pupils, registered)
+        loads = json.load(send(secretary, "loads"))["loads"]
+        count.expect("both parts are one load", loads[0]["finished"] and loads[0]["persons"] == 3 * pupils, loads)
 
 
 def main():

@@ -17,7 +17,7 @@ from alone import WAIT_S, Count, append, append_surely  # noqa: E402
 from cluster import agree, await_leader, found, leader_of, wait_for  # noqa: E402
 from partition import wired_school  # noqa: E402
 
-ATTEMPTS = 10  # On a busy machine an election by time-out may come first.
+PATIENT = "links = slow\n"  # Long time-outs: a busy machine must not cause an election first.
 
 
 class Writer:
@@ -68,17 +68,16 @@ def others_of(nodes, leader):
 
 
 def noticed(nodes, writer, fail, mend):
-    """Lets leaders fail, until their followers have forgotten one without a time-out."""
-    for _ in range(ATTEMPTS):
-        writer.goes_on()
-        leader = await_leader(nodes)
-        before = times_forgotten(nodes, leader)
-        fail(leader)
-        went_on = await_leader(others_of(nodes, leader)) and writer.goes_on()
-        mend(leader)
-        if times_forgotten(nodes, leader) > before:
-            return went_on
-    return False
+    """Lets the leader fail. Its followers must forget it without a time-out."""
+    writer.goes_on()
+    wait_for(lambda: not any(member.unreachable for node in nodes for member in node.group().members))
+    leader = await_leader(nodes)
+    before = times_forgotten(nodes, leader)
+    fail(leader)
+    await_leader(others_of(nodes, leader))
+    writer.goes_on()
+    mend(leader)
+    return times_forgotten(nodes, leader) > before
 
 
 def flaps(wires, writer):
@@ -94,7 +93,7 @@ def flaps(wires, writer):
 
 
 def refusals(count, here):
-    with wired_school(here) as wires:
+    with wired_school(here, PATIENT) as wires:
         nodes, writer = wires.nodes, Writer(wires.nodes)
         count.expect("writes go on while a follower's link flaps", flaps(wires, writer))
         count.expect("followers leave a living leader that refuses them all",
@@ -105,15 +104,12 @@ def refusals(count, here):
 def handed_over(nodes, preferred):
     def times():
         return sum(log_of(node).count(f"the lead is handed to the preferred node {preferred.id}") for node in nodes)
-    for _ in range(ATTEMPTS):
-        preferred.stop()
-        await_leader(others_of(nodes, preferred))
-        before = times()
-        preferred.start()
-        wait_for(lambda: leader_of(nodes) is preferred)
-        if times() > before:
-            return True
-    return False
+    preferred.stop()
+    await_leader(others_of(nodes, preferred))
+    before = times()
+    preferred.start()
+    wait_for(lambda: leader_of(nodes) is preferred)
+    return times() > before
 
 
 def notices(nodes):
@@ -130,7 +126,7 @@ def prefers(node, id):
 
 
 def kills_and_preference(count, here):
-    nodes = found(here, settings="prefer = a2\nprefer_after = 1 s\n")
+    nodes = found(here, settings=PATIENT + "prefer = a2\nprefer_after = 1 s\n")
     await_leader(nodes).found_school()
     writer = Writer(nodes)
     count.expect("each node says which one it prefers", wait_for(lambda: all(n.status().prefer == 0xa2 for n in nodes)))

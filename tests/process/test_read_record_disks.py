@@ -1,5 +1,4 @@
 """The record of reads and the disks: one that is nearly full, one that fails or hangs, a stop, and a restore."""
-import contextlib
 import os
 import pathlib
 import shutil
@@ -79,11 +78,8 @@ def a_backup_disk_that_hangs(node, backups):
     pipe = backups / "reads/a0-00000000/20200101"
     pipe.parent.mkdir()
     os.mkfifo(pipe)
-    # The node answers shortly before the deadline, which a busy machine may miss. Then this asks again.
-    failure = ""
-    for seconds in (2, 8, 30):
-        with contextlib.suppress(grpc.RpcError):
-            failure = failure or ask(node, pupil=PUPIL, timeout=seconds).members[0].failure
+    # The node answers when three quarters of this time are over.
+    failure = ask(node, pupil=PUPIL, timeout=30).members[0].failure
     count.expect("the answer names a node whose search hangs", "disk" in failure, failure)
     writer = os.open(pipe, os.O_RDWR)
     pipe.unlink()
