@@ -73,7 +73,7 @@ function foundIn(profile, texts) {
 	let witness, lessons, p, profile;
 
 	/** Closes the browser, and opens it again at this screen. @param {string} place @param {object} options */
-	async function reopen(place = '', {daysLater = 0, ...options} = {}) {
+	async function reopen(place = '', {daysLater = 0, isPatient = false, ...options} = {}) {
 		await p?.context().close();
 		p = await startBrowser(profile, school.windows.errors, options);
 		await p.context().addInitScript(installHelpers);
@@ -81,6 +81,11 @@ function foundIn(profile, texts) {
 			const {now} = Date;
 			Date.now = () => now() + ms;
 		}, daysLater * DAY_MS);
+		if (isPatient)
+			await p.context().addInitScript(() => {
+				const timeout = AbortSignal.timeout.bind(AbortSignal);
+				AbortSignal.timeout = ms => (ms < 45000 ? timeout(ms) : new AbortController().signal);
+			});
 		await p.goto(`${network.address}#/${place}`, {waitUntil: 'commit'});
 	}
 	/** A new browser in which somebody has signed in. @param {string} who @param {string} box to tick @param {object} options */
@@ -237,9 +242,9 @@ function foundIn(profile, texts) {
 				await p.fill('.hw', 'Через неделю');
 				await stored(p);
 				network.turn('hanging');
-				// A request that hangs fails after a minute.
-				await reopen();
-				await p.waitForSelector('main[data-ready]', {timeout: 45000});
+				// A request that hangs fails after a minute. Here it never does, so the page must not wait for that.
+				await reopen('', {isPatient: true});
+				await p.waitForSelector('main[data-ready]');
 				await says(p, /^Нет сети/);
 				network.turn('cut');
 				await reopen('today', {daysLater: 6.9});

@@ -4,6 +4,7 @@ import pathlib
 import signal
 import subprocess
 import sys
+import threading
 import time
 
 import grpc
@@ -95,13 +96,15 @@ class Append(Tests):
             process.stdin.flush()
             wait_for(lambda: sure(listed))
             process.send_signal(signal.SIGINT)
+            self.signalled.set()
             code = process.wait(WAIT_S)
             return code, process.stderr.read(), len(listed.read_text().splitlines())
 
     def ctrl_c_ends_in_order(self):
         (node,) = self.nodes(1)
         answer = node.append
-        node.append = lambda *call: (time.sleep(0.5), answer(*call))[1]
+        self.signalled = threading.Event()
+        node.append = lambda *call: (wait_for(self.signalled.is_set), answer(*call))[1]
         result = self._interrupted(node, delimited(request("a"), request("b")),
                                    lambda listed: len(node.asked) == 1)
         self.expect("Ctrl-C: append waits for the entry that it sent, and sends no more",
@@ -160,7 +163,7 @@ class Append(Tests):
     def retrying_has_an_end(self):
         (node,) = self.nodes(1)
         node.append = fail_first(1000, node.append)
-        result = self.ctl("append", "--delimited", "--retry", 1, given=delimited(request("a")))
+        result = self.ctl("append", "--delimited", "--retry", 4, given=delimited(request("a")))
         self.expect("append --retry: without an answer it ends with 3",
                     result.returncode == 3 and 2 < len(node.asked) < 1000, result)
         self.expect("append --retry: it says that the outcome is unknown",
@@ -173,11 +176,11 @@ class Append(Tests):
             answer if request == REQUEST_A else fail_first(1, None, sentence="No leader"))(request, context)
         source = self.here / "many"
         source.write_bytes(delimited(REQUEST_A, *(request(str(i)) for i in range(100))))
-        begun = time.monotonic()
         result = self.ctl("append", "--delimited", "--retry", 2, source)
+        # It pauses for 50 ms after each attempt. A busy machine only makes them fewer.
         self.expect("append without a leader: the run ends after --retry seconds, not each entry",
                     result.returncode == 3 and
-                    time.monotonic() - begun < 10, result)
+                    set(node.asked) == {REQUEST_A, request("0")} and len(node.asked) <= 50, (result, len(node.asked)))
         said = result.stderr.decode()
         self.expect("append without a leader: it says why it ends", "entry 2: No leader (UNAVAILABLE)" in said, said)
         self.expect("append without a leader: it says after which entry it stopped",

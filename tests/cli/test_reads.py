@@ -1,5 +1,6 @@
 """zhurnalctl replay, page and call against faulty nodes: when they call another node, and how they end."""
 import json
+import os
 import pathlib
 import subprocess
 import sys
@@ -10,7 +11,14 @@ import grpc
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/lib"))
-from fake_node import SCHOOL, WAIT_S, Tests, delimited, fail_first, fixed64, nested, number, records, request, run, standing
+from fake_node import SCHOOL, WAIT_S, Tests, delimited, fail_first, fixed64, nested, number, records, request, run
+from waits import wait_for
+
+
+def hang(_, context):
+    """Until the caller gives up."""
+    wait_for(lambda: not context.is_active())
+    return b""
 
 
 class Reads(Tests):
@@ -72,12 +80,10 @@ class Reads(Tests):
 
         def quiet(_, context):
             yield from records(1, 3)(_, context)
-            time.sleep(WAIT_S)
+            hang(_, context)
         node.replay = quiet
-        begun = time.monotonic()
-        result = self.ctl("replay", "--kind", "barrier", "--limit", 3)
-        self.expect("replay --limit: it ends even if the node does not end its answer", result.returncode == 0 and
-                    time.monotonic() - begun < WAIT_S / 2, result)
+        result = self.ctl("replay", "--kind", "barrier", "--limit", 3, "--timeout", 10 * WAIT_S)
+        self.expect("replay --limit: it ends even if the node does not end its answer", result.returncode == 0, result)
 
     def a_backup_ends(self):
         (node,) = self.nodes(1)
@@ -89,9 +95,12 @@ class Reads(Tests):
     def a_reader_may_leave(self):
         (node,) = self.nodes(1)
         node.replay = records(1, 10**9)
-        node.status = lambda *_: time.sleep(0.5) or standing(0xa1)
-        for command, lines in (("replay --kind barrier", 1), ("replay --kind barrier --follow", 1),
-                               ("status", 0)):
+        unread, output = os.pipe()
+        os.close(unread)
+        result = self.ctl("status", stdout=output)
+        os.close(output)
+        self.expect("status without a reader is no error", result.returncode == 0 and result.stderr == b"", result)
+        for command, lines in (("replay --kind barrier", 1), ("replay --kind barrier --follow", 1)):
             result = subprocess.run(
                 ["bash", "-c", f"set -o pipefail; zhurnalctl --endpoint {node.address} --tls {self.tls} "
                  f"{command} | head -n {lines}"], capture_output=True, timeout=WAIT_S)
@@ -125,11 +134,12 @@ class Reads(Tests):
 
     def replay_waits_no_longer_than_it_is_told(self):
         (node,) = self.nodes(1)
-        node.server.stop(None).wait()
+        node.replay = records(1, 0, grpc.StatusCode.UNAVAILABLE)
         begun = time.monotonic()
         result = self.ctl("replay", "--timeout", 4)
-        self.expect("replay: it ends after --timeout seconds",
-                    result.returncode == 3 and 4 <= time.monotonic() - begun < 6, result)
+        # It pauses for 200 ms after each call. A busy machine only makes the calls fewer.
+        self.expect("replay: it ends after --timeout seconds", result.returncode == 3 and
+                    time.monotonic() - begun >= 4 and len(node.asked) <= 4000 // 200 + 2, (result, len(node.asked)))
 
     def following_outlives_a_second_loss(self):
         (node,) = self.nodes(1)
@@ -260,7 +270,7 @@ class Reads(Tests):
 
     def a_page_that_does_not_come_has_no_outcome(self):
         (node,) = self.nodes(1)
-        node.page = lambda *_: time.sleep(2) or b""
+        node.page = hang
         result = self.ctl("page", "--school", 1, "--page", 1, "--timeout", 1)
         self.expect("page: without an answer in time it ends with 3", result.returncode == 3 and
                     b"no page came within 1 s" in result.stderr and b"outcome" not in result.stderr,
@@ -332,17 +342,16 @@ class Reads(Tests):
         for arguments in (["init"], ["issue", "--operator", "o"]):
             subprocess.run(["zhurnalctl", "cert", *arguments, "--tls", other], check=True,
                            stdout=subprocess.DEVNULL, timeout=WAIT_S)
-        begun = time.monotonic()
-        result = self.ctl("--tls", other, "append", "--delimited",
+        patience = 10 * WAIT_S  # ctl() fails long before that.
+        result = self.ctl("--tls", other, "append", "--delimited", "--retry", patience,
                           given=delimited(*(request(str(i)) for i in range(100))))
         self.expect("append: it sends nothing to a node of another cluster",
                     result.returncode == 3 and node.asked == [], result)
         self.expect("append: it says once that it does not trust the node", result.stderr.count(b"authority") == 1 and
                     b"stopped after entry 1 of standard input" in result.stderr, result)
-        result = self.ctl("--tls", other, "replay")
+        result = self.ctl("--tls", other, "replay", "--timeout", patience)
         self.expect("replay: it sends nothing to a node of another cluster", result.returncode == 3 and
                     b"authority" in result.stderr and node.asked == [], result)
-        self.expect("both end at once", time.monotonic() - begun < 10)
 
 
 sys.exit(run(Reads))

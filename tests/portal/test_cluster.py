@@ -16,25 +16,27 @@ import grpc
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import APPEND, HEAD, TEACHER, Count, Node, call  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
+from relay import Relay  # noqa: E402
 from test_portal import PASSWORD, Browser, Portal  # noqa: E402
 from zhurnal.v1 import account_pb2  # noqa: E402
 
 REPORT_S = 16  # With two nodes another call has 15.
 
 
-def hung(count, nodes, teacher):
+def hung(count, nodes, relays, teacher):
     """As on a machine whose disk has stopped: connections stay open, and nothing is answered. Each node in turn,
     because nobody knows which one the portal asks."""
     answers = []
-    for node in nodes:
+    for node, relay in zip(nodes, relays):
         await_leader(nodes)
         node.process.send_signal(signal.SIGSTOP)
         for _ in range(2):
-            began = time.monotonic()
-            answers.append((teacher.call("JournalService/GetAccess")[0], time.monotonic() - began))
+            before = relay.asked["GetAccess"]
+            answers.append((teacher.call("JournalService/GetAccess")[0], relay.asked["GetAccess"] - before))
         node.process.send_signal(signal.SIGCONT)
     count.expect("while a node hangs, others answer", {status for status, _ in answers} == {200}, answers)
-    count.expect("and only the first call waits for it", all(took < 5 for _, took in answers[1::2]), answers)
+    count.expect("and only the first call waits for it",
+                 any(asked for _, asked in answers[::2]) and not any(asked for _, asked in answers[1::2]), answers)
 
 
 def without_leader(count, nodes, teacher):
@@ -159,12 +161,16 @@ def main():
             leader = await_leader(nodes)
             leader.found_school()
             wait_for(lambda: agree(nodes))
-            with Portal(nodes[0], directory, others=nodes[1:]) as portal:
+            relays = [Relay(node) for node in nodes]
+            with Portal(relays[0], directory, others=relays[1:]) as portal:
                 teacher, code = Browser(portal.port), portal.code(TEACHER, "teacher")
                 wait_for(lambda: agree(nodes))  # The portal may ask another node than `code` did.
                 teacher.sign_in("teacher", code)
                 teacher.ask("POST", "/api/session/password", {"password": PASSWORD})
-                hung(count, nodes, teacher)
+                hung(count, nodes, relays, teacher)
+            with Portal(nodes[0], directory, others=nodes[1:]) as portal:
+                teacher = Browser(portal.port)
+                wait_for(lambda: teacher.sign_in("teacher", PASSWORD)[0] == 200)
                 without_leader(count, nodes, teacher)
         finally:
             for node in nodes:

@@ -15,6 +15,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, Count, append, school_pb2  # noqa: E402
 from cluster import agree, await_leader, wait_for  # noqa: E402
 from partition import wired_school  # noqa: E402
+from relay import Relay  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
 SCHOOL_TIME = datetime.timezone(datetime.timedelta(minutes=180))
@@ -110,9 +111,12 @@ def two_are_dead(count, wires, directory):
     wait_for(lambda: agree(wires.nodes))
     leader = await_leader(wires.nodes)
     behind, last = [each for each in wires.nodes if each is not leader]
+    relays = [Relay(behind), Relay(leader)]
     with Portal(behind, directory, others=[leader, last]) as portal, \
+            Portal(last, directory, others=relays) as counted, \
             Portal(behind, directory, "old_data = 8 s\n", [leader, last]) as strict:
         teacher, impatient = sign_in(portal, "teacher"), sign_in(strict, "teacher")
+        reader = sign_in(counted, "teacher")
         wires.cut(behind)
         marked = record([leader, last], leader.mark(4))
         wait_for(lambda: agree([leader, last]))
@@ -123,10 +127,10 @@ def two_are_dead(count, wires, directory):
 
         behind.process.send_signal(signal.SIGSTOP)
 
-        def is_quick():
-            began = time.monotonic()
-            return page_of(teacher)[0] == 200 and time.monotonic() - began < 2
-        count.expect("with two of three nodes dead, pages do not wait for them", wait_for(is_quick))
+        def asks_no_dead_node():
+            before = [relay.asked["GetPage"] for relay in relays]
+            return page_of(reader)[0] == 200 and [relay.asked["GetPage"] for relay in relays] == before
+        count.expect("with two of three nodes dead, pages do not wait for them", wait_for(asks_no_dead_node))
         head = sign_in(portal, "head")
         count.expect("people sign in", head.status == 200 and as_of(head))
         count.expect("but not by a wrong password", Browser(portal.port).sign_in("head", PASSWORD + "?")[0] == 401)

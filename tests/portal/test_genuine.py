@@ -2,7 +2,6 @@
 """What the portal counts as a confirmation, and what as an alarm. Two relays stand between it and a real node. They
 play nodes in a forger's hands: they add statements that no honest node would take, and leave others out."""
 import base64
-import concurrent.futures
 import hashlib
 import io
 import pathlib
@@ -16,7 +15,7 @@ import zipfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import DEPUTY, FIRST_DAY, HEAD, PUPIL, TEACHER, WAIT_S, YEAR, Count, append_surely  # noqa: E402
+from alone import DEPUTY, FIRST_DAY, HEAD, PUPIL, TEACHER, YEAR, Count, append_surely  # noqa: E402
 from alone import journal_pb2, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402

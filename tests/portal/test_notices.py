@@ -6,11 +6,12 @@ import re
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, PUPIL, SECRETARY, Count, Node, append, append_surely, entry_pb2, school_pb2  # noqa: E402
+from alone import FIRST_DAY, PUPIL, SECRETARY, WAIT_S, Count, Node, append_surely, entry_pb2, school_pb2  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
@@ -39,8 +40,7 @@ def subscribe(parent, channel, address, read_text):
 
 
 def mark(node, count=1):
-    for _ in range(count):
-        append_surely(node.channel("frontend"), node.mark(4))
+    return [append_surely(node.channel("frontend"), node.mark(4)).index for _ in range(count)][-1]
 
 
 def ids(mail):
@@ -54,6 +54,19 @@ def events_of(node, kind):
         draft = entry_pb2.Draft.FromString(entry_pb2.Entry.FromString(record.entry).draft)
         found += [getattr(event, kind) for event in draft.events if event.HasField(kind)]
     return found
+
+
+def is_taken_over(node, index):
+    return any(progress.through_index >= index for progress in events_of(node, "notice_progress"))
+
+
+def await_rest(node, index, *portals):
+    """Waits until the portals have nothing more to send for the entries up to this index. A notice is in a spool from
+    before it is taken over until it is sent or given up."""
+    wait_for(lambda: is_taken_over(node, index))
+    for portal in portals:
+        spool = pathlib.Path(re.search("spool = (.*)", pathlib.Path(portal.config).read_text(encoding="utf-8"))[1])
+        wait_for(lambda: not any(spool.iterdir()))
 
 
 def subscribing(count, node, portal, mail):
@@ -84,24 +97,24 @@ def subscribing(count, node, portal, mail):
 
 def killed(count, node, portal, mail):
     """The server has the second message when the portal dies, and has not answered yet."""
-    held = []
+    held, has_died = [], threading.Event()
 
     def hold(command, to):
         if command == "END" and len(mail.messages) == 1:
             held.append(to)
-            time.sleep(5)
+            has_died.wait()
     mail.answer = hold
     mark(node, 4)
     count.expect("a hand-over hangs", wait_for(lambda: held))
     portal.process.kill()
     portal.process.wait()
+    has_died.set()
     mail.answer = lambda command, argument: None
     wait_for(lambda: len(mail.messages) == 2)
     with portal:
         count.expect("after a kill the others arrive", wait_for(lambda: len(ids(mail)) == 4), ids(mail))
-        mark(node)
         # The portal is killed here, and would send again what it has not noted as sent.
-        wait_for(lambda: len(ids(mail)) == 5 and not any(pathlib.Path(portal.config).with_name("spool").iterdir()))
+        await_rest(node, mark(node), portal)
     count.expect("only the message that was cut off comes again, under its Message-ID",
                  sorted(ids(mail).values()) == [1, 1, 1, 1, 2], ids(mail))
     mail.messages.clear()
@@ -109,29 +122,36 @@ def killed(count, node, portal, mail):
 
 def stopped(count, node, portal, mail):
     """The server never answers, and the portal is told to end."""
-    held = []
-    mail.answer = lambda command, to: "cut" if command == "END" and not held.append(to) and time.sleep(20) is None else None
+    held, has_ended = [], threading.Event()
+    mail.answer = lambda command, to: "cut" if command == "END" and not held.append(to) and has_ended.wait() else None
     with portal:
-        mark(node, 2)
-        count.expect("a hand-over hangs again", wait_for(lambda: held))
+        # This message hangs first, and has the same time-out.
+        earlier = subprocess.Popen(["zhurnal-portal", "notice", "--config", portal.config, ADDRESS], stderr=subprocess.DEVNULL)
+        wait_for(lambda: held)
+        index = mark(node, 2)
+        count.expect("a hand-over hangs again", wait_for(lambda: len(held) == 2))
         portal.process.terminate()
-        count.expect("the portal ends in time", portal.process.wait(15) == 0)
+        count.expect("the portal ends before the hand-over times out", portal.process.wait(WAIT_S) == 0 and earlier.poll() is None)
+    earlier.kill()
+    earlier.wait()
+    has_ended.set()
     mail.answer = lambda command, argument: None
     with portal:
         count.expect("and goes on at the next start", mail.wait_for(2))
-        time.sleep(1)
+        await_rest(node, index, portal)
     count.expect("without sending anything twice", list(ids(mail).values()) == [1, 1], ids(mail))
     mail.messages.clear()
 
 
-def server_is_away(count, node, mail):
+def server_is_away(count, node, portal, mail):
+    warnings = lambda: pathlib.Path(portal.errors.name).read_text(encoding="utf-8").count("the server takes none")
+    before = warnings()
     mail.close()
     mark(node, 3)
-    time.sleep(3)
+    wait_for(lambda: warnings() > before)
     back = MailServer(mail.port)
     count.expect("what was recorded while the mail server was away arrives", back.wait_for(3))
-    mark(node)
-    back.wait_for(4)
+    await_rest(node, mark(node), portal)
     count.expect("once", list(ids(back).values()) == [1] * 4, ids(back))
     back.messages.clear()
     return back
@@ -153,7 +173,7 @@ def refused(count, node, portal, mail):
     count.expect("an address that is refused for good stands in the journal",
                  failed and failed[0].code == 550 and failed[0].notice.pupil == PUPIL, failed)
     mail.answer = lambda command, argument: None
-    mark(node)
+    await_rest(node, mark(node), portal)
     count.expect("and the next notice is tried all the same", mail.wait_for(2) and len(mail.messages) == 2)
     mail.messages.clear()
 
@@ -197,7 +217,7 @@ def by_sms(count, node, directory, mail):
         provider.requests.clear()
         fails = []
         provider.status = lambda request: 500 if request["id"] in (fails or fails.append(request["id"]) or fails) else 200
-        mark(node, 4)
+        index = mark(node, 4)
         count.expect("a message at which the provider always fails does not hold up the others",
                      wait_for(lambda: len(provider.requests) == 3), len(provider.requests))
         provider.status = lambda request: 200
@@ -205,11 +225,12 @@ def by_sms(count, node, directory, mail):
         # What is not in the journal yet when the portal is killed, the next one gives up.
         by_provider = lambda: [e for e in events_of(node, "notice_delivered") if e.provider_id.startswith("sms-")]
         count.expect("and all are in the journal", wait_for(lambda: len(by_provider()) == 5), by_provider())
+        await_rest(node, index, portal)
     provider.requests.clear()
     mail.messages.clear()
     failed = len(events_of(node, "notice_failed"))
     with Portal(node, directory, settings(f"{directory}/sms", mail)):
-        mark(node)
+        await_rest(node, mark(node), portal)
         count.expect("without a provider e-mail goes on, and no SMS waits", mail.wait_for(1) and wait_for(
             lambda: len(events_of(node, "notice_failed")) == failed + 1))
     with portal:
@@ -222,9 +243,8 @@ def by_sms(count, node, directory, mail):
         listed = parent.ask("GET", "/api/notices")[1]["subscriptions"]
         count.expect("a number whose code is not this portal's is not shown as subscribed",
                      status == 200 and [each["channel"] for each in listed] == [EMAIL], listed)
-        mark(node)
+        await_rest(node, mark(node), portal)
         mail.wait_for(2)
-        time.sleep(1)
         count.expect("nothing goes to a number whose code nobody has typed", not provider.requests, provider.requests)
     mail.messages.clear()
 
@@ -237,8 +257,7 @@ def by_app(count, node, directory, mail):
         read = lambda: wait_for(lambda: provider.requests) and provider.requests.pop()["text"]
         status, answer = subscribe(parent, APP, "device-1", read)
         count.expect("a parent subscribes an app", status == 200, answer)
-        mark(node)
-        wait_for(lambda: provider.requests)
+        await_rest(node, mark(node), portal)
         seen = [(request["channel"], request["to"], "отметка 4" in request["text"]) for request in provider.requests]
         count.expect("a mark is one message to the app", seen == [("app", "device-1", True)], provider.requests)
     mail.messages.clear()
@@ -249,13 +268,13 @@ def unsubscribed(count, node, portal, mail):
     mail.answer = lambda command, argument: "450 4.2.0 later" if command == "RCPT" and not tried.append(argument) else None
     with portal:
         parent = portal.signed_in(GUARDIAN, "parent")
-        mark(node)
+        index = mark(node)
         wait_for(lambda: tried)
         status, answer = parent.call("JournalService/Append", draft={
             "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
             "events": [{"day": FIRST_DAY, "subscriptionEnded": {"channel": EMAIL}}]})
-        mail.answer = lambda command, argument: None
-        time.sleep(5)
+        await_rest(node, index, portal)  # The server still refuses, so only a portal that drops the notice comes to rest.
+    mail.answer = lambda command, argument: None
     count.expect("who has unsubscribed does not get what still waited", status == 200 and tried and not mail.messages, answer)
 
 
@@ -280,25 +299,25 @@ def provider_is_dead(count, node, directory, mail):
 def unlinked(count, node, directory, mail):
     tried = []
     mail.answer = lambda command, argument: "450 4.2.0 later" if command == "RCPT" and not tried.append(argument) else None
-    with Portal(node, directory, settings(f"{directory}/unlinked", mail)):
-        mark(node)
+    with Portal(node, directory, settings(f"{directory}/unlinked", mail)) as portal:
+        index = mark(node)
         wait_for(lambda: tried)
         request = node.request(SECRETARY, school_pb2.ROLE_SECRETARY)
         link = request.draft.events.add(day=int(time.strftime("%Y%m%d"))).guardian_unlinked
         link.guardian, link.pupil = GUARDIAN, PUPIL
         append_surely(node.channel("frontend"), request)
-        mail.answer = lambda command, argument: None
-        time.sleep(5)
+        await_rest(node, index, portal)  # The server still refuses, so only a portal that drops the notice comes to rest.
+    mail.answer = lambda command, argument: None
     count.expect("who has lost the right to a child does not get what still waited", tried and not mail.messages, tried)
 
 
 def two_portals(count, node, directory, mail):
-    with Portal(node, directory, settings(f"{directory}/one", mail)), Portal(node, directory, settings(f"{directory}/two", mail)):
+    with Portal(node, directory, settings(f"{directory}/one", mail)) as one, \
+            Portal(node, directory, settings(f"{directory}/two", mail)) as two:
         for _ in range(15):
-            mark(node)
-            time.sleep(0.1)
-        mail.wait_for(15)
-        time.sleep(2)
+            index = mark(node)
+            time.sleep(0.1)  # So both portals find some.
+        await_rest(node, index, one, two)
     count.expect("two portals send each notice once", list(ids(mail).values()) == [1] * 15, ids(mail))
     mail.messages.clear()
 
@@ -324,9 +343,9 @@ def leader_dies(count, directory, mail):
             mail.wait_for(1)
             leader.kill()
             request = others[0].mark(5)
-            wait_for(lambda: append(others[0].channel("frontend"), request))
+            index = append_surely(others[0].channel("frontend"), request).index
             count.expect("a killed leader costs no notice", mail.wait_for(4), ids(mail))
-            time.sleep(2)
+            await_rest(others[0], index, portal)
         count.expect("and doubles none", list(ids(mail).values()) == [1] * 4, ids(mail))
     finally:
         for node in nodes:
@@ -344,7 +363,7 @@ def main():
             killed(count, node, portal, mail)
         stopped(count, node, portal, mail)
         with portal:
-            mail = server_is_away(count, node, mail)
+            mail = server_is_away(count, node, portal, mail)
             refused(count, node, portal, mail)
             testing(count, portal, mail)
         by_sms(count, node, directory, mail)

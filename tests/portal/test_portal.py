@@ -20,6 +20,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, append_surely  # noqa: E402
 from alone import Count, Node, append, entry_pb2, school_pb2  # noqa: E402
 from ports import free_port  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 GUARDIAN = 31
 SALT_SIZE = 16
@@ -337,13 +338,20 @@ def filling(count, portal):
         stranger.close()
 
 
+def guess_until_refused(portal, address):
+    """The first waits are short, and may pass between two requests. So this goes on until a long one begins."""
+    guesser, answers = Browser(portal.port, address), []
+    wait_for(lambda: answers.append(guesser.sign_in("head", "угадываю")[0]) or int(guesser.headers["Retry-After"] or 0) > 4)
+    return answers
+
+
 def guessing_at_the_same_address(count, portal):
     """A pupil beside the head, in the school's network, tries passwords for the head's login."""
     portal.signed_in(HEAD, "head")
     own = Browser(portal.port, "127.0.0.3")
     own.sign_in("head", PASSWORD)
     mark = own.headers.get_all("Set-Cookie")[1].split(";")[0]
-    answers = [Browser(portal.port, "127.0.0.3").sign_in("head", "угадываю")[0] for _ in range(7)]
+    answers = guess_until_refused(portal, "127.0.0.3")
     again = lambda cookie: Browser(portal.port, "127.0.0.3").ask(
         "POST", "/api/session", {"login": "head", "password": PASSWORD}, {"Cookie": cookie})[0]
     count.expect("who guesses at the same address does not lock the owner's browser out",
@@ -395,7 +403,7 @@ def guessing_next_door(count, portal):
         answers = list(pool.map(guess, range(220)))
     status, _ = Browser(portal.port).sign_in("head", PASSWORD)
     count.expect("who guesses keeps nobody out who has signed in at the same address", 429 in answers and status == 200, status)
-    answers = [Browser(portal.port, "127.0.0.2").sign_in("head", "угадываю")[0] for _ in range(7)]
+    answers = guess_until_refused(portal, "127.0.0.2")
     status, _ = Browser(portal.port).sign_in("head", PASSWORD)
     count.expect("who guesses a password elsewhere does not lock its owner out", 429 in answers and status == 200,
                  answers, status)

@@ -15,7 +15,7 @@ from alone import APPEND, FIRST_DAY, TEACHER, WAIT_S, Count, append, call  # noq
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
-from test_notices import ADDRESS, EMAIL, events_of, settings, subscribe  # noqa: E402
+from test_notices import ADDRESS, EMAIL, is_taken_over, settings, subscribe  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
 Code = grpc.StatusCode
@@ -37,10 +37,6 @@ def first_line(browser, **request):
 
 def marks_in(mail):
     return [number for message in mail.messages for number in range(2, 6) if f"отметка {number}" in message.text]
-
-
-def is_taken_over(node, index):
-    return any(progress.through_index >= index for progress in events_of(node, "notice_progress"))
 
 
 def subscribed(node, portal, mail):

@@ -111,7 +111,7 @@ def read_own_write(count, node, frontend):
     reader.join(0.3)
     count.expect("a page waits for min_index", reader.is_alive())
     append(frontend, node.mark(5))
-    reader.join(WAIT_S)
+    wait_for(lambda: answers)
     count.expect("the page is read when min_index is reached", answers[0][0] == grpc.StatusCode.NOT_FOUND, answers)
 
 
@@ -186,13 +186,13 @@ def reload(count, node):
 
 
 def stop_under_a_follower(count, node):
-    stream = node.replay(from_index=node.last_index() + 1, follow=True)
+    stream = node.replay(from_index=node.last_index(), follow=True)
+    next(stream)
     answers = []
     reader = threading.Thread(target=lambda: answers.append(refused(list, stream)))
     reader.start()
-    reader.join(0.3)
     count.expect("SIGTERM stops the node with exit code 0", node.stop() == 0)
-    reader.join(WAIT_S)
+    wait_for(lambda: answers)
     count.expect("a replay with follow ends with advice to ask another node", "another" in answers[0][1], answers)
 
 

@@ -21,6 +21,13 @@ holds() {
 backups() { compgen -G 'backups/zhurnal-a1-*Z.backup'; }
 is_written() { compgen -G 'backups/*.backup.new' >/dev/null; }
 has_new() { [ "$(backups | tail -n 1)" != "$newest" ]; }
+# Stops the node, and lets it go on unless it is writing a backup.
+is_held_in_backup() {
+    kill -STOP "${pid[a1]}"
+    await "the node to stop" is_stopped
+    is_written || { kill -CONT "${pid[a1]}" && false; }
+}
+is_stopped() { ! grep -qs '^State:.[^T]' /proc/"${pid[a1]}"/task/*/status; }
 has_two() { [ "$(backups | wc -l)" = 2 ]; }
 
 found_cluster >/dev/null
@@ -35,18 +42,20 @@ printf '[backup]\ndirectory = %s/backups\nevery = 1 s\nkeep = 2\n' "$home" >>a1/
 killed=0
 start_node a1
 for _ in $(seq 3); do
-    newest=$(backups | tail -n 1)
-    await "a backup to begin" is_written && kill_node a1 && is_written && killed=$((killed + 1))
-    holds "a killed node leaves no backup under its name" "$(backups | tail -n 1)" = "$newest"
+    await "a backup to begin" is_held_in_backup
+    newest=$(backups | tail -n 1) begun=$(compgen -G 'backups/*.backup.new')
+    kill_node a1 && is_written && killed=$((killed + 1))
+    holds "a killed node leaves no backup under its name" ! -e "${begun%.new}"
     start_node a1
     await "a new backup" has_new
     holds "the next start makes one" $? = 0
 done
 holds "the node was killed while it wrote" "$killed" = 3
 await "two backups" has_two
+await "a backup to begin" is_held_in_backup
 newest=$(backups | tail -n 1)
-await "a backup to begin" is_written
 holds "the old ones stay while a new one is written" "$(backups | wc -l)" = 2
+kill -CONT "${pid[a1]}"
 await "a new backup" has_new
 await "two backups" has_two
 holds "then the oldest is removed" $? = 0
@@ -59,9 +68,10 @@ holds "and that it is not encrypted" $? = 0
 
 save=(zhurnalctl --endpoint "$endpoints" --tls ca --as auditor backup save saved.backup --clear)
 killed=0
-for after in 0.05 0.1 0.2 0.4 0.8 1.6; do
+for after in 0 0.05 0.1 0.2 0.4 0.8 1.6; do
     "${save[@]}" >/dev/null &
     saving=$!
+    await "backup save to begin" compgen -G "saved.backup*" >/dev/null
     sleep "$after"
     { kill -KILL "$saving" && wait "$saving"; } 2>/dev/null
     [ -e saved.backup ] && break
@@ -85,9 +95,10 @@ done
 
 file=$(backups | tail -n 1)
 killed=0
-for after in 0.1 0.3 0.6 1 1.5; do
+for after in 0 0.1 0.3 0.6 1 1.5; do
     zhurnalctl backup restore "$file" --data restored --node a1 >/dev/null &
     restoring=$!
+    await "the restore to begin" compgen -G "restored/state*" >/dev/null
     sleep "$after"
     { kill -KILL "$restoring" && wait "$restoring"; } 2>/dev/null
     [ -e restored/state ] && break
@@ -132,7 +143,9 @@ holds "a backup from the future does not count" $? = 0
 stop_cluster
 start_node a1
 ctl status --wait 120 >/dev/null || die "waited in vain for a1"
-sleep 3
+knows_its_backup() { [[ $(ctl status -o json) =~ \"backupMs\":\"[1-9] ]]; }
+await "the node to find its backups" knows_its_backup
+sleep 3 # Nothing must happen.
 has_later 2
 holds "  and the next start makes no other one" $? = 0
 stop_cluster

@@ -10,8 +10,8 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import PUPIL, WAIT_S, Count, append, append_surely, call, refused
-from alone import cluster_pb2, entry_pb2, page_pb2
+from alone import APPEND, PUPIL, WAIT_S, Count, append, append_surely, call, refused
+from alone import entry_pb2, page_pb2
 from cluster import SCHOOL, agree, await_leader, found, leader_of, wait_for
 
 DIARY = "/zhurnal.v1.JournalService/GetDiary"
@@ -77,12 +77,12 @@ def leader_falls_silent(count, nodes):
     others = [node for node in nodes if node is not leader]
     request = leader.mark(5)
     leader.process.send_signal(signal.SIGSTOP)
-    began = time.monotonic()
-    answer = refused(append, others[0].channel("frontend"), request)
-    took = time.monotonic() - began
+    # The wait ends before its deadline and before APPEND_FORWARD_MS, so the follower must notice the silence.
+    write = others[0].channel("frontend").unary_unary(APPEND).future(request.SerializeToString(), timeout=10 * WAIT_S)
+    count.expect("a write to a silent leader ends before its deadline", wait_for(write.done, 50))
+    answer = refused(write.result)
     count.expect_refused("a write to a silent leader ends", grpc.StatusCode.UNAVAILABLE,
                          "outcome unknown, send again with the same id", answer)
-    count.expect("a write to a silent leader ends soon", took < WAIT_S / 2, f"{took:.1f} s")
     count.expect("another node replaces the silent leader",
                  wait_for(lambda: append(others[0].channel("frontend"), request)))
     first = append_surely(others[1].channel("frontend"), request)

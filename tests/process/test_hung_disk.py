@@ -2,22 +2,19 @@
 need such a disk: it holds LMDB's lock for writing, which looks the same to the node."""
 import ctypes
 import pathlib
+import re
 import signal
-import subprocess
 import sys
 import tempfile
 import threading
-import time
 
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node, append
+from alone import ROOT, WAIT_S, Count, Node, append
 from waits import wait_for
 
 FATAL = 3
-STOP_S = 25  # Longest time for a stop: deploy/zhurnald.service kills the node after 30 s.
-ARRIVES_S = 2
 SLOW_MS = 500
 LARGE, WRITES = 900_000, 4  # The log's database gets about 1 MiB of writes at once.
 LMDB = ctypes.CDLL("liblmdb.so.0")
@@ -43,17 +40,17 @@ def append_in_vain(node):
     """Sends a large write that gets no answer while the disk hangs, and does not wait for it."""
     def run():
         try:
-            append(node.channel("frontend"), node.mark(5, topic="x" * LARGE), STOP_S)
+            append(node.channel("frontend"), node.mark(5, topic="x" * LARGE))
         except grpc.RpcError:
             pass
     threading.Thread(target=run, daemon=True).start()
 
 
-def exit_code(node):
-    try:
-        return node.process.wait(STOP_S)
-    except subprocess.TimeoutExpired:
-        return "none"
+def ends_before_systemd_kills():
+    """An alarm ends the stop of a node whose disk hangs."""
+    alarms = re.findall(r"STOP_MAX_S = (\d+)", (ROOT / "node/daemon/daemon_private.h").read_text(encoding="utf-8"))
+    killed = re.search(r"TimeoutStopSec=(\d+)", (ROOT / "deploy/zhurnald.service").read_text(encoding="utf-8"))[1]
+    return max(map(int, alarms)) < int(killed)
 
 
 def output(node):
@@ -74,14 +71,14 @@ def run(count, data):
     for node in nodes.values():
         for _ in range(WRITES):
             append_in_vain(node)
-    time.sleep(ARRIVES_S)
+    wait_for(lambda: nodes["views"].status().groups[0].committed_index > indexes["views"])
     slow = nodes["log"]
     count.expect("a slow disk is logged while it hangs", says(slow, "the disk is slow"))
-    count.expect("Status shows the slow flush", slow.status().slowest_flush_ms > SLOW_MS)
+    count.expect("Status shows the slow flush", wait_for(lambda: slow.status().slowest_flush_ms > SLOW_MS))
     for node in nodes.values():
         node.process.send_signal(signal.SIGTERM)
     for part, node in nodes.items():
-        code = exit_code(node)
+        code = node.process.wait(WAIT_S)
         count.expect(f"{part}: a stop ends although the disk hangs", code == FATAL, code)
         count.expect("the log names the disk as the reason", "a disk did not answer in time" in output(node))
         node.__exit__()
@@ -94,6 +91,7 @@ def run(count, data):
 
 def main():
     count = Count()
+    count.expect("a stop ends before systemd kills the node", ends_before_systemd_kills())
     with tempfile.TemporaryDirectory() as temporary:
         run(count, pathlib.Path(temporary))
     return count.end()

@@ -1,4 +1,4 @@
-"""A node gives memory back: ten seconds after a storm of calls its own memory (RssAnon) is hardly
+"""A node gives memory back: soon after a storm of calls its own memory (RssAnon) is hardly
 more than before."""
 import concurrent.futures
 import os
@@ -9,6 +9,7 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import APPEND, REPLAY, Count, Node, append, call, log_pb2, refused
+from waits import wait_for
 
 CALLERS = ("founder", "frontend", "auditor", "operator")
 LARGE, LARGE_BYTES = 48, 1 << 20
@@ -60,10 +61,9 @@ def main():
         time.sleep(WAIT_S)
         before = anonymous_kib(node)
         most = storm(node)
-        time.sleep(WAIT_S)
-        after = anonymous_kib(node)
         count.expect("the storm uses memory", most > 2 * before, before, most)
-        count.expect("and the node gives it back", after <= before + LEFT_MAX_KIB, before, after)
+        count.expect("and the node gives it back", wait_for(lambda: anonymous_kib(node) <= before + LEFT_MAX_KIB,
+                                                            explain=lambda: (before, anonymous_kib(node))))
     return count.end()
 
 

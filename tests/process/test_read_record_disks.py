@@ -6,8 +6,6 @@ import subprocess
 import sys
 import tempfile
 
-import grpc
-
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import DEPUTY, PUPIL, SECOND_PUPIL, Count  # noqa: E402
 import auditing  # noqa: E402

@@ -2,7 +2,6 @@
 import pathlib
 import sys
 import tempfile
-import threading
 
 import grpc
 
@@ -96,13 +95,11 @@ def one_caller_leaves_room(count, node, frontend):
 
 def stop_under_a_watcher(count, node, frontend):
     stream = watch(frontend, node, TEACHER)
-    answers = []
-    reader = threading.Thread(target=lambda: answers.append(refused(list, stream)))
-    reader.start()
-    reader.join(0.3)
+    append(frontend, node.mark(5))
+    next(stream)
     count.expect("SIGTERM stops the node with exit code 0", node.stop() == 0)
-    reader.join(WAIT_S)
-    count.expect("the stream ends with advice to ask another node", "another" in answers[0][1], answers)
+    answer = refused(list, stream)
+    count.expect("the stream ends with advice to ask another node", "another" in answer[1], answer)
 
 
 def main():
