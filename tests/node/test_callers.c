@@ -13,6 +13,7 @@
 #include "tests/lib/ledger.h"
 #include "tests/lib/shortage.h"
 #include "tests/lib/solo.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
 #include <zhurnal/v1/account.pb-c.h>

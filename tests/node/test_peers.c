@@ -4,6 +4,7 @@
 #include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/ports.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -586,6 +587,7 @@ static void pull_all_slowly(struct fixture *f, struct node *n)
             peers_pull_on(n->peers);
         }
     }
+    assert_false(f->late);
 }
 
 static void a_pull_leaves_a_peer_that_sends_nothing(void **state)

@@ -1,6 +1,7 @@
 /* Writes that a node passes on to the leader. */
 #include "node/peers/peers_private.h"
 #include "rpc/status_details.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/node/wild_peer.h"
 
 #include <signal.h>

@@ -1,4 +1,5 @@
 /* The hello that a node sends first, and the connections that belong to it. */
+#include "tests/lib/steady_clock.h"
 #include "tests/node/wild_peer.h"
 
 #include <signal.h>

@@ -5,6 +5,7 @@
 #include "tests/lib/certificates.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/solo.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 
 #include <malloc.h>
@@ -348,11 +349,13 @@ static void who_waits_for_an_index_is_answered_when_it_is_applied(void **state)
     while (calls_at_server(f) == 0 && !f->late) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_false(call.over);
     (void)solo_append(&f->solo, solo_mark(&f->solo, 1, 5));
     while (!call.over && !f->late) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_int_equal(call.code, GRPC_OK);
 }
 
@@ -430,6 +433,7 @@ static void counts_of_texts_leave_the_portal_its_threads(void **state)
     }
     (void)sem_destroy(&blocker.go_on);
     assert_int_equal(active, POOL_SHARE + 1);
+    assert_false(f->late);
 }
 
 /* The function still asks who calls, and gets an answer. */

@@ -198,6 +198,7 @@ static void a_full_database_delays_writes_and_is_reported(void **state)
     while (f->fulls == 0 && !f->late && f->failed == STATUS_OK) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_int_equal(f->full, STATUS_MAP_FULL);
     assert_int_equal(f->failed, STATUS_OK);
     assert_int_equal(last_index(f), 1);
@@ -265,6 +266,7 @@ static void a_full_disk_delays_writes_until_there_is_room(void **state)
     while (f->rooms == 0 && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_int_equal(f->fulls, 1);
 }
 

@@ -82,6 +82,7 @@ static bool ask(struct fixture *f, int fd)
         (void)uv_run(&f->loop, UV_RUN_ONCE);
         size = recv(fd, answer, sizeof answer - 1, MSG_DONTWAIT);
     }
+    assert_false(f->late);
     return strncmp(answer, "HTTP/1.1 200", strlen("HTTP/1.1 200")) == 0;
 }
 
@@ -92,6 +93,7 @@ static void await_answer(struct fixture *f, int fd)
     while (recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 && !f->late) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
 }
 
 /* The strangers send this, or nothing if it is NULL. */

@@ -1,4 +1,5 @@
 /* One call, of each kind: what each side sees of its messages and of its end. */
+#include "tests/lib/steady_clock.h"
 #include "tests/rpc/calls.h"
 
 static void a_unary_call_is_answered(void **state)
@@ -90,6 +91,7 @@ static void a_reader_that_holds_slows_the_server_down(void **state)
     while (o.messages == 0 && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     for (unsigned i = 0; i < 300; i++) {
         uv_run(&f->loop, UV_RUN_NOWAIT);
     }
@@ -152,6 +154,7 @@ static void a_deadline_ends_both_sides(void **state)
         uv_run(&f->loop, UV_RUN_ONCE);
         done = f->dones == 1;
     }
+    assert_false(f->late);
     assert_true(f->code == GRPC_DEADLINE_EXCEEDED || f->code == GRPC_CANCELLED);
     assert_false(rpc_call_is_open(f->call));
     rpc_call_finish(f->call, GRPC_OK, NULL, bytes_of(NULL, 0));
@@ -166,12 +169,14 @@ static void a_cancelled_call_is_over_for_the_handler(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     rpc_stream_cancel(stream);
     run_until(f, &o.over);
     assert_int_equal(o.code, GRPC_CANCELLED);
     while (f->dones == 0 && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_int_equal(f->code, GRPC_CANCELLED);
 }
 
@@ -183,6 +188,7 @@ static void a_late_answer_reaches_the_client(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     Grpc__Health__V1__HealthCheckRequest message = GRPC__HEALTH__V1__HEALTH_CHECK_REQUEST__INIT;
     message.service = hello;
     rpc_call_reply(f->call, &message.base);
@@ -200,6 +206,7 @@ static void a_call_is_taken_up_before_it_is_answered(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     assert_false(o.taken_up);
     rpc_call_take_up(f->call);
     rpc_call_take_up(f->call);

@@ -11,6 +11,7 @@ static void a_lost_server_is_unavailable_and_found_again(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     stop_server(f, 0);
     run_until(f, &o.over);
     assert_int_equal(o.code, GRPC_UNAVAILABLE);
@@ -39,6 +40,7 @@ static void a_server_that_stops_lets_calls_finish(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     rpc_server_stop(f->server, 5000, on_stopped, f);
     for (unsigned i = 0; i < 20; i++) {
         uv_run(&f->loop, UV_RUN_NOWAIT);
@@ -82,6 +84,7 @@ static void closing_a_channel_ends_its_calls(void **state)
     while (f->call == NULL && !f->late) {
         uv_run(&f->loop, UV_RUN_ONCE);
     }
+    assert_false(f->late);
     rpc_channel_close(f->channel, on_closed, f);
     assert_false(o.over);
     run_until(f, &f->closed);
@@ -167,6 +170,7 @@ static void a_round_trip_is_measured_only_if_that_is_asked_for(void **state)
         uv_run(&f->loop, UV_RUN_NOWAIT);
         uv_sleep(PAUSE_MS);
     }
+    assert_false(f->late);
     assert_in_range(rpc_channel_round_trip_us(channel), PAUSE_MS * 1000, LATE_MS * 1000);
     assert_int_equal(rpc_channel_round_trip_us(f->channel), 0);
     rpc_channel_close(channel, on_closed, f);

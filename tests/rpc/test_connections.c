@@ -281,7 +281,9 @@ static void clients_leave_a_place_to_nodes(void **state)
     }
     struct rpc_channel *late = open_channel(f, f->client_tls[0]);
     (void)settle(f, late);
-    bool late_is_there = is_there(f, late);
+    while (rpc_channel_state(late) == RPC_CHANNEL_READY) {
+        turn(f); /* Fails if the server keeps it. */
+    }
     struct rpc_channel *node = open_channel(f, peer);
     (void)settle(f, node);
     bool node_is_there = is_there(f, node);
@@ -292,7 +294,6 @@ static void clients_leave_a_place_to_nodes(void **state)
     close_channel(f, late);
     close_channel(f, node);
     tls_context_destroy(peer);
-    assert_false(late_is_there);
     assert_true(node_is_there);
 }
 

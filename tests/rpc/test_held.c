@@ -3,6 +3,7 @@
 #include "rpc/client.h"
 #include "rpc/health_service.h"
 #include "rpc/server.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include <grpc/health/v1/health.pb-c.h>
 

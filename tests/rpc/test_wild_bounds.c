@@ -2,6 +2,7 @@
  * breaks off or has broken off, and how long it may take to say who it is. */
 #include "rpc/http2/http2.h"
 #include "rpc/server.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/wild.h"
 

@@ -2,6 +2,7 @@
  */
 #include "rpc/client.h"
 #include "rpc/server.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/wild.h"
 

@@ -2,6 +2,7 @@
 #include "rpc/server.h"
 #include "rpc/tls/tls.h"
 #include "tests/lib/certificates.h"
+#include "tests/lib/steady_clock.h"
 #include "tests/lib/test.h"
 #include "tests/rpc/stranger.h"
 #include "tests/rpc/wild.h"
