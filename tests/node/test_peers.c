@@ -45,7 +45,8 @@ struct node {
     uint64_t next_commit, commit_max;
     bool refuse_hello, refuse_frames;
     /* Pulling. */
-    uint64_t wants, pulled_to, pulls_failed;
+    uint64_t wants, pulled_to;
+    unsigned pulls_failed;
     unsigned pieces;
 };
 
@@ -482,17 +483,11 @@ static void uncommitted_records_are_not_given(void **state)
     struct node *n = &f->nodes[1];
     introduce(f);
     peers_pull(n->peers, 1, RECORDS, 0);
-    while (n->pulls_failed == 0 && !f->late) {
-        uv_run(&f->loop, UV_RUN_ONCE);
-    }
-    assert_false(f->late);
+    run_until_reached(f, &n->pulls_failed, 1);
     assert_int_equal(n->pulled_to, 0);
     /* A node that expects another term at this index gets nothing either. */
     peers_pull(n->peers, 1, RECORDS, 2);
-    while (n->pulls_failed == 1 && !f->late) {
-        uv_run(&f->loop, UV_RUN_ONCE);
-    }
-    assert_false(f->late);
+    run_until_reached(f, &n->pulls_failed, 2);
     assert_int_equal(n->pulled_to, 0);
 }
 
