@@ -141,6 +141,8 @@ def emptied_majority_does_not_begin_anew(count, here, nodes):
         node.stop()
         shutil.rmtree(node.data)
         node.found(here)
+        # The third stops them only if it refuses them before they have elected a leader. This puts that election off.
+        node.config.write_text(node.config.read_text(encoding="utf-8") + "links = slow\n", encoding="utf-8")
     for node in emptied:
         node.start()
     codes = [node.process.wait(WAIT_S) for node in emptied]
