@@ -121,16 +121,19 @@ def wiped_node_stays_out(count, here, nodes):
     count.expect("a node stops with exit code 0", wiped.stop() == 0)
     shutil.rmtree(wiped.data)
     wiped.found(here)
+    # A leader would tell it what it had acknowledged, and it might end for that before anybody refuses it.
+    other, third = nodes[1:]
+    third.stop()
+    wait_for(lambda: not other.group().leader)
     wiped.start()
     words = "its data directory was replaced"
-    refusing = lambda: [node for node in nodes[1:] if node.said(f"a1 is refused: {words}")]
-    count.expect("the others refuse a node with an emptied directory", wait_for(refusing))
-    other = refusing()[0]  # The first refusal ends the node.
+    count.expect("another node refuses one with an emptied directory", wait_for(lambda: other.said(f"a1 is refused: {words}")))
     count.expect("the refused node logs the reason",
                  wait_for(lambda: wiped.said(f"{other.id} refuses this node: {words}")))
     count.expect("Status of the others says whom they refuse, and why",
                  words in other.member("a1").refused_by_node)
-    index = append_surely(other.channel("frontend"), other.mark(5)).index  # The wiped node may have led.
+    third.start()
+    index = append_surely(other.channel("frontend"), other.mark(5)).index
     count.expect("the others continue without the refused node", wait_for(lambda: agree(nodes[1:])), index)
 
 
@@ -143,6 +146,7 @@ def emptied_majority_does_not_begin_anew(count, here, nodes):
         node.found(here)
         # The third stops them only if it refuses them before they have elected a leader. This puts that election off.
         node.config.write_text(node.config.read_text(encoding="utf-8") + "links = slow\n", encoding="utf-8")
+    wait_for(lambda: not last.group().leader)
     for node in emptied:
         node.start()
     codes = [node.process.wait(WAIT_S) for node in emptied]
@@ -169,7 +173,7 @@ def main():
             leader_falls_silent(count, nodes)
             leader_is_killed(count, nodes)
             wiped_node_stays_out(count, here, nodes)
-            # The first was refused. It ends by itself when a leader knows what it had acknowledged.
+            # The first was refused. It ends by itself.
             nodes[0].process.wait(WAIT_S)
             emptied_majority_does_not_begin_anew(count, here, nodes)
             count.expect("the last node stops with exit code 0", nodes[2].stop() == 0)
