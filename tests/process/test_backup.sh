@@ -172,8 +172,9 @@ stop_node a3
 mv a3/data a3/new
 mv a3/old a3/data
 start_node a3
-holds "the old directory is refused, although a3 is a member" \
-    "$(zhurnalctl status --wait 5 | grep -c 'a2 refuses a3: .*its data from before the cluster was recovered')" -ge 1
+is_refused() { [[ $(zhurnalctl status) == *'a2 refuses a3: '*'its data from before the cluster was recovered'* ]]; }
+await 'a2 to refuse a3' is_refused
+holds "the old directory is refused, although a3 is a member" $? = 0
 
 # recover writes "state" first. If it is killed then, the node has the new state and the old log.
 stop_cluster

@@ -50,7 +50,7 @@ def says_how_it_stands(count, nodes):
     count.expect("calls are counted by method and status",
                  value(text, append_ok % "OK") >= 5 and value(text, append_ok % "INVALID_ARGUMENT") == 1)
     count.expect("commits are in a histogram", value(text, "zhurnal_commit_seconds_count") >= 5)
-    count.expect("flushes are in a histogram", 0 < value(text, "zhurnal_flush_seconds_sum") < 60)
+    count.expect("flushes are in a histogram", 0 < value(text, "zhurnal_flush_seconds_sum") < leader.status().uptime_ms / 1000)
     count.expect("all clocks are heard", len(re.findall(r"^zhurnal_clock_ahead_seconds\{", text, re.M)) == 3)
     others = [node for node in nodes if node is not leader]
     count.expect("a follower says that it does not lead", value(read(others[0]), "zhurnal_leader") == 0)

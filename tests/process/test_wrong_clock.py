@@ -36,8 +36,10 @@ def restart_with_clock(node, library, offset_s):
 
 
 def seconds_off(node):
-    """Writes an entry. Returns by how much its time is ahead of the true time."""
-    return append_surely(node.channel("frontend"), node.mark(5)).recorded_at_ms / 1000 - time.time()
+    """Writes an entry. Returns by how much its time is ahead of the true time: 0 if it lies within the call."""
+    began = time.time()
+    recorded = append_surely(node.channel("frontend"), node.mark(5)).recorded_at_ms / 1000
+    return recorded - min(max(recorded, began), time.time())
 
 
 def is_right(node):
