@@ -65,10 +65,10 @@ class Broken(grpc.GenericRpcHandler):
     def service(self, handler_call_details):
         if handler_call_details.method == APPEND:
             return grpc.unary_unary_rpc_method_handler(lambda request, _: call(self.leader, APPEND, request))
+        self.reads += handler_call_details.method.endswith("/GetAccess")  # The portal makes other calls on its own.
         return grpc.unary_unary_rpc_method_handler(self.fail)
 
     def fail(self, request, context):
-        self.reads += bytes(32) not in request  # The portal's probes ask for a login of zeros.
         context.abort(grpc.StatusCode.DATA_LOSS, "this node cannot read the data")
 
 
