@@ -42,7 +42,7 @@ def dead_node_is_replaced(count, nodes, new):
     code, said = member(left, "replace", "a3", "--with", f"a4=127.0.0.1:{new.port}", "--why", "its disk burned")
     count.expect("a dead node is replaced by one command", code == 0, said)
     lines = said.splitlines()
-    count.expect("it shows the copy", re.fullmatch(r"a4 joins, copies the log: (\d+) of \1( \(.* MB/s\))?", lines[0]))
+    count.expect("it shows the copy", re.fullmatch(r"a4 joins, copies the log: (\d+) of \1( \(.* MB/s\))?", lines[-2]))
     count.expect("it shows the members", lines[-1] == "a4 votes; a3 is removed. Members: a1 a2 a4")
     code, again = member(left, "replace", "a3", "--with", f"a4=127.0.0.1:{new.port}")
     count.expect("the same command shows the same end, if it is given again",
