@@ -24,26 +24,18 @@ endif
 MAKEFLAGS += --no-builtin-rules
 
 # Each layer is an archive of the sources in its folder and below. USES_x lists the layers that x is linked with.
-LAYERS       := proto storage rpc journal node paper lists auth portal cli
+LAYERS       := base proto storage rpc journal documents node portal cli
 below         = $(sort $(shell find $(1) -name '*.$(2)'))
-SOURCES      := $(call below,proto storage rpc node portal cli,c)
-IN_journal   := node/journal/% node/health/%
-IN_paper     := portal/paper/%
-IN_lists     := portal/tables/% portal/lists/% portal/export/% portal/archive/%
-IN_auth      := portal/auth/%
-OUT_node     := $(IN_journal)
-OUT_portal   := $(IN_paper) $(IN_lists) $(IN_auth)
-sources_of    = $(filter-out $(OUT_$(1)),$(filter $(or $(IN_$(1)),$(1)/%),$(SOURCES)))
-USES_proto   := proto
-USES_storage := storage proto
-USES_rpc     := rpc proto
-USES_journal := journal storage rpc proto
-USES_node    := node journal storage rpc proto
-USES_paper   := paper proto
-USES_lists   := lists paper proto
-USES_auth    := auth proto
-USES_portal  := portal lists auth paper rpc proto
-USES_cli     := cli lists auth paper journal storage rpc proto
+SOURCES      := $(call below,$(LAYERS),c)
+USES_base    := base
+USES_proto   := proto base
+USES_storage := storage proto base
+USES_rpc     := rpc proto base
+USES_journal := journal storage proto base
+USES_documents := documents proto base
+USES_node    := node journal storage rpc proto base
+USES_portal  := portal documents rpc proto base
+USES_cli     := cli documents journal storage rpc proto base
 # Tests in tests/x are linked like the layer x. All other tests are linked with everything.
 USES_lib     := $(USES_node)
 
@@ -91,7 +83,7 @@ FLAGS_fuzz     := -O1 -g -fsanitize=fuzzer-no-link,address,undefined -fno-saniti
 LDFLAGS_fuzz   := -fsanitize=fuzzer,address,undefined
 
 SEEN_CFLAGS = -std=c11 -D_GNU_SOURCE -DZHURNAL_REPORTS='"$(REPORTS)"' -I. $(PKG_CFLAGS) -isystem $(GEN)
-ALL_CFLAGS  = $(SEEN_CFLAGS) -include proto/base/banned.h $(W) $(FLAGS_$(VARIANT)) $(CFLAGS)
+ALL_CFLAGS  = $(SEEN_CFLAGS) -include base/banned.h $(W) $(FLAGS_$(VARIANT)) $(CFLAGS)
 ALL_LDFLAGS = -pthread $(LDFLAGS_$(VARIANT)) $(LDFLAGS)
 
 # ---- files ----
@@ -101,7 +93,7 @@ PB_O     := $(PROTOS:%.proto=$(B)/gen/%.pb-c.o) $(B)/gen/descriptors.o
 REPORTS  := $(GEN)/reports
 KINDS    := $(GEN)/event_kinds.def
 MAINS    := node/main.c cli/main.c portal/main.c
-objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(call sources_of,$(1))))
+objects   = $(patsubst %.c,$(B)/%.o,$(filter-out $(MAINS),$(filter $(1)/%,$(SOURCES))))
 PROGRAMS := $(addprefix $(B)/,zhurnald zhurnalctl zhurnal-portal)
 
 Q := $(if $(V),,@)
@@ -139,27 +131,27 @@ $(GEN)/descriptors.c: $(addprefix proto/,$(PROTOS)) | deps
 	$(Q){ echo 'const unsigned char proto_descriptors[] = {'; od -An -v -tu1 $@.binpb | sed 's/[0-9]\+/&,/g'; \
 	    echo '}; const unsigned proto_descriptors_size = sizeof proto_descriptors;'; } >$@
 # The programs hold all reports as one file: name, NUL, text, NUL, and so on.
-$(REPORTS): node/journal/reports/join.sh $(wildcard node/journal/reports/sql/*.sql node/journal/reports/sql/parts/*.sql)
+$(REPORTS): journal/reports/join.sh $(wildcard journal/reports/sql/*.sql journal/reports/sql/parts/*.sql)
 	@mkdir -p $(GEN)
 	$(Q)$< >$@
 # The files that are the same in every archive of a school year, in that form too.
-$(GEN)/archive_files: portal/archive/README.txt portal/archive/verify.py $(wildcard proto/zhurnal/v1/*.proto)
+$(GEN)/archive_files: documents/archive/README.txt documents/archive/verify.py $(wildcard proto/zhurnal/v1/*.proto)
 	@mkdir -p $(GEN)
-	$(Q)for file in $^; do printf '%s\0' "$$(echo "$$file" | sed 's|^portal/archive/||; s|^proto/|schema/|')"; \
+	$(Q)for file in $^; do printf '%s\0' "$$(echo "$$file" | sed 's|^documents/archive/||; s|^proto/|schema/|')"; \
 	    cat "$$file"; printf '\0'; done >$@
-# The list of all kinds of events, from which node/journal/rules/event_table.c collects their rows.
-$(KINDS): node/journal/events/list_kinds.sh proto/zhurnal/v1/entry.proto $(wildcard node/journal/events/*.c)
+# The list of all kinds of events, from which journal/rules/event_table.c collects their rows.
+$(KINDS): journal/events/list_kinds.sh proto/zhurnal/v1/entry.proto $(wildcard journal/events/*.c)
 	@mkdir -p $(GEN)
 	$(Q)$^ >$@
 # The generated files include each other, so the first one is compiled only after all are there.
 $(B)/gen/%.o: $(GEN)/%.c | $(PB_C)
 	@mkdir -p $(@D)
 	$(Q)$(CC) -std=c11 -I$(GEN) -O2 -g $(FLAGS_$(VARIANT)) -MMD -MP -c -o $@ $<
-$(B)/node/journal/reports/catalogue.o: $(REPORTS)
+$(B)/journal/reports/catalogue.o: $(REPORTS)
 # Its macros name strncpy(), so it must be read before banned.h.
-$(B)/portal/export/spreadsheet.o: SEEN_CFLAGS += -include xlsxwriter.h
-$(B)/portal/paper/paper.o: portal/paper/paper.css
-ARCHIVE_TEXTS := $(B)/portal/archive/archive_texts.o $(O)/lint/portal/archive/archive_texts.ok
+$(B)/documents/export/spreadsheet.o: SEEN_CFLAGS += -include xlsxwriter.h
+$(B)/documents/paper/paper.o: documents/paper/paper.css
+ARCHIVE_TEXTS := $(B)/documents/archive/archive_texts.o $(O)/lint/documents/archive/archive_texts.ok
 $(ARCHIVE_TEXTS): $(GEN)/archive_files
 $(ARCHIVE_TEXTS): SEEN_CFLAGS += -DZHURNAL_ARCHIVE_FILES='"$(GEN)/archive_files"'
 
@@ -170,8 +162,8 @@ $(B)/commit: FORCE | deps
 	@mkdir -p $(@D)
 	$(Q)echo '$(COMMIT)' | cmp -s - $@ || echo '$(COMMIT)' >$@
 FORCE:
-$(B)/proto/base/version.o: $(B)/commit
-$(B)/proto/base/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
+$(B)/base/version.o: $(B)/commit
+$(B)/base/version.o: ALL_CFLAGS += -DZHURNAL_COMMIT='"$(COMMIT)"'
 
 $(B)/%.o: %.c Makefile | $(PB_C) $(REPORTS) $(KINDS)
 	@mkdir -p $(@D)

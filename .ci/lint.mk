@@ -1,7 +1,7 @@
 # The part of the Makefile that checks the sources. C files are checked only if they or their headers have changed.
 .PHONY: format lint lint-quick layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man
 
-FORMATTED = $(call below,proto storage rpc node portal cli tests,[ch])
+FORMATTED = $(call below,$(LAYERS) tests,[ch])
 LINTED  = $(patsubst %.c,$(O)/lint/%.ok,$(filter %.c,$(FORMATTED)))
 
 format: deps-lint
@@ -25,8 +25,8 @@ lint-c: deps-lint deps-test $(PB_C) $(REPORTS) $(KINDS)
 lint-cppcheck: deps-lint
 	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
 	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
-	    '--suppress=nullPointerRedundantCheck:node/journal/reads/*' \
-	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h proto storage rpc node portal cli
+	    '--suppress=nullPointerRedundantCheck:journal/reads/*' \
+	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h $(LAYERS)
 
 # The contract of the newest release has all that the older ones had.
 RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)

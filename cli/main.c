@@ -1,8 +1,8 @@
 /* zhurnalctl: administers a cluster, writes to it and audits it. */
+#include "base/bytes.h"
+#include "base/version.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"
-#include "proto/base/bytes.h"
-#include "proto/base/version.h"
 #include "rpc/tls/tls.h"
 #include "storage/bad_page.h"
 

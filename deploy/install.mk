@@ -31,7 +31,7 @@ EXAMPLES := $(wildcard deploy/*.conf deploy/*.json deploy/*.yml deploy/*.cfg dep
 install-docs:
 	rm -rf "$(DOC)"/*.md "$(DOC)/docs"
 	$(Q)for file in README.md $(EXAMPLES) $$(find docs -type f ! -name '*.[18]') \
-	    $$(find proto storage rpc node portal cli tests deploy -name README.md); do \
+	    $$(find $(LAYERS) tests deploy -name README.md); do \
 	    $(INSTALL) -D -m 644 $$file "$(DOC)/$$file" || exit 1; done
 	$(INSTALL) -m 644 -t "$(DOC)" $(EXAMPLES)
 	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man1 $(call below,docs,1)

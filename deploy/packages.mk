@@ -15,7 +15,7 @@ NEEDED += $(call goal,deb bundle test-packages test-district,package $(addprefix
 
 # apt takes a package for an upgrade only if its version is higher, so the time of the commit is a part of it.
 COMMIT_S = $(call once,COMMIT_S,$(shell if [ -e .git ]; then git log -1 --format=%ct; else stat -c %Y Makefile; fi))
-VERSION  = $(call once,VERSION,$(shell sed -n 's/.*zhurnal_version\[\] = "\([^"]*\)".*/\1/p' proto/base/version.c)$(shell \
+VERSION  = $(call once,VERSION,$(shell sed -n 's/.*zhurnal_version\[\] = "\([^"]*\)".*/\1/p' base/version.c)$(shell \
                [ ! -e .git ] || date -u -d @$(COMMIT_S) ++%Y%m%d.%H%M%S))
 DEB      = $(O)/dist/zhurnal_$(VERSION)_$(ARCH).deb
 BUNDLE   = $(O)/dist/zhurnal-$(VERSION)-$(ARCH).tar.gz

@@ -1,6 +1,6 @@
+#include "base/version.h"
 #include "node/daemon/command_line.h"
 #include "node/daemon/daemon.h"
-#include "proto/base/version.h"
 
 #include <stdio.h>
 

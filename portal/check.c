@@ -1,8 +1,8 @@
 /* A path is empty if its key is missing or has a fault. The reader has reported that already. */
 #include "portal/check.h"
 
-#include "portal/auth/keys.h"
 #include "portal/site.h"
+#include "proto/credentials/keys.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/tls/tls.h"
 

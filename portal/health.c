@@ -1,6 +1,6 @@
 #include "portal/health.h"
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/account.pb-c.h>
 

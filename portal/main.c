@@ -1,12 +1,12 @@
 /* zhurnal-portal: people read and write the journal in a browser. */
+#include "base/config/option_rows.h"
+#include "base/hex.h"
+#include "base/uuid.h"
+#include "base/version.h"
 #include "portal/api/accounts.h"
 #include "portal/check.h"
 #include "portal/notices/courier.h"
 #include "portal/site.h"
-#include "proto/base/hex.h"
-#include "proto/base/uuid.h"
-#include "proto/base/version.h"
-#include "proto/config/option_rows.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "portal/metrics.h"
 
+#include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/site_routes.h"
-#include "proto/base/version.h"
 
 #include <inttypes.h>
 #include <stdio.h>

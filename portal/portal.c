@@ -1,8 +1,8 @@
 #include "portal/portal.h"
 
-#include "portal/api/endings.h"
 #include "portal/api/genuine.h"
 #include "portal/api/proof/archiving.h"
+#include "portal/api/sign_out.h"
 #include "portal/notices/notices.h"
 
 #include <inttypes.h>
@@ -135,16 +135,16 @@ int portal_open(struct portal *portal, const struct portal_config *config, uint6
 int portal_start(struct portal *portal, struct error *err)
 {
     portal->genuine = genuine_open(portal);
-    portal->endings = portal->genuine != NULL ? endings_open(portal) : NULL;
-    return portal->endings != NULL ? start_notices(portal, err)
-                                   : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    portal->sign_outs = portal->genuine != NULL ? sign_out_open(portal) : NULL;
+    return portal->sign_outs != NULL ? start_notices(portal, err)
+                                     : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
 void portal_close(struct portal *portal)
 {
     notices_stop(portal->notices);
     portal->notices = NULL;
-    endings_close(portal->endings);
+    sign_out_close(portal->sign_outs);
     genuine_close(portal->genuine);
     archiving_cancel(portal);
     if (portal->cluster != NULL) {
@@ -157,7 +157,7 @@ void portal_free(struct portal *portal)
     if (portal->cluster != NULL) {
         nodes_free(portal->cluster);
     }
-    endings_free(portal->endings);
+    sign_out_free(portal->sign_outs);
     genuine_free(portal->genuine);
     contacts_destroy(portal->config.contacts);
     sessions_deinit(&portal->sessions);

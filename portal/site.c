@@ -1,12 +1,12 @@
 #include "portal/site.h"
 
+#include "base/version.h"
 #include "portal/api/genuine.h"
-#include "portal/api/sendings.h"
+#include "portal/api/send_code.h"
 #include "portal/metrics.h"
 #include "portal/notices/courier.h"
 #include "portal/portal.h"
 #include "portal/site_routes.h"
-#include "proto/base/version.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -50,7 +50,7 @@ static int open_school(
     school->is_open = status == STATUS_OK;
     if (status == STATUS_OK && site->is_serving) {
         status = portal_start(&school->portal, err);
-        school->is_open = school->portal.endings != NULL; /* It works without its notices. */
+        school->is_open = school->portal.sign_outs != NULL; /* It works without its notices. */
     }
     return status;
 }
@@ -502,7 +502,7 @@ void site_close(struct site *site)
     if (site->metrics != NULL) {
         http_close(site->metrics);
     }
-    sendings_cancel(&site->shared);
+    send_code_cancel(&site->shared);
     district_close(site->district);
     TAILQ_FOREACH (school, &site->schools, link) {
         portal_close(&school->portal);

@@ -1,4 +1,4 @@
-#include "proto/base/base64.h"
+#include "base/base64.h"
 #include "rpc/call_private.h"
 #include "rpc/certs/identity.h"
 #include "rpc/metadata.h"

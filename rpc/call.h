@@ -19,9 +19,9 @@
 #ifndef RPC_CALL_H
 #define RPC_CALL_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/grpc_code.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/grpc_code.h"
+#include "base/status.h"
 
 #include <protobuf-c/protobuf-c.h>
 

@@ -2,7 +2,7 @@
 #ifndef RPC_CALL_PRIVATE_H
 #define RPC_CALL_PRIVATE_H
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 #include "rpc/call.h"
 #include "rpc/call_deadlines.h"
 #include "rpc/caller_limits.h"

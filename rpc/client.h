@@ -10,10 +10,10 @@
 #ifndef RPC_CLIENT_H
 #define RPC_CLIENT_H
 
-#include "proto/base/arena.h"
-#include "proto/base/bytes.h"
-#include "proto/base/grpc_code.h"
-#include "proto/base/status.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/grpc_code.h"
+#include "base/status.h"
 #include "rpc/call.h"
 
 #include <protobuf-c/protobuf-c.h>

@@ -5,7 +5,7 @@
 #ifndef RPC_DESCRIPTORS_H
 #define RPC_DESCRIPTORS_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 enum { DESCRIPTORS_FILES_MAX = 64, DESCRIPTORS_NAME_SIZE = 128 };
 

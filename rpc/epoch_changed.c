@@ -1,6 +1,6 @@
 #include "rpc/epoch_changed.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/log.pb-c.h>
 

@@ -3,8 +3,8 @@
 #ifndef RPC_EPOCH_CHANGED_H
 #define RPC_EPOCH_CHANGED_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/bytes.h"
+#include "base/buffer.h"
+#include "base/bytes.h"
 
 struct epoch_changed {
     uint64_t epoch;         /* Of the cluster. Never 0. */

@@ -1,6 +1,6 @@
 #include "rpc/framing.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <assert.h>
 

@@ -6,7 +6,7 @@
 #ifndef RPC_FRAMING_H
 #define RPC_FRAMING_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 
 enum { FRAMING_PREFIX_SIZE = 5 };
 

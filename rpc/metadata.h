@@ -3,8 +3,8 @@
 #ifndef RPC_METADATA_H
 #define RPC_METADATA_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/grpc_code.h"
+#include "base/bytes.h"
+#include "base/grpc_code.h"
 
 enum {
     METADATA_TIMEOUT_SIZE = 12,                    /* Including the NUL. */

@@ -4,7 +4,7 @@
 #ifndef RPC_REGISTRY_H
 #define RPC_REGISTRY_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 #include "rpc/call.h"
 
 enum { REGISTRY_SLOTS = 256, REGISTRY_METHODS_MAX = REGISTRY_SLOTS / 2 };

@@ -18,7 +18,7 @@
 #ifndef RPC_SERVER_H
 #define RPC_SERVER_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/call.h"
 
 #include <uv.h>

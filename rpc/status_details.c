@@ -1,6 +1,6 @@
 #include "rpc/status_details.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <assert.h>
 #include <google/rpc/error_details.pb-c.h>

@@ -3,10 +3,10 @@
 #ifndef RPC_STATUS_DETAILS_H
 #define RPC_STATUS_DETAILS_H
 
-#include "proto/base/arena.h"
-#include "proto/base/buffer.h"
-#include "proto/base/bytes.h"
-#include "proto/base/grpc_code.h"
+#include "base/arena.h"
+#include "base/buffer.h"
+#include "base/bytes.h"
+#include "base/grpc_code.h"
 
 #define STATUS_DETAILS_VERDICT "type.googleapis.com/zhurnal.v1.Verdict"
 

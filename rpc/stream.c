@@ -1,4 +1,4 @@
-#include "proto/base/base64.h"
+#include "base/base64.h"
 #include "proto/codec/guard.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"

@@ -1,6 +1,6 @@
 #include "rpc/unpack.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #define ZLIB_CONST
 #include <zlib.h>

@@ -2,7 +2,7 @@
 #ifndef RPC_UNPACK_H
 #define RPC_UNPACK_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 
 /* Replaces the contents of out with the unpacked bytes. Returns STATUS_TOO_LARGE as soon as there
  * are more than size_max of them, STATUS_MALFORMED if packed is not gzip from its first byte to its

@@ -1,6 +1,6 @@
 #include "storage/backup.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
@@ -251,7 +251,7 @@ static int make_records(
         return error_set(err, status, "the log cannot be read at index %" PRIu64 ": %s",
             writer->next, status_text(status));
     }
-    /* A mended record may bring a text back, and the mark falls before it is written. */
+    /* A mended record may bring a text back, and the scrubbed index falls before it is written. */
     if (log_scrubbed(writer->log) < writer->head.scrubbed_index) {
         free(records);
         return error_set(err, STATUS_PRECONDITION,

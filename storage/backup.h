@@ -23,8 +23,8 @@
 #ifndef STORAGE_BACKUP_H
 #define STORAGE_BACKUP_H
 
-#include "proto/base/sha256.h"
-#include "proto/base/uuid.h"
+#include "base/sha256.h"
+#include "base/uuid.h"
 #include "storage/backup_cipher.h"
 #include "storage/log.h"
 
@@ -60,8 +60,8 @@ struct backup_head {
     uint64_t last_index, last_term; /* The last record. It is committed. */
     uint8_t digest[SHA256_SIZE];    /* The running digest there. */
     int64_t newest_ms;              /* When the newest entry was recorded. */
-    uint64_t scrubbed_index;        /* The mark of the log, as of the beginning of the backup. */
-    bool sealed;                    /* Encrypted for this recipient. */
+    uint64_t scrubbed_index; /* The scrubbed index of the log, as of the beginning of the backup. */
+    bool sealed;             /* Encrypted for this recipient. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
     struct backup_previous previous;
 };

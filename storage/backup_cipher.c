@@ -1,6 +1,6 @@
 #include "storage/backup_cipher.h"
 
-#include "proto/base/hex.h"
+#include "base/hex.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -9,8 +9,8 @@
 #ifndef STORAGE_BACKUP_CIPHER_H
 #define STORAGE_BACKUP_CIPHER_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <sodium.h>
 

@@ -8,7 +8,7 @@
 #ifndef STORAGE_BACKUP_FILE_H
 #define STORAGE_BACKUP_FILE_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 #include "storage/disk/directory.h"
 
 struct backup_file {

@@ -117,12 +117,12 @@ static bool ends_with(const char *path, const char *end)
     return size >= end_size && strcmp(path + size - end_size, end) == 0;
 }
 
-/* Puts the mark beside the log. */
+/* Puts BAD_PAGE_FILE beside the log. */
 static void mark_log(char path[PATH_MAX])
 {
     size_t at = strlen(path) - strlen("data.mdb");
-    if (at + sizeof BAD_PAGE_MARK <= PATH_MAX) {
-        memcpy(path + at, BAD_PAGE_MARK, sizeof BAD_PAGE_MARK);
+    if (at + sizeof BAD_PAGE_FILE <= PATH_MAX) {
+        memcpy(path + at, BAD_PAGE_FILE, sizeof BAD_PAGE_FILE);
         int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
         (void)fsync(fd); /* If it is lost, the same happens again. */
     }

@@ -5,7 +5,7 @@
  * Readers of the log go on: for them the record is damaged. Anywhere else the process ends, and
  * says which file does not read. A node prepares its next start:
  *  - it deletes views, which are then rebuilt;
- *  - beside a log it makes the file BAD_PAGE_MARK. The next start reads the whole file to see if it
+ *  - beside a log it makes the file BAD_PAGE_FILE. The next start reads the whole file to see if it
  *    can be used. It gives the log up at the second such end (node/common/store.c).
  *
  * Other damage makes LMDB crash, by SIGSEGV, SIGABRT or SIGFPE. So a node that crashes inside a
@@ -18,8 +18,8 @@
 
 #include <stdbool.h>
 
-#define BAD_PAGE_MARK "unreadable"
-/* The mark gets this name when a start tries the log again, until that start has written it. */
+#define BAD_PAGE_FILE "unreadable"
+/* The file gets this name when a start tries the log again, until that start has written it. */
 #define BAD_PAGE_TRIED "tried"
 
 enum bad_page_end {

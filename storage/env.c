@@ -1,6 +1,6 @@
 #include "storage/env.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/directory.h"
 

@@ -18,8 +18,8 @@
 #ifndef STORAGE_ENV_H
 #define STORAGE_ENV_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include "storage/disk/reserve.h"
 #include "storage/free_list.h"
 

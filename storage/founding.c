@@ -1,7 +1,7 @@
 #include "storage/founding.h"
 
-#include "proto/base/endpoint.h"
-#include "proto/base/hex.h"
+#include "base/endpoint.h"
+#include "base/hex.h"
 #include "storage/disk/directory.h"
 #include "storage/log.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

@@ -10,7 +10,7 @@
  * belongs to a founding that did not end. No node has run on it, and the next founding removes it.
  * A log with neither file may belong to a node that lost its state, and is never removed.
  *
- * The founding file has the syntax of proto/config/ini.h:
+ * The founding file has the syntax of base/config/ini.h:
  *
  *     [cluster]
  *     id = 0123…       ; 32 hexadecimal digits

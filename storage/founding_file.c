@@ -1,6 +1,6 @@
 /* Reads and writes the founding file. */
-#include "proto/base/hex.h"
-#include "proto/config/ini.h"
+#include "base/config/ini.h"
+#include "base/hex.h"
 #include "storage/founding.h"
 
 #include <errno.h>

@@ -1,6 +1,6 @@
 #include "storage/free_list.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/disk/directory.h"
 

@@ -223,7 +223,7 @@ int log_open(struct log *log, struct log_files *files, uint32_t group, struct er
         return status;
     }
     *log = log->state->log;
-    log_mark_load(files, log->state->flushed.bounds.committed);
+    log_scrubbed_load(files, log->state->flushed.bounds.committed);
     if (log->state->is_new) {
         /* A new log is on stable storage before anything is written to it. */
         files->fills_due = LOG_FILLS_AT_START;

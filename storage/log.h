@@ -42,10 +42,11 @@ struct log_found {
 
 enum { LOG_GROUPS_MAX = 64 };
 
-#define LOG_SCRUB_MARK "scrubbed"
+#define LOG_SCRUBBED_FILE "scrubbed"
 /* All files that the directory of a log may have. */
-#define LOG_FILE_NAMES \
-    LOG_SCRUB_MARK, "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_MARK, BAD_PAGE_TRIED
+#define LOG_FILE_NAMES                                                                 \
+    LOG_SCRUBBED_FILE, "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_FILE, \
+        BAD_PAGE_TRIED
 
 /* The files with the logs of all groups of a node. Its members are private to storage/: `make
  * layers` looks for the name log_env elsewhere. */
@@ -202,7 +203,7 @@ int log_write(const struct log *log, const struct log_write *write);
 
 /* Stores committed records once more, of which the disk has damaged some. Readers find the new ones
  * from then on. Records that can still be read stay as they are. Before it stores any, it deletes
- * the mark of the last scrub, because the source may have texts that are erased here. Flushed when
+ * the scrubbed index, because the source may have texts that are erased here. Flushed when
  * it returns. Fails as log_batch_begin() does. */
 int log_mend(const struct log *log, const struct record *records, size_t count);
 /* How many records were stored once more. */
@@ -267,7 +268,7 @@ int log_read_from(const struct log *log, uint64_t first, size_t count, size_t by
 /* Reads the whole log. Returns the first index that cannot be read. 0: there is none. */
 uint64_t log_find_damaged(const struct log *log);
 
-/* The mark of the last scrub: no file of the log has a text that an act of erasure up to this index
+/* The scrubbed index: no file of the log has a text that an act of erasure up to this index
  * covers. 0: the log was never scrubbed, or was mended since. It falls to 0 before a reader can
  * find a mended record. */
 uint64_t log_scrubbed(const struct log *log);

@@ -13,7 +13,7 @@
  *         56     …  records
  *
  * The last four are the bounds after the change (storage/log_lmdb.c). */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/damage.h"
 #include "storage/disk/directory.h"
 #include "storage/log_private.h"

@@ -22,7 +22,7 @@
  *
  * Format 1 of the next frame says that the write-ahead file has one copy of each block. Such a file
  * is read once, and the first fill writes format 2. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/disk/damage.h"
 #include "storage/log_private.h"
@@ -243,7 +243,7 @@ int log_mend(const struct log *log, const struct record *records, size_t count)
     for (size_t i = 0; i < count; i++) {
         assert(records[i].index <= log->state->flushed.bounds.committed);
         if (!can_be_read(log, records[i].index)) {
-            txn_fail(&txn, log_mark_delete(log->files));
+            txn_fail(&txn, log_scrubbed_delete(log->files));
             put_mended(&txn, log, &records[i]);
         }
     }

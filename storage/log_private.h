@@ -81,16 +81,16 @@ const char *log_directory(const struct log_files *files);
 /* The path of a file there, whose name is not longer than "data.mdb". */
 void log_file_path(const struct log_files *files, const char *name, char path[DIRECTORY_PATH_SIZE]);
 
-/* ---- log_mark.c ---- */
+/* ---- log_scrubbed.c ---- */
 
-/* Reads the mark of the last scrub. A mark above `committed`, or with a later frame than the
+/* Reads the scrubbed index. A scrubbed index above `committed`, or with a later frame than the
  * database names, was left by another database: it counts as 0, and log_settle() deletes it before
  * the log can grow up to it. */
-void log_mark_load(struct log_files *files, uint64_t committed);
-/* For a directory without a mark. Flushes the file, but not its name. */
-int log_mark_write(const struct log_files *files, uint64_t index);
+void log_scrubbed_load(struct log_files *files, uint64_t committed);
+/* For a directory without a scrubbed index. Flushes the file, but not its name. */
+int log_scrubbed_write(const struct log_files *files, uint64_t index);
 /* Flushed when it returns. */
-int log_mark_delete(struct log_files *files);
+int log_scrubbed_delete(struct log_files *files);
 
 /* ---- log_write.c ---- */
 

@@ -1,5 +1,5 @@
 /* Reads the log. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/log_private.h"
 

@@ -15,7 +15,7 @@
 enum { PIECE_RECORDS = 1 << 16, PIECE_BYTES = 8 << 20, MEGABYTE = 1000 * 1000 };
 
 /* The files that take the places of the old ones, in this order. */
-static const char *const replaced[] = {"data.mdb", "ahead", LOG_SCRUB_MARK};
+static const char *const replaced[] = {"data.mdb", "ahead", LOG_SCRUBBED_FILE};
 
 static int refuse_file(const char *what, const char *path, struct error *err)
 {
@@ -199,7 +199,7 @@ static int copy_piece(struct copy *copy, uint64_t *next, struct error *err)
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }
 
-/* Writes the bounds, the write-ahead file and the mark. */
+/* Writes the bounds, the write-ahead file and the scrubbed index. */
 static int finish(struct copy *copy, struct error *err)
 {
     const struct log_write write = {.committed = copy->bounds.committed,
@@ -211,7 +211,7 @@ static int finish(struct copy *copy, struct error *err)
         status = log_begin_ahead(&copy->files, copy->old->files->filled);
     }
     if (status == STATUS_OK) {
-        status = log_mark_write(&copy->files, copy->scrub->mark);
+        status = log_scrubbed_write(&copy->files, copy->scrub->scrubbed);
     }
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }
@@ -248,7 +248,8 @@ static int check_copy(struct copy *copy, struct error *err)
     if (status == STATUS_OK &&
         (log_flushed(&copy->log, &bounds) != STATUS_OK || !are_equal(&bounds, &copy->bounds) ||
             copy->files.filled != copy->old->files->filled || log_in_doubt(&copy->log) ||
-            log_scrubbed(&copy->log) != copy->scrub->mark || log_find_damaged(&copy->log) != 0)) {
+            log_scrubbed(&copy->log) != copy->scrub->scrubbed ||
+            log_find_damaged(&copy->log) != 0)) {
         status = error_set(err, STATUS_IO,
             "the copy of the log in %s does not read back as it was written. Check the disk",
             copy->path);
@@ -261,8 +262,8 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
 {
     const char *path = log_directory(log->files);
     struct copy copy = {.old = log, .scrub = scrub, .bounds = log->state->flushed.bounds};
-    assert(scrub->mark > 0 && !log->files->no_ahead);
-    if (scrub->mark > copy.bounds.committed) {
+    assert(scrub->scrubbed > 0 && !log->files->no_ahead);
+    if (scrub->scrubbed > copy.bounds.committed) {
         return error_set(err, STATUS_PRECONDITION,
             "the node has ended before its log noted the act as committed. The next start scrubs "
             "it");

@@ -8,7 +8,7 @@
  *     1. data.mdb  It has the same records and names the same next frame as the old one, which has
  *                  all frames. So the old write-ahead file fits both.
  *     2. ahead     It has no frame, and no frame is needed.
- *     3. scrubbed  The mark comes last, when no old byte is left (see log_scrubbed()).
+ *     3. scrubbed  The scrubbed index comes last, when no old byte is left (see log_scrubbed()).
  *
  * Threads: the one that writes the log. No reader may be open. */
 #ifndef STORAGE_LOG_SCRUB_H
@@ -19,9 +19,10 @@
 #define LOG_SCRUB_FOLDER "new"
 
 struct log_scrub {
-    /* The new mark. The log must know it as committed, or the copy fails with STATUS_PRECONDITION:
-     * a leader could otherwise send the records before it again, with their texts. */
-    uint64_t mark;
+    /* The new scrubbed index. The log must know it as committed, or the copy fails with
+     * STATUS_PRECONDITION: a leader could otherwise send the records before it again, with their
+     * texts. */
+    uint64_t scrubbed;
     /* Sees each record, in order, and may give it another kind and payload. That payload is
      * borrowed until the next call. A failure ends the copy. */
     int (*change)(void *arg, struct record *record, struct error *err);
@@ -37,7 +38,7 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
 
 /* Puts the copy in the place of the log in this directory. Call it only after log_scrub_copy() has
  * succeeded and the log was closed, without a write in between. After a failure the log is whole,
- * but may have its old mark. */
+ * but may have its old scrubbed index. */
 int log_scrub_install(const char *path, struct error *err);
 
 /* Deletes what an interrupted scrub has left in this directory. */

@@ -6,7 +6,7 @@
 #ifndef STORAGE_LOG_TAIL_H
 #define STORAGE_LOG_TAIL_H
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 #include "storage/record.h"
 
 #include <stdatomic.h>

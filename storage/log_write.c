@@ -77,7 +77,7 @@ int log_settle(struct log_files *files)
 {
     int status = files->ahead.in_doubt ? STATUS_PRECONDITION : make_ahead(files);
     if (status == STATUS_OK && atomic_load(&files->scrubbed) == 0) {
-        status = log_mark_delete(files);
+        status = log_scrubbed_delete(files);
     }
     if (status == STATUS_OK) {
         write_ahead_skip(&files->ahead);

@@ -21,14 +21,12 @@
 #ifndef STORAGE_MEMBERS_H
 #define STORAGE_MEMBERS_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
+#include "base/voters.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
-enum {
-    MEMBERS_MAX = 9,        /* As many as a cluster may begin with. */
-    MEMBERS_VOTERS_MIN = 3, /* With fewer voters no voter is removed. */
-};
+enum { MEMBERS_MAX = 9 }; /* As many as a cluster may begin with. */
 
 enum members_change_kind {
     MEMBERS_ADD,     /* The node becomes a standby, copies the log, and then votes. */

@@ -7,7 +7,7 @@
 #ifndef STORAGE_PAGES_H
 #define STORAGE_PAGES_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 enum {
     PAGES_META = 2, /* The first two pages. Transaction N writes page N % 2. */

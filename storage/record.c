@@ -1,7 +1,7 @@
 #include "storage/record.h"
 
-#include "proto/base/integer.h"
-#include "proto/base/status.h"
+#include "base/integer.h"
+#include "base/status.h"
 #include "storage/disk/crc32c.h"
 
 #include <assert.h>

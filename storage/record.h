@@ -16,7 +16,7 @@
 #ifndef STORAGE_RECORD_H
 #define STORAGE_RECORD_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 /* The numbers are those of zhurnal.v1.RecordKind. */
 enum record_kind {

@@ -1,6 +1,6 @@
 #include "storage/state.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/disk/damage.h"
 #include "storage/disk/directory.h"

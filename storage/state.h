@@ -39,9 +39,9 @@
 #ifndef STORAGE_STATE_H
 #define STORAGE_STATE_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
-#include "proto/base/uuid.h"
+#include "base/bytes.h"
+#include "base/status.h"
+#include "base/uuid.h"
 #include "storage/disk/file_io.h"
 
 enum { STATE_SLOT_SIZE = 4096, STATE_SLOTS = 2 };

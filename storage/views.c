@@ -1,6 +1,6 @@
 #include "storage/views.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 
 #include <assert.h>
@@ -136,16 +136,16 @@ static int write_stamp(struct views *views, bool clean)
         status = STATUS_IO;
     }
     if (status == STATUS_OK) {
-        views->marked |= clean; /* The disk may have either stamp, if the flush fails. */
+        views->may_be_clean |= clean; /* The disk may have either stamp, if the flush fails. */
         status = directory_sync(views->path);
     }
     if (status == STATUS_OK) {
-        views->marked = clean;
+        views->may_be_clean = clean;
     }
     return status;
 }
 
-/* NULL: they are trusted. Sets views->marked. */
+/* NULL: they are trusted. Sets views->may_be_clean. */
 static const char *why_untrusted(struct views *views, const struct stamp *now)
 {
     struct stamp found;
@@ -162,7 +162,7 @@ static const char *why_untrusted(struct views *views, const struct stamp *now)
     if (found.device != now->device || found.inode != now->inode) {
         return "they were copied";
     }
-    views->marked = found.clean;
+    views->may_be_clean = found.clean;
     bool same_boot =
         now->boot_id[0] != 0 && memcmp(found.boot_id, now->boot_id, sizeof now->boot_id) == 0;
     return found.clean || same_boot ? NULL : "the machine went down while they were open";
@@ -199,7 +199,7 @@ static int drop(struct views *views, struct error *err)
             return error_set(err, STATUS_IO, "cannot remove %s: %s", path, strerrordesc_np(errno));
         }
     }
-    views->marked = false;
+    views->may_be_clean = false;
     return STATUS_OK;
 }
 
@@ -290,8 +290,8 @@ static int rename_stamp(
         : error_set(err, STATUS_IO, "cannot rename %s: %s", here, strerrordesc_np(errno));
 }
 
-/* A process may have been killed after it removed the mark, and before it flushed that. Then the
- * mark is still on the disk. */
+/* A process may have been killed after it removed the clean flag, and before it flushed that. Then
+ * the clean flag is still on the disk. */
 static int put_stamp_back(const struct views *views, struct error *err)
 {
     int status = rename_stamp(views, "stamp.aside", "stamp", err);
@@ -389,17 +389,17 @@ static int become_calm(struct views *views, int flushed)
         distrust(views);
         return STATUS_VIEWS_DAMAGED;
     }
-    /* A mark that was found at the start is certain, and needs no room on the disk. */
-    bool has_mark = views->marked && !views->flushes && !views->is_distrusted;
-    int status = has_mark ? STATUS_OK : write_stamp(views, true);
+    /* A clean flag that was found at the start is certain, and needs no room on the disk. */
+    bool has_clean_flag = views->may_be_clean && !views->flushes && !views->is_distrusted;
+    int status = has_clean_flag ? STATUS_OK : write_stamp(views, true);
     /* The lock keeps commits away, so it is soon enough to let LMDB flush here. */
-    views->flushes = views->marked;
+    views->flushes = views->may_be_clean;
     env_flush_commits(&views->env, views->flushes);
     atomic_store(&views->is_calm, status == STATUS_OK);
     return status;
 }
 
-/* If the mark cannot be removed, as on a full disk, LMDB goes on flushing. */
+/* If the clean flag cannot be removed, as on a full disk, LMDB goes on flushing. */
 static int become_busy(struct views *views)
 {
     atomic_store(&views->is_calm, false);
@@ -421,10 +421,10 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index)
     txn_put(txn, views->stamp, index_key, bytes_of(value, sizeof value));
     pthread_mutex_lock(&views->lock);
     bool stays_calm = views->flushes && !atomic_load(&views->hurries);
-    if (views->marked && !stays_calm && txn->status == STATUS_OK) {
+    if (views->may_be_clean && !stays_calm && txn->status == STATUS_OK) {
         txn_fail(txn, become_busy(views));
     }
-    assert(txn->status != STATUS_OK || views->flushes == views->marked);
+    assert(txn->status != STATUS_OK || views->flushes == views->may_be_clean);
     int status = txn_commit(txn);
     pthread_mutex_unlock(&views->lock);
     return status;
@@ -435,7 +435,7 @@ int views_calm(struct views *views)
     int status = STATUS_OK;
     atomic_store(&views->hurries, false);
     pthread_mutex_lock(&views->lock); /* A commit changes the size. */
-    const uint64_t size = views->marked ? 0 : env_used(&views->env);
+    const uint64_t size = views->may_be_clean ? 0 : env_used(&views->env);
     pthread_mutex_unlock(&views->lock);
     for (uint64_t at = 0; at < size && status == STATUS_OK; at += WRITE_BACK_STEP) {
         if (atomic_load(&views->hurries)) {

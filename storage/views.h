@@ -7,17 +7,18 @@
  *   database is trusted.
  * - After a copy the inode differs. The database is dropped.
  * - After a power cut the boot id differs. The database is dropped, unless the stamp has the clean
- *   mark.
+ *   flag.
  *
- * The mark says that the disk holds a whole transaction, whenever the power fails. Views are calm
- * or busy. Calm ones have the mark, and LMDB flushes each commit. Busy ones have neither.
+ * The clean flag says that the disk holds a whole transaction, whenever the power fails. Views are
+ * calm or busy. Calm ones have the clean flag, and LMDB flushes each commit. Busy ones have
+ * neither.
  *
- *     to become calm   flush the database; before the next commit set the mark and let LMDB flush
- *     to become busy   remove the mark and flush that; only then let LMDB stop flushing
+ *     to become calm   flush the database; before the next commit set the flag and let LMDB flush
+ *     to become busy   remove the clean flag and flush that; only then let LMDB stop flushing
  *
  * Flushing now and then would not do: LMDB soon uses the pages of the flushed state again. A clean
- * stop sets the mark too. After a flush that has failed nobody knows what is on the disk, and a
- * second one would report success. So the views are distrusted.
+ * stop sets the clean flag too. After a flush that has failed nobody knows what is on the disk, and
+ * a second one would report success. So the views are distrusted.
  *
  * Damaged pages can end the process inside LMDB. So the stamp is renamed while the database is
  * opened: if the process dies, the next start finds no stamp and drops the views. For the same
@@ -53,10 +54,10 @@ struct views {
     char boot_id[VIEWS_BOOT_ID_SIZE]; /* Empty if the machine has no boot id. */
     /* It is held during a commit, and while the stamp or the next four fields change. */
     pthread_mutex_t lock;
-    bool marked;             /* The stamp has the clean mark, or may have it after a power cut. */
+    bool may_be_clean;       /* The stamp has the clean flag, or may have it after a power cut. */
     bool flushes;            /* LMDB flushes each commit. */
     bool is_distrusted;      /* No stamp is written any more. */
-    atomic_bool is_calm;     /* The mark is certain. */
+    atomic_bool is_calm;     /* The clean flag is certain. */
     atomic_bool hurries;     /* views_hurry() was called after the last views_calm() began. */
     const char *why_dropped; /* By views_open(), for the log. Static text. NULL: none were. */
 };
@@ -75,7 +76,7 @@ int views_open(struct views *views, const char *path, const struct views_options
     uint64_t *index, struct error *err);
 
 /* Ends each write transaction, as txn_commit() does. index is the last one that it applies. Unless
- * the views are calm, it first removes the clean mark. */
+ * the views are calm, it first removes the clean flag. */
 int views_commit(struct txn *txn, struct views *views, uint64_t index);
 
 /* Makes the views calm: from now on they survive a power cut. They are not when they are opened.
@@ -92,7 +93,7 @@ bool views_are_calm(const struct views *views);
 /* Makes the next views_open() drop them as damaged. Until then they can still be read. */
 void views_distrust(struct views *views);
 
-/* Flushes the views and sets the clean mark. broken: the next views_open() drops them instead. */
+/* Flushes the views and sets the clean flag. broken: the next views_open() drops them instead. */
 void views_close(struct views *views, bool broken);
 
 #endif

@@ -31,8 +31,8 @@
 #ifndef STORAGE_WRITE_AHEAD_H
 #define STORAGE_WRITE_AHEAD_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include "storage/disk/write_twice.h"
 
 enum {

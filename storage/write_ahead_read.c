@@ -1,5 +1,5 @@
 /* Reads the write-ahead file at a start, and finds where the log ends. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/write_ahead_private.h"
 

@@ -181,7 +181,7 @@ asan tsan coverage:
 # ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----
 FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
 SECONDS ?= 60
-$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,cli portal lists paper auth $(USES_node))
+$(FUZZERS): $(B)/%: $(B)/%.o $(B)/libtests.a $(call archives,cli portal documents $(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(LDFLAGS_$(@F)) -o $@ $^ $(LIBS) $(TEST_LIBS)
 # A node without TLS: the target itself says who calls.
 LDFLAGS_fuzz_server := -Wl,--wrap=rpc_server_create,--wrap=http2_connection_identity,--wrap=peers_is_member,--wrap=_exit

@@ -2,8 +2,8 @@
 
 #include "cli/audit/replay_show.h"
 #include "cli/recovery/new_epoch.h"
-#include "node/journal/entry/entry.h"
-#include "node/journal/entry/leaf.h"
+#include "journal/entry/entry.h"
+#include "journal/entry/leaf.h"
 
 #include <stdlib.h>
 

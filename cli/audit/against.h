@@ -10,7 +10,7 @@
 #define CLI_AUDIT_AGAINST_H
 
 #include "cli/audit/evidence.h"
-#include "node/journal/rules/verdict.h"
+#include "journal/rules/verdict.h"
 #include "storage/record.h"
 
 /* What became of one piece of evidence. */

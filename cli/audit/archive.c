@@ -1,12 +1,12 @@
 /* zhurnalctl archive: makes the archive of a school year, and verifies one. */
+#include "base/hex.h"
+#include "base/wall_clock.h"
 #include "cli/audit/archive_directory.h"
 #include "cli/audit/log_keys.h"
 #include "cli/common/moment.h"
 #include "cli/common/progress.h"
 #include "cli/common/text.h"
-#include "portal/archive/year_archive.h"
-#include "proto/base/hex.h"
-#include "proto/base/wall_clock.h"
+#include "documents/archive/year_archive.h"
 #include "rpc/certs/log_key.h"
 
 #include <jansson.h>
@@ -17,7 +17,7 @@ enum { MS_IN_S = 1000 };
 
 static struct {
     struct cli_session session;
-    struct year_archive_order order;
+    struct year_archive_options options;
     const char *keys_file, *fingerprint;
     struct note_keys keys;
     struct year_archive *archive;
@@ -238,9 +238,9 @@ static int make(const struct context *context, const char *directory)
         return code;
     }
     if (job.keys.count == 0 || log_key_public_text(&job.keys, &keys) == STATUS_OK) {
-        job.order.keys = buffer_bytes(&keys);
-        job.order.now_ms = wall_clock_ms();
-        job.archive = year_archive_create(&job.order);
+        job.options.keys = buffer_bytes(&keys);
+        job.options.now_ms = wall_clock_ms();
+        job.archive = year_archive_create(&job.options);
     }
     buffer_deinit(&keys);
     if (job.archive == NULL) {
@@ -257,9 +257,9 @@ static int make(const struct context *context, const char *directory)
 
 static int run(const struct context *context, int argc, char **argv)
 {
-    const bool names_a_year = job.order.school != 0 && job.order.year != NULL;
-    if (argc == 2 && strcmp(argv[0], "verify") == 0 && job.order.school == 0 &&
-        job.order.year == NULL) {
+    const bool names_a_year = job.options.school != 0 && job.options.year != NULL;
+    if (argc == 2 && strcmp(argv[0], "verify") == 0 && job.options.school == 0 &&
+        job.options.year == NULL) {
         return verify(context, argv[1]);
     }
     if (argc == 1 && names_a_year && job.fingerprint == NULL) {
@@ -271,9 +271,9 @@ static int run(const struct context *context, int argc, char **argv)
 }
 
 static const struct option_row options[] = {
-    {"school", .number = &job.order.school, .low = 1},
-    {"year", .text = &job.order.year},
-    {"person", .number = &job.order.person, .low = 1},
+    {"school", .number = &job.options.school, .low = 1},
+    {"year", .text = &job.options.year},
+    {"person", .number = &job.options.person, .low = 1},
     {"keys", .text = &job.keys_file},
     {"fingerprint", .text = &job.fingerprint},
     {0},

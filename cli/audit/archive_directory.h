@@ -2,7 +2,7 @@
 #ifndef CLI_AUDIT_ARCHIVE_DIRECTORY_H
 #define CLI_AUDIT_ARCHIVE_DIRECTORY_H
 
-#include "portal/archive/archive_check.h"
+#include "documents/archive/archive_check.h"
 
 /* Fails unless `path` is free or an empty directory, and can be made. */
 int archive_directory_check_free(const char *path, struct error *err);

@@ -1,8 +1,8 @@
 /* Finds reports, checkpoints and receipts in a text. Mail programs and scanners of QR codes break
  * and join lines, so this file reads words and not lines. */
+#include "base/hex.h"
 #include "cli/audit/evidence.h"
 #include "cli/audit/kept_text.h"
-#include "proto/base/hex.h"
 
 #include <jansson.h>
 

@@ -1,13 +1,13 @@
 /* zhurnalctl export: a whole school as a zip of workbooks and OneRoster files, or its journal as an
  * SQLite file for an auditor. */
+#include "base/wall_clock.h"
 #include "cli/audit/export_zip.h"
 #include "cli/client/records.h"
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
-#include "node/journal/entry/entry.h"
-#include "node/journal/reports/extract.h"
-#include "node/journal/reports/fill.h"
-#include "proto/base/wall_clock.h"
+#include "journal/entry/entry.h"
+#include "journal/reports/extract.h"
+#include "journal/reports/fill.h"
 #include "proto/codec/encode.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -25,7 +25,7 @@ static struct {
     struct extract extract;
     uint64_t school, last;
     const char *file, *zip;
-    struct school_export_order order;
+    struct school_export_options options;
     bool with_texts;
 } export;
 
@@ -173,9 +173,9 @@ static int export_zip(void)
     if (file == NULL) {
         return EXIT_REFUSED;
     }
-    export.order.school = export.school;
-    export.order.now_ms = wall_clock_ms();
-    int code = export_zip_write(&export.session, &export.order, file, &counts);
+    export.options.school = export.school;
+    export.options.now_ms = wall_clock_ms();
+    int code = export_zip_write(&export.session, &export.options, file, &counts);
     bool is_stored = fsync(fileno(file)) == 0;
     if ((fclose(file) != 0 || !is_stored) && code == EXIT_OK) {
         say("%s cannot be written: %s", export.zip, strerrordesc_np(errno));
@@ -199,7 +199,7 @@ static int run(const struct context *context, int argc, char **argv)
         say("what, and where to? give --school ID, and --zip FILE or --sqlite FILE");
         return EXIT_WRONG_USE;
     }
-    if (export.file != NULL && (export.order.person != 0 || export.order.role != 0)) {
+    if (export.file != NULL && (export.options.person != 0 || export.options.role != 0)) {
         say("--person and --role go with --zip: --sqlite reads the log, which is for auditors");
         return EXIT_WRONG_USE;
     }
@@ -216,7 +216,7 @@ static const struct option_row options[] = {
     {"zip", .text = &export.zip},
     {"sqlite", .text = &export.file},
     {"with-texts", .flag = &export.with_texts},
-    OPTIONS_ACTOR(export.order),
+    OPTIONS_ACTOR(export.options),
     {0},
 };
 

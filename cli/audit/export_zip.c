@@ -40,10 +40,10 @@ static int read_all(struct cli_session *session, struct school_export *export)
     return code;
 }
 
-int export_zip_write(struct cli_session *session, const struct school_export_order *order,
+int export_zip_write(struct cli_session *session, const struct school_export_options *options,
     FILE *out, struct school_export_counts *counts)
 {
-    struct school_export *export = school_export_create(order);
+    struct school_export *export = school_export_create(options);
     struct error err;
     FILE *zip;
     if (export == NULL) {

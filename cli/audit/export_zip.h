@@ -3,10 +3,10 @@
 #define CLI_AUDIT_EXPORT_ZIP_H
 
 #include "cli/client/session.h"
-#include "portal/export/school_export.h"
+#include "documents/export/school_export.h"
 
 /* Writes the zip to `out`. Returns the exit code, after it has said what is wrong. */
-int export_zip_write(struct cli_session *session, const struct school_export_order *order,
+int export_zip_write(struct cli_session *session, const struct school_export_options *options,
     FILE *out, struct school_export_counts *counts);
 
 #endif

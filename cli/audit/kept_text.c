@@ -1,6 +1,6 @@
 #include "cli/audit/kept_text.h"
 
-#include "proto/base/hex.h"
+#include "base/hex.h"
 
 #include <stdlib.h>
 

@@ -6,8 +6,8 @@
 #ifndef CLI_AUDIT_KEPT_TEXT_H
 #define CLI_AUDIT_KEPT_TEXT_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 /* Appends the text to `plain` in printable ASCII, with lines that end in \n and begin without the
  * marks of a quotation, and with a NUL at the end. Any other character becomes a space. Returns

@@ -3,7 +3,7 @@
 #ifndef CLI_AUDIT_PAGE_TABLE_H
 #define CLI_AUDIT_PAGE_TABLE_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdio.h>

@@ -2,8 +2,8 @@
 #ifndef CLI_AUDIT_PDF_H
 #define CLI_AUDIT_PDF_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 /* STATUS_NOT_FOUND: there is no browser. */
 int pdf_write(struct bytes html, const char *path, struct error *err);

@@ -1,10 +1,10 @@
 /* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
+#include "base/wall_clock.h"
 #include "cli/audit/pdf.h"
 #include "cli/client/names.h"
 #include "cli/client/session.h"
 #include "cli/common/options.h"
-#include "portal/paper/paper.h"
-#include "proto/base/wall_clock.h"
+#include "documents/paper/paper.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -15,7 +15,7 @@
 enum { DECIMAL = 10 };
 
 static struct {
-    struct paper_order order;
+    struct paper_options options;
     const char *output;
 } asked;
 
@@ -104,20 +104,20 @@ static bool is_of_class(enum paper_kind kind)
 
 static bool read_order(char **argv)
 {
-    struct paper_order *order = &asked.order;
+    struct paper_options *options = &asked.options;
     char *end;
-    order->now_ms = wall_clock_ms();
-    uuid7(order->now_ms, order->entry_id);
-    if (!paper_find_kind(argv[0], &order->kind)) {
+    options->now_ms = wall_clock_ms();
+    uuid7(options->now_ms, options->entry_id);
+    if (!paper_find_kind(argv[0], &options->kind)) {
         say("there is no paper '%s': see zhurnalctl print --help", argv[0]);
         return false;
     }
-    order->id = strtoull(argv[1], &end, DECIMAL);
-    if (!is_of_class(order->kind) && (*end != '\0' || order->id == 0)) {
+    options->id = strtoull(argv[1], &end, DECIMAL);
+    if (!is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
         say("'%s' is no id", argv[1]);
         return false;
     }
-    if (order->is_registered && order->person == 0) {
+    if (options->is_registered && options->person == 0) {
         say("who registers it? give --person and --role");
         return false;
     }
@@ -128,16 +128,16 @@ static int find_class(struct cli_session *session, const char *name)
 {
     Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    actor.person = asked.order.person;
-    actor.role = asked.order.role;
+    actor.person = asked.options.person;
+    actor.role = asked.options.role;
     school.actor = actor.person != 0 ? &actor : NULL;
-    school.school = asked.order.school;
-    return names_find(session, &school, NAMES_OF_CLASSES, name, &asked.order.id);
+    school.school = asked.options.school;
+    return names_find(session, &school, NAMES_OF_CLASSES, name, &asked.options.id);
 }
 
 static int print(struct cli_session *session)
 {
-    struct paper *paper = paper_create(&asked.order);
+    struct paper *paper = paper_create(&asked.options);
     int code = paper != NULL ? EXIT_OK : EXIT_REFUSED;
     while (code == EXIT_OK && paper_next(paper) != NULL) {
         (void)take(session, paper, &code);
@@ -150,7 +150,7 @@ static int print(struct cli_session *session)
 static int run(const struct context *context, int argc, char **argv)
 {
     static struct cli_session session;
-    if (argc != 2 || asked.order.school == 0 || asked.output == NULL) {
+    if (argc != 2 || asked.options.school == 0 || asked.output == NULL) {
         say("print what, and where to? give a kind, an id, --school ID and -o FILE");
         return EXIT_WRONG_USE;
     }
@@ -159,7 +159,7 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = session_open(&session, context);
     if (code == EXIT_OK) {
-        code = is_of_class(asked.order.kind) ? find_class(&session, argv[1]) : EXIT_OK;
+        code = is_of_class(asked.options.kind) ? find_class(&session, argv[1]) : EXIT_OK;
         code = code == EXIT_OK ? print(&session) : code;
         session_close(&session);
     }
@@ -167,15 +167,15 @@ static int run(const struct context *context, int argc, char **argv)
 }
 
 static const struct option_row options[] = {
-    {"school", .number = &asked.order.school, .low = 1},
-    {"period", .number = &asked.order.period, .low = 1},
-    {"year", .flag = &asked.order.is_of_year},
-    {"day", .day = &asked.order.day},
-    {"as-of", .number = &asked.order.as_of, .low = 1},
-    {"register", .flag = &asked.order.is_registered},
+    {"school", .number = &asked.options.school, .low = 1},
+    {"period", .number = &asked.options.period, .low = 1},
+    {"year", .flag = &asked.options.is_of_year},
+    {"day", .day = &asked.options.day},
+    {"as-of", .number = &asked.options.as_of, .low = 1},
+    {"register", .flag = &asked.options.is_registered},
     {"output", .text = &asked.output},
     {"o", .text = &asked.output},
-    OPTIONS_ACTOR(asked.order),
+    OPTIONS_ACTOR(asked.options),
     {0},
 };
 

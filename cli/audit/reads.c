@@ -1,8 +1,8 @@
 /* zhurnalctl reads: who has read a pupil's data, and what a reader has read. */
+#include "base/civil_day.h"
 #include "cli/audit/reads_show.h"
 #include "cli/client/session.h"
 #include "cli/common/options.h"
-#include "proto/base/civil_day.h"
 #include "proto/codec/json.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

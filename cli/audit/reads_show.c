@@ -1,8 +1,8 @@
 #include "cli/audit/reads_show.h"
 
+#include "base/node_name.h"
 #include "cli/common/moment.h"
 #include "cli/common/text.h"
-#include "proto/base/node_name.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "cli/audit/replay_count.h"
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 #include "proto/codec/wire.h"
 
 #include <inttypes.h>

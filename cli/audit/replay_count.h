@@ -3,7 +3,7 @@
 #ifndef CLI_AUDIT_REPLAY_COUNT_H
 #define CLI_AUDIT_REPLAY_COUNT_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include <zhurnal/v1/log.pb-c.h>
 
 #include <stdbool.h>

@@ -1,8 +1,8 @@
 #include "cli/audit/replay_show.h"
 
+#include "base/hex.h"
+#include "base/integer.h"
 #include "cli/common/text.h"
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/words/words.h"

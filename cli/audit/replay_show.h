@@ -2,8 +2,8 @@
 #ifndef CLI_AUDIT_REPLAY_SHOW_H
 #define CLI_AUDIT_REPLAY_SHOW_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include <zhurnal/v1/log.pb-c.h>
 
 #include <stdio.h>

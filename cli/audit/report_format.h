@@ -6,7 +6,7 @@
 #define CLI_AUDIT_REPORT_FORMAT_H
 
 #include "cli/common/table.h"
-#include "portal/export/report_book.h"
+#include "documents/export/report_book.h"
 #include <zhurnal/v1/report.pb-c.h>
 
 #include <stdbool.h>

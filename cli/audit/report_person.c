@@ -2,7 +2,7 @@
 
 #include "cli/client/method.h"
 #include "cli/common/progress.h"
-#include "portal/paper/person_file.h"
+#include "documents/paper/person_file.h"
 #include "proto/words/words.h"
 
 #include <stdlib.h>

@@ -1,11 +1,11 @@
 /* zhurnalctl verify: judges the whole log anew and compares the nodes with each other. */
+#include "base/hex.h"
 #include "cli/audit/against_show.h"
 #include "cli/audit/log_keys.h"
 #include "cli/audit/verify_report.h"
 #include "cli/audit/verify_school.h"
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
-#include "proto/base/hex.h"
 #include "rpc/tls/tls.h"
 
 #include <inttypes.h>

@@ -5,10 +5,10 @@
 #ifndef CLI_AUDIT_VERIFY_COPY_H
 #define CLI_AUDIT_VERIFY_COPY_H
 
+#include "base/node_name.h"
+#include "base/uuid.h"
 #include "cli/client/records.h"
 #include "cli/recovery/backup_find.h"
-#include "proto/base/node_name.h"
-#include "proto/base/uuid.h"
 
 struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */

@@ -1,8 +1,8 @@
 #include "cli/audit/verify_report.h"
 
+#include "base/hex.h"
 #include "cli/audit/against_show.h"
 #include "cli/common/text.h"
-#include "proto/base/hex.h"
 
 #include <jansson.h>
 

@@ -6,10 +6,10 @@
 #ifndef CLI_AUDIT_VERIFY_REPORT_H
 #define CLI_AUDIT_VERIFY_REPORT_H
 
+#include "base/uuid.h"
 #include "cli/audit/against.h"
 #include "cli/audit/verify_copy.h"
-#include "node/journal/verifier.h"
-#include "proto/base/uuid.h"
+#include "journal/verifier.h"
 
 #include <stdio.h>
 

@@ -4,7 +4,7 @@
 #include "cli/audit/log_keys.h"
 #include "cli/audit/verify_report.h"
 #include "cli/common/progress.h"
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 #include "storage/founding.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "cli/calls/append_report.h"
 
-#include "proto/base/hex.h"
+#include "base/hex.h"
 #include "proto/codec/json.h"
 #include "rpc/client.h"
 

@@ -4,7 +4,7 @@
 
 #include "cli/calls/append_source.h"
 #include "cli/common/command.h"
-#include "node/journal/rules/verdict.h"
+#include "journal/rules/verdict.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 struct append_report {

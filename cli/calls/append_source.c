@@ -1,8 +1,8 @@
 #include "cli/calls/append_source.h"
 
-#include "node/journal/entry/submission.h"
-#include "proto/base/uuid.h"
-#include "proto/base/wall_clock.h"
+#include "base/uuid.h"
+#include "base/wall_clock.h"
+#include "journal/entry/submission.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <errno.h>

@@ -3,8 +3,8 @@
 #ifndef CLI_CALLS_APPEND_SOURCE_H
 #define CLI_CALLS_APPEND_SOURCE_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include "proto/codec/json.h"
 
 struct append_source {

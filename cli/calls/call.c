@@ -1,6 +1,6 @@
 /* zhurnalctl call: any method of the API. */
+#include "base/arena.h"
 #include "cli/client/method.h"
-#include "proto/base/arena.h"
 #include "proto/codec/json.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 #include "cli/calls/events_table.h"
 
 #include "cli/common/table.h"
-#include "node/journal/rules/event_table.h"
+#include "journal/rules/event_table.h"
 
 #include <jansson.h>
 

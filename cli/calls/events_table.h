@@ -2,7 +2,7 @@
 #ifndef CLI_CALLS_EVENTS_TABLE_H
 #define CLI_CALLS_EVENTS_TABLE_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <stdio.h>
 

@@ -1,10 +1,10 @@
 /* zhurnalctl files: the files of homework. */
+#include "base/base64.h"
+#include "base/hex.h"
 #include "cli/client/method.h"
 #include "cli/common/options.h"
 #include "cli/common/table.h"
 #include "cli/common/whole_file.h"
-#include "proto/base/base64.h"
-#include "proto/base/hex.h"
 #include "proto/codec/json.h"
 #include "storage/files/stored_file.h"
 #include <zhurnal/v1/file.pb-c.h>

@@ -1,6 +1,6 @@
 #include "cli/client/leader.h"
 
-#include "proto/base/endpoint.h"
+#include "base/endpoint.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #define CLI_CLIENT_RECORDS_H
 
 #include "cli/client/session.h"
-#include "node/journal/rules/verdict.h"
+#include "journal/rules/verdict.h"
 #include "storage/record.h"
 #include <zhurnal/v1/log.pb-c.h>
 

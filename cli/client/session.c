@@ -1,8 +1,8 @@
 #include "cli/client/session.h"
 
-#include "proto/base/duration.h"
-#include "proto/base/endpoint.h"
-#include "proto/base/links.h"
+#include "base/duration.h"
+#include "base/endpoint.h"
+#include "base/links.h"
 
 #include <stdio.h>
 #include <stdlib.h>

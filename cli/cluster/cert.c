@@ -1,11 +1,11 @@
 /* zhurnalctl cert: the cluster's authority, and the certificates that it signs. */
 #include "cli/cluster/cert.h"
 
+#include "base/bytes.h"
+#include "base/hex.h"
+#include "base/uuid.h"
 #include "cli/common/options.h"
 #include "cli/common/whole_file.h"
-#include "proto/base/bytes.h"
-#include "proto/base/hex.h"
-#include "proto/base/uuid.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"

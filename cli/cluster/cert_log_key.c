@@ -1,8 +1,8 @@
 /* zhurnalctl cert log-key: makes the key that signs checkpoints, and gives it to all nodes. And the
  * part of `cert issue` that hands its files on. */
+#include "base/node_name.h"
 #include "cli/cluster/cert.h"
 #include "cli/common/table.h"
-#include "proto/base/node_name.h"
 #include "rpc/certs/log_key.h"
 
 #include <jansson.h>

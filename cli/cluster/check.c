@@ -1,7 +1,7 @@
 /* zhurnalctl check: the same judgement as `status`, for Nagios, cron and the like. */
+#include "base/node_name.h"
 #include "cli/cluster/survey.h"
 #include "cli/common/text.h"
-#include "proto/base/node_name.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -125,7 +125,8 @@ static void ask_members(void)
     own.found.node_count = asked;
 }
 
-/* The marks say nothing about the acts of an older epoch, so the list must be of the newest one. */
+/* The scrubbed indexes say nothing about the acts of an older epoch, so the list must be of the
+ * newest one. */
 static void choose_endpoint(void)
 {
     const Zhurnal__V1__StatusResponse *best = NULL;

@@ -1,10 +1,10 @@
 #include "cli/cluster/erasures_show.h"
 
+#include "base/hex.h"
 #include "cli/common/command.h"
 #include "cli/common/moment.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "proto/base/hex.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -37,7 +37,7 @@ static bool is_act(const Zhurnal__V1__Erasure *erasure)
 }
 
 static void judge(const struct erasures *erasures, const Zhurnal__V1__Erasure *act,
-    struct erasure_progress *progress)
+    struct cluster_erasure *progress)
 {
     erasure_judge(progress, erasures->nodes, erasures->node_count, act->erased->index);
 }
@@ -102,36 +102,36 @@ static void explain_copy(const Zhurnal__V1__KeptCopy *copy, const struct reasons
 }
 
 static void explain_copies(
-    const Zhurnal__V1__ErasureStatus *marks, uint64_t act_index, const struct reasons *reasons)
+    const Zhurnal__V1__ErasureStatus *erasure, uint64_t act_index, const struct reasons *reasons)
 {
     char text[LINE_SIZE];
     size_t named = 0;
-    for (size_t i = 0; i < marks->n_copies; i++) {
-        if (marks->copies[i]->mark < act_index) {
-            explain_copy(marks->copies[i], reasons);
+    for (size_t i = 0; i < erasure->n_copies; i++) {
+        if (erasure->copies[i]->mark < act_index) {
+            explain_copy(erasure->copies[i], reasons);
             named++;
         }
     }
-    if (named == marks->n_copies && marks->more_copies > 0) {
+    if (named == erasure->n_copies && erasure->more_copies > 0) {
         (void)snprintf(text, sizeof text,
             "it has up to %" PRIu32 " more such files, which are named when these are gone",
-            marks->more_copies);
+            erasure->more_copies);
         reasons->take(reasons->arg, "more-copies", NULL, text);
     } else if (named == 0) {
         reasons->take(reasons->arg, "copies", NULL,
-            marks->act_index < act_index
+            erasure->act_index < act_index
                 ? "it has not looked at its backups since this act. Ask again in a moment"
                 : "it has older backups or other copies. An operator's certificate gets their "
                   "names");
     }
 }
 
-static void explain_log(const Zhurnal__V1__ErasureStatus *marks, const struct reasons *reasons)
+static void explain_log(const Zhurnal__V1__ErasureStatus *erasure, const struct reasons *reasons)
 {
     char text[LINE_SIZE];
-    if (marks->scrub_failure[0] != '\0') {
-        (void)snprintf(
-            text, sizeof text, "its last start could not scrub the log: %s", marks->scrub_failure);
+    if (erasure->scrub_failure[0] != '\0') {
+        (void)snprintf(text, sizeof text, "its last start could not scrub the log: %s",
+            erasure->scrub_failure);
         reasons->take(reasons->arg, "scrub-failed", NULL, text);
         return;
     }
@@ -202,7 +202,7 @@ static const char *state_text(
     const struct erasures *erasures, const Zhurnal__V1__Erasure *erasure, char text[CELL_SIZE])
 {
     char time[MOMENT_SIZE];
-    struct erasure_progress progress;
+    struct cluster_erasure progress;
     if (erasure->state == ZHURNAL__V1__ERASURE_STATE__ERASURE_STATE_LIFTED) {
         return "lifted";
     }
@@ -252,7 +252,7 @@ static void print_reason(void *arg, const char *kind, const char *path, const ch
 static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Erasure *newest,
     const Zhurnal__V1__Erasure *oldest)
 {
-    struct erasure_progress progress;
+    struct cluster_erasure progress;
     const struct reasons reasons = {
         .take = print_reason, .due_ms = oldest->erased->recorded_at_ms + DUE_MS};
     judge(erasures, newest, &progress);
@@ -280,7 +280,7 @@ int erasures_show(const struct erasures *erasures)
     int code = show_table(erasures);
     for (size_t i = 0; i < erasures->count; i++) {
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
-        struct erasure_progress progress = {.is_complete = true};
+        struct cluster_erasure progress = {.is_complete = true};
         if (is_act(erasure)) {
             has_act = true;
             judge(erasures, erasure, &progress);
@@ -308,7 +308,7 @@ static void append_reason(void *arg, const char *kind, const char *path, const c
 }
 
 static json_t *missing_to_json(
-    const struct erasure_progress *progress, const Zhurnal__V1__Recording *act)
+    const struct cluster_erasure *progress, const Zhurnal__V1__Recording *act)
 {
     json_t *missing = json_array();
     for (unsigned i = 0; missing != NULL && i < progress->count; i++) {
@@ -335,7 +335,7 @@ int erasures_show_json(const struct erasures *erasures)
 {
     for (size_t i = 0; i < erasures->count; i++) {
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
-        struct erasure_progress progress = {0};
+        struct cluster_erasure progress = {0};
         if (is_act(erasure)) {
             judge(erasures, erasure, &progress);
         }

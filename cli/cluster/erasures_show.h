@@ -4,7 +4,7 @@
 #ifndef CLI_CLUSTER_ERASURES_SHOW_H
 #define CLI_CLUSTER_ERASURES_SHOW_H
 
-#include "node/health/erasure.h"
+#include "rpc/cluster_health/erasure.h"
 #include <zhurnal/v1/erasure_lists.pb-c.h>
 
 struct erasures {

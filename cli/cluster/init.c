@@ -1,8 +1,8 @@
 /* zhurnalctl init: founds a cluster. */
+#include "base/bytes.h"
+#include "base/hex.h"
 #include "cli/common/command.h"
-#include "node/journal/rules/decide.h"
-#include "proto/base/bytes.h"
-#include "proto/base/hex.h"
+#include "journal/rules/decide.h"
 #include "rpc/certs/authority.h"
 #include "storage/disk/directory.h"
 #include "storage/disk/lock.h"

@@ -1,8 +1,8 @@
 /* zhurnalctl level: by which rules the cluster judges new entries. */
+#include "base/node_name.h"
 #include "cli/client/event_record.h"
 #include "cli/client/leader.h"
-#include "node/journal/rules/decide.h"
-#include "proto/base/node_name.h"
+#include "journal/rules/decide.h"
 
 #include <assert.h>
 #include <inttypes.h>

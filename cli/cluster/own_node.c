@@ -1,7 +1,7 @@
 #include "cli/cluster/own_node.h"
 
-#include "proto/base/endpoint.h"
-#include "proto/config/ini.h"
+#include "base/config/ini.h"
+#include "base/endpoint.h"
 #include "rpc/orders/orders_file.h"
 
 #include <errno.h>

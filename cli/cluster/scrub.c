@@ -1,10 +1,10 @@
 /* zhurnalctl scrub: restarts the node of this machine if its log is due for a scrub. The scrub
  * itself is a part of the node's start (node/common/store_scrub.c). */
+#include "base/node_name.h"
+#include "base/wall_clock.h"
 #include "cli/cluster/own_node.h"
 #include "cli/cluster/scrub_turn.h"
 #include "cli/cluster/survey.h"
-#include "proto/base/node_name.h"
-#include "proto/base/wall_clock.h"
 
 #include <inttypes.h>
 #include <spawn.h>
@@ -27,7 +27,7 @@ static struct {
 struct scene {
     struct context context;
     bool answers; /* The own node does. Otherwise only `why` is new. */
-    uint64_t node, act, mark;
+    uint64_t node, act, scrubbed;
     int64_t uptime_ms;
     struct error failure; /* Of the node's last scrub. */
     struct error why;     /* Its status is that of scrub_turn_check(). */
@@ -46,7 +46,7 @@ static void note(struct scene *scene, const struct scrub_look *look)
     scene->node = own->node;
     scene->uptime_ms = own->uptime_ms;
     scene->act = scrub_turn_act(look);
-    scene->mark = own->erasure != NULL ? own->erasure->log_index : 0;
+    scene->scrubbed = own->erasure != NULL ? own->erasure->log_index : 0;
     (void)error_set(
         &scene->failure, STATUS_OK, "%s", own->erasure != NULL ? own->erasure->scrub_failure : "");
     scene->why.status = scrub_turn_check(look, turn_ms, &scene->why);
@@ -82,7 +82,7 @@ static int look_around(struct scene *scene)
 
 static bool is_due(const struct scene *scene)
 {
-    return scene->act > scene->mark;
+    return scene->act > scene->scrubbed;
 }
 
 /* Returns EXIT_OK if the node may be restarted now, or is not due. */
@@ -144,7 +144,7 @@ static int await_return(struct scene *scene, int64_t restarted_ms)
     const uint64_t act = scene->act;
     do {
         int code = look_around(scene);
-        if (code != EXIT_OK || (scene->answers && scene->mark >= act)) {
+        if (code != EXIT_OK || (scene->answers && scene->scrubbed >= act)) {
             return code;
         }
         if (scene->answers && scene->failure.text[0] != '\0' &&
@@ -177,12 +177,13 @@ static void show(const struct scene *scene, bool is_restarted)
     if (scene->context.json) {
         printf("{\"node\":\"%" PRIu64 "\",\"actIndex\":\"%" PRIu64 "\",\"logIndex\":\"%" PRIu64
                "\",\"restarted\":%s}\n",
-            scene->node, scene->act, scene->mark, is_restarted ? "true" : "false");
+            scene->node, scene->act, scene->scrubbed, is_restarted ? "true" : "false");
     } else if (scene->act == 0) {
         printf("Nothing is due: the journal has no act of erasure.\n");
     } else if (!is_restarted || !given.no_wait) {
         printf("%she log of %s is scrubbed up to the act at index %" PRIu64 ".\n",
-            is_restarted ? "T" : "Nothing is due: t", node_name(scene->node, name), scene->mark);
+            is_restarted ? "T" : "Nothing is due: t", node_name(scene->node, name),
+            scene->scrubbed);
     }
 }
 

@@ -1,6 +1,6 @@
 #include "cli/cluster/scrub_turn.h"
 
-#include "proto/base/node_name.h"
+#include "base/node_name.h"
 
 /* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
  * is left for the node to stop before the next member looks at it. */
@@ -17,7 +17,8 @@ uint64_t scrub_turn_act(const struct scrub_look *look)
     for (unsigned i = 0; i < look->count; i++) {
         const Zhurnal__V1__StatusResponse *status = look->nodes[i].status;
         if (status != NULL && status->erasure != NULL && !look->nodes[i].is_old) {
-            /* A node that has just started names its mark before it has looked for acts. */
+            /* A node that has just started names its scrubbed index before it has looked for acts.
+             */
             act = status->erasure->act_index > act ? status->erasure->act_index : act;
             act = status->erasure->log_index > act ? status->erasure->log_index : act;
         }

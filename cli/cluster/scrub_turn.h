@@ -7,8 +7,8 @@
 #ifndef CLI_CLUSTER_SCRUB_TURN_H
 #define CLI_CLUSTER_SCRUB_TURN_H
 
-#include "node/health/health.h"
-#include "proto/base/status.h"
+#include "base/status.h"
+#include "rpc/cluster_health/health.h"
 
 /* One round of answers to Status. */
 struct scrub_look {

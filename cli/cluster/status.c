@@ -1,10 +1,10 @@
 /* zhurnalctl status: shows the state of each node, and says what is wrong. */
+#include "base/bytes.h"
+#include "base/hex.h"
+#include "base/node_name.h"
 #include "cli/cluster/survey.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "proto/base/bytes.h"
-#include "proto/base/hex.h"
-#include "proto/base/node_name.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>

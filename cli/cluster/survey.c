@@ -1,7 +1,7 @@
 #include "cli/cluster/survey.h"
 
+#include "base/links.h"
 #include "cli/cluster/own_node.h"
-#include "proto/base/links.h"
 
 #include <time.h>
 

@@ -3,7 +3,7 @@
 #define CLI_CLUSTER_SURVEY_H
 
 #include "cli/client/session.h"
-#include "node/health/health.h"
+#include "rpc/cluster_health/health.h"
 
 struct survey {
     struct context context; /* A copy. On a node it gets the addresses of all members. */

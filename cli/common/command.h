@@ -2,8 +2,8 @@
 #ifndef CLI_COMMON_COMMAND_H
 #define CLI_COMMON_COMMAND_H
 
+#include "base/config/option_rows.h"
 #include "cli/common/say.h"
-#include "proto/config/option_rows.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -2,7 +2,7 @@
 #ifndef CLI_COMMON_OBJECT_TABLE_H
 #define CLI_COMMON_OBJECT_TABLE_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <stdio.h>
 

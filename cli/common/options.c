@@ -1,7 +1,7 @@
 #include "cli/common/options.h"
 
-#include "proto/base/bytes.h"
-#include "proto/base/endpoint.h"
+#include "base/bytes.h"
+#include "base/endpoint.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
 #ifndef CLI_COMMON_SAY_H
 #define CLI_COMMON_SAY_H
 
-#include "proto/base/grpc_code.h"
-#include "proto/base/status.h"
+#include "base/grpc_code.h"
+#include "base/status.h"
 
 #include <stdbool.h>
 

@@ -1,6 +1,6 @@
 #include "cli/common/text.h"
 
-#include "proto/base/control_chars.h"
+#include "base/control_chars.h"
 
 #include <stdbool.h>
 #include <sys/ioctl.h>

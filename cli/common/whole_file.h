@@ -3,8 +3,8 @@
 #ifndef CLI_COMMON_WHOLE_FILE_H
 #define CLI_COMMON_WHOLE_FILE_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 #include <sys/types.h>
 

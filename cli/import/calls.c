@@ -2,9 +2,9 @@
 
 #include "cli/client/records.h"
 #include "cli/client/refusal.h"
-#include "node/journal/entry/entry.h"
-#include "node/journal/entry/kind.h"
-#include "node/journal/journal.h"
+#include "journal/entry/entry.h"
+#include "journal/entry/kind.h"
+#include "journal/journal.h"
 
 #include <inttypes.h>
 #include <stdio.h>

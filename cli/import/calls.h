@@ -3,7 +3,7 @@
 #define CLI_IMPORT_CALLS_H
 
 #include "cli/client/session.h"
-#include "portal/lists/lists.h"
+#include "documents/import/lists.h"
 
 /* Reads what the journal holds, in the name of `head`. If that person is not the school's head, it
  * finds the head in the log. */

@@ -1,7 +1,7 @@
 #include "cli/import/files.h"
 
 #include "cli/common/command.h"
-#include "portal/tables/workbook.h"
+#include "documents/tables/workbook.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -2,9 +2,9 @@
 #ifndef CLI_IMPORT_FILES_H
 #define CLI_IMPORT_FILES_H
 
-#include "portal/lists/lists.h"
-#include "proto/base/arena.h"
-#include "proto/base/buffer.h"
+#include "base/arena.h"
+#include "base/buffer.h"
+#include "documents/import/lists.h"
 
 /* A zeroed struct has no files. */
 struct import_files {

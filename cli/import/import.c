@@ -1,10 +1,10 @@
-/* zhurnalctl import: loads a school's lists by portal/lists/, or takes a load back. */
+/* zhurnalctl import: loads a school's lists by documents/import/, or takes a load back. */
 #include "cli/import/import.h"
 
+#include "base/wall_clock.h"
 #include "cli/import/calls.h"
 #include "cli/import/files.h"
 #include "cli/import/show.h"
-#include "proto/base/wall_clock.h"
 
 #include <inttypes.h>
 #include <stdio.h>

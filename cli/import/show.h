@@ -1,4 +1,4 @@
-/* Prints the preview of portal/lists/README.md for a terminal. */
+/* Prints the preview of documents/import/README.md for a terminal. */
 #ifndef CLI_IMPORT_SHOW_H
 #define CLI_IMPORT_SHOW_H
 

@@ -3,7 +3,7 @@
 #ifndef CLI_PAIRING_ASSIGNMENT_H
 #define CLI_PAIRING_ASSIGNMENT_H
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/orders/orders.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>

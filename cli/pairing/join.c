@@ -1,8 +1,8 @@
 /* zhurnalctl join: waits until the administrator makes this machine a node or a portal. */
+#include "base/duration.h"
+#include "base/endpoint.h"
 #include "cli/pairing/join_door.h"
 #include "cli/pairing/join_machine.h"
-#include "proto/base/duration.h"
-#include "proto/base/endpoint.h"
 
 #include <uv.h>
 

@@ -1,6 +1,6 @@
 #include "cli/pairing/join_door.h"
 
-#include "proto/base/wall_clock.h"
+#include "base/wall_clock.h"
 
 #include <uv.h>
 

@@ -2,7 +2,7 @@
 #include "cli/common/whole_file.h"
 #include "cli/pairing/join_machine.h"
 #include "cli/pairing/pairing_wire.h"
-#include "node/journal/rules/decide.h"
+#include "journal/rules/decide.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"

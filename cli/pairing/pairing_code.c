@@ -1,6 +1,6 @@
 #include "cli/pairing/pairing_code.h"
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 #include <assert.h>
 

@@ -5,8 +5,8 @@
 #ifndef CLI_PAIRING_PAIRING_CODE_H
 #define CLI_PAIRING_PAIRING_CODE_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 enum {
     PAIRING_SECRET_SIZE = 10,

@@ -1,6 +1,6 @@
 #include "cli/pairing/pairing_wire.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 
 #include <errno.h>
 #include <poll.h>

@@ -8,7 +8,7 @@
 #include "cli/common/progress.h"
 #include "cli/recovery/backup_files.h"
 #include "cli/recovery/backup_find.h"
-#include "node/journal/verifier.h"
+#include "journal/verifier.h"
 
 /* The options of zhurnalctl backup. */
 struct backup_options {
@@ -20,6 +20,9 @@ struct backup_options {
 
 int backup_save(
     const struct context *context, const struct backup_options *options, const char *path);
+int backup_verify(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths);
+int backup_make_key(const char *path);
 int backup_restore(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
 int backup_mend(

@@ -1,7 +1,7 @@
 #include "cli/recovery/backup_files.h"
 
+#include "base/hex.h"
 #include "cli/common/progress.h"
-#include "proto/base/hex.h"
 #include "storage/files/file_store.h"
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 /* backup save gets the files of homework too. The node encrypts them, and this writes what comes.
  */
+#include "base/buffer.h"
 #include "cli/common/progress.h"
 #include "cli/recovery/backup_files.h"
-#include "proto/base/buffer.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <stdlib.h>

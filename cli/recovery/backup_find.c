@@ -75,22 +75,22 @@ static const char *name_in(const char *path)
 /* The link of this epoch that reaches furthest, of those whose chain is there. Each link that
  * turns out to be useless is marked as cut, so no broken chain is walked twice. */
 static const struct backup_link *furthest_whole(
-    struct backup_shelf *shelf, const struct backup_head *like)
+    struct backup_catalogue *catalogue, const struct backup_head *like)
 {
     for (;;) {
         const struct backup_link *best = NULL;
-        for (size_t i = 0; i < shelf->count; i++) {
-            const struct backup_link *link = &shelf->links[i];
+        for (size_t i = 0; i < catalogue->count; i++) {
+            const struct backup_link *link = &catalogue->links[i];
             if (!link->is_cut && is_same_cluster(&link->head, like) &&
                 link->head.epoch == like->epoch && (best == NULL || is_further(link, best))) {
                 best = link;
             }
         }
-        if (best == NULL || backup_shelf_break(shelf, best) == NULL) {
+        if (best == NULL || backup_catalogue_break(catalogue, best) == NULL) {
             return best;
         }
-        for (; best != NULL && !best->is_cut; best = backup_shelf_previous(shelf, best)) {
-            shelf->links[best - shelf->links].is_cut = true;
+        for (; best != NULL && !best->is_cut; best = backup_catalogue_previous(catalogue, best)) {
+            catalogue->links[best - catalogue->links].is_cut = true;
         }
     }
 }
@@ -99,7 +99,7 @@ static void say_what_is_left(struct backup_chain *chain)
 {
     char time[MOMENT_SIZE];
     const struct backup_head *wanted = &chain->last->head;
-    const struct backup_link *left = furthest_whole(&chain->shelf, wanted);
+    const struct backup_link *left = furthest_whole(&chain->catalogue, wanted);
     if (left == NULL) {
         say("without it, nothing of this chain can be restored: use the backups of another node");
         return;
@@ -109,7 +109,7 @@ static void say_what_is_left(struct backup_chain *chain)
         left->path, left->head.last_index, wanted->last_index, newest_entry(&left->head, time));
 }
 
-/* A file that is named and lies in a named directory is on the shelf twice. */
+/* A file that is named and lies in a named directory is in the catalogue twice. */
 static bool is_same_file(const char *a, const char *b)
 {
     struct stat one;
@@ -118,10 +118,11 @@ static bool is_same_file(const char *a, const char *b)
         one.st_ino == other.st_ino;
 }
 
-static void say_other_copies(const struct backup_shelf *shelf, const struct backup_link *broken)
+static void say_other_copies(
+    const struct backup_catalogue *catalogue, const struct backup_link *broken)
 {
-    for (size_t i = 0; i < shelf->count; i++) {
-        const struct backup_link *link = &shelf->links[i];
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct backup_link *link = &catalogue->links[i];
         if (link != broken && !link->is_cut && is_same_link(link, broken) &&
             !is_same_file(link->path, broken->path)) {
             say("%s is another copy of it: name that file first, or leave out %s", link->path,
@@ -134,15 +135,15 @@ void backup_find_advise(struct backup_chain *chain)
 {
     const struct backup_link *broken = chain->broken;
     if (broken != NULL) {
-        say_other_copies(&chain->shelf, broken);
+        say_other_copies(&chain->catalogue, broken);
     }
     if (broken == NULL || !backup_is_increment(&chain->last->head)) {
         return;
     }
     say("this is link %" PRIu64 " of %" PRIu64 " of the chain. Put a good copy in its place",
         (uint64_t)broken->head.previous.links + 1, (uint64_t)chain->last->head.previous.links + 1);
-    for (size_t i = 0; i < chain->shelf.count; i++) {
-        chain->shelf.links[i].is_cut |= is_same_link(&chain->shelf.links[i], broken);
+    for (size_t i = 0; i < chain->catalogue.count; i++) {
+        chain->catalogue.links[i].is_cut |= is_same_link(&chain->catalogue.links[i], broken);
     }
     say_what_is_left(chain);
 }
@@ -169,14 +170,14 @@ static void say_about_name(const struct backup_link *after, const char *name)
 
 /* The nearest link of the chain that is there, before the gap. NULL: there is none. */
 static const struct backup_link *before_gap(
-    const struct backup_shelf *shelf, const struct backup_head *after)
+    const struct backup_catalogue *catalogue, const struct backup_head *after)
 {
     const struct backup_link *found = NULL;
-    for (size_t i = 0; i < shelf->count; i++) {
-        const struct backup_head *head = &shelf->links[i].head;
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct backup_head *head = &catalogue->links[i].head;
         if (is_same_chain(head, after) && head->previous.links < after->previous.links - 1 &&
             (found == NULL || head->previous.links > found->head.previous.links)) {
-            found = &shelf->links[i];
+            found = &catalogue->links[i];
         }
     }
     return found;
@@ -188,7 +189,7 @@ static void say_missing(struct backup_chain *chain)
     char name[BACKUP_NAME_SIZE] = "";
     const struct backup_link *after = chain->broken;
     const struct backup_previous *missing = &after->head.previous;
-    const struct backup_link *before = before_gap(&chain->shelf, &after->head);
+    const struct backup_link *before = before_gap(&chain->catalogue, &after->head);
     const bool is_full = missing->links == 1;
     const uint32_t more =
         missing->links - 1 - (before != NULL ? before->head.previous.links + 1 : 0);
@@ -229,8 +230,8 @@ static int explain(struct backup_chain *chain, const struct error *err)
 static void hint_at_later(const struct backup_chain *chain)
 {
     const struct backup_link *newest = chain->last;
-    for (size_t i = 0; i < chain->shelf.count; i++) {
-        const struct backup_link *link = &chain->shelf.links[i];
+    for (size_t i = 0; i < chain->catalogue.count; i++) {
+        const struct backup_link *link = &chain->catalogue.links[i];
         if (is_same_chain(&link->head, &newest->head) && is_further(link, newest)) {
             newest = link;
         }
@@ -238,8 +239,9 @@ static void hint_at_later(const struct backup_chain *chain)
     if (newest->head.last_index > chain->last->head.last_index) {
         say("later increments lie beside %s, up to index %" PRIu64 ". They are left out: %s %s",
             chain->last->path, newest->head.last_index,
-            backup_shelf_break(&chain->shelf, newest) == NULL ? "to take them too, name"
-                                                              : "to see what they lack, verify",
+            backup_catalogue_break(&chain->catalogue, newest) == NULL
+                ? "to take them too, name"
+                : "to see what they lack, verify",
             newest->path);
     }
 }
@@ -265,12 +267,12 @@ static bool is_directory(const char *path)
 }
 
 /* A file that cannot be read stays behind for say_unreadable(). */
-static int add_named(struct backup_shelf *shelf, const char *path, struct error *err)
+static int add_named(struct backup_catalogue *catalogue, const char *path, struct error *err)
 {
     if (is_directory(path)) {
-        return backup_shelf_add_directory(shelf, path, err);
+        return backup_catalogue_add_directory(catalogue, path, err);
     }
-    int status = backup_shelf_add_file(shelf, path, err);
+    int status = backup_catalogue_add_file(catalogue, path, err);
     return status == STATUS_CORRUPT ? STATUS_OK : status;
 }
 
@@ -326,13 +328,13 @@ static bool may_hide_newer(struct backup_paths paths, const struct backup_link *
     return look.may_be_newer;
 }
 
-/* The first `named` links of the shelf are those that the paths name. */
-static int choose_last(const struct backup_shelf *shelf, size_t named, struct backup_paths paths,
-    const struct backup_link **last)
+/* The first `named` links of the catalogue are those that the paths name. */
+static int choose_last(const struct backup_catalogue *catalogue, size_t named,
+    struct backup_paths paths, const struct backup_link **last)
 {
     *last = NULL;
     for (size_t i = 0; i < named; i++) {
-        const struct backup_link *link = &shelf->links[i];
+        const struct backup_link *link = &catalogue->links[i];
         if (*last != NULL && !is_same_cluster(&link->head, &(*last)->head)) {
             say("%s and %s are of different clusters: name only the last link of the backup that "
                 "you mean",
@@ -364,7 +366,7 @@ static bool is_taken(const struct backup_chain *chain, const struct backup_link 
 /* One line for each chain, because a node keeps dozens of links. */
 static void say_left_out(const struct backup_chain *chain, size_t named)
 {
-    const struct backup_link *links = chain->shelf.links;
+    const struct backup_link *links = chain->catalogue.links;
     for (size_t i = 0, lines = 0; i < named; i++) {
         bool is_said = is_taken(chain, &links[i]);
         for (size_t k = 0; k < i && !is_said; k++) {
@@ -391,16 +393,16 @@ static int find_furthest(struct backup_chain *chain, struct backup_paths paths)
     struct error err;
     int status = STATUS_OK;
     for (size_t i = 0; i < paths.count && status == STATUS_OK; i++) {
-        status = add_named(&chain->shelf, paths.at[i], &err);
+        status = add_named(&chain->catalogue, paths.at[i], &err);
     }
-    const size_t named = chain->shelf.count;
+    const size_t named = chain->catalogue.count;
     for (size_t i = 0; i < paths.count && status == STATUS_OK; i++) {
         if (!is_directory(paths.at[i])) {
-            status = backup_shelf_add_beside(&chain->shelf, paths.at[i], &err);
+            status = backup_catalogue_add_beside(&chain->catalogue, paths.at[i], &err);
         }
     }
     int code =
-        status == STATUS_OK ? choose_last(&chain->shelf, named, paths, &last) : say_error(&err);
+        status == STATUS_OK ? choose_last(&chain->catalogue, named, paths, &last) : say_error(&err);
     if (status != STATUS_OK || code != EXIT_OK) {
         return code;
     }

@@ -133,7 +133,7 @@ static int mend_node(
 {
     const uint64_t damaged = log_find_damaged(&mend.node.log);
     int code = backup_find(&mend.chain, paths);
-    if (code != EXIT_OK && damaged == 0 && mend.chain.shelf.count == 0) {
+    if (code != EXIT_OK && damaged == 0 && mend.chain.catalogue.count == 0) {
         return report(0); /* The log needs no backup, and there is none that has files. */
     }
     code = code == EXIT_OK && damaged > 0 ? mend_log(context, options) : code;

@@ -4,6 +4,8 @@
  * records are judged anew and written, in one passage. The node can start only if their digest is
  * that of the backup.
  */
+#include "base/hex.h"
+#include "base/wall_clock.h"
 #include "cli/common/moment.h"
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
@@ -11,9 +13,7 @@
 #include "cli/recovery/backup_until.h"
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/restored_orders.h"
-#include "node/journal/entry/entry.h"
-#include "proto/base/hex.h"
-#include "proto/base/wall_clock.h"
+#include "journal/entry/entry.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"

@@ -191,13 +191,13 @@ static int verify_fresh(struct saving *saving)
 static int install(struct saving *saving)
 {
     struct backup_chain *chain = &saving->chain;
-    struct backup_shelf *shelf = &chain->shelf;
+    struct backup_catalogue *catalogue = &chain->catalogue;
     int status = backup_file_install(&saving->file, &saving->err);
     if (status == STATUS_OK) {
-        status = backup_shelf_add_file(shelf, saving->file.path, &saving->err);
+        status = backup_catalogue_add_file(catalogue, saving->file.path, &saving->err);
     }
     return status == STATUS_OK
-        ? backup_chain_take(chain, &shelf->links[shelf->count - 1], &saving->err)
+        ? backup_chain_take(chain, &catalogue->links[catalogue->count - 1], &saving->err)
         : status;
 }
 

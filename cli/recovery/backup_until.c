@@ -1,6 +1,6 @@
 #include "cli/recovery/backup_until.h"
 
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 
 static void add_place(struct backup_until *until)
 {

@@ -1,6 +1,6 @@
 #include "cli/recovery/new_epoch.h"
 
-#include "proto/base/uuid.h"
+#include "base/uuid.h"
 #include "proto/codec/wire.h"
 #include "storage/members.h"
 

@@ -1,13 +1,13 @@
 /* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
  * the end of its log. */
+#include "base/hex.h"
+#include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "cli/common/command.h"
 #include "cli/common/moment.h"
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/stopped.h"
-#include "node/journal/entry/entry.h"
-#include "proto/base/hex.h"
-#include "proto/base/uuid.h"
-#include "proto/base/wall_clock.h"
+#include "journal/entry/entry.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "cli/recovery/restored_orders.h"
 
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 #include "proto/codec/wire.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/directory.h"

@@ -1,7 +1,7 @@
 #include "cli/setup/district.h"
 
 #include "cli/common/whole_file.h"
-#include "node/health/health.h"
+#include "rpc/cluster_health/health.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,8 +1,8 @@
 #include "cli/setup/inventory.h"
 
+#include "base/config/ini.h"
+#include "base/config/option_rows.h"
 #include "cli/common/whole_file.h"
-#include "proto/config/ini.h"
-#include "proto/config/option_rows.h"
 
 #include <inttypes.h>
 #include <stdio.h>

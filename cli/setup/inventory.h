@@ -8,7 +8,7 @@
 
 #include "cli/pairing/assignment.h"
 #include "cli/pairing/pairing_code.h"
-#include "portal/auth/keys.h"
+#include "proto/credentials/keys.h"
 #include "storage/founding.h"
 
 #define INVENTORY_FILE "inventory"

@@ -1,9 +1,9 @@
 /* zhurnalctl member: who takes part in the cluster. */
 #include "cli/setup/member.h"
 
+#include "base/hex.h"
+#include "base/node_name.h"
 #include "cli/setup/newcomer.h"
-#include "proto/base/hex.h"
-#include "proto/base/node_name.h"
 
 #include <stdio.h>
 #include <string.h>

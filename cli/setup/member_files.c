@@ -1,8 +1,8 @@
 /* Keeps `member remove` and `member replace` from taking away copies of files that the other voters
  * still need. A successor votes before it has the files, so it does not count. */
+#include "base/node_name.h"
 #include "cli/setup/member.h"
-#include "node/journal/files/file_rows.h"
-#include "proto/base/node_name.h"
+#include "journal/files/file_rows.h"
 #include "storage/members.h"
 #include <zhurnal/v1/file.pb-c.h>
 

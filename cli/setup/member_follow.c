@@ -1,7 +1,7 @@
 /* Shows how a new node copies the log and gets its vote. */
+#include "base/node_name.h"
 #include "cli/setup/member.h"
-#include "node/journal/files/file_rows.h"
-#include "proto/base/node_name.h"
+#include "journal/files/file_rows.h"
 
 #include <stdio.h>
 #include <unistd.h>

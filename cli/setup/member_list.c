@@ -1,8 +1,8 @@
 /* Shows the members. */
+#include "base/hex.h"
+#include "base/node_name.h"
 #include "cli/common/table.h"
 #include "cli/setup/member.h"
-#include "proto/base/hex.h"
-#include "proto/base/node_name.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>

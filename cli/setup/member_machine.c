@@ -1,8 +1,8 @@
 /* member add and member replace for a machine on which join waits, and what a change of the
  * members means for the district's directory. */
+#include "base/endpoint.h"
 #include "cli/setup/member.h"
 #include "cli/setup/newcomer.h"
-#include "proto/base/endpoint.h"
 #include "storage/members.h"
 
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 #include "cli/setup/newcomer.h"
 
+#include "base/endpoint.h"
+#include "base/wall_clock.h"
 #include "cli/common/whole_file.h"
-#include "proto/base/endpoint.h"
-#include "proto/base/wall_clock.h"
 #include "proto/codec/guard.h"
 
 #include <ctype.h>

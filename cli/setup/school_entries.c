@@ -1,8 +1,8 @@
 /* The entries that school add records itself. */
+#include "base/integer.h"
+#include "base/wall_clock.h"
 #include "cli/setup/school.h"
-#include "portal/auth/credential_entry.h"
-#include "proto/base/integer.h"
-#include "proto/base/wall_clock.h"
+#include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 
 #include <inttypes.h>

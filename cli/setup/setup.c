@@ -1,6 +1,6 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
+#include "base/links.h"
 #include "cli/setup/newcomer.h"
-#include "proto/base/links.h"
 
 #include <jansson.h>
 

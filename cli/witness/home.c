@@ -1,7 +1,7 @@
 #include "cli/witness/home.h"
 
+#include "base/wall_clock.h"
 #include "cli/common/whole_file.h"
-#include "proto/base/wall_clock.h"
 #include "proto/proof/proof_text.h"
 #include "proto/proof/witness_files.h"
 

@@ -1,8 +1,8 @@
 #include "node/common/config.h"
 
-#include "proto/base/endpoint.h"
-#include "proto/base/hex.h"
-#include "proto/base/links.h"
+#include "base/endpoint.h"
+#include "base/hex.h"
+#include "base/links.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

@@ -3,8 +3,8 @@
 #ifndef NODE_COMMON_CONFIG_H
 #define NODE_COMMON_CONFIG_H
 
+#include "base/config/config_file.h"
 #include "node/common/logline.h"
-#include "proto/config/config_file.h"
 #include "rpc/certs/identity.h"
 #include "storage/backup_cipher.h"
 #include "storage/disk/directory.h"
@@ -58,7 +58,7 @@ struct node_config {
     unsigned join_count;
     uint64_t join_as; /* The id that the new node must have; 0: that of its certificate. */
     uint64_t prefer;  /* The member that should lead; 0: any. */
-    bool slow_links;  /* Chooses the timers of proto/base/links.h. */
+    bool slow_links;  /* Chooses the timers of base/links.h. */
     int64_t prefer_after_ms;
     struct config_peer peers[CONFIG_PEERS_MAX];
     unsigned peer_count;

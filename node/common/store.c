@@ -1,7 +1,7 @@
 #include "node/common/store.h"
 
+#include "journal/reports/table_files.h"
 #include "node/common/logline.h"
-#include "node/journal/reports/table_files.h"
 #include "storage/bad_page.h"
 #include "storage/disk/damage.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
@@ -166,11 +166,11 @@ static bool can_be_read(const char *path)
 static int check_last_end(const struct store *store, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
-    char mark[DIRECTORY_PATH_SIZE];
+    char bad_page[DIRECTORY_PATH_SIZE];
     char tried[DIRECTORY_PATH_SIZE];
-    if (!has(store, "log/" BAD_PAGE_MARK) ||
+    if (!has(store, "log/" BAD_PAGE_FILE) ||
         directory_join(path, store->path, "log/data.mdb") != STATUS_OK ||
-        directory_join(mark, store->path, "log/" BAD_PAGE_MARK) != STATUS_OK ||
+        directory_join(bad_page, store->path, "log/" BAD_PAGE_FILE) != STATUS_OK ||
         directory_join(tried, store->path, "log/" BAD_PAGE_TRIED) != STATUS_OK) {
         return STATUS_OK;
     }
@@ -183,9 +183,9 @@ static int check_last_end(const struct store *store, struct error *err)
         return error_set(err, STATUS_CORRUPT, "the disk does not read %s any more. %s", path,
             DAMAGED_LOG_ADVICE);
     }
-    return rename(mark, tried) == 0
+    return rename(bad_page, tried) == 0
         ? STATUS_OK
-        : error_set(err, STATUS_IO, "cannot rename %s: %s", mark, strerrordesc_np(errno));
+        : error_set(err, STATUS_IO, "cannot rename %s: %s", bad_page, strerrordesc_np(errno));
 }
 
 /* This start has filled LMDB, so the next crash is a first one again. */
@@ -245,8 +245,8 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    /* The power often fails twice, so the first write must not take the mark away. */
-    if (store->journal.views.marked && views_calm(&store->journal.views) != STATUS_OK) {
+    /* The power often fails twice, so the first write must not take the clean flag away. */
+    if (store->journal.views.may_be_clean && views_calm(&store->journal.views) != STATUS_OK) {
         journal_close(&store->journal, true);
         return error_set(err, STATUS_IO,
             "cannot flush the views in %s. Check the disk: the next start rebuilds them", path);

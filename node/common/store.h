@@ -16,7 +16,7 @@
 #ifndef NODE_COMMON_STORE_H
 #define NODE_COMMON_STORE_H
 
-#include "node/journal/journal.h"
+#include "journal/journal.h"
 #include "storage/disk/lock.h"
 #include "storage/state.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

@@ -3,9 +3,9 @@
  * DIR/members names the members as this node knew them last: a CRC-32C (u32, little-endian) over
  * the rest, then the payload of the newest membership record. Nothing depends on it while the log
  * is whole. It is written beside the old one and renamed. */
+#include "base/integer.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
-#include "proto/base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/log_scrub.h"
 

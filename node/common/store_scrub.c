@@ -1,9 +1,9 @@
-/* Scrubs the log while the node starts, if an act of erasure is newer than the log's mark. A scrub
- * that fails keeps no node from starting. */
+/* Scrubs the log while the node starts, if an act of erasure is newer than the log's scrubbed
+ * index. A scrub that fails keeps no node from starting. */
+#include "journal/scrub.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
 #include "node/common/systemd.h"
-#include "node/journal/scrub.h"
 #include "node/threads/apply.h"
 #include "storage/log_scrub.h"
 
@@ -74,10 +74,10 @@ static int catch_up(struct store *store, struct error *err)
 /* A copy in which LMDB has ended the process would end each later start too. */
 static int clear(const char *path, struct error *why)
 {
-    char mark[DIRECTORY_PATH_SIZE];
+    char bad_page[DIRECTORY_PATH_SIZE];
     const bool has_crashed =
-        directory_join(mark, path, LOG_SCRUB_FOLDER "/" BAD_PAGE_MARK) == STATUS_OK &&
-        access(mark, F_OK) == 0;
+        directory_join(bad_page, path, LOG_SCRUB_FOLDER "/" BAD_PAGE_FILE) == STATUS_OK &&
+        access(bad_page, F_OK) == 0;
     int status = log_scrub_clear(path, why);
     return status != STATUS_OK || !has_crashed
         ? status

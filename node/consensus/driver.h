@@ -40,7 +40,7 @@ enum {
 
 struct driver;
 
-/* Times, sizes and counts that are 0 take the constants above, or those of proto/base/links.h. */
+/* Times, sizes and counts that are 0 take the constants above, or those of base/links.h. */
 struct driver_options {
     uint64_t node;
     uint32_t group;

@@ -1,7 +1,7 @@
 /* Who takes part: peers, changes of the membership, and what the leader does by itself to carry a
  * replacement on. storage/members.h describes the steps. */
+#include "base/hex.h"
 #include "node/consensus/driver_private.h"
-#include "proto/base/hex.h"
 
 #include <assert.h>
 #include <inttypes.h>

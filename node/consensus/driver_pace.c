@@ -1,7 +1,7 @@
 /* How often a leader with slow links sends heartbeats (rule 34). They are nearly all that an idle
  * cluster sends, so they are as rare as every member can bear. */
+#include "base/links.h"
 #include "node/consensus/driver_private.h"
-#include "proto/base/links.h"
 
 static unsigned needed_by(struct driver *d, const struct driver_peer *peer)
 {

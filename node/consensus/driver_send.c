@@ -1,7 +1,7 @@
 /* Messages to peers: the core's messages are translated, and AppendEntries get their entries. */
+#include "base/links.h"
 #include "node/consensus/driver_private.h"
 #include "node/consensus/peer_records.h"
-#include "proto/base/links.h"
 
 #include <assert.h>
 #include <stdlib.h>

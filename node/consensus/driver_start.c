@@ -1,6 +1,6 @@
 /* Starts the core from what is on disk, and ends it. */
+#include "base/links.h"
 #include "node/consensus/driver_private.h"
-#include "proto/base/links.h"
 
 #include <assert.h>
 #include <inttypes.h>

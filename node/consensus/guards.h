@@ -25,7 +25,7 @@
 #ifndef NODE_CONSENSUS_GUARDS_H
 #define NODE_CONSENSUS_GUARDS_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "storage/record.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 

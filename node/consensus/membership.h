@@ -6,8 +6,8 @@
 #ifndef NODE_CONSENSUS_MEMBERSHIP_H
 #define NODE_CONSENSUS_MEMBERSHIP_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <raft.h>
 

@@ -15,7 +15,7 @@
 #ifndef NODE_CONSENSUS_OUTBOX_H
 #define NODE_CONSENSUS_OUTBOX_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 enum {
     OUTBOX_ITEMS_MAX = 128,

@@ -1,6 +1,6 @@
 #include "node/consensus/tail.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "node/daemon/command_line.h"
 
-#include "proto/config/option_rows.h"
+#include "base/config/option_rows.h"
 
 #include <stdio.h>
 #include <string.h>

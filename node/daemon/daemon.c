@@ -1,9 +1,9 @@
-#include "node/acts/get_act.h"
+#include "base/version.h"
 #include "node/common/systemd.h"
 #include "node/daemon/daemon_private.h"
+#include "node/erasure/get_act.h"
 #include "node/members/join.h"
 #include "node/members/single_node.h"
-#include "proto/base/version.h"
 #include "rpc/reflection.h"
 #include "storage/bad_page.h"
 
@@ -172,14 +172,14 @@ static bool is_refused(void *context, const struct identity *identity)
 static void on_caller(void *context, struct bytes certificate, bool present)
 {
     struct daemon *d = context;
-    keeper_note_caller(&d->keeper, certificate, present);
+    order_store_note_caller(&d->order_store, certificate, present);
 }
 
 static void on_expired(void *context, const char *peer, const struct identity *identity)
 {
     struct daemon *d = context;
     d->metrics.refused_connections++;
-    keeper_note_expired(&d->keeper, identity);
+    order_store_note_expired(&d->order_store, identity);
     log_warn("connection refused: peer=%s kind=%s name=%s reason=\"" TLS_PEER_EXPIRED "\"", peer,
         identity_kind_text(identity->kind), identity->name);
 }
@@ -239,7 +239,7 @@ static int create_server(struct daemon *d, struct error *err)
         .backup_failure = d->backups.failure.text,
         .started_ms = uv_now(&d->loop),
         .backup_every_ms = makes_backups(d) ? d->config->backup.every_ms : 0,
-        .keeper = &d->keeper,
+        .order_store = &d->order_store,
         .is_look_only = d->is_look_only,
         .certificate = d->service.certificate,
         .authority = d->service.authority};
@@ -321,7 +321,7 @@ static int create_group(struct daemon *d, struct error *err)
         .loss = store->state.loss,
         .in_doubt = store->state.in_doubt,
         .members = bytes_of(store->members.payload, store->members.size),
-        .orders = d->keeper.orders,
+        .orders = d->order_store.orders,
         .is_look_only = d->is_look_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
     if (status == STATUS_OK) {
@@ -335,7 +335,7 @@ static int create_group(struct daemon *d, struct error *err)
     }
     d->log_check = (struct log_check){.log = &store->log, .damaged = daemon_log_damaged, .arg = d};
     d->views_check = (struct views_check){.journal = &store->journal};
-    d->calm = (struct calm){.journal = &store->journal};
+    d->views_flush = (struct views_flush){.journal = &store->journal};
     admission_init(&d->admission, &store->state.identity,
         tls_context_identity(d->certificates.server), daemon_denied, d);
     status = group_create(&d->group, &options, &world, err);
@@ -387,7 +387,7 @@ static int open_certificates(struct daemon *d, struct error *err)
     char path[DIRECTORY_PATH_SIZE];
     d->is_look_only = directory_join(path, d->store.path, FOUNDING_LOOK_FILE) == STATUS_OK &&
         access(path, F_OK) == 0;
-    int status = keeper_open(&d->keeper, d->store.path, d->config->authority, err);
+    int status = order_store_open(&d->order_store, d->store.path, d->config->authority, err);
     return status == STATUS_OK ? daemon_load_certificates(d, err) : status;
 }
 
@@ -420,7 +420,7 @@ static int start(struct daemon *d, struct error *err)
     daemon_follow_orders(d, uv_now(&d->loop));
     daemon_warn_of_refusals(d);
     signing_load(&d->service);
-    marks_init(&d->marks, &d->service);
+    erasure_progress_init(&d->erasure_progress, &d->service);
     disk_crypt_of_path(d->store.path, d->service.disk_clear);
     if (makes_backups(d)) {
         backup_schedule_start(&d->backups, &d->service, &d->config->backup);
@@ -497,7 +497,7 @@ int daemon_run(struct node_config *config)
         run_loop(d);
     }
     daemon_free_certificates(&d->certificates);
-    keeper_close(&d->keeper);
+    order_store_close(&d->order_store);
     statements_close(&d->service.statements);
     log_key_wipe(&d->service.signing.key);
     known_members_close(&d->known);

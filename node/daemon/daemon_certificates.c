@@ -66,8 +66,10 @@ static void use(struct daemon *d)
     d->service.certificate = certificates->choice.of_certificate;
     d->service.authority = certificates->choice.of_authority;
     /* The node works also if the orders have no room for them. */
-    (void)orders_add_pem(d->keeper.orders, buffer_bytes(&certificates->choice.certificate), NULL);
-    (void)orders_add_pem(d->keeper.orders, buffer_bytes(&certificates->choice.authority), NULL);
+    (void)orders_add_pem(
+        d->order_store.orders, buffer_bytes(&certificates->choice.certificate), NULL);
+    (void)orders_add_pem(
+        d->order_store.orders, buffer_bytes(&certificates->choice.authority), NULL);
     if (d->group != NULL) {
         group_set_identity(d->group, tls_context_identity(certificates->server));
         files_set_identity(d->service.files, tls_context_identity(certificates->server));
@@ -99,7 +101,7 @@ int daemon_load_certificates(struct daemon *d, struct error *err)
     int status = daemon_check_key(d->config->key, err);
     if (status == STATUS_OK) {
         status = daemon_read_certificates(
-            d->config, &d->store.state.identity, d->keeper.orders, &loaded, err);
+            d->config, &d->store.state.identity, d->order_store.orders, &loaded, err);
     }
     if (status == STATUS_OK) {
         status = check_dates(d, loaded.choice.of_certificate.not_after_s, err);

@@ -13,7 +13,7 @@ enum { LOOK_AGAIN_MS = 60000 };
  * from that refusal that it must stop. */
 static bool is_revoked(const struct daemon *d, const struct identity *identity)
 {
-    return identity->kind != IDENTITY_NODE && orders_revoked(d->keeper.orders, identity);
+    return identity->kind != IDENTITY_NODE && orders_revoked(d->order_store.orders, identity);
 }
 
 const char *daemon_refusal(const struct daemon *d, const struct identity *identity)
@@ -26,7 +26,7 @@ const char *daemon_refusal(const struct daemon *d, const struct identity *identi
 static void follow_recipient(struct daemon *d)
 {
     const struct config_backup *configured = &d->config->backup;
-    const struct order *order = orders_recipient(d->keeper.orders);
+    const struct order *order = orders_recipient(d->order_store.orders);
     d->service.backup_recipient = configured->sealed ? configured->recipient
         : order != NULL                              ? order->recipient
                                                      : NULL;
@@ -35,7 +35,7 @@ static void follow_recipient(struct daemon *d)
 static void follow_certificate(struct daemon *d)
 {
     struct error err;
-    if (!orders_have_longer(d->keeper.orders, &d->certificates.choice, (int64_t)time(NULL))) {
+    if (!orders_have_longer(d->order_store.orders, &d->certificates.choice, (int64_t)time(NULL))) {
         return;
     }
     if (daemon_load_certificates(d, &err) == STATUS_OK) {
@@ -47,7 +47,7 @@ static void follow_certificate(struct daemon *d)
 
 void daemon_follow_orders(struct daemon *d, uint64_t now_ms)
 {
-    size_t count = orders_count(d->keeper.orders);
+    size_t count = orders_count(d->order_store.orders);
     if (count != d->orders_followed || now_ms >= d->orders_look_ms) {
         d->orders_followed = count;
         d->orders_look_ms = now_ms + LOOK_AGAIN_MS;
@@ -57,7 +57,7 @@ void daemon_follow_orders(struct daemon *d, uint64_t now_ms)
         d->woken = true;
     }
     if (d->stage < DAEMON_DRAINING) {
-        keeper_turn(&d->keeper, &d->pool, now_ms);
+        order_store_turn(&d->order_store, &d->pool, now_ms);
     }
     if (d->stage == DAEMON_RUNNING) {
         patrol_turn(&d->patrol, now_ms);
@@ -80,7 +80,7 @@ static const char *similar_name(const struct orders *orders, const struct config
 
 void daemon_warn_of_refusals(const struct daemon *d)
 {
-    const struct orders *orders = d->keeper.orders;
+    const struct orders *orders = d->order_store.orders;
     for (unsigned i = 0; i < d->config->refused_count; i++) {
         const struct config_refused *refused = &d->config->refused[i];
         if (orders_certify(orders, refused->kind, refused->name) ||
@@ -100,7 +100,7 @@ void daemon_reload(struct daemon *d)
 {
     struct node_config *config = d->config;
     struct config_file file = {.program = "zhurnald", .path = config->path, .messages = stderr};
-    keeper_import(&d->keeper, config->authority);
+    order_store_import(&d->order_store, config->authority);
     d->orders_look_ms = 0;
     if (!config->from_file) {
         return;

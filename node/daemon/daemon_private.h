@@ -2,24 +2,24 @@
 #ifndef NODE_DAEMON_DAEMON_PRIVATE_H
 #define NODE_DAEMON_DAEMON_PRIVATE_H
 
-#include "node/acts/marks.h"
+#include "node/access_log/readers.h"
+#include "node/backup/backup_schedule.h"
 #include "node/daemon/daemon.h"
+#include "node/erasure/erasure_progress.h"
 #include "node/files/files.h"
 #include "node/members/admission.h"
 #include "node/members/known_members.h"
-#include "node/readers/readers.h"
 #include "node/service/append.h"
 #include "node/service/metrics.h"
 #include "node/service/service.h"
 #include "node/threads/writer.h"
-#include "node/upkeep/backup_schedule.h"
-#include "node/upkeep/calm.h"
 #include "node/upkeep/log_check.h"
 #include "node/upkeep/memory.h"
 #include "node/upkeep/metrics_http.h"
 #include "node/upkeep/patrol.h"
 #include "node/upkeep/slow_flush.h"
 #include "node/upkeep/views_check.h"
+#include "node/upkeep/views_flush.h"
 #include "rpc/health_service.h"
 #include "rpc/orders/orders_tls.h"
 
@@ -84,7 +84,7 @@ struct daemon {
     struct group *group;
     struct pool pool;
     struct service service;
-    struct keeper keeper;
+    struct order_store order_store;
     struct patrol patrol;
     size_t orders_followed; /* The number of orders when daemon_follow_orders() last acted. */
     uint64_t orders_look_ms;
@@ -97,7 +97,7 @@ struct daemon {
     uv_timer_t timer, stop_timer;
     struct memory memory;
     struct backup_schedule backups;
-    struct marks marks;
+    struct erasure_progress erasure_progress;
     uv_signal_t terminate, interrupt, hangup;
     bool gave_early; /* In this turn; the applier is still to be woken. */
     bool woken;
@@ -110,7 +110,7 @@ struct daemon {
     struct slow_flush flushes;
     struct log_check log_check;
     struct views_check views_check;
-    struct calm calm;
+    struct views_flush views_flush;
     bool serving;
     enum daemon_stage stage;
     bool parted; /* The streams of other nodes are closed. */

@@ -1,8 +1,8 @@
 /* The orderly stop, in stages. Each stage waits for the one before, but only for a limited time. A
  * start that has failed is cleaned up in the same way: parts that do not exist are skipped. */
+#include "base/links.h"
 #include "node/common/systemd.h"
 #include "node/daemon/daemon_private.h"
-#include "proto/base/links.h"
 
 #include <assert.h>
 #include <signal.h>
@@ -177,7 +177,7 @@ void daemon_stop(struct daemon *d)
     limit_the_end(d->config->slow_links);
     systemd_notify("STOPPING=1");
     memory_stop(&d->memory);
-    calm_stop(&d->calm);
+    views_flush_stop(&d->views_flush);
     backup_schedule_stop(&d->backups);
     (void)uv_timer_start(&d->stop_timer, on_stop_tick, 0, DAEMON_STOP_TICK_MS);
     uint64_t election_ms = links_timers(d->config->slow_links)->election_ms;

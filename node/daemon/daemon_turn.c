@@ -242,11 +242,11 @@ static void look_at_disk(struct daemon *d)
         log_disk(d);
         log_check_look(&d->log_check, &d->pool, now_ms);
         views_check_look(&d->views_check, &d->pool, now_ms);
-        calm_look(&d->calm, &d->pool, now_ms);
+        views_flush_look(&d->views_flush, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
         d->service.mended_records = d->log_check.mended;
         backup_schedule_look(&d->backups, now_ms);
-        marks_turn(&d->marks, now_ms);
+        erasure_progress_turn(&d->erasure_progress, now_ms);
         d->service.backup_ms = d->backups.newest_ms;
         d->service.clear_backups = d->backups.clear_count;
     }

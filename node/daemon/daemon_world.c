@@ -1,7 +1,7 @@
 /* The surroundings of the group (struct group_world): state file, writer, apply, peers and
  * clocks. */
+#include "base/uuid.h"
 #include "node/daemon/daemon_private.h"
-#include "proto/base/uuid.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -320,7 +320,7 @@ void daemon_applied(void *arg, const struct apply_piece *piece, int status)
             journal_distrust(&d->store.journal);
         }
     }
-    calm_note(&d->calm, piece, on_now(d));
+    views_flush_note(&d->views_flush, piece, on_now(d));
     group_applied(d->group, piece, status);
 }
 

@@ -4,9 +4,9 @@
  * The list of an increment names only the files that the lists of the earlier links lack.
  *
  * The work is done on the pool, in steps with a pause after each. */
+#include "base/hex.h"
+#include "node/backup/own_backups.h"
 #include "node/files/files_private.h"
-#include "node/upkeep/own_backups.h"
-#include "proto/base/hex.h"
 
 #include <errno.h>
 #include <inttypes.h>

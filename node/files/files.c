@@ -1,5 +1,5 @@
+#include "base/links.h"
 #include "node/files/files_private.h"
-#include "proto/base/links.h"
 
 #include <stdlib.h>
 

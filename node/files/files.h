@@ -5,8 +5,8 @@
 #ifndef NODE_FILES_FILES_H
 #define NODE_FILES_FILES_H
 
+#include "node/backup/backup_schedule.h"
 #include "node/service/service.h"
-#include "node/upkeep/backup_schedule.h"
 
 struct files;
 

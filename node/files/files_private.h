@@ -2,9 +2,9 @@
 #ifndef NODE_FILES_FILES_PRIVATE_H
 #define NODE_FILES_FILES_PRIVATE_H
 
+#include "journal/reads/shared/attachments.h"
 #include "node/common/logline.h"
 #include "node/files/files.h"
-#include "node/journal/reads/shared/attachments.h"
 #include "node/service/read.h"
 #include "storage/files/backup_copies.h"
 #include "storage/files/file_store.h"
@@ -158,7 +158,7 @@ struct files {
     /* Their addresses stand for two callers of the pool. So files never take the threads of the
      * front end that asks for them, and its pages do not wait. */
     char writing, reading;
-    struct quotas allowances;
+    struct rate_limits allowances;
     LIST_HEAD(files_holds, files_hold) holds;
     LIST_HEAD(fetch_list, fetch) fetches;
     size_t fetch_count;

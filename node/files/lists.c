@@ -1,6 +1,6 @@
 /* The calls that list files: ListFiles, GetFileUse and ListBackupFiles. */
+#include "journal/reads/calls.h"
 #include "node/files/files_private.h"
-#include "node/journal/reads/calls.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <stdlib.h>

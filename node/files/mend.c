@@ -1,8 +1,8 @@
 /* The files of which this node has no good copy. They are fetched one after the other, at the rate
  * of copy_mib, until each is here or the log says that it is gone. */
+#include "base/hex.h"
+#include "base/integer.h"
 #include "node/files/files_private.h"
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
 
 #include <inttypes.h>
 #include <stddef.h>

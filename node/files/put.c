@@ -1,8 +1,8 @@
 /* PutFile: takes the bytes, flushes them here, has the other members fetch them, and records a
  * FileStored when a majority of the voters has a copy. */
+#include "base/integer.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
-#include "proto/base/integer.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -173,7 +173,7 @@ static void on_written(struct read *read)
     struct driver_member members[DRIVER_MEMBERS_MAX];
     unsigned count = driver_members(group_driver(service->group), members);
     drop_data(read);
-    quota_note(&put->files->allowances, get_u64_le(read->caller.certificate_sha256),
+    rate_limit_note(&put->files->allowances, get_u64_le(read->caller.certificate_sha256),
         put->got > UPLOAD_COSTS_MIN ? put->got : UPLOAD_COSTS_MIN, uv_now(service->loop));
     error_set(&put->failure, STATUS_UNAVAILABLE, "this node does not know the members yet");
     for (unsigned i = 0; i < count; i++) {
@@ -258,7 +258,7 @@ static int check_first(
     if (service->is_look_only) {
         return error_set(err, STATUS_PRECONDITION, "%s", GROUP_LOOK_ONLY);
     }
-    if (quota_is_spent(&service->files->allowances, get_u64_le(identity->certificate_sha256),
+    if (rate_limit_is_reached(&service->files->allowances, get_u64_le(identity->certificate_sha256),
             uv_now(service->loop), &report)) {
         if (report) {
             log_warn("a caller uploads without end, and is held up: name=%s", identity->name);

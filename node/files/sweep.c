@@ -9,11 +9,11 @@
  * follow each other until one finds nothing left of them, and only then the node reports the act.
  *
  * No step begins unless this node is up to date. */
+#include "base/wall_clock.h"
+#include "journal/coverage.h"
+#include "journal/rules/deadlines.h"
+#include "node/backup/backup_disk.h"
 #include "node/files/files_private.h"
-#include "node/journal/coverage.h"
-#include "node/journal/rules/deadlines.h"
-#include "node/upkeep/backup_disk.h"
-#include "proto/base/wall_clock.h"
 
 #include <inttypes.h>
 #include <stddef.h>

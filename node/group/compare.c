@@ -1,6 +1,6 @@
 /* Compares what the members have computed from the same entries. */
+#include "base/integer.h"
 #include "node/group/group_private.h"
-#include "proto/base/integer.h"
 
 static struct compared *place_of(struct group *g, uint64_t node)
 {

@@ -1,6 +1,6 @@
+#include "base/integer.h"
+#include "base/links.h"
 #include "node/group/group_private.h"
-#include "proto/base/integer.h"
-#include "proto/base/links.h"
 
 #include <assert.h>
 #include <stdlib.h>

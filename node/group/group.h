@@ -17,10 +17,10 @@
 #ifndef NODE_GROUP_GROUP_H
 #define NODE_GROUP_GROUP_H
 
+#include "base/histogram.h"
 #include "node/consensus/driver.h"
 #include "node/group/clock.h"
 #include "node/threads/apply.h"
-#include "proto/base/histogram.h"
 #include "rpc/orders/orders.h"
 
 struct group;

@@ -1,8 +1,8 @@
 /* Orders and the log: the group takes those that it applies, and its leader records those that the
  * log lacks. docs/internals/orders.md has the rules. */
+#include "base/integer.h"
+#include "journal/facts/order_entries.h"
 #include "node/group/group_private.h"
-#include "node/journal/facts/order_entries.h"
-#include "proto/base/integer.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "node/group/pending.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 
 #include <assert.h>
 #include <stdlib.h>

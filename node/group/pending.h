@@ -6,8 +6,8 @@
 #ifndef NODE_GROUP_PENDING_H
 #define NODE_GROUP_PENDING_H
 
+#include "journal/entry/submission.h"
 #include "node/consensus/tail.h"
-#include "node/journal/entry/submission.h"
 
 #include <sys/queue.h>
 

@@ -1,7 +1,7 @@
 /* When the leader may give an entry its time, and which time that is. Writes that come too early
  * are held, in the order in which they came. */
+#include "base/duration.h"
 #include "node/group/group_private.h"
-#include "proto/base/duration.h"
 
 #include <assert.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "node/members/admission.h"
 
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"
-#include "proto/base/wall_clock.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <inttypes.h>

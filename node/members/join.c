@@ -1,10 +1,10 @@
 #include "node/members/join.h"
 
+#include "base/endpoint.h"
+#include "base/links.h"
 #include "node/common/systemd.h"
 #include "node/members/known_members.h"
 #include "node/peers/peers.h"
-#include "proto/base/endpoint.h"
-#include "proto/base/links.h"
 #include "rpc/tls/tls.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 

@@ -13,8 +13,8 @@
 #ifndef NODE_MEMBERS_KNOWN_MEMBERS_H
 #define NODE_MEMBERS_KNOWN_MEMBERS_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #define KNOWN_MEMBERS_FILE "members.told"

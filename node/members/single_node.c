@@ -1,6 +1,6 @@
 #include "node/members/single_node.h"
 
-#include "proto/base/uuid.h"
+#include "base/uuid.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/certs/log_key.h"

@@ -1,6 +1,6 @@
 /* The connections that other nodes open: PeerService, which only nodes may call. */
+#include "base/integer.h"
 #include "node/peers/peers_private.h"
-#include "proto/base/integer.h"
 #include "rpc/status_details.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
+#include "base/endpoint.h"
+#include "base/wall_clock.h"
 #include "node/peers/peers_private.h"
-#include "proto/base/endpoint.h"
-#include "proto/base/wall_clock.h"
 
 #include <assert.h>
 #include <stdlib.h>

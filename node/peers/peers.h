@@ -32,7 +32,7 @@ struct peers_options {
     uint32_t level_max;
     const char *version;
     struct log *log; /* For answers to Pull. */
-    bool slow_links; /* Chooses the timers of proto/base/links.h. */
+    bool slow_links; /* Chooses the timers of base/links.h. */
     /* After so long a silence another member is asked; 0: as those timers say. */
     unsigned pull_silence_ms;
 };

@@ -2,8 +2,8 @@
 #ifndef NODE_PEERS_PEERS_PRIVATE_H
 #define NODE_PEERS_PEERS_PRIVATE_H
 
+#include "base/links.h"
 #include "node/peers/peers.h"
-#include "proto/base/links.h"
 #include "rpc/tls/tls.h"
 
 #include <sys/queue.h>

@@ -5,7 +5,7 @@
 #ifndef NODE_SERVICE_ACCESS_H
 #define NODE_SERVICE_ACCESS_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/certs/identity.h"
 #include <zhurnal/v1/entry.pb-c.h>
 

@@ -1,7 +1,7 @@
 /* AccountService and NoticeService: what a front end needs to sign people in, and to send notices.
  * The answers hold hashes and addresses, so no person reads them. ListSchools stands here too,
  * because a portal needs it before anybody signs in. */
-#include "node/journal/reads/calls.h"
+#include "journal/reads/calls.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
 #include <zhurnal/v1/cluster.pb-c.h>

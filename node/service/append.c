@@ -1,9 +1,9 @@
 #include "node/service/append.h"
 
+#include "base/integer.h"
+#include "journal/scan.h"
 #include "node/common/logline.h"
-#include "node/journal/scan.h"
 #include "node/service/access.h"
-#include "proto/base/integer.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/wire.h"
 #include "rpc/status_details.h"
@@ -213,8 +213,8 @@ static void on_answer(void *arg, const struct group_answer *answer)
     struct service *service = append->service;
     char sentence[VERDICT_SENTENCE_SIZE];
     if (answer->index > 0) {
-        quota_note(
-            &service->quotas, append->queued.caller, append->raw.size, uv_now(service->loop));
+        rate_limit_note(
+            &service->rate_limits, append->queued.caller, append->raw.size, uv_now(service->loop));
     }
     if (answer->status == STATUS_NOT_LEADER && forward(append)) {
         return;
@@ -241,8 +241,8 @@ static bool is_over_quota(const struct append *append, const Zhurnal__V1__Princi
 {
     struct service *service = append->service;
     bool report;
-    bool spent =
-        quota_is_spent(&service->quotas, append->queued.caller, uv_now(service->loop), &report);
+    bool spent = rate_limit_is_reached(
+        &service->rate_limits, append->queued.caller, uv_now(service->loop), &report);
     if (report) {
         log_warn("a caller writes without end, and is held up: kind=%s name=%s",
             identity_kind_text((enum identity_kind)principal->kind), principal->name);

@@ -4,10 +4,10 @@
 
 #include "node/service/backup.h"
 
-#include "node/journal/entry/leaf.h"
+#include "base/version.h"
+#include "journal/entry/leaf.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
-#include "proto/base/version.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <inttypes.h>

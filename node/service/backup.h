@@ -2,7 +2,7 @@
 #ifndef NODE_SERVICE_BACKUP_H
 #define NODE_SERVICE_BACKUP_H
 
-#include "node/journal/reads/shared/source.h"
+#include "journal/reads/shared/source.h"
 #include "node/service/service.h"
 #include "storage/backup.h"
 

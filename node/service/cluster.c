@@ -1,6 +1,6 @@
+#include "base/version.h"
+#include "base/wall_clock.h"
 #include "node/service/cluster_orders.h"
-#include "proto/base/version.h"
-#include "proto/base/wall_clock.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>
@@ -223,9 +223,9 @@ static void name_failed_files(const struct file_counts *counts, Zhurnal__V1__Fil
 
 /* Paths and failures are for those who run the machine. */
 static void fill_erasure(
-    const Zhurnal__V1__ErasureStatus *marks, bool whole, Zhurnal__V1__ErasureStatus *out)
+    const Zhurnal__V1__ErasureStatus *erasure, bool whole, Zhurnal__V1__ErasureStatus *out)
 {
-    *out = *marks;
+    *out = *erasure;
     if (!whole) {
         out->n_copies = out->more_copies = 0;
         out->scrub_failure = (char *)protobuf_c_empty_string;

@@ -124,10 +124,10 @@ static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
 bool cluster_fill_orders(
     const struct service *service, struct arena *arena, Zhurnal__V1__StatusResponse *out)
 {
-    struct keeper *keeper = service->keeper;
-    struct filling f = {.orders = keeper->orders,
+    struct order_store *order_store = service->order_store;
+    struct filling f = {.orders = order_store->orders,
         .arena = arena,
-        .out = make_status(arena, orders_count(keeper->orders)),
+        .out = make_status(arena, orders_count(order_store->orders)),
         .now_ms = out->machine_clock_ms};
     if (f.out == NULL) {
         return false;
@@ -144,10 +144,10 @@ bool cluster_fill_orders(
             .data = (uint8_t *)recipient->recipient, .len = ORDER_RECIPIENT_SIZE};
     }
     f.out->unrecorded = (uint32_t)group_unrecorded_statements(service->group);
-    f.out->failure = keeper->failure.text;
-    callers_refresh(&keeper->callers, f.now_ms);
+    f.out->failure = order_store->failure.text;
+    callers_refresh(&order_store->callers, f.now_ms);
     out->orders = f.out;
-    out->callers = keeper->callers.list;
-    out->n_callers = keeper->callers.count;
+    out->callers = order_store->callers.list;
+    out->n_callers = order_store->callers.count;
     return arena->status == STATUS_OK;
 }

@@ -1,6 +1,6 @@
 #include "node/service/epoch.h"
 
-#include "node/journal/facts/epochs.h"
+#include "journal/facts/epochs.h"
 #include "rpc/epoch_changed.h"
 
 #include <inttypes.h>

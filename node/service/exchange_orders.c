@@ -1,6 +1,6 @@
 /* ClusterService.ExchangeOrders: takes the caller's orders, and gives him those that he lacks. */
+#include "base/wall_clock.h"
 #include "node/service/service.h"
-#include "proto/base/wall_clock.h"
 #include "rpc/orders/exchange.h"
 
 #include <stdlib.h>
@@ -13,14 +13,14 @@ enum {
 
 /* A call whose answer waits until its orders are on the disk. */
 struct exchanging {
-    struct keeper_wait wait; /* First. */
+    struct order_store_wait wait; /* First. */
     bool waits;
     struct rpc_call *call;
     struct arena arena;
     Zhurnal__V1__ExchangeOrdersResponse response;
 };
 
-static void on_saved(struct keeper_wait *wait)
+static void on_saved(struct order_store_wait *wait)
 {
     struct exchanging *exchanging = (struct exchanging *)wait;
     exchanging->waits = false;
@@ -34,7 +34,7 @@ static void on_done(struct rpc_call *call)
         return;
     }
     if (exchanging->waits) {
-        keeper_unwait(&exchanging->wait);
+        order_store_unwait(&exchanging->wait);
     }
     arena_reset(&exchanging->arena);
     free(exchanging);
@@ -47,7 +47,8 @@ static int take_report(struct service *service, const struct identity *caller,
         return error_set(err, STATUS_DENIED, "only a front end reports as a portal");
     }
     service->portal_asked_ms = uv_now(service->loop);
-    return callers_note_report(&service->keeper->callers, caller, report, wall_clock_ms(), err);
+    return callers_note_report(
+        &service->order_store->callers, caller, report, wall_clock_ms(), err);
 }
 
 static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRequest *request,
@@ -62,7 +63,7 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
             err, STATUS_DENIED, "orders are about all schools, and this auditor reads only some");
     }
     int status = order_exchange_answer(
-        service->keeper->orders, request, &exchanging->arena, &exchanging->response, err);
+        service->order_store->orders, request, &exchanging->arena, &exchanging->response, err);
     if (status == STATUS_OK && request->portal != NULL) {
         status = take_report(service, caller, request->portal, err);
         exchanging->response.needs_attention = service->needs_attention;
@@ -91,13 +92,13 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     exchanging->wait.done = on_saved;
     arena_init(&exchanging->arena, ANSWER_ARENA);
     rpc_call_set_user(call, exchanging); /* on_done() frees it. */
-    size_t before = orders_count(service->keeper->orders);
+    size_t before = orders_count(service->order_store->orders);
     if (exchange(service, request, exchanging, &err) != STATUS_OK) {
         rpc_call_fail(call, &err);
         return;
     }
-    exchanging->waits = orders_count(service->keeper->orders) > before &&
-        keeper_wait(service->keeper, &exchanging->wait);
+    exchanging->waits = orders_count(service->order_store->orders) > before &&
+        order_store_wait(service->order_store, &exchanging->wait);
     if (!exchanging->waits) {
         rpc_call_reply(call, &exchanging->response.base);
     }

@@ -1,6 +1,6 @@
 #include "node/service/fresh.h"
 
-#include "proto/base/links.h"
+#include "base/links.h"
 
 #include <assert.h>
 

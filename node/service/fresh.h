@@ -29,7 +29,7 @@ struct fresh_node {
     bool copies; /* It fetches entries in bulk, which may take hours. */
 };
 
-/* No read waits for longer than fresh_ms of proto/base/links.h, and none waits at all at a node
+/* No read waits for longer than fresh_ms of base/links.h, and none waits at all at a node
  * that has had no confirmation for so long. */
 enum fresh_step fresh_step(const struct fresh_node *node, struct fresh_wish wish);
 

@@ -1,5 +1,5 @@
 /* JournalService: Append, and the calls with which a front end reads. */
-#include "node/journal/reads/calls.h"
+#include "journal/reads/calls.h"
 #include "node/service/access.h"
 #include "node/service/append.h"
 #include "node/service/read.h"

@@ -1,7 +1,7 @@
 /* ClusterService.ChangeMember: an operator changes who takes part in the cluster. */
+#include "base/hex.h"
 #include "node/common/logline.h"
 #include "node/service/service.h"
-#include "proto/base/hex.h"
 #include "rpc/certs/identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 

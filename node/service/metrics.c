@@ -1,8 +1,8 @@
 #include "node/service/metrics.h"
 
-#include "node/health/health.h"
-#include "node/journal/scan.h"
-#include "proto/base/version.h"
+#include "base/version.h"
+#include "journal/scan.h"
+#include "rpc/cluster_health/health.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -175,12 +175,12 @@ static void write_reads(FILE *out, const struct read_counts *counts)
         counts->failure.status != STATUS_OK || counts->keep_failure.status != STATUS_OK);
 }
 
-static void write_erasure(FILE *out, const Zhurnal__V1__ErasureStatus *marks)
+static void write_erasure(FILE *out, const Zhurnal__V1__ErasureStatus *erasure)
 {
-    bool is_open = marks != NULL && marks->open_index > marks->clean_index;
+    bool is_open = erasure != NULL && erasure->open_index > erasure->clean_index;
     gauge(out, "erasure_open_timestamp_seconds",
         "when the oldest act was recorded whose texts this node may still hold; 0: there is none",
-        is_open ? (double)marks->open_ms / ms_in_s : 0);
+        is_open ? (double)erasure->open_ms / ms_in_s : 0);
 }
 
 /* As zhurnalctl check would judge them if only this node answered. */

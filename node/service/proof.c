@@ -1,6 +1,6 @@
 /* GetProof. The pool reads the tree. The loop signs the checkpoint, because the key is the loop's
  * and may change. */
-#include "node/journal/reads/get_proof.h"
+#include "journal/reads/get_proof.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
 #include "proto/proof/receipt.h"

@@ -1,4 +1,4 @@
-/* Calls that read. Each is one function (node/journal/reads/calls.h) and one row of a table:
+/* Calls that read. Each is one function (journal/reads/calls.h) and one row of a table:
  *
  *     static const struct read_method reads[] = {
  *         READ_METHOD("/zhurnal.v1.JournalService/GetPage", get_page, reads_get_page),
@@ -15,8 +15,8 @@
 #ifndef NODE_SERVICE_READ_H
 #define NODE_SERVICE_READ_H
 
-#include "node/journal/reads/read_objects.h"
-#include "node/journal/reads/shared/reading.h"
+#include "journal/reads/read_objects.h"
+#include "journal/reads/shared/reading.h"
 #include "node/service/fresh.h"
 #include "node/service/service.h"
 

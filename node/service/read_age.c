@@ -1,6 +1,6 @@
 /* How old the data of a read is, and the reads that wait until it is new enough. */
+#include "base/links.h"
 #include "node/service/read.h"
-#include "proto/base/links.h"
 #include "rpc/status_details.h"
 
 #include <assert.h>

@@ -1,7 +1,7 @@
 /* ReportService. The first report of a school fills its tables, piece by piece: each
  * piece is one job of the pool, so other reads take their turn. */
-#include "node/journal/person/export_person.h"
-#include "node/journal/reports/reports.h"
+#include "journal/person/export_person.h"
+#include "journal/reports/reports.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
 #include "node/service/report_fill.h"

@@ -1,6 +1,6 @@
 #include "node/service/report_fill.h"
 
-#include "node/journal/reports/reports.h"
+#include "journal/reports/reports.h"
 #include "node/service/read.h"
 
 #include <stdlib.h>

@@ -27,8 +27,8 @@
 #include "node/consensus/outbox.h"
 #include "node/group/group.h"
 #include "node/peers/peers.h"
-#include "node/service/keeper.h"
-#include "node/service/quota.h"
+#include "node/service/order_store.h"
+#include "node/service/rate_limit.h"
 #include "node/service/signing.h"
 #include "node/service/statements.h"
 #include "node/service/write_queue.h"
@@ -67,7 +67,7 @@ struct file_counts {
     uint64_t erased_index;
 };
 
-/* What Status and the metrics say about the record of reads. node/readers/ counts them. */
+/* What Status and the metrics say about the record of reads. node/access_log/ counts them. */
 struct read_counts {
     uint64_t lost;             /* Reads since the start that could not be recorded. */
     struct error failure;      /* Why lines cannot be written now. */
@@ -96,7 +96,7 @@ struct service {
     struct peers *peers; /* NULL when the node stops. */
     const struct node_config *config;
     uint64_t started_ms; /* The time of uv_now() at the start. */
-    struct keeper *keeper;
+    struct order_store *order_store;
     struct certificate certificate, authority; /* Those that the node uses. */
     bool is_look_only;                         /* See struct group_options. */
     uint64_t portal_asked_ms;  /* The time of uv_now() when a portal last reported. 0: never. */
@@ -124,9 +124,9 @@ struct service {
     struct file_counts file_counts;
     struct readers *readers;
     struct read_counts read_counts;
-    /* The marks of erasure, which node/acts/marks.h keeps. NULL: nobody keeps them. */
+    /* node/erasure/erasure_progress.h keeps it up to date. NULL: nobody does. */
     const Zhurnal__V1__ErasureStatus *erasure;
-    struct quotas quotas;
+    struct rate_limits rate_limits;
     struct write_queue writes;
     struct unchecked_writes unchecked;
     struct statements statements;

@@ -1,6 +1,6 @@
 /* WatchChanges tells a front end what to read again. It looks at each entry once that has been
  * applied, sends what the actor may know of it, and waits for the next. */
-#include "node/journal/reads/watch_changes.h"
+#include "journal/reads/watch_changes.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"

@@ -1,7 +1,7 @@
 /* WitnessService: a witness hands in its newest cosignature, or its alarm. */
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/service.h"
-#include "proto/base/wall_clock.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
 #include <inttypes.h>
@@ -84,7 +84,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     if (putting == NULL ||
         check(service, rpc_call_identity(call), (const void *)message, &putting->statement, &err) !=
             STATUS_OK ||
-        statement_begin(&service->statements, service->keeper->orders, &putting->statement,
+        statement_begin(&service->statements, service->order_store->orders, &putting->statement,
             &putting->place, &err) != STATUS_OK) {
         free(putting);
         rpc_call_fail(call, &err);

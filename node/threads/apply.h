@@ -15,7 +15,7 @@
 #ifndef NODE_THREADS_APPLY_H
 #define NODE_THREADS_APPLY_H
 
-#include "node/journal/journal.h"
+#include "journal/journal.h"
 #include "node/threads/digests.h"
 #include "node/threads/pace.h"
 

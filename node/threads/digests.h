@@ -7,7 +7,7 @@
 #ifndef NODE_THREADS_DIGESTS_H
 #define NODE_THREADS_DIGESTS_H
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 #include <stddef.h>
 #include <stdint.h>

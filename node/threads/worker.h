@@ -7,8 +7,8 @@
 #ifndef NODE_THREADS_WORKER_H
 #define NODE_THREADS_WORKER_H
 
+#include "base/status.h"
 #include "node/threads/pace.h"
-#include "proto/base/status.h"
 
 #include <uv.h>
 

@@ -1,6 +1,6 @@
 #include "node/threads/writer.h"
 
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 #include "node/threads/worker.h"
 
 #include <stdlib.h>

@@ -14,8 +14,8 @@
 #ifndef NODE_THREADS_WRITER_H
 #define NODE_THREADS_WRITER_H
 
+#include "base/histogram.h"
 #include "node/consensus/driver.h"
-#include "proto/base/histogram.h"
 
 #include <uv.h>
 

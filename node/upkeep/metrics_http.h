@@ -8,7 +8,7 @@
 #ifndef NODE_UPKEEP_METRICS_HTTP_H
 #define NODE_UPKEEP_METRICS_HTTP_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <uv.h>
 

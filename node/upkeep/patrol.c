@@ -1,9 +1,9 @@
 #include "node/upkeep/patrol.h"
 
-#include "node/health/health.h"
-#include "proto/base/links.h"
-#include "proto/base/wall_clock.h"
+#include "base/links.h"
+#include "base/wall_clock.h"
 #include "proto/codec/guard.h"
+#include "rpc/cluster_health/health.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -151,7 +151,7 @@ static void begin_round(struct patrol *patrol)
         (void)snprintf(visit->address, sizeof visit->address, "%s", members[i].address);
         bool is_self = visit->node == service->store->state.identity.node;
         if (!is_self) {
-            order_exchange_begin(&visit->exchange, service->keeper->orders);
+            order_exchange_begin(&visit->exchange, service->order_store->orders);
             exchange(visit);
         }
         if (patrol->judges && is_self) {
@@ -166,7 +166,7 @@ static void begin_round(struct patrol *patrol)
 void patrol_turn(struct patrol *patrol, uint64_t now_ms)
 {
     struct service *service = patrol->service;
-    size_t count = orders_count(service->keeper->orders);
+    size_t count = orders_count(service->order_store->orders);
     /* A revocation must not wait for the rare rounds of slow links. */
     unsigned every_ms = links_timers(service->config->slow_links && !patrol->has_missed)->patrol_ms;
     bool is_due = patrol->began_ms == 0 || now_ms >= patrol->began_ms + every_ms;

@@ -1,4 +1,4 @@
-/* Calls the other members every patrol_ms of proto/base/links.h, and at once when this node has new
+/* Calls the other members every patrol_ms of base/links.h, and at once when this node has new
  * orders.
  *
  * It exchanges orders with each. So an order that only a follower has got reaches the leader, which

@@ -1,4 +1,4 @@
-/* Scans the views on a thread of the pool (node/journal/scan.h). After a start it checks all parts
+/* Scans the views on a thread of the pool (journal/scan.h). After a start it checks all parts
  * as fast as it can, so that few callers have to wait for theirs. Then it goes round for ever, at
  * 16 MiB a second, and at most once a second. daemon_check_views() acts on what it finds.
  *
@@ -6,7 +6,7 @@
 #ifndef NODE_UPKEEP_VIEWS_CHECK_H
 #define NODE_UPKEEP_VIEWS_CHECK_H
 
-#include "node/journal/scan.h"
+#include "journal/scan.h"
 #include "node/threads/pool.h"
 
 /* Set journal at first, and the rest to zeros. */

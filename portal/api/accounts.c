@@ -1,9 +1,9 @@
 #include "portal/api/accounts.h"
 
-#include "portal/auth/credential_entry.h"
-#include "proto/base/arena.h"
-#include "proto/base/wall_clock.h"
+#include "base/arena.h"
+#include "base/wall_clock.h"
 #include "proto/codec/guard.h"
+#include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
 

@@ -1,7 +1,7 @@
 #include "portal/api/answer.h"
 
+#include "base/arena.h"
 #include "portal/http/gzip.h"
-#include "proto/base/arena.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "rpc/status_details.h"

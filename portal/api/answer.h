@@ -2,9 +2,9 @@
 #ifndef PORTAL_API_ANSWER_H
 #define PORTAL_API_ANSWER_H
 
+#include "base/grpc_code.h"
 #include "portal/common/nodes.h"
 #include "portal/http/http.h"
-#include "proto/base/grpc_code.h"
 
 #include <stdio.h>
 

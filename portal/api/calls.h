@@ -7,8 +7,8 @@
 #ifndef PORTAL_API_CALLS_H
 #define PORTAL_API_CALLS_H
 
+#include "base/arena.h"
 #include "portal/api/context.h"
-#include "proto/base/arena.h"
 
 enum { CALLS_PATH_SIZE = 128 };
 

@@ -2,7 +2,6 @@
 #ifndef PORTAL_API_CONTEXT_H
 #define PORTAL_API_CONTEXT_H
 
-#include "portal/auth/keys.h"
 #include "portal/auth/login_limits.h"
 #include "portal/auth/person_limits.h"
 #include "portal/auth/sessions.h"
@@ -10,6 +9,7 @@
 #include "portal/common/nodes.h"
 #include "portal/common/trust.h"
 #include "portal/http/http.h"
+#include "proto/credentials/keys.h"
 
 enum {
     PORTAL_PREFIX_SIZE = 32,
@@ -52,7 +52,7 @@ struct portal {
     struct certificate certificate; /* The one that it shows to the nodes. */
     struct nodes *cluster;
     struct sessions sessions;
-    struct endings *endings;
+    struct sign_outs *sign_outs;
     struct genuine *genuine;
     LIST_HEAD(, session_check) checks; /* Sessions that are being checked. */
     struct login_limits login_limits;

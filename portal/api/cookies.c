@@ -1,7 +1,7 @@
 #include "portal/api/cookies.h"
 
-#include "portal/api/endings.h"
-#include "proto/base/wall_clock.h"
+#include "base/wall_clock.h"
+#include "portal/api/sign_out.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -111,7 +111,7 @@ static enum grpc_code read_ticket(
     uint8_t hash[SHA256_SIZE];
     struct ticket_signature signature;
     if (!ticket_read(text, session, &signature) || session->school != portal->config.school ||
-        session->ends_ms <= wall_clock_ms() || endings_have(portal->endings, session)) {
+        session->ends_ms <= wall_clock_ms() || sign_out_has_session(portal->sign_outs, session)) {
         return GRPC_UNAUTHENTICATED;
     }
     const struct bytes issuer = issuer_of(portal, session);

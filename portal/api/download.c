@@ -1,11 +1,11 @@
 #include "portal/api/download.h"
 
+#include "base/buffer.h"
+#include "documents/export/report_book.h"
+#include "documents/export/school_export.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
-#include "portal/export/report_book.h"
-#include "portal/export/school_export.h"
-#include "proto/base/buffer.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>
@@ -148,10 +148,11 @@ void download_take_school(struct portal *portal, struct http_request *request)
     if (download == NULL) {
         return;
     }
-    download->export = school_export_create(&(struct school_export_order){.school = session->school,
-        .person = session->person,
-        .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
-        .now_ms = signin_now_ms()});
+    download->export =
+        school_export_create(&(struct school_export_options){.school = session->school,
+            .person = session->person,
+            .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
+            .now_ms = signin_now_ms()});
     if (download->export == NULL) {
         fail(download, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
     } else {

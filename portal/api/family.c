@@ -1,7 +1,7 @@
 #include "portal/api/family.h"
 
+#include "base/arena.h"
 #include "portal/api/subscriptions.h"
-#include "proto/base/arena.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

@@ -1,11 +1,11 @@
 #include "portal/api/genuine.h"
 
+#include "base/hex.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
-#include "portal/genuine/look.h"
-#include "portal/genuine/proof_reply.h"
 #include "portal/http/body.h"
-#include "proto/base/hex.h"
+#include "portal/witness/look.h"
+#include "portal/witness/proof_reply.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -57,7 +57,7 @@ struct genuine {
     struct readers served;
     uv_work_t work;
     struct nodes_blocking caller;
-    struct look_order order;
+    struct look_options options;
     struct note_keys read_keys;
     json_t *report;
 };
@@ -96,7 +96,7 @@ static void look_on_pool(uv_work_t *work)
         make_temporary(genuine);
     }
     proof_reply_own_keys(genuine->portal->config.authority, &genuine->read_keys);
-    genuine->report = genuine->directory[0] != '\0' ? look_at_school(&genuine->order) : NULL;
+    genuine->report = genuine->directory[0] != '\0' ? look_at_school(&genuine->options) : NULL;
 }
 
 static bool is_alarm(const char *word)
@@ -150,11 +150,11 @@ static void on_looked(uv_work_t *work, int status)
 static void choose_readers(struct genuine *genuine)
 {
     struct reader *reader;
-    while ((reader = STAILQ_FIRST(&genuine->waiting)) != NULL && genuine->order.outcome == NULL) {
+    while ((reader = STAILQ_FIRST(&genuine->waiting)) != NULL && genuine->options.outcome == NULL) {
         STAILQ_REMOVE_HEAD(&genuine->waiting, link);
         STAILQ_INSERT_TAIL(&genuine->served, reader, link);
-        genuine->order.person = reader->person;
-        genuine->order.outcome = reader->outcome[0] != '\0' ? reader->outcome : NULL;
+        genuine->options.person = reader->person;
+        genuine->options.outcome = reader->outcome[0] != '\0' ? reader->outcome : NULL;
     }
 }
 
@@ -164,12 +164,12 @@ static void begin_look(struct genuine *genuine)
     struct portal *portal = genuine->portal;
     struct error err;
     genuine->due_ms = uv_now(portal->loop) + (uint64_t)LOOK_EVERY_MINUTES * MINUTE_MS;
-    genuine->order = (struct look_order){.caller = &genuine->caller,
+    genuine->options = (struct look_options){.caller = &genuine->caller,
         .directory = genuine->directory,
         .log_keys = &genuine->read_keys,
         .school = portal->config.school,
         .now = signin_now_ms() / MS_IN_S};
-    memcpy(genuine->order.cluster, portal->certificate.identity.cluster, UUID_SIZE);
+    memcpy(genuine->options.cluster, portal->certificate.identity.cluster, UUID_SIZE);
     choose_readers(genuine);
     genuine->work.data = genuine;
     if (nodes_blocking_open(&genuine->caller, &portal->config, &err) != STATUS_OK ||

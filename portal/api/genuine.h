@@ -1,4 +1,4 @@
-/* /api/genuine: the portal's looks at a school (portal/genuine/), and what browsers learn of them.
+/* /api/genuine: the portal's looks at a school (portal/witness/), and what browsers learn of them.
  * The looks run on the pool. Threads: the loop's. */
 #ifndef PORTAL_API_GENUINE_H
 #define PORTAL_API_GENUINE_H

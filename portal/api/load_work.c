@@ -1,9 +1,9 @@
 #include "portal/api/load_work.h"
 
+#include "base/civil_day.h"
+#include "documents/import/columns.h"
+#include "documents/tables/lessons/topics.h"
 #include "portal/common/nodes.h"
-#include "portal/lists/columns.h"
-#include "portal/lists/lessons/topics.h"
-#include "proto/base/civil_day.h"
 #include "proto/codec/guard.h"
 
 #include <stdlib.h>

@@ -3,8 +3,8 @@
 #ifndef PORTAL_API_LOAD_WORK_H
 #define PORTAL_API_LOAD_WORK_H
 
-#include "portal/lists/lists.h"
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
+#include "documents/import/lists.h"
 
 enum load_task { LOAD_PREVIEW, LOAD_RECORD, LOAD_LIST, LOAD_TOPICS, LOAD_TASKS };
 enum { LOAD_FILES_MAX = 200 };

@@ -1,12 +1,12 @@
 #include "portal/api/mail_code.h"
 
+#include "base/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
 #include "portal/api/family.h"
-#include "portal/api/sendings.h"
+#include "portal/api/send_code.h"
 #include "portal/http/body.h"
-#include "proto/base/wall_clock.h"
 
 #include <jansson.h>
 
@@ -129,7 +129,7 @@ static void on_family(void *arg, const struct family_found *found)
         .address = found->address,
         .subject = "Код для входа",
         .text = text};
-    sendings_begin(wish->portal, &message, on_sent, wish);
+    send_code_begin(wish->portal, &message, on_sent, wish);
     explicit_bzero(text, sizeof text);
 }
 

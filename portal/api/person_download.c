@@ -1,10 +1,10 @@
 #include "portal/api/person_download.h"
 
+#include "base/buffer.h"
+#include "documents/paper/person_file.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
-#include "portal/paper/person_file.h"
-#include "proto/base/buffer.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>

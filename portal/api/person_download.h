@@ -1,5 +1,6 @@
 /* POST /api/export/person: all that the journal holds about one person, as one HTML file
- * (portal/paper/person_file.h). The body is that of ExportPerson, and the node checks the rights.
+ * (documents/paper/person_file.h). The body is that of ExportPerson, and the node checks the
+ * rights.
  *
  * The file is made on the pool, and never touches a disk. Threads: the loop's. */
 #ifndef PORTAL_API_PERSON_DOWNLOAD_H

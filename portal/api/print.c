@@ -1,14 +1,14 @@
 #include "portal/api/print.h"
 
+#include "base/base64.h"
+#include "base/civil_day.h"
+#include "base/hex.h"
+#include "base/sha256.h"
+#include "documents/paper/paper.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
-#include "portal/paper/paper.h"
-#include "proto/base/base64.h"
-#include "proto/base/civil_day.h"
-#include "proto/base/hex.h"
-#include "proto/base/sha256.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -22,7 +22,7 @@ static const char PREFIX[] = "/paper/";
 struct print {
     struct portal *portal;
     struct http_request *request;
-    struct paper_order order;
+    struct paper_options options;
     struct paper *paper;
     char path[PATH_SIZE]; /* Without the entry's id. */
 };
@@ -53,27 +53,28 @@ static bool read_order(struct print *print, const char *rest)
     char text[PATH_SIZE];
     const char *segments[SEGMENTS];
     uint64_t when;
-    struct paper_order *order = &print->order;
-    order->is_registered = strcmp(print->request->method, "POST") == 0;
+    struct paper_options *options = &print->options;
+    options->is_registered = strcmp(print->request->method, "POST") == 0;
     if (snprintf(text, sizeof text, "%s", rest) >= PATH_SIZE ||
-        split(text, segments) != (order->is_registered ? SEGMENTS : SEGMENTS - 1) ||
-        !paper_find_kind(segments[0], &order->kind) || !read_number(segments[1], &order->id) ||
+        split(text, segments) != (options->is_registered ? SEGMENTS : SEGMENTS - 1) ||
+        !paper_find_kind(segments[0], &options->kind) || !read_number(segments[1], &options->id) ||
         !read_number(segments[2], &when)) {
         return false;
     }
     const ProtobufCEnumValue *role =
         protobuf_c_enum_descriptor_get_value_by_name(&zhurnal__v1__role__descriptor, segments[3]);
-    if (order->kind == PAPER_DIARY || order->kind == PAPER_DIARIES || order->kind == PAPER_ASKED) {
-        order->day = (uint32_t)when;
+    if (options->kind == PAPER_DIARY || options->kind == PAPER_DIARIES ||
+        options->kind == PAPER_ASKED) {
+        options->day = (uint32_t)when;
     } else {
-        order->period = when;
+        options->period = when;
     }
-    order->role = role != NULL ? (Zhurnal__V1__Role)role->value : 0;
+    options->role = role != NULL ? (Zhurnal__V1__Role)role->value : 0;
     snprintf(print->path, sizeof print->path, "%s%s%s/%" PRIu64 "/%" PRIu64 "/%s",
-        print->portal->prefix, PREFIX, paper_kind_name(order->kind), order->id, when,
+        print->portal->prefix, PREFIX, paper_kind_name(options->kind), options->id, when,
         role != NULL ? role->name : "");
-    return role != NULL && (order->day == 0 || civil_day_exists(order->day)) &&
-        (!order->is_registered || hex_decode(segments[4], order->entry_id, UUID_SIZE));
+    return role != NULL && (options->day == 0 || civil_day_exists(options->day)) &&
+        (!options->is_registered || hex_decode(segments[4], options->entry_id, UUID_SIZE));
 }
 
 /* ---- the answer ---- */
@@ -101,7 +102,7 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
     snprintf(end, sizeof end,
         "</form></header>\n<script type=\"module\" src=\"%s/print.js\"></script>\n",
         print->portal->prefix);
-    uuid7(print->order.now_ms, id);
+    uuid7(print->options.now_ms, id);
     (void)hex_encode(id, sizeof id, hex);
     if (paper_index(print->paper) != 0) {
         snprintf(markup, MARKUP_SIZE,
@@ -109,7 +110,7 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
             "<span>В реестре документов: запись %" PRIu64 "</span>%s",
             start, print->path, paper_index(print->paper), end);
     } else {
-        bool may = paper_may_register(print->order.kind, print->order.role);
+        bool may = paper_may_register(print->options.kind, print->options.role);
         snprintf(markup, MARKUP_SIZE, "%s%s/%s\"><button type=\"button\">Напечатать</button>%s%s",
             start, print->path, hex,
             may ? "<button>Записать в реестр</button><span>Номер записи встанет внизу листа.</span>"
@@ -206,13 +207,13 @@ void print_take(struct portal *portal, struct http_request *request)
         refusal.code = GRPC_PERMISSION_DENIED;
     } else if (!read_order(print, request->path + strlen(PREFIX))) {
         refusal.code = GRPC_NOT_FOUND;
-    } else if (session->family_role != 0 && !family_has_role((int)print->order.role)) {
+    } else if (session->family_role != 0 && !family_has_role((int)print->options.role)) {
         refusal.code = GRPC_UNAUTHENTICATED;
     } else {
-        print->order.now_ms = signin_now_ms();
-        print->order.school = session->school;
-        print->order.person = session->person;
-        print->paper = paper_create(&print->order);
+        print->options.now_ms = signin_now_ms();
+        print->options.school = session->school;
+        print->options.person = session->person;
+        print->paper = paper_create(&print->options);
         refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
     }
     if (refusal.code != GRPC_OK) {

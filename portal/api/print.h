@@ -1,5 +1,5 @@
 /* /paper/KIND/ID/WHEN/ROLE: pages, diaries, lists and sheets, made for print
- * (portal/paper/paper.h). WHEN is the id of a period, or the day of a week. GET shows the paper.
+ * (documents/paper/paper.h). WHEN is the id of a period, or the day of a week. GET shows the paper.
  * POST to the same path with an entry's id behind it registers the paper, too: the button on the
  * paper does it, so a double click registers once.
  *

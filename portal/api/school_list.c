@@ -1,8 +1,8 @@
 #include "portal/api/school_list.h"
 
+#include "documents/paper/html.h"
 #include "portal/api/answer.h"
 #include "portal/http/files.h"
-#include "portal/paper/html.h"
 
 #include <jansson.h>
 

@@ -1,8 +1,8 @@
 #include "portal/api/session_check.h"
 
+#include "base/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/cookies.h"
-#include "proto/base/wall_clock.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* A request that waits for the check of its session. */
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
 #include "portal/api/session_check.h"
-#include "proto/base/wall_clock.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/cookies.h"
-#include "portal/api/endings.h"
+#include "portal/api/sign_out.h"
 #include "portal/api/signin.h"
 #include "portal/http/body.h"
 
@@ -189,7 +189,7 @@ void settings_take_sessions(struct portal *portal, struct http_request *request)
         refuse(request, GRPC_NOT_FOUND, NULL);
         return;
     }
-    endings_end(portal->endings, session, request);
+    sign_out_session(portal->sign_outs, session, request);
 }
 
 /* ---- codes for others ---- */

@@ -1,13 +1,13 @@
 #include "portal/api/signin.h"
 
+#include "base/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
-#include "portal/api/endings.h"
 #include "portal/api/family.h"
 #include "portal/api/genuine.h"
+#include "portal/api/sign_out.h"
 #include "portal/http/body.h"
-#include "proto/base/wall_clock.h"
 
 #include <jansson.h>
 
@@ -167,7 +167,7 @@ static void let_in(struct entrance *entrance)
     memcpy(entrance->session.credential, found->credential, sizeof found->credential);
     struct portal_session *before = cookies_session(portal, entrance->request, NULL);
     if (before != NULL) { /* The browser forgets it now. */
-        endings_end(portal->endings, before, NULL);
+        sign_out_session(portal->sign_outs, before, NULL);
     }
     const struct portal_session *session = open_session(entrance);
     if (session == NULL) {
@@ -271,7 +271,7 @@ void signin_take_end(struct portal *portal, struct http_request *request)
     struct portal_session *session = cookies_session(portal, request, &why);
     cookies_set(portal, request, COOKIE_SESSION, "", 0);
     if (session != NULL) {
-        endings_end(portal->endings, session, request);
+        sign_out_session(portal->sign_outs, session, request);
     } else if (why == GRPC_UNAUTHENTICATED) {
         answer_json(request, json_object());
     } else {

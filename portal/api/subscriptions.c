@@ -1,14 +1,14 @@
 #include "portal/api/subscriptions.h"
 
+#include "base/arena.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/cookies.h"
-#include "portal/api/sendings.h"
+#include "portal/api/send_code.h"
 #include "portal/api/signin.h"
 #include "portal/http/body.h"
 #include "portal/notices/courier.h"
-#include "proto/base/arena.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
@@ -140,7 +140,7 @@ static void send_code(struct portal *portal, struct http_request *request,
     char text[TEXT_SIZE];
     const struct courier_message message = {
         .channel = channel, .address = address, .subject = "Код для подписки", .text = text};
-    if (portal->shared->sendings >= SENDINGS_MAX) {
+    if (portal->shared->sendings >= SEND_CODE_MAX) {
         refuse(request, GRPC_RESOURCE_EXHAUSTED,
             "Сейчас отправляется много кодов. Попробуйте через минуту.");
         return;
@@ -149,7 +149,7 @@ static void send_code(struct portal *portal, struct http_request *request,
         "Код %s. Введите его в дневнике, чтобы получать сюда уведомления из школы. Если вы этого "
         "не просили, ничего делать не нужно.",
         code);
-    sendings_begin(portal, &message, on_sent, request);
+    send_code_begin(portal, &message, on_sent, request);
 }
 
 /* Codes are guessed and sent at most so often: otherwise anybody's address could be flooded. A

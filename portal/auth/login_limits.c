@@ -1,7 +1,7 @@
 #include "portal/auth/login_limits.h"
 
-#include "proto/base/sha256.h"
-#include "proto/base/uuid.h"
+#include "base/sha256.h"
+#include "base/uuid.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 #include "portal/auth/sessions.h"
 
-#include "proto/base/base64.h"
-#include "proto/base/uuid.h"
+#include "base/base64.h"
+#include "base/uuid.h"
 
 #include <sodium/utils.h>
 

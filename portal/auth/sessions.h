@@ -7,7 +7,7 @@
 #ifndef PORTAL_AUTH_SESSIONS_H
 #define PORTAL_AUTH_SESSIONS_H
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,7 +1,7 @@
 #include "portal/auth/ticket.h"
 
-#include "proto/base/base64.h"
-#include "proto/base/integer.h"
+#include "base/base64.h"
+#include "base/integer.h"
 
 #include <assert.h>
 #include <string.h>

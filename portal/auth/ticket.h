@@ -4,8 +4,8 @@
 #ifndef PORTAL_AUTH_TICKET_H
 #define PORTAL_AUTH_TICKET_H
 
+#include "base/bytes.h"
 #include "portal/auth/sessions.h"
-#include "proto/base/bytes.h"
 
 enum {
     TICKET_SIGNATURE_MAX = 144,

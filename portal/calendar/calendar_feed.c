@@ -1,13 +1,13 @@
 #include "portal/calendar/calendar_feed.h"
 
+#include "base/civil_day.h"
+#include "base/hex.h"
+#include "base/integer.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
 #include "portal/calendar/ical.h"
 #include "portal/http/body.h"
-#include "proto/base/civil_day.h"
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
 #include "proto/codec/guard.h"
 
 #include <jansson.h>

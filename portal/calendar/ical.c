@@ -1,6 +1,6 @@
 #include "portal/calendar/ical.h"
 
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "portal/common/config.h"
 
-#include "proto/base/endpoint.h"
+#include "base/endpoint.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef PORTAL_COMMON_CONFIG_H
 #define PORTAL_COMMON_CONFIG_H
 
-#include "proto/config/config_file.h"
+#include "base/config/config_file.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,6 +1,6 @@
 #include "portal/common/contacts.h"
 
-#include "proto/base/endpoint.h"
+#include "base/endpoint.h"
 
 #include <uv.h>
 

@@ -1,6 +1,6 @@
 /* One call: to which nodes it goes, and in which order. */
+#include "base/buffer.h"
 #include "portal/common/nodes_private.h"
-#include "proto/base/buffer.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 

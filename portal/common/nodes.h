@@ -8,9 +8,9 @@
 #ifndef PORTAL_COMMON_NODES_H
 #define PORTAL_COMMON_NODES_H
 
+#include "base/bytes.h"
+#include "base/grpc_code.h"
 #include "portal/common/contacts.h"
-#include "proto/base/bytes.h"
-#include "proto/base/grpc_code.h"
 
 #include <protobuf-c/protobuf-c.h>
 #include <uv.h>

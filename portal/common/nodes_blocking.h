@@ -3,8 +3,8 @@
 #ifndef PORTAL_COMMON_NODES_BLOCKING_H
 #define PORTAL_COMMON_NODES_BLOCKING_H
 
+#include "base/arena.h"
 #include "portal/common/nodes.h"
-#include "proto/base/arena.h"
 
 #include <stdatomic.h>
 

@@ -1,7 +1,7 @@
 /* The connections to the nodes. They follow the contacts (contacts.h). */
+#include "base/endpoint.h"
+#include "base/uuid.h"
 #include "portal/common/nodes_private.h"
-#include "proto/base/endpoint.h"
-#include "proto/base/uuid.h"
 
 #include <stdio.h>
 #include <stdlib.h>

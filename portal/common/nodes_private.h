@@ -2,8 +2,8 @@
 #ifndef PORTAL_COMMON_NODES_PRIVATE_H
 #define PORTAL_COMMON_NODES_PRIVATE_H
 
+#include "base/links.h"
 #include "portal/common/nodes.h"
-#include "proto/base/links.h"
 #include "rpc/client.h"
 
 #include <sys/queue.h>

@@ -1,9 +1,9 @@
 /* What is known of each node. Probes keep that up to date also while
  * nobody reads: a watch does not notice by itself that its node is cut off, and nobody should wait
  * for a machine that is off. */
+#include "base/sha256.h"
+#include "base/wall_clock.h"
 #include "portal/common/nodes_private.h"
-#include "proto/base/sha256.h"
-#include "proto/base/wall_clock.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/account.pb-c.h>
 

@@ -1,6 +1,6 @@
 #include "portal/common/trust.h"
 
-#include "proto/base/wall_clock.h"
+#include "base/wall_clock.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/orders_tls.h"

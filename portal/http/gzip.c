@@ -1,6 +1,6 @@
 #include "portal/http/gzip.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <zlib.h>
 

@@ -2,7 +2,7 @@
 #ifndef PORTAL_HTTP_GZIP_H
 #define PORTAL_HTTP_GZIP_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 
 enum { GZIP_WORTHWHILE = 2000 }; /* Less fits into two packets of the network anyway. */
 

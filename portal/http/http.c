@@ -1,7 +1,7 @@
 #include "portal/http/http.h"
 
+#include "base/buffer.h"
 #include "portal/http/https.h"
-#include "proto/base/buffer.h"
 
 #include <microhttpd.h>
 

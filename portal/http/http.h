@@ -6,8 +6,8 @@
 #ifndef PORTAL_HTTP_HTTP_H
 #define PORTAL_HTTP_HTTP_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <uv.h>
 

@@ -1,6 +1,6 @@
 #include "portal/http/https.h"
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 #include <stdlib.h>
 #include <string.h>

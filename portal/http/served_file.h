@@ -3,7 +3,7 @@
 #ifndef PORTAL_HTTP_SERVED_FILE_H
 #define PORTAL_HTTP_SERVED_FILE_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 /* If a browser opens the file in spite of its type, it has no scripts and no origin. */
 #define SERVED_FILE_POLICY "sandbox; default-src 'none'; frame-ancestors 'none'"

@@ -8,8 +8,8 @@
 #ifndef PORTAL_NOTICES_NOTICES_H
 #define PORTAL_NOTICES_NOTICES_H
 
-#include "portal/auth/keys.h"
 #include "portal/notices/courier.h"
+#include "proto/credentials/keys.h"
 
 struct notices;
 

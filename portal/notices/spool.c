@@ -1,6 +1,6 @@
 #include "portal/notices/spool.h"
 
-#include "proto/base/hex.h"
+#include "base/hex.h"
 
 #include <dirent.h>
 #include <errno.h>

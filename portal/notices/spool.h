@@ -6,8 +6,8 @@
 #ifndef PORTAL_NOTICES_SPOOL_H
 #define PORTAL_NOTICES_SPOOL_H
 
+#include "base/uuid.h"
 #include "portal/notices/courier.h"
-#include "proto/base/uuid.h"
 
 #include <stdint.h>
 

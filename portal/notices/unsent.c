@@ -1,8 +1,8 @@
 #include "portal/notices/unsent.h"
 
-#include "proto/base/civil_day.h"
-#include "proto/base/hex.h"
-#include "proto/base/sha256.h"
+#include "base/civil_day.h"
+#include "base/hex.h"
+#include "base/sha256.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>

@@ -4,9 +4,9 @@
 #ifndef PORTAL_NOTICES_UNSENT_H
 #define PORTAL_NOTICES_UNSENT_H
 
-#include "portal/auth/keys.h"
 #include "portal/common/nodes_blocking.h"
 #include "portal/notices/spool.h"
+#include "proto/credentials/keys.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
 #include <sys/queue.h>

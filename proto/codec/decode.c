@@ -1,6 +1,6 @@
 #include "proto/codec/decode.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "proto/codec/field.h"
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"

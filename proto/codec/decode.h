@@ -6,8 +6,8 @@
 #ifndef PROTO_CODEC_DECODE_H
 #define PROTO_CODEC_DECODE_H
 
-#include "proto/base/arena.h"
-#include "proto/base/bytes.h"
+#include "base/arena.h"
+#include "base/bytes.h"
 
 struct frozen_type;
 

@@ -1,6 +1,6 @@
 #include "proto/codec/encode.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "proto/codec/field.h"
 #include "proto/codec/wire.h"
 

@@ -5,8 +5,8 @@
 #ifndef PROTO_CODEC_ENCODE_H
 #define PROTO_CODEC_ENCODE_H
 
-#include "proto/base/arena.h"
-#include "proto/base/bytes.h"
+#include "base/arena.h"
+#include "base/bytes.h"
 
 /* The result is in the arena. False: arena->status says why. */
 bool encode_message(const ProtobufCMessage *message, struct arena *arena, struct bytes *encoded);

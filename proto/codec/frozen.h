@@ -17,8 +17,8 @@
 #ifndef PROTO_CODEC_FROZEN_H
 #define PROTO_CODEC_FROZEN_H
 
-#include "proto/base/arena.h"
-#include "proto/base/bytes.h"
+#include "base/arena.h"
+#include "base/bytes.h"
 
 /* From this level on a message has these fields, and counts so much more. */
 struct frozen_row {

@@ -6,9 +6,9 @@
 #ifndef PROTO_CODEC_GUARD_H
 #define PROTO_CODEC_GUARD_H
 
-#include "proto/base/arena.h"
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include "proto/codec/wire.h"
 
 #include <stdbool.h>

@@ -7,8 +7,8 @@
 #ifndef PROTO_CODEC_JSON_H
 #define PROTO_CODEC_JSON_H
 
-#include "proto/base/arena.h"
-#include "proto/base/status.h"
+#include "base/arena.h"
+#include "base/status.h"
 
 #include <stdio.h>
 

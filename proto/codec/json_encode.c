@@ -1,5 +1,5 @@
-#include "proto/base/base64.h"
-#include "proto/base/control_chars.h"
+#include "base/base64.h"
+#include "base/control_chars.h"
 #include "proto/codec/field.h"
 #include "proto/codec/json.h"
 

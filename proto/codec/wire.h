@@ -9,8 +9,8 @@
 #ifndef PROTO_CODEC_WIRE_H
 #define PROTO_CODEC_WIRE_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/integer.h"
+#include "base/bytes.h"
+#include "base/integer.h"
 
 struct wire_reader {
     struct bytes rest;

@@ -1,6 +1,6 @@
 #include "proto/proof/checkpoint.h"
 
-#include "proto/base/hex.h"
+#include "base/hex.h"
 #include "proto/proof/proof_text.h"
 
 #include <assert.h>

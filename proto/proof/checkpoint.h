@@ -9,8 +9,8 @@
 #ifndef PROTO_PROOF_CHECKPOINT_H
 #define PROTO_PROOF_CHECKPOINT_H
 
-#include "proto/base/sha256.h"
-#include "proto/base/uuid.h"
+#include "base/sha256.h"
+#include "base/uuid.h"
 #include "proto/proof/signed_note.h"
 
 enum { CHECKPOINT_TEXT_SIZE = 160, CHECKPOINT_KEY_NAME_SIZE = 8 + 2 * UUID_SIZE + 1 };

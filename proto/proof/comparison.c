@@ -1,6 +1,6 @@
 #include "proto/proof/comparison.h"
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 #include <assert.h>
 

@@ -3,7 +3,7 @@
 #ifndef PROTO_PROOF_COMPARISON_H
 #define PROTO_PROOF_COMPARISON_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 /* A recovery or a restore began this epoch, and declared the school's first `kept` entries certain.
  */

@@ -8,9 +8,9 @@
 #ifndef PROTO_PROOF_ERASED_H
 #define PROTO_PROOF_ERASED_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/sha256.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/sha256.h"
+#include "base/status.h"
 
 enum { ERASED_TRAILER_SIZE = 2 + SHA256_SIZE };
 

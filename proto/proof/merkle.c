@@ -1,6 +1,6 @@
 #include "proto/proof/merkle.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <assert.h>
 

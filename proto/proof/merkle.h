@@ -7,7 +7,7 @@
 #ifndef PROTO_PROOF_MERKLE_H
 #define PROTO_PROOF_MERKLE_H
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 enum { MERKLE_LEVELS = 64, MERKLE_PROOF_MAX = MERKLE_LEVELS + 1 };
 

@@ -4,7 +4,7 @@
 #ifndef PROTO_PROOF_PROOF_TEXT_H
 #define PROTO_PROOF_PROOF_TEXT_H
 
-#include "proto/base/base64.h"
+#include "base/base64.h"
 
 bool proof_take_word(struct bytes *rest, const char *word);
 /* All before the first `end`, and that character too. */

@@ -1,6 +1,6 @@
 #include "proto/proof/receipt.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "proto/proof/proof_text.h"
 
 #include <inttypes.h>

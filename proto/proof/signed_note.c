@@ -1,8 +1,8 @@
 #include "proto/proof/signed_note.h"
 
-#include "proto/base/integer.h"
-#include "proto/base/sha256.h"
-#include "proto/base/uuid.h"
+#include "base/integer.h"
+#include "base/sha256.h"
+#include "base/uuid.h"
 #include "proto/proof/proof_text.h"
 
 #include <sodium.h>

@@ -11,8 +11,8 @@
 #ifndef PROTO_PROOF_SIGNED_NOTE_H
 #define PROTO_PROOF_SIGNED_NOTE_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 enum {
     NOTE_NAME_SIZE = 128,     /* Of a key's name, with the NUL. */

@@ -12,9 +12,9 @@
 #ifndef PROTO_PROOF_TREE_LEAF_H
 #define PROTO_PROOF_TREE_LEAF_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/sha256.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/sha256.h"
+#include "base/status.h"
 
 enum { TREE_LEAF_DATA_SIZE = 4 + 8 + 1 + 2 * SHA256_SIZE };
 

@@ -1,6 +1,6 @@
 #include "proto/proof/witness_dir.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/proof_text.h"
 

@@ -3,8 +3,8 @@
 #ifndef PROTO_PROOF_WITNESS_FILES_H
 #define PROTO_PROOF_WITNESS_FILES_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 enum { WITNESS_PATH_SIZE = 4096 };
 

@@ -1,6 +1,6 @@
 #include "proto/words/words.h"
 
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -13,7 +13,7 @@
 #ifndef RPC_CERTS_AUTHORITY_H
 #define RPC_CERTS_AUTHORITY_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 #include "rpc/certs/identity.h"
 
 enum {

@@ -2,7 +2,7 @@
 #ifndef RPC_CERTS_CERTIFICATE_H
 #define RPC_CERTS_CERTIFICATE_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 #include "rpc/certs/identity.h"
 
 struct certificate {

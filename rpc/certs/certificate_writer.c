@@ -1,6 +1,6 @@
 #include "rpc/certs/certificate_writer.h"
 
-#include "proto/base/uuid.h"
+#include "base/uuid.h"
 #include "rpc/certs/mbed.h"
 
 #include <mbedtls/asn1write.h>

@@ -4,9 +4,9 @@
 #ifndef RPC_CERTS_CERTIFICATE_WRITER_H
 #define RPC_CERTS_CERTIFICATE_WRITER_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <mbedtls/pk.h>
 

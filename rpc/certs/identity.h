@@ -22,11 +22,11 @@
 #ifndef RPC_CERTS_IDENTITY_H
 #define RPC_CERTS_IDENTITY_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/hex.h"
-#include "proto/base/sha256.h"
-#include "proto/base/status.h"
-#include "proto/base/uuid.h"
+#include "base/bytes.h"
+#include "base/hex.h"
+#include "base/sha256.h"
+#include "base/status.h"
+#include "base/uuid.h"
 
 enum {
     IDENTITY_NAME_SIZE = 64, /* Including the NUL. */

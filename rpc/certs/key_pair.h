@@ -2,8 +2,8 @@
 #ifndef RPC_CERTS_KEY_PAIR_H
 #define RPC_CERTS_KEY_PAIR_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 /* A P-256 key that has no certificate yet. */
 struct key_pair {

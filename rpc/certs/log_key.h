@@ -7,7 +7,7 @@
 #ifndef RPC_CERTS_LOG_KEY_H
 #define RPC_CERTS_LOG_KEY_H
 
-#include "proto/base/uuid.h"
+#include "base/uuid.h"
 #include "proto/proof/signed_note.h"
 
 #define LOG_KEY_FILE        "log.key"

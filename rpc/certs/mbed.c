@@ -1,6 +1,6 @@
 #include "rpc/certs/mbed.h"
 
-#include "proto/base/uuid.h"
+#include "base/uuid.h"
 
 #include <mbedtls/error.h>
 #include <mbedtls/platform_util.h>

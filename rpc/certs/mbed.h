@@ -3,8 +3,8 @@
 #ifndef RPC_CERTS_MBED_H
 #define RPC_CERTS_MBED_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <mbedtls/pk.h>
 #include <mbedtls/version.h>

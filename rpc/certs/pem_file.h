@@ -3,8 +3,8 @@
 #ifndef RPC_CERTS_PEM_FILE_H
 #define RPC_CERTS_PEM_FILE_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 enum { PEM_FILE_MAX = 64 * 1024 }; /* Room for some dozen certificates. */
 

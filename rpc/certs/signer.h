@@ -5,9 +5,9 @@
 #ifndef RPC_CERTS_SIGNER_H
 #define RPC_CERTS_SIGNER_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/sha256.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/sha256.h"
+#include "base/status.h"
 
 enum { SIGNER_SIGNATURE_MAX = 141 }; /* ECDSA in DER, on the largest curve. */
 

@@ -19,8 +19,8 @@
 #ifndef RPC_HTTP2_HTTP2_H
 #define RPC_HTTP2_HTTP2_H
 
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/bytes.h"
+#include "base/status.h"
 
 #include <nghttp2/nghttp2.h>
 #include <uv.h>

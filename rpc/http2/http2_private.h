@@ -2,7 +2,7 @@
 #ifndef RPC_HTTP2_HTTP2_PRIVATE_H
 #define RPC_HTTP2_HTTP2_PRIVATE_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 #include "rpc/http2/http2.h"
 #include "rpc/tls/tls.h"
 

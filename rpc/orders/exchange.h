@@ -15,7 +15,7 @@
 #ifndef RPC_ORDERS_EXCHANGE_H
 #define RPC_ORDERS_EXCHANGE_H
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 #include "rpc/orders/orders.h"
 
 #define ORDER_EXCHANGE_PATH "/zhurnal.v1.ClusterService/ExchangeOrders"

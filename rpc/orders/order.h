@@ -5,7 +5,7 @@
 #ifndef RPC_ORDERS_ORDER_H
 #define RPC_ORDERS_ORDER_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 #include "rpc/certs/certificate.h"
 #include <zhurnal/v1/order.pb-c.h>
 

@@ -1,6 +1,6 @@
 #include "rpc/orders/orders_file.h"
 
-#include "proto/base/base64.h"
+#include "base/base64.h"
 
 #include <errno.h>
 #include <fcntl.h>

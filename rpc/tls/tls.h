@@ -21,9 +21,9 @@
 #ifndef RPC_TLS_TLS_H
 #define RPC_TLS_TLS_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/bytes.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/bytes.h"
+#include "base/status.h"
 #include "rpc/certs/identity.h"
 
 /* The reason that a connection failed, if the peer's certificate has ended. */

@@ -9,8 +9,8 @@
 #ifndef RPC_TLS_TLS_CHAIN_H
 #define RPC_TLS_TLS_CHAIN_H
 
-#include "proto/base/buffer.h"
-#include "proto/base/status.h"
+#include "base/buffer.h"
+#include "base/status.h"
 
 #include <mbedtls/x509_crt.h>
 

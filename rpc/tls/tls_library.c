@@ -4,7 +4,7 @@
  * last two functions have the names of two functions of mbedTLS. As the program defines them too,
  * the dynamic linker gives them to mbedTLS instead of its own. Where this does not work, all is as
  * right, but slower. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "rpc/certs/mbed.h"
 #include "rpc/tls/tls.h"
 

@@ -2,7 +2,7 @@
 #ifndef RPC_TLS_TLS_REASON_H
 #define RPC_TLS_TLS_REASON_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <mbedtls/ssl.h>
 

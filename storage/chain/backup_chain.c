@@ -31,7 +31,7 @@ int backup_chain_take(struct backup_chain *chain, const struct backup_link *last
     chain->count = chain->at = 0;
     /* The reader says better what is wrong with a single file. */
     chain->broken =
-        backup_is_increment(&last->head) ? backup_shelf_break(&chain->shelf, last) : NULL;
+        backup_is_increment(&last->head) ? backup_catalogue_break(&chain->catalogue, last) : NULL;
     if (chain->broken != NULL) {
         return say_broken(chain->broken, err);
     }
@@ -42,7 +42,7 @@ int backup_chain_take(struct backup_chain *chain, const struct backup_link *last
         return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
     }
     chain->count = count;
-    for (size_t i = count; i > 0; last = backup_shelf_previous(&chain->shelf, last)) {
+    for (size_t i = count; i > 0; last = backup_catalogue_previous(&chain->catalogue, last)) {
         chain->links[--i] = last;
     }
     return STATUS_OK;
@@ -53,27 +53,27 @@ int backup_chain_open(struct backup_chain *chain, const char *path, struct error
     struct stat st;
     int status = backup_open(&chain->file, path, err);
     if (status == STATUS_OK) {
-        status = backup_shelf_add(&chain->shelf, &chain->file, err);
+        status = backup_catalogue_add(&chain->catalogue, &chain->file, err);
     }
     if (status != STATUS_OK) {
         return status;
     }
-    chain->file.path = chain->shelf.links[0].path;
+    chain->file.path = chain->catalogue.links[0].path;
     chain->is_open = true;
     if (backup_is_increment(&chain->file.head)) {
         close_file(chain);
     }
     if (stat(path, &st) == 0 && S_ISREG(st.st_mode)) {
-        status = backup_shelf_add_beside(&chain->shelf, path, err);
+        status = backup_catalogue_add_beside(&chain->catalogue, path, err);
     }
-    return status == STATUS_OK ? backup_chain_take(chain, &chain->shelf.links[0], err) : status;
+    return status == STATUS_OK ? backup_chain_take(chain, &chain->catalogue.links[0], err) : status;
 }
 
 void backup_chain_close(struct backup_chain *chain)
 {
     close_file(chain);
     free((void *)chain->links);
-    backup_shelf_free(&chain->shelf);
+    backup_catalogue_free(&chain->catalogue);
     sodium_memzero(chain, sizeof *chain);
 }
 

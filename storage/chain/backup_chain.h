@@ -1,19 +1,19 @@
 /* Reads a full backup and its increments as one journal, from record 1 on. A full backup alone is a
  * chain of one link. Whatever needs the records of a backup reads them here.
  *
- *     backup_chain_open(), or fill the shelf and backup_chain_take()  →  backup_chain_unseal()
+ *     backup_chain_open(), or fill the catalogue and backup_chain_take()  →  backup_chain_unseal()
  *     →  backup_chain_next() and backup_record(&chain.file, …)  →  backup_chain_close()
  *
  * Threads: one at a time for each chain, but not an event loop. */
 #ifndef STORAGE_CHAIN_BACKUP_CHAIN_H
 #define STORAGE_CHAIN_BACKUP_CHAIN_H
 
-#include "storage/chain/backup_shelf.h"
+#include "storage/chain/backup_catalogue.h"
 
 /* Zeroed at first. Close it also after a failure. */
 struct backup_chain {
-    struct backup_shelf shelf;        /* Where the links were found. */
-    const struct backup_link **links; /* The full backup comes first. */
+    struct backup_catalogue catalogue; /* Where the links were found. */
+    const struct backup_link **links;  /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */
     const struct backup_link *broken; /* After a failure: the link that caused it, or NULL. */
@@ -27,7 +27,7 @@ struct backup_chain {
 /* Finds the chain that ends with this file. The other links must lie beside it. A full backup may
  * be a pipe, which can be read once. Fails as backup_open() and backup_chain_take() do. */
 int backup_chain_open(struct backup_chain *chain, const char *path, struct error *err);
-/* Finds the chain that ends with this link of the shelf, in the place of any that it had.
+/* Finds the chain that ends with this link of the catalogue, in the place of any that it had.
  * STATUS_NOT_FOUND: the link before `broken` is missing. STATUS_CORRUPT: `broken` is cut short. */
 int backup_chain_take(
     struct backup_chain *chain, const struct backup_link *last, struct error *err);

@@ -1,6 +1,6 @@
 #include "storage/disk/crc32c.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #ifndef STORAGE_DISK_DIRECTORY_H
 #define STORAGE_DISK_DIRECTORY_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <stddef.h>
 

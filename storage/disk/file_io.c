@@ -1,6 +1,6 @@
 #include "storage/disk/file_io.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <errno.h>
 #include <unistd.h>

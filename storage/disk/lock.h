@@ -5,7 +5,7 @@
 #ifndef STORAGE_DISK_LOCK_H
 #define STORAGE_DISK_LOCK_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <stdbool.h>
 

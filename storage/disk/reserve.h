@@ -7,7 +7,7 @@
 #ifndef STORAGE_DISK_RESERVE_H
 #define STORAGE_DISK_RESERVE_H
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <stdbool.h>
 #include <stdint.h>

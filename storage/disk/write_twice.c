@@ -1,6 +1,6 @@
 #include "storage/disk/write_twice.h"
 
-#include "proto/base/status.h"
+#include "base/status.h"
 
 #include <errno.h>
 #include <stdbool.h>

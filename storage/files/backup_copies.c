@@ -1,7 +1,7 @@
 #include "storage/files/backup_copies.h"
 
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
+#include "base/hex.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 
 #include <assert.h>

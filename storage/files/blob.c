@@ -1,8 +1,8 @@
 #include "storage/files/blob.h"
 
-#include "proto/base/hex.h"
-#include "proto/base/uuid.h"
-#include "proto/base/wall_clock.h"
+#include "base/hex.h"
+#include "base/uuid.h"
+#include "base/wall_clock.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -4,7 +4,7 @@
 #ifndef STORAGE_FILES_BLOB_H
 #define STORAGE_FILES_BLOB_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 #include "storage/disk/directory.h"
 #include "storage/files/stored_file.h"
 

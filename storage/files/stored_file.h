@@ -4,7 +4,7 @@
 #ifndef STORAGE_FILES_STORED_FILE_H
 #define STORAGE_FILES_STORED_FILE_H
 
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 
 enum { STORED_FILE_MAX = 10 << 20, STORED_FILE_HEX_SIZE = 2 * SHA256_SIZE + 1 };
 

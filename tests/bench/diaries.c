@@ -7,7 +7,7 @@
  * persons, from FIRST_READER on. So the caller chooses how many reads are the first of their hour.
  *
  * Prints the microseconds that all calls took, and the bytes of an answer on average. */
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
 #include "rpc/client.h"
 #include "rpc/tls/tls.h"
 #include <zhurnal/v1/journal.pb-c.h>

@@ -9,9 +9,9 @@
  * and his guardian, as they are on LAST_DAY.
  *
  * Exit: 0 done, 1 failed, 2 wrong use. */
-#include "node/journal/entry/entry.h"
-#include "node/journal/rules/decide.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/entry/entry.h"
+#include "journal/rules/decide.h"
 #include "proto/codec/wire.h"
 #include "storage/founding.h"
 #include "tests/lib/random.h"

@@ -1,6 +1,6 @@
 /* Takes the place of the record of reads in zhurnald-without-record, so that the benchmark can tell
  * what it costs. The linker takes these functions, and leaves those of the product out. */
-#include "node/readers/readers.h"
+#include "node/access_log/readers.h"
 
 // NOLINTBEGIN(misc-unused-parameters, readability-non-const-parameter): the header gives the types
 #pragma GCC diagnostic ignored "-Wunused-parameter"

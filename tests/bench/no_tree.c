@@ -1,7 +1,7 @@
 /* Takes the place of the schools' trees in zhurnald-without-tree, so that the benchmark can tell
  * what they cost. The linker takes these functions, and leaves those of the product out. The node
  * still counts the entries of each school. It cannot answer GetProof, or erase texts. */
-#include "node/journal/tree.h"
+#include "journal/tree.h"
 #include "proto/proof/tree_leaf.h"
 
 #include <stdlib.h>

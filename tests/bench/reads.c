@@ -4,8 +4,8 @@
  *     bench_reads [READS]
  *
  * Prints processor time, because other programs may use the machine too. */
-#include "node/journal/entry/entry.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "journal/entry/entry.h"
 #include "proto/codec/encode.h"
 #include "tests/lib/random.h"
 #include "tests/lib/year.h"

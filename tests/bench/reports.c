@@ -1,9 +1,9 @@
 /* Measures all reports on a school year. The first one fills the tables, the others only read them.
  *
  *     bench_reports [PARALLELS]      classes of each grade; 2 makes a school of 550 pupils */
-#include "node/journal/reports/reports.h"
+#include "journal/reports/reports.h"
 
-#include "node/journal/reports/checked_pages.h"
+#include "journal/reports/checked_pages.h"
 #include "tests/lib/year.h"
 
 #include <assert.h>

@@ -6,7 +6,7 @@
 #ifndef TESTS_BENCH_SUPPLY_H
 #define TESTS_BENCH_SUPPLY_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 #include "tests/lib/school/school.h"
 
 enum { SUPPLY_SCHOOLS_MAX = 32 };

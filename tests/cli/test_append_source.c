@@ -1,6 +1,6 @@
 /* append sends requests as it read them, byte for byte. */
 #include "cli/calls/append_source.h"
-#include "node/journal/entry/submission.h"
+#include "journal/entry/submission.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 #include <zhurnal/v1/journal.pb-c.h>

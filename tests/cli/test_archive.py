@@ -23,7 +23,7 @@ from witnesses import Witness  # noqa: E402
 import test_import  # noqa: E402
 
 SEED, EDITS = int(os.environ.get("ZHURNAL_SEED", "1")), int(os.environ.get("ZHURNAL_EDITS", "60"))
-SCRIPT = (ROOT / "portal/archive/verify.py").read_text(encoding="utf-8")
+SCRIPT = (ROOT / "documents/archive/verify.py").read_text(encoding="utf-8")
 COMMENT, TOPIC = "Тайный комментарий", '=1+1 <script>"тема"</script>'
 VERIFY = {"__name__": "verify", "__file__": "verify.py"}
 exec(compile(SCRIPT, "verify.py", "exec"), VERIFY)

@@ -2,13 +2,13 @@
  * nothing that the journal says. Most of them make the checksums right, as a forger would.
  *
  * ZHURNAL_EDITS=n is their number, and ZHURNAL_SEED=n chooses them. */
+#include "base/hex.h"
+#include "base/integer.h"
 #include "cli/audit/against.h"
-#include "node/journal/reads/get_proof.h"
-#include "node/journal/verifier.h"
-#include "portal/archive/archive_entry.h"
-#include "portal/archive/year_archive.h"
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
+#include "documents/archive/archive_entry.h"
+#include "documents/archive/year_archive.h"
+#include "journal/reads/get_proof.h"
+#include "journal/verifier.h"
 #include "proto/codec/encode.h"
 #include "storage/chain/backup_chain.h"
 #include "storage/disk/crc32c.h"
@@ -465,7 +465,7 @@ static void answer_read(struct year_archive *a, const struct year_archive_call *
 static struct year_archive *make_archive(void)
 {
     struct error err;
-    struct year_archive *a = year_archive_create(&(struct year_archive_order){
+    struct year_archive *a = year_archive_create(&(struct year_archive_options){
         .school = LEDGER_SCHOOL, .year = "2027", .now_ms = f->ledger.clock_ms});
     for (const struct year_archive_call *call; (call = year_archive_next(a)) != NULL;) {
         if (call->is_stream) {

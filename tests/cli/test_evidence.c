@@ -1,6 +1,6 @@
 /* verify --against reads a report, a checkpoint and a receipt however somebody has kept them. */
+#include "base/hex.h"
 #include "cli/audit/evidence.h"
-#include "proto/base/hex.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -7,8 +7,8 @@
  *
  * ZHURNAL_HONEST_FIRST is the first seed, and ZHURNAL_HONEST_LIVES the number of lives. */
 #include "cli/recovery/new_epoch.h"
-#include "node/journal/entry/entry.h"
-#include "node/journal/reads/get_proof.h"
+#include "journal/entry/entry.h"
+#include "journal/reads/get_proof.h"
 #include "proto/proof/comparison.h"
 #include "storage/members.h"
 #include "tests/lib/ledger.h"

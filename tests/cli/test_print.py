@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""zhurnalctl print: a printout is registered, and can be made again in later years. What a paper shows is tested in tests/paper/."""
+"""zhurnalctl print: a printout is registered, and can be made again in later years. What a paper shows is tested in tests/documents/."""
 import datetime
 import hashlib
 import os

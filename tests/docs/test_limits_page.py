@@ -4,7 +4,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PRODUCT = ("proto", "storage", "rpc", "node", "portal", "cli")
+PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "portal", "cli")
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 MILLISECONDS = {"ms": 1, "s": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
 # A constant that ends so counts time in units of so many milliseconds.

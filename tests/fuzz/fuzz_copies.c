@@ -2,7 +2,7 @@
  *
  * The first byte says what follows: a list, a copy, or a change and a file to encrypt. With FRAMED,
  * a list or a copy gets its magic and a right checksum here, which a fuzzer would never find. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/files/backup_copies.h"
 #include "tests/fuzz/input.h"

@@ -1,7 +1,7 @@
 /* What a node reads from its disk, but for LMDB's own pages. The first byte says what the rest is.
  */
-#include "node/journal/entry/entry.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/entry/entry.h"
 #include "storage/chain/backup_chain.h"
 #include "storage/disk/crc32c.h"
 #include "storage/founding.h"

@@ -1,7 +1,7 @@
 /* What somebody hands to an auditor: a report, a checkpoint, a receipt, or the entries of an
  * archive. */
 #include "cli/audit/evidence.h"
-#include "portal/archive/archive_entry.h"
+#include "documents/archive/archive_entry.h"
 #include "tests/fuzz/input.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

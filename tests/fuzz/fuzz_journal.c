@@ -3,9 +3,9 @@
  *
  * Each part of the input begins with a byte. Below READ it is the caller, and an AppendRequest
  * follows. Otherwise it names a call, and its request follows. */
-#include "node/journal/entry/entry.h"
-#include "node/journal/entry/submission.h"
-#include "node/journal/person/export_person.h"
+#include "journal/entry/entry.h"
+#include "journal/entry/submission.h"
+#include "journal/person/export_person.h"
 #include "proto/codec/guard.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/rules_fixture.h"

@@ -1,7 +1,7 @@
 /* A file as the readers of plans and timetables get it. What they return, the journal must take. */
-#include "portal/lists/columns.h"
-#include "portal/lists/lessons/timetable_list.h"
-#include "portal/lists/lessons/topics.h"
+#include "documents/import/columns.h"
+#include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/lessons/topics.h"
 #include "tests/fuzz/input.h"
 
 enum { YEAR_BEGINS = 20260901, WEEKDAYS = 7 };

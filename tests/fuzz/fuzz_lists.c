@@ -1,6 +1,6 @@
 /* The files of an import, from their bytes to the entries. The input is one file, or the tables of
  * a set with a form feed between them, in the order of `names`. */
-#include "portal/lists/lists.h"
+#include "documents/import/lists.h"
 #include "tests/fuzz/input.h"
 
 enum { EVENTS_MAX = 1000, PARTS_MAX = 4000 };

@@ -1,7 +1,7 @@
 /* Every message that comes over the network, and what gRPC and TLS put around it. The first byte
  * says what the rest is. */
-#include "proto/base/base64.h"
-#include "proto/base/control_chars.h"
+#include "base/base64.h"
+#include "base/control_chars.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "rpc/descriptors.h"

@@ -1,5 +1,5 @@
 /* Keys, checkpoints, alarms and proofs, as a node, a witness or a stranger may send them. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "proto/proof/alarm.h"
 #include "proto/proof/merkle.h"
 #include "tests/fuzz/input.h"

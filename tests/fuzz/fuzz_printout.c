@@ -1,6 +1,6 @@
 /* The text that a person pastes as the checkpoint of a printout. What is found in it is found
  * again, and is the same. */
-#include "portal/genuine/printout.h"
+#include "portal/witness/printout.h"
 #include "tests/fuzz/input.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

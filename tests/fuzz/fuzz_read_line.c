@@ -1,5 +1,5 @@
 /* A line of the record of reads, as a damaged disk or another member may give it. */
-#include "node/readers/read_line.h"
+#include "node/access_log/read_line.h"
 #include "tests/fuzz/input.h"
 
 /* A valid line has one form, so writing it again gives the same bytes. */

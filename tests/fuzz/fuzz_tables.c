@@ -1,9 +1,9 @@
 /* A school's file of any format, read as a list of people and as a table of marks. All that comes
  * out is UTF-8, and a refusal has a note. FreeXL runs in a process of its own, so of an xls file
  * only our own reader of records is run here. */
-#include "portal/tables/marks_list.h"
-#include "portal/tables/people_list.h"
-#include "portal/tables/xls_records.h"
+#include "documents/tables/marks_list.h"
+#include "documents/tables/people_list.h"
+#include "documents/tables/xls_records.h"
 #include "proto/codec/guard.h"
 #include "tests/fuzz/input.h"
 

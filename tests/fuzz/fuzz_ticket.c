@@ -1,6 +1,6 @@
 /* The cookie of a session, as a stranger may send it to the portal. */
+#include "base/base64.h"
 #include "portal/auth/ticket.h"
-#include "proto/base/base64.h"
 #include "tests/fuzz/input.h"
 
 static void read_text(const char *text)

@@ -3,7 +3,7 @@
 #ifndef TESTS_FUZZ_INPUT_H
 #define TESTS_FUZZ_INPUT_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* The node's answers to the cases that also test the browser's own time limits and means:
  * tests/portal/browser_rules.json. Run from the project's root, as make test does. */
-#include "node/journal/rules/deadlines.h"
+#include "journal/rules/deadlines.h"
 #include "proto/codec/json.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"

@@ -1,5 +1,5 @@
 /* Parts of answers are found until a row changes that they were made from. */
-#include "node/journal/facts/cache.h"
+#include "journal/facts/cache.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* Tables with checksums: any bit of a row may flip, and no read is wrong. */
-#include "node/journal/facts/checked.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/facts/checked.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,8 +1,8 @@
 /* From feature level 10 on an EntryCorrected is the same correction as one by Event.replaces. Two
  * equal schools get the same random corrections, each in one form. They must judge them alike, and
  * answer every question with the same bytes. */
-#include "node/journal/reads/watch_changes.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "journal/reads/watch_changes.h"
 #include "proto/codec/encode.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"

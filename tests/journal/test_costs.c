@@ -1,7 +1,7 @@
 /* The list of frozen sizes names every field that the judge can meet, and messages count by it as
  * they did when protobuf-c 1.4.1 allocated them. test_limit.c has what whole entries count. */
-#include "node/journal/levels.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/levels.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
 #include "tests/lib/random.h"
@@ -97,7 +97,7 @@ static void every_message_and_field_has_a_frozen_size(void **state)
     }
     if (!is_complete) {
         fail_msg("the judge does not see these fields: add the rows above to the end of "
-                 "node/journal/entry/messages.def");
+                 "journal/entry/messages.def");
     }
 }
 

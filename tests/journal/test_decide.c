@@ -1,5 +1,5 @@
 /* The judge of level 1: who may record what. */
-#include "node/journal/rules/decide.h"
+#include "journal/rules/decide.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 

@@ -1,7 +1,7 @@
 /* What the documents say is what the code does: every rule and every event has its row. Run from
  * the project's root, as make does. */
-#include "node/journal/rules/verdict.h"
-#include "proto/base/grpc_code.h"
+#include "base/grpc_code.h"
+#include "journal/rules/verdict.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
@@ -36,7 +36,7 @@ static const struct {
     enum grpc_code code;
 } rules[] = {
 #define RULE(name, grpc, english, russian) {RULE_##name, #name, grpc},
-#include "node/journal/rules/refusals.def"
+#include "journal/rules/refusals.def"
 #undef RULE
 };
 /* The first row is RULE_UNSPECIFIED, which refuses nothing. */

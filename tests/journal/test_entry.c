@@ -1,6 +1,6 @@
 /* Entries: what the leader stores beside the draft's bytes, and when a retry is the same. */
-#include "node/journal/entry/entry.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/entry/entry.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 

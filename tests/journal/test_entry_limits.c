@@ -1,6 +1,6 @@
 /* Entries that need more memory than the judge has. They are refused alike on every node, and the
  * log goes on. No call can record such an entry today, so the test writes the records itself. */
-#include "node/journal/journal.h"
+#include "journal/journal.h"
 #include "proto/codec/wire.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"

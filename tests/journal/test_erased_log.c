@@ -1,6 +1,6 @@
 /* A log whose parts are erased is judged as it was before, and the verifier tells an honest erasure
  * from a forged one. */
-#include "node/journal/verifier.h"
+#include "journal/verifier.h"
 #include "proto/proof/erased.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"

@@ -1,6 +1,6 @@
 /* Each row of the table of events is complete. A failure says what to add to the row. */
-#include "node/journal/rules/decide.h"
-#include "node/journal/rules/event_table.h"
+#include "journal/rules/decide.h"
+#include "journal/rules/event_table.h"
 #include "tests/lib/test.h"
 
 enum { KINDS_FROM = 100 };
@@ -11,7 +11,7 @@ static unsigned faults;
 static void demand(const char *name, bool holds, const char *advice)
 {
     if (!holds) {
-        print_error("the row event_%s in node/journal/events/: %s\n", name, advice);
+        print_error("the row event_%s in journal/events/: %s\n", name, advice);
         faults++;
     }
 }

@@ -1,7 +1,7 @@
 /* Files in homework, as the log knows them: who uploads and reads, the quota, and how long a file
  * is needed. Seeded histories are compared with a model that keeps plain lists. */
-#include "node/journal/reads/shared/attachments.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "journal/reads/shared/attachments.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"

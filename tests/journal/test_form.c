@@ -1,6 +1,6 @@
 /* The form of a request: what is broken is refused before the log, and the field is named. */
-#include "node/journal/entry/form.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/entry/form.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 

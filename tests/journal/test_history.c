@@ -1,5 +1,5 @@
 /* What stood in the journal before: GetHistory, and reading as of an index. */
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 

@@ -1,9 +1,9 @@
 /* The journal: every record once, in order, with the same outcome wherever and however often it is
  * applied. */
-#include "node/journal/entry/leaf.h"
-#include "node/journal/journal.h"
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
+#include "base/hex.h"
+#include "base/integer.h"
+#include "journal/entry/leaf.h"
+#include "journal/journal.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

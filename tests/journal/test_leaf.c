@@ -1,6 +1,6 @@
 /* Leaves and the running digest, against hashes computed by hand elsewhere. */
-#include "node/journal/entry/leaf.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/entry/leaf.h"
 #include "tests/lib/test.h"
 
 static void assert_hash(const uint8_t hash[SHA256_SIZE], const char *expected)

@@ -1,7 +1,7 @@
 /* RULE_TOO_MUCH: every version counts an entry alike, to the byte. The numbers here were measured
  * with the release that has levels 1 to 9. They change with the entries that the tests write, and
  * with nothing else. */
-#include "node/journal/levels.h"
+#include "journal/levels.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"

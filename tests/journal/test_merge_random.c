@@ -1,7 +1,7 @@
 /* Merges of pupils with random histories: classes, groups, leaving and returning, marks and
  * absences. What each id had before is the model for what the merged pupil has. */
-#include "node/journal/facts/people.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "journal/facts/people.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"

@@ -1,6 +1,6 @@
 /* ListMessages, and what WatchChanges tells of an entry. */
-#include "node/journal/entry/kind.h"
-#include "node/journal/reads/watch_changes.h"
+#include "journal/entry/kind.h"
+#include "journal/reads/watch_changes.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 

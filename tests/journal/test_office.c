@@ -1,5 +1,5 @@
 /* What a front end reads first: GetAccess, GetSchool, ListPages, ListPersons, GetPerson. */
-#include "node/journal/entry/kind.h"
+#include "journal/entry/kind.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 

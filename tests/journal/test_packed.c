@@ -1,5 +1,5 @@
 /* Facts as rows store them: what is written is read again, and a malformed row is never read. */
-#include "node/journal/facts/packed.h"
+#include "journal/facts/packed.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

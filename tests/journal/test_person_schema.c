@@ -1,10 +1,10 @@
 /* The export about a person, held against the contract and against whole schools. So an event that
  * is added later cannot be forgotten. */
-#include "node/journal/entry/entry.h"
-#include "node/journal/entry/form.h"
-#include "node/journal/entry/kind.h"
-#include "node/journal/person/said.h"
-#include "node/journal/person/wording.h"
+#include "journal/entry/entry.h"
+#include "journal/entry/form.h"
+#include "journal/entry/kind.h"
+#include "journal/person/said.h"
+#include "journal/person/wording.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"

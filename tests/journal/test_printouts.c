@@ -1,5 +1,5 @@
 /* Who sees that a family wants the diary on paper, and who may therefore read it: ListPrintouts. */
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 

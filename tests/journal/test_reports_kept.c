@@ -1,8 +1,8 @@
 /* The tables of reports stay on the disk: when they are used again, and when they are not. */
-#include "node/journal/reports/checked_pages.h"
-#include "node/journal/reports/refresh.h"
-#include "node/journal/reports/table_files.h"
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
+#include "journal/reports/checked_pages.h"
+#include "journal/reports/refresh.h"
+#include "journal/reports/table_files.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"

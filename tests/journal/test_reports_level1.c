@@ -1,5 +1,5 @@
 /* Logs of feature level 1: a correction there says only the new value. */
-#include "node/journal/reports/fill.h"
+#include "journal/reports/fill.h"
 #include "tests/lib/class_fixture.h"
 #include "tests/lib/test.h"
 

@@ -2,8 +2,8 @@
  * groups and get plans at random. The table on_page, which the code of the calls fills, is compared
  * with people_on_page() for each day. Every third school raises its feature level on the way, and
  * is exported. */
-#include "node/journal/entry/kind.h"
-#include "node/journal/facts/people.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"

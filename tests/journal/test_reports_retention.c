@@ -1,5 +1,5 @@
 /* R28: the report `retention` lists whose texts are due, and each row says how to block them. */
-#include "proto/base/hex.h"
+#include "base/hex.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"

@@ -1,7 +1,7 @@
 /* Reports of a realistic school, whose tables are kept while its year goes by. */
-#include "node/journal/reports/reports.h"
-#include "node/journal/reports/table_files.h"
-#include "proto/base/sha256.h"
+#include "base/sha256.h"
+#include "journal/reports/reports.h"
+#include "journal/reports/table_files.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
 

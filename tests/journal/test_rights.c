@@ -1,9 +1,9 @@
 /* The matrix of roles and events, whole: each event is really recorded in each role, and the answer
  * compared with rights.txt, which was written by hand. rights_events.json has one valid event of
  * each kind. Run from the project's root, as make does. */
-#include "node/journal/entry/kind.h"
-#include "node/journal/verdicts.h"
-#include "proto/base/grpc_code.h"
+#include "base/grpc_code.h"
+#include "journal/entry/kind.h"
+#include "journal/verdicts.h"
 #include "proto/codec/json.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"

@@ -1,6 +1,6 @@
 /* Rows that are kept in memory: what is found is the newest that was put, or nothing. */
-#include "node/journal/facts/row_cache.h"
-#include "node/journal/facts/row_prefetch.h"
+#include "journal/facts/row_cache.h"
+#include "journal/facts/row_prefetch.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

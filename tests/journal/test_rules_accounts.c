@@ -1,6 +1,6 @@
 /* Passwords and one-time codes: who may set them, and which one holds. */
-#include "node/journal/facts/accounts.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "journal/facts/accounts.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 

@@ -1,6 +1,6 @@
 /* The rules of requests, answers, blocks and acts of destruction, and the calls that list them. */
-#include "node/journal/reads/watch_changes.h"
-#include "node/journal/rules/legal_days.h"
+#include "journal/reads/watch_changes.h"
+#include "journal/rules/legal_days.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 

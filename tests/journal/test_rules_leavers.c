@@ -1,6 +1,6 @@
 /* What was recorded can still be set right where somebody has left, and who has left does not stay
  * by other means. Each test runs at the newest feature level, and at one before level 8. */
-#include "node/journal/facts/accounts.h"
+#include "journal/facts/accounts.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 

@@ -1,7 +1,7 @@
 /* Subscriptions, the progress of their delivery, and printed diaries. */
-#include "node/journal/entry/kind.h"
-#include "node/journal/facts/people.h"
-#include "proto/base/grpc_code.h"
+#include "base/grpc_code.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 

@@ -1,7 +1,7 @@
 /* Who is there on which day, where something was recorded for later. Each test runs at the newest
  * feature level, and at one before level 9. */
-#include "node/journal/entry/kind.h"
-#include "node/journal/facts/people.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 

@@ -3,9 +3,9 @@
  *
  *   ZHURNAL_VIEWS_FAULTS=n  how many random faults
  *   ZHURNAL_VIEWS_SEED=n    the seed of the first; each further one has the next */
-#include "node/journal/coverage.h"
-#include "node/journal/scan.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/coverage.h"
+#include "journal/scan.h"
 #include "storage/bad_page.h"
 #include "tests/lib/page_fault.h"
 #include "tests/lib/test.h"

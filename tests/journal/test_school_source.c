@@ -1,6 +1,6 @@
 /* The lifelike school as a source: the same bytes for a seed, and no id twice. */
-#include "proto/base/hex.h"
-#include "proto/base/sha256.h"
+#include "base/hex.h"
+#include "base/sha256.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>

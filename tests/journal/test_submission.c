@@ -1,6 +1,6 @@
 /* Submissions: what is taken from an AppendRequest's bytes, and what is refused before the log. */
-#include "node/journal/entry/submission.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/entry/submission.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 

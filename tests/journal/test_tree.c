@@ -1,6 +1,6 @@
 /* The trees in the views, against lists of leaves that are computed from the log. */
-#include "node/journal/reads/get_proof.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/reads/get_proof.h"
 #include "proto/proof/tree_leaf.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/random.h"

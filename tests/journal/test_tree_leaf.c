@@ -1,7 +1,7 @@
 /* The bare payload, the erased record, and the leaf of a school's tree. The vectors were made by a
  * second implementation, in Python, from the words of docs/internals/formats.md. */
-#include "node/journal/entry/leaf.h"
-#include "proto/base/hex.h"
+#include "base/hex.h"
+#include "journal/entry/leaf.h"
 #include "proto/proof/erased.h"
 #include "proto/proof/tree_leaf.h"
 #include "tests/lib/random.h"

@@ -1,7 +1,7 @@
 /* Verdicts: what the leaf binds, byte for byte, and what callers are told. */
-#include "node/journal/rules/verdict.h"
-#include "proto/base/hex.h"
-#include "proto/base/status.h"
+#include "base/hex.h"
+#include "base/status.h"
+#include "journal/rules/verdict.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
@@ -95,7 +95,7 @@ static void every_rule_has_its_own_number_a_code_and_a_sentence(void **state)
     (void)state;
     static const uint32_t numbers[] = {
 #define RULE(name, grpc, english, russian) RULE_##name,
-#include "node/journal/rules/refusals.def"
+#include "journal/rules/refusals.def"
 #undef RULE
     };
     for (size_t i = 1; i < sizeof numbers / sizeof *numbers; i++) {

@@ -1,6 +1,6 @@
 /* Verdicts are read as they were given, whatever their events have in common. */
-#include "node/journal/verdicts.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/verdicts.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,5 +1,5 @@
 /* R05: whoever changes a recorded entry is found, and the first changed index is named. */
-#include "node/journal/verifier.h"
+#include "journal/verifier.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

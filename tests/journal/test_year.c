@@ -1,6 +1,6 @@
 /* A whole year of a realistic school, from its registration to YearClosed: the journal accepts
  * every entry, and finds as many events on time, in grace and late as the school itself does. */
-#include "proto/base/hex.h"
+#include "base/hex.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_LIB_CONFIG_FIXTURE_H
 #define TESTS_LIB_CONFIG_FIXTURE_H
 
-#include "proto/config/config_file.h"
+#include "base/config/config_file.h"
 #include "tests/lib/tmpdir.h"
 
 struct config_fixture {

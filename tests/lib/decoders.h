@@ -2,7 +2,7 @@
 #ifndef TESTS_LIB_DECODERS_H
 #define TESTS_LIB_DECODERS_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 #include <protobuf-c/protobuf-c.h>
 

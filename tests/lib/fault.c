@@ -1,6 +1,6 @@
 #include "tests/lib/fault.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/log_private.h"
 
 #include <assert.h>

@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_LEDGER_H
 #define TESTS_LIB_LEDGER_H
 
-#include "node/journal/reads/calls.h"
+#include "journal/reads/calls.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/tmpdir.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_LIB_MESSAGES_H
 #define TESTS_LIB_MESSAGES_H
 
-#include "proto/base/arena.h"
+#include "base/arena.h"
 
 enum { MESSAGES_MAX = 512 };
 

@@ -1,6 +1,6 @@
 #include "tests/lib/person_fixture.h"
 
-#include "node/journal/person/export_person.h"
+#include "journal/person/export_person.h"
 #include "proto/codec/json.h"
 #include "tests/lib/test.h"
 

@@ -1,7 +1,7 @@
 #include "tests/lib/report_fixture.h"
 
-#include "node/journal/reports/extract.h"
-#include "node/journal/reports/fill.h"
+#include "journal/reports/extract.h"
+#include "journal/reports/fill.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_REPORT_FIXTURE_H
 #define TESTS_LIB_REPORT_FIXTURE_H
 
-#include "node/journal/reports/reports.h"
+#include "journal/reports/reports.h"
 #include "tests/lib/rules_fixture.h"
 
 enum { REPORT_ARGUMENTS_MAX = 4, REPORT_TEXT_SIZE = 16 << 10 };

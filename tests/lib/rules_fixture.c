@@ -1,6 +1,6 @@
 #include "tests/lib/rules_fixture.h"
 
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef TESTS_LIB_VIEWS_FIXTURE_H
 #define TESTS_LIB_VIEWS_FIXTURE_H
 
-#include "node/journal/reads/calls.h"
+#include "journal/reads/calls.h"
 #include "tests/lib/rules_fixture.h"
 
 /* VIEWS_CALL(get_diary, reads_get_diary) */

@@ -1,6 +1,6 @@
 /* One piece of apply: its limits, and where it stops. */
+#include "base/integer.h"
 #include "node/threads/apply.h"
-#include "proto/base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/ledger.h"

@@ -1,9 +1,9 @@
 /* With the packaged settings, an erasure is complete within the days that the law gives. */
-#include "node/acts/marks.h"
-#include "node/health/erasure.h"
-#include "node/journal/erasure/blocks.h"
-#include "node/journal/rules/legal_days.h"
-#include "node/upkeep/backup_schedule.h"
+#include "journal/erasure/blocks.h"
+#include "journal/rules/legal_days.h"
+#include "node/backup/backup_schedule.h"
+#include "node/erasure/erasure_progress.h"
+#include "rpc/cluster_health/erasure.h"
 #include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
 
@@ -45,7 +45,7 @@ static void the_steps_add_up_to_less_than_the_law_gives(void **state)
     /* At worst the first backup after the scrub fails once, and so does the one that ends the wait.
      */
     assert_true(config.backup.full_every_ms != 0);
-    const int64_t backups_ms = marks_chain_goes_ms(BACKUP_RETRY_MS, 0) + BACKUP_RETRY_MS;
+    const int64_t backups_ms = erasure_progress_chain_goes_ms(BACKUP_RETRY_MS, 0) + BACKUP_RETRY_MS;
     print_message("block %d h + scrub %d h + backups %d h\n", (int)(block_ms / HOUR_MS),
         (int)(scrub_ms / HOUR_MS), (int)(backups_ms / HOUR_MS));
     assert_true(block_ms + scrub_ms + backups_ms < ERASURE_DUE_DAYS * DAY_MS);
@@ -57,11 +57,11 @@ static void a_backup_goes_when_there_are_keep_newer_ones(void **state)
 {
     struct config_backup backup = {.every_ms = DAY_MS, .keep = 3};
     (void)state;
-    assert_int_equal(marks_backup_goes_ms(&backup, HOUR_MS, 0), HOUR_MS + 3 * DAY_MS);
-    assert_int_equal(marks_backup_goes_ms(&backup, HOUR_MS, 2), HOUR_MS + DAY_MS);
-    assert_int_equal(marks_backup_goes_ms(&backup, HOUR_MS, 5), HOUR_MS + DAY_MS);
+    assert_int_equal(erasure_progress_backup_goes_ms(&backup, HOUR_MS, 0), HOUR_MS + 3 * DAY_MS);
+    assert_int_equal(erasure_progress_backup_goes_ms(&backup, HOUR_MS, 2), HOUR_MS + DAY_MS);
+    assert_int_equal(erasure_progress_backup_goes_ms(&backup, HOUR_MS, 5), HOUR_MS + DAY_MS);
     backup.every_ms = INT64_MAX / 2;
-    assert_int_equal(marks_backup_goes_ms(&backup, HOUR_MS, 0), INT64_MAX);
+    assert_int_equal(erasure_progress_backup_goes_ms(&backup, HOUR_MS, 0), INT64_MAX);
 }
 
 int main(void)
@@ -70,5 +70,5 @@ int main(void)
         cmocka_unit_test(the_steps_add_up_to_less_than_the_law_gives),
         cmocka_unit_test(a_backup_goes_when_there_are_keep_newer_ones),
     };
-    return cmocka_run_group_tests_name("node/acts/marks", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("node/erasure/erasure_progress", tests, NULL, NULL);
 }

@@ -1,9 +1,9 @@
 /* Who may call what: every method of a node, and every kind of caller. The table is written by
  * hand, from docs/operating/security.md. */
-#include "node/acts/get_act.h"
+#include "node/access_log/readers.h"
+#include "node/erasure/get_act.h"
 #include "node/files/files.h"
 #include "node/peers/peers.h"
-#include "node/readers/readers.h"
 #include "node/service/append.h"
 #include "rpc/client.h"
 #include "rpc/health_service.h"
@@ -174,7 +174,7 @@ struct fixture {
     struct peers *peers;
     struct pool pool;
     struct store store;
-    struct keeper keeper;
+    struct order_store order_store;
     struct service service;
     int port;
     bool stopped, closed, parted;
@@ -245,7 +245,7 @@ static void open_server(struct fixture *f)
         .group = f->solo.group,
         .peers = f->peers,
         .config = &config,
-        .keeper = &f->keeper,
+        .order_store = &f->order_store,
         .backup_recipient = recipient};
     assert_int_equal(service_journal_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_log_register(&f->service, f->server), STATUS_OK);
@@ -282,7 +282,8 @@ static int set_up(void **state)
         (struct state_identity){.epoch = 1, .node = SOLO_NODE, .group = f->solo.log.group};
     memset(f->store.state.identity.cluster, CLUSTER, UUID_SIZE);
     assert_int_equal(
-        orders_create(&f->keeper.orders, authority_certificate(f->authority), NULL), STATUS_OK);
+        orders_create(&f->order_store.orders, authority_certificate(f->authority), NULL),
+        STATUS_OK);
     open_server(f);
     *state = f;
     return 0;
@@ -307,7 +308,7 @@ static int tear_down(void **state)
     assert_int_equal(uv_loop_close(&f->loop), 0);
     tls_context_destroy(f->server_tls);
     tls_context_destroy(f->peers_tls);
-    keeper_close(&f->keeper);
+    order_store_close(&f->order_store);
     authority_destroy(f->authority);
     authority_destroy(f->foreign);
     solo_close(&f->solo);
@@ -517,7 +518,7 @@ static enum grpc_code record(struct fixture *f, struct rpc_channel *channel)
 static void who_writes_without_end_is_held_up(void **state)
 {
     struct fixture *f = *state;
-    struct quota *quota = f->service.quotas.each;
+    struct rate_limit *limit = f->service.rate_limits.each;
     struct tls_context *greedy_tls = context_of(f, OURS);
     struct tls_context *other_tls = context_of(f, OURS);
     struct rpc_channel *greedy = open_channel(f, greedy_tls);
@@ -526,15 +527,15 @@ static void who_writes_without_end_is_held_up(void **state)
     assert_int_equal(uv_timer_init(&f->loop, &timer), 0);
     assert_int_equal(uv_timer_start(&timer, let_time_pass, 1, 1), 0);
     assert_int_equal(record(f, greedy), GRPC_OK);
-    while (quota->caller == 0) {
-        quota++;
+    while (limit->caller == 0) {
+        limit++;
     }
-    quota->bytes = 2UL * QUOTA_BYTES;
+    limit->bytes = 2UL * RATE_LIMIT_BYTES;
     /* "Nothing was recorded" must be true, so an entry that is sent again gets its first answer. */
     assert_int_equal(call(f, greedy, 0, false), GRPC_OK);
     assert_int_equal(record(f, greedy), GRPC_RESOURCE_EXHAUSTED);
     assert_int_equal(record(f, other), GRPC_OK);
-    quota->bytes = QUOTA_BYTES - 1;
+    limit->bytes = RATE_LIMIT_BYTES - 1;
     assert_int_equal(record(f, greedy), GRPC_OK);
     uv_close((uv_handle_t *)&timer, NULL);
     close_channel(f, greedy, greedy_tls);

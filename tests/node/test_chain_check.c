@@ -1,5 +1,5 @@
 /* How much of a chain is read before an increment is added, and that damage is found in turn. */
-#include "node/upkeep/chain_check.h"
+#include "node/backup/chain_check.h"
 #include "tests/storage/log_fixture.h"
 
 #include <fcntl.h>
@@ -131,5 +131,5 @@ int main(void)
         TEST_WITH_FIXTURE(an_older_increment_is_read_unless_the_limit_is_used_up),
         TEST_WITH_FIXTURE(an_increment_without_a_head_goes_with_the_chain_before_it),
     };
-    return cmocka_run_group_tests_name("node/upkeep/chain_check", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("node/backup/chain_check", tests, NULL, NULL);
 }

@@ -60,7 +60,7 @@ static void live_in_chaos(struct sim *sim, uint64_t seed)
     (void)sim_live(sim, &all[seed % (sizeof all / sizeof *all)], &erasure.app, STEPS);
 }
 
-static void a_mark_never_claims_too_much_under_every_fault(void **state)
+static void a_scrubbed_index_never_claims_too_much_under_every_fault(void **state)
 {
     live_all(*state, live_in_chaos, 1);
 }
@@ -216,7 +216,7 @@ static void a_replaced_node_is_clean_after_one_restart(void **state)
     live_all(*state, live_with_a_replacement, 4);
 }
 
-/* A restore gives a node the committed records of a backup, and no views and no mark. */
+/* A restore gives a node the committed records of a backup, and no views and no scrubbed index. */
 static void put_back(struct sim_node *node, const struct sim_copy *backup)
 {
     const uint64_t last = backup->bounds.committed;
@@ -278,7 +278,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_node_that_heals_from_an_unscrubbed_one_scrubs_again),
         TEST_WITH_FIXTURE(a_replaced_node_is_clean_after_one_restart),
         TEST_WITH_FIXTURE(a_restored_node_is_clean_at_its_first_start),
-        TEST_WITH_FIXTURE(a_mark_never_claims_too_much_under_every_fault),
+        TEST_WITH_FIXTURE(a_scrubbed_index_never_claims_too_much_under_every_fault),
     };
     return cmocka_run_group_tests_name("node/erasure_lives", tests, NULL, NULL);
 }

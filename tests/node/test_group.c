@@ -1,5 +1,5 @@
 /* A client's write inside the group, and its answers. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/solo.h"

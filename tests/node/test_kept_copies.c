@@ -1,5 +1,5 @@
-/* Which files of a node's machine count as copies of the journal, and with which mark. */
-#include "node/acts/kept_copies.h"
+/* Which files of a node's machine count as copies of the journal, and with which scrubbed index. */
+#include "node/erasure/kept_copies.h"
 #include "storage/backup.h"
 #include "storage/disk/directory.h"
 #include "tests/lib/test.h"
@@ -44,10 +44,10 @@ static void put_file(const char *name)
     put_bytes(name, "bytes", strlen("bytes"));
 }
 
-static struct backup_head head_with(uint64_t mark)
+static struct backup_head head_with(uint64_t scrubbed)
 {
     return (struct backup_head){
-        .cluster = {1}, .epoch = EPOCH, .group = 1, .node = 0xa1, .scrubbed_index = mark};
+        .cluster = {1}, .epoch = EPOCH, .group = 1, .node = 0xa1, .scrubbed_index = scrubbed};
 }
 
 /* Only the head is written, as if the writer had been killed after it. */
@@ -94,13 +94,14 @@ static void find(void)
 }
 
 /* It must be the only copy that holds the act back. Then it is deleted. */
-static void assert_only(const char *name, Zhurnal__V1__CopyKind kind, uint64_t mark)
+static void assert_only(const char *name, Zhurnal__V1__CopyKind kind, uint64_t scrubbed)
 {
     find();
     assert_int_equal(found.count, 1);
     assert_string_equal(found.listed[0].path, tmpdir_path(&dir, name));
     assert_int_equal(found.listed[0].kind, kind);
-    assert_int_equal(kind == KIND(OWN_BACKUP) ? found.own_mark : found.other_mark, mark);
+    assert_int_equal(
+        kind == KIND(OWN_BACKUP) ? found.own_scrubbed : found.other_scrubbed, scrubbed);
     struct tmpdir copy = {0};
     memcpy(copy.path, found.listed[0].path, sizeof copy.path - 1);
     if (unlink(copy.path) != 0) {
@@ -117,7 +118,7 @@ static void the_files_of_the_node_itself_are_no_copies(void **state)
     assert_int_equal(symlink("nowhere", tmpdir_path(&dir, "backups/dangling")), 0);
     find();
     assert_int_equal(found.count, 0);
-    assert_true(found.own_mark == UINT64_MAX && found.other_mark == UINT64_MAX);
+    assert_true(found.own_scrubbed == UINT64_MAX && found.other_scrubbed == UINT64_MAX);
 }
 
 static void a_backup_counts_whatever_its_name_is(void **state)
@@ -150,7 +151,7 @@ static void a_backup_from_after_the_scrub_holds_nothing_back(void **state)
     put_backup("backups/by-hand", head_with(ACT));
     find();
     assert_int_equal(found.count, 0);
-    assert_true(found.own_mark == ACT && found.other_mark == ACT && found.own_count == 1);
+    assert_true(found.own_scrubbed == ACT && found.other_scrubbed == ACT && found.own_count == 1);
 }
 
 static void a_full_backup_is_listed_for_its_whole_chain(void **state)
@@ -171,7 +172,7 @@ static void a_full_backup_is_listed_for_its_whole_chain(void **state)
     assert_only(increment, KIND(OWN_BACKUP), OLD_ACT);
 }
 
-static void the_mark_of_another_log_counts_as_0(void **state)
+static void the_scrubbed_index_of_another_log_counts_as_0(void **state)
 {
     struct backup_head head = head_with(ACT + 1);
     (void)state;
@@ -264,18 +265,18 @@ static void one_directory_may_lie_in_the_other(void **state)
     }
 }
 
-static void of_too_many_copies_the_oldest_marks_are_listed(void **state)
+static void of_too_many_copies_the_oldest_scrubbed_indexes_are_listed(void **state)
 {
     (void)state;
-    for (unsigned mark = 0; mark < ACT; mark++) {
+    for (unsigned scrubbed = 0; scrubbed < ACT; scrubbed++) {
         char name[KEPT_PATH_SIZE];
-        (void)snprintf(name, sizeof name, "backups/%u", mark);
-        put_backup(name, head_with(mark));
+        (void)snprintf(name, sizeof name, "backups/%u", scrubbed);
+        put_backup(name, head_with(scrubbed));
     }
     find();
     assert_int_equal(found.more, ACT - KEPT_COPIES_LISTED);
     for (unsigned i = 0; i < KEPT_COPIES_LISTED; i++) {
-        assert_int_equal(found.listed[i].mark, i);
+        assert_int_equal(found.listed[i].scrubbed, i);
     }
 }
 
@@ -297,14 +298,14 @@ int main(void)
         TEST_WITH_FIXTURE(a_backup_counts_whatever_its_name_is),
         TEST_WITH_FIXTURE(a_backup_from_after_the_scrub_holds_nothing_back),
         TEST_WITH_FIXTURE(a_full_backup_is_listed_for_its_whole_chain),
-        TEST_WITH_FIXTURE(the_mark_of_another_log_counts_as_0),
+        TEST_WITH_FIXTURE(the_scrubbed_index_of_another_log_counts_as_0),
         TEST_WITH_FIXTURE(what_cannot_be_read_may_hold_any_text),
         TEST_WITH_FIXTURE(a_log_that_was_put_aside_counts),
         TEST_WITH_FIXTURE(a_copy_inside_the_folder_of_the_log_counts),
         TEST_WITH_FIXTURE(the_log_in_use_is_no_copy_wherever_its_link_leads),
         TEST_WITH_FIXTURE(one_directory_may_lie_in_the_other),
-        TEST_WITH_FIXTURE(of_too_many_copies_the_oldest_marks_are_listed),
+        TEST_WITH_FIXTURE(of_too_many_copies_the_oldest_scrubbed_indexes_are_listed),
         TEST_WITH_FIXTURE(the_fingerprint_follows_every_file),
     };
-    return cmocka_run_group_tests_name("node/acts/kept_copies", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("node/erasure/kept_copies", tests, NULL, NULL);
 }

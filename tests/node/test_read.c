@@ -1,5 +1,5 @@
 /* Calls that read: one function and one row, and everything else is done for them. */
-#include "node/journal/scan.h"
+#include "journal/scan.h"
 #include "node/service/read.h"
 #include "rpc/client.h"
 #include "tests/lib/certificates.h"

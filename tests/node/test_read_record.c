@@ -1,6 +1,6 @@
 /* The record of reads without a node: its lines, its files and their indexes, searches, upkeep. */
-#include "node/readers/folders.h"
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
+#include "node/access_log/folders.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

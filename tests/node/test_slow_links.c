@@ -1,5 +1,5 @@
 /* The two sets of timers on a thin wire: 2 Mbit/s from each node, 40 ms one way, and stalls. */
-#include "proto/base/links.h"
+#include "base/links.h"
 #include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 

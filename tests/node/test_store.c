@@ -230,13 +230,13 @@ static void a_log_that_the_disk_does_not_read_is_set_aside(void **state)
     struct store store;
     struct error err;
     (void)founded("node", 1);
-    make_file("node/log/" BAD_PAGE_MARK);
+    make_file("node/log/" BAD_PAGE_FILE);
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_OK);
     assert_int_equal(store.state.loss, STATE_WHOLE);
-    assert_int_not_equal(access(tmpdir_path(&dir, "node/log/" BAD_PAGE_MARK), F_OK), 0);
+    assert_int_not_equal(access(tmpdir_path(&dir, "node/log/" BAD_PAGE_FILE), F_OK), 0);
     store_close(&store, false);
 
-    make_file("node/log/" BAD_PAGE_MARK);
+    make_file("node/log/" BAD_PAGE_FILE);
     assert_int_equal(unlink(tmpdir_path(&dir, "node/log/data.mdb")), 0);
     assert_int_equal(mkdir(tmpdir_path(&dir, "node/log/data.mdb"), 0700), 0);
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_CORRUPT);
@@ -247,7 +247,7 @@ static void a_log_that_the_disk_does_not_read_is_set_aside(void **state)
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_OK);
     assert_int_equal(store.state.loss, STATE_LOG_LOST);
     store_close(&store, false);
-    assert_int_equal(access(tmpdir_path(&dir, "node/log.damaged-1/" BAD_PAGE_MARK), F_OK), 0);
+    assert_int_equal(access(tmpdir_path(&dir, "node/log.damaged-1/" BAD_PAGE_FILE), F_OK), 0);
 }
 
 /* It knows who it is, and no term or vote. The log stays as it is. */

@@ -1,6 +1,6 @@
 /* The newest entries, which stay in memory. */
+#include "base/status.h"
 #include "node/consensus/tail.h"
-#include "proto/base/status.h"
 #include "tests/lib/test.h"
 
 static void append(struct tail *tail, uint64_t term, size_t size)

@@ -16,7 +16,7 @@ import sys
 import tempfile
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-FOLDERS = ["proto", "storage", "rpc", "node", "tests"]
+FOLDERS = ["base", "journal", "documents", "proto", "storage", "rpc", "node", "tests"]
 TEST = "build/debug/tests/node/test_simulation"
 LIVES = 20000
 

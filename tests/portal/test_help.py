@@ -12,8 +12,8 @@ from test_portal import Browser, Count, Node, Portal
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "docs/ru"
 # The files whose Russian texts people see in the portal.
-SOURCES = ("portal/web/**/*.js", "portal/api/*.c", "proto/words/*", "node/journal/reports/sql/*.sql",
-           "node/journal/rules/refusals.def")
+SOURCES = ("portal/web/**/*.js", "portal/api/*.c", "proto/words/*", "journal/reports/sql/*.sql",
+           "journal/rules/refusals.def")
 COMMENT = re.compile(r"/\*.*?\*/|(?:^|(?<=\s))(?://|--) (?!title:)[^\n]*", re.DOTALL)
 
 

@@ -182,7 +182,7 @@ def writing(count, portal):
 
 
 def printing(count, portal):
-    """What a paper looks like is tested in tests/paper/, and its buttons in tests/browser/."""
+    """What a paper looks like is tested in tests/documents/, and its buttons in tests/browser/."""
     head, guardian = portal.signed_in(HEAD, "head"), Browser(portal.port)
     guardian.sign_in("parent", PASSWORD)
     path = f"/paper/list/{CLASS}/0/ROLE_HEAD"

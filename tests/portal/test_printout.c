@@ -1,5 +1,5 @@
 /* The checkpoint of a printout is found in whatever scanners and mail programs make of it. */
-#include "portal/genuine/printout.h"
+#include "portal/witness/printout.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>

@@ -6,9 +6,9 @@
  *
  * It prints the id of the first school's head. The entry id of a block is 15 bytes 0xb1 and a 0.
  * The same arguments give the same entries, so they can be given to all founders of a cluster. */
-#include "node/journal/entry/entry.h"
-#include "node/journal/levels.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/entry/entry.h"
+#include "journal/levels.h"
 #include "storage/founding.h"
 #include "storage/log.h"
 #include "tests/lib/school/school_draft.h"

@@ -5,8 +5,8 @@
  * EVENTS is 1 by default. Each person has a row in the views. The row of the n-th person is at
  * place n * STRIDE mod PLACES. By default, rows are spread like the random ids of real clients:
  * neighbouring events then change distant rows. */
-#include "node/journal/entry/entry.h"
-#include "proto/base/integer.h"
+#include "base/integer.h"
+#include "journal/entry/entry.h"
 #include "storage/founding.h"
 #include "storage/log.h"
 #include "tests/lib/school/school_draft.h"

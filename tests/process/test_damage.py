@@ -125,7 +125,7 @@ def read_mark(node):
 
 
 def flip_facts(data, school, kind=b".", about=b".{8}"):
-    """Flips a bit in rows of facts. Such a row stands behind its key (node/journal/facts/facts.h)."""
+    """Flips a bit in rows of facts. Such a row stands behind its key (journal/facts/facts.h)."""
     key = re.compile(re.escape(struct.pack(">Q", school)) + kind + about + b".{8}", re.S)
     with open(data / "views" / "1" / "data.mdb", "r+b") as file:
         for found in key.finditer(file.read()):

@@ -4,14 +4,14 @@ set -euo pipefail
 project=$(cd "$(dirname "$0")/../.." && pwd)
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-cp -r "$project"/{.ci,proto,storage,rpc,node,portal,cli} "$copy"
+cp -r "$project"/{.ci,base,proto,storage,rpc,journal,documents,node,portal,cli} "$copy"
 cd "$copy"
 git init --quiet
 
-echo '#include "node/journal/rules/judge.h"' >>node/journal/facts/days.c
+echo '#include "journal/rules/judge.h"' >>journal/facts/days.c
 echo '#include "node/upkeep/memory.h"' >>node/members/join.c
 echo '#include "portal/portal.h"' >>portal/api/signin.c
-echo '#include "proto/codec/wire.h"' >>proto/base/hex.c
+echo '#include "proto/codec/wire.h"' >>base/hex.c
 echo "import '../screens/today.js';" >>portal/web/lib/dates.js
 echo '#include <lmdb.h>' >>cli/main.c
 printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
@@ -22,14 +22,14 @@ seq 701 >rpc/long.c
 said=$(.ci/check 2>&1) && { echo "the check has passed" && exit 1; }
 passed=0 failed=0
 for offence in \
-    'node/journal/facts/days.c:.*walls' \
+    'journal/facts/days.c:.*walls' \
     'node/members/join.c:.*walls' \
     'portal/api/signin.c:.*walls' \
-    'proto/base/hex.c:.*walls' \
+    'base/hex.c:.*walls' \
     'portal/web/lib/dates.js:.*walls' \
     'cli/main.c:.*lmdb' \
-    'storage/log.h:.*type arena of proto/base/arena.h' \
-    'storage/log.h:.*hex_encode of proto/base/hex.h' \
+    'storage/log.h:.*type arena of base/arena.h' \
+    'storage/log.h:.*hex_encode of base/hex.h' \
     'cli/crowd: 46 source files' \
     'unlisted' \
     'rpc/long.c .*700 lines'; do

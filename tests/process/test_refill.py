@@ -72,7 +72,7 @@ def computed_wrong(count, nodes):
     def spoil():
         path = node.data / "views" / "1" / "data.mdb"
         content = bytearray(path.read_bytes())
-        at, size = content.find(head), 73  # node/journal/facts/progress.c
+        at, size = content.find(head), 73  # journal/facts/progress.c
         assert at >= 0
         while at >= 0:
             content[at + 20] ^= 1

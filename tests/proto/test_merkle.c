@@ -1,6 +1,6 @@
 /* The tree against the recursive definitions of RFC 6962, section 2.1. */
-#include "proto/base/hex.h"
-#include "proto/base/status.h"
+#include "base/hex.h"
+#include "base/status.h"
 #include "proto/proof/merkle.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

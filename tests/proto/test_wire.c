@@ -1,5 +1,5 @@
 /* The reader of protobuf's wire format. The bytes are written by hand. */
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "proto/codec/wire.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

@@ -3,7 +3,7 @@
 #ifndef TESTS_RPC_STRANGER_H
 #define TESTS_RPC_STRANGER_H
 
-#include "proto/base/buffer.h"
+#include "base/buffer.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/mbed.h"
 #include "tests/lib/test.h"

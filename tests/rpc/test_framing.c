@@ -1,5 +1,5 @@
 /* gRPC's messages within a body that comes in pieces. */
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/framing.h"
 #include "tests/lib/test.h"
 

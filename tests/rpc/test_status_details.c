@@ -1,5 +1,5 @@
 /* What a refusal carries beside its code: for programs, and for people in their language. */
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/status_details.h"
 #include "tests/lib/test.h"
 

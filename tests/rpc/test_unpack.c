@@ -1,5 +1,5 @@
 /* Requests that are packed by gzip: whole ones, too large ones, and damaged ones. */
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "rpc/unpack.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

@@ -1,5 +1,5 @@
 /* The write-ahead file alone, on a disk in memory. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "tests/lib/test.h"
 #include "tests/lib/torn_disk.h"

@@ -1,6 +1,6 @@
 /* The file of a backup: what was written is read, and any damage is named. */
-#include "proto/base/hex.h"
-#include "proto/base/integer.h"
+#include "base/hex.h"
+#include "base/integer.h"
 #include "storage/backup.h"
 #include "storage/backup_file.h"
 #include "storage/disk/crc32c.h"
@@ -114,8 +114,8 @@ static void a_full_backup_keeps_its_bytes(void **state)
         "587dcbbc5912ded8281868c7eea6f16a7f3a06127575bc7ba2a2c81020965bd2");
 }
 
-/* The mend may bring back a text that the mark of the head denies. */
-static void a_backup_carries_its_mark_and_fails_if_the_log_loses_it(void **state)
+/* The mend may bring back a text that the scrubbed index of the head denies. */
+static void a_backup_carries_its_scrubbed_index_and_fails_if_the_log_loses_it(void **state)
 {
     struct fixture *f = *state;
     struct backup backup;
@@ -309,7 +309,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(what_was_saved_is_read),
         TEST_WITH_FIXTURE(a_full_backup_keeps_its_bytes),
-        TEST_WITH_FIXTURE(a_backup_carries_its_mark_and_fails_if_the_log_loses_it),
+        TEST_WITH_FIXTURE(a_backup_carries_its_scrubbed_index_and_fails_if_the_log_loses_it),
         TEST_WITH_FIXTURE(many_blocks_make_one_backup),
         TEST_WITH_FIXTURE(two_processes_do_not_write_the_same_file),
         TEST_WITH_FIXTURE(only_the_right_key_opens_an_encrypted_backup),

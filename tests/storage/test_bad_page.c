@@ -116,7 +116,7 @@ static void a_node_deletes_its_views_and_never_its_log(void **state)
     }
     assert_int_equal(run(tmpdir_path(&dir, "views/log/data.mdb"), true, said), BAD_PAGE_AGAIN);
     assert_says(said, "The next start looks if the log can be used");
-    assert_true(exists(&dir, "views/log/data.mdb") && exists(&dir, "views/log/" BAD_PAGE_MARK));
+    assert_true(exists(&dir, "views/log/data.mdb") && exists(&dir, "views/log/" BAD_PAGE_FILE));
     assert_int_equal(run(tmpdir_path(&dir, "views/1/data.mdb"), true, said), BAD_PAGE_AGAIN);
     assert_says(said, "The next start rebuilds the views");
     assert_false(exists(&dir, "views/1/data.mdb"));
@@ -188,7 +188,7 @@ static void a_crash_inside_a_write_transaction_blames_its_file(void **state)
         tmpdir_make(&dir);
         assert_int_equal(run_child(crash_in, tmpdir_path(&dir, "log"), true, said), BAD_PAGE_AGAIN);
         assert_says(said, "/log/data.mdb: the file may be damaged");
-        assert_true(exists(&dir, "log/data.mdb") && exists(&dir, "log/" BAD_PAGE_MARK));
+        assert_true(exists(&dir, "log/data.mdb") && exists(&dir, "log/" BAD_PAGE_FILE));
         assert_int_equal(
             run_child(crash_in, tmpdir_path(&dir, "views/1"), true, said), BAD_PAGE_AGAIN);
         assert_false(exists(&dir, "views/1/data.mdb"));
@@ -203,7 +203,7 @@ static void assert_blames_nothing(bool is_node, int end)
     tmpdir_make(&dir);
     assert_int_equal(run_child(crash_in, tmpdir_path(&dir, "log"), is_node, said), end);
     assert_string_equal(said, "");
-    assert_false(exists(&dir, "log/" BAD_PAGE_MARK));
+    assert_false(exists(&dir, "log/" BAD_PAGE_FILE));
     tmpdir_remove(&dir);
 }
 

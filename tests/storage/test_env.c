@@ -1,5 +1,5 @@
 /* LMDB databases, and transactions that remember their first failure. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/env.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/random.h"

@@ -1,5 +1,5 @@
 /* Rows of the log that were changed or lost on disk. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
 #include "tests/storage/log_fixture.h"

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { LAST = 40, COMMITTED = 30, MEMBERSHIP = 7, MARK = 25, TERM = 2, PAYLOAD_MAX = 9000 };
+enum { LAST = 40, COMMITTED = 30, MEMBERSHIP = 7, SCRUBBED = 25, TERM = 2, PAYLOAD_MAX = 9000 };
 
 static const char secret[] = "Petrov-Vodkin";
 static const struct log_bounds bounds = {.last_index = LAST,
@@ -28,7 +28,7 @@ static const struct log_bounds bounds = {.last_index = LAST,
 
 static bool has_secret(uint64_t index)
 {
-    return index < MARK && index % 3 == 0;
+    return index < SCRUBBED && index % 3 == 0;
 }
 
 /* Some records are larger than a page. The payload is valid until the next call. */
@@ -76,7 +76,7 @@ static int erase(void *arg, struct record *record, struct error *err)
     return STATUS_OK;
 }
 
-static const struct log_scrub usual = {.mark = MARK, .change = erase};
+static const struct log_scrub usual = {.scrubbed = SCRUBBED, .change = erase};
 
 static void scrub(struct fixture *f)
 {
@@ -151,7 +151,7 @@ static bool assert_whole(struct fixture *f)
 static void assert_scrubbed(struct fixture *f)
 {
     assert_true(assert_whole(f));
-    assert_int_equal(log_scrubbed(&f->log), MARK);
+    assert_int_equal(log_scrubbed(&f->log), SCRUBBED);
     assert_false(disk_has_secret(f));
     assert_false(exists(f, LOG_SCRUB_FOLDER));
 }
@@ -179,7 +179,7 @@ static void the_secrets_leave_all_files_and_the_rest_stays(void **state)
     assert_scrubbed(f);
 }
 
-static void a_scrubbed_log_takes_writes_and_keeps_its_mark(void **state)
+static void a_scrubbed_log_takes_writes_and_keeps_its_scrubbed_index(void **state)
 {
     struct fixture *f = *state;
     write_secrets(f);
@@ -188,7 +188,7 @@ static void a_scrubbed_log_takes_writes_and_keeps_its_mark(void **state)
     append_range(f, COMMITTED + 1, 300, TERM + 3);
     assert_int_equal(reopen(f, NULL), STATUS_OK);
     assert_true(holds(f, COMMITTED + 1, TERM + 3) && holds(f, 300, TERM + 3));
-    assert_int_equal(log_scrubbed(&f->log), MARK);
+    assert_int_equal(log_scrubbed(&f->log), SCRUBBED);
 }
 
 /* LMDB goes back by one transaction if its newer meta page is damaged. */
@@ -225,7 +225,7 @@ static void a_long_log_is_copied_in_pieces(void **state)
             write_log(f, &(struct log_write){.records = &record, .count = 1}), STATUS_OK);
     }
     const struct log_scrub order = {
-        .mark = MARK, .change = erase, .progress = note_progress, .arg = told};
+        .scrubbed = SCRUBBED, .change = erase, .progress = note_progress, .arg = told};
     assert_int_equal(log_scrub_copy(&f->log, &order, NULL), STATUS_OK);
     assert_true(told[0] > 1);
     assert_int_equal(told[1], MANY);
@@ -257,9 +257,9 @@ static void the_directory_may_be_a_link_but_no_file_in_it(void **state)
     tmpdir_remove(&other);
 }
 
-/* ---- the mark ---- */
+/* ---- the scrubbed index ---- */
 
-static void a_mend_deletes_the_mark(void **state)
+static void a_mend_deletes_the_scrubbed_index(void **state)
 {
     struct fixture *f = *state;
     write_secrets(f);
@@ -281,7 +281,7 @@ static void a_mend_deletes_the_mark(void **state)
 }
 
 /* A node whose database is gone fills a new one in the same directory, from any member. */
-static void the_mark_of_a_lost_database_does_not_count_for_the_next(void **state)
+static void the_scrubbed_index_of_a_lost_database_does_not_count_for_the_next(void **state)
 {
     struct fixture *f = *state;
     write_secrets(f);
@@ -307,8 +307,9 @@ static void copy_file(const char *from, const char *to)
     assert_int_equal(size, 0);
 }
 
-/* The copy has no mark, so unpacking it over the directory leaves the newer mark there. */
-static void the_mark_does_not_count_for_an_old_copy_of_the_files(void **state)
+/* The copy has no scrubbed index, so unpacking it over the directory leaves the newer scrubbed
+ * index there. */
+static void the_scrubbed_index_does_not_count_for_an_old_copy_of_the_files(void **state)
 {
     static const char *const names[] = {"data.mdb", "ahead"};
     struct fixture *f = *state;
@@ -336,14 +337,14 @@ static void the_mark_does_not_count_for_an_old_copy_of_the_files(void **state)
     assert_scrubbed(f);
 }
 
-static void a_mark_with_any_wrong_bit_counts_as_none(void **state)
+static void a_scrubbed_index_with_any_wrong_bit_counts_as_none(void **state)
 {
-    enum { MARK_BITS = 24 * 8 };
+    enum { SCRUBBED_BITS = 24 * 8 };
     struct fixture *f = *state;
     write_secrets(f);
     scrub(f);
-    int fd = open(tmpdir_path(&f->dir, LOG_SCRUB_MARK), O_RDWR | O_CLOEXEC);
-    for (unsigned bit = 0; bit < MARK_BITS; bit++) {
+    int fd = open(tmpdir_path(&f->dir, LOG_SCRUBBED_FILE), O_RDWR | O_CLOEXEC);
+    for (unsigned bit = 0; bit < SCRUBBED_BITS; bit++) {
         uint8_t right = 0;
         assert_int_equal(pread(fd, &right, 1, bit / 8), 1);
         const uint8_t wrong = right ^ (uint8_t)(1U << bit % 8);
@@ -354,7 +355,7 @@ static void a_mark_with_any_wrong_bit_counts_as_none(void **state)
     }
     (void)close(fd);
     assert_int_equal(reopen(f, NULL), STATUS_OK);
-    assert_int_equal(log_scrubbed(&f->log), MARK);
+    assert_int_equal(log_scrubbed(&f->log), SCRUBBED);
 }
 
 /* ---- failures ---- */
@@ -369,10 +370,10 @@ static void what_cannot_be_done_is_said_and_changes_nothing(void **state)
 {
     struct fixture *f = *state;
     write_secrets(f);
-    assert_fails(f, &(struct log_scrub){.mark = COMMITTED + 1, .change = erase},
+    assert_fails(f, &(struct log_scrub){.scrubbed = COMMITTED + 1, .change = erase},
         STATUS_PRECONDITION, "committed");
-    assert_fails(f, &(struct log_scrub){.mark = MARK, .change = refuse_late}, STATUS_MALFORMED,
-        "an odd entry");
+    assert_fails(f, &(struct log_scrub){.scrubbed = SCRUBBED, .change = refuse_late},
+        STATUS_MALFORMED, "an odd entry");
     f->files.reserve.ahead = UINT64_C(1) << 60;
     assert_fails(f, &usual, STATUS_FULL, "Make room");
     f->files.reserve.ahead = 0;
@@ -468,14 +469,14 @@ int main(void)
     }
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(the_secrets_leave_all_files_and_the_rest_stays),
-        TEST_WITH_FIXTURE(a_scrubbed_log_takes_writes_and_keeps_its_mark),
+        TEST_WITH_FIXTURE(a_scrubbed_log_takes_writes_and_keeps_its_scrubbed_index),
         TEST_WITH_FIXTURE(both_meta_pages_of_the_copy_have_everything),
         TEST_WITH_FIXTURE(a_long_log_is_copied_in_pieces),
         TEST_WITH_FIXTURE(the_directory_may_be_a_link_but_no_file_in_it),
-        TEST_WITH_FIXTURE(a_mend_deletes_the_mark),
-        TEST_WITH_FIXTURE(the_mark_of_a_lost_database_does_not_count_for_the_next),
-        TEST_WITH_FIXTURE(the_mark_does_not_count_for_an_old_copy_of_the_files),
-        TEST_WITH_FIXTURE(a_mark_with_any_wrong_bit_counts_as_none),
+        TEST_WITH_FIXTURE(a_mend_deletes_the_scrubbed_index),
+        TEST_WITH_FIXTURE(the_scrubbed_index_of_a_lost_database_does_not_count_for_the_next),
+        TEST_WITH_FIXTURE(the_scrubbed_index_does_not_count_for_an_old_copy_of_the_files),
+        TEST_WITH_FIXTURE(a_scrubbed_index_with_any_wrong_bit_counts_as_none),
         TEST_WITH_FIXTURE(what_cannot_be_done_is_said_and_changes_nothing),
         TEST_WITH_FIXTURE(a_failure_at_any_step_leaves_the_log_as_it_was),
         TEST_WITH_FIXTURE(kills_at_any_step_lose_nothing),

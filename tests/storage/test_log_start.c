@@ -1,6 +1,6 @@
 /* The two starts that change more than the database: with a doubt, and with a write-ahead file of
  * the older layout. The power fails at each of their steps. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

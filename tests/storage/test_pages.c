@@ -1,5 +1,5 @@
 /* Reading ahead: which pages the kernel is asked for. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/env.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

@@ -1,6 +1,6 @@
 /* The stored bytes of a record. */
-#include "proto/base/integer.h"
-#include "proto/base/status.h"
+#include "base/integer.h"
+#include "base/status.h"
 #include "storage/disk/crc32c.h"
 #include "storage/record.h"
 #include "tests/lib/test.h"

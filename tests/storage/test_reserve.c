@@ -1,6 +1,6 @@
 /* Disk space kept ahead of a file. The full disk is a small tmpfs, and needs the right to mount
  * one. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/reserve.h"
 #include "storage/log.h"
 #include "tests/lib/test.h"

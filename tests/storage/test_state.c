@@ -1,5 +1,5 @@
 /* The file `state`, on a simulated disk that loses and tears writes, and on a real one. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/state.h"
 #include "tests/lib/fault.h"

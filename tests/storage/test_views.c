@@ -125,12 +125,12 @@ static void views_closed_cleanly_are_trusted_under_another_boot(void **state)
     views_close(&f->views, false);
     assert_int_equal(open_views(f, second_boot), 7);
     assert_true(holds(f, 7));
-    /* The clean mark stays until the first write. */
+    /* The clean flag stays until the first write. */
     views_close(&f->views, false);
     assert_int_equal(open_views(f, first_boot), 7);
 }
 
-static void the_mark_is_gone_with_the_first_write(void **state)
+static void the_clean_flag_is_gone_with_the_first_write(void **state)
 {
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
@@ -154,14 +154,14 @@ static void let_fail(struct fixture *f, enum env_op op)
     f->views.env.options.fault_arg = &failing;
 }
 
-static void the_mark_is_gone_before_the_first_write_commits(void **state)
+static void the_clean_flag_is_gone_before_the_first_write_commits(void **state)
 {
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
     write_index(f, 7);
     views_close(&f->views, false);
     (void)open_views(f, second_boot);
-    assert_true(f->views.marked);
+    assert_true(f->views.may_be_clean);
     struct txn txn;
     txn_begin_write(&txn, &f->views.env);
     let_fail(f, ENV_OP_COMMIT);
@@ -334,14 +334,14 @@ static void views_that_kill_who_opens_them_do_so_once(void **state)
     assert_int_equal(open_views(f, first_boot), 0);
 }
 
-static void looking_into_views_leaves_their_mark(void **state)
+static void looking_into_views_leaves_their_clean_flag(void **state)
 {
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
     write_index(f, 7);
     views_close(&f->views, false);
     assert_int_equal(open_views(f, second_boot), 7);
-    assert_true(f->views.marked);
+    assert_true(f->views.may_be_clean);
     env_close(&f->views.env); /* Like a process that is killed. */
     assert_int_equal(open_views(f, first_boot), 7);
 }
@@ -401,7 +401,7 @@ static void the_machines_boot_id_is_known(void **state)
     assert_int_equal(open_views(f, NULL), 7);
 }
 
-static void without_a_boot_id_only_the_mark_is_trusted(void **state)
+static void without_a_boot_id_only_the_clean_flag_is_trusted(void **state)
 {
     struct fixture *f = *state;
     write_in_a_process_that_is_killed(f, "", 7);
@@ -442,8 +442,8 @@ int main(void)
         TEST_WITH_FIXTURE(views_of_a_killed_process_are_trusted),
         TEST_WITH_FIXTURE(views_of_another_boot_are_dropped),
         TEST_WITH_FIXTURE(views_closed_cleanly_are_trusted_under_another_boot),
-        TEST_WITH_FIXTURE(the_mark_is_gone_with_the_first_write),
-        TEST_WITH_FIXTURE(the_mark_is_gone_before_the_first_write_commits),
+        TEST_WITH_FIXTURE(the_clean_flag_is_gone_with_the_first_write),
+        TEST_WITH_FIXTURE(the_clean_flag_is_gone_before_the_first_write_commits),
         TEST_WITH_FIXTURE(calm_views_are_trusted_under_another_boot_and_busy_ones_are_not),
         TEST_WITH_FIXTURE(views_are_dropped_after_a_flush_that_has_failed),
         TEST_WITH_FIXTURE(no_stamp_comes_back_to_views_that_are_distrusted),
@@ -453,12 +453,12 @@ int main(void)
         TEST_WITH_FIXTURE(broken_views_are_dropped),
         TEST_WITH_FIXTURE(views_that_are_distrusted_are_read_on_and_dropped_by_the_next),
         TEST_WITH_FIXTURE(views_that_kill_who_opens_them_do_so_once),
-        TEST_WITH_FIXTURE(looking_into_views_leaves_their_mark),
+        TEST_WITH_FIXTURE(looking_into_views_leaves_their_clean_flag),
         TEST_WITH_FIXTURE(views_that_are_cut_short_are_dropped),
         TEST_WITH_FIXTURE(every_flipped_bit_of_the_stamp_drops_the_views),
         TEST_WITH_FIXTURE(a_database_that_is_none_is_dropped),
         TEST_WITH_FIXTURE(the_machines_boot_id_is_known),
-        TEST_WITH_FIXTURE(without_a_boot_id_only_the_mark_is_trusted),
+        TEST_WITH_FIXTURE(without_a_boot_id_only_the_clean_flag_is_trusted),
     };
     return cmocka_run_group_tests_name("storage/views", tests, NULL, NULL);
 }

@@ -42,7 +42,8 @@ static struct world {
     bool has_ended;     /* What the process still does never reaches the disk. */
     uint64_t committed; /* The last index. */
     uint64_t promised;  /* The next start must find it. 0: it may drop the views. */
-    /* The stamp has the mark. Damage that the start happens to see might also have been unseen. */
+    /* The stamp has the clean flag. Damage that the start happens to see might also have been
+     * unseen. */
     bool must_be_sound;
     unsigned kept, dropped, torn;
 } w;

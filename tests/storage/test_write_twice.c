@@ -1,5 +1,5 @@
 /* Two writes in one call, on a kernel that refuses, interrupts or shortens it. */
-#include "proto/base/status.h"
+#include "base/status.h"
 #include "storage/disk/write_twice.h"
 #include "tests/lib/test.h"
 

@@ -1,11 +1,11 @@
 #include "portal/api/proof/archiving.h"
 
+#include "base/hex.h"
+#include "documents/archive/year_archive.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
-#include "portal/archive/year_archive.h"
 #include "portal/common/nodes_blocking.h"
 #include "portal/http/body.h"
-#include "proto/base/hex.h"
 
 #include <jansson.h>
 
@@ -19,7 +19,7 @@ enum { YEAR_SIZE = 64, RETRY_S = 30, CALL_MS = 60000 };
 struct archiving {
     struct portal *portal;
     struct http_request *request;
-    struct year_archive_order order;
+    struct year_archive_options options;
     char year[YEAR_SIZE];
     uv_work_t work;
     struct nodes_blocking caller;
@@ -70,7 +70,7 @@ static void make_on_pool(uv_work_t *work)
 {
     struct archiving *job = work->data;
     const struct year_archive_call *call;
-    job->archive = year_archive_create(&job->order);
+    job->archive = year_archive_create(&job->options);
     int status =
         job->archive != NULL ? STATUS_OK : error_set(&job->err, STATUS_NO_MEMORY, "out of memory");
     while (status == STATUS_OK && (call = year_archive_next(job->archive)) != NULL) {
@@ -190,7 +190,7 @@ void archiving_take(struct portal *portal, struct http_request *request)
     }
     job->portal = portal;
     job->request = request;
-    job->order = (struct year_archive_order){.school = session->school,
+    job->options = (struct year_archive_options){.school = session->school,
         .person = session->person,
         .year = job->year,
         .now_ms = signin_now_ms()};
@@ -203,7 +203,7 @@ void archiving_take_progress(struct portal *portal, struct http_request *request
     const struct archiving *job = portal->shared->archiving;
     if (session == NULL) {
         answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
-    } else if (job == NULL || job->portal != portal || job->order.person != session->person) {
+    } else if (job == NULL || job->portal != portal || job->options.person != session->person) {
         answer_text(request, "{}");
     } else {
         answer_json(request, json_pack("{s:i}", "percent", (int)atomic_load(&job->percent)));

@@ -1,5 +1,5 @@
-/* /api/archive: the head saves the archive of a year, made by portal/archive/ on the pool. Threads:
- * the loop's. */
+/* /api/archive: the head saves the archive of a year, made by documents/archive/ on the pool.
+ * Threads: the loop's. */
 #ifndef PORTAL_API_PROOF_ARCHIVING_H
 #define PORTAL_API_PROOF_ARCHIVING_H
 

@@ -4,8 +4,8 @@
 #include "portal/api/cookies.h"
 #include "portal/api/genuine.h"
 #include "portal/api/signin.h"
-#include "portal/genuine/printout.h"
 #include "portal/http/body.h"
+#include "portal/witness/printout.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 

@@ -1,4 +1,4 @@
-// Until when an entry is in time: what the browser says before the journal judges, as node/journal/rules/deadlines.c does.
+// Until when an entry is in time: what the browser says before the journal judges, as journal/rules/deadlines.c does.
 // tests/portal/browser_rules.json has the cases that test both.
 import {addDays, moment, now, weekday} from './dates.js';
 import {school} from './me.js';

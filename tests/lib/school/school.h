@@ -12,7 +12,7 @@
 #ifndef TESTS_LIB_SCHOOL_SCHOOL_H
 #define TESTS_LIB_SCHOOL_SCHOOL_H
 
-#include "proto/base/bytes.h"
+#include "base/bytes.h"
 
 enum {
     SCHOOL_GRADE_MAX = 11,

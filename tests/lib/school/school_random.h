@@ -4,7 +4,7 @@
 #ifndef TESTS_LIB_SCHOOL_SCHOOL_RANDOM_H
 #define TESTS_LIB_SCHOOL_SCHOOL_RANDOM_H
 
-#include "proto/base/civil_day.h"
+#include "base/civil_day.h"
 #include "tests/lib/random.h"
 
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 #include "tests/lib/school/school_statistics.h"
 
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 #include "tests/lib/school/school_model.h"
 
 #include <assert.h>

@@ -70,7 +70,7 @@ struct sim_options {
     bool fill_some; /* Disks are full or hang, those of a minority longer than the faults. */
     /* Options of the driver. */
     unsigned election_ms, heartbeat_ms;
-    bool real_timers;    /* Those of proto/base/links.h. The two above are for the checks alone. */
+    bool real_timers;    /* Those of base/links.h. The two above are for the checks alone. */
     unsigned slow_links; /* Bits: nodes that have the slow ones. */
     unsigned inflight_entries, snapshot_each;
     size_t tail_bytes, outbox_items, flight_bytes;

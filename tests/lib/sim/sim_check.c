@@ -1,5 +1,5 @@
 /* What must hold after each call of a driver, and at the end. */
-#include "node/journal/entry/entry.h"
+#include "journal/entry/entry.h"
 #include "proto/proof/erased.h"
 #include "tests/lib/sim/sim.h"
 

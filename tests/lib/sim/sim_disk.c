@@ -1,6 +1,6 @@
 /* The disks of the state file, which loses or tears what was not flushed, and of the log, which is
  * slow. */
-#include "node/journal/rules/decide.h"
+#include "journal/rules/decide.h"
 #include "node/threads/writer.h"
 #include "storage/founding.h"
 #include "tests/lib/sim/sim.h"

@@ -1,8 +1,8 @@
 #include "tests/lib/sim/sim_erasure.h"
 
-#include "node/journal/scrub.h"
+#include "base/integer.h"
+#include "journal/scrub.h"
 #include "node/threads/apply.h"
-#include "proto/base/integer.h"
 #include "storage/log_scrub.h"
 #include "tests/lib/sim/sim_views.h"
 
@@ -212,12 +212,13 @@ unsigned sim_erasure_kept(const struct sim_erasure *e, struct sim_node *node, ui
         kept_in(e, bytes_of(node->ahead.written, node->ahead_size), act);
 }
 
-static void check_mark(const struct sim_erasure *e, struct sim_node *node)
+static void check_scrubbed_index(const struct sim_erasure *e, struct sim_node *node)
 {
-    const uint64_t mark = log_scrubbed(&node->log);
-    if (mark > 0 && sim_erasure_kept(e, node, mark) > 0) {
+    const uint64_t scrubbed = log_scrubbed(&node->log);
+    if (scrubbed > 0 && sim_erasure_kept(e, node, scrubbed) > 0) {
         sim_violation(node->sim,
-            "node %" PRIu64 " has the mark %" PRIu64 ", and keeps an erased text", node->id, mark);
+            "node %" PRIu64 " has the mark %" PRIu64 ", and keeps an erased text", node->id,
+            scrubbed);
     }
 }
 
@@ -373,7 +374,7 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
     if (world->loss == STATE_WHOLE) {
         scrub(arg, node);
     }
-    check_mark(arg, node);
+    check_scrubbed_index(arg, node);
     return driver_create(&node->driver, options, world, err);
 }
 
@@ -386,7 +387,7 @@ void sim_erasure_lose_views(struct sim_erasure *e, const struct sim_node *node)
 static void on_stop(void *arg, struct sim_node *node)
 {
     struct sim_erasure *e = arg;
-    check_mark(e, node);
+    check_scrubbed_index(e, node);
     if (strikes(e, VIEWS_LOST_PERCENT)) {
         sim_erasure_lose_views(e, node);
     }

@@ -12,7 +12,7 @@
 #ifndef TESTS_LIB_SIM_SIM_ERASURE_H
 #define TESTS_LIB_SIM_SIM_ERASURE_H
 
-#include "node/journal/journal.h"
+#include "journal/journal.h"
 #include "tests/lib/sim/sim.h"
 #include "tests/lib/sim/sim_school.h"
 

@@ -1,6 +1,6 @@
 #include "tests/lib/sim/sim_group.h"
 
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/sim/sim_orders.h"
 #include "tests/lib/sim/sim_school.h"

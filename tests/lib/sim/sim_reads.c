@@ -1,6 +1,6 @@
 /* Readers that were told of an entry by one node, and ask another one for it: with min_index, as
  * node/service/read.c does it. They must find the entry. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "tests/lib/sim/sim_group.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "tests/lib/sim/sim_school.h"
 
-#include "proto/base/civil_day.h"
-#include "proto/base/integer.h"
+#include "base/civil_day.h"
+#include "base/integer.h"
 
 #include <assert.h>
 

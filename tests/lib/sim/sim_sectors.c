@@ -1,6 +1,6 @@
 /* Lost, misplaced and garbage sectors in the write-ahead file. A node reads that file only when it
  * starts, so they are put there just before. */
-#include "proto/base/integer.h"
+#include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/write_ahead_private.h"
 #include "tests/lib/sim/sim.h"

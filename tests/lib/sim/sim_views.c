@@ -1,6 +1,6 @@
 #include "tests/lib/sim/sim_views.h"
 
-#include "node/journal/scan.h"
+#include "journal/scan.h"
 #include "storage/bad_page.h"
 
 #include <assert.h>

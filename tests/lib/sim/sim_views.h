@@ -9,7 +9,7 @@
 #ifndef TESTS_LIB_SIM_SIM_VIEWS_H
 #define TESTS_LIB_SIM_SIM_VIEWS_H
 
-#include "node/journal/journal.h"
+#include "journal/journal.h"
 #include "tests/lib/page_fault.h"
 #include "tests/lib/sim/sim.h"
 

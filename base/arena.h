@@ -1,0 +1,120 @@
+/* Memory for one call: many small allocations with a common limit, freed together. protobuf-c can
+ * use it as its allocator. When the limit is reached, unpacking a message fails cleanly.
+ *
+ * Threads: one at a time. */
+#ifndef BASE_ARENA_H
+#define BASE_ARENA_H
+
+#include "base/status.h"
+
+#include <protobuf-c/protobuf-c.h>
+
+#include <stdalign.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Each allocation is rounded up to this, on every machine: verdicts depend on the sum. */
+enum { ARENA_ALIGNMENT = 16 };
+
+struct arena_block;
+
+struct arena {
+    size_t limit;
+    size_t used; /* Bytes that count against the limit. */
+    size_t held; /* Bytes that the arena has allocated from the system. */
+    /* Why the first allocation failed: STATUS_TOO_LARGE, because of the limit, or STATUS_NO_MEMORY,
+     * because the system has none. STATUS_OK if none failed. */
+    int status;
+    uint8_t *next; /* The newest block has `room` free bytes here. */
+    size_t room;
+    struct arena_block *blocks;
+    struct arena_block *spare; /* Kept by arena_reuse(). */
+    ProtobufCAllocator
+        allocator; /* For protobuf-c. It points to the arena, so do not move the arena. */
+};
+
+/* limit is in bytes. No memory is allocated yet. */
+void arena_init(struct arena *arena, size_t limit);
+
+/* The same, but the first allocations take the caller's memory, mostly on its stack. So a short use
+ * needs no malloc(). `start` is borrowed until arena_reset(). */
+struct arena_start {
+    alignas(max_align_t) uint8_t bytes[8 << 10];
+};
+void arena_init_in(struct arena *arena, size_t limit, struct arena_start *start);
+
+/* Frees everything. The arena can be used again. */
+void arena_reset(struct arena *arena);
+
+/* As arena_reset(), but keeps up to 256 KiB of the system's memory for the next use: for a loop in
+ * which every turn needs about as much. arena_reset() frees that too. */
+void arena_reuse(struct arena *arena);
+
+/* Returns zeroed memory that is aligned for any type and valid until arena_reset(). Returns NULL if
+ * the limit or the system's memory is used up. */
+void *arena_alloc(struct arena *arena, size_t size);
+/* The same, but the memory holds anything: for a caller that fills all of it. */
+static inline void *arena_take(struct arena *arena, size_t size);
+
+/* Room for one more item after `count` of them: items, or a larger copy. *room is for how many
+ * there is room, 0 at first. NULL: no memory, and nothing has changed. */
+void *arena_grow(struct arena *arena, void *items, size_t count, size_t item_size, size_t *room);
+
+/* The same three, but `counted` bytes count against the limit in place of the real size. So the
+ * limit is reached at the same place although a struct has grown. */
+void *arena_alloc_as(struct arena *arena, size_t size, size_t counted);
+static inline void *arena_take_as(struct arena *arena, size_t size, size_t counted);
+void *arena_grow_as(struct arena *arena, void *items, size_t count, size_t item_size,
+    size_t item_counted, size_t *room);
+
+/* Takes back all that was allocated and counted since the mark. */
+struct arena_mark {
+    struct arena_block *block;
+    uint8_t *next;
+    size_t room, used;
+    int status;
+};
+struct arena_mark arena_mark(const struct arena *arena);
+void arena_return(struct arena *arena, const struct arena_mark *mark);
+
+/* Counts memory that the caller has elsewhere against the limit. False: the limit is reached. */
+bool arena_charge(struct arena *arena, size_t size);
+
+/* Returns a copy of data with a NUL after it, or NULL. */
+char *arena_copy(struct arena *arena, const void *data, size_t size);
+
+/* ---- private: decoding an entry allocates dozens of times, so arena_take() is inline ---- */
+
+/* Adds a block. False: arena->status says why not. */
+bool arena_make_room(struct arena *arena, size_t size, size_t counted);
+
+static inline bool arena_allows(const struct arena *arena, size_t size)
+{
+    return size <= arena->limit && arena->limit - size >= arena->used;
+}
+
+static inline size_t arena_aligned(size_t size)
+{
+    return (size + ARENA_ALIGNMENT - 1) / ARENA_ALIGNMENT * ARENA_ALIGNMENT;
+}
+
+static inline void *arena_take_as(struct arena *arena, size_t size, size_t counted)
+{
+    if ((size >= arena->room || !arena_allows(arena, counted)) &&
+        !arena_make_room(arena, size, counted)) {
+        return NULL;
+    }
+    uint8_t *taken = arena->next;
+    arena->next += arena_aligned(size);
+    arena->room -= arena_aligned(size);
+    arena->used += arena_aligned(counted);
+    return taken;
+}
+
+static inline void *arena_take(struct arena *arena, size_t size)
+{
+    return arena_take_as(arena, size, size);
+}
+
+#endif

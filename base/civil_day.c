@@ -1,0 +1,77 @@
+#include "base/civil_day.h"
+
+#include <assert.h>
+
+enum { DAY = 100, YEAR = 10000, FEBRUARY = 2, MONTHS = 12, YEAR_MAX = 9999 };
+
+static bool is_leap(uint32_t year)
+{
+    return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+}
+
+bool civil_day_exists(uint32_t day)
+{
+    static const uint8_t days[MONTHS] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    uint32_t year = day / YEAR;
+    uint32_t month = day / DAY % DAY;
+    uint32_t of_month = day % DAY;
+    if (year < 1 || year > YEAR_MAX || month < 1 || month > MONTHS) {
+        return false;
+    }
+    uint32_t last = days[month - 1];
+    last += month == FEBRUARY && is_leap(year);
+    return of_month >= 1 && of_month <= last;
+}
+
+/* Years begin in March here, so that the leap day is the last one. An era has 400 years. */
+enum {
+    MARCH = 3,
+    ERA_YEARS = 400,
+    ERA_DAYS = 146097,
+    YEAR_DAYS = 365,
+    EPOCH = 719468, /* From 1 March of year 0 to 1 January 1970. */
+    WEEK = 7,
+    EPOCH_WEEKDAY = 3, /* A Thursday, from Monday as 0. */
+};
+
+static int64_t month_begins(int64_t month_from_march)
+{
+    return (153 * month_from_march + 2) / 5;
+}
+
+int64_t civil_day_number(uint32_t day)
+{
+    assert(civil_day_exists(day));
+
+    int64_t month = day / DAY % DAY;
+    int64_t year = day / YEAR - (month < MARCH);
+    int64_t era = year / ERA_YEARS;
+    int64_t year_of_era = year - era * ERA_YEARS;
+    int64_t day_of_year = month_begins((month + MONTHS - MARCH) % MONTHS) + day % DAY - 1;
+    int64_t leap_days = year_of_era / 4 - year_of_era / 100;
+    return era * ERA_DAYS + year_of_era * YEAR_DAYS + leap_days + day_of_year - EPOCH;
+}
+
+uint32_t civil_day_of_number(int64_t number)
+{
+    int64_t days = number + EPOCH;
+    assert(days >= 0);
+
+    int64_t era = days / ERA_DAYS;
+    int64_t day_of_era = days % ERA_DAYS;
+    int64_t year_of_era =
+        (day_of_era - day_of_era / 1460 + day_of_era / 36524 - day_of_era / 146096) / YEAR_DAYS;
+    int64_t day_of_year =
+        day_of_era - (YEAR_DAYS * year_of_era + year_of_era / 4 - year_of_era / 100);
+    int64_t month_from_march = (5 * day_of_year + 2) / 153;
+    int64_t month = (month_from_march + MARCH - 1) % MONTHS + 1;
+    int64_t year = era * ERA_YEARS + year_of_era + (month < MARCH);
+    int64_t of_month = day_of_year - month_begins(month_from_march) + 1;
+    return (uint32_t)(year * YEAR + month * DAY + of_month);
+}
+
+unsigned civil_day_weekday(uint32_t day)
+{
+    int64_t since_monday = (civil_day_number(day) + EPOCH_WEEKDAY) % WEEK;
+    return (unsigned)((since_monday + WEEK) % WEEK) + 1;
+}

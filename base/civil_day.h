@@ -1,0 +1,19 @@
+/* A date of the Gregorian calendar as a number: 20261123. Any thread. */
+#ifndef BASE_CIVIL_DAY_H
+#define BASE_CIVIL_DAY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* False for numbers that are no date, such as 0 and 20261332. */
+bool civil_day_exists(uint32_t day);
+
+/* Days since 1 January 1970, and back. The day must exist; the number lies in the years 1 to 9999.
+ * Algorithm: https://howardhinnant.github.io/date_algorithms.html */
+int64_t civil_day_number(uint32_t day);
+uint32_t civil_day_of_number(int64_t number);
+
+/* 1 is Monday, 7 is Sunday. The day must exist. */
+unsigned civil_day_weekday(uint32_t day);
+
+#endif

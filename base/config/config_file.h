@@ -1,0 +1,97 @@
+/* Reads a configuration file into a struct, by a table that has a row for each key. ini.h describes
+ * the syntax. The reader goes on after a fault, so that one run names all of them:
+ *
+ *     zhurnald: zhurnald.conf:3: log needs debug, info, warn or error, not 'loud'
+ *
+ * Threads: any. */
+#ifndef BASE_CONFIG_CONFIG_FILE_H
+#define BASE_CONFIG_CONFIG_FILE_H
+
+#include "base/config/ini.h"
+
+#include <stdio.h>
+
+enum { CONFIG_KEYS_MAX = 48, CONFIG_EXPIRY_WARN_DAYS = 30 };
+
+/* The type of a value, and of the field that holds it. */
+enum config_type {
+    CONFIG_TEXT,     /* An array of char. */
+    CONFIG_PATH,     /* The same. It may contain " #" if such a file exists. */
+    CONFIG_NUMBER,   /* uint64_t, from low to high. */
+    CONFIG_DURATION, /* int64_t milliseconds, written as "24 h". Also "0", if low is 0. */
+    CONFIG_PARSED,   /* What the row's function makes of it. */
+};
+
+struct config_key {
+    /* The rows of a section stand together. "school N" takes [school 77] with any number. */
+    const char *section;
+    const char *name; /* NULL: every name, and the function reads it. */
+    enum config_type type;
+    size_t offset, size; /* Of the field: use CONFIG_FIELD() or CONFIG_LIST(). */
+    size_t count_offset; /* Of the `unsigned` that counts the values of a list. */
+    unsigned most;       /* A list has at most so many values. 0: the key is no list. */
+    bool is_required;
+    const char *otherwise; /* The default, as a file would say it. A list has none. */
+    uint64_t low, high;
+    uint64_t unit; /* The field holds the number times this. 0 is 1. */
+    /* Fills one field, or returns false. */
+    bool (*parse)(const struct ini_line *line, void *field);
+    const char *needs; /* What parse() accepts. It completes the sentence "log needs …". */
+};
+
+#define CONFIG_FIELD(type, field) .offset = offsetof(type, field), .size = sizeof((type *)0)->field
+#define CONFIG_LIST(type, array, count)                                  \
+    .offset = offsetof(type, array), .size = sizeof *((type *)0)->array, \
+    .count_offset = offsetof(type, count),                               \
+    .most = sizeof((type *)0)->array / sizeof *((type *)0)->array
+
+/* A file and what was found in it. The caller sets the first three fields and zeroes the others. */
+struct config_file {
+    const char *program; /* Each message begins with this name. */
+    const char *path;
+    FILE *messages;
+    unsigned faults, warnings;
+    bool is_read; /* False: the file could not be read at all. */
+    const struct config_key *keys;
+    int lines[CONFIG_KEYS_MAX]; /* For each key, the last line that names it, or 0. */
+};
+
+/* Sets the fields that have a default. The last row of keys is {0}. */
+void config_set_defaults(const struct config_key *keys, void *config);
+
+/* Takes one value from elsewhere, such as the command line. The key must be in the table. Returns
+ * STATUS_INVALID with a sentence. */
+int config_set(
+    const struct config_key *keys, const struct ini_line *line, void *config, struct error *err);
+
+/* Reads the file over the defaults. A value with a fault leaves its field as it was. */
+void config_file_read(struct config_file *file, const struct config_key *keys, void *config);
+
+/* The number of a section such as [school 77]. 0: it has none. */
+uint64_t config_section_number(const char *section);
+
+/* The last line that names the key, or 0 if the file does not name it. */
+int config_line(const struct config_file *file, const char *section, const char *name);
+
+/* Print and count a message. With a fault the program does not start. line may be 0. */
+void config_fault(struct config_file *file, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void config_warn(struct config_file *file, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* ---- for --check. These functions change nothing on the disk. ---- */
+
+/* Reports a fault and returns false unless this user can read the file at path. */
+bool config_check_readable(struct config_file *file, int line, const char *path);
+
+/* For a directory in which the program writes. If it is missing, that is only a warning, because
+ * the program or systemd makes it. */
+void config_check_directory(struct config_file *file, int line, const char *path);
+
+/* Reports a certificate that has expired as a fault, and warns of one that expires soon. */
+void config_check_expiry(struct config_file *file, int line, const char *path, int64_t ends_s);
+
+/* Prints the result of the check, and returns whether the file has no fault. */
+bool config_check_end(const struct config_file *file);
+
+#endif

@@ -1,0 +1,44 @@
+/* Reads a command line by tables that have a row for each option. Threads: one, because
+ * getopt_long(3) has global state. */
+#ifndef BASE_CONFIG_OPTION_ROWS_H
+#define BASE_CONFIG_OPTION_ROWS_H
+
+#include "base/status.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* One option. Set one of the pointers: it says where the value goes. */
+struct option_row {
+    const char *name;   /* "school" is --school, "o" is -o. */
+    bool *flag;         /* The option takes no value. */
+    bool ends;          /* What follows this flag is not read, as after --help. */
+    bool is_long;       /* Its one letter is written with two dashes. */
+    const char **text;  /* The value as it was given. */
+    uint64_t *number;   /* Decimal, or hexadecimal with 0x. */
+    uint64_t low, high; /* Limits of the number. high 0: no limit. */
+    uint64_t *node;     /* A node's id: hexadecimal. */
+    uint32_t *day;      /* YYYYMMDD */
+    /* Anything else. Returns false after it has said what is wrong. */
+    bool (*take)(void *arg, const char *text);
+    void *arg;
+};
+
+struct option_rows {
+    /* The last row of each is {0}. Either may be NULL. A name in `own` hides that in `common`. */
+    const struct option_row *own, *common;
+    bool stops_at_operand; /* Otherwise options may also stand after the operands. */
+    const char *command;   /* For the advice "see 'zhurnalctl status --help'". */
+};
+
+/* *operands is the index in argv of the first argument that is no option. Returns STATUS_INVALID if
+ * an option is wrong; the sentence is empty if the row's function has said why. getopt_long()
+ * itself names an unknown option on standard error, after argv[0]. */
+int option_rows_read(
+    const struct option_rows *rows, int argc, char **argv, int *operands, struct error *err);
+
+/* Reads the value of the option `name` as a row's number is read. */
+int option_rows_number(const char *name, const char *text, uint64_t low, uint64_t high,
+    uint64_t *out, struct error *err);
+
+#endif

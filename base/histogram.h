@@ -1,0 +1,21 @@
+/* How long something took: a count for each range of durations, and their sum. Pure; any thread,
+ * one at a time. */
+#ifndef BASE_HISTOGRAM_H
+#define BASE_HISTOGRAM_H
+
+#include <stdint.h>
+
+enum { HISTOGRAM_BOUNDS = 16 };
+
+/* Microseconds, ascending. */
+extern const uint64_t histogram_bounds_us[HISTOGRAM_BOUNDS];
+
+struct histogram {
+    /* [i]: longer than the bound before, and at most bound i. The last: longer than all bounds. */
+    uint64_t counts[HISTOGRAM_BOUNDS + 1];
+    uint64_t sum_us;
+};
+
+void histogram_add(struct histogram *histogram, uint64_t us);
+
+#endif

@@ -1,0 +1,8 @@
+#include "base/version.h"
+
+#ifndef ZHURNAL_COMMIT /* The Makefile sets it. */
+#define ZHURNAL_COMMIT ""
+#endif
+
+/* Each release has its own number: status tells by it that an upgrade is not finished. */
+const char zhurnal_version[] = "0.3.0" ZHURNAL_COMMIT;

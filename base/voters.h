@@ -1,0 +1,8 @@
+/* How many voters a cluster needs. Changes of membership and the judgement of its health must
+ * agree on it. */
+#ifndef BASE_VOTERS_H
+#define BASE_VOTERS_H
+
+enum { MEMBERS_VOTERS_MIN = 3 }; /* With fewer voters no voter is removed. */
+
+#endif

@@ -1,0 +1,59 @@
+/* Checks the archive of a school year, as its verify.py does. docs/archive.md says what that
+ * proves.
+ *
+ * Pure; any thread. The files may come from anybody. */
+#ifndef DOCUMENTS_ARCHIVE_ARCHIVE_CHECK_H
+#define DOCUMENTS_ARCHIVE_ARCHIVE_CHECK_H
+
+#include "proto/proof/checkpoint.h"
+
+#define ARCHIVE_SUMS "SHA256SUMS"
+
+enum { ARCHIVE_LABEL_SIZE = 64 };
+
+struct archive_file {
+    const char *name; /* Within the archive: "tables/marks.csv". */
+    struct bytes bytes;
+};
+
+struct archive_files {
+    const struct archive_file *at;
+    size_t count;
+};
+
+/* What the checker has from elsewhere. Without it an archive only agrees with itself. */
+struct archive_trust {
+    /* One of its log keys must have signed, if it has any, and each of its witnesses. May be NULL.
+     */
+    const struct note_keys *keys;
+    const uint8_t *sums_sha256; /* May be NULL. */
+};
+
+struct archive_signer {
+    struct note_key key;
+    uint64_t size;  /* So many entries it has signed. */
+    int64_t time_s; /* Of a witness. */
+};
+
+struct archive_findings {
+    struct checkpoint checkpoint;
+    char label[ARCHIVE_LABEL_SIZE]; /* Of the year, by its entry. People have typed it. */
+    uint64_t first_of_year;         /* The school_index from which on no entry is omitted. */
+    uint64_t omitted;
+    int64_t last_ms; /* When the last entry was recorded. */
+    struct archive_signer signers[NOTE_KEYS_MAX];
+    size_t signer_count;
+    size_t file_count;                /* That SHA256SUMS lists. */
+    uint8_t sums_sha256[SHA256_SIZE]; /* The fingerprint of the whole archive. */
+};
+
+/* STATUS_OK, STATUS_NO_MEMORY, or STATUS_CORRUPT with a sentence that names the file or the entry.
+ */
+int archive_check(struct archive_files files, const struct archive_trust *trust,
+    struct archive_findings *findings, struct error *err);
+
+/* True for a file that may stand beside those of SHA256SUMS: its signature, and what file managers
+ * leave behind. */
+bool archive_ignores(const char *name);
+
+#endif

@@ -1,0 +1,66 @@
+/* One entry as an archive stores it, and what both its writer and its checker must know of it.
+ *
+ *     index u64 ‖ size u32 ‖ payload ‖ size u32 ‖ the verdict's hashed bytes
+ *
+ * verify.py has the same rules, and reads entries in the same way: field by field. Pure. */
+#ifndef DOCUMENTS_ARCHIVE_ARCHIVE_ENTRY_H
+#define DOCUMENTS_ARCHIVE_ARCHIVE_ENTRY_H
+
+#include "base/buffer.h"
+#include "base/sha256.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+enum { ARCHIVE_PARTS_MAX = 1 << 16 };
+
+struct archive_entry {
+    uint64_t index;
+    struct bytes payload; /* In the file `omitted`: the SHA-256 of the bare payload. */
+    struct bytes verdict;
+};
+
+/* Removes the first entry from *rest. False: it is cut, or its verdict has a wrong size. */
+bool archive_entry_take(struct bytes *rest, struct archive_entry *entry);
+/* Both append to `out`, and return STATUS_OK or STATUS_NO_MEMORY. */
+int archive_entry_put(const struct archive_entry *entry, struct buffer *out);
+int archive_entry_put_verdict(const Zhurnal__V1__Verdict *verdict, struct buffer *out);
+
+uint64_t archive_entry_school_index(const struct archive_entry *entry);
+
+void archive_entry_bare_hash(const struct archive_entry *entry, uint8_t hash[SHA256_SIZE]);
+void archive_entry_leaf(
+    const struct archive_entry *entry, const uint8_t bare[SHA256_SIZE], uint8_t leaf[SHA256_SIZE]);
+
+/* True if the verdict shows that the entry sets nothing up: it had no effect, or each of its events
+ * had a time limit, as lessons and marks have. The archive of a later year keeps only its hash. */
+bool archive_entry_may_be_omitted(const struct archive_entry *entry);
+
+/* True if it was accepted, and opens this school year or a page of it. Nothing before such an entry
+ * can be about the year. *opened gets the SchoolYearOpened if that is what it has. */
+bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struct bytes *opened);
+
+/* The parts that hold a name or a date of birth, by their numbers. */
+struct archive_names {
+    size_t end; /* No part from this one on is among them, and its flag means nothing. */
+    bool is_name[ARCHIVE_PARTS_MAX];
+};
+void archive_entry_names(const struct archive_entry *entry, struct archive_names *names);
+/* For tree_leaf_erase(). */
+bool archive_entry_is_name(void *names, size_t part);
+
+/* A name may be erased in an archive only if a TextsBlocked names its person. A block covers merged
+ * ids too, so a PersonsMerged counts like a block of both. Zeroed at first. */
+struct archive_erased_name {
+    uint64_t person, entry;
+};
+struct archive_erasures {
+    struct buffer names;   /* struct archive_erased_name */
+    struct buffer blocked; /* uint64_t: ids of persons. */
+};
+/* Adds what the entry says. *room is overwritten. STATUS_OK or STATUS_NO_MEMORY. */
+int archive_entry_note_erased(const struct archive_entry *entry, struct archive_names *room,
+    struct archive_erasures *erasures);
+/* After the last entry: the first one with a name that is erased without a block; 0: none. */
+uint64_t archive_erasures_find_unblocked(struct archive_erasures *erasures);
+void archive_erasures_deinit(struct archive_erasures *erasures);
+
+#endif

@@ -1,0 +1,121 @@
+/* What the files of this folder share while an archive is made. Threads: one at a time. */
+#ifndef DOCUMENTS_ARCHIVE_ARCHIVE_JOB_H
+#define DOCUMENTS_ARCHIVE_ARCHIVE_JOB_H
+
+#include "base/arena.h"
+#include "documents/archive/archive_entry.h"
+#include "documents/archive/year_archive.h"
+#include "documents/export/school_export.h"
+#include "documents/export/spreadsheet.h"
+#include "documents/paper/paper.h"
+#include "proto/words/words.h"
+#include <zhurnal/v1/journal.pb-c.h>
+#include <zhurnal/v1/log.pb-c.h>
+
+enum { ARCHIVE_NAME_SIZE = 96 };
+
+/* The headings of index.html. */
+#define ARCHIVE_JOURNALS "Классные журналы"
+#define ARCHIVE_SHEETS   "Сводные ведомости"
+#define ARCHIVE_PAGES    "Страницы вне классных журналов"
+#define ARCHIVE_TABLES   "Таблицы"
+
+/* A file of the archive. */
+struct archive_member {
+    struct archive_member *next; /* In the order in which they were begun. */
+    char name[ARCHIVE_NAME_SIZE];
+    const char *heading, *title; /* Where and how index.html lists it. NULL: it does not. */
+    FILE *out;                   /* NULL once it has ended. */
+    struct bytes bytes;          /* From then on: the file, mapped. */
+};
+
+struct archive_paper {
+    enum paper_kind kind;
+    uint64_t id, period;
+    const Zhurnal__V1__ClassFormed *formed; /* NULL for a page. */
+};
+
+struct archive_page {
+    uint64_t page;
+    bool is_printed;
+};
+
+typedef int (*archive_take)(struct year_archive *a, struct bytes message, struct error *err);
+
+struct year_archive {
+    struct year_archive_options options;
+    Zhurnal__V1__Actor actor;
+    struct arena lasting, reply;
+    struct year_archive_call call; /* request NULL: all is read. */
+    archive_take take;
+    struct year_archive_progress progress;
+    Zhurnal__V1__GetAccessRequest get_access;
+    Zhurnal__V1__GetSchoolRequest get_school;
+    Zhurnal__V1__GetProofRequest get_proof;
+    Zhurnal__V1__ReplayRequest replay;
+
+    const Zhurnal__V1__GetSchoolResponse *school; /* Of the year. */
+    const Zhurnal__V1__SchoolYearOpened *year;
+    char name[ARCHIVE_NAME_SIZE];
+
+    struct archive_member *members, **members_end;
+    bool has_failed; /* A file could not be made or written. */
+
+    struct school_export *export;
+    struct spreadsheet_sink sink;
+    struct school_export_counts counts;
+    struct archive_page *pages; /* All of the year. */
+    size_t page_count, page_room;
+
+    struct archive_paper *papers;
+    size_t paper_count, paper_room, paper_at;
+    bool has_planned_pages;
+    struct paper *paper;
+
+    struct note_keys keys;
+    const Zhurnal__V1__GetProofResponse *proof;
+    struct checkpoint checkpoint;
+    struct archive_member *entries, *omitted;
+    struct buffer leaves, payload, verdict, record;
+    uint64_t last_index;
+    bool has_year_begun;
+    struct archive_names names;
+    const char *dispute;
+
+    struct archive_file *files;
+    size_t file_count;
+    struct archive_findings findings;
+};
+
+/* ---- archive_members.c. A failure sets has_failed, and is reported by archive_status() ---- */
+
+/* NULL after a failure. The other two take that too. */
+struct archive_member *archive_begin(struct year_archive *a, const char *name);
+void archive_end(struct year_archive *a, struct archive_member *member);
+struct archive_member *archive_add(struct year_archive *a, const char *name, struct bytes bytes);
+int archive_status(const struct year_archive *a, struct error *err);
+/* Ends all files, and writes SHA256SUMS. */
+void archive_seal(struct year_archive *a);
+void archive_free_members(struct year_archive *a);
+
+/* ---- year_archive.c ---- */
+
+/* The next event of this kind that GetSchool has given, from *at on. NULL: there is none. */
+const Zhurnal__V1__Event *archive_next_event(const struct year_archive *a, int kind, size_t *at);
+
+/* ---- the steps. Each sets the next call, and at its end begins the next step ---- */
+
+int archive_tables_begin(struct year_archive *a, struct error *err);
+int archive_papers_begin(struct year_archive *a, struct error *err);
+int archive_proof_begin(struct year_archive *a);
+/* Opens the checkpoint of an answer of GetProof, with the keys of the options or else of the node.
+ */
+int archive_proof_open(struct year_archive *a, struct bytes message, struct error *err);
+/* Writes checkpoint, keys, leaves and the cosignatures. */
+int archive_proof_write(struct year_archive *a, struct error *err);
+
+/* ---- archive_texts.c: index.html, README.txt, the schema and verify.py ---- */
+
+void archive_texts_write(struct year_archive *a);
+
+#endif

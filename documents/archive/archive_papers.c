@@ -1,0 +1,210 @@
+/* journal/: the journal and the summary sheet of each class, and each page that is in no class's
+ * journal, as they are printed. */
+#include "documents/archive/archive_job.h"
+#include "proto/words/collate.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
+
+/* ---- which papers ---- */
+
+static void add_paper(struct year_archive *a, struct archive_paper paper)
+{
+    struct archive_paper *papers =
+        arena_grow(&a->lasting, a->papers, a->paper_count, sizeof paper, &a->paper_room);
+    if (papers != NULL) {
+        a->papers = papers;
+        a->papers[a->paper_count++] = paper;
+    }
+}
+
+/* One paper for the whole year. If the school has no such period, one for each of its terms. */
+static void plan(struct year_archive *a, struct archive_paper paper)
+{
+    const uint32_t grade = paper.formed != NULL ? paper.formed->grade : 0;
+    const size_t before = a->paper_count;
+    const Zhurnal__V1__Event *event;
+    for (size_t at = 0; (event = archive_next_event(a, KIND(PERIOD_DEFINED), &at)) != NULL;) {
+        const Zhurnal__V1__PeriodDefined *period = event->period_defined;
+        if (period->period_kind > WHOLE_YEAR || !paper_school_has_period(period, grade)) {
+            continue;
+        }
+        paper.period = period->period;
+        if (period->period_kind == WHOLE_YEAR) {
+            a->paper_count = before;
+            add_paper(a, paper);
+            return;
+        }
+        add_paper(a, paper);
+    }
+}
+
+static int by_class(const void *left, const void *right)
+{
+    const Zhurnal__V1__ClassFormed *a = *(const Zhurnal__V1__ClassFormed *const *)left;
+    const Zhurnal__V1__ClassFormed *b = *(const Zhurnal__V1__ClassFormed *const *)right;
+    const int order = (a->grade > b->grade) - (a->grade < b->grade);
+    return order != 0 ? order : collate(a->letter, b->letter);
+}
+
+static void plan_classes(struct year_archive *a)
+{
+    const Zhurnal__V1__ClassFormed **classes =
+        arena_alloc(&a->lasting, (a->school->n_facts + 1) * sizeof(void *));
+    const Zhurnal__V1__Event *event;
+    size_t count = 0;
+    if (classes == NULL) {
+        return;
+    }
+    for (size_t at = 0; (event = archive_next_event(a, KIND(CLASS_FORMED), &at)) != NULL;) {
+        classes[count++] = event->class_formed;
+    }
+    qsort((void *)classes, count, sizeof(void *), by_class);
+    for (size_t i = 0; i < count; i++) {
+        plan(a, (struct archive_paper){PAPER_JOURNAL, classes[i]->class_id, .formed = classes[i]});
+    }
+    for (size_t i = 0; i < count; i++) {
+        plan(a, (struct archive_paper){PAPER_SHEET, classes[i]->class_id, .formed = classes[i]});
+    }
+}
+
+static void plan_pages(struct year_archive *a)
+{
+    a->has_planned_pages = true;
+    for (size_t i = 0; i < a->page_count; i++) {
+        if (!a->pages[i].is_printed) {
+            plan(a, (struct archive_paper){.kind = PAPER_PAGE, .id = a->pages[i].page});
+        }
+    }
+}
+
+/* ---- their files ---- */
+
+/* Names of files are ASCII, because file systems and zips disagree about other letters. */
+static const char *latin_letter(const char *letter)
+{
+    static const char *const letters[][2] = {{"а", "a"}, {"б", "b"}, {"в", "v"}, {"г", "g"},
+        {"д", "d"}, {"е", "e"}, {"ж", "zh"}, {"з", "z"}, {"и", "i"}, {"к", "k"}, {"л", "l"},
+        {"м", "m"}};
+    for (size_t i = 0; i < sizeof letters / sizeof *letters; i++) {
+        if (collate_begins(letter, letters[i][0])) {
+            return letters[i][1];
+        }
+    }
+    return "";
+}
+
+static const char *period_name(const struct year_archive *a, uint64_t id, char out[WORDS_SIZE])
+{
+    const Zhurnal__V1__Event *event;
+    for (size_t at = 0; (event = archive_next_event(a, KIND(PERIOD_DEFINED), &at)) != NULL;) {
+        if (event->period_defined->period == id &&
+            event->period_defined->period_kind != WHOLE_YEAR) {
+            return words_period(event->period_defined, out);
+        }
+    }
+    return "";
+}
+
+static int write_paper(struct year_archive *a, struct error *err)
+{
+    const struct archive_paper *planned = &a->papers[a->paper_at++];
+    const Zhurnal__V1__ClassFormed *formed = planned->formed;
+    char name[ARCHIVE_NAME_SIZE];
+    char title[WORDS_NAME_SIZE];
+    char text[WORDS_SIZE];
+    const char *period = period_name(a, planned->period, text);
+    if (formed != NULL) {
+        (void)snprintf(name, sizeof name, "journal/%03zu-%s-%" PRIu32 "%s.html", a->paper_at,
+            paper_kind_name(planned->kind), formed->grade, latin_letter(formed->letter));
+        (void)snprintf(title, sizeof title, "%" PRIu32 "%s%s%s", formed->grade, formed->letter,
+            *period != '\0' ? ", " : "", period);
+    } else {
+        (void)snprintf(name, sizeof name, "journal/%03zu-page.html", a->paper_at);
+        (void)snprintf(title, sizeof title, "%s%s%s", paper_title(a->paper),
+            *period != '\0' ? ", " : "", period);
+    }
+    char *html = paper_html(a->paper, NULL);
+    if (html == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    struct archive_member *member = archive_add(a, name, bytes_of(html, strlen(html)));
+    free(html);
+    if (member != NULL) {
+        member->heading = planned->kind == PAPER_JOURNAL ? ARCHIVE_JOURNALS
+            : planned->kind == PAPER_SHEET               ? ARCHIVE_SHEETS
+                                                         : ARCHIVE_PAGES;
+        member->title = arena_copy(&a->lasting, title, strlen(words_cut(title)));
+    }
+    paper_free(a->paper);
+    a->paper = NULL;
+    return STATUS_OK;
+}
+
+/* ---- calls ---- */
+
+static void note_printed(struct year_archive *a, const ProtobufCMessage *request)
+{
+    const bool is_page = request->descriptor == &zhurnal__v1__get_page_request__descriptor;
+    for (size_t i = 0; is_page && i < a->page_count; i++) {
+        a->pages[i].is_printed |=
+            a->pages[i].page == ((const Zhurnal__V1__GetPageRequest *)request)->page;
+    }
+}
+
+/* Pages show the moment that the tables show. */
+static int begin_paper(struct year_archive *a, struct error *err)
+{
+    const struct archive_paper *planned = &a->papers[a->paper_at];
+    a->paper = paper_create(&(struct paper_options){.kind = planned->kind,
+        .id = planned->id,
+        .period = planned->period,
+        .day = a->year->last_day,
+        .now_ms = a->options.now_ms,
+        .school = a->options.school,
+        .person = a->options.person,
+        .role = a->actor.role,
+        .as_of = a->counts.index});
+    return a->paper != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+}
+
+static int ask_next(struct year_archive *a, struct error *err)
+{
+    int status = STATUS_OK;
+    while (status == STATUS_OK && (a->paper == NULL || paper_next(a->paper) == NULL)) {
+        if (a->paper != NULL) {
+            status = write_paper(a, err);
+        } else if (a->paper_at < a->paper_count) {
+            status = begin_paper(a, err);
+        } else if (!a->has_planned_pages) {
+            plan_pages(a);
+        } else {
+            return archive_proof_begin(a);
+        }
+    }
+    if (status == STATUS_OK) {
+        const struct paper_call *call = paper_next(a->paper);
+        note_printed(a, call->request);
+        a->call = (struct year_archive_call){.path = call->path, .request = call->request};
+        a->progress.done = a->paper_at;
+        a->progress.total = a->paper_count;
+    }
+    return status;
+}
+
+static int take(struct year_archive *a, struct bytes message, struct error *err)
+{
+    int status = paper_take(a->paper, message, err);
+    return status == STATUS_OK ? ask_next(a, err) : status;
+}
+
+int archive_papers_begin(struct year_archive *a, struct error *err)
+{
+    a->progress.step = YEAR_ARCHIVE_JOURNALS;
+    a->take = take;
+    plan_classes(a);
+    return ask_next(a, err);
+}

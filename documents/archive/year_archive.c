@@ -1,0 +1,267 @@
+/* The first calls: who asks, which year it is, and whether the node signs. Then the steps follow:
+ * tables, journals, entries. */
+#include "documents/archive/archive_job.h"
+#include "documents/export/zip_file.h"
+#include "proto/codec/guard.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#define HEAD       ZHURNAL__V1__ROLE__ROLE_HEAD
+
+enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100, LIST_SIZE = 300 };
+
+static int ask(
+    struct year_archive *a, const char *path, const ProtobufCMessage *request, archive_take take)
+{
+    a->call = (struct year_archive_call){.path = path, .request = request};
+    a->take = take;
+    return STATUS_OK;
+}
+
+const Zhurnal__V1__Event *archive_next_event(const struct year_archive *a, int kind, size_t *at)
+{
+    while (*at < a->school->n_facts) {
+        const Zhurnal__V1__Event *event = a->school->facts[(*at)++]->event;
+        if (event != NULL && (int)event->kind_case == kind) {
+            return event;
+        }
+    }
+    return NULL;
+}
+
+/* ---- the year ---- */
+
+enum naming { NAMES_NOT, NAMES_ITS_DAYS, NAMES_ITS_LABEL, NAMES_ITS_ID };
+
+/* People write 2026/27, 2026-27, 2026/2027 or just 2026. */
+static enum naming naming_of(const Zhurnal__V1__SchoolYearOpened *year, const char *text)
+{
+    const uint32_t first = year->first_day / YEAR;
+    const uint32_t last = year->last_day / YEAR;
+    char forms[3][WORDS_SIZE];
+    (void)snprintf(forms[0], WORDS_SIZE, "%" PRIu64, year->year);
+    if (strcmp(text, forms[0]) == 0 || strcmp(text, year->label) == 0) {
+        return strcmp(text, forms[0]) == 0 ? NAMES_ITS_ID : NAMES_ITS_LABEL;
+    }
+    const size_t size = (size_t)snprintf(forms[0], WORDS_SIZE, "%" PRIu32, first);
+    (void)snprintf(forms[1], WORDS_SIZE, "%" PRIu32, last);
+    (void)snprintf(forms[2], WORDS_SIZE, "%02" PRIu32, last % CENTURY);
+    if (strncmp(text, forms[0], size) != 0) {
+        return NAMES_NOT;
+    }
+    const char *rest = text + size + strspn(text + size, "/-– ");
+    return text[size] == '\0' ||
+            (rest > text + size && (strcmp(rest, forms[1]) == 0 || strcmp(rest, forms[2]) == 0))
+        ? NAMES_ITS_DAYS
+        : NAMES_NOT;
+}
+
+static int choose_year(struct year_archive *a, struct error *err)
+{
+    char all[LIST_SIZE] = "";
+    const Zhurnal__V1__Event *event;
+    enum naming best = NAMES_NOT;
+    unsigned equal = 0;
+    for (size_t at = 0; (event = archive_next_event(a, KIND(SCHOOL_YEAR_OPENED), &at)) != NULL;) {
+        const Zhurnal__V1__SchoolYearOpened *year = event->school_year_opened;
+        const enum naming naming = naming_of(year, a->options.year);
+        const size_t used = strlen(all);
+        (void)snprintf(all + used, sizeof all - used, "%s%s (id %" PRIu64 ")", used > 0 ? ", " : "",
+            year->label, year->year);
+        equal = naming > best ? 1 : equal + (naming == best);
+        a->year = naming > best ? year : a->year;
+        best = naming > best ? naming : best;
+    }
+    if (*all == '\0') {
+        return error_set(
+            err, STATUS_NOT_FOUND, "school %" PRIu64 " has no school year", a->options.school);
+    }
+    return best != NAMES_NOT && equal == 1
+        ? STATUS_OK
+        : error_set(err, STATUS_NOT_FOUND, "'%.40s' names %s year of the school. It has %s",
+              a->options.year, best == NAMES_NOT ? "no" : "more than one", all);
+}
+
+/* ---- the first calls ---- */
+
+/* A cluster without a key fails here, before the long work. */
+static int take_first_proof(struct year_archive *a, struct bytes message, struct error *err)
+{
+    int status = archive_proof_open(a, message, err);
+    return status == STATUS_OK ? archive_tables_begin(a, err) : status;
+}
+
+static int take_school(struct year_archive *a, struct bytes message, struct error *err)
+{
+    a->school = (const void *)guard_decode(
+        &zhurnal__v1__get_school_response__descriptor, message, &a->lasting, err);
+    if (a->school == NULL) {
+        return err->status;
+    }
+    if (a->year != NULL) {
+        return ask(a, "/zhurnal.v1.JournalService/GetProof", &a->get_proof.base, take_first_proof);
+    }
+    int status = choose_year(a, err);
+    if (status == STATUS_OK && a->year != NULL) {
+        a->get_school.year = a->year->year;
+        (void)snprintf(a->name, sizeof a->name, "archive-%" PRIu64 "-%" PRIu32 "-%02" PRIu32,
+            a->options.school, a->year->first_day / YEAR, a->year->last_day / YEAR % CENTURY);
+    }
+    return status;
+}
+
+static int ask_school(struct year_archive *a)
+{
+    return ask(a, "/zhurnal.v1.JournalService/GetSchool", &a->get_school.base, take_school);
+}
+
+static int take_access(struct year_archive *a, struct bytes message, struct error *err)
+{
+    const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
+        &zhurnal__v1__get_access_response__descriptor, message, &a->reply, err);
+    for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
+        if (access->grants[i]->role == HEAD) {
+            return ask_school(a);
+        }
+    }
+    return access == NULL
+        ? err->status
+        : error_set(err, STATUS_DENIED, "only the head of the school may make its archive");
+}
+
+struct year_archive *year_archive_create(const struct year_archive_options *options)
+{
+    struct year_archive *a = calloc(1, sizeof *a);
+    if (a == NULL) {
+        return NULL;
+    }
+    arena_init(&a->lasting, LASTING_MAX);
+    arena_init(&a->reply, guard_arena_limit(REPLY_MAX));
+    a->members_end = &a->members;
+    a->options = *options;
+    a->options.year = arena_copy(&a->lasting, options->year, strlen(options->year));
+    if (options->keys.size > 0) {
+        a->options.keys.data =
+            (uint8_t *)arena_copy(&a->lasting, options->keys.data, options->keys.size);
+    }
+    if (a->lasting.status != STATUS_OK) {
+        year_archive_free(a);
+        return NULL;
+    }
+    zhurnal__v1__actor__init(&a->actor);
+    zhurnal__v1__get_access_request__init(&a->get_access);
+    zhurnal__v1__get_school_request__init(&a->get_school);
+    zhurnal__v1__get_proof_request__init(&a->get_proof);
+    a->get_access.school = a->get_school.school = a->get_proof.school = options->school;
+    if (options->person == 0) {
+        (void)ask_school(a);
+        return a;
+    }
+    a->actor.person = options->person;
+    a->actor.role = HEAD;
+    a->get_access.actor = a->get_school.actor = a->get_proof.actor = &a->actor;
+    (void)ask(a, "/zhurnal.v1.JournalService/GetAccess", &a->get_access.base, take_access);
+    return a;
+}
+
+void year_archive_free(struct year_archive *a)
+{
+    if (a == NULL) {
+        return;
+    }
+    school_export_free(a->export);
+    paper_free(a->paper);
+    archive_free_members(a);
+    buffer_deinit(&a->leaves);
+    buffer_deinit(&a->payload);
+    buffer_deinit(&a->verdict);
+    buffer_deinit(&a->record);
+    arena_reset(&a->lasting);
+    arena_reset(&a->reply);
+    free(a);
+}
+
+const struct year_archive_call *year_archive_next(const struct year_archive *a)
+{
+    return a->call.request != NULL ? &a->call : NULL;
+}
+
+static void note_percent(struct year_archive_progress *progress)
+{
+    static const unsigned begins[] = {0, 35, 80, 100};
+    const unsigned from = begins[progress->step];
+    const uint64_t share = begins[progress->step + 1] - from;
+    const unsigned percent = from +
+        (progress->done < progress->total ? (unsigned)(share * progress->done / progress->total)
+                                          : 0);
+    progress->percent = percent > progress->percent ? percent : progress->percent;
+}
+
+int year_archive_take(struct year_archive *a, struct bytes message, struct error *err)
+{
+    assert(a->call.request != NULL);
+    int status = a->take(a, message, err);
+    note_percent(&a->progress);
+    return status == STATUS_OK ? archive_status(a, err) : status;
+}
+
+struct year_archive_progress year_archive_progress(const struct year_archive *a)
+{
+    return a->progress;
+}
+
+/* ---- the end ---- */
+
+int year_archive_finish(struct year_archive *a, struct error *err)
+{
+    assert(a->call.request == NULL);
+    int status = archive_proof_write(a, err);
+    if (status == STATUS_OK) {
+        archive_texts_write(a);
+        archive_seal(a);
+        status = archive_status(a, err);
+    }
+    return status == STATUS_OK
+        ? archive_check(year_archive_files(a), &(struct archive_trust){0}, &a->findings, err)
+        : status;
+}
+
+struct archive_files year_archive_files(const struct year_archive *a)
+{
+    return (struct archive_files){a->files, a->file_count};
+}
+
+const struct archive_findings *year_archive_findings(const struct year_archive *a)
+{
+    return &a->findings;
+}
+
+const char *year_archive_dispute(const struct year_archive *a)
+{
+    return a->dispute;
+}
+
+const char *year_archive_name(const struct year_archive *a)
+{
+    return a->name;
+}
+
+int year_archive_zip(const struct year_archive *a, FILE **zip, struct error *err)
+{
+    enum { PATH_SIZE = 2 * ARCHIVE_NAME_SIZE };
+    struct zip_member *members = calloc(a->file_count, sizeof *members);
+    char *paths = calloc(a->file_count, PATH_SIZE);
+    const bool has_memory = members != NULL && paths != NULL;
+    for (size_t i = 0; has_memory && i < a->file_count; i++) {
+        (void)snprintf(paths + i * PATH_SIZE, PATH_SIZE, "%s/%s", a->name, a->files[i].name);
+        members[i] = (struct zip_member){.name = paths + i * PATH_SIZE, .bytes = a->files[i].bytes};
+    }
+    int status = has_memory ? zip_file_pack(members, a->file_count, zip, err)
+                            : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    free(members);
+    free(paths);
+    return status;
+}

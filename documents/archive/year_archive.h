@@ -1,0 +1,86 @@
+/* The archive of one school year: journals as HTML, tables as CSV, and the entries with what proves
+ * them. docs/archive.md describes its files.
+ *
+ * It calls no node, so the portal and the command line make the same archive. They make the calls
+ * that it asks for, one after the other, and give it the answers:
+ *
+ *     while ((call = year_archive_next(a)) != NULL) {
+ *         for each message of the answer: status = year_archive_take(a, message, &err);
+ *         if (call->is_stream) status = year_archive_end_stream(a, &err);
+ *     }
+ *     status = year_archive_finish(a, &err);
+ *
+ * The stream is Replay, which gives a front end all entries of its school, whoever the actor is. So
+ * the first call asks what the actor may do, and anybody but the head gets STATUS_DENIED. All texts
+ * but names are erased before an entry is written.
+ *
+ * The files are temporary files without a name, so no personal data outlives the program. These
+ * functions write them, so they must not run on an event loop. Threads: any, one at a time. */
+#ifndef DOCUMENTS_ARCHIVE_YEAR_ARCHIVE_H
+#define DOCUMENTS_ARCHIVE_YEAR_ARCHIVE_H
+
+#include "documents/archive/archive_check.h"
+
+#include <protobuf-c/protobuf-c.h>
+
+#include <stdio.h>
+
+/* A stream has at most so many messages, so a caller may collect them before it hands them over. */
+enum { YEAR_ARCHIVE_STREAM_MAX = 1000 };
+
+struct year_archive_options {
+    uint64_t school;
+    uint64_t person; /* The head. 0: an auditor's certificate. */
+    /* The year's id, its label ("2026/27"), or the calendar year in which it begins. It is copied.
+     */
+    const char *year;
+    struct bytes keys; /* The text of log.pub. It is copied. Empty: the keys that the node names. */
+    int64_t now_ms;    /* Since 1970 UTC. */
+};
+
+struct year_archive_call {
+    const char *path; /* "/zhurnal.v1.JournalService/GetPage" */
+    const ProtobufCMessage *request;
+    bool is_stream;
+};
+
+/* The steps come in this order. */
+enum year_archive_step { YEAR_ARCHIVE_TABLES, YEAR_ARCHIVE_JOURNALS, YEAR_ARCHIVE_ENTRIES };
+
+struct year_archive_progress {
+    enum year_archive_step step;
+    uint64_t done, total; /* Of this step: pages, papers or entries. */
+    unsigned percent;     /* Of the whole work. It never goes back. */
+};
+
+struct year_archive;
+
+/* NULL: out of memory. */
+struct year_archive *year_archive_create(const struct year_archive_options *options);
+void year_archive_free(struct year_archive *a);
+
+/* Valid until the answer has been taken. NULL: all is read. */
+const struct year_archive_call *year_archive_next(const struct year_archive *a);
+/* message: as received. After an error the archive can only be freed. */
+int year_archive_take(struct year_archive *a, struct bytes message, struct error *err);
+/* The stream has ended with OK. If it broke, make the same call again, at any node: messages that
+ * were taken before are skipped. */
+int year_archive_end_stream(struct year_archive *a, struct error *err);
+struct year_archive_progress year_archive_progress(const struct year_archive *a);
+
+/* Writes the last files, and checks the archive as archive_check() does. */
+int year_archive_finish(struct year_archive *a, struct error *err);
+
+/* ---- a finished archive. All is valid until year_archive_free() ---- */
+
+/* SHA256SUMS is the last one. */
+struct archive_files year_archive_files(const struct year_archive *a);
+const struct archive_findings *year_archive_findings(const struct year_archive *a);
+/* The name of a witness that has seen other entries; index.html names it too. NULL: none has. */
+const char *year_archive_dispute(const struct year_archive *a);
+/* "archive-77-2026-27": a name for its directory or zip, in ASCII. */
+const char *year_archive_name(const struct year_archive *a);
+/* All files in a directory of that name. *zip is a temporary file, which the caller closes. */
+int year_archive_zip(const struct year_archive *a, FILE **zip, struct error *err);
+
+#endif

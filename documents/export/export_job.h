@@ -1,0 +1,163 @@
+/* What the files of this folder share while a school is exported.
+ *
+ * documents/import/ reads the people and the set-up, and says who was where. Its arena holds what
+ * lasts, and jumps back to school_export_take() if it is used up. So whatever needs freeing is a
+ * member of this struct. Threads: one at a time. */
+#ifndef DOCUMENTS_EXPORT_EXPORT_JOB_H
+#define DOCUMENTS_EXPORT_EXPORT_JOB_H
+
+#include "documents/export/oneroster.h"
+#include "documents/export/school_export.h"
+#include "documents/export/spreadsheet.h"
+#include "documents/import/lists.h"
+#include "documents/import/model/holdings.h"
+#include "proto/words/scales.h"
+#include "proto/words/words.h"
+
+/* The tabs of a year's workbook that are filled page by page. */
+enum export_tab {
+    TAB_LESSONS,
+    TAB_HOMEWORK,
+    TAB_MARKS,
+    TAB_RESULTS,
+    TAB_ABSENCES,
+    TAB_COMMENTS,
+    TAB_COUNT
+};
+
+struct export_person {
+    const Zhurnal__V1__Person *person;
+    const char *name;
+    struct held_spans stays; /* In classes. */
+};
+
+struct export_page {
+    const Zhurnal__V1__PageOpened *opened;
+    const char *sourced_id;
+    const char *owner, *subject; /* «7Б», «Алгебра» */
+    const char *least, *most;    /* The range of its scores in OneRoster. */
+};
+
+/* A pupil's result in a subject stands on each page of it that the pupil was on. */
+struct export_result {
+    const struct export_page *page;
+    const struct export_person *pupil;
+    const Zhurnal__V1__PeriodDefined *period;
+    size_t order; /* In which the results were read. */
+    uint32_t
+        stays_until; /* The pupil's last day on the page; 0 if the pupil came after the period. */
+    uint32_t mean, marks, absences;
+    Zhurnal__V1__MarkKind final_kind;
+    uint32_t final_number, final_day;
+};
+
+struct school_export {
+    struct school_export_options options;
+    struct school_export_counts counts;
+    int64_t old_ms; /* Of school_export_note_old(); 0: all replies were fresh. */
+    struct lists *lists;
+    struct lookup known;                  /* The persons and pages of export_names.c. */
+    const struct export_person **persons; /* counts.persons of them, by name. */
+    size_t person_at;                     /* Whose documents are read next. */
+
+    struct school_export_call call; /* request NULL: all is read. */
+    Zhurnal__V1__Actor actor;
+    Zhurnal__V1__GetRosterRequest get_roster;
+    Zhurnal__V1__GetPersonRequest get_person;
+    Zhurnal__V1__GetPageRequest get_page;
+    struct arena reply;
+
+    /* AbsenceExcused and MarksBrought, by kind, and MarksBrought by pupil and subject too. */
+    struct lookup documents;
+    struct oneroster set;
+    struct lookup line_items; /* Those of final marks and of other schools that the set has. */
+    struct zip_member *books; /* Of the years that are finished. */
+    size_t book_count, book_room;
+
+    /* The year that is being read. */
+    const struct lookup_item *year_at;
+    const Zhurnal__V1__SchoolYearOpened *year;
+    struct spreadsheet *book;
+    struct spreadsheet_tab *tabs[TAB_COUNT];
+    const struct export_page **pages;
+    size_t page_count, page_at;
+    struct export_result *results; /* From malloc(), and used again for each year. */
+    size_t result_count, result_room;
+};
+
+/* Runs over the events of a kind that are in force, in their recorded order. */
+#define EXPORT_EACH(x, at, kind, a, b)                                                            \
+    for (const struct lookup_item *(at) =                                                         \
+             export_in_force(holdings_all((x)->lists, EVENT_KIND(kind), a, b), EVENT_KIND(kind)); \
+         (at) != NULL; (at) = export_in_force((at)->next, EVENT_KIND(kind)))
+#define EXPORT_ROW(tab, ...)                                                    \
+    spreadsheet_add_row((tab), (const struct spreadsheet_value[]){__VA_ARGS__}, \
+        sizeof((const struct spreadsheet_value[]){__VA_ARGS__}) /               \
+            sizeof(struct spreadsheet_value))
+
+/* ---- export_names.c: what the ids stand for ---- */
+
+/* The first item from `at` on that is a fact of this kind in force. */
+const struct lookup_item *export_in_force(const struct lookup_item *at, uint32_t kind);
+/* Never NULL. An id that nobody is registered with has its number for a name. */
+const struct export_person *export_person(struct school_export *x, uint64_t id);
+/* Everybody, in the order of the alphabet. */
+const struct export_person **export_persons(struct school_export *x, size_t *count);
+const struct scale *export_scale(const Zhurnal__V1__SubjectDefined *subject);
+const struct export_page *export_page(
+    struct school_export *x, const Zhurnal__V1__PageOpened *opened);
+/* By class and subject. */
+const struct export_page **export_pages_of_year(
+    struct school_export *x, uint64_t year, size_t *count);
+/* The pupil's class on that day, or else the last one before it; "": there is none. */
+const char *export_class_on(
+    struct school_export *x, const struct export_person *pupil, uint32_t day);
+/* The link that was said last; NULL: the person is no guardian of the pupil. `at` is an item of the
+ * pupil's GuardianLinked, and each guardian is returned for only one of them. */
+const Zhurnal__V1__GuardianLinked *export_link(
+    struct school_export *x, const struct lookup_item *at);
+/* The timetable that was set last; NULL: there is none. */
+const Zhurnal__V1__Event *export_timetable(struct school_export *x, uint64_t page);
+/* "1-9"; "": the period is for all grades. */
+const char *export_grades(struct school_export *x, const Zhurnal__V1__PeriodDefined *period);
+/* In minutes. The school must be registered. */
+int32_t export_utc_offset(const struct school_export *x);
+/* The name of an enum's value without its prefix, as "DICTATION". */
+const char *export_enum_name(enum words_list list, int value);
+
+/* ---- the OneRoster set, without the lessons ---- */
+
+void set_school_write(struct school_export *x);
+void set_people_write(struct school_export *x);
+/* Takes the excuses and the marks of other schools, which GetRoster does not have. */
+void set_people_take_documents(
+    struct school_export *x, uint64_t pupil, const Zhurnal__V1__GetPersonResponse *answer);
+void set_people_enrol(struct school_export *x, const char *class_id, uint64_t person,
+    const char *role, struct held_span span);
+
+/* ---- a year ---- */
+
+/* Adds the tabs of x->book, and fills those that do not come from pages. */
+void year_book_begin(struct school_export *x);
+/* Writes one answer into the workbook and the set. */
+void page_rows_write(struct school_export *x, const struct export_page *page,
+    const Zhurnal__V1__GetPageResponse *answer);
+/* Keeps the results of an answer. False: out of memory. */
+bool year_results_take(struct school_export *x, const struct export_page *page,
+    const Zhurnal__V1__GetPageResponse *answer);
+/* Writes the means, the final marks, and the marks of other schools. False: out of memory. */
+bool year_results_write(struct school_export *x);
+
+/* ---- export_marks.c: one mark ---- */
+
+struct spreadsheet_value export_mark_value(const Zhurnal__V1__Mark *mark);
+struct export_score {
+    const char *line_item;
+    uint64_t pupil;
+    const Zhurnal__V1__Mark *mark;
+    uint32_t day, position, weight;
+    unsigned repeat; /* Counts the marks of the same cell, which a merge of two persons leaves. */
+};
+void export_score_write(struct school_export *x, const struct export_score *score);
+
+#endif

@@ -1,0 +1,66 @@
+/* Writes the CSV files of a OneRoster 1.1 set. What the standard has no column for stands in
+ * columns named metadata.…, and in further files. docs/operating/school-export.md describes them.
+ *
+ * The functions that write
+ * return nothing: oneroster_finish() reports a failure. Threads: any, one at a time. */
+#ifndef DOCUMENTS_EXPORT_ONEROSTER_H
+#define DOCUMENTS_EXPORT_ONEROSTER_H
+
+#include "documents/export/zip_file.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum oneroster_file {
+    ONEROSTER_MANIFEST,
+    ONEROSTER_ORGS,
+    ONEROSTER_SESSIONS,
+    ONEROSTER_COURSES,
+    ONEROSTER_USERS,
+    ONEROSTER_DEMOGRAPHICS,
+    ONEROSTER_CLASSES,
+    ONEROSTER_ENROLLMENTS,
+    ONEROSTER_CATEGORIES,
+    ONEROSTER_LINE_ITEMS,
+    ONEROSTER_RESULTS,
+    /* The standard does not have these. */
+    ONEROSTER_HOLIDAYS,
+    ONEROSTER_BELLS,
+    ONEROSTER_TIMETABLE,
+    ONEROSTER_ATTENDANCE,
+    ONEROSTER_EXCUSES,
+    ONEROSTER_HOMEWORK,
+    ONEROSTER_FILES
+};
+
+/* Zero it to begin. */
+struct oneroster {
+    FILE *files[ONEROSTER_FILES]; /* NULL: it has no row. */
+    bool is_unwanted;             /* Rows are dropped. */
+    bool has_failed;
+};
+
+/* A row names its fields in the order of the columns, without "metadata.". The others stay empty.
+ */
+struct oneroster_field {
+    const char *column;
+    const char *text; /* NULL: the field is `number`, or `day`. 0 leaves it empty. */
+    uint64_t number;
+    uint32_t day;
+};
+
+#define ONEROSTER_ROW(set, file, ...) \
+    oneroster_add((set), (file), (const struct oneroster_field[]){__VA_ARGS__, {0}})
+/* The fields end with one that has no column. */
+void oneroster_add(
+    struct oneroster *set, enum oneroster_file file, const struct oneroster_field *fields);
+
+/* OneRoster's endDate is the first day on which something no longer holds. 0 stays 0. */
+uint32_t oneroster_end(uint32_t last_day);
+
+/* Writes the manifest, and names the files. They stay open until oneroster_deinit(). */
+int oneroster_finish(struct oneroster *set, struct zip_member members[ONEROSTER_FILES],
+    size_t *count, struct error *err);
+void oneroster_deinit(struct oneroster *set);
+
+#endif

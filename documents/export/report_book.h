@@ -1,0 +1,22 @@
+/* The answer of a report as a workbook with one sheet. Threads: any, one at a time. */
+#ifndef DOCUMENTS_EXPORT_REPORT_BOOK_H
+#define DOCUMENTS_EXPORT_REPORT_BOOK_H
+
+#include "documents/export/spreadsheet.h"
+#include <zhurnal/v1/report.pb-c.h>
+
+/* Zero it to begin. */
+struct report_book {
+    struct spreadsheet *book;
+    struct spreadsheet_tab *sheet;
+    size_t columns;
+};
+
+/* Takes the messages of one answer in their order. Returns STATUS_OK or STATUS_NO_MEMORY. */
+int report_book_add(struct report_book *report, const Zhurnal__V1__RunReportResponse *part);
+/* As spreadsheet_finish(), after at least one message. */
+int report_book_finish(struct report_book *report, FILE **file, struct error *err);
+/* Also after report_book_finish(). */
+void report_book_deinit(struct report_book *report);
+
+#endif

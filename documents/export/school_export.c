@@ -1,0 +1,298 @@
+/* The order of the calls: the roster, the pupils' documents, then the pages of each year. */
+#include "documents/export/export_job.h"
+#include "proto/codec/guard.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define CALL(method, message) \
+    ((struct school_export_call){"/zhurnal.v1.JournalService/" method, &(message)->base})
+
+enum { REPLY_MAX = 32 << 20, YEAR = 10000, CENTURY = 100 };
+
+struct school_export *school_export_create(const struct school_export_options *options)
+{
+    struct school_export *x = calloc(1, sizeof *x);
+    if (x == NULL) {
+        return NULL;
+    }
+    x->options = *options;
+    x->set.is_unwanted = options->sink != NULL;
+    x->lists = lists_new(&(struct lists_options){.school = options->school,
+        .person = options->person,
+        .role = options->role,
+        .is_russian = true,
+        .is_large = true,
+        .now_ms = options->now_ms});
+    if (x->lists == NULL) {
+        free(x);
+        return NULL;
+    }
+    arena_init(&x->reply, guard_arena_limit(REPLY_MAX));
+    zhurnal__v1__actor__init(&x->actor);
+    x->actor.person = options->person;
+    x->actor.role = options->role;
+    Zhurnal__V1__Actor *actor = options->person != 0 ? &x->actor : NULL;
+    zhurnal__v1__get_roster_request__init(&x->get_roster);
+    zhurnal__v1__get_person_request__init(&x->get_person);
+    zhurnal__v1__get_page_request__init(&x->get_page);
+    x->get_roster.actor = x->get_person.actor = x->get_page.actor = actor;
+    x->get_roster.school = x->get_person.school = x->get_page.school = options->school;
+    x->call = CALL("GetRoster", &x->get_roster);
+    return x;
+}
+
+void school_export_free(struct school_export *x)
+{
+    if (x == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < x->book_count; i++) {
+        (void)fclose(x->books[i].file);
+    }
+    spreadsheet_discard(x->book);
+    oneroster_deinit(&x->set);
+    arena_reset(&x->reply);
+    free(x->results);
+    lists_free(x->lists);
+    free(x);
+}
+
+const struct school_export_call *school_export_next(const struct school_export *x)
+{
+    return x->call.request != NULL ? &x->call : NULL;
+}
+
+void school_export_note_old(struct school_export *x, int64_t as_of_ms)
+{
+    x->old_ms = x->old_ms != 0 && x->old_ms < as_of_ms ? x->old_ms : as_of_ms;
+}
+
+struct school_export_counts school_export_counts(const struct school_export *x)
+{
+    return x->counts;
+}
+
+/* ---- years ---- */
+
+/* The first year from `at` on that is exported. */
+static const struct lookup_item *find_year(
+    const struct school_export *x, const struct lookup_item *at)
+{
+    at = export_in_force(at, EVENT_KIND(SCHOOL_YEAR_OPENED));
+    while (at != NULL && x->options.sink != NULL &&
+        held_event(at->thing)->school_year_opened->year != x->options.year) {
+        at = export_in_force(at->next, EVENT_KIND(SCHOOL_YEAR_OPENED));
+    }
+    return at;
+}
+
+static int begin_year(struct school_export *x, struct error *err)
+{
+    x->year = held_event(x->year_at->thing)->school_year_opened;
+    x->pages = export_pages_of_year(x, x->year->year, &x->page_count);
+    x->page_at = 0;
+    x->counts.pages_in_all = x->options.sink != NULL ? x->page_count : x->counts.pages_in_all;
+    x->book =
+        x->options.sink != NULL ? spreadsheet_create_for(x->options.sink) : spreadsheet_create();
+    if (x->book == NULL) {
+        return error_set(err, STATUS_IO, "no temporary file can be made in %s", P_tmpdir);
+    }
+    year_book_begin(x);
+    return STATUS_OK;
+}
+
+/* The name is made of numbers, because a year's label is people's text. */
+static const char *book_name(struct school_export *x)
+{
+    const char *name = job_format(x->lists, "journal-%" PRIu32 "-%02" PRIu32 ".xlsx",
+        x->year->first_day / YEAR, x->year->last_day / YEAR % CENTURY);
+    for (size_t i = 0; i < x->book_count; i++) {
+        if (strcmp(x->books[i].name, name) == 0) {
+            return job_format(x->lists, "journal-%" PRIu64 ".xlsx", x->year->year);
+        }
+    }
+    return name;
+}
+
+static int end_year(struct school_export *x, struct error *err)
+{
+    if (!year_results_write(x)) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    x->year_at = find_year(x, x->year_at->next);
+    if (x->options.sink != NULL) {
+        spreadsheet_discard(x->book);
+        x->book = NULL;
+        return STATUS_OK;
+    }
+    x->books = job_grow(x->lists, x->books, x->book_count, sizeof *x->books, &x->book_room);
+    struct zip_member *member = &x->books[x->book_count];
+    member->name = book_name(x);
+    struct spreadsheet *book = x->book;
+    x->book = NULL;
+    int status = spreadsheet_finish(book, &member->file, err);
+    x->book_count += status == STATUS_OK;
+    return status;
+}
+
+/* Ends and begins years until one has a page left. */
+static int ask_next_page(struct school_export *x, struct error *err)
+{
+    int status = STATUS_OK;
+    x->call = (struct school_export_call){0};
+    while (status == STATUS_OK && x->year_at != NULL && x->call.request == NULL) {
+        if (x->book == NULL) {
+            status = begin_year(x, err);
+        } else if (x->page_at == x->page_count) {
+            status = end_year(x, err);
+        } else {
+            x->get_page.page = x->pages[x->page_at]->opened->page;
+            x->get_page.from_day = 0;
+            x->call = CALL("GetPage", &x->get_page);
+        }
+    }
+    return status;
+}
+
+static int ask_next_pupil(struct school_export *x, struct error *err)
+{
+    while (x->person_at < x->counts.persons) {
+        const struct export_person *known = x->persons[x->person_at++];
+        if (known->stays.count > 0) {
+            x->get_person.person = known->person->person;
+            x->call = CALL("GetPerson", &x->get_person);
+            return STATUS_OK;
+        }
+    }
+    x->year_at = find_year(x, holdings_all(x->lists, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0));
+    return ask_next_page(x, err);
+}
+
+/* ---- answers ---- */
+
+static int take_roster(struct school_export *x, const void *answer, struct error *err)
+{
+    holdings_take(x->lists, answer);
+    const struct holdings *held = x->lists->holdings;
+    x->get_roster.token = held->request.token;
+    x->get_roster.min_index = x->get_person.min_index = x->get_page.min_index = held->index;
+    if (!held->is_whole) {
+        return STATUS_OK;
+    }
+    if (holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0) == NULL) {
+        return error_set(
+            err, STATUS_NOT_FOUND, "the journal has no school %" PRIu64, x->options.school);
+    }
+    /* Teachers go on writing meanwhile. All pages show the same moment, so the means fit the marks.
+     */
+    x->get_page.as_of_index = x->counts.index = held->index;
+    x->persons = export_persons(x, &x->counts.persons);
+    set_school_write(x);
+    set_people_write(x);
+    return ask_next_pupil(x, err);
+}
+
+static int take_person(
+    struct school_export *x, const Zhurnal__V1__GetPersonResponse *answer, struct error *err)
+{
+    set_people_take_documents(x, x->get_person.person, answer);
+    return ask_next_pupil(x, err);
+}
+
+static int take_page(
+    struct school_export *x, const Zhurnal__V1__GetPageResponse *answer, struct error *err)
+{
+    const struct export_page *page = x->pages[x->page_at];
+    page_rows_write(x, page, answer);
+    if (!year_results_take(x, page, answer)) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    if (answer->next_day > x->get_page.from_day) {
+        x->get_page.from_day = answer->next_day;
+        return STATUS_OK;
+    }
+    x->page_at++;
+    x->counts.pages++;
+    return ask_next_page(x, err);
+}
+
+static int take(struct school_export *x, struct bytes reply, struct error *err)
+{
+    const bool is_roster = x->call.request == &x->get_roster.base;
+    const bool is_page = x->call.request == &x->get_page.base;
+    const ProtobufCMessageDescriptor *type = is_roster
+        ? &zhurnal__v1__get_roster_response__descriptor
+        : is_page ? &zhurnal__v1__get_page_response__descriptor
+                  : &zhurnal__v1__get_person_response__descriptor;
+    arena_reuse(&x->reply);
+    const void *answer = guard_decode(type, reply, &x->reply, err);
+    return answer == NULL ? err->status
+        : is_roster       ? take_roster(x, answer, err)
+        : is_page         ? take_page(x, answer, err)
+                          : take_person(x, answer, err);
+}
+
+int school_export_take(struct school_export *x, struct bytes reply, struct error *err)
+{
+    assert(x->call.request != NULL);
+    if (setjmp(x->lists->escape) != 0) {
+        return error_set(err, STATUS_NO_MEMORY, "the people of the school do not fit into memory");
+    }
+    return take(x, reply, err);
+}
+
+/* ---- the zip ---- */
+
+static FILE *write_readme(const struct school_export *x)
+{
+    char moment[WORDS_SIZE];
+    const int32_t offset = export_utc_offset(x);
+    FILE *out = tmpfile();
+    if (out == NULL) {
+        return NULL;
+    }
+    (void)fprintf(out,
+        "\xEF\xBB\xBF%s\r\nЖурнал выгружен %s, по запись %" PRIu64 " включительно.\r\n",
+        held_event(holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0))
+            ->school_registered->name,
+        words_moment(x->options.now_ms, offset, moment), x->counts.index);
+    if (x->old_ms != 0) {
+        (void)fprintf(out, "Связи с журналом не было. Данные на %s.\r\n",
+            words_moment(x->old_ms, offset, moment));
+    }
+    (void)fprintf(out,
+        "Людей: %zu. Классов: %zu. Уроков: %zu. Отметок: %zu. Пропусков и опозданий: %zu.\r\n\r\n"
+        "Файлы .xlsx открываются в Excel: по одному на каждый учебный год.\r\n"
+        "Файлы .csv — те же данные в формате OneRoster 1.1. Чтобы перенести школу в другой "
+        "журнал, передайте ему весь архив.\r\n\r\n"
+        "В архиве персональные данные детей и родителей. Храните его так же, как личные дела.\r\n",
+        x->counts.persons, x->counts.classes, x->counts.lessons, x->counts.marks,
+        x->counts.absences);
+    return out;
+}
+
+int school_export_finish(struct school_export *x, FILE **zip, struct error *err)
+{
+    assert(x->call.request == NULL && x->options.sink == NULL);
+    struct zip_member *members = calloc(1 + x->book_count + ONEROSTER_FILES, sizeof *members);
+    FILE *readme = write_readme(x);
+    size_t count = 0;
+    int status = members != NULL && readme != NULL
+        ? oneroster_finish(&x->set, members + 1 + x->book_count, &count, err)
+        : error_set(err, STATUS_IO, "no temporary file can be made in %s", P_tmpdir);
+    if (status == STATUS_OK && members != NULL) {
+        members[0] = (struct zip_member){.name = "README.txt", .file = readme};
+        for (size_t i = 0; i < x->book_count; i++) {
+            members[1 + i] = x->books[i];
+        }
+        status = zip_file_pack(members, 1 + x->book_count + count, zip, err);
+    }
+    if (readme != NULL) {
+        (void)fclose(readme);
+    }
+    free(members);
+    return status;
+}

@@ -1,0 +1,341 @@
+#include "documents/export/spreadsheet.h"
+
+#include "base/arena.h"
+#include "base/civil_day.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+#include <xlsxwriter.h>
+
+enum {
+    ARENA_LIMIT = 64 << 20,
+    NAME_LETTERS_MAX = 27, /* Excel takes 31, and a further sheet adds its number. */
+    NAME_SIZE = 128,
+    WIDTH_LEAST = 6,
+    WIDTH_MOST = 60,
+    WIDTH_OF_DAY = 10,
+    WIDTH_OF_FILTER = 4,       /* The button of the filter stands in the title's cell. */
+    EXCEL_DAY_OF_1970 = 25569, /* Excel counts days from 30 December 1899. */
+    EXCEL_FIRST_DAY = 19000301,
+    HUNDRED = 100,
+    PAPER_A4 = 9,
+};
+
+struct spreadsheet {
+    struct arena arena;
+    FILE *file;
+    lxw_workbook *writer;
+    lxw_format *title, *text, *hundredths, *day;
+    struct spreadsheet_tab *sheets;
+    lxw_error error;                     /* The first one. */
+    const struct spreadsheet_sink *sink; /* NULL: the rows go to `writer`. */
+};
+
+struct spreadsheet_tab {
+    struct spreadsheet *book;
+    struct spreadsheet_tab *next;
+    char name[NAME_SIZE];
+    const char **titles;
+    size_t *widths, columns;
+    lxw_worksheet *writer;
+    void *of_sink;
+    unsigned part;  /* 1, and one more for each SPREADSHEET_ROWS_MAX rows. */
+    lxw_row_t rows; /* Of this part, without the titles. */
+};
+
+static void note(struct spreadsheet *book, lxw_error error)
+{
+    book->error = book->error != LXW_NO_ERROR ? book->error : error;
+}
+
+static bool begins_letter(char byte)
+{
+    return ((unsigned char)byte & 0xC0) != 0x80;
+}
+
+/* ---- cells ---- */
+
+/* In the file, "_x0041_" stands for the letter A. The library does not escape a text that has this
+ * form itself. NULL: out of memory. */
+static char *escape_codes(const char *text)
+{
+    static const char underscore[] = "_x005F";
+    enum { DIGITS = 4 };
+    char *escaped = NULL;
+    size_t size;
+    FILE *out = open_memstream(&escaped, &size);
+    if (out == NULL) {
+        return NULL;
+    }
+    for (; *text != '\0'; text++) {
+        if (text[0] == '_' && text[1] == 'x' &&
+            strspn(text + 2, "0123456789abcdefABCDEF") == DIGITS && text[2 + DIGITS] == '_') {
+            (void)fputs(underscore, out);
+        }
+        (void)fputc(*text, out);
+    }
+    if (fclose(out) != 0) {
+        free(escaped);
+        return NULL;
+    }
+    return escaped;
+}
+
+/* Returns the number of letters. */
+static size_t put_text(
+    struct spreadsheet_tab *sheet, lxw_col_t column, const char *text, lxw_format *format)
+{
+    bool has_code = strstr(text, "_x") != NULL;
+    char *escaped = has_code ? escape_codes(text) : NULL;
+    size_t letters = 0;
+    if (has_code && escaped == NULL) {
+        note(sheet->book, LXW_ERROR_MEMORY_MALLOC_FAILED);
+    } else if (*text != '\0') {
+        note(sheet->book,
+            worksheet_write_string(
+                sheet->writer, sheet->rows, column, has_code ? escaped : text, format));
+    }
+    free(escaped);
+    for (; *text != '\0'; text++) {
+        letters += begins_letter(*text);
+    }
+    return letters;
+}
+
+static void put_number(
+    struct spreadsheet_tab *sheet, lxw_col_t column, double number, lxw_format *format)
+{
+    note(sheet->book, worksheet_write_number(sheet->writer, sheet->rows, column, number, format));
+}
+
+/* Returns how wide the cell is, in letters. */
+static size_t put_value(
+    struct spreadsheet_tab *sheet, lxw_col_t column, struct spreadsheet_value value)
+{
+    const struct spreadsheet *book = sheet->book;
+    switch (value.kind) {
+    case SPREADSHEET_TEXT:
+        return put_text(sheet, column, value.text, book->text);
+    case SPREADSHEET_NUMBER:
+        put_number(sheet, column, (double)value.number, NULL);
+        return (size_t)snprintf(NULL, 0, "%lld", (long long)value.number);
+    case SPREADSHEET_HUNDREDTHS:
+        put_number(sheet, column, (double)value.number / HUNDRED, book->hundredths);
+        return (size_t)snprintf(NULL, 0, "%lld,", (long long)value.number);
+    case SPREADSHEET_DAY:
+        if (value.number >= EXCEL_FIRST_DAY && civil_day_exists((uint32_t)value.number)) {
+            put_number(sheet, column,
+                (double)(civil_day_number((uint32_t)value.number) + EXCEL_DAY_OF_1970), book->day);
+        }
+        return WIDTH_OF_DAY;
+    case SPREADSHEET_EMPTY:
+        break;
+    }
+    return 0;
+}
+
+/* ---- sheets ---- */
+
+static void clean_name(const char *name, char out[NAME_SIZE])
+{
+    size_t size = 0;
+    size_t letters = 0;
+    for (; name[size] != '\0' && size + 1 < NAME_SIZE; size++) {
+        if (begins_letter(name[size]) && letters++ == NAME_LETTERS_MAX) {
+            break;
+        }
+        out[size] = name[size];
+        if ((unsigned char)name[size] < ' ' || strchr("[]:*?/\\'", name[size]) != NULL) {
+            out[size] = ' ';
+        }
+    }
+    out[size] = '\0';
+}
+
+static void begin_part(struct spreadsheet_tab *sheet)
+{
+    char name[2 * NAME_SIZE];
+    sheet->rows = 0;
+    sheet->part++;
+    if (sheet->part == 1) {
+        snprintf(name, sizeof name, "%s", sheet->name);
+    } else {
+        snprintf(name, sizeof name, "%s %u", sheet->name, sheet->part);
+    }
+    sheet->writer = workbook_add_worksheet(sheet->book->writer, name);
+    if (sheet->writer == NULL) {
+        note(sheet->book, LXW_ERROR_CREATING_TMPFILE);
+        return;
+    }
+    worksheet_freeze_panes(sheet->writer, 1, 0);
+    worksheet_set_paper(sheet->writer, PAPER_A4);
+    worksheet_set_landscape(sheet->writer);
+    worksheet_fit_to_pages(sheet->writer, 1, 0);
+    note(sheet->book, worksheet_repeat_rows(sheet->writer, 0, 0));
+    for (size_t i = 0; i < sheet->columns; i++) {
+        sheet->widths[i] =
+            put_text(sheet, (lxw_col_t)i, sheet->titles[i], sheet->book->title) + WIDTH_OF_FILTER;
+    }
+}
+
+static void end_part(struct spreadsheet_tab *sheet)
+{
+    if (sheet->writer == NULL || sheet->columns == 0) {
+        return;
+    }
+    for (size_t i = 0; i < sheet->columns; i++) {
+        size_t width = sheet->widths[i] < WIDTH_LEAST ? WIDTH_LEAST : sheet->widths[i];
+        width = width > WIDTH_MOST ? WIDTH_MOST : width;
+        note(sheet->book,
+            worksheet_set_column(sheet->writer, (lxw_col_t)i, (lxw_col_t)i, (double)width, NULL));
+    }
+    note(sheet->book,
+        worksheet_autofilter(sheet->writer, 0, 0, sheet->rows, (lxw_col_t)(sheet->columns - 1)));
+}
+
+struct spreadsheet_tab *spreadsheet_add_tab(
+    struct spreadsheet *book, const char *name, const char *const *titles, size_t count)
+{
+    struct spreadsheet_tab *sheet = arena_alloc(&book->arena, sizeof *sheet);
+    const char **copies = arena_alloc(&book->arena, (count + 1) * sizeof *copies);
+    size_t *widths = arena_alloc(&book->arena, (count + 1) * sizeof *widths);
+    for (size_t i = 0; i < count && copies != NULL; i++) {
+        copies[i] = arena_copy(&book->arena, titles[i], strlen(titles[i]));
+    }
+    if (sheet == NULL || book->arena.status != STATUS_OK) {
+        note(book, LXW_ERROR_MEMORY_MALLOC_FAILED);
+        return NULL;
+    }
+    if (book->sink != NULL) {
+        sheet->book = book;
+        sheet->of_sink = book->sink->add_tab(book->sink->arg, name, titles, count);
+        return sheet->of_sink != NULL ? sheet : NULL;
+    }
+    if (count > LXW_COL_MAX) {
+        note(book, LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE);
+        return NULL;
+    }
+    *sheet = (struct spreadsheet_tab){
+        .book = book, .next = book->sheets, .titles = copies, .widths = widths, .columns = count};
+    book->sheets = sheet;
+    clean_name(*name != '\0' ? name : "Лист", sheet->name);
+    begin_part(sheet);
+    return sheet;
+}
+
+void spreadsheet_add_row(
+    struct spreadsheet_tab *sheet, const struct spreadsheet_value *values, size_t count)
+{
+    if (sheet != NULL && sheet->of_sink != NULL) {
+        sheet->book->sink->add_row(sheet->of_sink, values, count);
+        return;
+    }
+    if (sheet != NULL && sheet->rows == SPREADSHEET_ROWS_MAX) {
+        end_part(sheet);
+        begin_part(sheet);
+    }
+    if (sheet == NULL || sheet->book->error != LXW_NO_ERROR) {
+        return;
+    }
+    assert(count <= sheet->columns);
+    sheet->rows++;
+    for (size_t i = 0; i < count; i++) {
+        size_t width = put_value(sheet, (lxw_col_t)i, values[i]) + 2;
+        sheet->widths[i] = width > sheet->widths[i] ? width : sheet->widths[i];
+    }
+}
+
+/* ---- the workbook ---- */
+
+static lxw_format *add_format(struct spreadsheet *book, const char *of_numbers)
+{
+    lxw_format *format = workbook_add_format(book->writer);
+    if (format == NULL) {
+        note(book, LXW_ERROR_MEMORY_MALLOC_FAILED);
+    } else {
+        format_set_num_format(format, of_numbers);
+    }
+    return format;
+}
+
+struct spreadsheet *spreadsheet_create_for(const struct spreadsheet_sink *sink)
+{
+    struct spreadsheet *book = calloc(1, sizeof *book);
+    if (book != NULL) {
+        arena_init(&book->arena, ARENA_LIMIT);
+        book->sink = sink;
+    }
+    return book;
+}
+
+struct spreadsheet *spreadsheet_create(void)
+{
+    char path[NAME_SIZE];
+    struct spreadsheet *book = spreadsheet_create_for(NULL);
+    if (book == NULL) {
+        return NULL;
+    }
+    /* The library wants a path. This file has no other, so no personal data outlives the program.
+     */
+    book->file = tmpfile();
+    if (book->file != NULL) {
+        snprintf(path, sizeof path, "/proc/self/fd/%d", fileno(book->file));
+        book->writer = workbook_new_opt(path, &(lxw_workbook_options){.constant_memory = LXW_TRUE});
+    }
+    if (book->writer == NULL) {
+        spreadsheet_discard(book);
+        return NULL;
+    }
+    /* With "@" a text also stays text when somebody edits its cell. */
+    book->text = add_format(book, "@");
+    book->title = add_format(book, "@");
+    book->hundredths = add_format(book, "0.00");
+    book->day = add_format(book, "dd.mm.yyyy");
+    if (book->title != NULL) {
+        format_set_bold(book->title);
+        format_set_bottom(book->title, LXW_BORDER_THIN);
+    }
+    return book;
+}
+
+/* Only workbook_close() closes the temporary files of the sheets. */
+static void close_writer(struct spreadsheet *book)
+{
+    for (struct spreadsheet_tab *sheet = book->sheets; sheet != NULL; sheet = sheet->next) {
+        end_part(sheet);
+    }
+    if (book->writer != NULL) {
+        note(book, workbook_close(book->writer));
+    }
+    book->writer = NULL;
+    book->sheets = NULL;
+}
+
+int spreadsheet_finish(struct spreadsheet *book, FILE **file, struct error *err)
+{
+    close_writer(book);
+    int status = STATUS_OK;
+    if (book->error == LXW_NO_ERROR) {
+        *file = book->file;
+        book->file = NULL;
+    } else {
+        status = error_set(err, STATUS_IO, "the workbook cannot be written (is /tmp full?): %s",
+            lxw_strerror(book->error));
+    }
+    spreadsheet_discard(book);
+    return status;
+}
+
+void spreadsheet_discard(struct spreadsheet *book)
+{
+    if (book == NULL) {
+        return;
+    }
+    close_writer(book);
+    if (book->file != NULL) {
+        (void)fclose(book->file);
+    }
+    arena_reset(&book->arena);
+    free(book);
+}

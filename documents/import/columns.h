@@ -1,0 +1,30 @@
+/* The screen of columns: it shows how the sheets of a file are understood, and a person corrects
+ * that. docs/api/portal-http.md describes the JSON. Memory and threads: see
+ * documents/tables/notes.h. */
+#ifndef DOCUMENTS_IMPORT_COLUMNS_H
+#define DOCUMENTS_IMPORT_COLUMNS_H
+
+#include "documents/tables/table.h"
+
+#include <jansson.h>
+
+/* The choices among the answers. Their keys are "sheet-S", "column-S-C" and "row-S-R", where S
+ * counts the sheets of the workbook from 1. `answers` may be NULL, and is borrowed. */
+struct table_choices columns_choices(
+    const json_t *answers, const struct workbook *book, struct notes *notes);
+
+struct columns_source {
+    const struct workbook *book;
+    const struct table *tables; /* Of the sheets that are read by their columns. */
+    size_t table_count;
+    /* How a cell is read, or "" if there is nothing to tell. May be NULL. */
+    const char *(*shown)(
+        const struct table *table, size_t row, size_t column, const void *arg, struct notes *notes);
+    const void *arg;
+};
+
+/* Each sheet that is not empty, with the first rows of its table. Returns a new array, or NULL if
+ * there is no memory. */
+json_t *columns_describe(const struct columns_source *source, struct notes *notes);
+
+#endif

@@ -1,0 +1,190 @@
+/* Links between guardians and pupils. A link opens a diary, so the preview names each one. A list
+ * never lifts a restriction, and never brings back a link that was ended. */
+#include "documents/import/steps.h"
+
+#include <string.h>
+
+#define GUARDIAN(kind) ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_##kind
+
+/* The event that holds for the two at last: the one of the latest day. NULL: all were voided. */
+static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil, uint64_t guardian)
+{
+    const Zhurnal__V1__Event *last = NULL;
+    for (const struct lookup_item *at =
+             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, guardian);
+         at != NULL; at = at->next) {
+        if (held_is_in_force(at->thing) &&
+            (last == NULL || held_event(at->thing)->day >= last->day)) {
+            last = held_event(at->thing);
+        }
+    }
+    return last;
+}
+
+static bool reads(const Zhurnal__V1__Event *last)
+{
+    return last != NULL && last->kind_case == EVENT_KIND(GUARDIAN_LINKED) &&
+        !last->guardian_linked->restricted;
+}
+
+static struct job_note *note_on(
+    struct lists *l, enum job_section section, const struct list_link *link, const char *text)
+{
+    struct job_note *note = people_note(l, section, link->guardian, text);
+    note->place = link->place;
+    note->class_name = link->pupil->homeroom != NULL ? link->pupil->homeroom->name : NULL;
+    return note;
+}
+
+static void add_link(
+    struct lists *l, const struct list_link *link, uint32_t day, Zhurnal__V1__GuardianKind kind)
+{
+    struct planned *item = PLAN_MAKE(l, PUPILS, link->place, day, guardian_linked, GUARDIAN_LINKED);
+    Zhurnal__V1__GuardianLinked *linked = item->event->guardian_linked;
+    linked->guardian = link->guardian->id;
+    linked->pupil = link->pupil->id;
+    linked->guardian_kind = kind;
+    linked->restricted = link->is_restricted;
+    (void)plan_add(l, item);
+    link->pupil->is_touched = link->guardian->is_touched = true;
+    (void)note_on(l, link->is_restricted ? SECTION_CHANGED : SECTION_ACCESS, link,
+        job_format(l,
+            link->is_restricted ? SAY(l, "is a guardian of %s, and may not read the diary",
+                                      "Представитель без доступа к дневнику. Ребёнок — %s")
+                                : SAY(l, "gains access to the diary of %s",
+                                      "Получит доступ к дневнику. Ребёнок — %s"),
+            link->pupil->text));
+}
+
+static void compare_link(struct lists *l, const struct list_link *link)
+{
+    const Zhurnal__V1__Event *last = last_word(l, link->pupil->id, link->guardian->id);
+    if (reads(last) && link->is_restricted) {
+        add_link(l, link, last->day > l->today ? last->day : l->today,
+            last->guardian_linked->guardian_kind);
+        return;
+    }
+    plan_stands(l, THING_PUPILS);
+    if (!reads(last) && !link->is_restricted) {
+        (void)note_on(l, SECTION_KEPT, link,
+            job_format(l,
+                SAY(l,
+                    "has no access to the diary of %s: it was restricted or ended in the journal, "
+                    "and a list does not open it",
+                    "Доступ к дневнику закрыт в журнале, и список его не открывает. Ребёнок — %s"),
+                link->pupil->text));
+    }
+}
+
+/* A barred parent may stand in the file under another id, or with a slip in the name. If his name
+ * is erased, any new parent may be he. */
+static bool is_cleared(struct lists *l, const struct list_link *link)
+{
+    for (const struct lookup_item *at =
+             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), link->pupil->id, 0);
+         at != NULL && !link->is_restricted; at = at->next) {
+        const uint64_t id = holdings_key(l, held_event(at->thing)).b;
+        const Zhurnal__V1__Person *barred = holdings_person(l, id);
+        const Zhurnal__V1__Event *last = last_word(l, link->pupil->id, id);
+        if (barred == NULL || last == NULL || reads(last)) {
+            continue;
+        }
+        const struct likeness likeness = likeness_of_held(l, barred);
+        if (barred->name_state == 0 && !likeness_near_name(&likeness, &link->guardian->likeness)) {
+            continue;
+        }
+        struct job_note *note = note_on(l, SECTION_QUESTIONS, link,
+            job_format(l,
+                barred->name_state != 0 ? SAY(l,
+                                              "somebody whose name is hidden (%s) may not read the "
+                                              "diary of %s. Shall this person read it?",
+                                              "У человека, чьё имя скрыто (%s), доступ к дневнику "
+                                              "закрыт. Ребёнок — %s. "
+                                              "Открыть дневник этому родителю?")
+                                        : SAY(l,
+                                              "%s may not read the diary of %s. Shall this person "
+                                              "of a like name read it?",
+                                              "У человека с похожим именем (%s) доступ к дневнику "
+                                              "закрыт. Ребёнок — %s. "
+                                              "Открыть дневник этому родителю?"),
+                holdings_person_name(l, id), link->pupil->text));
+        job_choice(l, note, "no", SAY(l, "no", "Не открывать"));
+        job_choice(
+            l, note, "yes", SAY(l, "yes, it is another person", "Открыть: это другой человек"));
+        const char *about = job_format(l, "%s|%s", link->guardian->text, link->pupil->text);
+        return strcmp(job_ask(l, note, job_key(l, "barred", link->place, about), NULL), "yes") == 0;
+    }
+    return true;
+}
+
+/* In August a parent gets the code before the year begins. */
+static uint32_t first_day(const struct lists *l)
+{
+    uint32_t day = l->today;
+    for (const struct list_year *year = l->school->years; year != NULL; year = year->next) {
+        day = year->first_day < day ? year->first_day : day;
+    }
+    return day;
+}
+
+static bool is_in_file(const struct lists *l, const struct list_person *pupil, uint64_t guardian)
+{
+    const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
+    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
+         at = at->next) {
+        if (((const struct list_link *)at->thing)->guardian->id == guardian) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whoever mends a wrong parent in the file must learn that the wrong one still reads the diary. */
+static void note_others(struct lists *l, const struct list_person *pupil)
+{
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, 0);
+         at != NULL; at = at->next) {
+        const uint64_t id = holdings_key(l, held_event(at->thing)).b;
+        const Zhurnal__V1__Event *last = last_word(l, pupil->id, id);
+        if (last == held_event(at->thing) && reads(last) && id != pupil->id &&
+            !is_in_file(l, pupil, id)) {
+            (void)people_note(l, SECTION_KEPT, pupil,
+                job_format(l,
+                    SAY(l,
+                        "%s is not named here, but keeps access to the diary. If that is wrong, "
+                        "end it in the portal",
+                        "%s: в файле этого родителя нет, но доступ к дневнику останется. Закрыть "
+                        "его можно в карточке ученика"),
+                    holdings_person_name(l, id)));
+        }
+    }
+}
+
+void guardians_plan(struct lists *l, struct list_person *pupil)
+{
+    const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
+    bool has_new = false;
+    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
+         at = at->next) {
+        const struct list_link *link = at->thing;
+        struct list_person *guardian = link->guardian;
+        if (!persons_counts(guardian) || guardian->is_disabled) {
+            continue;
+        }
+        if (pupil->held != NULL &&
+            holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
+            persons_register(l, guardian);
+            compare_link(l, link);
+        } else if (is_cleared(l, link)) {
+            persons_register(l, guardian);
+            add_link(l, link, first_day(l),
+                guardian == pupil      ? GUARDIAN(SELF)
+                    : link->is_trustee ? GUARDIAN(TRUSTEE)
+                                       : GUARDIAN(PARENT));
+            has_new = true;
+        }
+    }
+    if (has_new && pupil->held != NULL) {
+        note_others(l, pupil);
+    }
+}

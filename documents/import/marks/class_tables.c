@@ -1,0 +1,463 @@
+/* The tables of marks that a school kept for its classes. They name pupils, classes, subjects and
+ * periods in words, so this file finds each of them in the journal. */
+#include "documents/import/marks/old_marks.h"
+#include "documents/tables/marks_list.h"
+#include "proto/words/fold.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { CHOICES_MAX = 60 };
+
+struct tables {
+    struct old_marks *m;
+    struct lists *l;
+    const Zhurnal__V1__SchoolYearOpened *year;
+    /* Of the row that is being read. */
+    const struct marked_pupil *row;
+    const Zhurnal__V1__ClassFormed *class;
+    uint64_t pupil;
+};
+
+static const struct lookup_item *all_held(const struct lists *l, uint32_t kind)
+{
+    return holdings_all(l, kind, 0, 0);
+}
+
+/* ---- questions ---- */
+
+/* Each question is asked once. Returns where its answer is kept, and sets *is_new the first time.
+ */
+static uint64_t *answer_to(struct tables *t, const char *question, bool *is_new)
+{
+    const struct lookup_key key = LOOKUP_KEY(OLD_ANSWERED, lookup_name(question), 0);
+    uint64_t *id = lookup_first(&t->m->lookup, key);
+    *is_new = id == NULL;
+    if (id == NULL) {
+        id = job_array(t->l, 1, sizeof *id);
+        lookup_add(t->l, &t->m->lookup, key, id);
+    }
+    return id;
+}
+
+static void offer(struct lists *l, struct job_note *note, uint64_t id, const char *text)
+{
+    job_choice(l, note, job_format(l, "%" PRIu64, id), text);
+}
+
+/* Returns the id that was chosen, or 0. */
+static uint64_t ask(struct lists *l, struct job_note *note, const char *what, const char *about)
+{
+    job_choice(l, note, "skip", SAY(l, "leave these marks out", "Не загружать эти отметки"));
+    return strtoull(job_ask(l, note, job_key(l, what, note->place, about), NULL), NULL, 10);
+}
+
+/* ---- subjects ---- */
+
+/* «Рус. яз.» and «Русский» abbreviate «Русский язык», and «Физ-ра» does «Физическая культура». */
+static bool abbreviates(const char *text, const char *name)
+{
+    char part[VALUE_WORD_SIZE];
+    char word[VALUE_WORD_SIZE];
+    if (value_is(text, "физра|физкультура")) {
+        return value_is(name, "физическая культура|физкультура");
+    }
+    bool has_words = false;
+    while (value_next_word(&text, part)) {
+        if (!value_next_word(&name, word) || !fold_begins(word, part)) {
+            return false;
+        }
+        has_words = has_words || strlen(part) > strlen("Ру");
+    }
+    return has_words;
+}
+
+static uint64_t find_subject(struct tables *t, const struct listed_mark *mark)
+{
+    struct lists *l = t->l;
+    bool is_new;
+    uint64_t *id = answer_to(t, job_format(l, "subject %.200s", mark->subject), &is_new);
+    size_t near = 0;
+    if (!is_new) {
+        return *id;
+    }
+    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
+         at = at->next) {
+        const Zhurnal__V1__SubjectDefined *subject = held_event(at->thing)->subject_defined;
+        if (lookup_name(subject->name) == lookup_name(mark->subject)) {
+            *id = subject->subject;
+            return *id;
+        }
+        if (abbreviates(mark->subject, subject->name)) {
+            *id = subject->subject;
+            near++;
+        }
+    }
+    if (near == 1) {
+        const held_fact *found = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), *id, 0);
+        job_warn(l, mark->place,
+            SAY(l, "'%s' is read as the subject %s", "«%s» прочитано как предмет «%s»"),
+            notes_excerpt(&l->notes, mark->subject), held_event(found)->subject_defined->name);
+        return *id;
+    }
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, mark->place,
+        SAY(l, "which subject of the journal is '%s'?", "Какой предмет журнала назван здесь «%s»?"),
+        notes_excerpt(&l->notes, mark->subject));
+    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
+         at = at->next) {
+        offer(l, note, held_event(at->thing)->subject_defined->subject,
+            held_event(at->thing)->subject_defined->name);
+    }
+    *id = ask(l, note, "subject", mark->subject);
+    return *id;
+}
+
+/* ---- classes and pupils ---- */
+
+static const Zhurnal__V1__ClassFormed *find_class(struct tables *t, const struct marked_pupil *row)
+{
+    struct lists *l = t->l;
+    const char *title = row->class_title.grade != 0
+        ? job_format(l, "%u%s", row->class_title.grade, row->class_title.letter)
+        : "";
+    const char *where = title[0] != '\0'
+        ? title
+        : notes_place(&l->notes, (struct place){row->place.file, row->place.sheet, 0, 0});
+    bool is_new;
+    uint64_t *id = answer_to(t, job_format(l, "class %s", where), &is_new);
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0);
+         is_new && at != NULL; at = at->next) {
+        const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
+        if (class->year == t->year->year && class->grade == row->class_title.grade &&
+            lookup_name(class->letter) == lookup_name(row->class_title.letter)) {
+            *id = class->class_id;
+        }
+    }
+    if (is_new && *id == 0) {
+        struct job_note *note = title[0] == '\0'
+            ? job_note(l, SECTION_QUESTIONS, row->place, "%s",
+                  SAY(l, "of which class are these marks?", "Какого класса эти отметки?"))
+            : job_note(l, SECTION_QUESTIONS, row->place,
+                  SAY(l, "the journal has no class %s. Of which class are these marks?",
+                      "Класса %s в журнале нет. Какого класса эти отметки?"),
+                  title);
+        for (const struct lookup_item *at = all_held(l, EVENT_KIND(CLASS_FORMED)); at != NULL;
+             at = at->next) {
+            const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
+            if (class->year == t->year->year) {
+                offer(l, note, class->class_id, holdings_class_name(l, class->class_id));
+            }
+        }
+        *id = ask(l, note, "marks-class", where);
+    }
+    const held_fact *formed = *id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), *id, 0) : NULL;
+    return formed != NULL ? held_event(formed)->class_formed : NULL;
+}
+
+/* Lists under each class all who were ever in it. */
+static void list_pupils(struct tables *t)
+{
+    const struct holdings *holdings = t->l->holdings;
+    for (size_t i = 0; i < holdings->person_count; i++) {
+        const Zhurnal__V1__Person *person = holdings->persons[i];
+        const struct held_spans *stays = school_stays(t->m, person->person);
+        for (size_t k = 0; k < stays->count && holdings_person(t->l, person->person) == person;
+             k++) {
+            if (lookup_first(
+                    &t->m->lookup, LOOKUP_KEY(OLD_NAME, stays->at[k].of, person->person)) == NULL) {
+                lookup_add(t->l, &t->m->lookup,
+                    LOOKUP_KEY(OLD_NAME, stays->at[k].of, person->person), person);
+                lookup_add(t->l, &t->m->lookup, LOOKUP_KEY(OLD_NAME, stays->at[k].of, 0), person);
+            }
+        }
+    }
+}
+
+/* `part` may be empty, or an initial. */
+static bool fits_part(const char *part, const char *whole)
+{
+    char short_one[FOLD_SIZE];
+    char long_one[FOLD_SIZE];
+    size_t size = strlen(fold_name(part, short_one));
+    (void)fold_name(whole, long_one);
+    if (size > 0 && short_one[size - 1] == '.') {
+        return strncmp(short_one, long_one, size - 1) == 0;
+    }
+    return size <= strlen("и") ? strncmp(short_one, long_one, size) == 0
+                               : strcmp(short_one, long_one) == 0;
+}
+
+static bool fits_pupil(const struct marked_pupil *row, const Zhurnal__V1__Person *person)
+{
+    char left[FOLD_SIZE];
+    char right[FOLD_SIZE];
+    return strcmp(fold_name(row->name.surname, left), fold_name(person->surname, right)) == 0 &&
+        fits_part(row->name.given, person->given_name) &&
+        (person->patronymic[0] == '\0' || fits_part(row->name.patronymic, person->patronymic)) &&
+        (row->born == 0 || holdings_born(person) == 0 || row->born == holdings_born(person));
+}
+
+/* The class stands in for the date of birth: a name counts if it fits exactly one of its pupils. */
+static uint64_t find_pupil(struct tables *t, const struct marked_pupil *row)
+{
+    struct lists *l = t->l;
+    const struct lookup_item *pupils =
+        lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, t->class->class_id, 0));
+    const Zhurnal__V1__Person *found = NULL;
+    size_t count = 0;
+    for (const struct lookup_item *at = pupils; at != NULL; at = at->next) {
+        if (fits_pupil(row, at->thing)) {
+            found = at->thing;
+            count++;
+        }
+    }
+    if (count == 1) {
+        return found->person;
+    }
+    /* A misspelt name is asked about once, but each row of namesakes is another child. */
+    bool is_new;
+    const char *name = person_name_text(&l->notes, &row->name);
+    uint64_t *id = answer_to(t,
+        job_format(l, "pupil %" PRIu64 " %s %s", t->class->class_id, name,
+            count > 1 ? notes_place(&l->notes, row->place) : ""),
+        &is_new);
+    if (!is_new) {
+        return *id;
+    }
+    const char *class_name = holdings_class_name(l, t->class->class_id);
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, row->place,
+        count > 1 ? SAY(l, "%s has several pupils of this name. Whose marks are these?",
+                        "В %s несколько учеников с таким именем. Чьи это отметки?")
+                  : SAY(l, "%s has no pupil of this name. Whose marks are these?",
+                        "В %s нет ученика с таким именем. Чьи это отметки?"),
+        class_name);
+    note->name = name;
+    size_t offered = 0;
+    for (const struct lookup_item *at = pupils; at != NULL && offered < CHOICES_MAX;
+         at = at->next) {
+        const Zhurnal__V1__Person *person = at->thing;
+        if (count == 0 || fits_pupil(row, person)) {
+            const uint32_t born = holdings_born(person);
+            offer(l, note, person->person,
+                job_format(l, "%s%s%s", holdings_person_name(l, person->person),
+                    born != 0 ? ", " : "", born != 0 ? job_day(l, born) : ""));
+            offered++;
+        }
+    }
+    *id = ask(l, note, "marks-of", name);
+    return *id;
+}
+
+/* ---- pages and periods ---- */
+
+static uint64_t page_among(struct tables *t, uint64_t owner, uint64_t subject, uint32_t day)
+{
+    for (const struct lookup_item *at = holdings_pages_of(t->l, owner, subject); at != NULL;
+         at = at->next) {
+        const Zhurnal__V1__PageOpened *page = held_event(at->thing)->page_opened;
+        if (page->year == t->year->year &&
+            (day == 0 || school_is_on_page(t->m, t->pupil, page, day))) {
+            return page->page;
+        }
+    }
+    return 0;
+}
+
+/* If the pupil is on none on that day, it is the page of the class, and record.c says the rest. */
+static uint64_t find_page(
+    struct tables *t, const struct listed_mark *mark, uint64_t subject, uint32_t day)
+{
+    struct lists *l = t->l;
+    uint64_t page = page_among(t, t->pupil, subject, day);
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GROUP_JOINED), t->pupil, 0);
+         page == 0 && at != NULL; at = at->next) {
+        page = page_among(t, holdings_key(l, held_event(at->thing)).b, subject, day);
+    }
+    page = page != 0 ? page : page_among(t, t->class->class_id, subject, 0);
+    if (page == 0) {
+        const held_fact *defined = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
+        old_leave_out(t->m, mark->place,
+            SAY(l,
+                "%s has no page of %s with this pupil. A deputy opens it, or loads the timetable",
+                "в %s нет страницы «%s» с этим учеником. Её открывает завуч, можно загрузкой "
+                "расписания"),
+            holdings_class_name(l, t->class->class_id),
+            defined != NULL ? held_event(defined)->subject_defined->name : "");
+    }
+    return page;
+}
+
+static const Zhurnal__V1__PeriodDefined *find_period(
+    struct tables *t, const struct listed_mark *mark)
+{
+    const Zhurnal__V1__PeriodDefined *found = NULL;
+    size_t count = 0;
+    for (const struct lookup_item *at = all_held(t->l, EVENT_KIND(PERIOD_DEFINED)); at != NULL;
+         at = at->next) {
+        const Zhurnal__V1__PeriodDefined *period = held_event(at->thing)->period_defined;
+        const bool is_numbered = words_is_numbered(period->period_kind);
+        if (period->year == t->year->year && period->first_grade <= t->class->grade &&
+            (period->last_grade == 0 || t->class->grade <= period->last_grade) &&
+            (mark->period.kind == period->period_kind || (mark->period.kind == 0 && is_numbered)) &&
+            (!is_numbered || period->number == mark->period.number)) {
+            found = period;
+            count++;
+        }
+    }
+    if (count != 1) {
+        old_leave_out(t->m, mark->place,
+            SAY(t->l, "the journal has no such period for %s", "у %s в журнале нет такого периода"),
+            holdings_class_name(t->l, t->class->class_id));
+    }
+    return count == 1 ? found : NULL;
+}
+
+/* ---- marks ---- */
+
+static void collect_absence(
+    struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
+{
+    const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, t->pupil, mark->day);
+    (void)old_add_item(t->m, lesson,
+        (struct old_item){.kind = OLD_ABSENCE,
+            .place = mark->place,
+            .pupil = t->pupil,
+            .code = mark->attendance});
+    if (mark->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED &&
+        mark->day <= t->l->today && lookup_first(&t->m->lookup, key) == NULL) {
+        lookup_add(t->l, &t->m->lookup, key, mark);
+        old_add_excuse(t->m,
+            (struct old_excuse){mark->place, t->pupil, mark->day, mark->day, mark->reason, NULL});
+    }
+}
+
+/* A table does not say at which lesson of the day a mark was given, so all are of the first. A
+ * lesson has room for one mark of a pupil. Each further one is for a work of that lesson. */
+static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
+{
+    struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
+    struct old_work *work = NULL;
+    if (mark->kind == MARK_KIND_OF(UNSPECIFIED)) {
+        collect_absence(t, mark, lesson);
+        return;
+    }
+    if (mark->position > 0 || mark->work[0] != '\0') {
+        work = old_work_of(
+            t->m, mark->place, lesson, job_format(t->l, "%u %.200s", mark->position, mark->work));
+        work->kind = old_work_kind(mark->work);
+        work->title = notes_excerpt(&t->l->notes, mark->work);
+    }
+    (void)old_add_item(t->m, lesson,
+        (struct old_item){.kind = OLD_MARK,
+            .place = mark->place,
+            .pupil = t->pupil,
+            .work = work,
+            .value = {mark->kind, mark->number},
+            .slot = 1});
+}
+
+static void collect_mark(struct tables *t, const struct listed_mark *mark)
+{
+    if (mark->pupil != t->row) {
+        t->row = mark->pupil;
+        t->class = find_class(t, t->row);
+        t->pupil = t->class != NULL ? find_pupil(t, t->row) : 0;
+    }
+    const uint64_t subject = find_subject(t, mark);
+    if (t->pupil == 0 || subject == 0) {
+        return;
+    }
+    const Zhurnal__V1__PeriodDefined *period = mark->day == 0 ? find_period(t, mark) : NULL;
+    const uint32_t day = period == NULL  ? mark->day
+        : period->last_day < t->l->today ? period->last_day
+                                         : t->l->today;
+    const uint64_t page = day != 0 ? find_page(t, mark, subject, day) : 0;
+    if (page != 0 && period != NULL) {
+        (void)old_add_final(t->m,
+            (struct old_final){.place = mark->place,
+                .pupil = t->pupil,
+                .page = page,
+                .period = period->period,
+                .value = {mark->kind, mark->number}});
+    } else if (page != 0) {
+        collect_of_lesson(t, mark, page);
+    }
+}
+
+/* ---- sheets ---- */
+
+bool class_tables_claim(struct lists *l, const struct sheet *sheet)
+{
+    /* It is asked before the journal is read too, and must answer alike. Any school year will do.
+     */
+    const struct marks_options options = {.year_begins = 20230901};
+    if (l->roster->is_set || job_answer_is(l, "kind", "people")) {
+        return false;
+    }
+    return job_answer_is(l, "kind", "marks") || marks_list_fits(sheet, &options, &l->notes);
+}
+
+/* The year that goes on, or else the last that has begun. */
+static const Zhurnal__V1__SchoolYearOpened *find_year(struct lists *l)
+{
+    const Zhurnal__V1__SchoolYearOpened *found = NULL;
+    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SCHOOL_YEAR_OPENED)); at != NULL;
+         at = at->next) {
+        const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
+        found = year->first_day <= l->today && (found == NULL || year->first_day > found->first_day)
+            ? year
+            : found;
+    }
+    return found;
+}
+
+static struct marks_options options_for(const struct tables *t)
+{
+    struct lists *l = t->l;
+    struct marks_options options = {.year_begins = t->year->first_day,
+        .subject = job_answer(l, "subject"),
+        .choices = l->choices};
+    const char **names = NULL;
+    size_t room = 0;
+    const char *class_answer = job_answer(l, "class");
+    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
+         at = at->next) {
+        names = job_grow(l, names, options.subject_count, sizeof *names, &room);
+        names[options.subject_count++] = held_event(at->thing)->subject_defined->name;
+    }
+    options.subjects = names;
+    options.subject =
+        options.subject != NULL && options.subject[0] != '\0' ? options.subject : NULL;
+    (void)value_class(class_answer != NULL ? class_answer : "", &options.class_title);
+    return options;
+}
+
+void class_tables_collect(struct old_marks *m)
+{
+    struct lists *l = m->l;
+    struct tables t = {.m = m, .l = l, .year = find_year(l)};
+    struct marks_list list = {0};
+    for (size_t i = 0; i < l->book.count; i++) {
+        const struct sheet *sheet = &l->book.sheets[i];
+        if (!class_tables_claim(l, sheet)) {
+            continue;
+        }
+        if (t.year == NULL) {
+            job_fault(l, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
+                SAY(l, "these are marks, but no school year has begun in the journal",
+                    "Это отметки, но в журнале нет начавшегося учебного года"));
+            return;
+        }
+        const struct marks_options options = options_for(&t);
+        (void)marks_list_read(&list, sheet, &options, &l->notes);
+        job_check_memory(l);
+    }
+    if (list.count > 0) {
+        list_pupils(&t);
+    }
+    for (size_t i = 0; i < list.count; i++) {
+        collect_mark(&t, &list.at[i]);
+    }
+}

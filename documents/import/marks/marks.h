@@ -1,0 +1,17 @@
+/* What the steps of a load ask of this folder. Memory and threads: see model/job.h. */
+#ifndef DOCUMENTS_IMPORT_MARKS_MARKS_H
+#define DOCUMENTS_IMPORT_MARKS_MARKS_H
+
+#include "documents/import/model/model.h"
+
+/* Whether the sheet is for marks_plan(). The roster has those of lineItems and results. */
+bool marks_claims(struct lists *l, const struct sheet *sheet);
+bool marks_are_in_files(struct lists *l);
+/* It comes after all other steps. */
+void marks_plan(struct lists *l);
+/* Whether marks_take_back() is the one to take back such an event. */
+bool marks_has_kind(const Zhurnal__V1__Event *event);
+/* facts: those of one load, the newest first. */
+void marks_take_back(struct lists *l, const held_fact *const *facts, size_t count);
+
+#endif

@@ -1,0 +1,165 @@
+/* What the files of this folder share. Memory and threads: see documents/import/model/job.h.
+ *
+ * results.c and class_tables.c collect what the files say. record.c compares it with the journal,
+ * and plans the events. It checks each of them as the journal will. */
+#ifndef DOCUMENTS_IMPORT_MARKS_OLD_MARKS_H
+#define DOCUMENTS_IMPORT_MARKS_OLD_MARKS_H
+
+#include "documents/import/marks/marks.h"
+
+#define MARK_KIND_OF(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+
+struct old_value {
+    Zhurnal__V1__MarkKind kind; /* UNSPECIFIED: there is no mark. */
+    unsigned number;
+};
+
+struct old_work {
+    struct place place;
+    uint64_t id;
+    Zhurnal__V1__WorkKind kind;
+    const char *title;
+    unsigned weight, marks;
+    bool is_refused;
+};
+
+/* Something that was recorded at a lesson. */
+struct old_item {
+    enum { OLD_WORK, OLD_MARK, OLD_ABSENCE, OLD_HOMEWORK } kind;
+    struct place place;
+    uint64_t pupil; /* 0 in homework for all. */
+    struct old_work *work;
+    struct old_value value;
+    unsigned slot, weight;
+    Zhurnal__V1__AttendanceCode code;
+    unsigned late_minutes;
+    const char *text;
+    uint32_t due_day;
+    uint64_t *pupils; /* Of homework for some. */
+    size_t pupil_count;
+    struct old_item *next;
+};
+
+struct old_lesson {
+    struct place place;
+    uint64_t id, page;
+    uint32_t day;
+    unsigned slot;
+    const char *topic;
+    bool has_roll_call;
+    struct old_item *first, *last;
+    struct old_lesson *next;
+};
+
+/* A final mark, or what a pupil has brought from another school. */
+struct old_final {
+    struct place place;
+    uint64_t pupil, page, period;
+    struct old_value value;
+    bool is_brought;
+    struct old_value *marks;
+    size_t mark_count, mark_room;
+    struct old_final *next;
+};
+
+struct old_excuse {
+    struct place place;
+    uint64_t pupil;
+    uint32_t from, to; /* `to` is 0 if it is open. */
+    Zhurnal__V1__AbsenceReason reason;
+    struct old_excuse *next;
+};
+
+/* The kinds of keys in old_marks.lookup. */
+enum {
+    OLD_LESSON_AT,   /* (page, day and slot): old_lesson */
+    OLD_WORK_BY_ID,  /* (id): old_work */
+    OLD_STAYS,       /* (pupil): held_spans */
+    OLD_GROUP_SPANS, /* (pupil, group): held_spans */
+    OLD_LEFT_OUT,    /* (sentence): how much was left out for that reason */
+    OLD_SEEN,        /* (what a mark is for, pupil): the place of that mark in the file */
+    OLD_LINE_ITEM,   /* (sourcedId) */
+    OLD_BROUGHT,     /* (line item, pupil): old_final */
+    OLD_NAME,        /* (class, pupil or 0): the Person of a pupil */
+    OLD_EXCUSED,     /* (pupil, day): the file gives a reason for that day */
+    OLD_ANSWERED,    /* (text of a question): the id that its answer gives */
+    OLD_NEW,         /* (pupil, page): what is new for the preview; (0): all of these */
+    OLD_VOIDED,      /* (held_fact): the plan takes it back */
+    /* The rest are the journal's facts, also those that are gone. */
+    HELD_AT_SLOT,   /* (page, day and slot): LessonHeld */
+    HELD_AT_LESSON, /* (lesson or work, kind of event) */
+    HELD_MARK,      /* (lesson or work, pupil): MarkSet */
+    HELD_FINAL,     /* (pupil, period): FinalMarkSet, MarksBrought */
+    HELD_WITHIN,    /* (lesson or work): all that is in force at it */
+    HELD_BY_ID,     /* (lesson or work): its event in force */
+    HELD_EXCUSE,    /* (pupil): AbsenceExcused */
+    HELD_TAUGHT,    /* (page): its first LessonHeld by a teacher; (0): all of these */
+};
+
+struct old_marks {
+    struct lists *l;
+    struct lookup lookup;
+    struct old_lesson *lessons, *last_lesson;
+    struct old_final *finals, *last_final;
+    struct old_excuse *excuses, *last_excuse;
+    uint32_t kept_from; /* The first day on which the journal is kept here. */
+};
+
+/* ---- old_marks.c ---- */
+
+/* The lesson of a page at this time. It is made if the file has not named it before. */
+struct old_lesson *old_lesson_at(
+    struct old_marks *m, struct place place, uint64_t page, uint32_t day, unsigned slot);
+/* `key` tells the work from the others of its lesson, in each run alike. */
+struct old_work *old_work_of(
+    struct old_marks *m, struct place place, struct old_lesson *lesson, const char *key);
+struct old_item *old_add_item(struct old_marks *m, struct old_lesson *lesson, struct old_item item);
+struct old_final *old_add_final(struct old_marks *m, struct old_final final);
+void old_add_excuse(struct old_marks *m, struct old_excuse excuse);
+/* The kind of work that a title such as «к/р» or «Диктант № 2» names. Otherwise it is an answer. */
+Zhurnal__V1__WorkKind old_work_kind(const char *title);
+/* Says that something is not recorded. All that has the same reason shares one note. */
+void old_leave_out(struct old_marks *m, struct place place, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+enum old_news { NEW_MARK, NEW_ABSENCE, NEW_FINAL, OLD_NEWS };
+/* Counts something that will be recorded. Each pupil and page has one note. */
+void old_count_new(
+    struct old_marks *m, struct place place, uint64_t pupil, uint64_t page, enum old_news what);
+
+/* ---- school_after.c: the school as it will be after the rest of the load ---- */
+
+/* Files the journal's old marks in m->lookup. Returns holdings that have all other facts, and the
+ * planned events as if they were recorded. */
+struct holdings *school_after_load(struct old_marks *m);
+
+/* Files one such fact. Returns false for a fact of another kind. */
+bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
+struct lookup_key school_key_of_ref(const Zhurnal__V1__EventRef *ref);
+
+/* The rest ask l->holdings. */
+const Zhurnal__V1__PageOpened *school_page(const struct old_marks *m, uint64_t page);
+const Zhurnal__V1__PeriodDefined *school_period(const struct old_marks *m, uint64_t period);
+const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil);
+/* NULL if the pupil is in no class on that day. */
+const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);
+bool school_is_on_page(
+    struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day);
+
+/* Whether a teacher has recorded a lesson on these days. It knows those before m->kept_from, and
+ * the first after it. */
+bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, uint32_t to);
+/* A sign-off stops the office only where a teacher has recorded a lesson. */
+bool school_is_locked(const struct old_marks *m, uint64_t page, uint32_t day);
+
+/* ---- the steps ---- */
+
+bool results_claims(const struct lists *l, const struct sheet *sheet);
+void results_collect(struct old_marks *m);
+bool class_tables_claim(struct lists *l, const struct sheet *sheet);
+void class_tables_collect(struct old_marks *m);
+/* first_day.c. Sets m->kept_from. Returns false if no old mark can be recorded. */
+bool first_day_plan(struct old_marks *m);
+void record_old_marks(struct old_marks *m);
+
+#endif

@@ -1,0 +1,651 @@
+/* Compares the old marks of the files with the journal, and plans what is missing or differs. The
+ * checks here follow the rules in journal/events/, so that the preview can name what the
+ * journal would refuse. */
+#include "documents/import/marks/old_marks.h"
+#include "proto/words/scales.h"
+#include "proto/words/words.h"
+
+#include <string.h>
+
+/* ---- the journal's side ---- */
+
+/* What the journal has in the place of something. */
+struct standing {
+    const held_fact *fact; /* In force, or NULL. */
+    bool was_there;        /* Somebody has voided or corrected it. */
+};
+
+static void note_standing(struct standing *standing, const held_fact *fact)
+{
+    standing->fact = held_is_in_force(fact) ? fact : standing->fact;
+    standing->was_there = standing->was_there || !held_is_in_force(fact);
+}
+
+static struct standing standing_at(const struct old_marks *m, uint32_t kind, uint64_t a, uint64_t b)
+{
+    struct standing standing = {0};
+    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(kind, a, b)); at != NULL;
+         at = at->next) {
+        note_standing(&standing, at->thing);
+    }
+    return standing;
+}
+
+/* An old file must not bring back what people have taken out. */
+static bool is_taken_out(struct old_marks *m, struct standing standing, struct place place)
+{
+    if (standing.fact == NULL && standing.was_there) {
+        old_leave_out(m, place, "%s",
+            SAY(m->l, "it was deleted or corrected in the journal",
+                "это уже удалили или исправили в журнале"));
+    }
+    return standing.fact == NULL && standing.was_there;
+}
+
+static bool is_locked(struct old_marks *m, struct place place, uint64_t page, uint32_t day)
+{
+    if (!school_is_locked(m, page, day)) {
+        return false;
+    }
+    old_leave_out(m, place, SAY(m->l, "the page %s is signed off", "страница «%s» уже подписана"),
+        holdings_page_name(m->l, page));
+    return true;
+}
+
+static void add_old(struct lists *l, struct planned *item)
+{
+    /* The secretary may record these two kinds anyway, so hers are no copies, and the head could
+     * not take them back. The command line therefore records them as the head. */
+    const bool is_secretarys = item->event->kind_case == EVENT_KIND(ABSENCE_EXCUSED) ||
+        item->event->kind_case == EVENT_KIND(MARKS_BROUGHT);
+    item->rank = is_secretarys && l->options.person == 0 ? RANK_DEPUTY : RANK_OFFICE;
+    (void)plan_add(l, item);
+}
+
+/* ---- marks ---- */
+
+static Zhurnal__V1__Mark *make_mark(struct lists *l, struct old_value value)
+{
+    Zhurnal__V1__Mark *mark = JOB_MESSAGE(l, mark);
+    mark->mark_kind = value.kind;
+    mark->number = value.number;
+    return mark;
+}
+
+static bool is_same_mark(const Zhurnal__V1__Mark *a, const Zhurnal__V1__Mark *b)
+{
+    return a->mark_kind == b->mark_kind && a->number == b->number;
+}
+
+static const char *mark_text(struct lists *l, const Zhurnal__V1__Mark *mark)
+{
+    char text[WORDS_SIZE];
+    return job_format(l, "%s", words_mark(mark, text));
+}
+
+static bool fits_scale(struct old_value value, const struct scale *scale, bool is_final)
+{
+    if (value.kind == MARK_KIND_OF(NUMBER)) {
+        return scale != NULL && scales_has_number(scale, value.number);
+    }
+    if (value.kind == MARK_KIND_OF(PASSED) || value.kind == MARK_KIND_OF(FAILED)) {
+        return scale != NULL && scale->has_pass;
+    }
+    return is_final == (value.kind != MARK_KIND_OF(DEBT));
+}
+
+/* Where a mark is to stand. */
+struct cell {
+    struct place place;
+    uint64_t pupil;
+    const Zhurnal__V1__PageOpened *page;
+    uint32_t day;
+    bool is_final;
+};
+
+static bool is_on_page(struct old_marks *m, const struct cell *cell)
+{
+    struct lists *l = m->l;
+    if (school_is_on_page(m, cell->pupil, cell->page, cell->day)) {
+        return true;
+    }
+    old_leave_out(m, cell->place,
+        SAY(l, "%s is not on the page %s on that day. Check the day of the enrolment",
+            "%s в этот день не числится на странице «%s». Проверьте дату зачисления"),
+        holdings_person_name(l, cell->pupil), holdings_page_name(l, cell->page->page));
+    return false;
+}
+
+static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct old_value value)
+{
+    struct lists *l = m->l;
+    const held_fact *defined =
+        holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), cell->page->subject, 0);
+    const Zhurnal__V1__SubjectDefined *subject =
+        defined != NULL ? held_event(defined)->subject_defined : NULL;
+    const Zhurnal__V1__ClassFormed *class = school_class_on(m, cell->pupil, cell->day);
+    if (subject == NULL || !subject->marked || (class != NULL && class->grade == 1)) {
+        old_leave_out(m, cell->place,
+            SAY(l, "no marks are given on the page %s", "на странице «%s» отметки не ставят"),
+            holdings_page_name(l, cell->page->page));
+        return false;
+    }
+    if (!fits_scale(
+            value, scales_find((uint32_t)subject->scale, l->holdings->level), cell->is_final)) {
+        old_leave_out(m, cell->place,
+            SAY(l, "%s is no %s in the subject %s", "«%s» не бывает %s по предмету «%s»"),
+            mark_text(l, make_mark(l, value)),
+            cell->is_final ? SAY(l, "final mark", "итоговой отметкой")
+                           : SAY(l, "mark of a lesson", "отметкой за урок"),
+            subject->name);
+        return false;
+    }
+    return true;
+}
+
+/* Returns false if the file has this mark twice. Two that differ are a fault. */
+static bool is_first(
+    struct old_marks *m, const struct cell *cell, uint64_t given_for, const struct old_value *value)
+{
+    struct seen {
+        struct place place;
+        const struct old_value *value;
+    };
+    struct lists *l = m->l;
+    const struct lookup_key key = LOOKUP_KEY(OLD_SEEN, given_for, cell->pupil);
+    struct seen *seen = lookup_first(&m->lookup, key);
+    if (seen == NULL) {
+        seen = job_array(l, 1, sizeof *seen);
+        *seen = (struct seen){cell->place, value};
+        lookup_add(l, &m->lookup, key, seen);
+        return true;
+    }
+    if (seen->value->kind != value->kind || seen->value->number != value->number) {
+        job_fault(l, cell->place,
+            SAY(l, "%s has another mark for the same in %s",
+                "%s: за то же самое стоит другая отметка (%s)"),
+            holdings_person_name(l, cell->pupil), notes_place(&l->notes, seen->place));
+    }
+    return false;
+}
+
+/* `held` is the journal's mark; NULL if this role may not read it. */
+static void compare_mark(struct old_marks *m, const struct cell *cell, struct planned *item,
+    const held_fact *fact, const Zhurnal__V1__Mark *held)
+{
+    struct lists *l = m->l;
+    const Zhurnal__V1__Mark *mark =
+        cell->is_final ? item->event->final_mark_set->mark : item->event->mark_set->mark;
+    if (held != NULL && is_same_mark(held, mark)) {
+        plan_stands(l, item->thing);
+    } else if (held == NULL) {
+        plan_stands(l, item->thing);
+        old_leave_out(m, cell->place, "%s",
+            SAY(l,
+                "the journal has a mark here already, which only the head or a deputy can compare",
+                "в журнале здесь уже есть отметка, а сравнить её может только директор или завуч"));
+    } else if (!fact->imported) {
+        old_leave_out(m, cell->place, "%s",
+            SAY(l, "the journal has another mark here, which is no copy",
+                "в журнале здесь другая отметка, и она не из прежнего журнала"));
+    } else {
+        plan_replace(item, fact);
+        add_old(l, item);
+        struct job_note *note = job_note(l, SECTION_CHANGED, cell->place, "%s, %s: %s → %s",
+            holdings_page_name(l, cell->page->page),
+            cell->is_final ? SAY(l, "the final mark", "итоговая отметка") : job_day(l, cell->day),
+            mark_text(l, held), mark_text(l, mark));
+        note->name = holdings_person_name(l, cell->pupil);
+    }
+}
+
+/* ---- a lesson ---- */
+
+/* Adds the event unless the journal has it, or had it. Returns whether it will be in force. */
+static bool add_once(struct old_marks *m, struct planned *item, struct standing standing)
+{
+    if (standing.fact != NULL) {
+        plan_stands(m->l, item->thing);
+    } else if (is_taken_out(m, standing, item->place)) {
+        return false;
+    } else {
+        add_old(m->l, item);
+    }
+    return true;
+}
+
+static void record_work(struct old_marks *m, const struct old_lesson *lesson, struct old_work *work)
+{
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, work_set, WORK_SET);
+    Zhurnal__V1__WorkSet *set = item->event->work_set;
+    const struct standing standing = standing_at(m, HELD_AT_LESSON, work->id, EVENT_KIND(WORK_SET));
+    set->work = work->id;
+    set->lesson = lesson->id;
+    set->work_kind = work->kind;
+    set->weight = work->weight;
+    set->title = plan_text(work->title);
+    set->marks = work->marks;
+    const Zhurnal__V1__WorkSet *held =
+        standing.fact != NULL ? held_event(standing.fact)->work_set : NULL;
+    if (held != NULL &&
+        (held->weight != set->weight || held->work_kind != set->work_kind ||
+            held->marks < set->marks)) {
+        plan_replace(item, standing.fact);
+        set->marks = held->marks > set->marks ? held->marks : set->marks;
+        add_old(m->l, item);
+        (void)job_note(m->l, SECTION_CHANGED, work->place,
+            SAY(m->l, "%s, %s: the kind or the weight of a work", "%s, %s: вид или вес работы"),
+            holdings_page_name(m->l, lesson->page), job_day(m->l, lesson->day));
+    } else {
+        work->is_refused = !add_once(m, item, standing);
+    }
+}
+
+static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
+    const struct old_item *old, struct cell cell)
+{
+    const uint64_t given_for = old->work != NULL ? old->work->id : lesson->id;
+    if (!is_first(m, &cell, given_for << 2 | old->slot, &old->value) || !is_on_page(m, &cell) ||
+        !may_have_mark(m, &cell, old->value)) {
+        return;
+    }
+    struct standing standing = {.was_there = old->work != NULL && old->work->is_refused};
+    for (const struct lookup_item *at =
+             lookup_all(&m->lookup, LOOKUP_KEY(HELD_MARK, given_for, old->pupil));
+         at != NULL; at = at->next) {
+        if (held_event(at->thing)->mark_set->slot == old->slot) {
+            note_standing(&standing, at->thing);
+        }
+    }
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, mark_set, MARK_SET);
+    Zhurnal__V1__MarkSet *set = item->event->mark_set;
+    set->pupil = old->pupil;
+    set->given_for_case = old->work != NULL ? ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK
+                                            : ZHURNAL__V1__MARK_SET__GIVEN_FOR_LESSON;
+    set->lesson = given_for; /* The work has the same place. */
+    set->slot = old->slot;
+    set->weight = old->work != NULL ? 0 : old->weight;
+    set->mark = make_mark(m->l, old->value);
+    if (standing.fact != NULL) {
+        compare_mark(m, &cell, item, standing.fact, held_event(standing.fact)->mark_set->mark);
+    } else if (add_once(m, item, standing)) {
+        old_count_new(m, old->place, old->pupil, lesson->page, NEW_MARK);
+    }
+}
+
+static void record_homework(struct old_marks *m, const struct old_lesson *lesson,
+    const struct old_item *old, struct cell cell)
+{
+    struct planned *item =
+        PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, homework_set, HOMEWORK_SET);
+    Zhurnal__V1__HomeworkSet *set = item->event->homework_set;
+    for (size_t i = 0; i < old->pupil_count; i++) {
+        cell.pupil = old->pupils[i];
+        if (!is_on_page(m, &cell)) {
+            return;
+        }
+    }
+    set->lesson = lesson->id;
+    set->due_day = old->due_day;
+    set->pupils = old->pupils;
+    set->n_pupils = old->pupil_count;
+    if (old->pupil_count > 0) {
+        set->text_part = plan_part(m->l, item, old->pupils[0], old->text);
+    } else {
+        set->text = plan_text(old->text);
+    }
+    /* A lesson may have several. So that all are recorded or none, they stand in one entry. */
+    (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(HOMEWORK_SET)));
+}
+
+static bool add_exception(struct lists *l, Zhurnal__V1__AttendanceTaken *taken, size_t *room,
+    Zhurnal__V1__AttendanceException *exception)
+{
+    for (size_t i = 0; i < taken->n_exceptions; i++) {
+        if (taken->exceptions[i]->pupil == exception->pupil) {
+            return taken->exceptions[i]->code != exception->code;
+        }
+    }
+    taken->exceptions =
+        job_grow(l, taken->exceptions, taken->n_exceptions, sizeof *taken->exceptions, room);
+    taken->exceptions[taken->n_exceptions++] = exception;
+    return false;
+}
+
+/* The file may have only some pupils of the page, so the absences of the journal stay. */
+static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
+{
+    struct lists *l = m->l;
+    struct planned *item =
+        PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, attendance_taken, ATTENDANCE_TAKEN);
+    Zhurnal__V1__AttendanceTaken *taken = item->event->attendance_taken;
+    const struct standing standing =
+        standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(ATTENDANCE_TAKEN));
+    size_t room = 0;
+    taken->lesson = lesson->id;
+    for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
+        cell.place = old->place;
+        cell.pupil = old->pupil;
+        if (old->kind == OLD_ABSENCE && is_on_page(m, &cell)) {
+            Zhurnal__V1__AttendanceException *exception = JOB_MESSAGE(l, attendance_exception);
+            exception->pupil = old->pupil;
+            exception->code = old->code;
+            exception->late_minutes = old->late_minutes;
+            (void)add_exception(l, taken, &room, exception);
+        }
+    }
+    if (taken->n_exceptions == 0 && !lesson->has_roll_call) {
+        return;
+    }
+    const Zhurnal__V1__AttendanceTaken *held = standing.fact != NULL && !standing.fact->veiled
+        ? held_event(standing.fact)->attendance_taken
+        : NULL;
+    bool differs = false;
+    for (size_t i = 0; held != NULL && i < held->n_exceptions; i++) {
+        differs = add_exception(l, taken, &room, held->exceptions[i]) || differs;
+    }
+    if (held != NULL && (differs || taken->n_exceptions != held->n_exceptions)) {
+        plan_replace(item, standing.fact);
+        add_old(l, item);
+        (void)job_note(l, SECTION_CHANGED, lesson->place,
+            SAY(l, "%s, %s: who was absent", "%s, %s: отсутствующие"),
+            holdings_page_name(l, lesson->page), job_day(l, lesson->day));
+        return;
+    }
+    if (standing.fact != NULL && standing.fact->veiled) {
+        old_leave_out(m, lesson->place, "%s",
+            SAY(l,
+                "the journal has absences here already, which only the head or a deputy can "
+                "compare",
+                "в журнале здесь уже есть пропуски, а сравнить их может только директор или "
+                "завуч"));
+    }
+    const bool is_new = add_once(m, item, standing) && standing.fact == NULL;
+    for (size_t i = 0; is_new && i < taken->n_exceptions; i++) {
+        old_count_new(m, lesson->place, taken->exceptions[i]->pupil, lesson->page, NEW_ABSENCE);
+    }
+}
+
+static bool may_have_lesson(
+    struct old_marks *m, const struct old_lesson *lesson, const Zhurnal__V1__PageOpened *page)
+{
+    struct lists *l = m->l;
+    const held_fact *opened = holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED), page->year, 0);
+    const Zhurnal__V1__SchoolYearOpened *year =
+        opened != NULL ? held_event(opened)->school_year_opened : NULL;
+    if (year == NULL || lesson->day < year->first_day || lesson->day > year->last_day) {
+        old_leave_out(m, lesson->place,
+            SAY(l, "%s is not in the school year", "%s не входит в учебный год"),
+            job_day(l, lesson->day));
+    } else if (lesson->day > l->today) {
+        old_leave_out(m, lesson->place, "%s",
+            SAY(l, "the day has not come yet", "этот день ещё не наступил"));
+    } else if (lesson->day >= m->kept_from) {
+        old_leave_out(m, lesson->place,
+            SAY(l, "from %s on the journal is kept here, by the teachers",
+                "с %s журнал ведут здесь сами учителя"),
+            job_day(l, m->kept_from));
+    } else {
+        return !is_locked(m, lesson->place, lesson->page, lesson->day);
+    }
+    return false;
+}
+
+/* A mark that was deleted from the file is not deleted from the journal. */
+static void name_missing_marks(
+    struct old_marks *m, const struct old_lesson *lesson, uint64_t given_for)
+{
+    struct lists *l = m->l;
+    for (const struct lookup_item *at =
+             lookup_all(&m->lookup, LOOKUP_KEY(HELD_AT_LESSON, given_for, EVENT_KIND(MARK_SET)));
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__MarkSet *set = held_event(at->thing)->mark_set;
+        if (held_is_in_force(at->thing) && ((const held_fact *)at->thing)->imported &&
+            set->mark != NULL &&
+            lookup_first(
+                &m->lookup, LOOKUP_KEY(OLD_SEEN, given_for << 2 | set->slot, set->pupil)) == NULL) {
+            struct job_note *note = job_note(l, SECTION_KEPT, lesson->place,
+                SAY(l, "%s, %s: the file lacks the mark %s. It stays",
+                    "%s, %s: отметки %s в файле нет. Она останется в журнале"),
+                holdings_page_name(l, lesson->page), job_day(l, lesson->day),
+                mark_text(l, set->mark));
+            note->name = holdings_person_name(l, set->pupil);
+        }
+    }
+}
+
+static void record_items(
+    struct old_marks *m, const struct old_lesson *lesson, const Zhurnal__V1__PageOpened *page)
+{
+    for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
+        const struct cell cell = {old->place, old->pupil, page, lesson->day, false};
+        if (old->kind == OLD_WORK) {
+            record_work(m, lesson, old->work);
+        } else if (old->kind == OLD_MARK) {
+            record_mark(m, lesson, old, cell);
+        } else if (old->kind == OLD_HOMEWORK) {
+            record_homework(m, lesson, old, cell);
+        }
+    }
+    record_roll_call(m, lesson, (struct cell){.page = page, .day = lesson->day});
+    name_missing_marks(m, lesson, lesson->id);
+    for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
+        if (old->kind == OLD_WORK) {
+            name_missing_marks(m, lesson, old->work->id);
+        }
+    }
+}
+
+static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
+{
+    struct lists *l = m->l;
+    const Zhurnal__V1__PageOpened *page = school_page(m, lesson->page);
+    const struct standing standing =
+        standing_at(m, HELD_AT_SLOT, lesson->page, (uint64_t)lesson->day << 8 | lesson->slot);
+    if (page == NULL || !may_have_lesson(m, lesson, page)) {
+        return;
+    }
+    if (standing.fact != NULL && !standing.fact->imported) {
+        old_leave_out(m, lesson->place,
+            SAY(l, "a teacher has recorded this lesson of %s",
+                "этот урок на странице «%s» записал учитель"),
+            holdings_page_name(l, lesson->page));
+        return;
+    }
+    lesson->id =
+        standing.fact != NULL ? held_event(standing.fact)->lesson_held->lesson : lesson->id;
+    struct planned *item =
+        PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, lesson_held, LESSON_HELD);
+    item->event->lesson_held->lesson = lesson->id;
+    item->event->lesson_held->page = lesson->page;
+    item->event->lesson_held->slot = lesson->slot;
+    item->event->lesson_held->topic = plan_text(lesson->topic);
+    plan_join(l, true);
+    if (add_once(m, item, standing)) {
+        record_items(m, lesson, page);
+    }
+    plan_join(l, false);
+}
+
+/* ---- periods ---- */
+
+/* What closes the period for this pupil and subject, or what was brought for it. */
+static struct standing final_standing(
+    const struct old_marks *m, const struct old_final *final, uint64_t subject)
+{
+    struct standing standing = {0};
+    for (const struct lookup_item *at =
+             lookup_all(&m->lookup, LOOKUP_KEY(HELD_FINAL, final->pupil, final->period));
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        const bool is_brought = e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+        const Zhurnal__V1__PageOpened *page =
+            is_brought ? NULL : school_page(m, e->final_mark_set->page);
+        const bool closes = !is_brought || e->marks_brought->final_mark != NULL;
+        if ((is_brought            ? e->marks_brought->subject
+                    : page != NULL ? page->subject
+                                   : 0) == subject &&
+            ((closes && final->value.kind != MARK_KIND_OF(UNSPECIFIED)) ||
+                (is_brought && final->is_brought))) {
+            note_standing(&standing, at->thing);
+        }
+    }
+    return standing;
+}
+
+static uint32_t earlier(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+static void record_brought(
+    struct old_marks *m, const struct old_final *final, struct cell cell, uint32_t day)
+{
+    struct planned *item = PLAN_MAKE(m->l, FINALS, final->place, day, marks_brought, MARKS_BROUGHT);
+    Zhurnal__V1__MarksBrought *brought = item->event->marks_brought;
+    cell.day = m->l->today;
+    brought->pupil = final->pupil;
+    brought->subject = cell.page->subject;
+    brought->period = final->period;
+    if (final->value.kind != MARK_KIND_OF(UNSPECIFIED) && may_have_mark(m, &cell, final->value)) {
+        brought->final_mark = make_mark(m->l, final->value);
+    }
+    cell.is_final = false;
+    brought->marks = job_array(m->l, final->mark_count, sizeof *brought->marks);
+    for (size_t i = 0; i < final->mark_count; i++) {
+        if (may_have_mark(m, &cell, final->marks[i])) {
+            brought->marks[brought->n_marks++] = make_mark(m->l, final->marks[i]);
+        }
+    }
+    if (school_stays(m, final->pupil)->count > 0 &&
+        (brought->n_marks > 0 || brought->final_mark != NULL)) {
+        (void)add_once(m, item, final_standing(m, final, cell.page->subject));
+    }
+}
+
+static bool may_have_final(
+    struct old_marks *m, const struct cell *cell, const Zhurnal__V1__PeriodDefined *period)
+{
+    struct lists *l = m->l;
+    char name[WORDS_SIZE];
+    const uint64_t page = cell->page->page;
+    if (period->first_day > l->today) {
+        old_leave_out(m, cell->place, SAY(l, "%s has not begun", "период «%s» ещё не начался"),
+            words_period(period, name));
+        return false;
+    }
+    if (period->first_day >= m->kept_from ||
+        school_is_taught(m, page, m->kept_from, period->last_day)) {
+        old_leave_out(m, cell->place,
+            SAY(l, "%s is kept here, so its final marks are the teacher's",
+                "период «%s» ведётся здесь, и итоговые отметки ставит учитель"),
+            words_period(period, name));
+        return false;
+    }
+    if (is_locked(m, cell->place, page, period->first_day) || !is_on_page(m, cell)) {
+        return false;
+    }
+    const Zhurnal__V1__ClassFormed *class = school_class_on(m, cell->pupil, cell->day);
+    const uint32_t grade = class != NULL ? class->grade : 0;
+    if (period->year != cell->page->year || grade < period->first_grade ||
+        (period->last_grade != 0 && grade > period->last_grade)) {
+        old_leave_out(m, cell->place,
+            SAY(l, "%s is no period of the page %s", "«%s» — не период страницы «%s»"),
+            words_period(period, name), holdings_page_name(l, page));
+        return false;
+    }
+    return true;
+}
+
+static void record_final(struct old_marks *m, const struct old_final *final)
+{
+    struct lists *l = m->l;
+    const Zhurnal__V1__PeriodDefined *period = school_period(m, final->period);
+    const Zhurnal__V1__PageOpened *page = school_page(m, final->page);
+    if (period == NULL || page == NULL) {
+        return;
+    }
+    const struct cell cell = {
+        final->place, final->pupil, page, earlier(period->last_day, l->today), true};
+    const uint32_t day = earlier(cell.day, holdings_day_after(m->kept_from, -1));
+    /* A pupil has one final mark of a subject, whatever the page. No lesson has the highest bit. */
+    const uint64_t given_for =
+        (page->subject * 0x9E3779B97F4A7C15U + final->period) | UINT64_C(1) << 63;
+    if (final->value.kind != MARK_KIND_OF(UNSPECIFIED) &&
+        !is_first(m, &cell, given_for, &final->value)) {
+        return;
+    }
+    if (final->is_brought) {
+        record_brought(m, final, cell, day);
+        return;
+    }
+    const struct standing standing = final_standing(m, final, page->subject);
+    const Zhurnal__V1__Event *e = standing.fact != NULL ? held_event(standing.fact) : NULL;
+    const bool is_brought = e != NULL && e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+    const Zhurnal__V1__Mark *held = e == NULL || standing.fact->veiled ? NULL
+        : is_brought ? e->marks_brought->final_mark
+                     : e->final_mark_set->mark;
+    struct planned *item = PLAN_MAKE(l, FINALS, final->place, day, final_mark_set, FINAL_MARK_SET);
+    Zhurnal__V1__FinalMarkSet *set = item->event->final_mark_set;
+    set->pupil = final->pupil;
+    set->page = final->page;
+    set->period = final->period;
+    set->mark = make_mark(l, final->value);
+    if (held != NULL && is_same_mark(held, set->mark)) {
+        plan_stands(l, THING_FINALS);
+    } else if (is_brought || (e != NULL && e->final_mark_set->page != final->page)) {
+        old_leave_out(m, final->place, "%s",
+            SAY(l, "the journal has this final mark from another page or school",
+                "эта итоговая отметка уже есть: с другой страницы или из другой школы"));
+    } else if (may_have_final(m, &cell, period) && may_have_mark(m, &cell, final->value)) {
+        if (e != NULL) {
+            compare_mark(m, &cell, item, standing.fact, held);
+        } else if (add_once(m, item, standing)) {
+            old_count_new(m, final->place, final->pupil, final->page, NEW_FINAL);
+        }
+    }
+}
+
+/* ---- reasons of absences ---- */
+
+static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
+{
+    struct standing standing = {0};
+    for (const struct lookup_item *at =
+             lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0));
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__AbsenceExcused *e = held_event(at->thing)->absence_excused;
+        if (e->from_day == excuse->from && e->to_day == excuse->to &&
+            e->absence_reason == excuse->reason) {
+            note_standing(&standing, at->thing);
+        }
+    }
+    if (school_stays(m, excuse->pupil)->count == 0) {
+        old_leave_out(m, excuse->place,
+            SAY(m->l, "%s is in no class", "%s не числится ни в одном классе"),
+            holdings_person_name(m->l, excuse->pupil));
+        return;
+    }
+    const uint32_t day =
+        earlier(earlier(excuse->from, m->l->today), holdings_day_after(m->kept_from, -1));
+    struct planned *item =
+        PLAN_MAKE(m->l, LESSONS, excuse->place, day, absence_excused, ABSENCE_EXCUSED);
+    item->event->absence_excused->pupil = excuse->pupil;
+    item->event->absence_excused->from_day = excuse->from;
+    item->event->absence_excused->to_day = excuse->to;
+    item->event->absence_excused->absence_reason = excuse->reason;
+    (void)add_once(m, item, standing);
+}
+
+void record_old_marks(struct old_marks *m)
+{
+    for (struct old_lesson *lesson = m->lessons; lesson != NULL; lesson = lesson->next) {
+        record_lesson(m, lesson);
+    }
+    for (const struct old_excuse *excuse = m->excuses; excuse != NULL; excuse = excuse->next) {
+        record_excuse(m, excuse);
+    }
+    for (const struct old_final *final = m->finals; final != NULL; final = final->next) {
+        record_final(m, final);
+    }
+}

@@ -1,0 +1,286 @@
+/* A file may bring a school and its marks at once. So marks are checked against the journal with
+ * the planned events in it. */
+#include "documents/import/marks/old_marks.h"
+
+#include <string.h>
+
+/* ---- the journal's old marks ---- */
+
+static void file_fact(
+    struct old_marks *m, uint32_t kind, uint64_t a, uint64_t b, const held_fact *fact)
+{
+    lookup_add(m->l, &m->lookup, LOOKUP_KEY(kind, a, b), fact);
+}
+
+bool school_file_old_fact(struct old_marks *m, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(LESSON_HELD):
+        file_fact(m, HELD_AT_SLOT, e->lesson_held->page,
+            (uint64_t)e->day << 8 | e->lesson_held->slot, fact);
+        if (!fact->imported && held_is_in_force(fact)) {
+            file_fact(m, HELD_TAUGHT, e->lesson_held->page, 0, fact);
+            file_fact(m, HELD_TAUGHT, 0, 0, fact);
+        }
+        return true;
+    case EVENT_KIND(WORK_SET):
+        file_fact(m, HELD_AT_LESSON, e->work_set->work, e->kind_case, fact);
+        return true;
+    case EVENT_KIND(ATTENDANCE_TAKEN):
+        file_fact(m, HELD_AT_LESSON, e->attendance_taken->lesson, e->kind_case, fact);
+        return true;
+    case EVENT_KIND(HOMEWORK_SET):
+        file_fact(m, HELD_AT_LESSON, e->homework_set->lesson, e->kind_case, fact);
+        return true;
+    case EVENT_KIND(MARK_SET): /* Its lesson and its work have one place in the message. */
+        file_fact(m, HELD_MARK, e->mark_set->lesson, e->mark_set->pupil, fact);
+        file_fact(m, HELD_AT_LESSON, e->mark_set->lesson, e->kind_case, fact);
+        return true;
+    case EVENT_KIND(FINAL_MARK_SET):
+        file_fact(m, HELD_FINAL, e->final_mark_set->pupil, e->final_mark_set->period, fact);
+        return true;
+    case EVENT_KIND(MARKS_BROUGHT):
+        file_fact(m, HELD_FINAL, e->marks_brought->pupil, e->marks_brought->period, fact);
+        return true;
+    case EVENT_KIND(ABSENCE_EXCUSED):
+        file_fact(m, HELD_EXCUSE, e->absence_excused->pupil, 0, fact);
+        return true;
+    default:
+        return marks_has_kind(e);
+    }
+}
+
+/* ---- the other facts, with the plan ---- */
+
+struct assumed {
+    struct lists *l;
+    Zhurnal__V1__GetRosterResponse *roster;
+    size_t fact_room, person_room;
+    struct lookup ended; /* (entry, event): the plan corrects or voids it. */
+};
+
+struct lookup_key school_key_of_ref(const Zhurnal__V1__EventRef *ref)
+{
+    uint64_t halves[2] = {0, 0};
+    if (ref->entry_id.len == sizeof halves) {
+        memcpy(halves, ref->entry_id.data, sizeof halves);
+    }
+    return LOOKUP_KEY(ref->event, halves[0], halves[1]);
+}
+
+static void assume_fact(struct assumed *a, const held_fact *fact)
+{
+    Zhurnal__V1__GetRosterResponse *roster = a->roster;
+    roster->facts =
+        job_grow(a->l, roster->facts, roster->n_facts, sizeof *roster->facts, &a->fact_room);
+    roster->facts[roster->n_facts++] = (held_fact *)(uintptr_t)fact; /* It is only read. */
+}
+
+static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
+{
+    held_fact *fact = JOB_MESSAGE(a->l, roster_fact);
+    fact->fact = JOB_MESSAGE(a->l, fact);
+    fact->fact->ref = JOB_MESSAGE(a->l, event_ref);
+    fact->fact->event = event;
+    assume_fact(a, fact);
+}
+
+/* A move ends the groups of the former class. This takes all groups of the journal for such. */
+static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
+{
+    for (const struct lookup_item *at =
+             holdings_all(a->l, EVENT_KIND(GROUP_JOINED), move->pupil_moved->pupil, 0);
+         at != NULL; at = at->next) {
+        struct planned *left = PLAN_MAKE(
+            a->l, GROUPS, NOWHERE, holdings_day_after(move->day, -1), group_left, GROUP_LEFT);
+        left->event->group_left->pupil = move->pupil_moved->pupil;
+        left->event->group_left->group = holdings_key(a->l, held_event(at->thing)).b;
+        assume_event(a, left->event);
+    }
+}
+
+static void assume_person(struct assumed *a, const Zhurnal__V1__Person *person)
+{
+    Zhurnal__V1__GetRosterResponse *roster = a->roster;
+    roster->persons = job_grow(
+        a->l, roster->persons, roster->n_persons, sizeof *roster->persons, &a->person_room);
+    roster->persons[roster->n_persons++] =
+        (Zhurnal__V1__Person *)(uintptr_t)person; /* It is only read. */
+}
+
+/* The first person with an id counts, so the names of the file come before those of the journal. */
+static void assume_persons(struct assumed *a)
+{
+    struct lists *l = a->l;
+    for (const struct list_person *at = l->school->persons; at != NULL; at = at->next) {
+        if (at->id != 0 && !at->is_skipped && at->same_as == NULL &&
+            (at->held == NULL || at->takes_name)) {
+            Zhurnal__V1__Person *person = JOB_MESSAGE(l, person);
+            person->person = at->id;
+            person->surname = plan_text(at->name.surname);
+            person->given_name = plan_text(at->name.given);
+            person->patronymic = plan_text(at->name.patronymic);
+            person->birth_date = plan_text(at->born != 0 ? job_day(l, at->born) : "");
+            assume_person(a, person);
+        }
+    }
+    for (size_t i = 0; i < l->holdings->person_count; i++) {
+        assume_person(a, l->holdings->persons[i]);
+    }
+}
+
+struct holdings *school_after_load(struct old_marks *m)
+{
+    struct lists *l = m->l;
+    struct holdings *before = l->holdings;
+    struct assumed a = {.l = l, .roster = JOB_MESSAGE(l, get_roster_response)};
+    for (const struct planned *item = l->plan->first; item != NULL; item = item->next) {
+        const Zhurnal__V1__Event *e = item->event;
+        const Zhurnal__V1__EventRef *ref =
+            e->kind_case == EVENT_KIND(ENTRY_VOIDED) ? e->entry_voided->ref : e->replaces;
+        if (ref != NULL) {
+            lookup_add(l, &a.ended, school_key_of_ref(ref), item);
+        }
+    }
+    for (size_t i = 0; i < before->fact_count; i++) {
+        const held_fact *fact = before->facts[i];
+        if (!school_file_old_fact(m, fact) && held_is_in_force(fact) &&
+            lookup_first(&a.ended, school_key_of_ref(fact->fact->ref)) == NULL) {
+            assume_fact(&a, fact);
+        }
+    }
+    for (const struct planned *item = l->plan->first; item != NULL; item = item->next) {
+        assume_event(&a, item->event);
+        if (item->event->kind_case == EVENT_KIND(PUPIL_MOVED)) {
+            assume_groups_end(&a, item->event);
+        }
+    }
+    assume_persons(&a);
+    a.roster->index = before->index;
+    a.roster->level = before->level;
+    struct holdings *after = job_array(l, 1, sizeof *after);
+    l->holdings = after;
+    holdings_take(l, a.roster);
+    l->holdings = before;
+    return after;
+}
+
+/* ---- questions ---- */
+
+const Zhurnal__V1__PageOpened *school_page(const struct old_marks *m, uint64_t page)
+{
+    const held_fact *fact =
+        page != 0 ? holdings_find(m->l, EVENT_KIND(PAGE_OPENED), page, 0) : NULL;
+    return fact != NULL ? held_event(fact)->page_opened : NULL;
+}
+
+const Zhurnal__V1__PeriodDefined *school_period(const struct old_marks *m, uint64_t period)
+{
+    const held_fact *fact =
+        period != 0 ? holdings_find(m->l, EVENT_KIND(PERIOD_DEFINED), period, 0) : NULL;
+    return fact != NULL ? held_event(fact)->period_defined : NULL;
+}
+
+const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil)
+{
+    struct held_spans *stays = lookup_first(&m->lookup, LOOKUP_KEY(OLD_STAYS, pupil, 0));
+    if (stays == NULL) {
+        stays = job_array(m->l, 1, sizeof *stays);
+        *stays = holdings_stays(m->l, pupil);
+        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_STAYS, pupil, 0), stays);
+    }
+    return stays;
+}
+
+static const struct held_span *span_on(const struct held_spans *spans, uint32_t day)
+{
+    for (size_t i = spans->count; i-- > 0;) {
+        if (spans->at[i].from <= day && (spans->at[i].to == 0 || day <= spans->at[i].to)) {
+            return &spans->at[i];
+        }
+    }
+    return NULL;
+}
+
+const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day)
+{
+    const struct held_span *stay = span_on(school_stays(m, pupil), day);
+    const held_fact *fact =
+        stay != NULL ? holdings_find(m->l, EVENT_KIND(CLASS_FORMED), stay->of, 0) : NULL;
+    return fact != NULL ? held_event(fact)->class_formed : NULL;
+}
+
+/* Who leaves the school leaves its groups too, and is not in them after a return. */
+static bool is_in_group(struct old_marks *m, uint64_t pupil, uint64_t group, uint32_t day)
+{
+    struct held_spans *spans = lookup_first(&m->lookup, LOOKUP_KEY(OLD_GROUP_SPANS, pupil, group));
+    if (spans == NULL) {
+        spans = job_array(m->l, 1, sizeof *spans);
+        *spans = holdings_spans(m->l, EVENT_KIND(GROUP_JOINED), pupil, group);
+        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_GROUP_SPANS, pupil, group), spans);
+    }
+    const struct held_span *span = span_on(spans, day);
+    for (const struct lookup_item *at = holdings_all(m->l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
+         span != NULL && at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        span = e->kind_case == EVENT_KIND(PUPIL_LEFT) && e->day >= span->from && e->day < day
+            ? NULL
+            : span;
+    }
+    return span != NULL;
+}
+
+static bool has_own_plan(const struct old_marks *m, uint64_t pupil, uint64_t subject, uint32_t day)
+{
+    for (const struct lookup_item *at =
+             holdings_all(m->l, EVENT_KIND(INDIVIDUAL_PLAN_SET), pupil, subject);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__IndividualPlanSet *plan = held_event(at->thing)->individual_plan_set;
+        if (plan->from_day <= day && (plan->to_day == 0 || day <= plan->to_day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool school_is_on_page(
+    struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day)
+{
+    const struct held_span *stay = span_on(school_stays(m, pupil), day);
+    if (stay == NULL || page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return stay != NULL && page->pupil == pupil;
+    }
+    const bool is_member = page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
+        ? is_in_group(m, pupil, page->group, day)
+        : stay->of == page->class_id;
+    return is_member && !has_own_plan(m, pupil, page->subject, day);
+}
+
+bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, uint32_t to)
+{
+    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(HELD_TAUGHT, page, 0));
+         at != NULL; at = at->next) {
+        if (held_event(at->thing)->day >= from && held_event(at->thing)->day <= to) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool school_is_locked(const struct old_marks *m, uint64_t page, uint32_t day)
+{
+    for (const struct lookup_item *at = holdings_all(m->l, EVENT_KIND(PAGE_SIGNED_OFF), 0, 0);
+         at != NULL && page != 0 && school_is_taught(m, page, 0, UINT32_MAX); at = at->next) {
+        const Zhurnal__V1__PageSignedOff *signed_off = held_event(at->thing)->page_signed_off;
+        const Zhurnal__V1__PeriodDefined *period =
+            signed_off->page == page && held_is_in_force(at->thing)
+            ? school_period(m, signed_off->period)
+            : NULL;
+        if (period != NULL && period->first_day <= day && day <= period->last_day &&
+            school_is_taught(m, page, period->first_day, period->last_day)) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,178 @@
+/* Takes back the old marks of a load. Each event is voided by itself, the newest first. A voided
+ * lesson would take along what others have recorded at it since, so such a lesson stays. */
+#include "documents/import/marks/old_marks.h"
+
+/* Returns 0 for what is recorded at no lesson or work. */
+static uint64_t recorded_at(const Zhurnal__V1__Event *e)
+{
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(WORK_SET):
+        return e->work_set->lesson;
+    case EVENT_KIND(MARK_SET):
+        return e->mark_set->lesson; /* The work has the same place. */
+    case EVENT_KIND(ATTENDANCE_TAKEN):
+        return e->attendance_taken->lesson;
+    case EVENT_KIND(HOMEWORK_SET):
+        return e->homework_set->lesson;
+    case EVENT_KIND(COMMENT_ADDED):
+        return e->comment_added->lesson;
+    case EVENT_KIND(NOTE_ADDED):
+        return e->note_added->lesson;
+    default:
+        return 0;
+    }
+}
+
+/* The id of a lesson or a work, or 0. */
+static uint64_t id_of(const Zhurnal__V1__Event *e)
+{
+    return e->kind_case == EVENT_KIND(LESSON_HELD) ? e->lesson_held->lesson
+        : e->kind_case == EVENT_KIND(WORK_SET)     ? e->work_set->work
+                                                   : 0;
+}
+
+static bool is_of_period(const Zhurnal__V1__Event *e)
+{
+    return e->kind_case == EVENT_KIND(FINAL_MARK_SET) || e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+}
+
+bool marks_has_kind(const Zhurnal__V1__Event *e)
+{
+    return recorded_at(e) != 0 || id_of(e) != 0 || is_of_period(e) ||
+        e->kind_case == EVENT_KIND(ABSENCE_EXCUSED);
+}
+
+static void index_facts(struct old_marks *m)
+{
+    struct lists *l = m->l;
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const held_fact *fact = l->holdings->facts[i];
+        const Zhurnal__V1__Event *e = held_event(fact);
+        if (!school_file_old_fact(m, fact) || !held_is_in_force(fact)) {
+            continue;
+        }
+        if (recorded_at(e) != 0) {
+            lookup_add(l, &m->lookup, LOOKUP_KEY(HELD_WITHIN, recorded_at(e), 0), fact);
+        }
+        if (id_of(e) != 0) {
+            lookup_add(l, &m->lookup, LOOKUP_KEY(HELD_BY_ID, id_of(e), 0), fact);
+        }
+    }
+}
+
+/* Returns 0 for what stands on no page. */
+static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
+{
+    for (int steps = 0; steps < 2 && recorded_at(e) != 0; steps++) {
+        const held_fact *at = lookup_first(&m->lookup, LOOKUP_KEY(HELD_BY_ID, recorded_at(e), 0));
+        e = at != NULL ? held_event(at) : e;
+    }
+    return e->kind_case == EVENT_KIND(LESSON_HELD)   ? e->lesson_held->page
+        : e->kind_case == EVENT_KIND(FINAL_MARK_SET) ? e->final_mark_set->page
+                                                     : 0;
+}
+
+/* `former` is what the fact has corrected, or NULL. */
+static const char *why_it_stays(struct old_marks *m, const held_fact *fact, const held_fact *former)
+{
+    struct lists *l = m->l;
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const uint64_t page = page_of(m, e);
+    const Zhurnal__V1__PeriodDefined *period = e->kind_case == EVENT_KIND(FINAL_MARK_SET)
+        ? school_period(m, e->final_mark_set->period)
+        : NULL;
+    if (former != NULL && (former->veiled || id_of(e) != 0)) {
+        return SAY(l, "this correction can only be corrected again",
+            "это исправление можно только исправить ещё раз");
+    }
+    if (!fact->imported && l->options.role != ROLE_OF(SECRETARY)) {
+        return SAY(
+            l, "only the secretary can take these back", "их может отменить только секретарь");
+    }
+    if (e->day >= m->kept_from ||
+        (period != NULL &&
+            (period->first_day >= m->kept_from ||
+                school_is_taught(m, page, m->kept_from, period->last_day)))) {
+        return SAY(l, "that time is kept here by the teacher", "это время уже ведёт учитель");
+    }
+    if (school_is_locked(m, page, period != NULL ? period->first_day : e->day)) {
+        return SAY(l, "the page is signed off", "страница подписана");
+    }
+    for (const struct lookup_item *at =
+             lookup_all(&m->lookup, LOOKUP_KEY(HELD_WITHIN, id_of(e), 0));
+         at != NULL; at = at->next) {
+        if (lookup_first(&m->lookup, LOOKUP_KEY(OLD_VOIDED, (uintptr_t)at->thing, 0)) == NULL) {
+            return SAY(l, "later records depend on it", "от этого зависят более поздние записи");
+        }
+    }
+    return NULL;
+}
+
+static void plan_opposite(struct old_marks *m, const held_fact *fact, const held_fact *former)
+{
+    struct lists *l = m->l;
+    const Zhurnal__V1__Event *e = held_event(fact);
+    struct planned *item = PLAN_MAKE(l, LESSONS, NOWHERE, e->day, entry_voided, ENTRY_VOIDED);
+    if (former != NULL) {
+        item->event->kind_case = e->kind_case;
+        item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
+        plan_replace(item, fact);
+    } else {
+        item->event->entry_voided->ref = fact->fact->ref;
+        item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+        lookup_add(l, &m->lookup, LOOKUP_KEY(OLD_VOIDED, (uintptr_t)fact, 0), fact);
+    }
+    item->thing = is_of_period(e) ? THING_FINALS : THING_LESSONS;
+    item->rank = RANK_OFFICE;
+    (void)plan_add(l, item);
+}
+
+/* One note for each page and outcome. */
+static void say(struct old_marks *m, uint64_t page, const char *why)
+{
+    struct lists *l = m->l;
+    const struct lookup_key key =
+        LOOKUP_KEY(OLD_LEFT_OUT, page, why != NULL ? lookup_text(why) : 1);
+    if (lookup_first(&m->lookup, key) != NULL) {
+        return;
+    }
+    const char *what = page != 0
+        ? job_format(l, SAY(l, "old lessons and marks of %s", "прежние уроки и отметки «%s»"),
+              holdings_page_name(l, page))
+        : SAY(l, "reasons of absences, and marks of other schools",
+              "причины пропусков и отметки из других школ");
+    lookup_add(l, &m->lookup, key, what);
+    if (why != NULL) {
+        (void)job_note(l, SECTION_KEPT, NOWHERE,
+            SAY(l, "some %s stay: %s", "Частично останутся: %s — %s"), what, why);
+    } else {
+        (void)job_note(
+            l, SECTION_CHANGED, NOWHERE, SAY(l, "%s are taken back", "Отменяются: %s"), what);
+    }
+}
+
+void marks_take_back(struct lists *l, const held_fact *const *facts, size_t count)
+{
+    struct old_marks m = {.l = l};
+    struct lookup corrected = {0};
+    const held_fact *started = holdings_find(l, EVENT_KIND(JOURNAL_STARTED), 0, 0);
+    m.kept_from = started != NULL ? held_event(started)->day : 0;
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const held_fact *fact = l->holdings->facts[i];
+        if (!held_is_in_force(fact) && marks_has_kind(held_event(fact))) {
+            lookup_add(l, &corrected, school_key_of_ref(fact->gone_by), fact);
+        }
+    }
+    index_facts(&m);
+    for (size_t i = 0; i < count; i++) {
+        if (!marks_has_kind(held_event(facts[i]))) {
+            continue;
+        }
+        const held_fact *former = lookup_first(&corrected, school_key_of_ref(facts[i]->fact->ref));
+        const char *why = why_it_stays(&m, facts[i], former);
+        if (why == NULL) {
+            plan_opposite(&m, facts[i], former);
+        }
+        say(&m, page_of(&m, held_event(facts[i])), why);
+    }
+}

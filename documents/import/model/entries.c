@@ -1,0 +1,148 @@
+/* Cuts the plan into entries, each with its actor and its id. */
+#include "documents/import/model/load_id.h"
+#include "documents/import/model/plan.h"
+#include "documents/import/model/roster.h"
+
+#include <string.h>
+
+/* An entry has at most 1,000 events, 4,000 texts and 1 MiB. A removal reads many rows, and the
+ * judge limits what one entry may read. */
+enum { EVENTS_MAX = 500, PARTS_MAX = 2000, BYTES_MAX = 512 << 10, WEIGHT_OF_REMOVAL = 25 };
+
+/* Events that follow each other, from `first` up to `end`. */
+struct run {
+    struct planned *first, *end;
+    size_t events, weight, parts, bytes;
+    enum plan_rank rank;
+};
+
+static struct run joined_from(struct planned *first)
+{
+    struct run run = {.first = first, .end = first};
+    do {
+        const struct planned *item = run.end;
+        run.events++;
+        run.weight += item->event->kind_case == EVENT_KIND(PERSON_REMOVED) ? WEIGHT_OF_REMOVAL : 1;
+        run.parts += item->part_count;
+        run.bytes += zhurnal__v1__event__get_packed_size(item->event);
+        for (size_t i = 0; i < item->part_count; i++) {
+            run.bytes += strlen(item->parts[i]->text);
+        }
+        run.rank = item->rank > run.rank ? item->rank : run.rank;
+        run.end = item->next;
+    } while (run.end != NULL && run.end->joins && run.weight < EVENTS_MAX);
+    return run;
+}
+
+static bool is_by_secretary(const struct lists *l, enum plan_rank rank)
+{
+    return l->options.person == 0 && rank == RANK_OFFICE && l->plan->secretary != 0;
+}
+
+static bool fits(const struct lists *l, const struct run *run, const struct run *more)
+{
+    const enum plan_thing a = run->first->thing;
+    const enum plan_thing b = more->first->thing;
+    return run->rank != RANK_FOUNDER &&
+        is_by_secretary(l, run->rank) == is_by_secretary(l, more->rank) &&
+        (a == b || (a < THING_LESSONS && b < THING_LESSONS)) &&
+        run->weight + more->weight <= EVENTS_MAX && run->parts + more->parts <= PARTS_MAX &&
+        run->bytes + more->bytes <= BYTES_MAX;
+}
+
+/* An event counts its texts from 1, and the entry counts those of all its events. */
+static void shift_parts(ProtobufCMessage *message, size_t by)
+{
+    static const char suffix[] = "_part";
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const size_t size = strlen(field->name);
+        if (size >= sizeof suffix &&
+            strcmp(field->name + size - (sizeof suffix - 1), suffix) == 0) {
+            uint32_t number;
+            memcpy(&number, (char *)message + field->offset, sizeof number);
+            number += number != 0 ? (uint32_t)by : 0;
+            memcpy((char *)message + field->offset, &number, sizeof number);
+        }
+    }
+}
+
+static Zhurnal__V1__Actor *actor_of(struct lists *l, enum plan_rank rank)
+{
+    Zhurnal__V1__Actor *actor = JOB_MESSAGE(l, actor);
+    if (l->options.person != 0) {
+        actor->person = l->options.person;
+        actor->role = l->options.role;
+    } else {
+        actor->person = is_by_secretary(l, rank) ? l->plan->secretary : l->plan->head;
+        actor->role = is_by_secretary(l, rank) ? ROLE_OF(SECRETARY) : ROLE_OF(HEAD);
+    }
+    return actor;
+}
+
+static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run)
+{
+    Zhurnal__V1__Draft *draft = JOB_MESSAGE(l, draft);
+    uint8_t *id = job_array(l, UUID_SIZE, 1);
+    draft->entry_id = (ProtobufCBinaryData){.data = id, .len = UUID_SIZE};
+    draft->events = job_array(l, run->events, sizeof *draft->events);
+    if (run->first->event->kind_case != EVENT_KIND(SCHOOL_REGISTERED)) {
+        draft->school = l->roster->school;
+    }
+    if (run->rank == RANK_FOUNDER) {
+        uuid7(l->options.now_ms, id);
+        return draft;
+    }
+    draft->actor = actor_of(l, run->rank);
+    /* Each entry raises the journal's index, so a load that goes on repeats no number. */
+    load_id_write(&(struct load_id){.load = l->plan->load,
+                      .input = l->input_mark,
+                      .number = (uint32_t)(l->holdings->index + l->plan->entry_count),
+                      .is_last = run->end == NULL,
+                      .takes_back = l->plan->takes_back},
+        id);
+    return draft;
+}
+
+static void add_entry(struct lists *l, const struct run *run)
+{
+    struct list_plan *plan = l->plan;
+    Zhurnal__V1__AppendRequest *request = JOB_MESSAGE(l, append_request);
+    const char **places = job_array(l, run->events, sizeof *places);
+    Zhurnal__V1__Draft *draft = draft_of(l, run);
+    request->draft = draft;
+    request->personal = job_array(l, run->parts, sizeof *request->personal);
+    for (const struct planned *item = run->first; item != run->end; item = item->next) {
+        if (item->part_count > 0) {
+            shift_parts(&item->event->mark_set->base, request->n_personal); /* Of any kind. */
+        }
+        for (size_t i = 0; i < item->part_count; i++) {
+            request->personal[request->n_personal++] = item->parts[i];
+        }
+        places[draft->n_events] = notes_place(&l->notes, item->place);
+        draft->events[draft->n_events++] = item->event;
+    }
+    plan->entries =
+        job_grow(l, plan->entries, plan->entry_count, sizeof *plan->entries, &plan->entry_room);
+    plan->entries[plan->entry_count++] = (struct lists_entry){request, places};
+}
+
+void plan_cut(struct lists *l)
+{
+    for (struct planned *next = l->plan->first; next != NULL;) {
+        struct run run = joined_from(next);
+        while (run.end != NULL) {
+            const struct run more = joined_from(run.end);
+            if (!fits(l, &run, &more)) {
+                break;
+            }
+            run.end = more.end;
+            run.events += more.events;
+            run.weight += more.weight;
+            run.parts += more.parts;
+            run.bytes += more.bytes;
+        }
+        add_entry(l, &run);
+        next = run.end;
+    }
+}

@@ -1,0 +1,481 @@
+#include "documents/import/model/holdings.h"
+
+#include "base/civil_day.h"
+#include "documents/import/model/load_id.h"
+#include "documents/tables/person_name.h"
+#include "documents/tables/values.h"
+
+#include <inttypes.h>
+
+/* Keys that are no kind of event. */
+enum { PERSONS = 1 << 16, PAGES_OF, TAUGHT, RECORDS, EVER_GRANTED, KEPT_AS, CHILDREN, FINISHED };
+
+/* ---- keys ---- */
+
+static struct lookup_key key_of_people(const struct lists *l, const Zhurnal__V1__Event *e)
+{
+#define KEY(kind, a, b) LOOKUP_KEY(EVENT_KIND(kind), a, b)
+#define KEPT(id)        holdings_kept_id(l, id)
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(PERSON_REGISTERED):
+        return KEY(PERSON_REGISTERED, e->person_registered->person, 0);
+    case EVENT_KIND(PERSON_UPDATED):
+        return KEY(PERSON_REGISTERED, e->person_updated->person, 0);
+    case EVENT_KIND(ROLE_GRANTED):
+        return KEY(ROLE_GRANTED, e->role_granted->person, e->role_granted->role);
+    case EVENT_KIND(ROLE_REVOKED):
+        return KEY(ROLE_GRANTED, e->role_revoked->person, e->role_revoked->role);
+    case EVENT_KIND(PUPIL_ENROLLED):
+        return KEY(PUPIL_ENROLLED, KEPT(e->pupil_enrolled->pupil), 0);
+    case EVENT_KIND(PUPIL_MOVED):
+        return KEY(PUPIL_ENROLLED, KEPT(e->pupil_moved->pupil), 0);
+    case EVENT_KIND(PUPIL_LEFT):
+        return KEY(PUPIL_ENROLLED, KEPT(e->pupil_left->pupil), 0);
+    case EVENT_KIND(GUARDIAN_LINKED):
+        return KEY(
+            GUARDIAN_LINKED, KEPT(e->guardian_linked->pupil), KEPT(e->guardian_linked->guardian));
+    case EVENT_KIND(GUARDIAN_UNLINKED):
+        return KEY(GUARDIAN_LINKED, KEPT(e->guardian_unlinked->pupil),
+            KEPT(e->guardian_unlinked->guardian));
+    case EVENT_KIND(GROUP_JOINED):
+        return KEY(GROUP_JOINED, KEPT(e->group_joined->pupil), e->group_joined->group);
+    case EVENT_KIND(GROUP_LEFT):
+        return KEY(GROUP_JOINED, KEPT(e->group_left->pupil), e->group_left->group);
+    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+        return KEY(INDIVIDUAL_PLAN_SET, KEPT(e->individual_plan_set->pupil),
+            e->individual_plan_set->subject);
+    default:
+        return LOOKUP_KEY(e->kind_case, 0, 0);
+    }
+#undef KEPT
+}
+
+struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *e)
+{
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(SCHOOL_YEAR_OPENED):
+        return KEY(SCHOOL_YEAR_OPENED, e->school_year_opened->year, 0);
+    case EVENT_KIND(PERIOD_DEFINED):
+        return KEY(PERIOD_DEFINED, e->period_defined->period, 0);
+    case EVENT_KIND(CALENDAR_DAY_SET):
+        return KEY(CALENDAR_DAY_SET, e->day, 0);
+    case EVENT_KIND(SUBJECT_DEFINED):
+        return KEY(SUBJECT_DEFINED, e->subject_defined->subject, 0);
+    case EVENT_KIND(CLASS_FORMED):
+        return KEY(CLASS_FORMED, e->class_formed->class_id, 0);
+    case EVENT_KIND(CLASS_CLOSED):
+        return KEY(CLASS_CLOSED, e->class_closed->class_id, 0);
+    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+        return KEY(CLASS_TEACHER_ASSIGNED, e->class_teacher_assigned->class_id,
+            e->class_teacher_assigned->teacher);
+    case EVENT_KIND(CLASS_TEACHER_ENDED):
+        return KEY(CLASS_TEACHER_ASSIGNED, e->class_teacher_ended->class_id,
+            e->class_teacher_ended->teacher);
+    case EVENT_KIND(GROUP_FORMED):
+        return KEY(GROUP_FORMED, e->group_formed->group, 0);
+    case EVENT_KIND(PAGE_OPENED):
+        return KEY(PAGE_OPENED, e->page_opened->page, 0);
+    case EVENT_KIND(TEACHING_ASSIGNED):
+        return KEY(TEACHING_ASSIGNED, e->teaching_assigned->page, e->teaching_assigned->teacher);
+    case EVENT_KIND(TEACHING_ENDED):
+        return KEY(TEACHING_ASSIGNED, e->teaching_ended->page, e->teaching_ended->teacher);
+    case EVENT_KIND(TIMETABLE_SET):
+        return KEY(TIMETABLE_SET, e->timetable_set->page, 0);
+    case EVENT_KIND(PAGE_SIGNED_OFF):
+        return KEY(PAGE_SIGNED_OFF, e->page_signed_off->period, 0);
+    default:
+        return key_of_people(l, e);
+    }
+#undef KEY
+}
+
+/* ---- filling ---- */
+
+static void list_fact(struct lists *l, const held_fact *fact)
+{
+    struct lookup *lookup = &l->holdings->lookup;
+    const Zhurnal__V1__Event *event = held_event(fact);
+    const struct lookup_key key = holdings_key(l, event);
+    lookup_add(l, lookup, LOOKUP_KEY(key.kind, 0, 0), fact);
+    if (key.a != 0) {
+        lookup_add(l, lookup, LOOKUP_KEY(key.kind, key.a, 0), fact);
+    }
+    if (key.b != 0) {
+        lookup_add(l, lookup, key, fact);
+    }
+    if (key.kind == EVENT_KIND(GUARDIAN_LINKED)) {
+        lookup_add(l, lookup, LOOKUP_KEY(CHILDREN, key.b, 0), fact);
+    }
+    if (event->kind_case == EVENT_KIND(PAGE_OPENED) && held_is_in_force(fact)) {
+        const uint64_t owner = event->page_opened->class_id; /* All owners have this place. */
+        lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, 0), fact);
+        lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, event->page_opened->subject), fact);
+    }
+}
+
+static void take_fact(struct lists *l, const held_fact *fact)
+{
+    struct holdings *h = l->holdings;
+    if (fact->fact == NULL || fact->fact->event == NULL || fact->fact->ref == NULL) {
+        return;
+    }
+    const Zhurnal__V1__Event *event = held_event(fact);
+    const struct load_id load = load_id_read(fact->fact->ref);
+    if (load.is_last && !holdings_was_finished(l, load.load)) {
+        lookup_add(l, &h->lookup, LOOKUP_KEY(FINISHED, load.load, 0), fact);
+    }
+    if (event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
+        lookup_add(l, &h->lookup, LOOKUP_KEY(EVER_GRANTED, event->role_granted->person, 0), fact);
+    }
+    if (event->kind_case == EVENT_KIND(PERSONS_MERGED) && held_is_in_force(fact)) {
+        lookup_add(l, &h->lookup, LOOKUP_KEY(KEPT_AS, event->persons_merged->dropped, 0), fact);
+    }
+    if (held_is_in_force(fact) || !load_id_read(fact->gone_by).takes_back) {
+        h->facts = job_grow(l, h->facts, h->fact_count, sizeof *h->facts, &h->fact_room);
+        h->facts[h->fact_count++] = fact;
+    }
+}
+
+void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response)
+{
+    struct holdings *h = l->holdings;
+    const Zhurnal__V1__GetRosterResponse *copy = job_copy(l, &response->base);
+    for (size_t i = 0; i < copy->n_facts; i++) {
+        take_fact(l, copy->facts[i]);
+    }
+    for (size_t i = 0; i < copy->n_persons; i++) {
+        h->persons = job_grow(l, h->persons, h->person_count, sizeof *h->persons, &h->person_room);
+        h->persons[h->person_count++] = copy->persons[i];
+        lookup_add(
+            l, &h->lookup, LOOKUP_KEY(PERSONS, copy->persons[i]->person, 0), copy->persons[i]);
+    }
+    for (size_t i = 0; i < copy->n_taught_pages; i++) {
+        lookup_add(l, &h->lookup, LOOKUP_KEY(TAUGHT, copy->taught_pages[i], 0), copy);
+    }
+    for (size_t i = 0; i < copy->n_records; i++) {
+        lookup_add(
+            l, &h->lookup, LOOKUP_KEY(RECORDS, copy->records[i]->person, 0), copy->records[i]);
+    }
+    l->today = civil_day_exists(copy->today) ? copy->today : l->today;
+    h->index = copy->index;
+    h->level = copy->level;
+    h->request.token = copy->next_token;
+    h->request.min_index = copy->index;
+    h->is_whole = copy->next_token[0] == '\0';
+    /* The keys depend on the merges, which may come with the last answer. */
+    for (size_t i = 0; h->is_whole && i < h->fact_count; i++) {
+        list_fact(l, h->facts[i]);
+    }
+}
+
+/* ---- facts ---- */
+
+const struct lookup_item *holdings_all(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
+{
+    return lookup_all(&l->holdings->lookup, LOOKUP_KEY(kind, a, b));
+}
+
+const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
+{
+    const held_fact *found = NULL;
+    for (const struct lookup_item *at = holdings_all(l, kind, a, b); at != NULL; at = at->next) {
+        if (held_is_in_force(at->thing) && (uint32_t)held_event(at->thing)->kind_case == kind) {
+            found = at->thing;
+        }
+    }
+    return found;
+}
+
+const struct lookup_item *holdings_pages_of(const struct lists *l, uint64_t owner, uint64_t subject)
+{
+    return holdings_all(l, PAGES_OF, owner, subject);
+}
+
+bool holdings_is_taught(const struct lists *l, uint64_t page)
+{
+    return holdings_all(l, TAUGHT, page, 0) != NULL;
+}
+
+bool holdings_has_lessons(const struct lists *l, uint64_t owner)
+{
+    for (const struct lookup_item *at = holdings_pages_of(l, owner, 0); at != NULL; at = at->next) {
+        if (holdings_is_taught(l, held_event(at->thing)->page_opened->page)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool holdings_was_finished(const struct lists *l, uint64_t load)
+{
+    return holdings_all(l, FINISHED, load, 0) != NULL;
+}
+
+bool holdings_is_of_level_10(const struct lists *l)
+{
+    enum { LEVEL = 10 };
+    return l->holdings->level >= LEVEL;
+}
+
+/* ---- people ---- */
+
+const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id)
+{
+    return lookup_first(&l->holdings->lookup, LOOKUP_KEY(PERSONS, id, 0));
+}
+
+uint64_t holdings_kept_id(const struct lists *l, uint64_t id)
+{
+    enum { MERGES_MAX = 64 }; /* Pages of one answer may be of different times, and form a ring. */
+    for (unsigned i = 0; i < MERGES_MAX; i++) {
+        const held_fact *merge = lookup_first(&l->holdings->lookup, LOOKUP_KEY(KEPT_AS, id, 0));
+        if (merge == NULL) {
+            break;
+        }
+        id = held_event(merge)->persons_merged->person;
+    }
+    return id;
+}
+
+uint64_t holdings_last_record(const struct lists *l, uint64_t person)
+{
+    const Zhurnal__V1__PersonRecords *records =
+        lookup_first(&l->holdings->lookup, LOOKUP_KEY(RECORDS, person, 0));
+    return records != NULL ? records->last_index : 0;
+}
+
+bool holdings_has_acted(const struct lists *l, uint64_t person)
+{
+    const Zhurnal__V1__PersonRecords *records =
+        lookup_first(&l->holdings->lookup, LOOKUP_KEY(RECORDS, person, 0));
+    return records != NULL && records->has_acted;
+}
+
+uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
+{
+    const held_fact *link = lookup_first(&l->holdings->lookup, LOOKUP_KEY(CHILDREN, guardian, 0));
+    return link != NULL ? holdings_key(l, held_event(link)).a : 0;
+}
+
+/* Whether a grant reaches today or a later day, and begins by `latest`. */
+static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint32_t latest)
+{
+    bool has = false;
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ROLE_GRANTED), person, role);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        if (!held_is_in_force(at->thing)) {
+            continue;
+        }
+        if (e->kind_case == EVENT_KIND(ROLE_REVOKED)) {
+            has = has && e->role_revoked->last_day >= l->today;
+        } else if (e->role_granted->from_day <= latest &&
+            (e->role_granted->to_day == 0 || e->role_granted->to_day >= l->today)) {
+            has = true;
+        }
+    }
+    return has;
+}
+
+bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role)
+{
+    return has_role(l, person, (uint32_t)role, UINT32_MAX);
+}
+
+bool holdings_had_role(const struct lists *l, uint64_t person)
+{
+    return holdings_all(l, EVER_GRANTED, person, 0) != NULL;
+}
+
+static uint64_t acting_head(const struct lists *l)
+{
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ACTING_HEAD_APPOINTED), 0, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__ActingHeadAppointed *e = held_event(at->thing)->acting_head_appointed;
+        if (held_is_in_force(at->thing) && e->from_day <= l->today && l->today <= e->to_day) {
+            return e->person;
+        }
+    }
+    return 0;
+}
+
+uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted)
+{
+    if (wanted != 0 && has_role(l, wanted, (uint32_t)role, l->today)) {
+        return wanted;
+    }
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ROLE_GRANTED), 0, 0); at != NULL;
+         at = at->next) {
+        const struct lookup_key key = holdings_key(l, held_event(at->thing));
+        if (key.b == (uint64_t)role && has_role(l, key.a, (uint32_t)role, l->today)) {
+            return key.a;
+        }
+    }
+    return role == ROLE_OF(HEAD) ? acting_head(l) : 0;
+}
+
+/* ---- spans ---- */
+
+uint32_t holdings_day_after(uint32_t day, int days)
+{
+    return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + days) : day;
+}
+
+void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span)
+{
+    spans->at = job_grow(l, spans->at, spans->count, sizeof *spans->at, &spans->room);
+    spans->at[spans->count++] = span;
+}
+
+static void add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
+{
+    const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
+    /* Who leaves before the day of a planned move does not come to that class. */
+    while (leaves && stays->count > 1 && stays->at[stays->count - 1].from > e->day) {
+        stays->count--;
+    }
+    struct held_span *last = stays->count > 0 ? &stays->at[stays->count - 1] : NULL;
+    if (last != NULL && (leaves || last->to == 0)) {
+        last->to = leaves ? e->day : holdings_day_after(e->day, -1);
+        last->has_left = leaves;
+    }
+    if (!leaves) {
+        const uint64_t class_id = e->kind_case == EVENT_KIND(PUPIL_MOVED)
+            ? e->pupil_moved->to_class
+            : e->pupil_enrolled->class_id;
+        holdings_add_span(l, stays, (struct held_span){.of = class_id, .from = e->day});
+    }
+}
+
+struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
+{
+    struct held_spans stays = {0};
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
+         at != NULL; at = at->next) {
+        if (held_is_in_force(at->thing)) {
+            add_move(l, &stays, held_event(at->thing));
+        }
+    }
+    return stays;
+}
+
+static void end_spans(struct held_spans *spans, uint32_t last_day)
+{
+    for (size_t i = 0; i < spans->count; i++) {
+        struct held_span *span = &spans->at[i];
+        if (span->from <= last_day && (span->to == 0 || span->to > last_day)) {
+            span->to = last_day;
+        }
+    }
+}
+
+/* Who leaves the school does not come to a group that was recorded for a later day. */
+static bool is_forestalled(const struct lists *l, uint64_t pupil, const held_fact *joined)
+{
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
+         at != NULL; at = at->next) {
+        const held_fact *fact = at->thing;
+        if (held_is_in_force(fact) && held_event(fact)->kind_case == EVENT_KIND(PUPIL_LEFT) &&
+            held_is_after(fact, joined) && held_event(fact)->day < held_event(joined)->day) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
+{
+    struct held_spans spans = {0};
+    for (const struct lookup_item *at = holdings_all(l, kind, a, b); at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        switch (held_is_in_force(at->thing) ? (int)e->kind_case : 0) {
+        case EVENT_KIND(TEACHING_ASSIGNED):
+            holdings_add_span(l, &spans,
+                (struct held_span){
+                    a, e->teaching_assigned->from_day, e->teaching_assigned->to_day, false});
+            break;
+        case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+            holdings_add_span(l, &spans,
+                (struct held_span){a, e->class_teacher_assigned->from_day,
+                    e->class_teacher_assigned->to_day, false});
+            break;
+        case EVENT_KIND(GROUP_JOINED):
+            holdings_add_span(l, &spans,
+                (struct held_span){b, e->day,
+                    is_forestalled(l, a, at->thing) ? holdings_day_after(e->day, -1) : 0, false});
+            break;
+        case EVENT_KIND(TEACHING_ENDED):
+            end_spans(&spans, e->teaching_ended->last_day);
+            break;
+        case EVENT_KIND(CLASS_TEACHER_ENDED):
+            end_spans(&spans, e->class_teacher_ended->last_day);
+            break;
+        case EVENT_KIND(GROUP_LEFT):
+            end_spans(&spans, e->day);
+            break;
+        default:
+            break;
+        }
+    }
+    return spans;
+}
+
+uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
+{
+    const struct held_spans stays = holdings_stays(l, pupil);
+    return stays.count > 0 && stays.at[stays.count - 1].to == 0 ? stays.at[stays.count - 1].of : 0;
+}
+
+uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id)
+{
+    const held_fact *formed =
+        class_id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0) : NULL;
+    const held_fact *year = formed != NULL ? holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED),
+                                                 held_event(formed)->class_formed->year, 0)
+                                           : NULL;
+    return year != NULL ? held_event(year)->school_year_opened->first_day : 0;
+}
+
+/* ---- names ---- */
+
+const char *holdings_person_name(struct lists *l, uint64_t id)
+{
+    const Zhurnal__V1__Person *person = holdings_person(l, id);
+    return person == NULL
+        ? ""
+        : person_name_text(&l->notes,
+              &(struct person_name){person->surname, person->given_name, person->patronymic});
+}
+
+const char *holdings_class_name(struct lists *l, uint64_t class_id)
+{
+    const held_fact *formed =
+        class_id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0) : NULL;
+    const Zhurnal__V1__ClassFormed *e = formed != NULL ? held_event(formed)->class_formed : NULL;
+    return e != NULL ? job_format(l, "%" PRIu32 "%s", e->grade, e->letter) : "";
+}
+
+const char *holdings_page_name(struct lists *l, uint64_t page)
+{
+    const held_fact *opened = holdings_find(l, EVENT_KIND(PAGE_OPENED), page, 0);
+    if (opened == NULL) {
+        return "";
+    }
+    const Zhurnal__V1__PageOpened *e = held_event(opened)->page_opened;
+    const held_fact *subject = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), e->subject, 0);
+    const held_fact *group = holdings_find(l, EVENT_KIND(GROUP_FORMED), e->group, 0);
+    const char *owner = e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL
+        ? holdings_person_name(l, e->pupil)
+        : e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP && group != NULL
+        ? held_event(group)->group_formed->name
+        : holdings_class_name(l, e->class_id);
+    return job_format(
+        l, "%s, %s", owner, subject != NULL ? held_event(subject)->subject_defined->name : "");
+}
+
+uint32_t holdings_born(const Zhurnal__V1__Person *person)
+{
+    uint32_t day = 0;
+    return value_date(person->birth_date, &(struct value_dates){0}, &day) == VALUE_DATE_OK ? day
+                                                                                           : 0;
+}

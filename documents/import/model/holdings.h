@@ -1,0 +1,129 @@
+/* What the journal holds, from the answers of GetRoster. Memory and threads: see job.h.
+ *
+ * A fact is found by the kind of its event and up to two ids, of which the last or both may be 0:
+ *
+ *     persons, years, periods, subjects, classes, groups, pages    (its id)
+ *     RoleGranted, RoleRevoked                                     (person, role)
+ *     CalendarDaySet                                               (day)
+ *     ClassTeacherAssigned, ClassTeacherEnded                      (class, teacher)
+ *     TeachingAssigned, TeachingEnded                              (page, teacher)
+ *     TimetableSet                                                 (page)
+ *     PageSignedOff                                                (period)
+ *     PupilEnrolled, PupilMoved, PupilLeft                         (pupil)
+ *     GuardianLinked, GuardianUnlinked                             (pupil, guardian)
+ *     GroupJoined, GroupLeft                                       (pupil, group)
+ *     IndividualPlanSet                                            (pupil, subject)
+ *
+ * An event that ends or changes another is listed under the kind of that one: PupilLeft under
+ * PupilEnrolled, PersonUpdated under PersonRegistered. Facts that were corrected or voided are
+ * listed too, so that an old file does not bring them back. Those of a load that was taken back are
+ * not. */
+#ifndef DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
+#define DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
+
+#include "documents/import/model/job.h"
+
+#define EVENT_KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#define ROLE_OF(name)    ZHURNAL__V1__ROLE__ROLE_##name
+
+typedef Zhurnal__V1__RosterFact held_fact;
+
+struct holdings {
+    Zhurnal__V1__GetRosterRequest request;
+    Zhurnal__V1__Actor actor;
+    bool is_whole;
+    uint64_t index;
+    uint32_t level;
+    const held_fact **facts; /* All of them. */
+    size_t fact_count, fact_room;
+    const Zhurnal__V1__Person **persons; /* Also the ids that a merge has dropped. */
+    size_t person_count, person_room;
+    struct lookup lookup;
+};
+
+void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
+
+/* The key under which the fact of this event is listed. */
+struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *event);
+/* Its things are held_fact, in their recorded order. */
+const struct lookup_item *holdings_all(
+    const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+/* The newest fact of exactly this kind that is in force, or NULL. */
+const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+/* The PageOpened in force of a class, group or pupil. subject may be 0. */
+const struct lookup_item *holdings_pages_of(
+    const struct lists *l, uint64_t owner, uint64_t subject);
+
+static inline const Zhurnal__V1__Event *held_event(const held_fact *fact)
+{
+    return fact->fact->event;
+}
+
+static inline bool held_is_in_force(const held_fact *fact)
+{
+    return fact->gone_by == NULL;
+}
+
+static inline bool held_is_after(const held_fact *a, const held_fact *b)
+{
+    return a->index > b->index ||
+        (a->index == b->index && a->fact->ref->event > b->fact->ref->event);
+}
+
+/* NULL: nobody is registered with this id. */
+const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id);
+/* The id that has this person's records: another one if a merge has dropped it. */
+uint64_t holdings_kept_id(const struct lists *l, uint64_t id);
+/* Whether the person has the role today, or will get it. */
+bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
+/* Whether a role was ever granted to the person, also by a load that was taken back. */
+bool holdings_had_role(const struct lists *l, uint64_t person);
+/* Somebody who has the role today: `wanted` if that person does. 0: nobody has it. */
+uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted);
+bool holdings_is_taught(const struct lists *l, uint64_t page);
+/* Whether a lesson was held on a page of this class, group or pupil. */
+bool holdings_has_lessons(const struct lists *l, uint64_t owner);
+/* The index of the person's newest record, or 0. Only known with lists_options.takes_back. */
+uint64_t holdings_last_record(const struct lists *l, uint64_t person);
+
+/* Whether the person has a password or has written something. Known like the former. */
+bool holdings_has_acted(const struct lists *l, uint64_t person);
+/* One of the pupils to whom the person is or was linked, or 0. */
+uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
+/* Whether the last entry of this load was recorded, even if it was taken back since. */
+bool holdings_was_finished(const struct lists *l, uint64_t load);
+/* Whether the cluster knows the removal of a person, bells of a shift, and days of a grade. */
+bool holdings_is_of_level_10(const struct lists *l);
+
+/* A pupil's time in a class or group, or a teacher's time in a post. */
+struct held_span {
+    uint64_t of;       /* The class, group or page. */
+    uint32_t from, to; /* Both inclusive. `to` is 0 if it is open. */
+    bool has_left;     /* The pupil left the school at its end, and did not move. */
+};
+
+struct held_spans {
+    struct held_span *at;
+    size_t count, room;
+};
+
+void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
+/* The classes of a pupil, in their order. */
+struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
+/* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
+struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+/* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
+uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
+/* The first day of the school year of a class; 0: there is no such class. */
+uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
+
+/* For notes. Each is "" if the journal has no such thing. */
+const char *holdings_person_name(struct lists *l, uint64_t id);
+const char *holdings_class_name(struct lists *l, uint64_t class_id);
+const char *holdings_page_name(struct lists *l, uint64_t page);
+uint32_t holdings_born(const Zhurnal__V1__Person *person);
+
+/* The day so many days later. */
+uint32_t holdings_day_after(uint32_t day, int days);
+
+#endif

@@ -1,0 +1,133 @@
+/* One load at work: its memory, and the notes of its preview. For the files of the import.
+ *
+ * Memory: all lives in one arena. The functions here never return NULL. If the arena is used up,
+ * they jump back to the function of lists.h that was called, which then fails. So code of the
+ * import must hold nothing else that needs freeing while it calls them. Threads: one at a time. */
+#ifndef DOCUMENTS_IMPORT_MODEL_JOB_H
+#define DOCUMENTS_IMPORT_MODEL_JOB_H
+
+#include "documents/import/model/lists_types.h"
+#include "documents/import/model/lookup.h"
+#include "documents/tables/people_list.h"
+
+#include <setjmp.h>
+
+/* README.md says what each lists. ROW(name in C, name in JSON) */
+#define JOB_SECTIONS(ROW)       \
+    ROW(FAULTS, "faults")       \
+    ROW(QUESTIONS, "questions") \
+    ROW(NEW, "new")             \
+    ROW(CHANGED, "changed")     \
+    ROW(MOVED, "moved")         \
+    ROW(MISSING, "missing")     \
+    ROW(ACCESS, "access")       \
+    ROW(KEPT, "kept")           \
+    ROW(DEPUTY, "deputy")       \
+    ROW(WARNINGS, "warnings")   \
+    ROW(UNREAD, "unread")       \
+    ROW(UNCHANGED, "unchanged")
+#define JOB_SECTION(name, text) SECTION_##name,
+enum job_section { JOB_SECTIONS(JOB_SECTION) SECTION_COUNT };
+#undef JOB_SECTION
+
+struct job_choice {
+    const char *value, *text;
+    struct job_choice *next;
+};
+
+/* The members are those of README.md. All but `text` may be zero. */
+struct job_note {
+    const char *text;
+    struct place place;
+    const char *where; /* The place as text. job_digest() sets it. */
+    const char *name, *class_name, *skip;
+    uint32_t born;
+    uint64_t person;
+    const char *key, *answer, *input;
+    struct job_choice *choices;
+    bool is_open;
+    struct job_note *next;
+};
+
+struct job_notes {
+    struct job_note *first, *last;
+    size_t count; /* Also the faults that were too many to keep. */
+};
+
+enum { JOB_DIGEST_SIZE = 33 };
+
+struct lists {
+    struct lists_options options;
+    struct arena arena;
+    struct notes notes; /* Of documents/tables/. They move into the sections. */
+    jmp_buf escape;
+    json_t *json; /* A JSON value at work, which lists_free() frees. */
+    struct workbook book;
+    const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
+    const struct table_choices *choices; /* What a person has chosen for the columns, or NULL. */
+    struct people_list people;           /* The rows of plain lists. */
+    struct people_options people_options;
+    struct timetable_load *timetable; /* NULL unless the files are a timetable. */
+    struct lists_founding founding;
+    bool is_unreadable;  /* The files have faults that hide what they say. */
+    uint16_t input_mark; /* Tells this input from most others. */
+    uint32_t today;      /* The school's. */
+    struct roster *roster;
+    struct holdings *holdings;
+    struct list_plan *plan;
+    struct list_school *school; /* NULL unless lists_compare() is at work: see model.h. */
+    struct job_notes sections[SECTION_COUNT];
+    size_t open_count;
+    size_t left_over;    /* Pupils who stay behind in a class of an earlier school year. */
+    struct lookup asked; /* The keys of the answers that were looked for. */
+    char digest[JOB_DIGEST_SIZE];
+};
+
+/* Chooses a sentence, or a format, by the language. */
+#define SAY(l, english, russian) NOTES_IN(&(l)->notes, english, russian)
+#define NOWHERE                  ((struct place){0})
+
+/* ---- memory ---- */
+
+/* Zeroed. */
+void *job_array(struct lists *l, size_t count, size_t size);
+/* Room for one more item after `count` of them, as arena_grow(). */
+void *job_grow(struct lists *l, void *items, size_t count, size_t size, size_t *room);
+void *job_message(struct lists *l, const ProtobufCMessageDescriptor *type);
+#define JOB_MESSAGE(l, name) job_message(l, &zhurnal__v1__##name##__descriptor)
+/* A copy of the message and of all that it points to. */
+void *job_copy(struct lists *l, const ProtobufCMessage *message);
+char *job_format(struct lists *l, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* "07.03.2015" */
+const char *job_day(struct lists *l, uint32_t day);
+/* Jumps back if the arena was used up by a function outside the import. */
+void job_check_memory(struct lists *l);
+
+/* ---- notes ---- */
+
+/* The text has no full stop at its end. The caller may fill more members of the note. */
+struct job_note *job_note(struct lists *l, enum job_section section, struct place place,
+    const char *format, ...) __attribute__((format(printf, 4, 5)));
+#define job_fault(l, place, ...) ((void)job_note(l, SECTION_FAULTS, place, __VA_ARGS__))
+#define job_warn(l, place, ...)  ((void)job_note(l, SECTION_WARNINGS, place, __VA_ARGS__))
+/* Moves what documents/tables/ has noted into the sections. */
+void job_take_notes(struct lists *l);
+bool job_has_faults(struct lists *l);
+
+/* ---- questions ---- */
+
+/* The answer of this key, or NULL. */
+const char *job_answer(struct lists *l, const char *key);
+bool job_answer_is(struct lists *l, const char *key, const char *value);
+/* A key that is the same in each run: `what`, and a hash of the place and of `about`. So an answer
+ * is never taken for another row after the file has changed. */
+const char *job_key(struct lists *l, const char *what, struct place place, const char *about);
+void job_choice(struct lists *l, struct job_note *note, const char *value, const char *text);
+/* Makes the note a question, after its choices and its `input` are set. Returns the answer, or else
+ * `otherwise`. If that is NULL, the question is open and blocks the load, and "" is returned. */
+const char *job_ask(struct lists *l, struct job_note *note, const char *key, const char *otherwise);
+
+/* Opens a question again whose answer cannot be used. */
+void job_reopen(struct lists *l, struct job_note *note);
+
+#endif

@@ -1,0 +1,36 @@
+/* How much two people are alike, by name and date of birth. Memory and threads: see job.h. */
+#ifndef DOCUMENTS_IMPORT_MODEL_LIKENESS_H
+#define DOCUMENTS_IMPORT_MODEL_LIKENESS_H
+
+#include "documents/import/model/job.h"
+
+enum { LIKE_SURNAME, LIKE_GIVEN, LIKE_PATRONYMIC, LIKE_NAMES, LIKE_BORN = LIKE_NAMES, LIKE_PARTS };
+
+struct likeness {
+    const char *names[LIKE_NAMES]; /* By fold_name(). */
+    const char *loose[LIKE_NAMES]; /* By fold_loosely(). */
+    uint64_t keys[LIKE_NAMES];     /* Of the loose names, for a lookup. */
+    uint32_t born;                 /* 0: not known. */
+};
+
+/* Of one part, in the order of growing difference. */
+enum like {
+    LIKE_SAME,
+    LIKE_UNKNOWN, /* One of the two lacks it. */
+    LIKE_NEAR,    /* A slip of the pen, or an initial. */
+    LIKE_OTHER,
+};
+
+struct likeness likeness_of(struct lists *l, struct person_name name, uint32_t born);
+struct likeness likeness_of_held(struct lists *l, const Zhurnal__V1__Person *person);
+enum like likeness_part(const struct likeness *a, const struct likeness *b, unsigned part);
+/* The same surname and given name, and no two patronymics that differ. */
+bool likeness_same_name(const struct likeness *a, const struct likeness *b);
+/* Whether the names may be those of one person: with a slip, or after a change of the surname. */
+bool likeness_near_name(const struct likeness *a, const struct likeness *b);
+/* Stricter, for use without a date of birth: slips and initials, or only another surname. */
+bool likeness_close_name(const struct likeness *a, const struct likeness *b);
+/* Of the surname with the given name. */
+uint64_t likeness_key(const struct likeness *a);
+
+#endif

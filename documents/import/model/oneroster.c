@@ -1,0 +1,227 @@
+/* What the sets of other systems have beyond one school's own tables: several schools, rows that
+ * are to be deleted, and tables that add to the users. */
+#include "documents/import/model/roster.h"
+
+#include <string.h>
+
+/* ---- the school ---- */
+
+static bool is_deleted(const struct roster_row *row)
+{
+    return value_is(row->fields[COLUMN_STATUS], "tobedeleted|inactive|deleted");
+}
+
+static bool is_school(const struct roster_row *org)
+{
+    return !is_deleted(org) &&
+        !value_is(org->fields[COLUMN_TYPE], "district|department|local|state|national");
+}
+
+static const struct roster_row *ask_for_school(struct lists *l, const struct roster_rows *orgs)
+{
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, orgs->at[0]->place, "%s",
+        SAY(l, "the set has several schools: which one is this?",
+            "В наборе несколько школ. Какая из них ваша?"));
+    const char *numbered = NULL;
+    bool has_school = false;
+    for (size_t i = 0; i < orgs->count; i++) {
+        has_school = has_school || is_school(orgs->at[i]);
+    }
+    for (size_t i = 0; i < orgs->count; i++) {
+        const char *id = orgs->at[i]->fields[COLUMN_SOURCED_ID];
+        if (is_school(orgs->at[i]) || !has_school) {
+            job_choice(l, note, id, orgs->at[i]->fields[COLUMN_NAME]);
+            numbered = roster_id(0, ROSTER_ORGS, id) == l->options.school ? id : numbered;
+        }
+    }
+    const char *answer = job_ask(l, note, "org", numbered);
+    for (size_t i = 0; i < orgs->count && !note->is_open; i++) {
+        if (strcmp(orgs->at[i]->fields[COLUMN_SOURCED_ID], answer) == 0) {
+            return orgs->at[i];
+        }
+    }
+    return NULL;
+}
+
+static const struct roster_row *choose_school(struct lists *l)
+{
+    const struct roster_rows *orgs = &l->roster->tables[ROSTER_ORGS];
+    const struct roster_row *only = orgs->count > 0 ? orgs->at[0] : NULL;
+    size_t schools = 0;
+    for (size_t i = 0; i < orgs->count; i++) {
+        if (is_school(orgs->at[i])) {
+            only = orgs->at[i];
+            schools++;
+        }
+    }
+    return orgs->count <= 1 || schools == 1 ? only : ask_for_school(l, orgs);
+}
+
+static bool is_of_other_school(struct lists *l, const struct roster_row *row)
+{
+    const char *at = row->fields[COLUMN_ORGS];
+    if (l->roster->tables[ROSTER_ORGS].count <= 1 || at[0] == '\0') {
+        return false;
+    }
+    const char *ours = l->roster->org->fields[COLUMN_SOURCED_ID];
+    bool is_ours = strcmp(at, ours) == 0;
+    for (const char *id; !is_ours && (id = field_next_id(l, &at)) != NULL;) {
+        is_ours = strcmp(id, ours) == 0;
+    }
+    return !is_ours;
+}
+
+/* ---- rows that are left out ---- */
+
+/* Whom or what a row of this school names belongs to it too: a district's teacher or course. */
+static void take_in(struct lists *l, enum roster_table table, const char *id)
+{
+    struct roster_row *row = roster_find(l, table, id);
+    if (row != NULL && !is_deleted(row)) {
+        row->is_left_out = false;
+    }
+}
+
+/* Enrolments give the days of pupils and teachers. A post would hold from today on. */
+static bool is_former_post(struct lists *l, const struct roster_row *row)
+{
+    const uint32_t last = value_is(row->fields[COLUMN_ROLE], "student|teacher|parent|guardian")
+        ? 0
+        : field_last_day(l, row);
+    if (last == 0 || last >= l->today) {
+        return false;
+    }
+    notes_add(&l->notes, NOTE_NOT_READ, row->place,
+        SAY(l, "not read: the role %s has ended", "Строка не прочитана: роль «%s» уже закончилась"),
+        notes_excerpt(&l->notes, row->fields[COLUMN_ROLE]));
+    return true;
+}
+
+/* OneRoster 1.2 has roles and schools of users in a table of their own. */
+static void add_roles(struct lists *l)
+{
+    const struct roster_rows *roles = &l->roster->tables[ROSTER_ROLES];
+    for (size_t i = 0; i < roles->count; i++) {
+        const struct roster_row *row = roles->at[i];
+        struct roster_row *user = roster_find(l, ROSTER_USERS, row->fields[COLUMN_USER]);
+        if (user == NULL || is_deleted(row) || is_former_post(l, row)) {
+            continue;
+        }
+        user->fields[COLUMN_ORGS] =
+            job_format(l, "%s,%s", user->fields[COLUMN_ORGS], row->fields[COLUMN_ORGS]);
+        if (!is_of_other_school(l, row) || value_is(row->fields[COLUMN_ROLE], "parent|guardian")) {
+            user->fields[COLUMN_ROLE] =
+                job_format(l, "%s,%s", user->fields[COLUMN_ROLE], row->fields[COLUMN_ROLE]);
+        }
+    }
+}
+
+static void add_birth_dates(struct lists *l)
+{
+    const struct roster_rows *rows = &l->roster->tables[ROSTER_DEMOGRAPHICS];
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct roster_row *row = rows->at[i];
+        const char *id = row->fields[COLUMN_USER][0] != '\0' ? row->fields[COLUMN_USER]
+                                                             : row->fields[COLUMN_SOURCED_ID];
+        struct roster_row *user = roster_find(l, ROSTER_USERS, id);
+        if (user == NULL) {
+            notes_add(&l->notes, NOTE_NOT_READ, row->place,
+                SAY(l, "not read: users has nobody with the id %s",
+                    "Строка не прочитана: в users нет кода «%s»"),
+                id);
+        } else if (!user->is_left_out && !is_deleted(row) &&
+            user->fields[COLUMN_BIRTH_DATE][0] == '\0') {
+            const uint32_t born = field_date(l, row, COLUMN_BIRTH_DATE);
+            user->fields[COLUMN_BIRTH_DATE] = born != 0 ? job_day(l, born) : "";
+        }
+    }
+}
+
+static void take_in_named(struct lists *l)
+{
+    const struct roster_rows *tables = l->roster->tables;
+    for (size_t i = 0; i < tables[ROSTER_CLASSES].count; i++) {
+        if (!tables[ROSTER_CLASSES].at[i]->is_left_out) {
+            take_in(l, ROSTER_COURSES, tables[ROSTER_CLASSES].at[i]->fields[COLUMN_COURSE]);
+        }
+    }
+    for (size_t i = 0; i < tables[ROSTER_ENROLLMENTS].count; i++) {
+        const struct roster_row *row = tables[ROSTER_ENROLLMENTS].at[i];
+        const struct roster_row *where = roster_find(l, ROSTER_CLASSES, row->fields[COLUMN_CLASS]);
+        if (!row->is_left_out && where != NULL && !where->is_left_out) {
+            take_in(l, ROSTER_USERS, row->fields[COLUMN_USER]);
+        }
+    }
+    for (size_t i = 0; i < tables[ROSTER_USERS].count; i++) {
+        const struct roster_row *user = tables[ROSTER_USERS].at[i];
+        const char *at = user->fields[COLUMN_AGENTS];
+        const bool is_pupil = value_has(user->fields[COLUMN_ROLE], "student");
+        for (const char *id;
+             is_pupil && !user->is_left_out && (id = field_next_id(l, &at)) != NULL;) {
+            take_in(l, ROSTER_USERS, id);
+        }
+    }
+}
+
+static void report_left_out(struct lists *l, const struct roster_rows *rows)
+{
+    size_t others = 0;
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct roster_row *row = rows->at[i];
+        if (is_deleted(row)) {
+            notes_add(&l->notes, NOTE_NOT_READ, row->place,
+                SAY(l, "not read: its status is %s. If the journal has it, end it in the portal",
+                    "Строка не прочитана: у неё статус %s. Если это уже есть в журнале, "
+                    "завершите запись вручную"),
+                row->fields[COLUMN_STATUS]);
+        } else if (row->is_left_out && is_of_other_school(l, row)) {
+            others++;
+        }
+    }
+    if (others > 0) {
+        (void)job_note(l, SECTION_UNREAD, (struct place){.file = rows->at[0]->place.file},
+            SAY(l, "not read: %zu rows of other schools", "Не прочитаны строки других школ: %zu"),
+            others);
+    }
+}
+
+/* Another system numbers each table by itself, but here a person and a class share no id. */
+static void part_class_ids(struct lists *l)
+{
+    const struct roster_rows *classes = &l->roster->tables[ROSTER_CLASSES];
+    for (size_t i = 0; i < classes->count && l->roster->is_oneroster && !l->roster->is_export;
+         i++) {
+        struct roster_row *row = classes->at[i];
+        const char *id = row->fields[COLUMN_SOURCED_ID];
+        const struct roster_row *user = roster_find(l, ROSTER_USERS, id);
+        if (user != NULL && user->id == row->id) {
+            row->id = roster_id(l->roster->school, ROSTER_CLASSES, job_format(l, "class %s", id));
+        }
+    }
+}
+
+void roster_prepare(struct lists *l)
+{
+    struct roster *roster = l->roster;
+    roster->org = choose_school(l);
+    if (roster->school == 0 && roster->org != NULL) {
+        roster->school = roster_id(0, ROSTER_ORGS, roster->org->fields[COLUMN_SOURCED_ID]);
+    }
+    if (l->open_count > 0) {
+        return;
+    }
+    roster_index(l);
+    part_class_ids(l);
+    add_roles(l);
+    for (unsigned table = ROSTER_ORGS + 1; table < ROSTER_TABLE_COUNT; table++) {
+        for (size_t i = 0; i < roster->tables[table].count; i++) {
+            struct roster_row *row = roster->tables[table].at[i];
+            row->is_left_out = row->is_left_out || is_deleted(row) || is_of_other_school(l, row);
+        }
+    }
+    take_in_named(l);
+    add_birth_dates(l);
+    for (unsigned table = ROSTER_ORGS + 1; table < ROSTER_TABLE_COUNT; table++) {
+        report_left_out(l, &roster->tables[table]);
+    }
+}

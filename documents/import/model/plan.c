@@ -1,0 +1,196 @@
+#include "documents/import/model/plan.h"
+
+#include "base/uuid.h"
+
+#include <assert.h>
+
+enum { ID_BITS = 53 };
+
+/* The journal decides by journal/events/. This only lets the preview say it beforehand. */
+enum plan_rank plan_rank_of(uint32_t kind)
+{
+    switch (kind) {
+    case EVENT_KIND(SCHOOL_REGISTERED):
+        return RANK_FOUNDER;
+    case EVENT_KIND(ROLE_GRANTED):
+    case EVENT_KIND(UTC_OFFSET_SET):
+        return RANK_HEAD;
+    case EVENT_KIND(PERSON_REGISTERED):
+    case EVENT_KIND(PERSON_UPDATED):
+    case EVENT_KIND(PERSON_REMOVED):
+    case EVENT_KIND(PUPIL_ENROLLED):
+    case EVENT_KIND(PUPIL_MOVED):
+    case EVENT_KIND(PUPIL_LEFT):
+    case EVENT_KIND(GUARDIAN_LINKED):
+        return RANK_OFFICE;
+    default:
+        return RANK_DEPUTY;
+    }
+}
+
+struct planned *plan_make(struct lists *l, enum plan_thing thing, struct place place, uint32_t day,
+    const ProtobufCMessageDescriptor *type, uint32_t kind)
+{
+    struct planned *item = job_array(l, 1, sizeof *item);
+    item->thing = thing;
+    item->rank = plan_rank_of(kind);
+    item->place = place;
+    item->event = JOB_MESSAGE(l, event);
+    item->event->day = day;
+    item->event->kind_case = (Zhurnal__V1__Event__KindCase)kind;
+    item->event->mark_set = job_message(l, type); /* All members of the union are such pointers. */
+    return item;
+}
+
+uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text)
+{
+    if (text[0] == '\0') {
+        return 0;
+    }
+    assert(item->part_count < PLANNED_PARTS_MAX);
+    Zhurnal__V1__Personal *part = JOB_MESSAGE(l, personal);
+    part->subject = person;
+    part->basis = ZHURNAL__V1__BASIS__BASIS_LAW;
+    part->text = plan_text(text);
+    item->parts[item->part_count++] = part;
+    return (uint32_t)item->part_count;
+}
+
+void plan_replace(struct planned *item, const held_fact *fact)
+{
+    item->event->day = held_event(fact)->day;
+    item->event->replaces = fact->fact->ref;
+    item->event->correction_reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+}
+
+bool plan_may(const struct lists *l, enum plan_rank rank)
+{
+    if (l->options.person == 0) {
+        return l->options.founds || rank != RANK_FOUNDER;
+    }
+    return l->options.role == ROLE_OF(HEAD)  ? rank <= RANK_HEAD
+        : l->options.role == ROLE_OF(DEPUTY) ? rank <= RANK_DEPUTY
+                                             : rank == RANK_OFFICE;
+}
+
+bool plan_add(struct lists *l, struct planned *item)
+{
+    struct list_plan *plan = l->plan;
+    if (!plan_may(l, item->rank)) {
+        plan->withheld[item->thing]++;
+        return false;
+    }
+    if (l->options.founds && item->rank != RANK_FOUNDER) {
+        return true; /* The rest of the file is only checked. */
+    }
+    item->joins = plan->is_joining && plan->has_joined;
+    plan->has_joined = plan->is_joining;
+    *(plan->last != NULL ? &plan->last->next : &plan->first) = item;
+    plan->last = item;
+    plan->count++;
+    plan->added[item->thing]++;
+    return true;
+}
+
+void plan_stands(struct lists *l, enum plan_thing thing)
+{
+    l->plan->standing[thing]++;
+}
+
+void plan_join(struct lists *l, bool is_joining)
+{
+    l->plan->is_joining = is_joining;
+    l->plan->has_joined = false;
+}
+
+static struct bytes packed(struct lists *l, const Zhurnal__V1__Event *event)
+{
+    const ProtobufCMessage *message = &event->mark_set->base; /* Whatever kind it is: a union. */
+    uint8_t *bytes = job_array(l, protobuf_c_message_get_packed_size(message), 1);
+    return bytes_of(bytes, protobuf_c_message_pack(message, bytes));
+}
+
+bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b)
+{
+    return a->kind_case == b->kind_case && bytes_equal(packed(l, a), packed(l, b));
+}
+
+static bool was_corrected(struct lists *l, const Zhurnal__V1__Event *event)
+{
+    const struct lookup_key key = holdings_key(l, event);
+    for (const struct lookup_item *at = holdings_all(l, key.kind, key.a, key.b); at != NULL;
+         at = at->next) {
+        if (plan_says_same(l, held_event(at->thing), event)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool goes_back(struct lists *l, const struct planned *item, const char *is, const char *was)
+{
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, item->place,
+        SAY(l, "the file has %s, which the journal has corrected to %s",
+            "В файле — %s, но в журнале это уже исправили: %s"),
+        is, was);
+    job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
+    job_choice(l, note, "file", SAY(l, "as in the file", "Записать как в файле"));
+    return strcmp(job_ask(l, note, job_key(l, "old", item->place, is), "journal"), "file") == 0;
+}
+
+bool plan_define(
+    struct lists *l, struct planned *item, const held_fact *held, const char *is, const char *was)
+{
+    if (held != NULL && plan_says_same(l, held_event(held), item->event)) {
+        plan_stands(l, item->thing);
+        return true;
+    }
+    if (held != NULL && was_corrected(l, item->event) && !goes_back(l, item, is, was)) {
+        plan_stands(l, item->thing);
+        return false;
+    }
+    if (held != NULL) {
+        plan_replace(item, held);
+    }
+    const bool is_added = plan_add(l, item);
+    if (held != NULL) {
+        (void)job_note(
+            l, is_added ? SECTION_CHANGED : SECTION_DEPUTY, item->place, "%s → %s", was, is);
+    } else if (!is_added) {
+        (void)job_note(l, SECTION_DEPUTY, item->place,
+            SAY(l, "the journal lacks %s", "В журнале ещё нет: %s"), is);
+    }
+    return is_added;
+}
+
+bool plan_needs_level(struct lists *l, struct place place, const char *what)
+{
+    if (l->options.founds || holdings_is_of_level_10(l)) {
+        return true;
+    }
+    job_fault(l, place,
+        SAY(l, "%s needs feature level 10: ask the operator for 'zhurnalctl level raise'",
+            "%s: для этого нужен уровень возможностей 10. Попросите администратора поднять его"),
+        what);
+    return false;
+}
+
+const char *plan_thing_name(const struct lists *l, enum plan_thing thing)
+{
+#define NAMES(name, english, russian) {english, russian},
+    static const char *const names[][2] = {PLAN_THINGS(NAMES)};
+#undef NAMES
+    return names[thing][l->options.is_russian ? 1 : 0];
+}
+
+uint64_t plan_new_id(const struct lists *l)
+{
+    for (;;) {
+        const uint64_t id = random_id() >> (64 - ID_BITS);
+        if (id != 0 && holdings_all(l, EVENT_KIND(PERSON_REGISTERED), id, 0) == NULL &&
+            holdings_all(l, EVENT_KIND(CLASS_FORMED), id, 0) == NULL &&
+            holdings_all(l, EVENT_KIND(GROUP_FORMED), id, 0) == NULL) {
+            return id;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+/* The events that a load will record, in their order. Memory and threads: see job.h.
+ *
+ *     struct planned *item = PLAN_MAKE(l, PAGES, place, day, page_opened, PAGE_OPENED);
+ *     item->event->page_opened->page = …;
+ *     plan_add(l, item);
+ *
+ * Whoever adds an event has checked that the journal will accept it after those before it. */
+#ifndef DOCUMENTS_IMPORT_MODEL_PLAN_H
+#define DOCUMENTS_IMPORT_MODEL_PLAN_H
+
+#include "documents/import/model/holdings.h"
+
+/* What the preview counts. ROW(name in C, English, Russian) */
+#define PLAN_THINGS(ROW)                                                                  \
+    ROW(SCHOOL, "the school and its head", "школа и директор")                            \
+    ROW(ROLES, "roles of the office", "должности")                                        \
+    ROW(PERSONS, "persons", "люди")                                                       \
+    ROW(YEAR, "the year, its periods, days and bells", "год, периоды, каникулы и звонки") \
+    ROW(SUBJECTS, "subjects", "предметы")                                                 \
+    ROW(CLASSES, "classes and class teachers", "классы и классные руководители")          \
+    ROW(PUPILS, "pupils in classes, and guardians", "ученики в классах и родители")       \
+    ROW(GROUPS, "study groups, and plans of single pupils", "группы и учебные планы")     \
+    ROW(PAGES, "pages and their teachers", "страницы журнала и учителя")                  \
+    ROW(TIMETABLE, "timetables of pages", "расписание")                                   \
+    ROW(LESSONS, "old lessons, marks and absences", "прежние уроки, отметки и пропуски")  \
+    ROW(FINALS, "old final marks", "прежние итоговые отметки")
+#define PLAN_THING(name, english, russian) THING_##name,
+enum plan_thing { PLAN_THINGS(PLAN_THING) THING_COUNT };
+#undef PLAN_THING
+
+/* Who may record an event. Each may record what those before may, but for the founder. */
+enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_FOUNDER };
+
+enum { PLANNED_PARTS_MAX = 4 };
+
+struct planned {
+    enum plan_thing thing; /* LESSONS and FINALS share no entry with anything else. */
+    enum plan_rank rank;   /* PLAN_MAKE() sets it by the kind of the event. */
+    struct place place;
+    Zhurnal__V1__Event *event;
+    Zhurnal__V1__Personal *parts[PLANNED_PARTS_MAX]; /* The event names them by 1, 2 … */
+    size_t part_count;
+    struct planned *next;
+    bool joins; /* It stands in the same entry as the one before. */
+};
+
+struct list_plan {
+    struct planned *first, *last;
+    size_t count;
+    size_t standing[THING_COUNT], added[THING_COUNT], withheld[THING_COUNT];
+    bool is_joining, has_joined;
+    uint64_t head, secretary; /* In whose names the command line records. */
+    uint64_t load;
+    bool takes_back;
+    struct lists_entry *entries;
+    size_t entry_count, entry_room;
+};
+
+/* Makes an event with an empty message of this kind. It is not in the plan yet. */
+#define PLAN_MAKE(l, thing, place, day, name, NAME) \
+    plan_make(l, THING_##thing, place, day, &zhurnal__v1__##name##__descriptor, EVENT_KIND(NAME))
+struct planned *plan_make(struct lists *l, enum plan_thing thing, struct place place, uint32_t day,
+    const ProtobufCMessageDescriptor *type, uint32_t kind);
+/* A text about a person, beside the event. Returns its number, or 0 for an empty text. */
+uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text);
+/* Makes the event a correction of a fact, whose day it gets. */
+void plan_replace(struct planned *item, const held_fact *fact);
+
+enum plan_rank plan_rank_of(uint32_t kind);
+bool plan_may(const struct lists *l, enum plan_rank rank);
+/* Returns false if the person may not record it. The preview then counts it for a deputy. */
+bool plan_add(struct lists *l, struct planned *item);
+/* Counts something of the file that the journal has already. */
+void plan_stands(struct lists *l, enum plan_thing thing);
+/* All that is added between plan_join(l, true) and plan_join(l, false) stands in one entry. */
+void plan_join(struct lists *l, bool is_joining);
+
+/* For what the file defines, such as a class. `held` is what the journal has in its place, or NULL.
+ * The event is added, or corrects that fact; `is` and `was` describe both for the preview. What was
+ * corrected in the journal comes back only after a question. Returns whether the journal will say
+ * what the event says. */
+bool plan_define(
+    struct lists *l, struct planned *item, const held_fact *held, const char *is, const char *was);
+/* Whether two events are of one kind and say the same, whatever their days are. */
+bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b);
+/* Returns false after a fault if the cluster's feature level does not know `what` yet. */
+bool plan_needs_level(struct lists *l, struct place place, const char *what);
+
+const char *plan_thing_name(const struct lists *l, enum plan_thing thing);
+/* A random id that no person, class or group has. */
+uint64_t plan_new_id(const struct lists *l);
+/* For the texts of messages, to which protobuf-c never writes. */
+static inline char *plan_text(const char *text)
+{
+    return (char *)(uintptr_t)text;
+}
+
+/* entries.c: cuts the plan into entries. */
+void plan_cut(struct lists *l);
+
+#endif

@@ -1,0 +1,217 @@
+/* Who teaches a page, who leads a class, and who is in a group. What was ended or taken back in the
+ * journal does not come back from a file. */
+#include "documents/import/steps.h"
+
+/* One of the three kinds, for one person. */
+struct post {
+    const struct list_enrolment *e;
+    uint32_t kind; /* The event that begins it. */
+    enum plan_thing thing;
+    uint64_t of;              /* The page, the class or the group. */
+    struct held_spans *spans; /* In the journal, with what is planned. */
+    bool was_held;            /* The journal has or had such a post. */
+};
+
+static struct planned *make_begin(struct lists *l, const struct post *post, uint32_t day)
+{
+    const struct list_enrolment *e = post->e;
+    const uint32_t first = e->where->year->first_day;
+    struct planned *item;
+    if (post->kind == EVENT_KIND(GROUP_JOINED)) {
+        item = PLAN_MAKE(l, GROUPS, e->place, day, group_joined, GROUP_JOINED);
+        item->event->group_joined->group = post->of;
+        item->event->group_joined->pupil = e->person->id;
+    } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+        item = PLAN_MAKE(l, PAGES, e->place, first, teaching_assigned, TEACHING_ASSIGNED);
+        item->event->teaching_assigned->page = post->of;
+        item->event->teaching_assigned->teacher = e->person->id;
+        item->event->teaching_assigned->from_day = day;
+    } else {
+        item =
+            PLAN_MAKE(l, CLASSES, e->place, first, class_teacher_assigned, CLASS_TEACHER_ASSIGNED);
+        item->event->class_teacher_assigned->class_id = post->of;
+        item->event->class_teacher_assigned->teacher = e->person->id;
+        item->event->class_teacher_assigned->from_day = day;
+    }
+    return item;
+}
+
+static struct planned *make_end(struct lists *l, const struct post *post)
+{
+    const struct list_enrolment *e = post->e;
+    const uint32_t first = e->where->year->first_day;
+    struct planned *item;
+    if (post->kind == EVENT_KIND(GROUP_JOINED)) {
+        item = PLAN_MAKE(l, GROUPS, e->place, e->end, group_left, GROUP_LEFT);
+        item->event->group_left->group = post->of;
+        item->event->group_left->pupil = e->person->id;
+    } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+        item = PLAN_MAKE(l, PAGES, e->place, first, teaching_ended, TEACHING_ENDED);
+        item->event->teaching_ended->page = post->of;
+        item->event->teaching_ended->teacher = e->person->id;
+        item->event->teaching_ended->last_day = e->end;
+    } else {
+        item = PLAN_MAKE(l, CLASSES, e->place, first, class_teacher_ended, CLASS_TEACHER_ENDED);
+        item->event->class_teacher_ended->class_id = post->of;
+        item->event->class_teacher_ended->teacher = e->person->id;
+        item->event->class_teacher_ended->last_day = e->end;
+    }
+    return item;
+}
+
+static void note(
+    struct lists *l, enum job_section section, const struct post *post, const char *text)
+{
+    const char *what = post->kind == EVENT_KIND(GROUP_JOINED) ? SAY(l, "in the group", "В группе")
+        : post->kind == EVENT_KIND(TEACHING_ASSIGNED)
+        ? SAY(l, "teaches", "Ведёт")
+        : SAY(l, "class teacher of", "Классный руководитель");
+    people_note(
+        l, section, post->e->person, job_format(l, "%s %s%s", what, post->e->where->name, text))
+        ->place = post->e->place;
+}
+
+/* Whoever leaves the school leaves all groups. */
+static void close_by_leaving(const struct list_person *pupil, struct held_span *span)
+{
+    for (size_t i = 0; i < pupil->stays.count; i++) {
+        const struct held_span *stay = &pupil->stays.at[i];
+        if (stay->has_left && stay->to >= span->from && (span->to == 0 || stay->to < span->to)) {
+            span->to = stay->to;
+            span->has_left = true;
+        }
+    }
+}
+
+static void end(struct lists *l, const struct post *post, struct held_span *span, bool is_new)
+{
+    const struct list_enrolment *e = post->e;
+    if (e->end == 0 || span->to == e->end || (span->has_left && e->end > span->to)) {
+        return;
+    }
+    if (e->end < span->from || (span->to != 0 && (e->end > span->to || !span->has_left))) {
+        note(l, SECTION_KEPT, post,
+            SAY(l, ": the journal keeps its own days", ": в журнале останутся прежние даты"));
+    } else if (post->kind == EVENT_KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
+        /* Only the journal knows whether the move ends this group. */
+        note(l, SECTION_KEPT, post,
+            SAY(l, ": if the move does not end this, load the file again",
+                ": если перевод не выведет из группы, загрузите файл ещё раз"));
+    } else if (plan_add(l, make_end(l, post))) {
+        span->to = e->end;
+        span->has_left = false;
+        e->person->is_touched = true;
+        if (!is_new) {
+            note(l, SECTION_CHANGED, post,
+                job_format(l, SAY(l, " until %s", " по %s"), job_day(l, e->end)));
+        }
+    }
+}
+
+static void begin(struct lists *l, const struct post *post)
+{
+    const struct list_enrolment *e = post->e;
+    const bool is_class = post->kind == EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+    const bool has_begun = (e->end == 0 || e->end >= l->today) &&
+        (is_class ? holdings_has_lessons(l, post->of) : holdings_is_taught(l, e->where->id));
+    const uint32_t day = e->begin != 0 ? e->begin : stays_usual_day(l, e->where->year, has_begun);
+    if (is_class && !stays_is_open(l, e, day)) {
+        return;
+    }
+    if (!plan_add(l, make_begin(l, post, day))) {
+        if (is_class) {
+            note(l, SECTION_DEPUTY, post, "");
+        }
+        return;
+    }
+    const char *from = job_format(l, SAY(l, " from %s", " с %s"), job_day(l, day));
+    if (is_class) {
+        note(l, SECTION_ACCESS, post,
+            job_format(l, SAY(l, "%s, and reads its diaries", "%s. Увидит дневники класса"), from));
+    } else if (e->person->held != NULL) {
+        note(l, SECTION_CHANGED, post, from);
+    }
+    e->person->is_touched = true;
+    holdings_add_span(l, post->spans, (struct held_span){.of = post->of, .from = day});
+    struct held_span *span = &post->spans->at[post->spans->count - 1];
+    if (!e->teaches) {
+        close_by_leaving(e->person, span);
+    }
+    end(l, post, span, true);
+}
+
+static void plan_post(struct lists *l, const struct post *post)
+{
+    const struct list_enrolment *e = post->e;
+    struct held_span *found = NULL;
+    for (size_t i = 0; i < post->spans->count; i++) {
+        struct held_span *span = &post->spans->at[i];
+        if ((span->to == 0 || e->begin <= span->to) &&
+            (found == NULL || span->from == e->begin ||
+                (found->to != 0 && found->to < found->from))) {
+            found = span;
+        }
+    }
+    if (found == NULL && (post->spans->count > 0 || !post->was_held)) {
+        begin(l, post);
+        return;
+    }
+    plan_stands(l, post->thing);
+    if (found == NULL ||
+        (e->end == 0 && post->spans->at[post->spans->count - 1].to != 0 &&
+            !post->spans->at[post->spans->count - 1].has_left &&
+            post->spans->at[post->spans->count - 1].to < e->where->year->last_day)) {
+        note(l, SECTION_KEPT, post,
+            SAY(l, ": this was ended in the journal, and a file does not bring it back",
+                ": в журнале это уже завершено, и список этого не возвращает"));
+    } else {
+        end(l, post, found, false);
+    }
+}
+
+/* A leaving that is planned also ends the groups that were recorded for later days. */
+static void close_held(const struct list_person *pupil, struct held_spans *spans)
+{
+    for (size_t i = 0; i < spans->count; i++) {
+        struct held_span *span = &spans->at[i];
+        if (pupil->leaves_on != 0 && pupil->leaves_on < span->from) {
+            span->to = holdings_day_after(span->from, -1);
+        }
+        close_by_leaving(pupil, span);
+    }
+}
+
+void posts_plan(struct lists *l)
+{
+    struct lookup *lookup = &l->school->lookup;
+    for (const struct lookup_item *at = lookup_all(lookup, LOOKUP_KEY(MODEL_ENROLMENTS, 0, 0));
+         at != NULL; at = at->next) {
+        const struct list_enrolment *e = at->thing;
+        if (!persons_counts(e->person) || e->person->is_disabled || e->where->is_missing ||
+            (!e->teaches && (e->where->group == 0 || !pages_has_class(l, e->person, e->place)))) {
+            continue;
+        }
+        struct post post = {
+            e, EVENT_KIND(GROUP_JOINED), THING_GROUPS, e->where->group, NULL, false};
+        if (e->teaches) {
+            post.kind = e->where->is_homeroom ? EVENT_KIND(CLASS_TEACHER_ASSIGNED)
+                                              : EVENT_KIND(TEACHING_ASSIGNED);
+            post.thing = e->where->is_homeroom ? THING_CLASSES : THING_PAGES;
+            post.of = e->where->id;
+        }
+        const uint64_t a = e->teaches ? post.of : e->person->id;
+        const uint64_t b = e->teaches ? e->person->id : post.of;
+        const struct lookup_key key = LOOKUP_KEY(MODEL_POSTS + post.kind, a, b);
+        post.was_held = e->person->held != NULL && holdings_all(l, post.kind, a, b) != NULL;
+        post.spans = lookup_first(lookup, key);
+        if (post.spans == NULL) {
+            post.spans = job_array(l, 1, sizeof *post.spans);
+            *post.spans = holdings_spans(l, post.kind, a, b);
+            if (!e->teaches) {
+                close_held(e->person, post.spans);
+            }
+            lookup_add(l, lookup, key, post.spans);
+        }
+        plan_post(l, &post);
+    }
+}

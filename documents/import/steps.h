@@ -1,0 +1,124 @@
+/* The steps by which lists_compare() plans a school, and what they ask of each other.
+ * Memory and threads: see model/job.h. */
+#ifndef DOCUMENTS_IMPORT_STEPS_H
+#define DOCUMENTS_IMPORT_STEPS_H
+
+#include "documents/import/lists.h"
+#include "documents/import/model/model.h"
+
+/* The steps, in their order. */
+void years_plan(struct lists *l);
+void periods_plan(struct lists *l);
+void subjects_plan(struct lists *l);
+void classes_plan(struct lists *l);
+void people_read_roster(struct lists *l);
+void people_read_lists(struct lists *l);
+void calendar_plan(struct lists *l);
+void bells_plan(struct lists *l);
+void match_prepare(struct lists *l);
+void people_check(struct lists *l);
+void match_people(struct lists *l);
+void people_sort(struct lists *l);
+void school_plan(struct lists *l);
+void persons_plan(struct lists *l);
+void pages_plan(struct lists *l);
+void posts_plan(struct lists *l);
+void hours_plan(struct lists *l);
+void persons_sum_up(struct lists *l);
+/* With lists_options.founds, after all of them: the school and its head. */
+void school_found(struct lists *l);
+
+/* ---- roster_sheets.c ---- */
+
+/* Returns false, and reads nothing, if the sheets of l->book are no such tables. */
+bool roster_read_sheets(struct lists *l);
+
+/* ---- years.c ---- */
+
+/* The type of a row of academicSessions that is a year, for value_is(). */
+#define YEARS_TYPE "schoolYear|учебный год"
+
+/* The year of the file that has this day, or NULL. */
+struct list_year *years_find(const struct lists *l, uint32_t day);
+/* The year for what names none: the file's, or else the journal's, or else a new one. */
+struct list_year *years_usual(struct lists *l);
+
+/* ---- calendar.c ---- */
+
+/* The bells that the file gives a class on a weekday, or NULL. class is NULL for a group. */
+const Zhurnal__V1__BellScheduleSet *bells_of(
+    const struct lists *l, const struct list_class *class, unsigned weekday);
+
+/* ---- classes.c ---- */
+
+/* Plans one row of courses. */
+void subjects_plan_row(struct lists *l, struct roster_row *row);
+/* The class of this name in the file or the journal. Otherwise it is formed. */
+struct list_class *classes_get(
+    struct lists *l, struct list_year *year, const struct class_title *title, struct place place);
+/* Says that a person, class or group of the file has this id. kind: the event that sets it up.
+ * Returns false after a fault, if another one has it. */
+bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct place *place);
+/* Returns false after a fault, if the journal has the row's sourcedId in another school year. */
+bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint64_t wanted);
+/* The first grade that a field such as "09,10" names; 0: none from 1 to 12. */
+unsigned classes_grade_of(struct lists *l, const char *text);
+
+/* ---- people.c ---- */
+
+struct list_person *people_add(struct lists *l, struct place place, struct person_name name);
+struct list_enrolment *people_enrol(
+    struct lists *l, struct place place, struct list_person *person, struct list_class *where);
+struct list_link *people_link(
+    struct lists *l, struct place place, struct list_person *guardian, struct list_person *pupil);
+/* A note with the person's name, class and date of birth. */
+struct job_note *people_note(
+    struct lists *l, enum job_section section, const struct list_person *person, const char *text);
+/* The class that the answer `class` names; its grade is 0 if there is none. */
+struct class_title people_usual_class(struct lists *l);
+/* The day that a person has typed as the answer of a note. 0: it is none, and the question is open.
+ */
+uint32_t people_typed_day(struct lists *l, struct job_note *note);
+/* The first day of an enrolment, as far as the file tells it. */
+uint32_t people_first_day(const struct list_enrolment *enrolment);
+
+/* ---- match.c ---- */
+
+/* Whether the journal has somebody of this name and date of birth. */
+bool match_is_known(const struct lists *l, const struct list_person *person);
+
+/* ---- pages.c ---- */
+
+/* Whether the pupil is or was in a class. It says so if a group or a page needs that in vain. */
+bool pages_has_class(struct lists *l, const struct list_person *pupil, struct place place);
+
+/* ---- stays.c ---- */
+
+void stays_leave(
+    struct lists *l, struct place place, uint64_t pupil, uint64_t class_id, uint32_t day);
+/* Returns false, after a note, if the enrolment's class is closed before this day. */
+bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
+/* Plans the enrolments and moves of one pupil. */
+void stays_plan(struct lists *l, struct list_person *pupil);
+/* The day from which something holds for which the file says none: the year's first day, or today
+ * if `has_begun`. Lessons that were held stay as they were. */
+uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bool has_begun);
+
+/* ---- guardians.c ---- */
+
+/* Plans the links of one pupil. */
+void guardians_plan(struct lists *l, struct list_person *pupil);
+
+/* ---- persons.c ---- */
+
+/* Whether something may be planned for this row. */
+bool persons_counts(const struct list_person *person);
+/* Registers the person, or corrects the name. It does nothing the second time. */
+void persons_register(struct lists *l, struct list_person *person);
+
+/* ---- preview.c ---- */
+
+/* Sets l->digest. */
+void job_digest(struct lists *l);
+
+#endif

@@ -1,0 +1,383 @@
+#include "documents/import/timetable/timetable.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+enum { HOURS_OF_PAGE_MAX = 200 };
+
+/* ---- the file, and its first day ---- */
+
+bool timetable_fits(struct lists *l)
+{
+    const char *kind = job_answer(l, "kind");
+    bool fits = l->xml != NULL || job_answer_is(l, "kind", "timetable");
+    for (size_t i = 0; i < l->book.count && !fits && kind == NULL; i++) {
+        fits = !l->book.sheets[i].is_hidden && timetable_list_fits(&l->book.sheets[i], &l->notes);
+    }
+    return fits;
+}
+
+static void read_files(struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    struct class_title title = {0};
+    const char *class = job_answer(l, "class");
+    if (class != NULL) {
+        (void)value_class(class, &title);
+    }
+    if (l->xml != NULL) {
+        timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);
+    }
+    for (size_t i = 0; i < l->book.count; i++) {
+        timetable_list_read(&load->list, &l->book.sheets[i], l->choices, title, &l->notes);
+    }
+    job_check_memory(l);
+    if (load->list.count == 0 && !job_has_faults(l)) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l,
+                "no lesson was found: a timetable has columns for class, weekday, lesson and "
+                "subject, or classes or weekdays in its header",
+                "Не нашли ни одного урока. Нужны столбцы «Класс», «День недели», «Номер урока» и "
+                "«Предмет», либо классы или дни недели в шапке таблицы"));
+    }
+}
+
+/* The year is the one of that day, or else the next one. */
+static void find_day(struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    const char *answer = job_answer(l, "day");
+    load->day = l->today;
+    if (answer != NULL &&
+        (value_date(answer, &(struct value_dates){.near = l->today}, &load->day) != VALUE_DATE_OK ||
+            load->day < l->today)) {
+        job_fault(l, NOWHERE,
+            SAY(l, "a timetable cannot begin on %s: it never changes a day that is past",
+                "Расписание не может начаться %s: прошедшие дни загрузка не меняет"),
+            notes_excerpt(&l->notes, answer));
+        return;
+    }
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event =
+            timetable_event_in_force(l, i, EVENT_KIND(SCHOOL_YEAR_OPENED));
+        const Zhurnal__V1__SchoolYearOpened *year =
+            event != NULL ? event->school_year_opened : NULL;
+        if (year != NULL && year->last_day >= load->day &&
+            (load->year == NULL || year->first_day < load->year->first_day)) {
+            load->year = year;
+        }
+    }
+    if (load->year == NULL) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l, "the journal has no school year for the timetable: open the year first",
+                "Учебный год ещё не открыт. Откройте его в разделе «Школа»"));
+    } else if (load->day < load->year->first_day) {
+        load->day = load->year->first_day;
+    }
+}
+
+/* ---- the events ---- */
+
+static const char *joined(struct lists *l, const char *text, const char *more)
+{
+    return job_format(l, "%s%s%s", text, text[0] != '\0' ? ", " : "", more);
+}
+
+/* The hours of `set` that `other` lacks. Both may be NULL. */
+static const char *hours_text(
+    struct lists *l, const Zhurnal__V1__TimetableSet *set, const Zhurnal__V1__TimetableSet *other)
+{
+    const char *text = "";
+    for (size_t i = 0; set != NULL && i < set->n_hours && i < HOURS_OF_PAGE_MAX; i++) {
+        const Zhurnal__V1__TimetableHour *hour = set->hours[i];
+        bool is_shared = false;
+        for (size_t k = 0; other != NULL && k < other->n_hours; k++) {
+            is_shared |= timetable_is_same_time(hour, other->hours[k]) &&
+                strcmp(hour->room, other->hours[k]->room) == 0;
+        }
+        if (!is_shared) {
+            const char *time = timetable_time_text(l, hour);
+            text = joined(l, text,
+                hour->room[0] == '\0'
+                    ? time
+                    : job_format(l, SAY(l, "%s (room %s)", "%s (каб. %s)"), time, hour->room));
+        }
+    }
+    return text;
+}
+
+static const char *teachers_text(struct lists *l, const struct timetable_teachers *teachers)
+{
+    const char *text = "";
+    for (size_t i = 0; i < teachers->count; i++) {
+        text = joined(l, text, teachers->at[i]->name);
+    }
+    return text;
+}
+
+static void plan_page(const struct timetable_load *load, const struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    if (page->group != 0) {
+        struct planned *item =
+            PLAN_MAKE(l, GROUPS, page->place, l->today, group_formed, GROUP_FORMED);
+        item->event->group_formed->group = page->group;
+        item->event->group_formed->year = load->year->year;
+        item->event->group_formed->name = plan_text(page->group_name);
+        (void)plan_add(l, item);
+        job_note(l, SECTION_WARNINGS, page->place, "%s",
+            SAY(l, "this group is new, and has no pupils yet",
+                "Это новая группа. Отметьте её учеников: «Расписание», «Учебные группы»"))
+            ->name = page->name;
+    }
+    struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, page_opened, PAGE_OPENED);
+    Zhurnal__V1__PageOpened *opened = item->event->page_opened;
+    opened->page = page->id;
+    opened->subject = page->subject;
+    opened->year = load->year->year;
+    opened->owner_case = page->group != 0 ? ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
+                                          : ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
+    opened->class_id = page->group != 0 ? page->group : page->class->id; /* A union. */
+    (void)plan_add(l, item);
+}
+
+/* A post that has not begun before the timetable's day cannot end on the day before. */
+static bool can_end_posts(const struct timetable_load *load, const struct timetable_page *page)
+{
+    bool can = true;
+    for (size_t i = 0; i < page->teachers.count; i++) {
+        const struct held_spans spans = holdings_spans(
+            load->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
+        can = can && spans.count > 0 && spans.at[spans.count - 1].from < load->day;
+    }
+    return can;
+}
+
+static const char *ask_about_teachers(
+    const struct timetable_load *load, const struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    const char *named = teachers_text(l, &page->named);
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, page->place,
+        SAY(l, "the file has the teacher %s, and the journal %s",
+            "В файле учитель – %s, в журнале – %s"),
+        named, teachers_text(l, &page->teachers));
+    note->name = page->name;
+    job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
+    if (can_end_posts(load, page)) {
+        job_choice(l, note, "file", SAY(l, "as in the file", "Сменить учителя"));
+    }
+    job_choice(l, note, "both", SAY(l, "both teach", "Ведут оба"));
+    const char *about = job_format(l, "%" PRIu64 "|%s", page->id, named);
+    return job_ask(l, note, job_key(l, "teaches", NOWHERE, about), NULL);
+}
+
+static void end_posts(const struct timetable_load *load, struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    size_t kept = 0;
+    for (size_t i = 0; i < page->teachers.count; i++) {
+        const struct timetable_teacher *teacher = page->teachers.at[i];
+        if (timetable_has_teacher(&page->named, teacher)) {
+            page->teachers.at[kept++] = teacher;
+            continue;
+        }
+        struct planned *item =
+            PLAN_MAKE(l, PAGES, page->place, l->today, teaching_ended, TEACHING_ENDED);
+        item->event->teaching_ended->teacher = teacher->id;
+        item->event->teaching_ended->page = page->id;
+        item->event->teaching_ended->last_day = holdings_day_after(load->day, -1);
+        (void)plan_add(l, item);
+    }
+    page->teachers.count = kept;
+}
+
+/* Returns the names of the teachers who are new on the page. */
+static const char *plan_teachers(const struct timetable_load *load, struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    const char *text = "";
+    bool differs = false;
+    for (size_t i = 0; i < page->named.count; i++) {
+        differs |= page->named.at[i]->id != 0 &&
+            !timetable_has_teacher(&page->teachers, page->named.at[i]);
+    }
+    if (page->teachers.count > 0) {
+        const char *answer = differs ? ask_about_teachers(load, page) : "";
+        if (strcmp(answer, "file") == 0) {
+            end_posts(load, page);
+        } else if (strcmp(answer, "both") != 0) {
+            return text;
+        }
+    }
+    for (size_t i = 0; i < page->named.count; i++) {
+        const struct timetable_teacher *teacher = page->named.at[i];
+        if (teacher->id != 0 && !timetable_has_teacher(&page->teachers, teacher)) {
+            struct planned *item =
+                PLAN_MAKE(l, PAGES, page->place, l->today, teaching_assigned, TEACHING_ASSIGNED);
+            item->event->teaching_assigned->teacher = teacher->id;
+            item->event->teaching_assigned->page = page->id;
+            item->event->teaching_assigned->from_day = load->day;
+            (void)plan_add(l, item);
+            text = joined(l, text, teacher->name);
+        }
+        /* A teacher whom the journal lacks can be in two places too. */
+        timetable_add_teacher(l, &page->teachers, teacher);
+    }
+    return text;
+}
+
+static const char *change_text(struct lists *l, const char *gone, const char *come)
+{
+    return gone[0] == '\0' ? come
+        : come[0] == '\0' ? job_format(l, SAY(l, "no more on %s", "Больше не будет: %s"), gone)
+                          : job_format(l, "%s → %s", gone, come);
+}
+
+static void plan_hours(const struct timetable_load *load, struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    const char *gone = hours_text(l, page->held, page->listed);
+    const char *text = change_text(l, gone, hours_text(l, page->listed, page->held));
+    const char *skip = job_key(l, "skip", NOWHERE, page->name);
+    const bool is_skipped = job_answer_is(l, skip, "yes");
+    plan_join(l, true);
+    if (page->is_new && !is_skipped) {
+        plan_page(load, page);
+    }
+    if (text[0] != '\0' && !is_skipped) {
+        struct planned *item =
+            PLAN_MAKE(l, TIMETABLE, page->place, load->day, timetable_set, TIMETABLE_SET);
+        if (page->listed != NULL) {
+            item->event->timetable_set = page->listed;
+        }
+        item->event->timetable_set->page = page->id;
+        page->result = item->event->timetable_set;
+        (void)plan_add(l, item);
+    }
+    const char *teachers = is_skipped ? "" : plan_teachers(load, page);
+    plan_join(l, false);
+    if (teachers[0] != '\0') {
+        text = job_format(l, SAY(l, "%s%steacher: %s", "%s%sУчитель: %s"), text,
+            text[0] != '\0' ? ". " : "", teachers);
+    }
+    if (text[0] == '\0' && page->listed != NULL) {
+        plan_stands(l, THING_TIMETABLE);
+        job_note(l, SECTION_UNCHANGED, page->place, "%s", "")->name = page->name;
+    } else if (text[0] != '\0') {
+        struct job_note *note = job_note(
+            l, page->held == NULL ? SECTION_NEW : SECTION_CHANGED, page->place, "%s", text);
+        note->name = page->name;
+        note->skip = skip;
+    }
+    if (page->later_day != 0) {
+        job_note(l, SECTION_KEPT, page->place,
+            SAY(l, "from %s on the journal has other hours, which stay",
+                "С %s в журнале другое расписание, оно останется"),
+            job_day(l, page->later_day))
+            ->name = page->name;
+    }
+}
+
+/* Takes the bells of the file if the school has none. Returns the last slot that has a bell. */
+static unsigned plan_bells(const struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    struct planned *item =
+        PLAN_MAKE(l, YEAR, NOWHERE, load->day, bell_schedule_set, BELL_SCHEDULE_SET);
+    Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
+    unsigned last = 0;
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event =
+            timetable_event_in_force(l, i, EVENT_KIND(BELL_SCHEDULE_SET));
+        const Zhurnal__V1__BellScheduleSet *held = event != NULL ? event->bell_schedule_set : set;
+        for (size_t k = 0; k < held->n_bells; k++) {
+            last = held->bells[k]->slot > last ? held->bells[k]->slot : last;
+        }
+    }
+    set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);
+    for (unsigned slot = 1; slot <= TIMETABLE_SLOTS_MAX; slot++) {
+        if (load->list.bells[slot].to_minute != 0) {
+            Zhurnal__V1__Bell *bell = set->bells[set->n_bells++] = JOB_MESSAGE(l, bell);
+            bell->slot = slot;
+            bell->from_minute = load->list.bells[slot].from_minute;
+            bell->to_minute = load->list.bells[slot].to_minute;
+        }
+    }
+    if (set->n_bells > 0 && (last > 0 || load->list.bells_differ)) {
+        (void)job_note(l, SECTION_UNREAD, NOWHERE, "%s",
+            last > 0 ? SAY(l, "the times of the lessons: the journal has its bells",
+                           "Время уроков: звонки в журнале уже заданы")
+                     : SAY(l, "the times of the lessons: one lesson has several",
+                           "Время уроков: у одного урока оно разное. Задайте звонки в расписании"));
+    } else if (set->n_bells > 0) {
+        set->weekdays = job_array(l, load->year->week_days, sizeof *set->weekdays);
+        for (; set->n_weekdays < load->year->week_days; set->n_weekdays++) {
+            set->weekdays[set->n_weekdays] = (uint32_t)set->n_weekdays + 1;
+        }
+        (void)plan_add(l, item);
+        job_note(l, SECTION_NEW, NOWHERE, "%s",
+            SAY(l, "as the file has them", "Время уроков – как в файле"))
+            ->name = SAY(l, "bells", "Звонки");
+        last = set->bells[set->n_bells - 1]->slot;
+    }
+    return last;
+}
+
+static void warn_of_odd_hours(const struct timetable_load *load, unsigned last_bell)
+{
+    struct lists *l = load->l;
+    const struct listed_hour *on_weekend = NULL;
+    const struct listed_hour *without_bell = NULL;
+    for (size_t i = load->list.count; i-- > 0;) {
+        const struct listed_hour *hour = &load->list.at[i];
+        on_weekend = hour->weekday > load->year->week_days ? hour : on_weekend;
+        without_bell = last_bell > 0 && hour->slot > last_bell ? hour : without_bell;
+    }
+    if (on_weekend != NULL) {
+        job_warn(l, on_weekend->place,
+            SAY(l, "there are lessons on a weekend: the school's week has %" PRIu32 " days",
+                "Есть уроки в выходной: в учебной неделе %" PRIu32 " дней"),
+            load->year->week_days);
+    }
+    if (without_bell != NULL) {
+        job_warn(l, without_bell->place,
+            SAY(l, "lesson %u has no bell", "У %u-го урока нет звонка"), without_bell->slot);
+    }
+}
+
+void timetable_plan(struct lists *l)
+{
+    struct timetable_load *load = job_array(l, 1, sizeof *load);
+    load->l = l;
+    l->timetable = load;
+    read_files(load);
+    if (l->options.founds) {
+        return; /* The journal is not read, so only the file can be checked. */
+    }
+    if (!job_has_faults(l)) {
+        find_day(load);
+    }
+    if (job_has_faults(l)) {
+        return;
+    }
+    if (!plan_may(l, RANK_DEPUTY)) {
+        (void)job_note(l, SECTION_DEPUTY, NOWHERE, "%s",
+            SAY(l, "a timetable is recorded by the head or a deputy",
+                "Это расписание. Его записывает завуч или директор"));
+        return;
+    }
+    timetable_learn_names(load);
+    for (size_t i = 0; i < load->list.count; i++) {
+        timetable_class_of(load, &load->list.at[i])->is_in_file = true;
+    }
+    timetable_learn_pages(load);
+    timetable_place_lessons(load);
+    warn_of_odd_hours(load, plan_bells(load));
+    for (struct timetable_page *page = load->pages; page != NULL; page = page->next) {
+        if (page->listed != NULL || (page->class != NULL && !page->is_shared)) {
+            plan_hours(load, page);
+        }
+    }
+    timetable_warn_of_clashes(load);
+}

@@ -1,0 +1,120 @@
+/* Loads a timetable from a table or from aSc Timetables. From a day on, the classes of the file
+ * have its lessons and no others. Earlier days, and other classes, stay as they are.
+ *
+ * Memory and threads: see ../job.h. */
+#ifndef DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
+#define DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
+
+#include "documents/import/model/plan.h"
+#include "documents/tables/lessons/timetable_list.h"
+
+/* Whether the files that were read are a timetable, by the answer "kind" or else by their
+ * contents. */
+bool timetable_fits(struct lists *l);
+/* Reads the lessons, compares them with the journal, and plans the events. */
+void timetable_plan(struct lists *l);
+
+/* ---- for the files timetable_*.c ---- */
+
+struct timetable_class {
+    uint64_t id; /* 0: its lessons are left out. */
+    const char *name;
+    unsigned grade, shift;
+    bool is_in_file;
+};
+
+struct timetable_subject {
+    uint64_t id; /* 0: its lessons are left out. */
+    const char *name;
+    struct timetable_subject *next;
+};
+
+struct timetable_teacher {
+    uint64_t id; /* 0: the journal does not have this teacher. */
+    const char *name;
+    bool is_staff; /* Otherwise the journal knows this person only as a guardian. */
+};
+
+struct timetable_teachers {
+    const struct timetable_teacher **at;
+    size_t count, room;
+};
+
+struct timetable_page {
+    uint64_t id, subject, group;
+    const char *name;       /* «5А, Математика» */
+    const char *group_name; /* "" for the page of a class. */
+    const struct timetable_class *class;
+    bool is_new;
+    bool is_shared;     /* Its group has pupils of a class that is not in the file. */
+    struct place place; /* Of its first lesson in the file. */
+    const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
+    uint32_t later_day;                    /* The journal has other hours from this day on. */
+    Zhurnal__V1__TimetableSet *listed;     /* NULL: the file has none of its lessons. */
+    size_t listed_room;
+    const Zhurnal__V1__TimetableSet *result; /* What holds after the load; may be NULL. */
+    struct timetable_teachers teachers;      /* After the load. */
+    struct timetable_teachers named;         /* By the file. */
+    struct timetable_page *next;
+};
+
+/* The kinds of keys in timetable_load.lookup. */
+enum {
+    TIMETABLE_CLASS_BY_NAME,
+    TIMETABLE_CLASS_BY_ID,
+    TIMETABLE_SUBJECT_BY_NAME,
+    TIMETABLE_TEACHER_BY_ID,
+    TIMETABLE_TEACHER_BY_SURNAME,
+    TIMETABLE_TEACHER_BY_TEXT, /* (name, subject) */
+    TIMETABLE_PAGE_BY_ID,
+    TIMETABLE_PAGES_OF_CLASS, /* (class, subject) */
+    TIMETABLE_PAGE_BY_LABEL,  /* (class, subject and group) */
+    TIMETABLE_CLASSES_OF_GROUP,
+    TIMETABLE_GUARDIAN,
+};
+
+struct timetable_load {
+    struct lists *l;
+    struct timetable_list list;
+    const Zhurnal__V1__SchoolYearOpened *year;
+    uint32_t day; /* From which it holds. */
+    bool had_classes, had_subjects;
+    size_t unknown_subjects;
+    struct timetable_subject *subjects;
+    struct timetable_page *pages, *last_page;
+    struct lookup lookup;
+};
+
+/* Lists the classes, subjects and people of the journal. */
+void timetable_learn_names(struct timetable_load *load);
+/* These three find what an hour names, and ask where that is in doubt. What the journal lacks is
+ * planned. The teacher is NULL if the hour names none. */
+struct timetable_class *timetable_class_of(
+    struct timetable_load *load, const struct listed_hour *hour);
+const struct timetable_subject *timetable_subject_of(
+    struct timetable_load *load, struct listed_hour *hour);
+const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load,
+    const struct listed_hour *hour, const struct timetable_subject *subject);
+
+/* Lists the pages of the year, with their hours and teachers. */
+void timetable_learn_pages(struct timetable_load *load);
+/* Gives each page its hours and teachers of the file. Pages that the journal lacks are listed too.
+ */
+void timetable_place_lessons(struct timetable_load *load);
+
+/* The event of fact number `i`, or NULL unless it is in force and of this kind. */
+const Zhurnal__V1__Event *timetable_event_in_force(const struct lists *l, size_t i, uint32_t kind);
+bool timetable_has_teacher(
+    const struct timetable_teachers *all, const struct timetable_teacher *one);
+/* Does nothing if `one` is NULL or listed already. */
+void timetable_add_teacher(
+    struct lists *l, struct timetable_teachers *all, const struct timetable_teacher *one);
+bool timetable_is_same_time(
+    const Zhurnal__V1__TimetableHour *a, const Zhurnal__V1__TimetableHour *b);
+
+/* Warns of a teacher, a room or a class in two places at once. */
+void timetable_warn_of_clashes(struct timetable_load *load);
+/* «пн, 3-й урок» */
+const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHour *hour);
+
+#endif

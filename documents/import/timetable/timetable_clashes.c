@@ -1,0 +1,102 @@
+/* Warns of a teacher, a room or a class that a timetable has in two places at once. The journal
+ * takes it all the same: two classes may share a lesson, or the gym. */
+#include "documents/import/timetable/timetable.h"
+
+#include <inttypes.h>
+
+enum { OF_TEACHER, OF_ROOM, OF_CLASS };
+enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, WEEKDAYS = 7 };
+
+struct booking {
+    const struct timetable_page *page;
+    const Zhurnal__V1__TimetableHour *hour;
+};
+
+struct bookings {
+    struct lists *l;
+    bool has_shifts; /* A shift has bells of its own, so its first lesson is at another time. */
+    struct lookup lookup;
+};
+
+const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHour *hour)
+{
+    static const char *const days[][WEEKDAYS] = {{"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"},
+        {"пн", "вт", "ср", "чт", "пт", "сб", "вс"}};
+    const char *week = hour->week == 1 ? SAY(l, " of odd weeks", " по нечётным неделям")
+        : hour->week == 2 ? SAY(l, " of even weeks", " по чётным неделям")
+                          : "";
+    return job_format(l, SAY(l, "%s lesson %" PRIu32 "%s", "%s %" PRIu32 "-й урок%s"),
+        days[l->options.is_russian ? 1 : 0][(hour->weekday + WEEKDAYS - 1) % WEEKDAYS], hour->slot,
+        week);
+}
+
+static void warn(struct lists *l, uint32_t kind, const char *who, const struct booking *first,
+    const struct booking *second)
+{
+    const char *what = kind == OF_TEACHER
+        ? SAY(l, "the teacher is in two places at once", "Учитель в двух местах сразу")
+        : kind == OF_ROOM ? SAY(l, "the room has two lessons at once", "В кабинете два урока сразу")
+                          : SAY(l, "the class has two lessons at once", "У класса два урока сразу");
+    const struct timetable_page *listed = second->page->listed != NULL ? second->page : first->page;
+    struct job_note *note =
+        job_note(l, SECTION_WARNINGS, listed->place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"),
+            what, timetable_time_text(l, second->hour), first->page->name, second->page->name);
+    note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
+    note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
+}
+
+static void book(
+    struct bookings *bookings, uint32_t kind, uint64_t id, const char *who, struct booking wanted)
+{
+    const Zhurnal__V1__TimetableHour *hour = wanted.hour;
+    uint64_t shift =
+        bookings->has_shifts && wanted.page->class != NULL ? wanted.page->class->shift : 1;
+    const struct lookup_key key =
+        LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
+    for (const struct lookup_item *at = lookup_all(&bookings->lookup, key); at != NULL;
+         at = at->next) {
+        struct booking *other = at->thing;
+        bool is_same_week =
+            hour->week == 0 || other->hour->week == 0 || hour->week == other->hour->week;
+        if (is_same_week && other->page != wanted.page &&
+            (other->page->listed != NULL || wanted.page->listed != NULL)) {
+            warn(bookings->l, kind, who, other, &wanted);
+            return;
+        }
+    }
+    struct booking *booking = job_array(bookings->l, 1, sizeof *booking);
+    *booking = wanted;
+    lookup_add(bookings->l, &bookings->lookup, key, booking);
+}
+
+static void book_hour(struct bookings *bookings, struct booking wanted)
+{
+    const struct timetable_page *page = wanted.page;
+    for (size_t i = 0; i < page->teachers.count; i++) {
+        const struct timetable_teacher *teacher = page->teachers.at[i];
+        book(bookings, OF_TEACHER, (uintptr_t)teacher, teacher->name, wanted);
+    }
+    if (wanted.hour->room[0] != '\0') {
+        book(bookings, OF_ROOM, lookup_name(wanted.hour->room), wanted.hour->room, wanted);
+    }
+    if (page->group == 0 && page->class != NULL) {
+        book(bookings, OF_CLASS, page->class->id, page->class->name, wanted);
+    }
+}
+
+void timetable_warn_of_clashes(struct timetable_load *load)
+{
+    struct bookings bookings = {.l = load->l};
+    const struct holdings *holdings = load->l->holdings;
+    for (size_t i = 0; i < holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
+        bookings.has_shifts |= held_is_in_force(holdings->facts[i]) &&
+            event->kind_case == EVENT_KIND(BELL_SCHEDULE_SET) &&
+            event->bell_schedule_set->shift > 1;
+    }
+    for (const struct timetable_page *page = load->pages; page != NULL; page = page->next) {
+        for (size_t i = 0; page->result != NULL && i < page->result->n_hours; i++) {
+            book_hour(&bookings, (struct booking){.page = page, .hour = page->result->hours[i]});
+        }
+    }
+}

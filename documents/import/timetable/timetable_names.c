@@ -1,0 +1,397 @@
+/* Finds the classes, subjects and teachers that a timetable names. A timetable shortens their
+ * names: «Рус. яз.», «Иванова И. И.». */
+#include "documents/import/timetable/timetable.h"
+#include "documents/tables/person_name.h"
+#include "proto/words/fold.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+enum {
+    CANDIDATES_MAX = 8,
+    UNKNOWN_SUBJECTS_MAX = 300, /* Each is compared with all others, and offers them as choices. */
+};
+
+static void *find(const struct timetable_load *load, uint32_t kind, uint64_t a, uint64_t b)
+{
+    return lookup_first(&load->lookup, LOOKUP_KEY(kind, a, b));
+}
+
+static void keep(struct timetable_load *load, uint32_t kind, uint64_t a, const void *thing)
+{
+    lookup_add(load->l, &load->lookup, LOOKUP_KEY(kind, a, 0), thing);
+}
+
+static const char *id_text(struct lists *l, uint64_t id)
+{
+    return job_format(l, "%" PRIu64, id);
+}
+
+/* ---- what the journal has ---- */
+
+static void learn_class(struct timetable_load *load, const Zhurnal__V1__ClassFormed *formed)
+{
+    struct timetable_class *class = job_array(load->l, 1, sizeof *class);
+    *class = (struct timetable_class){.id = formed->class_id,
+        .name = holdings_class_name(load->l, formed->class_id),
+        .grade = formed->grade,
+        .shift = formed->shift > 0 ? formed->shift : 1};
+    keep(load, TIMETABLE_CLASS_BY_ID, class->id, class);
+    keep(load, TIMETABLE_CLASS_BY_NAME, lookup_name(class->name), class);
+    load->had_classes = true;
+}
+
+static struct timetable_subject *learn_subject(
+    struct timetable_load *load, uint64_t id, const char *name)
+{
+    struct timetable_subject *subject = job_array(load->l, 1, sizeof *subject);
+    struct timetable_subject **place = &load->subjects; /* A question offers them in this order. */
+    while (*place != NULL && strcmp((*place)->name, name) < 0) {
+        place = &(*place)->next;
+    }
+    *subject = (struct timetable_subject){id, name, *place};
+    *place = subject;
+    keep(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(name), subject);
+    return subject;
+}
+
+static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person *person)
+{
+    struct lists *l = load->l;
+    if (holdings_kept_id(l, person->person) != person->person ||
+        holdings_stays(l, person->person).count > 0) {
+        return;
+    }
+    struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
+    *teacher = (struct timetable_teacher){.id = person->person,
+        .name = holdings_person_name(l, person->person),
+        .is_staff = find(load, TIMETABLE_GUARDIAN, person->person, 0) == NULL ||
+            holdings_had_role(l, person->person)};
+    keep(load, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
+    keep(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
+}
+
+void timetable_learn_names(struct timetable_load *load)
+{
+    const struct holdings *holdings = load->l->holdings;
+    for (size_t i = 0; i < holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
+        uint32_t kind = held_is_in_force(holdings->facts[i]) ? (uint32_t)event->kind_case : 0;
+        if (kind == EVENT_KIND(CLASS_FORMED) && event->class_formed->year == load->year->year) {
+            learn_class(load, event->class_formed);
+        } else if (kind == EVENT_KIND(SUBJECT_DEFINED)) {
+            (void)learn_subject(
+                load, event->subject_defined->subject, event->subject_defined->name);
+            load->had_subjects = true;
+        } else if (kind == EVENT_KIND(GUARDIAN_LINKED)) {
+            keep(load, TIMETABLE_GUARDIAN, event->guardian_linked->guardian, event);
+        }
+    }
+    for (size_t i = 0; i < holdings->person_count; i++) {
+        learn_person(load, holdings->persons[i]);
+    }
+    for (size_t i = 0; i < holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
+        struct timetable_teacher *teacher = event->kind_case == EVENT_KIND(TEACHING_ASSIGNED)
+            ? find(load, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher, 0)
+            : NULL;
+        if (teacher != NULL) {
+            teacher->is_staff = true;
+        }
+    }
+}
+
+/* ---- classes ---- */
+
+struct timetable_class *timetable_class_of(
+    struct timetable_load *load, const struct listed_hour *hour)
+{
+    struct lists *l = load->l;
+    const struct class_title *title = &hour->class_title;
+    const char *name = job_format(l, "%u%s", title->grade, title->letter);
+    struct timetable_class *class = find(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name), 0);
+    if (class != NULL) {
+        return class;
+    }
+    class = job_array(l, 1, sizeof *class);
+    *class = (struct timetable_class){.name = name, .grade = title->grade, .shift = 1};
+    keep(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name), class);
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, hour->place, "%s",
+        SAY(l, "the journal has no such class", "Такого класса в журнале нет"));
+    note->name = name;
+    job_choice(l, note, "new", SAY(l, "form it", "Записать новый класс"));
+    job_choice(l, note, "skip", SAY(l, "leave its lessons out", "Пропустить его уроки"));
+    const char *answer =
+        job_ask(l, note, job_key(l, "class", NOWHERE, name), load->had_classes ? NULL : "new");
+    if (strcmp(answer, "new") == 0) {
+        uint32_t day = load->year->first_day < l->today ? load->year->first_day : l->today;
+        struct planned *item = PLAN_MAKE(l, CLASSES, hour->place, day, class_formed, CLASS_FORMED);
+        Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
+        formed->class_id = class->id = plan_new_id(l);
+        formed->year = load->year->year;
+        formed->grade = title->grade;
+        formed->letter = job_format(l, "%s", title->letter);
+        formed->shift = 1;
+        (void)plan_add(l, item);
+    }
+    return class;
+}
+
+/* ---- subjects ---- */
+
+/* Each row has the names of one subject that are no beginnings of each other. */
+static const char *const SYNONYMS[] = {
+    "физическая культура|физкультура|физ-ра|фзк|фк",
+    "изобразительное искусство|изо|рисование",
+    "основы безопасности и защиты родины|основы безопасности жизнедеятельности|обзр|обж",
+    "труд (технология)|технология|труд",
+    "вероятность и статистика|вис",
+    "основы религиозных культур и светской этики|орксэ",
+    "основы духовно-нравственной культуры народов россии|однкнр",
+    "английский язык|иностранный язык|иностранный язык (английский)|ин. яз.",
+};
+
+/* Whether each word of `shortened` begins the word of `whole` in its place: «рус. яз.», «англ».
+ * With a hyphen it also ends that word: «лит-ра». Both are folded. */
+static bool is_shortened(const char *shortened, const char *whole)
+{
+    while (*shortened != '\0') {
+        size_t size = strcspn(shortened, " .-/");
+        size_t word = strcspn(whole, " ");
+        if (size > word || strncmp(shortened, whole, size) != 0) {
+            return false;
+        }
+        shortened += size;
+        if (*shortened == '-' && whole[size] != '-') {
+            size = strcspn(++shortened, " .");
+            if (size > word || strncmp(shortened, whole + word - size, size) != 0) {
+                return false;
+            }
+            shortened += size;
+        }
+        shortened += strspn(shortened, " .-/");
+        whole += word + strspn(whole + word, " ");
+    }
+    return true;
+}
+
+/* The one subject of the journal that the text may mean, or NULL. */
+static const struct timetable_subject *likely_subject(
+    const struct timetable_load *load, const char *text)
+{
+    char folded[FOLD_SIZE];
+    char name[FOLD_SIZE];
+    const struct timetable_subject *found = NULL;
+    size_t count = 0;
+    (void)fold_name(text, folded);
+    for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
+        bool fits = is_shortened(folded, fold_name(at->name, name));
+        for (size_t i = 0; i < sizeof SYNONYMS / sizeof *SYNONYMS; i++) {
+            fits = fits || (value_is(text, SYNONYMS[i]) && value_is(at->name, SYNONYMS[i]));
+        }
+        found = fits ? at : found;
+        count += fits;
+    }
+    return count == 1 ? found : NULL;
+}
+
+/* In «Физкультура Алиев» only the list of the staff tells that the last word is a surname. */
+static void take_surname(const struct timetable_load *load, struct listed_hour *hour)
+{
+    const char *space = strrchr(hour->subject, ' ');
+    if (space != NULL && hour->teacher[0] == '\0' &&
+        find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(hour->subject), 0) == NULL &&
+        find(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(space + 1), 0) != NULL) {
+        hour->teacher = space + 1;
+        hour->subject = job_format(load->l, "%.*s", (int)(space - hour->subject), hour->subject);
+    }
+}
+
+static const struct timetable_subject *define_subject(
+    struct timetable_load *load, const struct listed_hour *hour)
+{
+    struct lists *l = load->l;
+    struct planned *item =
+        PLAN_MAKE(l, SUBJECTS, hour->place, l->today, subject_defined, SUBJECT_DEFINED);
+    Zhurnal__V1__SubjectDefined *defined = item->event->subject_defined;
+    defined->subject = plan_new_id(l);
+    defined->name = plan_text(hour->subject);
+    defined->scale = ZHURNAL__V1__SCALE__SCALE_FIVE;
+    defined->marked = defined->homework = true;
+    (void)plan_add(l, item);
+    return learn_subject(load, defined->subject, hour->subject);
+}
+
+const struct timetable_subject *timetable_subject_of(
+    struct timetable_load *load, struct listed_hour *hour)
+{
+    static const struct timetable_subject none = {.name = ""};
+    struct lists *l = load->l;
+    take_surname(load, hour);
+    const uint64_t key = lookup_name(hour->subject);
+    const struct timetable_subject *subject = find(load, TIMETABLE_SUBJECT_BY_NAME, key, 0);
+    if (subject != NULL) {
+        return subject;
+    }
+    if (++load->unknown_subjects > UNKNOWN_SUBJECTS_MAX) {
+        if (load->unknown_subjects == UNKNOWN_SUBJECTS_MAX + 1) {
+            job_fault(l, hour->place, "%s",
+                SAY(l, "hundreds of subjects are unknown: check that the cells hold lessons",
+                    "Сотен таких предметов нет в журнале. Проверьте, уроки ли стоят в клетках"));
+        }
+        return &none;
+    }
+    const struct timetable_subject *likely = likely_subject(load, hour->subject);
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, hour->place, "%s",
+        SAY(l, "the journal has no subject of this name",
+            "Предмета с таким названием в журнале нет. Какой это предмет?"));
+    note->name = hour->subject;
+    job_choice(l, note, "new", SAY(l, "a new subject", "Новый предмет"));
+    job_choice(l, note, "skip", SAY(l, "leave its lessons out", "Пропустить его уроки"));
+    /* A new subject has another id in each run, so an answer names a subject by its name. */
+    for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
+        if (l->options.is_russian || at == likely) {
+            job_choice(l, note, at->name, at->name);
+        }
+    }
+    const char *otherwise = likely != NULL ? likely->name : load->had_subjects ? NULL : "new";
+    note->input = l->options.is_russian ? NULL : "text";
+    const char *answer = job_ask(l, note, job_key(l, "subject", NOWHERE, hour->subject), otherwise);
+    if (strcmp(answer, "new") == 0) {
+        return define_subject(load, hour);
+    }
+    subject = find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(answer), 0);
+    if (subject == NULL && !note->is_open && strcmp(answer, "skip") != 0) {
+        job_fault(l, hour->place,
+            SAY(l, "the journal has no subject %s", "Предмета «%s» в журнале нет"), answer);
+    }
+    keep(load, TIMETABLE_SUBJECT_BY_NAME, key, subject != NULL ? subject : &none);
+    return subject != NULL ? subject : &none;
+}
+
+/* ---- teachers ---- */
+
+/* `part` is a whole name, an initial with its dot, or "". */
+static bool part_fits(const char *part, const char *name)
+{
+    char a[FOLD_SIZE];
+    char b[FOLD_SIZE];
+    (void)fold_name(part, a);
+    (void)fold_name(name, b);
+    size_t size = strcspn(a, ".");
+    return size == 0 || b[0] == '\0' ||
+        (strchr(part, '.') != NULL ? strncmp(a, b, size) == 0 : strcmp(a, b) == 0);
+}
+
+/* The staff with this name; only if there is none, the guardians. */
+static size_t find_teachers(const struct timetable_load *load, const struct person_name *name,
+    const struct timetable_teacher *found[CANDIDATES_MAX])
+{
+    const struct lookup_key key =
+        LOOKUP_KEY(TIMETABLE_TEACHER_BY_SURNAME, lookup_name(name->surname), 0);
+    size_t count = 0;
+    for (int is_staff = 1; is_staff >= 0 && count == 0; is_staff--) {
+        for (const struct lookup_item *at = lookup_all(&load->lookup, key);
+             at != NULL && count < CANDIDATES_MAX; at = at->next) {
+            const struct timetable_teacher *teacher = at->thing;
+            const Zhurnal__V1__Person *person = holdings_person(load->l, teacher->id);
+            if (teacher->is_staff == is_staff && part_fits(name->given, person->given_name) &&
+                part_fits(name->patronymic, person->patronymic)) {
+                found[count++] = teacher;
+            }
+        }
+    }
+    return count;
+}
+
+static uint64_t register_teacher(
+    struct lists *l, struct place place, const struct person_name *name)
+{
+    struct planned *item =
+        PLAN_MAKE(l, PERSONS, place, l->today, person_registered, PERSON_REGISTERED);
+    Zhurnal__V1__PersonRegistered *registered = item->event->person_registered;
+    registered->person = plan_new_id(l);
+    registered->surname_part = plan_part(l, item, registered->person, name->surname);
+    registered->given_name_part = plan_part(l, item, registered->person, name->given);
+    registered->patronymic_part = plan_part(l, item, registered->person, name->patronymic);
+    (void)plan_add(l, item);
+    return registered->person;
+}
+
+struct doubt {
+    struct place place;
+    struct person_name name;
+    const char *text, *subject; /* The subject is "" unless several teachers fit. */
+    bool is_whole;              /* The file has the given name, and not only an initial. */
+    const struct timetable_teacher *found[CANDIDATES_MAX];
+    size_t count;
+};
+
+static const struct timetable_teacher *ask_teacher(struct lists *l, const struct doubt *doubt)
+{
+    struct job_note *note = doubt->count > 0
+        ? job_note(l, SECTION_QUESTIONS, doubt->place,
+              SAY(l, "who teaches %s?", "Кто ведёт предмет «%s»?"), doubt->subject)
+        : job_note(l, SECTION_QUESTIONS, doubt->place, "%s",
+              doubt->is_whole
+                  ? SAY(l, "the journal has no such teacher", "Такого учителя в журнале нет")
+                  : SAY(l, "the journal has no such teacher: load the list of the staff first",
+                        "Такого учителя в журнале нет, а по инициалам его не записать. "
+                        "Сначала загрузите список сотрудников"));
+    note->name = doubt->text;
+    for (size_t i = 0; i < doubt->count; i++) {
+        const struct timetable_teacher *at = doubt->found[i];
+        job_choice(l, note, id_text(l, at->id),
+            job_format(
+                l, "%s%s", at->name, at->is_staff ? "" : SAY(l, ", a guardian", ", родитель")));
+    }
+    if (doubt->is_whole) {
+        job_choice(l, note, "new", SAY(l, "a new teacher", "Записать нового учителя"));
+    }
+    job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
+    const char *about = job_format(l, "%s|%s", doubt->text, doubt->subject);
+    const char *answer = job_ask(l, note, job_key(l, "teacher", NOWHERE, about),
+        doubt->count > 0      ? NULL
+            : doubt->is_whole ? "new"
+                              : "none");
+    for (size_t i = 0; i < doubt->count; i++) {
+        if (strcmp(answer, id_text(l, doubt->found[i]->id)) == 0) {
+            return doubt->found[i];
+        }
+    }
+    struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
+    teacher->name = doubt->text;
+    teacher->id = strcmp(answer, "new") == 0 ? register_teacher(l, doubt->place, &doubt->name) : 0;
+    return teacher;
+}
+
+const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load,
+    const struct listed_hour *hour, const struct timetable_subject *subject)
+{
+    struct lists *l = load->l;
+    struct doubt doubt = {.place = hour->place, .subject = ""};
+    enum person_name_result result = person_name_split(&l->arena, hour->teacher, &doubt.name);
+    job_check_memory(l);
+    if (result == PERSON_NAME_NONE) {
+        return NULL;
+    }
+    doubt.text = person_name_text(&l->notes, &doubt.name);
+    doubt.is_whole = result == PERSON_NAME_OK;
+    const uint64_t text = lookup_name(doubt.text);
+    const struct timetable_teacher *teacher = find(load, TIMETABLE_TEACHER_BY_TEXT, text, 0);
+    teacher = teacher != NULL ? teacher : find(load, TIMETABLE_TEACHER_BY_TEXT, text, subject->id);
+    if (teacher != NULL) {
+        return teacher;
+    }
+    doubt.count = find_teachers(load, &doubt.name, doubt.found);
+    if (doubt.count == 1 && doubt.found[0]->is_staff) {
+        teacher = doubt.found[0];
+    } else {
+        doubt.subject = doubt.count > 0 ? subject->name : "";
+        teacher = ask_teacher(l, &doubt);
+    }
+    /* Namesakes are told apart by their subjects. */
+    lookup_add(l, &load->lookup,
+        LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, doubt.count > 1 ? subject->id : 0), teacher);
+    return teacher;
+}

@@ -1,0 +1,344 @@
+/* Finds the page of the journal on which each lesson of a timetable stands. */
+#include "documents/import/timetable/timetable.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void *find(const struct timetable_load *load, uint32_t kind, uint64_t a)
+{
+    return lookup_first(&load->lookup, LOOKUP_KEY(kind, a, 0));
+}
+
+const Zhurnal__V1__Event *timetable_event_in_force(const struct lists *l, size_t i, uint32_t kind)
+{
+    const held_fact *fact = l->holdings->facts[i];
+    return held_is_in_force(fact) && held_event(fact)->kind_case == kind ? held_event(fact) : NULL;
+}
+
+bool timetable_has_teacher(
+    const struct timetable_teachers *all, const struct timetable_teacher *one)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->at[i] == one) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void timetable_add_teacher(
+    struct lists *l, struct timetable_teachers *all, const struct timetable_teacher *one)
+{
+    if (one != NULL && !timetable_has_teacher(all, one)) {
+        all->at = job_grow(l, (void *)all->at, all->count, sizeof *all->at, &all->room);
+        all->at[all->count++] = one;
+    }
+}
+
+/* ---- the pages of the journal ---- */
+
+static struct timetable_page *add_page(struct timetable_load *load, struct timetable_page model)
+{
+    struct timetable_page *page = job_array(load->l, 1, sizeof *page);
+    *page = model;
+    *(load->last_page != NULL ? &load->last_page->next : &load->pages) = page;
+    load->last_page = page;
+    lookup_add(load->l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, page->id, 0), page);
+    return page;
+}
+
+static void give_page(
+    struct timetable_load *load, struct timetable_page *page, const struct timetable_class *class)
+{
+    page->class = page->class != NULL ? page->class : class;
+    page->is_shared |= !class->is_in_file;
+    lookup_add(load->l, &load->lookup,
+        LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, class->id, page->subject), page);
+}
+
+static bool lasts(const struct timetable_load *load, struct held_spans spans)
+{
+    return spans.count > 0 &&
+        (spans.at[spans.count - 1].to == 0 || spans.at[spans.count - 1].to >= load->day);
+}
+
+static void link_group(
+    struct timetable_load *load, uint64_t group, const struct timetable_class *class)
+{
+    const struct lookup_key key = LOOKUP_KEY(TIMETABLE_CLASSES_OF_GROUP, group, 0);
+    const struct lookup_item *at = lookup_all(&load->lookup, key);
+    while (at != NULL && at->thing != class) {
+        at = at->next;
+    }
+    if (class != NULL && at == NULL) {
+        lookup_add(load->l, &load->lookup, key, class);
+    }
+}
+
+/* A group belongs to the classes of its pupils, and to the class with which its name begins. */
+static void learn_groups(struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event = timetable_event_in_force(l, i, EVENT_KIND(GROUP_JOINED));
+        const Zhurnal__V1__GroupJoined *joined = event != NULL ? event->group_joined : NULL;
+        if (joined != NULL &&
+            lasts(
+                load, holdings_spans(l, EVENT_KIND(GROUP_JOINED), joined->pupil, joined->group))) {
+            link_group(load, joined->group,
+                find(load, TIMETABLE_CLASS_BY_ID, holdings_class_of(l, joined->pupil)));
+        }
+        event = timetable_event_in_force(l, i, EVENT_KIND(GROUP_FORMED));
+        if (event != NULL) {
+            const char *name = event->group_formed->name;
+            const char *first = job_format(l, "%.*s", (int)strcspn(name, " ,-"), name);
+            link_group(load, event->group_formed->group,
+                find(load, TIMETABLE_CLASS_BY_NAME, lookup_name(first)));
+        }
+    }
+}
+
+static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpened *opened)
+{
+    struct lists *l = load->l;
+    struct timetable_page *page = add_page(load,
+        (struct timetable_page){.id = opened->page,
+            .subject = opened->subject,
+            .name = holdings_page_name(l, opened->page),
+            .group_name = ""});
+    const struct timetable_class *class = find(load, TIMETABLE_CLASS_BY_ID, opened->class_id);
+    if (opened->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID && class != NULL) {
+        give_page(load, page, class);
+    } else if (opened->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
+        const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), opened->group, 0);
+        const struct lookup_key key = LOOKUP_KEY(TIMETABLE_CLASSES_OF_GROUP, opened->group, 0);
+        page->group = opened->group;
+        page->group_name = formed != NULL ? held_event(formed)->group_formed->name : "";
+        for (const struct lookup_item *at = lookup_all(&load->lookup, key); at != NULL;
+             at = at->next) {
+            give_page(load, page, at->thing);
+        }
+    }
+    uint32_t held_day = 0;
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(TIMETABLE_SET), page->id, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *event = held_event(at->thing);
+        if (held_is_in_force(at->thing) && event->day > load->day) {
+            page->later_day = event->day;
+        } else if (held_is_in_force(at->thing) && event->day >= held_day) {
+            held_day = event->day;
+            page->held = page->result = event->timetable_set;
+        }
+    }
+}
+
+void timetable_learn_pages(struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    learn_groups(load);
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event = timetable_event_in_force(l, i, EVENT_KIND(PAGE_OPENED));
+        if (event != NULL && event->page_opened->year == load->year->year) {
+            learn_page(load, event->page_opened);
+        }
+    }
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const Zhurnal__V1__Event *event =
+            timetable_event_in_force(l, i, EVENT_KIND(TEACHING_ASSIGNED));
+        const Zhurnal__V1__TeachingAssigned *post = event != NULL ? event->teaching_assigned : NULL;
+        struct timetable_page *page =
+            post != NULL ? find(load, TIMETABLE_PAGE_BY_ID, post->page) : NULL;
+        if (page != NULL &&
+            lasts(load, holdings_spans(l, event->kind_case, post->page, post->teacher))) {
+            timetable_add_teacher(l, &page->teachers,
+                find(load, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, post->teacher)));
+        }
+    }
+}
+
+/* ---- the page of a lesson ---- */
+
+struct lesson {
+    const struct listed_hour *hour;
+    const struct timetable_class *class;
+    const struct timetable_subject *subject;
+    const struct timetable_teacher *teacher; /* May be NULL. */
+    const char *label;                       /* Of its group: "1", «мальчики», or "". */
+};
+
+static struct timetable_page *open_page(struct timetable_load *load, const struct lesson *lesson)
+{
+    struct lists *l = load->l;
+    const char *owner = lesson->label[0] == '\0'
+        ? lesson->class->name
+        : job_format(l, "%s группа %s", lesson->class->name, lesson->label);
+    struct timetable_page *page = add_page(load,
+        (struct timetable_page){.id = plan_new_id(l),
+            .subject = lesson->subject->id,
+            .group = lesson->label[0] != '\0' ? plan_new_id(l) : 0,
+            .name = job_format(l, "%s, %s", owner, lesson->subject->name),
+            .group_name = lesson->label[0] != '\0' ? owner : "",
+            .is_new = true});
+    give_page(load, page, lesson->class);
+    return page;
+}
+
+static const struct lookup_item *pages_for(
+    const struct timetable_load *load, const struct lesson *lesson)
+{
+    return lookup_all(&load->lookup,
+        LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
+}
+
+/* The pages of the lesson's class and subject that may be meant. */
+struct candidates {
+    struct timetable_page *of_class, *by_label, *by_teacher;
+    size_t groups, taught;
+    size_t
+        unlabelled; /* Groups of the journal whose names do not tell which of the file they are. */
+};
+
+static struct candidates find_candidates(
+    const struct timetable_load *load, const struct lesson *lesson)
+{
+    struct candidates found = {0};
+    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+        struct timetable_page *page = at->thing;
+        const char *rest = page->group_name + strcspn(page->group_name, " ,-");
+        if (page->group == 0) {
+            found.of_class = page;
+            continue;
+        }
+        found.groups++;
+        found.unlabelled += !page->is_new && strpbrk(rest, "0123456789") == NULL;
+        if (lesson->label[0] != '\0' && value_has(rest, lesson->label)) {
+            found.by_label = page;
+        }
+        if (timetable_has_teacher(page->is_new ? &page->named : &page->teachers, lesson->teacher)) {
+            found.by_teacher = page;
+            found.taught++;
+        }
+    }
+    found.by_teacher = found.taught == 1 ? found.by_teacher : NULL;
+    return found;
+}
+
+/* Returns NULL while the question is open. */
+static struct timetable_page *ask_group(struct timetable_load *load, const struct lesson *lesson)
+{
+    static struct timetable_page unanswered;
+    struct lists *l = load->l;
+    const char *name = job_format(l, SAY(l, "%s, %s, group %s", "%s, %s, группа %s"),
+        lesson->class->name, lesson->subject->name, lesson->label);
+    struct timetable_page *page = find(load, TIMETABLE_PAGE_BY_LABEL, lookup_name(name));
+    if (page != NULL) {
+        return page != &unanswered ? page : NULL;
+    }
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place, "%s",
+        SAY(l, "which group of the journal is this?", "Какая это группа в журнале?"));
+    note->name = name;
+    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+        const struct timetable_page *other = at->thing;
+        if (!other->is_new) {
+            job_choice(l, note, job_format(l, "%" PRIu64, other->id), other->name);
+        }
+    }
+    job_choice(l, note, "new", SAY(l, "a new group", "Новая группа"));
+    const char *answer = job_ask(l, note, job_key(l, "group", NOWHERE, name), NULL);
+    page = strcmp(answer, "new") == 0 ? open_page(load, lesson)
+                                      : find(load, TIMETABLE_PAGE_BY_ID, strtoull(answer, NULL, 0));
+    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_LABEL, lookup_name(name), 0),
+        page != NULL ? page : &unanswered);
+    return page;
+}
+
+/* A slash numbers the groups of one cell, so the teacher tells more than the number does. But one
+ * teacher may have both groups. */
+static struct timetable_page *page_of_group(
+    struct timetable_load *load, const struct lesson *lesson, const struct candidates *found)
+{
+    if (found->by_teacher != NULL && (found->by_label != NULL || found->unlabelled > 0)) {
+        const struct timetable_page *page = found->by_label;
+        bool is_taken = page == NULL || page->teachers.count + page->named.count > 0;
+        return is_taken ? found->by_teacher : found->by_label;
+    }
+    if (found->by_label != NULL) {
+        return found->by_label;
+    }
+    if (found->groups == 0 && found->of_class != NULL && !found->of_class->is_new) {
+        return found->of_class;
+    }
+    return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
+}
+
+bool timetable_is_same_time(
+    const Zhurnal__V1__TimetableHour *a, const Zhurnal__V1__TimetableHour *b)
+{
+    return a->weekday == b->weekday && a->slot == b->slot && a->week == b->week;
+}
+
+static void add_hour(struct lists *l, struct timetable_page *page, const struct listed_hour *listed)
+{
+    Zhurnal__V1__TimetableHour *hour = JOB_MESSAGE(l, timetable_hour);
+    hour->weekday = listed->weekday;
+    hour->slot = listed->slot;
+    hour->week = listed->week;
+    hour->room = plan_text(listed->room);
+    if (page->listed == NULL) {
+        page->listed = JOB_MESSAGE(l, timetable_set);
+        page->place = listed->place;
+    }
+    Zhurnal__V1__TimetableSet *set = page->listed;
+    for (size_t i = 0; i < set->n_hours; i++) {
+        Zhurnal__V1__TimetableHour *other = set->hours[i];
+        if (other->weekday == hour->weekday && other->slot == hour->slot &&
+            (other->week == hour->week || other->week == 0 || hour->week == 0)) {
+            other->week = other->week == hour->week ? other->week : 0;
+            return;
+        }
+    }
+    set->hours =
+        job_grow(l, (void *)set->hours, set->n_hours, sizeof *set->hours, &page->listed_room);
+    set->hours[set->n_hours++] = hour;
+}
+
+static void place_lesson(struct timetable_load *load, const struct lesson *lesson)
+{
+    const struct candidates found = find_candidates(load, lesson);
+    struct timetable_page *page = found.of_class;
+    if (lesson->label[0] != '\0') {
+        page = page_of_group(load, lesson, &found);
+    } else if (page == NULL && found.groups == 0) {
+        page = open_page(load, lesson);
+    } else if (found.by_teacher != NULL &&
+        (page == NULL || !timetable_has_teacher(&page->teachers, lesson->teacher))) {
+        page = found.by_teacher;
+    } else if (page == NULL) {
+        /* The file does not divide the class, but the journal does: all groups have the lesson. */
+        for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+            add_hour(load->l, at->thing, lesson->hour);
+        }
+    }
+    if (page != NULL) {
+        add_hour(load->l, page, lesson->hour);
+        timetable_add_teacher(load->l, &page->named, lesson->teacher);
+    }
+}
+
+void timetable_place_lessons(struct timetable_load *load)
+{
+    for (size_t i = 0; i < load->list.count; i++) {
+        struct listed_hour *hour = &load->list.at[i];
+        struct lesson lesson = {.hour = hour, .class = timetable_class_of(load, hour)};
+        lesson.subject = lesson.class->id != 0 ? timetable_subject_of(load, hour) : NULL;
+        if (lesson.subject != NULL && lesson.subject->id != 0) {
+            const char *digits = strpbrk(hour->group, "0123456789");
+            lesson.label = digits == NULL
+                ? hour->group
+                : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
+            lesson.teacher = timetable_teacher_of(load, hour, lesson.subject);
+            place_lesson(load, &lesson);
+        }
+    }
+}

@@ -1,0 +1,493 @@
+#include "documents/import/undo.h"
+
+#include "documents/import/marks/marks.h"
+#include "documents/import/model/load_id.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- loads ---- */
+
+struct load {
+    struct load_id id;
+    uint64_t author, last_index;
+    size_t events, persons, marks, timetables;
+};
+
+struct loads {
+    struct load **at; /* The newest first. */
+    size_t count, room;
+};
+
+static uint64_t load_of(const held_fact *fact)
+{
+    const struct load_id id = load_id_read(fact->fact->ref);
+    return held_is_in_force(fact) && !fact->follows && !id.takes_back ? id.load : 0;
+}
+
+static int by_age(const void *left, const void *right)
+{
+    const struct load *a = *(struct load *const *)left;
+    const struct load *b = *(struct load *const *)right;
+    return (a->last_index < b->last_index) - (a->last_index > b->last_index);
+}
+
+static struct loads find_loads(struct lists *l)
+{
+    struct loads loads = {0};
+    struct lookup by_number = {0};
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const held_fact *fact = l->holdings->facts[i];
+        const struct lookup_key key = LOOKUP_KEY(0, load_of(fact), 0);
+        if (key.a == 0) {
+            continue;
+        }
+        struct load *load = lookup_first(&by_number, key);
+        if (load == NULL) {
+            load = job_array(l, 1, sizeof *load);
+            lookup_add(l, &by_number, key, load);
+            loads.at = job_grow(l, loads.at, loads.count, sizeof *loads.at, &loads.room);
+            loads.at[loads.count++] = load;
+        }
+        if (fact->index > load->last_index) {
+            load->id = load_id_read(fact->fact->ref);
+            load->author = fact->author;
+            load->last_index = fact->index;
+        }
+        load->events++;
+        const int kind = (int)held_event(fact)->kind_case;
+        load->persons += kind == EVENT_KIND(PERSON_REGISTERED) ? 1 : 0;
+        load->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
+        load->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
+    }
+    if (loads.count > 1) {
+        qsort(loads.at, loads.count, sizeof *loads.at, by_age);
+    }
+    for (size_t i = 0; i < loads.count; i++) {
+        loads.at[i]->id.is_last =
+            loads.at[i]->id.is_last || holdings_was_finished(l, loads.at[i]->id.load);
+    }
+    return loads;
+}
+
+uint64_t undo_load_to_go_on(struct lists *l)
+{
+    const struct loads loads = find_loads(l);
+    for (size_t i = 0; i < loads.count; i++) {
+        if (!loads.at[i]->id.is_last && loads.at[i]->id.input == l->input_mark) {
+            return loads.at[i]->id.load;
+        }
+    }
+    return (uint64_t)l->options.now_ms;
+}
+
+void undo_list_loads(struct lists *l)
+{
+    const struct loads loads = find_loads(l);
+    l->json = json_array();
+    for (size_t i = 0; i < loads.count; i++) {
+        const struct load *load = loads.at[i];
+        const char *number = job_format(l, "%" PRIu64, load->id.load);
+        const char *author = holdings_person_name(l, load->author);
+        if (json_array_append_new(l->json,
+                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:b}", "load", number, "author", author,
+                    "events", (json_int_t)load->events, "persons", (json_int_t)load->persons,
+                    "marks", (json_int_t)load->marks, "timetables", (json_int_t)load->timetables,
+                    "finished", load->id.is_last)) != 0) {
+            longjmp(l->escape, 1);
+        }
+    }
+}
+
+/* ---- what refers to what ---- */
+
+/* The keys of undo.needs are the kind of the event that sets a thing up, and its id. */
+enum { UNDONE = 1 << 16, REPLACED, NAMED };
+
+struct undo {
+    struct lookup needs; /* The facts in force that need a thing. */
+    struct lookup marks;
+    const held_fact **facts; /* Of the load, the newest first. */
+    size_t count, room;
+    uint64_t last_index;
+};
+
+static void need(struct lists *l, struct undo *u, const held_fact *fact, uint32_t kind, uint64_t id)
+{
+    lookup_add(l, &u->needs, LOOKUP_KEY(kind, id, 0), fact);
+}
+
+#define NEED(kind, id) need(l, u, fact, EVENT_KIND(kind), id)
+
+static void note_needs_of_people(struct lists *l, struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const struct lookup_key key = holdings_key(l, e);
+    switch (key.kind) {
+    case EVENT_KIND(PERSON_REGISTERED):
+    case EVENT_KIND(ROLE_GRANTED):
+        NEED(PERSON_REGISTERED, key.a);
+        break;
+    case EVENT_KIND(PERSONS_MERGED):
+        NEED(PERSON_REGISTERED, e->persons_merged->person);
+        NEED(PERSON_REGISTERED, e->persons_merged->dropped);
+        break;
+    case EVENT_KIND(GUARDIAN_LINKED):
+        NEED(PERSON_REGISTERED, key.a);
+        NEED(PERSON_REGISTERED, key.b);
+        break;
+    case EVENT_KIND(PUPIL_ENROLLED):
+        NEED(PERSON_REGISTERED, key.a);
+        NEED(CLASS_FORMED,
+            e->kind_case == EVENT_KIND(PUPIL_MOVED)      ? e->pupil_moved->to_class
+                : e->kind_case == EVENT_KIND(PUPIL_LEFT) ? e->pupil_left->class_id
+                                                         : e->pupil_enrolled->class_id);
+        break;
+    case EVENT_KIND(GROUP_JOINED):
+        NEED(GROUP_FORMED, key.b);
+        NEED(PUPIL_ENROLLED, key.a);
+        break;
+    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+        NEED(PUPIL_ENROLLED, key.a);
+        break;
+    default:
+        break;
+    }
+}
+
+static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const struct lookup_key key = holdings_key(l, e);
+    switch (key.kind) {
+    case EVENT_KIND(PERIOD_DEFINED):
+        NEED(SCHOOL_YEAR_OPENED, e->period_defined->year);
+        break;
+    case EVENT_KIND(CLASS_FORMED):
+        NEED(SCHOOL_YEAR_OPENED, e->class_formed->year);
+        break;
+    case EVENT_KIND(GROUP_FORMED):
+        NEED(SCHOOL_YEAR_OPENED, e->group_formed->year);
+        break;
+    case EVENT_KIND(CLASS_CLOSED):
+        NEED(CLASS_FORMED, key.a);
+        break;
+    case EVENT_KIND(PAGE_OPENED):
+        NEED(SCHOOL_YEAR_OPENED, e->page_opened->year);
+        NEED(SUBJECT_DEFINED, e->page_opened->subject);
+        NEED(CLASS_FORMED, e->page_opened->class_id); /* Owners of all kinds share their ids. */
+        NEED(GROUP_FORMED, e->page_opened->group);
+        NEED(PUPIL_ENROLLED, e->page_opened->pupil);
+        break;
+    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+        NEED(CLASS_FORMED, key.a);
+        NEED(PERSON_REGISTERED, key.b);
+        break;
+    case EVENT_KIND(TEACHING_ASSIGNED):
+        NEED(PAGE_OPENED, key.a);
+        NEED(PERSON_REGISTERED, key.b);
+        break;
+    case EVENT_KIND(TIMETABLE_SET):
+        NEED(PAGE_OPENED, key.a);
+        break;
+    case EVENT_KIND(PAGE_SIGNED_OFF):
+        NEED(PAGE_OPENED, e->page_signed_off->page);
+        break;
+    case EVENT_KIND(PLAN_SET):
+        NEED(PAGE_OPENED, e->plan_set->page);
+        break;
+    default:
+        note_needs_of_people(l, u, fact);
+    }
+}
+
+static struct lookup_key key_of_ref(const Zhurnal__V1__EventRef *ref)
+{
+    uint64_t halves[2] = {0};
+    if (ref->entry_id.len == sizeof halves) {
+        memcpy(halves, ref->entry_id.data, sizeof halves);
+    }
+    return LOOKUP_KEY(REPLACED + (ref->event << 20), halves[0], halves[1]);
+}
+
+/* Whether one of these facts was recorded after this one, and stays. */
+static bool has_later(const struct undo *u, const struct lookup_item *at, const held_fact *fact)
+{
+    for (; at != NULL; at = at->next) {
+        const held_fact *other = at->thing;
+        if (held_is_in_force(other) && !other->follows && held_is_after(other, fact) &&
+            lookup_first(&u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)other, 0)) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- what stays ---- */
+
+static const char *why_person_stays(struct lists *l, uint64_t id)
+{
+    return holdings_had_role(l, id)
+        ? SAY(l, "who has had a role in the office stays in the journal",
+              "у человека была должность")
+        : holdings_last_record(l, id) != 0
+        ? SAY(l, "there are marks or absences", "уже есть отметки или пропуски")
+        : holdings_has_acted(l, id) ? SAY(l, "the person has a password or has used the journal",
+                                          "человек уже пользуется журналом")
+                                    : NULL;
+}
+
+/* Returns NULL if the journal lets the fact be taken back, and nothing later depends on it. */
+static const char *why_it_stays(struct lists *l, const struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const struct lookup_key key = holdings_key(l, e);
+    const bool is_stay =
+        key.kind == EVENT_KIND(PUPIL_ENROLLED) || key.kind == EVENT_KIND(GROUP_JOINED);
+    const bool is_chain = is_stay || key.b != 0;
+    if (e->kind_case == EVENT_KIND(PERIOD_DEFINED)) {
+        return e->replaces == NULL ? SAY(l, "a period can be corrected, but not removed",
+                                         "период можно исправить, но не удалить")
+            : holdings_all(l, EVENT_KIND(PAGE_SIGNED_OFF), key.a, 0) != NULL
+            ? SAY(l, "pages of it are signed off", "страницы уже подписаны")
+            : NULL;
+    }
+    if (e->kind_case == EVENT_KIND(JOURNAL_STARTED)) {
+        return SAY(l, "it can only be set anew", "его можно только задать заново");
+    }
+    if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
+        return NULL;
+    }
+    if (is_stay && holdings_last_record(l, key.a) > u->last_index) {
+        return SAY(l, "there are marks or absences since", "уже есть отметки или пропуски");
+    }
+    if (e->kind_case == EVENT_KIND(PERSON_REGISTERED) && why_person_stays(l, key.a) != NULL) {
+        return why_person_stays(l, key.a);
+    }
+    if (e->kind_case == EVENT_KIND(PAGE_OPENED) && holdings_is_taught(l, key.a)) {
+        return SAY(l, "lessons were held", "уже есть уроки");
+    }
+    const held_fact *page =
+        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET)
+        ? holdings_find(l, EVENT_KIND(PAGE_OPENED), key.a, 0)
+        : NULL;
+    if (page != NULL && load_of(page) == load_of(fact) && holdings_is_taught(l, key.a)) {
+        return SAY(l, "lessons were held", "уже есть уроки");
+    }
+    return has_later(u, lookup_all(&u->needs, LOOKUP_KEY(e->kind_case, key.a, 0)), fact) ||
+            (is_chain && has_later(u, holdings_all(l, key.kind, key.a, key.b), fact))
+        ? SAY(l, "later records depend on it", "от этого зависят более поздние записи")
+        : NULL;
+}
+
+/* ---- notes ---- */
+
+/* Returns what the fact is, and sets the person whom it is about. */
+static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e, uint64_t *person)
+{
+    const struct lookup_key key = holdings_key(l, e);
+    *person = key.a;
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(PERSON_REGISTERED):
+        return SAY(l, "the person's card", "карточка");
+    case EVENT_KIND(PERSON_UPDATED):
+        return SAY(l, "the correction of the card", "исправление карточки");
+    case EVENT_KIND(ROLE_GRANTED):
+        return SAY(l, "the role", "должность");
+    case EVENT_KIND(PUPIL_ENROLLED):
+        return job_format(l, SAY(l, "the enrolment in %s", "зачисление в %s"),
+            holdings_class_name(l, e->pupil_enrolled->class_id));
+    case EVENT_KIND(PUPIL_MOVED):
+        return job_format(l, SAY(l, "the move from %s to %s", "перевод из %s в %s"),
+            holdings_class_name(l, e->pupil_moved->from_class),
+            holdings_class_name(l, e->pupil_moved->to_class));
+    case EVENT_KIND(PUPIL_LEFT):
+        return SAY(l, "the leaving", "выбытие");
+    case EVENT_KIND(GUARDIAN_LINKED):
+        *person = key.b;
+        return job_format(l, SAY(l, "the link with the diary of %s", "связь с ребёнком (%s)"),
+            holdings_person_name(l, key.a));
+    case EVENT_KIND(GROUP_JOINED):
+    case EVENT_KIND(GROUP_LEFT):
+    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+        return SAY(l, "a group or an own plan", "группа или учебный план");
+    default:
+        *person = 0;
+        return SAY(l, "the year, its periods, days and bells", "год, периоды, каникулы и звонки");
+    }
+}
+
+static const char *describe(struct lists *l, const Zhurnal__V1__Event *e, uint64_t *person)
+{
+    const struct lookup_key key = holdings_key(l, e);
+    *person = key.b;
+    switch (key.kind) {
+    case EVENT_KIND(SUBJECT_DEFINED):
+        return job_format(l, SAY(l, "the subject %s", "предмет «%s»"), e->subject_defined->name);
+    case EVENT_KIND(CLASS_FORMED):
+        return job_format(l, SAY(l, "the class %s", "класс %s"), holdings_class_name(l, key.a));
+    case EVENT_KIND(GROUP_FORMED):
+        return job_format(l, SAY(l, "the group %s", "группа «%s»"), e->group_formed->name);
+    case EVENT_KIND(PAGE_OPENED):
+        return job_format(l, SAY(l, "the page %s", "страница «%s»"), holdings_page_name(l, key.a));
+    case EVENT_KIND(TIMETABLE_SET):
+        return job_format(
+            l, SAY(l, "the timetable of %s", "расписание «%s»"), holdings_page_name(l, key.a));
+    case EVENT_KIND(TEACHING_ASSIGNED):
+        return job_format(l, SAY(l, "teaching %s", "нагрузка «%s»"), holdings_page_name(l, key.a));
+    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+        return job_format(l, SAY(l, "leading the class %s", "классное руководство в %s"),
+            holdings_class_name(l, key.a));
+    case EVENT_KIND(JOURNAL_STARTED):
+        return SAY(l, "the first day of the journal", "первый день журнала");
+    default:
+        return describe_people(l, e, person);
+    }
+}
+
+static void say(struct lists *l, struct undo *u, enum job_section section, const held_fact *fact,
+    const char *why)
+{
+    uint64_t person = 0;
+    const char *what = describe(l, held_event(fact), &person);
+    const char *text = why != NULL
+        ? job_format(l, SAY(l, "%s stays: %s", "Останется: %s — %s"), what, why)
+        : job_format(l, SAY(l, "%s is taken back", "Отменяется: %s"), what);
+    const struct lookup_key key = LOOKUP_KEY(NAMED, person, lookup_text(text));
+    if (lookup_first(&u->marks, key) != NULL) {
+        return;
+    }
+    lookup_add(l, &u->marks, key, fact);
+    struct job_note *note = job_note(l, section, NOWHERE, "%s", text);
+    if (person != 0) {
+        note->person = person;
+        note->name = holdings_person_name(l, person);
+        note->class_name = holdings_class_name(l, holdings_class_of(l, person));
+    }
+}
+
+/* ---- events ---- */
+
+static enum plan_thing thing_of(uint32_t kind)
+{
+    switch (kind) {
+    case EVENT_KIND(PERSON_REGISTERED):
+        return THING_PERSONS;
+    case EVENT_KIND(ROLE_GRANTED):
+        return THING_ROLES;
+    case EVENT_KIND(PUPIL_ENROLLED):
+    case EVENT_KIND(GUARDIAN_LINKED):
+        return THING_PUPILS;
+    case EVENT_KIND(SUBJECT_DEFINED):
+        return THING_SUBJECTS;
+    case EVENT_KIND(CLASS_FORMED):
+    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+        return THING_CLASSES;
+    case EVENT_KIND(GROUP_FORMED):
+    case EVENT_KIND(GROUP_JOINED):
+    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+        return THING_GROUPS;
+    case EVENT_KIND(PAGE_OPENED):
+    case EVENT_KIND(TEACHING_ASSIGNED):
+        return THING_PAGES;
+    case EVENT_KIND(TIMETABLE_SET):
+        return THING_TIMETABLE;
+    default:
+        return THING_YEAR;
+    }
+}
+
+/* A correction is taken back by saying again what it has corrected. */
+static struct planned *opposite_of(struct lists *l, const struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const held_fact *former =
+        e->replaces != NULL ? lookup_first(&u->marks, key_of_ref(e->replaces)) : NULL;
+    struct planned *item;
+    if (former != NULL) {
+        item = plan_make(
+            l, THING_YEAR, NOWHERE, e->day, e->mark_set->base.descriptor, (uint32_t)e->kind_case);
+        item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
+        plan_replace(item, fact);
+    } else if (e->kind_case == EVENT_KIND(PERSON_REGISTERED)) {
+        item = PLAN_MAKE(l, YEAR, NOWHERE, l->today, person_removed, PERSON_REMOVED);
+        item->event->person_removed->person = e->person_registered->person;
+    } else {
+        item = PLAN_MAKE(l, YEAR, NOWHERE, e->day, entry_voided, ENTRY_VOIDED);
+        item->event->entry_voided->ref = fact->fact->ref;
+        item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+    }
+    item->thing = thing_of(holdings_key(l, e).kind);
+    item->rank = plan_rank_of((uint32_t)e->kind_case);
+    return item;
+}
+
+static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const char *why = why_it_stays(l, u, fact);
+    if (why == NULL && e->kind_case == EVENT_KIND(GUARDIAN_LINKED) &&
+        e->guardian_linked->restricted &&
+        holdings_all(
+            l, EVENT_KIND(GUARDIAN_LINKED), e->guardian_linked->pupil, e->guardian_linked->guardian)
+                ->thing != fact) {
+        why = SAY(
+            l, "taking it back would lift a restriction", "отмена сняла бы ограничение доступа");
+    }
+    if (why == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED) &&
+        !holdings_is_of_level_10(l)) {
+        why = SAY(l, "the cluster's feature level removes nobody",
+            "на этом уровне возможностей людей не удаляют");
+    }
+    if (why != NULL) {
+        say(l, u, SECTION_KEPT, fact, why);
+    } else if (!plan_add(l, opposite_of(l, u, fact))) {
+        say(l, u, SECTION_DEPUTY, fact,
+            SAY(l, "your role may not take it back", "нужен завуч или директор"));
+    } else {
+        lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
+        say(l, u, e->kind_case == EVENT_KIND(GUARDIAN_LINKED) ? SECTION_ACCESS : SECTION_CHANGED,
+            fact, NULL);
+    }
+}
+
+static int newest_first(const void *left, const void *right)
+{
+    const held_fact *a = *(const held_fact *const *)left;
+    const held_fact *b = *(const held_fact *const *)right;
+    return (int)held_is_after(b, a) - (int)held_is_after(a, b);
+}
+
+void undo_plan(struct lists *l, uint64_t load)
+{
+    const struct loads loads = find_loads(l);
+    struct undo u = {0};
+    load = load == 0 && loads.count > 0 ? loads.at[0]->id.load : load;
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const held_fact *fact = l->holdings->facts[i];
+        if (held_is_in_force(fact)) {
+            note_needs(l, &u, fact);
+        } else {
+            lookup_add(l, &u.marks, key_of_ref(fact->fact->ref), fact);
+        }
+        if (load != 0 && load_of(fact) == load) {
+            u.facts = job_grow(l, u.facts, u.count, sizeof *u.facts, &u.room);
+            u.facts[u.count++] = fact;
+            u.last_index = fact->index > u.last_index ? fact->index : u.last_index;
+        }
+    }
+    if (u.count == 0) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l, "the journal has no such load, or it was taken back already",
+                "Такой загрузки в журнале нет, или она уже отменена"));
+        return;
+    }
+    qsort(u.facts, u.count, sizeof *u.facts, newest_first);
+    marks_take_back(l, u.facts, u.count);
+    for (size_t i = 0; i < u.count; i++) {
+        if (!marks_has_kind(held_event(u.facts[i]))) {
+            take_back(l, &u, u.facts[i]);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+/* What the files of this folder share: a paper while it is made.
+ *
+ * It consists of documents, each with a hash of its own: of a class's diaries there is one for each
+ * pupil. Each file asks for what its documents need, by job_call(), and continues in the function
+ * that takes the answer. What it has written is a section. */
+#ifndef PAPER_JOB_H
+#define PAPER_JOB_H
+
+#include "base/arena.h"
+#include "base/sha256.h"
+#include "documents/paper/html.h"
+#include "documents/paper/paper.h"
+#include "proto/words/words.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+struct paper;
+
+/* Takes an answer. It asks for more, or writes and calls job_end_section(). */
+typedef int (*job_take)(struct paper *paper, const ProtobufCMessage *reply, struct error *err);
+
+struct document {
+    uint64_t of; /* The page, pupil or class. */
+    uint32_t from_day, to_day;
+    uint8_t sha256[SHA256_SIZE];
+    size_t page_begin; /* Where its contents begin in html.page. */
+};
+
+enum { DOCUMENTS_MAX = 1000 };
+
+struct paper {
+    struct paper_options options;
+    Zhurnal__V1__Actor actor;
+    struct arena lasting; /* Of the whole paper. */
+    struct arena replies; /* Of one page, diary or list. */
+
+    struct paper_call call; /* request NULL: there is none. */
+    const ProtobufCMessageDescriptor *reply;
+    job_take take;
+
+    const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
+    uint32_t today;                               /* In the school's time zone. */
+    size_t years_tried;
+    const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the paper has none. */
+
+    uint64_t ids[DOCUMENTS_MAX]; /* Of the pupils or pages of a class. */
+    size_t id_count, next_id;
+
+    struct html html;  /* The bodies of all documents. */
+    size_t text_begin; /* Of the present document, in html.text. */
+    size_t page_begin; /* The same in html.page. */
+    struct document documents[DOCUMENTS_MAX];
+    size_t document_count;
+    char title[WORDS_NAME_SIZE]; /* Of the file. */
+    char *style;                 /* Once all is written. */
+    uint64_t index;
+    int64_t recorded_at_ms;
+    uint64_t read_index;    /* The newest index of all replies. */
+    const char *checkpoint; /* A signed note that covers it, in `replies`. NULL: there is none. */
+    int64_t old_ms;         /* Of paper_note_old(); 0: all replies were fresh. */
+    uint32_t revision;      /* Of a summary sheet. */
+    bool is_revision_known;
+    bool is_again; /* Its entry was recorded before. */
+
+    /* Of the file that is at work. */
+    void *work;
+};
+
+/* All requests begin with actor and school: job_call() sets them, and as_of_index where a request
+ * has it. request lies in an arena. */
+#define JOB_NEW(paper, type) ((void *)job_new((paper), &zhurnal__v1__##type##__descriptor))
+ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor *type);
+/* method: "GetPage" of JournalService. Returns a status. */
+int job_call(struct paper *paper, const char *method, void *request, job_take take);
+
+/* One more page or diary to print after this section. */
+void job_add_id(struct paper *paper, uint64_t id);
+/* A page, diary, list or sheet is written: goes on to the next one, or to the end. Do not use its
+ * answers afterwards. */
+int job_end_section(struct paper *paper, struct document document, struct error *err);
+/* What the file is called. The first one holds. */
+void job_set_title(struct paper *paper, const char *about, const char *more);
+/* The name of a pupil of a list, and since and until when it is on it. */
+void job_put_name(
+    struct paper *paper, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i);
+/* Lines to sign on. name may be NULL. */
+void job_sign(struct paper *paper, const char *post, const char *name);
+
+/* ---- school.c: what GetSchool says ---- */
+
+/* Finds the year of the period or day, and then calls then(). */
+int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struct error *err));
+const char *paper_school_name(const struct paper *paper);
+int32_t paper_school_offset(const struct paper *paper, int64_t at_ms);
+/* NULL: there is no such class in that year. */
+const Zhurnal__V1__ClassFormed *paper_school_class(const struct paper *paper, uint64_t class_id);
+/* Sets paper->period if it is not known. grade 0: any. */
+int paper_school_choose_period(struct paper *paper, uint32_t grade, struct error *err);
+const Zhurnal__V1__PeriodDefined *paper_school_find_period(
+    const struct paper *paper, uint64_t period);
+uint32_t paper_school_week_days(const struct paper *paper);
+/* «7Б», and «2026/27». */
+const char *paper_school_class_name(struct paper *paper, uint64_t class_id);
+const char *paper_school_year_label(const struct paper *paper);
+
+/* ---- one file each ---- */
+
+int page_ask(struct paper *paper, uint64_t page, struct error *err);
+int diary_ask(struct paper *paper, uint64_t pupil, struct error *err);
+/* Finds out who waits for the week's diary on paper. */
+int diary_ask_whose(struct paper *paper);
+int list_ask(struct paper *paper, struct error *err);
+int sheet_ask(struct paper *paper, struct error *err);
+
+#endif

@@ -1,0 +1,303 @@
+/* A class: its list. For the journal of a class also which pages it has, and for its diaries whose
+ * they are. */
+#include "documents/paper/job.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+enum { PERSONS_MAX = 1000 };
+
+struct work {
+    const Zhurnal__V1__GetClassResponse *class; /* Of a journal; else NULL. */
+    const Zhurnal__V1__ListPersonsResponse *persons;
+};
+
+/* class_id and pupil 0: any. */
+static bool has_grant(
+    const Zhurnal__V1__Person *person, Zhurnal__V1__Role role, uint64_t class_id, uint64_t pupil)
+{
+    for (size_t i = 0; i < person->n_grants; i++) {
+        const Zhurnal__V1__Grant *grant = person->grants[i];
+        if (grant->role == role && (class_id == 0 || grant->class_id == class_id) &&
+            (pupil == 0 || grant->pupil == pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* «Магомадов Ислам Ахмедович». Valid as long as the paper. */
+static const char *full_name(struct paper *paper, const Zhurnal__V1__Person *person)
+{
+    const char *const parts[] = {person->surname, person->given_name, person->patronymic};
+    size_t size = 3;
+    for (size_t i = 0; i < 3; i++) {
+        size += strlen(parts[i]);
+    }
+    char *name = arena_alloc(&paper->lasting, size);
+    size_t used = 0;
+    for (size_t i = 0; name != NULL && i < 3; i++) {
+        if (parts[i][0] != '\0') {
+            used +=
+                (size_t)snprintf(name + used, size - used, "%s%s", used > 0 ? " " : "", parts[i]);
+        }
+    }
+    return name != NULL ? name : "";
+}
+
+/* ---- a pupil ---- */
+
+static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
+{
+    for (size_t i = 0; i < w->persons->n_persons; i++) {
+        if (w->persons->persons[i]->person == id) {
+            return w->persons->persons[i];
+        }
+    }
+    return NULL;
+}
+
+/* «2015-03-07» as 07.03.2015. What is no date stays as it is. */
+static void write_birth_date(struct html *html, const char *text)
+{
+    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* Where each ends or begins. */
+    html_begin(html, "td", "date");
+    if (strlen(text) == SIZE && text[YEAR] == '-' && text[DAY - 1] == '-') {
+        html_format(html, "%s.%.2s.%.4s", text + DAY, text + MONTH, text);
+    } else {
+        html_text(html, text);
+    }
+    html_end(html, "td");
+}
+
+static void write_guardians(struct paper *paper, const struct work *w, uint64_t pupil)
+{
+    bool is_first = true;
+    html_begin(&paper->html, "td", "text");
+    for (size_t i = 0; i < w->persons->n_persons; i++) {
+        if (has_grant(w->persons->persons[i], ROLE(GUARDIAN), 0, pupil)) {
+            html_text(&paper->html, is_first ? "" : ", ");
+            html_text(&paper->html, full_name(paper, w->persons->persons[i]));
+            is_first = false;
+        }
+    }
+    html_end(&paper->html, "td");
+}
+
+struct row {
+    uint64_t person;
+    const char *name;
+    uint32_t from_day, to_day; /* In the class; 0: always. */
+};
+
+static void write_row(struct paper *paper, const struct work *w, size_t number, struct row row)
+{
+    struct html *html = &paper->html;
+    const Zhurnal__V1__Person *person = find_person(w, row.person);
+    char day[WORDS_SIZE];
+    html_begin(html, "tr", NULL);
+    html_begin(html, "td", "no");
+    html_format(html, "%zu", number);
+    html_end(html, "td");
+    html_put(html, "td", "text", row.name);
+    write_birth_date(html, person != NULL ? person->birth_date : "");
+    write_guardians(paper, w, row.person);
+    html_begin(html, "td", "text");
+    if (row.from_day != 0) {
+        html_format(html, "с %s ", words_date(row.from_day, day));
+    }
+    if (row.to_day != 0) {
+        html_format(html, "по %s", words_date(row.to_day, day));
+    }
+    html_end(html, "td");
+    html_end(html, "tr");
+}
+
+/* Of a journal all who were in the class in its period, else those who are today. Returns how many.
+ */
+static size_t write_rows(struct paper *paper, const struct work *w)
+{
+    size_t count = 0;
+    for (size_t i = 0; w->class != NULL && i < w->class->n_pupils; i++) {
+        const Zhurnal__V1__PagePupil *pupil = w->class->pupils[i];
+        write_row(paper, w, ++count,
+            (struct row){pupil->person, pupil->name, pupil->from_day, pupil->to_day});
+    }
+    for (size_t i = 0; w->class == NULL && i < w->persons->n_persons; i++) {
+        const Zhurnal__V1__Person *person = w->persons->persons[i];
+        if (has_grant(person, ROLE(PUPIL), paper->options.id, 0)) {
+            write_row(paper, w, ++count,
+                (struct row){.person = person->person, .name = full_name(paper, person)});
+        }
+    }
+    return count;
+}
+
+/* ---- the list ---- */
+
+static void write_head(struct paper *paper, const char *class_name)
+{
+    struct html *html = &paper->html;
+    char day[WORDS_SIZE];
+    static const char *const heads[] = {
+        "№", "Фамилия, имя, отчество", "Дата рождения", "Родители", "Примечание"};
+    enum { HEADS = sizeof heads / sizeof *heads };
+    html_begin(html, "thead", NULL);
+    html_begin(html, "tr", NULL);
+    html_begin_wide(html, "th", "caption", (struct html_span){.columns = HEADS});
+    html_text(html, "Список класса ");
+    html_text(html, class_name);
+    html_format(html, " на %s", words_date(paper->today, day));
+    html_end(html, "th");
+    html_end(html, "tr");
+    html_begin(html, "tr", NULL);
+    for (size_t i = 0; i < HEADS; i++) {
+        html_put(html, "th", NULL, heads[i]);
+    }
+    html_end(html, "tr");
+    html_end(html, "thead");
+}
+
+static const Zhurnal__V1__Person *find_teacher(const struct work *w, uint64_t class_id)
+{
+    for (size_t i = 0; i < w->persons->n_persons; i++) {
+        if (has_grant(w->persons->persons[i], ROLE(CLASS_TEACHER), class_id, 0)) {
+            return w->persons->persons[i];
+        }
+    }
+    return NULL;
+}
+
+static void write_list(struct paper *paper, const struct work *w)
+{
+    struct html *html = &paper->html;
+    char text[WORDS_NAME_SIZE];
+    const char *class_name = paper_school_class_name(paper, paper->options.id);
+    const Zhurnal__V1__Person *teacher = find_teacher(w, paper->options.id);
+    job_set_title(paper, "Список класса", class_name);
+    html_begin(html, "section", "list");
+    html_put(html, "h1", "school", paper_school_name(paper));
+    html_begin(html, "table", "persons");
+    write_head(paper, class_name);
+    html_begin(html, "tbody", NULL);
+    size_t count = write_rows(paper, w);
+    html_end(html, "tbody");
+    html_end(html, "table");
+    html_begin(html, "p", "key");
+    html_format(html, "Всего: %zu", count);
+    html_end(html, "p");
+    html_begin(html, "div", "signs");
+    job_sign(paper, "Классный руководитель",
+        teacher != NULL ? words_initials(full_name(paper, teacher), text) : NULL);
+    job_sign(paper, "Директор", NULL);
+    html_end(html, "div");
+    html_end(html, "section");
+}
+
+/* ---- the first sheet of a class journal ---- */
+
+static void write_contents(struct paper *paper, const struct work *w)
+{
+    struct html *html = &paper->html;
+    char text[WORDS_NAME_SIZE];
+    job_set_title(paper, "Классный журнал", paper_school_class_name(paper, paper->options.id));
+    html_begin(html, "section", "cover");
+    html_put(html, "p", NULL, paper_school_name(paper));
+    html_put(html, "h1", NULL, "Классный журнал");
+    html_begin(html, "p", "class");
+    html_text(html, paper_school_class_name(paper, paper->options.id));
+    html_end(html, "p");
+    html_begin(html, "p", NULL);
+    html_text(html, paper_school_year_label(paper));
+    html_format(html, ", %s", words_period(paper->period, text));
+    html_end(html, "p");
+    html_begin(html, "table", "persons");
+    html_begin(html, "tbody", NULL);
+    for (size_t i = 0; i < w->class->n_pages; i++) {
+        const Zhurnal__V1__PageSummary *page = w->class->pages[i];
+        html_begin(html, "tr", NULL);
+        html_put(html, "td", "text", page->class_name);
+        html_put(html, "td", "text", page->subject_name);
+        html_begin(html, "td", "text");
+        for (size_t k = 0; k < page->n_teachers; k++) {
+            html_text(html, k > 0 ? ", " : "");
+            html_text(html, words_initials(page->teachers[k]->name, text));
+        }
+        html_end(html, "td");
+        html_end(html, "tr");
+    }
+    html_end(html, "tbody");
+    html_end(html, "table");
+    html_end(html, "section");
+}
+
+/* ---- calls ---- */
+
+static int take_persons(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    w->persons = (const void *)reply;
+    if (paper->options.kind == PAPER_DIARIES) {
+        for (size_t i = 0; i < w->persons->n_persons; i++) {
+            if (has_grant(w->persons->persons[i], ROLE(PUPIL), paper->options.id, 0)) {
+                job_add_id(paper, w->persons->persons[i]->person);
+            }
+        }
+        return job_end_section(paper, (struct document){0}, err);
+    }
+    if (w->class != NULL) {
+        for (size_t i = 0; i < w->class->n_pages; i++) {
+            job_add_id(paper, w->class->pages[i]->page);
+        }
+        write_contents(paper, w);
+    }
+    write_list(paper, w);
+    return job_end_section(paper,
+        (struct document){
+            .of = paper->options.id, .from_day = paper->today, .to_day = paper->today},
+        err);
+}
+
+static int ask_persons(struct paper *paper)
+{
+    Zhurnal__V1__ListPersonsRequest *request = JOB_NEW(paper, list_persons_request);
+    if (request != NULL) {
+        request->class_id = paper->options.id;
+        request->limit = PERSONS_MAX;
+    }
+    return job_call(paper, "ListPersons", request, take_persons);
+}
+
+static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    (void)err;
+    w->class = (const void *)reply;
+    return ask_persons(paper);
+}
+
+int list_ask(struct paper *paper, struct error *err)
+{
+    const Zhurnal__V1__ClassFormed *formed = paper_school_class(paper, paper->options.id);
+    paper->work = arena_alloc(&paper->replies, sizeof(struct work));
+    if (paper->work == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    if (formed == NULL) {
+        return error_set(err, STATUS_NOT_FOUND, "there is no class %" PRIu64 " in that school year",
+            paper->options.id);
+    }
+    if (paper->options.kind != PAPER_JOURNAL) {
+        return ask_persons(paper);
+    }
+    int status = paper_school_choose_period(paper, formed->grade, err);
+    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
+    if (status == STATUS_OK && request != NULL) {
+        request->class_id = paper->options.id;
+        request->period = paper->period->period;
+    }
+    return status == STATUS_OK ? job_call(paper, "GetClass", request, take_class) : status;
+}

@@ -1,0 +1,631 @@
+/* The order of the calls, and what stands around the documents. */
+#include "base/hex.h"
+#include "documents/paper/job.h"
+#include "documents/paper/qr_code.h"
+#include "proto/codec/guard.h"
+#include "proto/proof/checkpoint.h"
+#include "proto/words/words.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ROLE(name)     ZHURNAL__V1__ROLE__ROLE_##name
+#define PRINTOUT(name) ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_##name
+#define OF(name)       ZHURNAL__V1__PRINTOUT_ISSUED__OF_##name
+
+enum {
+    LASTING_MAX = 64 << 20,
+    REPLIES_MAX = 256 << 20, /* A page of a year comes in some answers of at most 4 MiB. */
+    REVISIONS_MAX = 1000,
+    CHECKPOINT_MAX = 512, /* Bytes. The QR code of a longer one would be too fine to read. */
+};
+
+/* The file paper.css. */
+__asm__(".pushsection .rodata\n"
+        ".globl paper_css\n"
+        "paper_css: .incbin \"documents/paper/paper.css\"\n"
+        ".byte 0\n"
+        ".popsection\n");
+extern const char paper_css[];
+
+static const char *const kind_names[PAPER_KINDS] = {[PAPER_PAGE] = "page",
+    [PAPER_DIARY] = "diary",
+    [PAPER_DIARIES] = "diaries",
+    [PAPER_ASKED] = "asked",
+    [PAPER_LIST] = "list",
+    [PAPER_SHEET] = "sheet",
+    [PAPER_JOURNAL] = "journal"};
+
+bool paper_find_kind(const char *name, enum paper_kind *kind)
+{
+    for (unsigned i = 0; i < PAPER_KINDS; i++) {
+        if (strcmp(name, kind_names[i]) == 0) {
+            *kind = (enum paper_kind)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *paper_kind_name(enum paper_kind kind)
+{
+    return kind_names[kind];
+}
+
+bool paper_may_register(enum paper_kind kind, Zhurnal__V1__Role role)
+{
+    bool is_office = role == ROLE(HEAD) || role == ROLE(DEPUTY);
+    return is_office ||
+        (kind != PAPER_SHEET && (role == ROLE(SECRETARY) || role == ROLE(CLASS_TEACHER)));
+}
+
+/* ---- calls ---- */
+
+ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor *type)
+{
+    ProtobufCMessage *message = arena_alloc(&paper->lasting, type->sizeof_message);
+    if (message != NULL) {
+        type->message_init(message);
+    }
+    return message;
+}
+
+/* NULL: the message does not have it. */
+static void *field_of(ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    return field != NULL ? (char *)message + field->offset : NULL;
+}
+
+int job_call(struct paper *paper, const char *method, void *request, job_take take)
+{
+    const ProtobufCServiceDescriptor *service = &zhurnal__v1__journal_service__descriptor;
+    const ProtobufCMethodDescriptor *found =
+        protobuf_c_service_descriptor_get_method_by_name(service, method);
+    enum { PATH_SIZE = 64 };
+    char *path = arena_alloc(&paper->lasting, PATH_SIZE);
+    assert(found != NULL);
+    if (path == NULL || request == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    snprintf(path, PATH_SIZE, "/%s/%s", service->name, method);
+    if (found->input != &zhurnal__v1__append_request__descriptor) {
+        uint64_t *school = field_of(request, "school");
+        uint64_t *as_of = field_of(request, "as_of_index");
+        Zhurnal__V1__Actor **actor = field_of(request, "actor");
+        assert(school != NULL && actor != NULL); /* Every read request has them. */
+        *school = paper->options.school;
+        *actor = paper->options.person != 0 ? &paper->actor : NULL;
+        if (as_of != NULL) {
+            *as_of = paper->options.as_of;
+        }
+    }
+    paper->call = (struct paper_call){.path = path, .request = request};
+    paper->reply = found->output;
+    paper->take = take;
+    return STATUS_OK;
+}
+
+/* ---- the end ---- */
+
+/* The footer of a document, on each of its sheets. Its text is the program's own. */
+static void write_footer(const struct paper *paper, size_t i, FILE *out)
+{
+    char hash[2 * SHA256_SIZE + 1];
+    char moment[WORDS_SIZE];
+    (void)fprintf(out, ".n%zu { page: n%zu; }\n@page n%zu { @bottom-left { content: \"", i, i, i);
+    if (paper->index != 0) {
+        (void)fprintf(out, "Запись %" PRIu64 " от %s", paper->index,
+            words_moment(
+                paper->recorded_at_ms, paper_school_offset(paper, paper->recorded_at_ms), moment));
+    } else {
+        (void)fputs("Рабочая копия", out);
+    }
+    (void)fprintf(out, "\"; } @bottom-center { content: \"SHA-256 %s\"; } }\n",
+        hex_encode(paper->documents[i].sha256, SHA256_SIZE, hash));
+}
+
+/* Over each document, and at the top of each sheet. It is no part of the text that is hashed. */
+static void write_old(const struct paper *paper, FILE *out)
+{
+    char moment[WORDS_SIZE];
+    char line[WORDS_NAME_SIZE];
+    snprintf(line, sizeof line, "Нет связи с журналом. Данные на %s",
+        words_moment(paper->old_ms, paper_school_offset(paper, paper->old_ms), moment));
+    (void)fprintf(out,
+        "article::before { content: \"%s\"; }\n@page { @top-right { content: \"%s\"; } }\n", line,
+        line);
+}
+
+static int write_style(struct paper *paper)
+{
+    size_t size;
+    FILE *out = open_memstream(&paper->style, &size);
+    if (out == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    (void)fputs(paper_css, out);
+    for (size_t i = 0; i < paper->document_count; i++) {
+        write_footer(paper, i, out);
+    }
+    if (paper->old_ms != 0) {
+        write_old(paper, out);
+    }
+    paper->call = (struct paper_call){0};
+    return fclose(out) == 0 && html_close(&paper->html) ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+static int take_checkpoint(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
+    const struct bytes note = bytes_of(proof->checkpoint, strlen(proof->checkpoint));
+    struct checkpoint checkpoint;
+    struct error ignored;
+    (void)err;
+    if (proof->index >= paper->read_index && note.size <= CHECKPOINT_MAX &&
+        checkpoint_parse(note, &checkpoint, &ignored) == STATUS_OK) {
+        paper->checkpoint = proof->checkpoint;
+    }
+    return write_style(paper);
+}
+
+/* The checkpoint is asked for last, so that it covers all that was read, and the paper's own entry.
+ */
+static int finish(struct paper *paper)
+{
+    Zhurnal__V1__GetProofRequest *request = JOB_NEW(paper, get_proof_request);
+    if (request != NULL) {
+        request->min_index = paper->read_index;
+    }
+    return job_call(paper, "GetProof", request, take_checkpoint);
+}
+
+/* ---- the register ---- */
+
+static int register_paper(struct paper *paper);
+
+static int take_registered(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const Zhurnal__V1__AppendResponse *answer = (const void *)reply;
+    (void)err;
+    if (answer->index == 0) { /* This revision is the next one. */
+        paper->is_revision_known = true;
+        return register_paper(paper);
+    }
+    paper->index = answer->index;
+    paper->recorded_at_ms = answer->recorded_at_ms;
+    return finish(paper);
+}
+
+static void fill_sheet(struct paper *paper, Zhurnal__V1__SummarySheetIssued *issued)
+{
+    issued->class_id = paper->options.id;
+    issued->period = paper->period->period;
+    issued->revision = paper->revision;
+    issued->sha256 = (ProtobufCBinaryData){SHA256_SIZE, paper->documents[0].sha256};
+}
+
+static void fill_printout(
+    const struct paper *paper, struct document *document, Zhurnal__V1__PrintoutIssued *issued)
+{
+    static const struct {
+        int kind, of;
+    } kinds[PAPER_KINDS] = {
+        [PAPER_PAGE] = {PRINTOUT(PAGE), OF(PAGE)},
+        [PAPER_DIARY] = {PRINTOUT(DIARY), OF(PUPIL)},
+        [PAPER_DIARIES] = {PRINTOUT(DIARY), OF(PUPIL)},
+        [PAPER_ASKED] = {PRINTOUT(DIARY), OF(PUPIL)},
+        [PAPER_LIST] = {PRINTOUT(LIST), OF(CLASS_ID)},
+        [PAPER_JOURNAL] = {PRINTOUT(JOURNAL), OF(CLASS_ID)},
+    };
+    issued->printout_kind = (Zhurnal__V1__PrintoutKind)kinds[paper->options.kind].kind;
+    issued->of_case = kinds[paper->options.kind].of;
+    issued->page = document->of; /* All members of the oneof are ids, at the same place. */
+    issued->from_day = document->from_day;
+    issued->to_day = document->to_day;
+    issued->sha256 = (ProtobufCBinaryData){SHA256_SIZE, document->sha256};
+}
+
+static Zhurnal__V1__Event *make_event(struct paper *paper, struct document *document)
+{
+    Zhurnal__V1__Event *event = JOB_NEW(paper, event);
+    bool is_sheet = paper->options.kind == PAPER_SHEET;
+    void *kind = is_sheet ? JOB_NEW(paper, summary_sheet_issued) : JOB_NEW(paper, printout_issued);
+    if (event == NULL || kind == NULL) {
+        return NULL;
+    }
+    event->day = paper->today;
+    if (is_sheet) {
+        event->kind_case = ZHURNAL__V1__EVENT__KIND_SUMMARY_SHEET_ISSUED;
+        event->summary_sheet_issued = kind;
+        fill_sheet(paper, kind);
+    } else {
+        event->kind_case = ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED;
+        event->printout_issued = kind;
+        fill_printout(paper, document, kind);
+    }
+    return event;
+}
+
+/* One entry for the whole paper. A sheet's revision is found first, by questions that record
+ * nothing. */
+static int register_paper(struct paper *paper)
+{
+    Zhurnal__V1__AppendRequest *request = JOB_NEW(paper, append_request);
+    Zhurnal__V1__Draft *draft = JOB_NEW(paper, draft);
+    Zhurnal__V1__Event **events =
+        arena_alloc(&paper->lasting, paper->document_count * sizeof *events);
+    if (request == NULL || draft == NULL || events == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    for (size_t i = 0; i < paper->document_count; i++) {
+        events[i] = make_event(paper, &paper->documents[i]);
+        if (events[i] == NULL) {
+            return STATUS_NO_MEMORY;
+        }
+    }
+    draft->entry_id = (ProtobufCBinaryData){UUID_SIZE, paper->options.entry_id};
+    draft->school = paper->options.school;
+    draft->actor = &paper->actor;
+    draft->events = events;
+    draft->n_events = paper->document_count;
+    request->draft = draft;
+    request->check_only = paper->options.kind == PAPER_SHEET && !paper->is_revision_known;
+    return job_call(paper, "Append", request, take_registered);
+}
+
+/* ---- documents ---- */
+
+static void begin_document(struct paper *paper)
+{
+    char class_name[WORDS_SIZE];
+    (void)fflush(paper->html.text_file);
+    paper->text_begin = paper->html.text_size;
+    snprintf(class_name, sizeof class_name, "paper n%zu", paper->document_count);
+    html_begin(&paper->html, "article", class_name);
+    (void)fflush(paper->html.page_file);
+    paper->page_begin = paper->html.page_size;
+}
+
+static int end_document(struct paper *paper, struct document document)
+{
+    html_end(&paper->html, "article");
+    if (fflush(paper->html.text_file) != 0) {
+        return STATUS_NO_MEMORY;
+    }
+    sha256_of(
+        bytes_of(paper->html.text + paper->text_begin, paper->html.text_size - paper->text_begin),
+        document.sha256);
+    document.page_begin = paper->page_begin;
+    paper->documents[paper->document_count++] = document;
+    return STATUS_OK;
+}
+
+static int end_paper(struct paper *paper)
+{
+    return paper->options.is_registered && paper->document_count > 0 ? register_paper(paper)
+                                                                     : finish(paper);
+}
+
+/* Whether each pupil's diary is a document of its own. */
+static bool is_diaries(const struct paper *paper)
+{
+    return paper->options.kind == PAPER_DIARIES || paper->options.kind == PAPER_ASKED;
+}
+
+static int next_diary(struct paper *paper, struct error *err)
+{
+    if (paper->next_id == paper->id_count) {
+        return end_paper(paper);
+    }
+    begin_document(paper);
+    return diary_ask(paper, paper->ids[paper->next_id++], err);
+}
+
+/* As the archive wants it: sewn, numbered, signed and sealed. */
+static void certify(struct paper *paper)
+{
+    struct html *html = &paper->html;
+    html_begin(html, "section", "bound");
+    html_put(html, "p", NULL,
+        "В этом журнале прошито, пронумеровано и скреплено печатью ____________ листов.");
+    job_sign(paper, "Директор", NULL);
+    html_put(html, "p", "seal", "М. П.");
+    html_end(html, "section");
+}
+
+void job_add_id(struct paper *paper, uint64_t id)
+{
+    if (paper->id_count < DOCUMENTS_MAX) {
+        paper->ids[paper->id_count++] = id;
+    }
+}
+
+int job_end_section(struct paper *paper, struct document document, struct error *err)
+{
+    bool has_more = paper->options.kind == PAPER_JOURNAL && paper->next_id < paper->id_count;
+    arena_reset(&paper->replies);
+    if (is_diaries(paper) && document.of == 0) { /* It was only asked whose they are. */
+        return next_diary(paper, err);
+    }
+    if (has_more) {
+        return page_ask(paper, paper->ids[paper->next_id++], err);
+    }
+    if (paper->options.kind == PAPER_JOURNAL) {
+        certify(paper);
+        document.of = paper->options.id;
+    }
+    int status = end_document(paper, document);
+    return status != STATUS_OK ? status
+        : is_diaries(paper)    ? next_diary(paper, err)
+                               : end_paper(paper);
+}
+
+void job_set_title(struct paper *paper, const char *about, const char *more)
+{
+    if (paper->title[0] == '\0') {
+        snprintf(paper->title, sizeof paper->title, "%s, %s", about, more);
+        (void)words_cut(paper->title);
+    }
+}
+
+/* The patronymic too, where two have surname and name in common. */
+void job_put_name(
+    struct paper *paper, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i)
+{
+    struct html *html = &paper->html;
+    char name[WORDS_NAME_SIZE];
+    char other[WORDS_NAME_SIZE];
+    unsigned same = 0;
+    words_first(pupils[i]->name, 2, name);
+    for (size_t k = 0; k < count; k++) {
+        same += strcmp(words_first(pupils[k]->name, 2, other), name) == 0;
+    }
+    html_text(html, same > 1 ? pupils[i]->name : name);
+    html_begin(html, "small", NULL);
+    if (pupils[i]->from_day > paper->period->first_day) {
+        html_format(html, " с %s", words_day(pupils[i]->from_day, other));
+    }
+    if (pupils[i]->to_day != 0 && pupils[i]->to_day < paper->period->last_day) {
+        html_format(html, " по %s", words_day(pupils[i]->to_day, other));
+    }
+    html_end(html, "small");
+}
+
+void job_sign(struct paper *paper, const char *post, const char *name)
+{
+    struct html *html = &paper->html;
+    html_begin(html, "p", "sign");
+    html_put(html, "span", "post", post);
+    html_put(html, "span", "line", "");
+    html_put(html, "span", NULL, name != NULL ? name : "");
+    html_end(html, "p");
+}
+
+/* ---- from the beginning ---- */
+
+static int begin(struct paper *paper, struct error *err)
+{
+    if (!is_diaries(paper)) {
+        begin_document(paper);
+    } else if (paper->id_count > 0) {
+        return next_diary(paper, err);
+    }
+    switch (paper->options.kind) {
+    case PAPER_PAGE:
+        return page_ask(paper, paper->options.id, err);
+    case PAPER_DIARY:
+        return diary_ask(paper, paper->options.id, err);
+    case PAPER_ASKED:
+        return diary_ask_whose(paper);
+    case PAPER_SHEET:
+        return sheet_ask(paper, err);
+    case PAPER_DIARIES:
+    case PAPER_LIST:
+    case PAPER_JOURNAL:
+    case PAPER_KINDS:
+    default:
+        return list_ask(paper, err);
+    }
+}
+
+/* ---- the same paper once more ----
+ *
+ * A page is loaded again where the answer was lost, or the paper has jammed. By then the journal
+ * may have changed, and nobody waits for these diaries any more. So the paper is made as it was at
+ * its entry. The last call then records the same bytes, and gets the first answer. */
+
+static int take_former(struct paper *paper, const ProtobufCMessage *reply, struct error *err);
+
+/* Whether the entry is there already, and what it has registered. */
+static int ask_former(struct paper *paper)
+{
+    Zhurnal__V1__GetHistoryRequest *request = JOB_NEW(paper, get_history_request);
+    Zhurnal__V1__EventRef *ref = JOB_NEW(paper, event_ref);
+    if (request == NULL || ref == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    ref->entry_id = (ProtobufCBinaryData){UUID_SIZE, paper->options.entry_id};
+    ref->event = (uint32_t)paper->id_count + 1;
+    request->ref = ref;
+    return job_call(paper, "GetHistory", request, take_former);
+}
+
+static int take_former(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const Zhurnal__V1__GetHistoryResponse *history = (const void *)reply;
+    const Zhurnal__V1__Version *former = history->versions[0];
+    const Zhurnal__V1__Event *event = former->fact->event;
+    (void)err;
+    paper->is_again = true;
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_SUMMARY_SHEET_ISSUED) {
+        paper->revision = event->summary_sheet_issued->revision;
+        paper->is_revision_known = true;
+    } else if (paper->options.kind == PAPER_PAGE || paper->options.kind == PAPER_DIARY ||
+        is_diaries(paper)) { /* Of the others the journal does not show the past. */
+        paper->options.as_of = former->index;
+        paper->options.now_ms = former->recorded_at_ms;
+    }
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED && is_diaries(paper)) {
+        job_add_id(paper, event->printout_issued->pupil);
+        return ask_former(paper);
+    }
+    return paper_school_ask(paper, begin);
+}
+
+bool paper_take_refusal(struct paper *paper, enum grpc_code code)
+{
+    if (paper->take == take_checkpoint) { /* The cluster may have no key to sign with. */
+        return write_style(paper) == STATUS_OK;
+    }
+    if (paper->take == take_former) { /* The journal tells only some roles that there is none. */
+        return (code == GRPC_NOT_FOUND || code == GRPC_PERMISSION_DENIED) &&
+            paper_school_ask(paper, begin) == STATUS_OK;
+    }
+    if (paper->take != take_registered || code != GRPC_ALREADY_EXISTS) {
+        return false;
+    }
+    if (paper->is_again) { /* It is another paper now, and is not registered. */
+        return finish(paper) == STATUS_OK;
+    }
+    return paper->options.kind == PAPER_SHEET && !paper->is_revision_known &&
+        ++paper->revision < REVISIONS_MAX && register_paper(paper) == STATUS_OK;
+}
+
+struct paper *paper_create(const struct paper_options *options)
+{
+    struct paper *paper = calloc(1, sizeof *paper);
+    if (paper == NULL) {
+        return NULL;
+    }
+    paper->options = *options;
+    paper->revision = 1;
+    zhurnal__v1__actor__init(&paper->actor);
+    paper->actor.person = options->person;
+    paper->actor.role = options->role;
+    arena_init(&paper->lasting, LASTING_MAX);
+    arena_init(&paper->replies, REPLIES_MAX);
+    html_open(&paper->html);
+    if ((options->is_registered ? ask_former(paper) : paper_school_ask(paper, begin)) !=
+        STATUS_OK) {
+        paper_free(paper);
+        return NULL;
+    }
+    return paper;
+}
+
+void paper_free(struct paper *paper)
+{
+    if (paper != NULL) {
+        html_free(&paper->html);
+        free(paper->style);
+        arena_reset(&paper->lasting);
+        arena_reset(&paper->replies);
+        free(paper);
+    }
+}
+
+const struct paper_call *paper_next(const struct paper *paper)
+{
+    return paper->call.request != NULL ? &paper->call : NULL;
+}
+
+int paper_take(struct paper *paper, struct bytes reply, struct error *err)
+{
+    bool is_school = paper->reply == &zhurnal__v1__get_school_response__descriptor;
+    ProtobufCMessage *message =
+        guard_decode(paper->reply, reply, is_school ? &paper->lasting : &paper->replies, err);
+    if (message == NULL) {
+        return err->status;
+    }
+    const uint64_t *index = field_of(message, "index");
+    if (index != NULL && *index > paper->read_index) {
+        paper->read_index = *index;
+    }
+    err->status = STATUS_OK;
+    int status = paper->take(paper, message, err);
+    return status == STATUS_OK || err->status == status ? status
+                                                        : error_set(err, status, "out of memory");
+}
+
+int64_t paper_note_old(struct paper *paper, int64_t as_of_ms)
+{
+    if (paper->old_ms == 0 || as_of_ms < paper->old_ms) {
+        paper->old_ms = as_of_ms;
+    }
+    return paper->old_ms;
+}
+
+/* ---- a finished paper ---- */
+
+/* Each document begins with the QR code. It is put in here, so it is no part of the text that is
+ * hashed. False: out of memory. */
+static bool write_documents(const struct paper *paper, FILE *out)
+{
+    size_t written = 0;
+    bool ok = true;
+    for (size_t i = 0; paper->checkpoint != NULL && i < paper->document_count; i++) {
+        size_t begin = paper->documents[i].page_begin;
+        (void)fwrite(paper->html.page + written, 1, begin - written, out);
+        written = begin;
+        (void)fputs("<figure class=\"qr\"><figcaption>Отпечаток журнала для проверки</figcaption>"
+                    "<svg role=\"img\" aria-label=\"QR-код\">",
+            out);
+        if (i == 0) {
+            (void)fputs("<desc>", out);
+            html_escape(out, paper->checkpoint);
+            (void)fputs("</desc>", out);
+            ok = qr_code_write(out, "checkpoint", paper->checkpoint);
+        }
+        (void)fputs("<use href=\"#checkpoint\"/></svg></figure>", out);
+    }
+    (void)fputs(paper->html.page + written, out);
+    return ok;
+}
+
+char *paper_html(const struct paper *paper, const char *before)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+    if (out == NULL) {
+        return NULL;
+    }
+    (void)fputs("<!doctype html>\n<html lang=\"ru\">\n<head>\n<meta charset=\"utf-8\">\n"
+                "<meta name=\"viewport\" content=\"width=900\">\n<title>",
+        out);
+    html_escape(out, paper->title);
+    (void)fprintf(out, "</title>\n<style>%s</style>\n</head>\n<body>\n%s<main>\n", paper->style,
+        before != NULL ? before : "");
+    bool good = write_documents(paper, out);
+    (void)fputs("</main>\n</body>\n</html>\n", out);
+    good = good && ferror(out) == 0;
+    if (fclose(out) != 0 || !good) {
+        free(text);
+        return NULL;
+    }
+    return text;
+}
+
+const char *paper_style(const struct paper *paper)
+{
+    return paper->style;
+}
+
+const char *paper_title(const struct paper *paper)
+{
+    return paper->title;
+}
+
+struct bytes paper_text(const struct paper *paper)
+{
+    return bytes_of(paper->html.text, paper->html.text_size);
+}
+
+uint64_t paper_index(const struct paper *paper)
+{
+    return paper->index;
+}

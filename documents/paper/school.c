@@ -1,0 +1,211 @@
+/* The school as GetSchool describes it, in the year that the paper is about. */
+#include "base/civil_day.h"
+#include "documents/paper/job.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
+
+enum { WEEK_DAYS = 6, GRADE_SIZE = 11 };
+
+struct asked {
+    int (*then)(struct paper *paper, struct error *err);
+};
+
+static int ask_year(struct paper *paper, uint64_t year);
+
+/* The i-th school year, from 0; 0: there is none. */
+static uint64_t year_at(const struct paper *paper, size_t i)
+{
+    const Zhurnal__V1__GetSchoolResponse *school = paper->school;
+    for (size_t k = 0; k < school->n_facts; k++) {
+        const Zhurnal__V1__Event *event = school->facts[k]->event;
+        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED) && i-- == 0) {
+            return event->school_year_opened->year;
+        }
+    }
+    return 0;
+}
+
+/* The last year that had begun by then. In July that is the one that has ended. */
+static const Zhurnal__V1__SchoolYearOpened *year_of_day(const struct paper *paper, uint32_t day)
+{
+    const Zhurnal__V1__GetSchoolResponse *school = paper->school;
+    const Zhurnal__V1__SchoolYearOpened *found = NULL;
+    for (size_t i = 0; i < school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = school->facts[i]->event;
+        const Zhurnal__V1__SchoolYearOpened *year = event->school_year_opened;
+        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED) && year->first_day <= day &&
+            (found == NULL || found->first_day < year->first_day)) {
+            found = year;
+        }
+    }
+    return found;
+}
+
+static uint32_t today(const struct paper *paper)
+{
+    enum { DAY_MS = 24 * 3600 * 1000, MINUTE_MS = 60000 };
+    int64_t now_ms = paper->options.now_ms;
+    int64_t local_ms = now_ms + (int64_t)paper_school_offset(paper, now_ms) * MINUTE_MS;
+    return civil_day_of_number(local_ms / DAY_MS);
+}
+
+static int take_school(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const struct asked *asked = paper->work;
+    struct paper_options *options = &paper->options;
+    paper->school = (const void *)reply;
+    paper->today = today(paper);
+    options->day = options->day != 0 ? options->day : paper->today;
+    paper->period = options->period != 0 ? paper_school_find_period(paper, options->period) : NULL;
+    if (options->period != 0 && paper->period == NULL) {
+        uint64_t year = year_at(paper, paper->years_tried++);
+        return year != 0 ? ask_year(paper, year)
+                         : error_set(err, STATUS_NOT_FOUND,
+                               "there is no period %" PRIu64 ": GetSchool lists those of a year",
+                               options->period);
+    }
+    const Zhurnal__V1__SchoolYearOpened *year = year_of_day(paper, options->day);
+    if (options->period == 0 && year != NULL && paper->years_tried == 0) {
+        paper->years_tried++;
+        return ask_year(paper, year->year);
+    }
+    return asked->then(paper, err);
+}
+
+static int ask_year(struct paper *paper, uint64_t year)
+{
+    Zhurnal__V1__GetSchoolRequest *request = JOB_NEW(paper, get_school_request);
+    if (request != NULL) {
+        request->year = year;
+    }
+    return job_call(paper, "GetSchool", request, take_school);
+}
+
+int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struct error *err))
+{
+    struct asked *asked = arena_alloc(&paper->lasting, sizeof *asked);
+    if (asked == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    asked->then = then;
+    paper->work = asked;
+    return ask_year(paper, 0);
+}
+
+/* ---- what it says ---- */
+
+/* The last event of that kind; NULL: there is none. */
+static const Zhurnal__V1__Event *find_event(const struct paper *paper, uint32_t kind)
+{
+    const Zhurnal__V1__Event *found = NULL;
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        found = (uint32_t)event->kind_case == kind ? event : found;
+    }
+    return found;
+}
+
+const char *paper_school_name(const struct paper *paper)
+{
+    const Zhurnal__V1__Event *event = find_event(paper, KIND(SCHOOL_REGISTERED));
+    return event != NULL ? event->school_registered->name : "";
+}
+
+int32_t paper_school_offset(const struct paper *paper, int64_t at_ms)
+{
+    const Zhurnal__V1__Event *registered = find_event(paper, KIND(SCHOOL_REGISTERED));
+    int32_t offset = registered != NULL ? registered->school_registered->utc_offset_minutes : 0;
+    int64_t since_ms = INT64_MIN;
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(UTC_OFFSET_SET) && event->utc_offset_set->from_ms <= at_ms &&
+            event->utc_offset_set->from_ms >= since_ms) {
+            since_ms = event->utc_offset_set->from_ms;
+            offset = event->utc_offset_set->minutes;
+        }
+    }
+    return offset;
+}
+
+const Zhurnal__V1__ClassFormed *paper_school_class(const struct paper *paper, uint64_t class_id)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(CLASS_FORMED) && event->class_formed->class_id == class_id) {
+            return event->class_formed;
+        }
+    }
+    return NULL;
+}
+
+const char *paper_school_class_name(struct paper *paper, uint64_t class_id)
+{
+    const Zhurnal__V1__ClassFormed *formed = paper_school_class(paper, class_id);
+    size_t size = formed != NULL ? strlen(formed->letter) + GRADE_SIZE : 1;
+    char *name = arena_alloc(&paper->lasting, size);
+    if (formed != NULL && name != NULL) {
+        snprintf(name, size, "%" PRIu32 "%s", formed->grade, formed->letter);
+    }
+    return name != NULL ? name : "";
+}
+
+const char *paper_school_year_label(const struct paper *paper)
+{
+    for (size_t i = 0; i < paper->school->n_facts && paper->period != NULL; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED) &&
+            event->school_year_opened->year == paper->period->year) {
+            return event->school_year_opened->label;
+        }
+    }
+    return "";
+}
+
+uint32_t paper_school_week_days(const struct paper *paper)
+{
+    const Zhurnal__V1__SchoolYearOpened *year = year_of_day(paper, paper->options.day);
+    return year != NULL && year->week_days == WEEK_DAYS - 1 ? WEEK_DAYS - 1 : WEEK_DAYS;
+}
+
+/* ---- periods ---- */
+
+bool paper_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32_t grade)
+{
+    return grade == 0 || period->first_grade == 0 ||
+        (period->first_grade <= grade && grade <= period->last_grade);
+}
+
+const Zhurnal__V1__PeriodDefined *paper_school_find_period(
+    const struct paper *paper, uint64_t period)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(PERIOD_DEFINED) && event->period_defined->period == period) {
+            return event->period_defined;
+        }
+    }
+    return NULL;
+}
+
+int paper_school_choose_period(struct paper *paper, uint32_t grade, struct error *err)
+{
+    for (size_t i = 0; i < paper->school->n_facts && paper->options.period == 0; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__PeriodDefined *period = event->period_defined;
+        if (event->kind_case != KIND(PERIOD_DEFINED) || period->period_kind > PERIOD(YEAR) ||
+            (period->period_kind == PERIOD(YEAR)) != paper->options.is_of_year ||
+            !paper_school_has_period(period, grade) || period->first_day > paper->options.day) {
+            continue;
+        }
+        if (paper->period == NULL || paper->period->first_day < period->first_day) {
+            paper->period = period;
+        }
+    }
+    return paper->period != NULL
+        ? STATUS_OK
+        : error_set(err, STATUS_NOT_FOUND, "no period of this class had begun by that day");
+}

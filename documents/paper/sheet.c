@@ -1,0 +1,299 @@
+/* The summary sheet of a class (сводная ведомость): its final marks of a period, subject by
+ * subject. Of a year each pupil has a line for every period in it. */
+#include "documents/paper/job.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
+#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
+
+enum { PERIODS_MAX = 16, SUBJECTS_MAX = 100 };
+
+struct subject {
+    uint64_t id;
+    const char *name;
+};
+
+struct work {
+    const Zhurnal__V1__PeriodDefined *periods[PERIODS_MAX];
+    size_t period_count;
+    struct subject subjects[SUBJECTS_MAX];
+    size_t subject_count;
+    const Zhurnal__V1__GetClassResponse *class;
+    const char *open_pages[SUBJECTS_MAX]; /* Their subjects: these are not signed off. */
+    size_t open_count, next_page;
+};
+
+/* ---- what is in it ---- */
+
+static int by_order(const void *left, const void *right)
+{
+    const Zhurnal__V1__PeriodDefined *a = *(const Zhurnal__V1__PeriodDefined *const *)left;
+    const Zhurnal__V1__PeriodDefined *b = *(const Zhurnal__V1__PeriodDefined *const *)right;
+    return a->period_kind != b->period_kind
+        ? (a->period_kind > b->period_kind) - (a->period_kind < b->period_kind)
+        : (a->number > b->number) - (a->number < b->number);
+}
+
+static void choose_periods(const struct paper *paper, struct work *w, uint32_t grade)
+{
+    const Zhurnal__V1__PeriodDefined *whole = paper->period;
+    bool is_year = whole->period_kind == PERIOD(YEAR);
+    w->periods[w->period_count++] = whole;
+    for (size_t i = 0; i < paper->school->n_facts && w->period_count < PERIODS_MAX; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__PeriodDefined *period = event->period_defined;
+        if (event->kind_case == KIND(PERIOD_DEFINED) && is_year && period != whole &&
+            paper_school_has_period(period, grade)) {
+            w->periods[w->period_count++] = period;
+        }
+    }
+    qsort(w->periods, w->period_count, sizeof *w->periods, by_order);
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const struct subject *a = left;
+    const struct subject *b = right;
+    return strcmp(a->name, b->name);
+}
+
+/* Groups of a class have the same subject on several pages. */
+static void add_subjects(struct work *w, const Zhurnal__V1__GetClassResponse *class)
+{
+    for (size_t i = 0; i < class->n_pages; i++) {
+        const Zhurnal__V1__PageSummary *page = class->pages[i];
+        bool is_known = false;
+        for (size_t k = 0; k < w->subject_count && !is_known; k++) {
+            is_known = w->subjects[k].id == page->subject;
+        }
+        if (!is_known && w->subject_count < SUBJECTS_MAX) {
+            w->subjects[w->subject_count++] =
+                (struct subject){.id = page->subject, .name = page->subject_name};
+        }
+    }
+}
+
+static const Zhurnal__V1__SubjectResult *find_result(
+    const struct work *w, uint64_t period, uint64_t pupil, uint64_t subject)
+{
+    for (size_t i = 0; i < w->class->n_results; i++) {
+        const Zhurnal__V1__SubjectResult *result = w->class->results[i];
+        if (result->pupil == pupil && result->subject == subject && result->period == period) {
+            return result;
+        }
+    }
+    return NULL;
+}
+
+/* ---- writing ---- */
+
+static void write_title(struct paper *paper)
+{
+    struct html *html = &paper->html;
+    char text[WORDS_SIZE];
+    html_text(html, "Сводная ведомость. ");
+    html_text(html, paper_school_class_name(paper, paper->options.id));
+    html_format(html, ", %s, ", words_period(paper->period, text));
+    html_text(html, paper_school_year_label(paper));
+}
+
+static void write_head(struct paper *paper, const struct work *w)
+{
+    struct html *html = &paper->html;
+    bool has_periods = w->period_count > 1;
+    html_begin(html, "thead", NULL);
+    html_begin(html, "tr", NULL);
+    html_begin_wide(
+        html, "th", "caption", (struct html_span){.columns = w->subject_count + 3 + has_periods});
+    write_title(paper);
+    html_end(html, "th");
+    html_end(html, "tr");
+    html_begin(html, "tr", "subjects");
+    html_put(html, "th", "no", "№");
+    html_put(html, "th", "name", "Фамилия, имя");
+    if (has_periods) {
+        html_put(html, "th", "period", "");
+    }
+    for (size_t i = 0; i < w->subject_count; i++) {
+        html_begin(html, "th", NULL);
+        html_put(html, "span", NULL, w->subjects[i].name);
+        html_end(html, "th");
+    }
+    html_begin(html, "th", NULL);
+    html_put(html, "span", NULL, "Пропущено уроков");
+    html_end(html, "th");
+    html_end(html, "tr");
+    html_end(html, "thead");
+}
+
+static void write_results(struct paper *paper, const struct work *w, size_t period, uint64_t pupil)
+{
+    struct html *html = &paper->html;
+    uint32_t absences = 0;
+    char text[WORDS_SIZE];
+    for (size_t i = 0; i < w->subject_count; i++) {
+        const Zhurnal__V1__SubjectResult *result =
+            find_result(w, w->periods[period]->period, pupil, w->subjects[i].id);
+        html_put(html, "td", NULL, result != NULL ? words_mark(result->final_mark, text) : "");
+        absences += result != NULL ? result->absences : 0;
+    }
+    html_begin(html, "td", "absences");
+    if (w->periods[period]->first_day <= paper->today) {
+        html_format(html, "%" PRIu32, absences);
+    }
+    html_end(html, "td");
+}
+
+/* A pupil stands in a table body of its own, so that no sheet ends within it. */
+static void write_pupil(struct paper *paper, const struct work *w, size_t number)
+{
+    struct html *html = &paper->html;
+    char text[WORDS_SIZE];
+    const struct html_span all = {.rows = w->period_count};
+    html_begin(html, "tbody", NULL);
+    for (size_t i = 0; i < w->period_count; i++) {
+        html_begin(html, "tr", w->periods[i]->period_kind == PERIOD(YEAR) ? "year" : NULL);
+        if (i == 0) {
+            html_begin_wide(html, "td", "no", all);
+            html_format(html, "%zu", number + 1);
+            html_end(html, "td");
+            html_begin_wide(html, "td", "name", all);
+            job_put_name(paper, w->class->pupils, w->class->n_pupils, number);
+            html_end(html, "td");
+        }
+        if (w->period_count > 1) {
+            html_put(html, "td", "period", words_period(w->periods[i], text));
+        }
+        write_results(paper, w, i, w->class->pupils[number]->person);
+        html_end(html, "tr");
+    }
+    html_end(html, "tbody");
+}
+
+static void write_open_pages(struct html *html, const struct work *w)
+{
+    if (w->open_count == 0) {
+        return;
+    }
+    html_begin(html, "p", "key");
+    html_text(html, "Страницы журнала, которые ещё не подписаны: ");
+    for (size_t i = 0; i < w->open_count; i++) {
+        html_text(html, i > 0 ? ", " : "");
+        html_text(html, w->open_pages[i]);
+    }
+    html_end(html, "p");
+}
+
+static int write_sheet(struct paper *paper, struct work *w, struct error *err)
+{
+    struct html *html = &paper->html;
+    job_set_title(paper, "Сводная ведомость", paper_school_class_name(paper, paper->options.id));
+    html_put(html, "h1", "school", paper_school_name(paper));
+    html_begin(html, "table", "sheet");
+    write_head(paper, w);
+    for (size_t i = 0; i < w->class->n_pupils; i++) {
+        write_pupil(paper, w, i);
+    }
+    html_end(html, "table");
+    write_open_pages(html, w);
+    html_begin(html, "div", "signs");
+    job_sign(paper, "Классный руководитель", NULL);
+    job_sign(paper, "Заместитель директора", NULL);
+    job_sign(paper, "Директор", "М. П.");
+    html_end(html, "div");
+    return job_end_section(paper,
+        (struct document){.of = paper->options.id,
+            .from_day = paper->period->first_day,
+            .to_day = paper->period->last_day},
+        err);
+}
+
+/* ---- calls ---- */
+
+static int ask_control(struct paper *paper, struct work *w, struct error *err);
+
+static bool is_signed_off(const Zhurnal__V1__GetControlResponse *control, uint64_t period)
+{
+    for (size_t i = 0; control->n_pages > 0 && i < control->pages[0]->n_locks; i++) {
+        const Zhurnal__V1__PeriodLock *lock = control->pages[0]->locks[i];
+        if (lock->period == period && lock->open_to_day == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Groups of a class have a page each. */
+static void add_open_page(struct work *w, const char *subject)
+{
+    for (size_t i = 0; i < w->open_count; i++) {
+        if (strcmp(w->open_pages[i], subject) == 0) {
+            return;
+        }
+    }
+    if (w->open_count < SUBJECTS_MAX) {
+        w->open_pages[w->open_count++] = subject;
+    }
+}
+
+static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    const Zhurnal__V1__PageSummary *page = w->class->pages[w->next_page++];
+    if (!is_signed_off((const void *)reply, paper->period->period)) {
+        add_open_page(w, page->subject_name);
+    }
+    return ask_control(paper, w, err);
+}
+
+/* Only the office may know what is signed off. */
+static int ask_control(struct paper *paper, struct work *w, struct error *err)
+{
+    if (w->next_page == w->class->n_pages || paper->options.role == ROLE(CLASS_TEACHER)) {
+        return write_sheet(paper, w, err);
+    }
+    Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
+    if (request != NULL) {
+        request->page = w->class->pages[w->next_page]->page;
+    }
+    return job_call(paper, "GetControl", request, take_control);
+}
+
+static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    w->class = (const void *)reply;
+    add_subjects(w, w->class);
+    qsort(w->subjects, w->subject_count, sizeof *w->subjects, by_name);
+    return ask_control(paper, w, err);
+}
+
+int sheet_ask(struct paper *paper, struct error *err)
+{
+    const Zhurnal__V1__ClassFormed *formed = paper_school_class(paper, paper->options.id);
+    struct work *w = arena_alloc(&paper->replies, sizeof *w);
+    if (w == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    if (formed == NULL) {
+        return error_set(err, STATUS_NOT_FOUND, "there is no class %" PRIu64 " in that school year",
+            paper->options.id);
+    }
+    int status = paper_school_choose_period(paper, formed->grade, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    choose_periods(paper, w, formed->grade);
+    paper->work = w;
+    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
+    if (request != NULL) {
+        request->class_id = paper->options.id;
+        request->period = paper->period->period;
+        request->all_periods = w->period_count > 1;
+    }
+    return job_call(paper, "GetClass", request, take_class);
+}

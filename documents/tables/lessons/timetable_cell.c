@@ -1,0 +1,289 @@
+#include "documents/tables/lessons/timetable_cell.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <utf8proc.h>
+
+enum { WORDS_MAX = 60, ROOM_SIZE_MAX = 8 };
+
+static const char HALLS[] = "спортзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
+static const char ODD[] = "нечет|нечетная|нечетн|числитель|числ|odd";
+static const char EVEN[] = "чет|четная|четн|знаменатель|знам|even";
+
+struct words {
+    const char *at[WORDS_MAX];
+    size_t count;
+};
+
+/* ---- words ---- */
+
+/* The slash of «с/з» and «ин/яз» belongs to the word. */
+static bool is_in_word(const char *start, const char *slash)
+{
+    size_t before = (size_t)(slash - start);
+    size_t after = strcspn(slash + 1, " ,;()/");
+    return before > 0 && after > 0 && before <= strlen("ин") && after <= strlen("яз.") &&
+        slash[-1] != '.' && !isdigit((unsigned char)start[0]) && !isdigit((unsigned char)slash[1]);
+}
+
+static size_t word_size(const char *text)
+{
+    size_t size = strcspn(text, " ,;()/");
+    if (text[size] == '/' && is_in_word(text, text + size)) {
+        return size + 1 + strcspn(text + size + 1, " ,;()/");
+    }
+    /* «каб.14» has two words. */
+    const char *dot = memchr(text, '.', size);
+    bool is_joined =
+        dot != NULL && !isdigit((unsigned char)text[0]) && isdigit((unsigned char)dot[1]);
+    return is_joined ? (size_t)(dot + 1 - text) : size;
+}
+
+/* A slash or a semicolon becomes the word "/". Returns false if the text has too many words. */
+static bool split(const char *text, struct words *words, struct notes *notes)
+{
+    words->count = 0;
+    for (text += strspn(text, " ,()"); *text != '\0'; text += strspn(text, " ,()")) {
+        size_t size = word_size(text);
+        if (words->count == WORDS_MAX) {
+            return false;
+        }
+        words->at[words->count++] = size > 0 ? notes_format(notes, "%.*s", (int)size, text) : "/";
+        text += size > 0 ? size : 1;
+    }
+    return true;
+}
+
+static const char *word_at(const struct words *words, size_t i)
+{
+    return i < words->count ? words->at[i] : "";
+}
+
+/* Returns the size of the first character if it is a capital letter, and otherwise 0. */
+static size_t capital_size(const char *text)
+{
+    utf8proc_int32_t character;
+    utf8proc_ssize_t size = utf8proc_iterate((const utf8proc_uint8_t *)text, -1, &character);
+    return size > 0 && utf8proc_category(character) == UTF8PROC_CATEGORY_LU ? (size_t)size : 0;
+}
+
+/* «И.», «И.И.» and «И.И». Returns what follows them in the word, or NULL if there are none. */
+static const char *after_initials(const char *word)
+{
+    const char *at = word;
+    size_t size = capital_size(at);
+    while (size > 0 && (at[size] == '.' || (at[size] == '\0' && at != word))) {
+        at += size + (at[size] == '.');
+        size = capital_size(at);
+    }
+    return at != word ? at : NULL;
+}
+
+static bool is_initials(const char *word)
+{
+    const char *rest = after_initials(word);
+    return rest != NULL && *rest == '\0';
+}
+
+static bool is_name(const char *word)
+{
+    return capital_size(word) > 0 && strchr(word, '.') == NULL;
+}
+
+static bool is_patronymic(const char *word)
+{
+    static const char *const endings[] = {"вич", "вна", "чна", "ьич"};
+    size_t size = strlen(word);
+    for (size_t i = 0; is_name(word) && i < sizeof endings / sizeof *endings; i++) {
+        size_t ending = strlen(endings[i]);
+        if (size > ending && strcmp(word + size - ending, endings[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How many words from `i` on are the name of a teacher. */
+static size_t teacher_size(const struct words *words, size_t i)
+{
+    size_t first = i + is_name(word_at(words, i));
+    size_t end = first;
+    while (is_initials(word_at(words, end))) {
+        end++;
+    }
+    if (first == i) {
+        /* «И. И. Иванова», or «И.И.Иванова» in one word. */
+        const char *rest = after_initials(word_at(words, end));
+        return is_name(rest != NULL ? rest : end > i ? word_at(words, end) : "") ? end + 1 - i : 0;
+    }
+    if (end > first) {
+        /* In «Химия И. И. Иванова» the first word is the subject. */
+        return i == 0 && is_name(word_at(words, end)) ? 0 : end - i;
+    }
+    return is_name(word_at(words, i + 1)) && is_patronymic(word_at(words, i + 2)) ? 3 : 0;
+}
+
+/* ---- parts ---- */
+
+static void push(struct timetable_cell *cell, struct cell_parts *parts, const char *text)
+{
+    if (parts->count < CELL_PARTS_MAX) {
+        parts->at[parts->count++] = text;
+    } else {
+        cell->has_too_many = true;
+    }
+}
+
+static const char *joined(const struct words *words, size_t from, size_t count, struct notes *notes)
+{
+    const char *text = word_at(words, from);
+    for (size_t i = 1; i < count; i++) {
+        text = notes_format(notes, "%s %s", text, word_at(words, from + i));
+    }
+    return text;
+}
+
+bool timetable_cell_week(const char *text, unsigned *week)
+{
+    bool is_odd = value_has(text, ODD) || strcmp(text, "1") == 0;
+    bool is_even = value_has(text, EVEN) || strcmp(text, "2") == 0;
+    *week = is_odd == is_even ? 0 : is_odd ? 1 : 2;
+    return is_odd || is_even || value_is_none(text) || value_is(text, "0|каждая|все|обе|all");
+}
+
+/* Takes the group or the room that begins at word `i`. Returns how many words it has. */
+static size_t take_detail(
+    struct timetable_cell *cell, const struct words *words, size_t i, struct notes *notes)
+{
+    static const char group[] = "гр|группа|подгруппа|подгр|п/г|group";
+    static const char room[] = "каб|кабинет|к|ауд|room";
+    const char *piece = word_at(words, i);
+    const char *next = word_at(words, i + 1);
+    int digits = (int)strspn(piece, "0123456789");
+    if (digits == 1 && (value_is(next, group) || value_is(piece + digits, group))) {
+        push(cell, &cell->groups, notes_format(notes, "%.*s", digits, piece));
+        return value_is(next, group) ? 2 : 1;
+    }
+    bool is_group = value_is(piece, group);
+    if ((is_group || value_is(piece, room)) && isdigit((unsigned char)next[0])) {
+        push(cell, is_group ? &cell->groups : &cell->rooms, next);
+        return 2;
+    }
+    if (value_is(piece, "мальчики|девочки|юноши|девушки")) {
+        push(cell, &cell->groups, piece);
+        return 1;
+    }
+    if (value_is(piece, "спортивный|актовый|спорт|малый|большой") && value_is(next, "зал")) {
+        push(cell, &cell->rooms, joined(words, i, 2, notes));
+        return 2;
+    }
+    /* «Мастерская слова» and «3D-моделирование» are subjects. */
+    bool is_last = next[0] == '\0' || strcmp(next, "/") == 0;
+    if ((digits > 0 && strlen(piece) <= ROOM_SIZE_MAX) || (is_last && value_is(piece, HALLS))) {
+        push(cell, &cell->rooms, piece);
+        return 1;
+    }
+    return value_is(piece, room) && i > 0 ? 1 : 0;
+}
+
+void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes)
+{
+    struct words words;
+    struct cell_parts *subjects = &cell->subjects;
+    bool is_in_subject = false;
+    if (value_is_none(text)) {
+        return;
+    }
+    cell->has_too_many |= !split(text, &words, notes);
+    for (size_t i = 0; i < words.count;) {
+        const char *piece = words.at[i];
+        size_t size = teacher_size(&words, i);
+        if (size > 0) {
+            push(cell, &cell->teachers, joined(&words, i, size, notes));
+        } else {
+            size = take_detail(cell, &words, i, notes);
+        }
+        if (size > 0 || strcmp(piece, "/") == 0 || value_is_none(piece) ||
+            value_is(piece, "неделя|нед")) {
+            is_in_subject = false;
+        } else if (subjects->count > 0 && (value_is(piece, ODD) || value_is(piece, EVEN))) {
+            (void)timetable_cell_week(piece, &cell->weeks[subjects->count - 1]);
+            is_in_subject = false;
+        } else if (is_in_subject) {
+            const char **last = &subjects->at[subjects->count - 1];
+            *last = notes_format(notes, "%s %s", *last, piece);
+        } else {
+            push(cell, subjects, piece);
+            is_in_subject = true;
+        }
+        i += size > 0 ? size : 1;
+    }
+}
+
+void timetable_cell_take(
+    struct timetable_cell *cell, struct cell_parts *parts, const char *text, struct notes *notes)
+{
+    struct words words;
+    if (value_is_none(text)) {
+        return;
+    }
+    /* Between teachers a comma divides too. */
+    char *copy = arena_copy(notes->arena, text, strlen(text));
+    for (char *at = copy; at != NULL && parts == &cell->teachers && *at != '\0'; at++) {
+        *at = (char)(*at == ',' ? '/' : *at);
+    }
+    cell->has_too_many |= !split(copy != NULL ? copy : "", &words, notes);
+    for (size_t from = 0, to = 0; from < words.count; from = ++to) {
+        from += value_is(words.at[from], "каб|кабинет|ауд");
+        to = from;
+        while (to < words.count && strcmp(words.at[to], "/") != 0) {
+            to++;
+        }
+        if (to > from) {
+            push(cell, parts, joined(&words, from, to - from, notes));
+        }
+    }
+}
+
+/* ---- hours ---- */
+
+/* One part holds for all groups. */
+static const char *part_of(const struct cell_parts *parts, size_t i)
+{
+    return parts->count == 1 ? parts->at[0] : i < parts->count ? parts->at[i] : "";
+}
+
+void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
+    struct timetable_list *list, struct notes *notes)
+{
+    size_t subjects = cell->subjects.count;
+    size_t count = subjects > cell->teachers.count ? subjects : cell->teachers.count;
+    if (cell->has_too_many || subjects == 0 ||
+        (subjects > 1 && cell->teachers.count > 0 && cell->teachers.count != subjects)) {
+        if (count + cell->rooms.count > 0 || cell->has_too_many) {
+            notes_add(notes, NOTE_FAULT, at->place, "%s",
+                NOTES_IN(notes,
+                    "it is not clear which subject this is and who teaches it: write the subject, "
+                    "the teacher and the room, with a slash between groups",
+                    "непонятно, какой это предмет и кто его ведёт: напишите предмет, учителя и "
+                    "кабинет, а группы разделите косой чертой"));
+        }
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct listed_hour hour = *at;
+        unsigned week = cell->weeks[subjects > 1 ? i : 0];
+        hour.week = week != 0 ? week : at->week;
+        hour.subject = part_of(&cell->subjects, i);
+        hour.teacher = part_of(&cell->teachers, i);
+        hour.room = part_of(&cell->rooms, i);
+        for (size_t k = 1; count == 1 && k < cell->rooms.count; k++) {
+            hour.room = notes_format(notes, "%s/%s", hour.room, cell->rooms.at[k]);
+        }
+        hour.group = cell->groups.count == count ? cell->groups.at[i] : "";
+        if (hour.group[0] == '\0' && count > 1 && (week == 0 || subjects == 1)) {
+            hour.group = notes_format(notes, "%zu", i + 1);
+        }
+        timetable_list_add(list, &hour, notes);
+    }
+}

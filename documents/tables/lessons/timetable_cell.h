@@ -1,0 +1,35 @@
+/* What a cell of a timetable says: «Англ. язык Иванова И. И. / Петрова А. А., каб. 12/14». A slash
+ * divides the class into groups. Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_LESSONS_TIMETABLE_CELL_H
+#define DOCUMENTS_TABLES_LESSONS_TIMETABLE_CELL_H
+
+#include "documents/tables/lessons/timetable_list.h"
+
+enum { CELL_PARTS_MAX = 6 };
+
+struct cell_parts {
+    const char *at[CELL_PARTS_MAX];
+    size_t count;
+};
+
+/* A zeroed struct is an empty cell. */
+struct timetable_cell {
+    struct cell_parts subjects, teachers, rooms, groups;
+    unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
+    bool has_too_many;
+};
+
+/* Each adds to the cell. The first one tells subjects, teachers, rooms and groups apart. The second
+ * is for a column of its own: it only divides the text at slashes. */
+void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes);
+void timetable_cell_take(
+    struct timetable_cell *cell, struct cell_parts *parts, const char *text, struct notes *notes);
+
+/* «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
+bool timetable_cell_week(const char *text, unsigned *week);
+
+/* Adds an hour for each group of the cell. `at` has the place, the class and the time. */
+void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
+    struct timetable_list *list, struct notes *notes);
+
+#endif

@@ -1,0 +1,36 @@
+/* Reads a teacher's plan of topics (КТП) from a workbook. Heads of one or two lines, headings of
+ * sections and rows of totals are no topics. It knows nothing of the journal.
+ *
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_LESSONS_TOPICS_H
+#define DOCUMENTS_TABLES_LESSONS_TOPICS_H
+
+#include "documents/tables/table.h"
+
+enum { TOPICS_MAX = 1000, TOPIC_HOURS_MAX = 99 };
+
+struct listed_topic {
+    unsigned number; /* The numbers rise. */
+    unsigned hours;  /* At least 1. */
+    uint32_t day;    /* 0 if the plan names none. */
+    const char *topic, *homework;
+};
+
+struct topics_list {
+    struct listed_topic *at;
+    size_t count, room;
+    unsigned hours;
+    unsigned stated_hours; /* What the last row of totals says; 0 if there is none. */
+    struct table table;    /* Its sheet is NULL if no sheet was read. */
+};
+
+/* As workbook_read(). But if the text is no table, its commas stay within the topics. */
+int topics_open(struct workbook *book, const char *file, struct bytes content, struct notes *notes);
+
+/* Reads one sheet: the chosen one, or the one with the most topics. The others are named as not
+ * read. `year_begins` gives "02.09" its year. `choices` may be NULL. The plan can be used if
+ * notes_status() is STATUS_OK afterwards; it then has a topic. */
+void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
+    const struct table_choices *choices, struct notes *notes);
+
+#endif

@@ -1,0 +1,75 @@
+/* What the reader of a list has to say to a person: faults, doubts, and what it has not read. Each
+ * note names its place in the file. Notes are written in one language, English for zhurnalctl and
+ * Russian for the portal, so every sentence stands in the code twice:
+ *
+ *     notes_add(notes, NOTE_FAULT, place, NOTES_IN(notes, "%s is no date", "«%s» — не дата"),
+ * text);
+ *
+ * The compiler checks both formats. A note may quote the file, so whoever shows it must escape it.
+ *
+ * Memory: everything that this folder returns lives in the arena of the notes. If the arena is used
+ * up, results are incomplete: ask notes_status() before you trust them. Threads: one at a time. */
+#ifndef DOCUMENTS_TABLES_NOTES_H
+#define DOCUMENTS_TABLES_NOTES_H
+
+#include "base/arena.h"
+
+#include <stdarg.h>
+
+/* A place in a file. Each part may be missing: NULL or 0. Rows and columns count from 1. */
+struct place {
+    const char *file;
+    const char *sheet; /* NULL in a CSV file and in pasted text. */
+    uint32_t row, column;
+};
+
+enum note_kind {
+    NOTE_NOT_READ, /* A file, sheet, column or row was left out. */
+    NOTE_WARNING,  /* It was read, but a person should look at it. */
+    NOTE_FAULT,    /* It cannot be read. Nothing may be recorded. */
+    NOTE_KINDS
+};
+
+enum note_language { NOTES_ENGLISH, NOTES_RUSSIAN };
+
+struct note {
+    enum note_kind kind;
+    struct place place;
+    const char *text; /* Without the place, and without a full stop. */
+};
+
+enum { NOTES_KEPT_MAX = 1000 /* Of each kind. More are only counted. */ };
+
+struct notes {
+    struct arena *arena;
+    enum note_language language;
+    struct note *at;
+    size_t count, room;
+    size_t counts[NOTE_KINDS]; /* Also those that were not kept. */
+};
+
+#define NOTES_IN(notes, english, russian) \
+    ((notes)->language == NOTES_RUSSIAN ? (russian) : (english))
+
+void notes_init(struct notes *notes, struct arena *arena, enum note_language language);
+
+void notes_add(struct notes *notes, enum note_kind kind, struct place place, const char *format,
+    ...) __attribute__((format(printf, 4, 5)));
+void notes_add_list(struct notes *notes, enum note_kind kind, struct place place,
+    const char *format, va_list arguments) __attribute__((format(printf, 4, 0)));
+
+/* STATUS_OK, STATUS_INVALID if there is a fault, or the status of the arena if that is used up. */
+int notes_status(const struct notes *notes);
+
+/* The next three return "" if the arena is used up. */
+
+/* Formats a text in the arena. Bytes that are not UTF-8 are left out. */
+const char *notes_format(struct notes *notes, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* The text, or its first 60 characters and "…": for quoting a cell. */
+const char *notes_excerpt(struct notes *notes, const char *text);
+/* English: `users.csv:7`, `users.csv:7, column C`, `list.xlsx, sheet "5А", cell C7`.
+ * Russian: «users.csv, строка 7, столбец C», «list.xlsx, лист "5А", ячейка C7». */
+const char *notes_place(struct notes *notes, struct place place);
+
+#endif

@@ -1,0 +1,237 @@
+/* Three kinds of XML hold tables in nearly the same way, under other names: OpenDocument (ods,
+ * odt), Word's docx, and Excel's «XML Spreadsheet 2003», which many programs export as ".xls". A
+ * text document becomes one sheet, in which a paragraph outside the tables is a row of one cell. */
+#include "documents/tables/reader.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { REPEAT_MAX = 1 << 24 };
+
+struct office {
+    struct reader *reader;
+    bool is_spreadsheet;
+    /* OpenDocument hides a sheet by its style. This lists such styles as "|ta2|ta3|". */
+    char style[32], hiding_styles[256];
+    unsigned depth;
+    unsigned skipped_depth; /* Of the comment that is being skipped, or 0. */
+    unsigned cell_depth;    /* Of the cell or paragraph that is being read, or 0. */
+    unsigned text_depth;    /* Of the element whose text belongs to the cell, or 0. */
+    struct buffer text;
+    char value[CELL_NUMBER_SIZE]; /* What stands for the text, if that is only how it is shown. */
+    bool is_iso;                  /* The text is a date with a time. */
+    uint32_t next_row, row_repeat;
+    uint32_t column, width, repeat;
+};
+
+static bool is_one_of(const char *name, const char *const *names)
+{
+    while (*names != NULL && strcmp(name, *names) != 0) {
+        names++;
+    }
+    return *names != NULL;
+}
+
+#define IS(name, ...) is_one_of(name, (const char *const[]){__VA_ARGS__, NULL})
+
+static uint32_t number_of(const struct xml_element *element, const char *name, uint32_t otherwise)
+{
+    unsigned long number = strtoul(xml_attribute(element, name), NULL, 10);
+    return number == 0 ? otherwise : number < REPEAT_MAX ? (uint32_t)number : REPEAT_MAX;
+}
+
+static int merge(struct office *o, uint32_t first_row, uint32_t rows, uint32_t columns)
+{
+    if (rows == 1 && columns == 1) {
+        return STATUS_OK;
+    }
+    return reader_merge(o->reader,
+        (struct cell_range){first_row, first_row + rows - 1, o->column, o->column + columns - 1});
+}
+
+static int begin_row(struct office *o, const struct xml_element *element)
+{
+    int status = o->reader->sheet == NULL ? reader_sheet(o->reader, NULL, false) : STATUS_OK;
+    uint32_t number = number_of(element, "Index", o->next_row);
+    o->row_repeat = number_of(element, "number-rows-repeated", 1);
+    o->next_row = number + o->row_repeat + number_of(element, "Span", 0);
+    o->column = 0;
+    bool is_hidden = IS(xml_attribute(element, "visibility"), "collapse", "filter") ||
+        IS(xml_attribute(element, "Hidden"), "1");
+    return status != STATUS_OK ? status : reader_row(o->reader, number, is_hidden);
+}
+
+static int repeat_row(struct office *o)
+{
+    struct reader *reader = o->reader;
+    uint32_t count = reader->count;
+    int status = STATUS_OK;
+    for (uint32_t i = 1; i < o->row_repeat && count > 0 && status == STATUS_OK; i++) {
+        status = reader_row(reader, reader->row + 1, reader->is_row_hidden);
+        reader->count = count; /* Its cells are still there. */
+    }
+    return status;
+}
+
+/* OpenDocument has the value of a cell in its attributes. */
+static void take_value(struct office *o, const struct xml_element *element)
+{
+    const char *day = xml_attribute(element, "date-value");
+    const char *time = xml_attribute(element, "time-value"); /* PT08H30M00S */
+    const char *number = xml_attribute(element, "value");
+    if (day[0] != '\0') {
+        (void)cell_number_of_iso(day, o->value);
+    } else if (strlen(time) >= sizeof "PT08H30" && time[4] == 'H') {
+        (void)snprintf(o->value, sizeof o->value, "%.2s:%.2s", time + 2, time + 5);
+    } else if (number[0] != '\0') {
+        (void)cell_number_text(strtod(number, NULL), NUMBER_PLAIN, false, o->value);
+    } else {
+        (void)snprintf(o->value, sizeof o->value, "%s", xml_attribute(element, "boolean-value"));
+    }
+}
+
+static int begin_cell(struct office *o, const struct xml_element *element)
+{
+    o->cell_depth = o->depth;
+    o->column = number_of(element, "Index", o->column + 1) - 1;
+    o->repeat = number_of(element, "number-columns-repeated", 1);
+    o->width = 1 + number_of(element, "MergeAcross", 0);
+    o->is_iso = false;
+    buffer_clear(&o->text);
+    take_value(o, element);
+    return merge(o, o->reader->row,
+        number_of(element, "number-rows-spanned", 1 + number_of(element, "MergeDown", 0)),
+        number_of(element, "number-columns-spanned", o->width));
+}
+
+static int end_cell(struct office *o)
+{
+    const char *cell = "";
+    int status = buffer_append(&o->text, "", 1);
+    if (status == STATUS_OK) {
+        const char *text = (const char *)buffer_bytes(&o->text).data;
+        text = o->is_iso ? cell_number_of_iso(text, o->value) : o->value[0] ? o->value : text;
+        status = reader_clean(o->reader, bytes_of(text, strlen(text)), &cell);
+    }
+    for (uint32_t i = 0; i < o->repeat && cell[0] != '\0' && status == STATUS_OK; i++) {
+        status = reader_put(o->reader, o->column + i, cell);
+    }
+    uint32_t next = o->column + o->repeat - 1 + o->width;
+    o->column = next < REPEAT_MAX ? next : REPEAT_MAX;
+    o->cell_depth = 0;
+    return status;
+}
+
+static int begin_within_cell(struct office *o, const struct xml_element *element)
+{
+    const char *name = element->name;
+    if (IS(name, "p", "h", "Data") && o->text_depth == 0) {
+        o->text_depth = o->depth;
+        o->is_iso = IS(xml_attribute(element, "Type"), "DateTime");
+    }
+    if (IS(name, "p", "br", "line-break", "s", "tab") && o->text.size > 0) {
+        return reader_collect(o->reader, &o->text, IS(name, "s", "tab") ? " " : "\n", 1);
+    }
+    if (IS(name, "noBreakHyphen")) {
+        return reader_collect(o->reader, &o->text, "-", 1);
+    }
+    if (IS(name, "gridSpan")) {
+        o->width = number_of(element, "val", 1);
+        return merge(o, o->reader->row, 1, o->width);
+    }
+    if (IS(name, "vMerge") && !IS(xml_attribute(element, "val"), "restart")) {
+        return merge(o, o->reader->row - 1, 2, o->width);
+    }
+    return STATUS_OK;
+}
+
+static void follow_styles(struct office *o, const struct xml_element *element)
+{
+    if (IS(element->name, "style", "table", "Worksheet")) {
+        (void)snprintf(o->style, sizeof o->style, "|%s|",
+            xml_attribute(element, element->name[0] == 's' ? "name" : "style-name"));
+    } else if (IS(element->name, "table-properties") &&
+        IS(xml_attribute(element, "display"), "false")) {
+        size_t size = strlen(o->hiding_styles);
+        (void)snprintf(
+            o->hiding_styles + size, sizeof o->hiding_styles - size, "%s", o->style + (size > 0));
+    }
+}
+
+static int on_begin(void *context, const struct xml_element *element)
+{
+    struct office *o = context;
+    const char *name = element->name;
+    o->depth++;
+    if (o->skipped_depth == 0 &&
+        IS(name, "annotation", "Comment", "del", "instrText", "tracked-changes", "shapes",
+            "master-styles")) {
+        o->skipped_depth = o->depth;
+    }
+    if (o->skipped_depth != 0) {
+        return STATUS_OK;
+    }
+    if (o->cell_depth != 0) {
+        return begin_within_cell(o, element);
+    }
+    o->is_spreadsheet = o->is_spreadsheet || IS(name, "spreadsheet");
+    follow_styles(o, element);
+    if (IS(name, "Worksheet") || (o->is_spreadsheet && IS(name, "table"))) {
+        o->next_row = 1;
+        return reader_sheet(o->reader, xml_attribute(element, name[0] == 'W' ? "Name" : "name"),
+            strstr(o->hiding_styles, o->style) != NULL);
+    }
+    if (IS(name, "Row", "table-row", "tr")) {
+        return begin_row(o, element);
+    }
+    if (IS(name, "Cell", "table-cell", "covered-table-cell", "tc")) {
+        return begin_cell(o, element);
+    }
+    if (IS(name, "p", "h") && !o->is_spreadsheet) {
+        int status = begin_row(o, element);
+        o->text_depth = o->depth;
+        return status != STATUS_OK ? status : begin_cell(o, element);
+    }
+    return STATUS_OK;
+}
+
+static int on_text(void *context, const char *text, size_t size)
+{
+    struct office *o = context;
+    bool is_wanted = o->text_depth != 0 && o->skipped_depth == 0;
+    return is_wanted ? reader_collect(o->reader, &o->text, text, size) : STATUS_OK;
+}
+
+static int on_end(void *context, const char *name)
+{
+    struct office *o = context;
+    unsigned depth = o->depth--;
+    if (o->skipped_depth != 0) {
+        o->skipped_depth = depth == o->skipped_depth ? 0 : o->skipped_depth;
+        return STATUS_OK;
+    }
+    o->text_depth = depth == o->text_depth ? 0 : o->text_depth;
+    if (depth == o->cell_depth) {
+        return end_cell(o);
+    }
+    return o->cell_depth == 0 && IS(name, "table-row") ? repeat_row(o) : STATUS_OK;
+}
+
+int office_xml_read_part(struct reader *reader, zip_t *zip, zip_int64_t index)
+{
+    struct office o = {.reader = reader, .next_row = 1};
+    const struct xml_handler handler = {on_begin, on_text, on_end, &o};
+    int status = unzip_read_xml(reader, zip, index, &handler);
+    buffer_deinit(&o.text);
+    return status;
+}
+
+int office_xml_read(struct reader *reader, struct bytes content)
+{
+    struct office o = {.reader = reader, .next_row = 1};
+    const struct xml_handler handler = {on_begin, on_text, on_end, &o};
+    int status = xml_read(reader->file, content, &handler, reader->notes);
+    buffer_deinit(&o.text);
+    return status;
+}

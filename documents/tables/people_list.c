@@ -1,0 +1,643 @@
+#include "documents/tables/people_list.h"
+
+#include "documents/tables/people_private.h"
+#include "proto/words/fold.h"
+#include "proto/words/words.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { HASHES = 1 << 14, ALIKE_MAX = 64 };
+
+/* ---- titles and headings ---- */
+
+/* Only the plural counts: «Учитель: Лапина В. С.» stands above a list of pupils. */
+static uint32_t roles_in_title(const char *text)
+{
+    if (value_has(text, PEOPLE_PUPIL_WORDS)) {
+        return ROLE_BIT(PUPIL);
+    }
+    if (value_has(text, "классные|классных") && value_has(text, "руководители|руководителей")) {
+        return ROLE_BIT(CLASS_TEACHER);
+    }
+    return value_has(text,
+               "сотрудники|сотрудников|учителя|учителей|педагоги|педагогов|педагогическ*|педсостав|"
+               "педколлектив|преподаватели|преподавателей|работники|работников|персонал*|кадры|"
+               "staff|teachers|employees")
+        ? ROLE_BIT(SUBJECT_TEACHER)
+        : 0;
+}
+
+static const char *row_text(struct people_reading *r, size_t row, char out[PIECE_SIZE])
+{
+    size_t size = 0;
+    out[0] = '\0';
+    for (size_t column = 0; column < r->sheet->rows[row].count && size < PIECE_SIZE; column++) {
+        const char *text = sheet_text(r->sheet, row, column);
+        size += (size_t)snprintf(
+            out + size, PIECE_SIZE - size, "%s%s", size > 0 && text[0] ? " " : "", text);
+    }
+    return out;
+}
+
+/* Returns whether the text names a class. A bare number does not: sheets are often called "1". */
+static bool take_title(struct people_reading *r, const char *text)
+{
+    struct class_title title;
+    uint32_t roles = roles_in_title(text);
+    bool has_class = value_class_within(text, &title) ||
+        (value_class(text, &title) && title.letter[0] != '\0' && title.letter[0] != '-' &&
+            strlen(title.letter) <= 4);
+    r->roles = roles != 0 ? roles : has_class ? ROLE_BIT(PUPIL) : r->roles;
+    r->others = has_class && r->others == OTHERS_UP_TO_CLASS ? OTHERS_NONE : r->others;
+    /* «5 класс» above the sheet "5А" says nothing new. */
+    if (has_class && (title.letter[0] != '\0' || title.grade != r->class_title.grade)) {
+        r->class_title = title;
+    }
+    return has_class;
+}
+
+/* A sheet is often copied from that of another class, with its title. */
+static void check_title(struct people_reading *r, size_t row)
+{
+    struct class_title named;
+    const struct class_title *title = &r->class_title;
+    if (value_class(r->sheet->title, &named) && named.letter[0] != '\0' &&
+        strlen(named.letter) <= 2 && named.letter[0] != '-' &&
+        (named.grade != title->grade || strcmp(named.letter, title->letter) != 0)) {
+        notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, SHEET_WHOLE),
+            NOTES_IN(r->notes, "the list is called '%s', but this title says %u%s. The title holds",
+                "Список называется «%s», а в заголовке стоит %u%s. Прочитано по заголовку"),
+            notes_excerpt(r->notes, r->sheet->title), title->grade, title->letter);
+    }
+}
+
+static bool is_remark_word(const char *text)
+{
+    return value_begins(text,
+        "классный|кл|директор|заместитель|зам|завуч|секретарь|учитель|руководитель|исполнитель|исп|"
+        "составил|составила|подпись|дата|примечание|утверждаю|согласовано|мальчиков|девочек|"
+        "мальчики|девочки|количество|список|списки|печать");
+}
+
+bool people_is_sentence(const char *text)
+{
+    return strchr(text, ':') != NULL ||
+        value_has(text,
+            "список|класс|класса|классов|учащихся|обучающихся|учеников|учебный|года|год|мбоу|маоу|"
+            "гбоу|мкоу|сош|школы|на|в|по|list|of|группа|подгруппа|обучение|образование|смена|"
+            "профиль|комитет|экстернат|прибывшие");
+}
+
+/* Takes a date of birth and a class from the end of a typed line: «Иванов Иван 01.02.2015 5А». */
+static const char *cut_line(
+    struct people_reading *r, const char *text, const char **born, const char **class_text)
+{
+    uint32_t day;
+    struct class_title title;
+    const char *end = text + strlen(text);
+    if (strpbrk(text + strspn(text, "0123456789.) "), "0123456789") == NULL ||
+        end - text > PIECE_SIZE) {
+        return text;
+    }
+    for (const char *at = end; at > text + 1; at--) {
+        if (at[-1] != ' ' || !isdigit((unsigned char)*at) ||
+            at - text <= (ptrdiff_t)strspn(text, "0123456789.) ")) {
+            continue;
+        }
+        const char *piece = notes_format(r->notes, "%.*s", (int)(end - at), at);
+        if (**born == '\0' && value_date(piece, &r->dates, &day) != VALUE_DATE_WRONG) {
+            *born = piece;
+            end = at - 1;
+        } else if (**class_text == '\0' && value_class(piece, &title) &&
+            strlen(title.letter) <= 2) {
+            *class_text = piece;
+            end = at - 1;
+        }
+    }
+    return notes_format(r->notes, "%.*s", (int)(end - text), text);
+}
+
+static bool has_parent(const struct people_reading *r, size_t row)
+{
+    for (size_t column = 0; column < r->sheet->rows[row].count; column++) {
+        int field = r->table->fields[column];
+        if ((field == PEOPLE_PARENT || field == PEOPLE_PARENT_SURNAME) &&
+            !value_is_none(sheet_text(r->sheet, row, column))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.» */
+static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
+{
+    struct class_title title;
+    const char *text = sheet_text(r->sheet, row, first);
+    if (r->table->fields[first] == PEOPLE_CLASS || has_parent(r, row)) {
+        return false;
+    }
+    return (first == r->name_column ? value_class(text, &title)
+                                    : sheet_text(r->sheet, row, r->name_column)[0] == '\0') &&
+        take_title(r, text);
+}
+
+/* The name of who signs may stand on the line below the post. */
+static bool is_signature(const struct people_reading *r, size_t row)
+{
+    size_t first;
+    return r->rows > 0 && r->roles == ROLE_BIT(PUPIL) && r->table->kinds[row - 1] == TABLE_OTHER &&
+        table_filled(r->sheet, row - 1, &first) == 1 &&
+        value_is(sheet_text(r->sheet, row - 1, first),
+            "классный руководитель|кл. руководитель|директор|директор школы|секретарь");
+}
+
+/* Tells a person's row from a heading, a signature and a row that has only its number. */
+static enum table_row_kind kind_of(struct people_reading *r, size_t row)
+{
+    char buffer[PIECE_SIZE];
+    size_t first;
+    size_t filled = table_filled(r->sheet, row, &first);
+    const char *text = sheet_text(r->sheet, row, first);
+    const char *name = sheet_text(r->sheet, row, r->name_column);
+    int field = r->table->fields[first];
+    if (filled == 1 && !has_parent(r, row) &&
+        (is_signature(r, row) || people_heads_others(r, text, row))) {
+        return TABLE_OTHER;
+    }
+    if (field != PEOPLE_ROLE && field != PEOPLE_ID && is_remark_word(text)) {
+        return take_title(r, row_text(r, row, buffer)) ? TABLE_HEADING : TABLE_OTHER;
+    }
+    if (filled > 1 || has_parent(r, row)) {
+        bool is_heading =
+            filled == 2 && value_is(text, "класс|class") && take_title(r, row_text(r, row, buffer));
+        return is_heading || is_wide_heading(r, row, first) ? TABLE_HEADING : TABLE_DATA;
+    }
+    const char *born = "";
+    const char *class_text = "";
+    struct person_name parts;
+    name = cut_line(r, name, &born, &class_text);
+    enum person_name_result result = person_name_split(r->notes->arena, name, &parts);
+    bool is_title = people_is_sentence(name) || roles_in_title(text) != 0;
+    if (result < PERSON_NAME_ONE_WORD && result != PERSON_NAME_ODD && !is_title) {
+        return TABLE_DATA;
+    }
+    if (take_title(r, text) || (roles_in_title(text) != 0 && row > r->table->header_end)) {
+        return TABLE_HEADING;
+    }
+    return name[0] == '\0' || is_title ? TABLE_OTHER : TABLE_DATA;
+}
+
+/* «Итого: 145» tells whether a row was lost. */
+static void check_total(struct people_reading *r, size_t row)
+{
+    char buffer[PIECE_SIZE];
+    char word[VALUE_WORD_SIZE];
+    unsigned total = 0;
+    size_t numbers = 0;
+    for (const char *at = row_text(r, row, buffer); value_next_word(&at, word);) {
+        numbers += value_number(word, &total);
+    }
+    if (numbers == 1 && r->rows_since_total > 0 && total != r->rows &&
+        total != r->rows_since_total && !value_has(buffer, "мальчик*|девоч*|них|числе")) {
+        notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, SHEET_WHOLE),
+            NOTES_IN(r->notes, "the total is %u, but the list above it has %zu people",
+                "В итоге стоит %u, а людей в списке над ним: %zu"),
+            total, r->rows_since_total);
+    }
+    r->rows_since_total = 0;
+}
+
+/* ---- the cells of a row ---- */
+
+static bool read_name(
+    struct people_reading *r, size_t row, const char *text, struct person_name *name)
+{
+    const char *given = table_text(r->table, row, PEOPLE_GIVEN);
+    const char *patronymic = table_text(r->table, row, PEOPLE_PATRONYMIC);
+    struct place place = sheet_place(r->sheet, row, r->name_column);
+    enum person_name_result result =
+        person_name_join(r->notes->arena, text, given, patronymic, name);
+    if (result == PERSON_NAME_UNSURE &&
+        strchr(sheet_lines(r->sheet, row, r->name_column), '\n') != NULL) {
+        notes_add(r->notes, NOTE_FAULT, place,
+            NOTES_IN(r->notes, "the cell '%s' seems to hold several people. Give each a row",
+                "Похоже, в ячейке «%s» несколько человек. Дайте каждому свою строку"),
+            notes_excerpt(r->notes, text));
+        return false;
+    }
+    if (name->patronymic[0] == '\0' && name->given[0] != '\0' &&
+        value_is(r->table->headings[r->name_column], "имя фамилия*|имя и фамилия*")) {
+        *name = (struct person_name){name->given, name->surname, ""};
+    } else if (result == PERSON_NAME_OK && given[0] == '\0' &&
+        (people_is_reversed(name) ||
+            (name->patronymic[0] == '\0' && person_name_is_patronymic(name->given)))) {
+        result = PERSON_NAME_UNSURE;
+    }
+    bool is_plain = result == PERSON_NAME_OK || given[0] == '\0' || text[0] == '\0';
+    return person_name_note(result,
+        is_plain ? text : notes_format(r->notes, "%s %s %s", text, given, patronymic), name, place,
+        r->notes);
+}
+
+bool people_read_class(
+    struct notes *notes, const char *text, struct place place, struct class_title *title)
+{
+    if (value_class(text, title)) {
+        return true;
+    }
+    notes_add(notes, NOTE_FAULT, place,
+        NOTES_IN(
+            notes, "'%s' is no class. Write it as 5А", "«%s» — не класс. Запишите его так: 5А"),
+        notes_excerpt(notes, text));
+    return false;
+}
+
+const char *people_next_piece(const char *text, const char *separators, char piece[PIECE_SIZE])
+{
+    text += strspn(text, " ");
+    size_t size = strcspn(text, separators);
+    (void)snprintf(piece, PIECE_SIZE, "%.*s", (int)(size < PIECE_SIZE ? size : PIECE_SIZE), text);
+    return text[size] != '\0' ? text + size + 1 : NULL;
+}
+
+/* «Завуч, учитель химии». «Учитель физики, химии» has a piece that is no role. */
+static uint32_t roles_of(const char *text)
+{
+    char piece[PIECE_SIZE];
+    uint32_t roles = 0;
+    while (text != NULL) {
+        Zhurnal__V1__Role role;
+        text = people_next_piece(text, ",;/\n", piece);
+        roles |= value_role(piece, &role) ? 1U << role : 0;
+    }
+    return roles;
+}
+
+static bool read_roles(struct people_reading *r, size_t row, struct listed_person *person)
+{
+    size_t column = table_column(r->table, PEOPLE_ROLE);
+    const char *text = sheet_lines(r->sheet, row, column);
+    person->roles = value_is_none(text) ? r->roles : roles_of(text);
+    if (person->roles == 0) {
+        notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, column),
+            NOTES_IN(r->notes,
+                "%s is left out: the journal has no role '%s'. It has pupil, parent, teacher, "
+                "deputy, secretary and head",
+                "%s: строка не прочитана, в журнале нет роли «%s». Есть ученик, родитель, "
+                "учитель, завуч, секретарь и директор"),
+            person_name_text(r->notes, &person->name),
+            notes_excerpt(r->notes, sheet_spread(r->sheet, row, column)));
+    }
+    return person->roles != 0;
+}
+
+static bool read_class_of(
+    struct people_reading *r, size_t row, const char *text, struct listed_person *person)
+{
+    const char *leads = table_text(r->table, row, PEOPLE_LEADS);
+    const char *letter = table_text(r->table, row, PEOPLE_LETTER);
+    struct place place = table_place(r->table, row, PEOPLE_CLASS);
+    if (person->roles != ROLE_BIT(PUPIL) && !value_is_none(leads)) {
+        person->roles |= ROLE_BIT(CLASS_TEACHER);
+        return people_read_class(
+            r->notes, leads, table_place(r->table, row, PEOPLE_LEADS), &person->class_title);
+    }
+    if ((person->roles & ROLE_BIT(CLASS_TEACHER)) != 0 && value_is_none(text)) {
+        (void)value_class_within(table_text(r->table, row, PEOPLE_ROLE), &person->class_title);
+        return true;
+    }
+    if ((person->roles & (ROLE_BIT(PUPIL) | ROLE_BIT(CLASS_TEACHER))) == 0) {
+        if (!value_is_none(text)) {
+            notes_add(r->notes, NOTE_NOT_READ, place, "%s",
+                NOTES_IN(r->notes,
+                    "the class is not read: this is neither a pupil nor a class teacher",
+                    "Класс не прочитан: это не ученик и не классный руководитель"));
+        }
+        return true;
+    }
+    if (value_is_none(text)) {
+        person->class_title = r->class_title;
+        return true;
+    }
+    if (!value_is_none(letter)) {
+        text = notes_format(r->notes, "%s %s", text, letter);
+    }
+    if (!people_read_class(r->notes, text, place, &person->class_title)) {
+        return false;
+    }
+    if (person->class_title.letter[0] == '\0' &&
+        person->class_title.grade == r->class_title.grade) {
+        person->class_title = r->class_title;
+    }
+    r->class_title = r->carries_class ? person->class_title : r->class_title;
+    return true;
+}
+
+/* ---- people ---- */
+
+static size_t hash_of(const struct person_name *name)
+{
+    char folded[FOLD_SIZE];
+    size_t hash = 0;
+    for (int part = 0; part < 2; part++) {
+        for (const char *at = fold_name(part == 0 ? name->surname : name->given, folded);
+             *at != '\0'; at++) {
+            hash = hash * 31 + (uint8_t)*at;
+        }
+    }
+    return hash % HASHES;
+}
+
+/* Whether the two rows are one pupil who is named again for the sake of a parent. Within one sheet
+ * only a date of birth tells that from a namesake. */
+static bool is_named_again(const struct listed_person *a, const struct listed_person *b)
+{
+    bool is_same_sheet = a->place.file == b->place.file && a->place.sheet == b->place.sheet;
+    bool has_both_days = a->born != 0 && b->born != 0;
+    bool has_both_classes = a->class_title.grade != 0 && b->class_title.grade != 0;
+    return a->roles == ROLE_BIT(PUPIL) && b->roles == a->roles &&
+        a->parent_count + b->parent_count > 0 &&
+        (has_both_days ? a->born == b->born : !is_same_sheet && has_both_classes) &&
+        (a->id[0] == '\0' || b->id[0] == '\0' || strcmp(a->id, b->id) == 0) &&
+        (!has_both_classes ||
+            (a->class_title.grade == b->class_title.grade &&
+                strcmp(a->class_title.letter, b->class_title.letter) == 0)) &&
+        people_is_same_name(&a->name, &b->name);
+}
+
+static void add_person(struct people_reading *r, struct listed_person *person)
+{
+    struct people_list *list = r->list;
+    size_t *head = &list->by_hash[hash_of(&person->name)];
+    size_t same = 0;
+    size_t same_count = 0;
+    for (size_t at = *head, steps = 0; at != 0 && steps < ALIKE_MAX;
+         at = list->at[at - 1].earlier, steps++) {
+        if (is_named_again(&list->at[at - 1], person)) {
+            same = at;
+            same_count++;
+        }
+    }
+    if (same_count == 1) {
+        struct listed_person *known = &list->at[same - 1];
+        for (size_t i = 0; i < person->parent_count; i++) {
+            people_add_parent(r, known, person->parents[i]);
+        }
+        known->born_place = known->born != 0 ? known->born_place : person->born_place;
+        known->born = known->born != 0 ? known->born : person->born;
+        known->class_title =
+            known->class_title.grade != 0 ? known->class_title : person->class_title;
+        r->last = same;
+        return;
+    }
+    struct listed_person *at =
+        arena_grow(r->notes->arena, list->at, list->count, sizeof *at, &list->room);
+    if (at != NULL) {
+        person->earlier = *head;
+        list->at = at;
+        at[list->count++] = *person;
+        *head = list->count;
+        r->last = list->count;
+    }
+}
+
+/* A row that has only a parent belongs to the pupil above it. */
+static bool continues_pupil(const struct people_reading *r, size_t row)
+{
+    for (size_t column = 0; column < r->sheet->rows[row].count; column++) {
+        int field = r->table->fields[column];
+        bool is_of_parent = field >= PEOPLE_PARENT && field <= PEOPLE_PARENT_PATRONYMIC;
+        if (!is_of_parent && (field != TABLE_NOT_READ || column < r->name_column) &&
+            sheet_text(r->sheet, row, column)[0] != '\0') {
+            return false;
+        }
+    }
+    return r->last != 0 && r->sheet->rows[row - 1].number + 1 == r->sheet->rows[row].number;
+}
+
+static void read_row(struct people_reading *r, size_t row)
+{
+    const struct table *table = r->table;
+    if (continues_pupil(r, row)) {
+        struct listed_person *above = &r->list->at[r->last - 1];
+        if (sheet_spread(r->sheet, row, r->name_column)[0] == '\0') {
+            notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, SHEET_WHOLE),
+                NOTES_IN(r->notes,
+                    "the row names no pupil, so its parent is read as that of %s above it",
+                    "В строке нет ученика, поэтому родитель отнесён к ученику выше: %s"),
+                person_name_text(r->notes, &above->name));
+        }
+        people_read_parents(r, row, above);
+        return;
+    }
+    const char *born = table_text(table, row, PEOPLE_BORN);
+    const char *class_text = table_text(table, row, PEOPLE_CLASS);
+    const char *name = cut_line(r, sheet_spread(r->sheet, row, r->name_column), &born, &class_text);
+    struct listed_person person = {.place = sheet_place(r->sheet, row, r->name_column),
+        .id = table_text(table, row, PEOPLE_ID),
+        .born_place = table_place(table, row, PEOPLE_BORN)};
+    size_t faults = r->notes->counts[NOTE_FAULT];
+    r->last = 0;
+    r->rows++;
+    r->rows_since_total++;
+    if (!read_name(r, row, name, &person.name) || !read_roles(r, row, &person)) {
+        return;
+    }
+    person.born = value_date_at(born, &r->dates, person.born_place, r->notes);
+    (void)read_class_of(r, row, class_text, &person);
+    people_read_parents(r, row, &person);
+    if (r->notes->counts[NOTE_FAULT] == faults) {
+        add_person(r, &person);
+    }
+}
+
+/* ---- a sheet ---- */
+
+static struct value_dates learn_dates(const struct table *table, uint32_t today)
+{
+    /* Nobody is born in the years ahead, so "30" is 1930. */
+    struct value_dates dates = {.near = today > 100000 ? today - 100000 : 0};
+    size_t column = table_column(table, PEOPLE_BORN);
+    for (size_t row = 0; row < table->sheet->row_count && column != SHEET_WHOLE; row++) {
+        value_dates_learn(&dates, sheet_text(table->sheet, row, column));
+    }
+    return dates;
+}
+
+/* Whether each class is named once, in the row of its first pupil, and most cells are empty. */
+static bool carries_class(const struct people_reading *r)
+{
+    size_t column = table_column(r->table, PEOPLE_CLASS);
+    const char *last = NULL;
+    size_t rows = 0;
+    size_t filled = 0;
+    for (size_t row = 0; row < r->sheet->row_count && column != SHEET_WHOLE; row++) {
+        const char *text = sheet_spread(r->sheet, row, column);
+        if (r->table->kinds[row] != TABLE_DATA) {
+            continue;
+        }
+        if (last == NULL ? text[0] == '\0' : strcmp(text, last) == 0) {
+            return false;
+        }
+        last = text[0] != '\0' ? text : last;
+        filled += text[0] != '\0';
+        rows++;
+    }
+    return filled > 0 && 2 * filled <= rows;
+}
+
+static bool has_column_of_staff(const struct table *table)
+{
+    for (size_t column = 0; column < table->sheet->width; column++) {
+        const char *heading = table->headings[column];
+        if (value_has(heading, "стаж|педстаж|преподаваем*|квалификацион*") &&
+            !value_has(heading, PEOPLE_PARENT_WORDS)) {
+            return !value_has(table->headings[people_name_column(table)], PEOPLE_PUPIL_WORDS);
+        }
+    }
+    return false;
+}
+
+static void begin_reading(struct people_reading *r)
+{
+    const struct people_options *options = r->options;
+    const char *heading = r->table->headings[r->name_column];
+    r->dates = learn_dates(r->table, options->today);
+    r->class_title = options->class_title;
+    r->roles = options->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ? 1U << options->role
+                                                                    : ROLE_BIT(PUPIL);
+    if (options->class_title.grade == 0) {
+        (void)value_class_within(r->sheet->file_title, &r->class_title);
+    }
+    (void)take_title(r, r->sheet->title);
+    (void)people_heads_others(r, r->sheet->title, SHEET_WHOLE);
+    if (value_has(heading, PEOPLE_STAFF_WORDS) || has_column_of_staff(r->table) ||
+        table_column(r->table, PEOPLE_LEADS) != SHEET_WHOLE) {
+        r->roles = ROLE_BIT(SUBJECT_TEACHER);
+    }
+    r->carries_class = carries_class(r);
+    if (r->carries_class) {
+        notes_add(r->notes, NOTE_WARNING, table_place(r->table, SHEET_WHOLE, PEOPLE_CLASS), "%s",
+            NOTES_IN(r->notes, "an empty cell of this column is read as the class above it",
+                "Пустая ячейка этого столбца прочитана как класс, который стоит над ней"));
+    }
+}
+
+/* A further parent of somebody who has left stands in a row without a name. */
+static bool is_left_out(struct people_reading *r, size_t row)
+{
+    bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';
+    r->is_after_leaver = r->others != OTHERS_NONE || goes_on || people_has_left(r, row);
+    return r->is_after_leaver;
+}
+
+static void read_rows(struct people_reading *r)
+{
+    char buffer[PIECE_SIZE];
+    enum table_row_kind *kinds = r->table->kinds;
+    for (size_t row = 0; row < r->sheet->row_count && r->notes->arena->status == STATUS_OK; row++) {
+        if (kinds[row] == TABLE_DATA &&
+            table_chosen(r->table->choices, r->sheet, row, SHEET_WHOLE) == NULL) {
+            kinds[row] = kind_of(r, row);
+            kinds[row] = kinds[row] == TABLE_OTHER && r->rows == 0 && !r->table->has_header
+                ? TABLE_TITLE
+                : kinds[row];
+            kinds[row] = kinds[row] == TABLE_DATA && is_left_out(r, row) ? TABLE_OTHER : kinds[row];
+        } else if (kinds[row] == TABLE_TITLE) {
+            (void)people_heads_others(r, row_text(r, row, buffer), row);
+        }
+        if (kinds[row] == TABLE_DATA) {
+            read_row(r, row);
+            continue;
+        }
+        r->last = 0;
+        if (kinds[row] == TABLE_TOTAL) {
+            check_total(r, row);
+        } else if (kinds[row] == TABLE_TITLE && take_title(r, row_text(r, row, buffer))) {
+            kinds[row] = TABLE_HEADING;
+            check_title(r, row);
+        }
+    }
+}
+
+bool people_list_read(struct people_list *list, const struct sheet *sheet,
+    const struct people_options *options, struct notes *notes)
+{
+    if (!table_wants(options->choices, sheet, notes)) {
+        return false;
+    }
+    if (list->by_hash == NULL) {
+        list->by_hash = arena_alloc(notes->arena, HASHES * sizeof *list->by_hash);
+    }
+    struct table *tables = arena_grow(
+        notes->arena, list->tables, list->table_count, sizeof *tables, &list->table_room);
+    if (tables == NULL || list->by_hash == NULL) {
+        return false;
+    }
+    list->tables = tables;
+    struct table *table = &tables[list->table_count];
+    if (!people_columns_find(table, sheet, options->choices, notes)) {
+        return false;
+    }
+    list->table_count++;
+    struct people_reading r = {.list = list,
+        .table = table,
+        .sheet = sheet,
+        .options = options,
+        .notes = notes,
+        .name_column = people_name_column(table)};
+    if (r.name_column == SHEET_WHOLE) {
+        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
+            NOTES_IN(notes,
+                "not read: no column has the names of people. Call one «ФИО» or \"Name\"",
+                "Не прочитано: нет столбца с именами. Назовите его «ФИО»"));
+        return false;
+    }
+    begin_reading(&r);
+    read_rows(&r);
+    table_report(table, notes);
+    return true;
+}
+
+const char *people_list_shown(const struct table *table, size_t row, size_t column,
+    const struct people_options *options, struct notes *notes)
+{
+    const char *text = sheet_spread(table->sheet, row, column);
+    int field = column < table->sheet->width ? table->fields[column] : TABLE_NOT_READ;
+    struct person_name name;
+    struct class_title title;
+    char written[WORDS_SIZE];
+    uint32_t day;
+    if (field == TABLE_NOT_READ || table->kinds[row] != TABLE_DATA || value_is_none(text)) {
+        return "";
+    }
+    if (field == PEOPLE_BORN) {
+        /* Only a date with slashes needs the whole column. */
+        struct value_dates dates = {.near = options->today > 100000 ? options->today - 100000 : 0};
+        if (value_date(text, &dates, &day) == VALUE_DATE_AMBIGUOUS) {
+            dates = learn_dates(table, options->today);
+        }
+        return value_date(text, &dates, &day) == VALUE_DATE_OK
+            ? notes_format(notes, "%s", words_date(day, written))
+            : "";
+    }
+    if (field == PEOPLE_CLASS || field == PEOPLE_LEADS) {
+        return value_class(text, &title) ? notes_format(notes, "%u%s", title.grade, title.letter)
+                                         : "";
+    }
+    if (field > PEOPLE_PATRONYMIC && (field < PEOPLE_PARENT || field > PEOPLE_PARENT_PATRONYMIC)) {
+        return text;
+    }
+    if (field != PEOPLE_NAME) {
+        bool is_read = person_name_join(notes->arena, text, "x", "", &name) != PERSON_NAME_NONE;
+        return is_read ? name.surname : text;
+    }
+    if (person_name_split(notes->arena, text, &name) >= PERSON_NAME_ONE_WORD) {
+        return "";
+    }
+    return notes_format(notes, "%s · %s%s%s", name.surname, name.given,
+        name.patronymic[0] != '\0' ? " " : "", name.patronymic);
+}

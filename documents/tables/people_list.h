@@ -1,0 +1,67 @@
+/* A secretary's list as rows of people: pupils with their class, date of birth and parents, and
+ * staff with their roles. It knows nothing of the journal; documents/import/ matches the people.
+ *
+ * A class may stand in a column, in a heading between the rows, in a title, or in the name of the
+ * sheet. Without a header the columns are told by what they hold. A row with a fault is left out,
+ * after a NOTE_FAULT. A pupil who has a row for each parent, or who stands in a sheet of parents
+ * too, is one person. Memory and threads: see notes.h. */
+#ifndef DOCUMENTS_TABLES_PEOPLE_LIST_H
+#define DOCUMENTS_TABLES_PEOPLE_LIST_H
+
+#include "documents/tables/person_name.h"
+#include "documents/tables/table.h"
+#include "documents/tables/values.h"
+
+enum { LISTED_PARENTS_MAX = 4 };
+
+struct listed_parent {
+    struct place place;
+    struct person_name name;
+};
+
+struct listed_person {
+    struct place place; /* Of the name. */
+    struct person_name name;
+    const char *id; /* From a column such as sourcedId, never a row's number; "" if none. */
+    /* 0 if the list has none. The day exists, but nobody has asked whether it suits a pupil. */
+    uint32_t born;
+    struct place born_place;
+    uint32_t roles; /* A bit 1 << role for each Zhurnal__V1__Role. At least one is set. */
+    /* A pupil's class, or the class that a class teacher leads. Its grade is 0 if there is none. */
+    struct class_title class_title;
+    struct listed_parent parents[LISTED_PARENTS_MAX];
+    size_t parent_count;
+    size_t earlier; /* Private: 1 + the index of the last person before with the same hash. */
+};
+
+struct people_options {
+    uint32_t today;
+    /* Of people whose role neither a column nor a title tells. ROLE_UNSPECIFIED means pupils. */
+    Zhurnal__V1__Role role;
+    struct class_title class_title;      /* Of pupils whose class the list does not tell. */
+    const struct table_choices *choices; /* May be NULL. */
+};
+
+/* A zeroed struct is an empty list. */
+struct people_list {
+    struct listed_person *at;
+    size_t count, room;
+    /* For the screen of columns: how each sheet that was read is understood. */
+    struct table *tables;
+    size_t table_count, table_room;
+    size_t *by_hash; /* Private. */
+};
+
+/* The fields that the screen of columns offers. */
+extern const struct table_form people_form;
+
+/* Adds the people of one sheet. Returns false if the sheet is not read; a note then says why. */
+bool people_list_read(struct people_list *list, const struct sheet *sheet,
+    const struct people_options *options, struct notes *notes);
+
+/* For the screen of columns: how a cell of one of list->tables is read. Examples are «ГӀазиев ·
+ * Ӏиса», "07.03.2015" and «5А». Returns "" if the cell is not read. */
+const char *people_list_shown(const struct table *table, size_t row, size_t column,
+    const struct people_options *options, struct notes *notes);
+
+#endif

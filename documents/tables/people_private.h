@@ -1,0 +1,104 @@
+/* What the files that read a list of people share, also with those for marks. Only this folder
+ * includes this header. */
+#ifndef DOCUMENTS_TABLES_PEOPLE_PRIVATE_H
+#define DOCUMENTS_TABLES_PEOPLE_PRIVATE_H
+
+#include "documents/tables/people_list.h"
+
+/* The fields of people_form. */
+enum people_field {
+    PEOPLE_NAME,
+    PEOPLE_SURNAME,
+    PEOPLE_GIVEN,
+    PEOPLE_PATRONYMIC,
+    PEOPLE_CLASS,
+    PEOPLE_LETTER,
+    PEOPLE_BORN,
+    PEOPLE_PARENT,
+    PEOPLE_PARENT_SURNAME,
+    PEOPLE_PARENT_GIVEN,
+    PEOPLE_PARENT_PATRONYMIC,
+    PEOPLE_ROLE,
+    PEOPLE_LEADS,
+    PEOPLE_ID,
+    PEOPLE_FIELDS
+};
+
+/* For value_has(). */
+#define PEOPLE_PUPIL_WORDS                                                                                                                             \
+    "ученик*|учениц*|учащ*|обучающ*|ребёнок|ребёнка|дети|детей|воспитанник*|student*|pupil*|" \
+    "child*"
+#define PEOPLE_PARENT_WORDS                                                                                                                               \
+    "родител*|мать|матери|отец|отца|мама|мамы|папа|папы|опекун*|представител*|parent|parents|" \
+    "mother|father|guardian|guardians"
+#define PEOPLE_STAFF_WORDS \
+    "сотрудник*|работник*|учител*|педагог*|преподавател*|teacher*|staff|employee*"
+
+#define ROLE_BIT(name) (1U << ZHURNAL__V1__ROLE__ROLE_##name)
+
+enum { PIECE_SIZE = 512 };
+
+/* How far the rows reach that stand under a heading such as «Выбывшие». */
+enum people_others { OTHERS_NONE, OTHERS_UP_TO_CLASS, OTHERS_IN_SHEET };
+
+struct people_reading {
+    struct people_list *list;
+    struct table *table;
+    const struct sheet *sheet;
+    const struct people_options *options;
+    struct notes *notes;
+    size_t name_column;
+    struct value_dates dates;
+    /* What the name of the sheet, its titles and the last heading say. */
+    struct class_title class_title;
+    uint32_t roles;
+    bool carries_class; /* The class stands only in the first row of each. */
+    size_t last;        /* 1 + the index of the person of the row before, or 0. */
+    size_t rows, rows_since_total;
+    enum people_others others;
+    bool is_after_leaver; /* The last person above has left. */
+};
+
+/* ---- people_columns.c ---- */
+
+/* It is a table_field_of. */
+int people_field_of(const char *heading);
+
+/* Finds the table, and guesses the columns that no heading and no choice tells. Returns false if
+ * the arena is used up. */
+bool people_columns_find(struct table *table, const struct sheet *sheet,
+    const struct table_choices *choices, struct notes *notes);
+
+/* The column of the whole name or of the surname, or SHEET_WHOLE. */
+size_t people_name_column(const struct table *table);
+
+/* ---- people_list.c ---- */
+
+/* Copies the text up to the next of the separators, and returns what follows, or NULL. */
+const char *people_next_piece(const char *text, const char *separators, char piece[PIECE_SIZE]);
+/* value_class() with a fault. */
+bool people_read_class(
+    struct notes *notes, const char *text, struct place place, struct class_title *title);
+/* Whether the text has words that no name has. */
+bool people_is_sentence(const char *text);
+
+/* ---- people_parents.c ---- */
+
+bool people_is_same_name(const struct person_name *a, const struct person_name *b);
+/* «Глеб Орлов», if «Глеб» was taken for the surname. */
+bool people_is_reversed(const struct person_name *name);
+/* «Горский» and «Горская». */
+bool people_is_kin(const char *surname, const char *other);
+void people_add_parent(
+    struct people_reading *r, struct listed_person *person, struct listed_parent parent);
+void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person);
+
+/* ---- people_remarks.c ---- Each adds a note if it returns true. */
+
+/* Whether the title stands above people who have left, or above parents alone. Sets r->others. */
+bool people_heads_others(struct people_reading *r, const char *text, size_t row);
+bool people_has_left(struct people_reading *r, size_t row);
+/* Whether the cell says that somebody has lost the rights of a parent. */
+bool people_bars_parent(struct people_reading *r, size_t row, size_t column);
+
+#endif

@@ -1,0 +1,51 @@
+/* The name of a person, from one cell or from three. Latin twins of Cyrillic letters become
+ * Cyrillic, 1 and I become Ӏ where they stand for it, a name in capitals or in small letters gets
+ * its usual case, and a row's number before it goes. proto/words/fold.h compares names.
+ *
+ * Memory and threads: see notes.h. */
+#ifndef DOCUMENTS_TABLES_PERSON_NAME_H
+#define DOCUMENTS_TABLES_PERSON_NAME_H
+
+#include "documents/tables/notes.h"
+
+/* None is NULL. */
+struct person_name {
+    const char *surname, *given, *patronymic;
+};
+
+enum person_name_result {
+    PERSON_NAME_OK,
+    /* The name is set, but a person should look at it. */
+    PERSON_NAME_UNSURE,   /* It has so many words that they may be divided in another way. */
+    PERSON_NAME_ODD,      /* It has digits or signs. */
+    PERSON_NAME_INITIALS, /* "Иванов И. И.": given is "И.", and patronymic "И.". */
+    /* The name cannot be used. */
+    PERSON_NAME_ONE_WORD, /* Only the surname is set. */
+    PERSON_NAME_NONE,     /* The text is empty, too long, or no name. */
+};
+
+/* «Гасанов Эмин Рашид оглы», «Асан уулу Бакыт», «2. 1алиев Хьасан», «Анна Петровна Иванова». */
+enum person_name_result person_name_split(
+    struct arena *arena, const char *text, struct person_name *name);
+
+/* From three cells. A patronymic "-" is none. The first cell may hold the whole name, and the
+ * second the given name with the patronymic. */
+enum person_name_result person_name_join(struct arena *arena, const char *surname,
+    const char *given, const char *patronymic, struct person_name *name);
+
+/* How many words the text has, if it looks like a name or a part of one: words of letters that
+ * begin with a capital. Otherwise 0. */
+size_t person_name_words(const char *text);
+bool person_name_is_patronymic(const char *text);
+/* Whether the word ends as only surnames do. Most other surnames cannot be told from a name. */
+bool person_name_is_surname(const char *text);
+
+/* Adds the warning or the fault that the result deserves. `text` is what the file has. Returns
+ * whether the name can be used. */
+bool person_name_note(enum person_name_result result, const char *text,
+    const struct person_name *name, struct place place, struct notes *notes);
+
+/* "Гасанов Эмин Рашид оглы", in the arena. */
+const char *person_name_text(struct notes *notes, const struct person_name *name);
+
+#endif

@@ -1,0 +1,104 @@
+/* Finds the table in a sheet: its header below the titles, what each column means, and which rows
+ * hold data. The caller describes the columns that it knows in a form.
+ *
+ *     table_find(&table, sheet, &form, choices, notes);
+ *     for each row with table.kinds[row] == TABLE_DATA: table_text(&table, row, MY_FIELD) …
+ *     table_report(&table, notes);
+ *
+ * Before table_report() the caller may change `fields` and `kinds`: it may guess the columns of a
+ * table without a header, or find that a row is a heading. Rows are indexes into sheet->rows, and
+ * columns count from 0. Memory and threads: see notes.h. */
+#ifndef DOCUMENTS_TABLES_TABLE_H
+#define DOCUMENTS_TABLES_TABLE_H
+
+#include "documents/tables/workbook.h"
+
+struct table_field {
+    const char *key; /* For programs and English notes: "birthDate". It is a name too. */
+    const char *label; /* For the screen and Russian notes: «Дата рождения». It is a name too. */
+    const char *names; /* More names of the column, as for value_is(): "д.р.|date of birth". */
+    bool repeats;      /* Several columns may have it. Otherwise a second one is a fault. */
+};
+
+struct table_form {
+    const struct table_field *fields; /* A field is an index into these. */
+    size_t count;
+};
+
+/* What a person has chosen on the screen of columns. */
+struct table_choice {
+    const struct sheet *sheet;
+    uint32_t column; /* As in struct place, from 1. 0: the choice is about a row or the sheet. */
+    uint32_t row;    /* As in struct place. If both are 0, the choice is about the sheet. */
+    /* For a column, the key of a field. For a row or a sheet, anything. "" means: do not read. */
+    const char *key;
+};
+
+struct table_choices {
+    const struct table_choice *at;
+    size_t count;
+};
+
+enum table_row_kind {
+    TABLE_DATA,
+    TABLE_TITLE,   /* Above the header. */
+    TABLE_HEADER,  /* Also its second line, a line that numbers the columns, and a repetition. */
+    TABLE_TOTAL,   /* «Итого: 145». */
+    TABLE_HEADING, /* Names the rows below it: «5А класс». Only callers set this. */
+    TABLE_OTHER,   /* A signature or a remark, or left out by choice. */
+};
+
+enum { TABLE_NOT_READ = -1 };
+
+/* Returns the field that a heading names, or TABLE_NOT_READ. */
+typedef int table_field_of(const char *heading);
+
+struct table {
+    const struct sheet *sheet;
+    const struct table_form *form;
+    const struct table_choices *choices; /* May be NULL. */
+    table_field_of *field_of;            /* May be NULL. */
+    bool has_header;
+    size_t header, header_end;  /* Its first row, and the row after it. */
+    const char **headings;      /* For each of sheet->width columns; "" if it has none. */
+    int *fields;                /* For each column: its field, or TABLE_NOT_READ. */
+    enum table_row_kind *kinds; /* For each row. */
+};
+
+/* How many fields of the form the sheet's header names; 0 without a header. It adds no note. Use it
+ * to tell which of several forms a sheet has. */
+size_t table_score(const struct sheet *sheet, const struct table_form *form, struct notes *notes);
+
+/* Without a header, only chosen columns have a field, and every row but a total is data. `choices`
+ * may be NULL. Returns false if the arena is used up. */
+bool table_find(struct table *table, const struct sheet *sheet, const struct table_form *form,
+    const struct table_choices *choices, struct notes *notes);
+
+/* The same with a function in place of the names of the form. */
+bool table_find_by(struct table *table, const struct sheet *sheet, const struct table_form *form,
+    table_field_of *field_of_heading, const struct table_choices *choices, struct notes *notes);
+
+/* Whether the row begins with «Итого», «Всего» or the like. */
+bool table_is_total(const struct sheet *sheet, size_t row);
+/* How many cells of the row have a text of their own. *first is the column of the first. */
+size_t table_filled(const struct sheet *sheet, size_t row, size_t *first);
+
+/* The key that a person has chosen for a column, a row or the sheet (see SHEET_WHOLE), or NULL. */
+const char *table_chosen(
+    const struct table_choices *choices, const struct sheet *sheet, size_t row, size_t column);
+/* Whether to read the sheet. One that is empty, hidden or left out by choice is named as not read.
+ */
+bool table_wants(
+    const struct table_choices *choices, const struct sheet *sheet, struct notes *notes);
+
+/* The first column of a field, or SHEET_WHOLE. */
+size_t table_column(const struct table *table, int field);
+/* The cell of a field, by sheet_spread(); "" if no column has the field. */
+const char *table_text(const struct table *table, size_t row, int field);
+struct place table_place(const struct table *table, size_t row, int field);
+
+/* Names the columns and rows that are not read, and hidden rows that are. Two columns with one
+ * field are a fault. */
+void table_report(const struct table *table, struct notes *notes);
+
+#endif

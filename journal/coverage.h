@@ -1,0 +1,108 @@
+/* Whether a block or an act of destruction covers a personal text. This is the only home of that
+ * rule: reads, Replay, the scrub of the log and `verify` all ask here.
+ *
+ * A block covers texts in entries before it: those of its school, accepted or not, and the refused
+ * ones of school 0. A text has the category of the event that names it. It is about the person whom
+ * that event is about, and a note is also about the subject of its part. docs/api/erasure.md has
+ * the whole rule.
+ *
+ * One part may serve several events, as the surname of two sisters does. Then each event's text is
+ * hidden by itself, and the part is erased only when acts cover all of them.
+ *
+ * The answers are those of now, also for a reader of the past. They do not depend on whether a part
+ * is erased already. What an act covers stays covered for ever, so this rule must never become
+ * narrower: `verify` would take honest erasures for forgeries.
+ *
+ * Threads: those of the facts' transaction. Failures are the transaction's, and after a failure the
+ * answer means nothing. */
+#ifndef JOURNAL_COVERAGE_H
+#define JOURNAL_COVERAGE_H
+
+#include "journal/journal.h"
+
+enum coverage {
+    COVERAGE_OPEN,
+    COVERAGE_BLOCKED, /* A block in force hides it. */
+    COVERAGE_ERASED,  /* An applied and accepted act covers it. The log may still have the text. */
+};
+
+/* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */
+
+/* False if the school has never had a block. Then every text is open. It reads one row, once. */
+bool coverage_has_blocks(struct facts *facts);
+
+/* A part, as one event names it. */
+struct coverage_text {
+    uint64_t index;       /* Of the entry. */
+    struct bytes payload; /* Of the entry. */
+    uint32_t offset;      /* Of the event in the payload: fact.offset. */
+    uint32_t part;        /* Its number, from 1. */
+    struct bytes sealed;  /* The part itself, from entry_sealed(). */
+};
+
+/* Show the text only if this is COVERAGE_OPEN. */
+enum coverage coverage_of_text(
+    struct journal *journal, struct facts *facts, const struct coverage_text *text);
+
+/* The same for what is no part, such as a file of homework for one pupil: it counts as a note about
+ * this person in the entry at `index`. entry_id has ENTRY_ID_SIZE bytes. */
+enum coverage coverage_of_note(
+    struct facts *facts, uint64_t person, uint64_t index, struct bytes entry_id);
+
+/* ---- for whole records, of any school ---- */
+
+/* The index of the newest accepted TextsErased in the views, of any school. 0: there is none. */
+uint64_t coverage_newest_act(struct txn *txn, struct journal *journal);
+
+/* The first accepted TextsErased after this index, of any school. index 0: there is none. */
+struct coverage_act {
+    uint64_t index;
+    int64_t recorded_at_ms;
+};
+struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal, uint64_t index);
+
+struct coverage_parts {
+    size_t count;       /* 0: all parts are open, or there are none. */
+    const uint8_t *at;  /* An enum coverage for each part; part 1 is at[0]. In the arena. */
+    enum coverage most; /* The highest of them. */
+};
+
+/* What covers each part of the record. It may be of any kind, and need not be applied yet. A record
+ * without parts costs one pass over its fields. The arena needs JOURNAL_ARENA_LIMIT; reset it after
+ * each record. Returns the status of txn. */
+int coverage_of_record(struct txn *txn, struct journal *journal, const struct record *record,
+    struct arena *arena, struct coverage_parts *parts);
+
+/* The same for a node that has applied the log at least up to `seen`: a block that was voided after
+ * that index counts too. */
+int coverage_of_record_since(struct txn *txn, struct journal *journal, const struct record *record,
+    uint64_t seen, struct arena *arena, struct coverage_parts *parts);
+
+/* part counts from 1. */
+static inline enum coverage coverage_of_part(const struct coverage_parts *parts, size_t part)
+{
+    return part >= 1 && part <= parts->count ? (enum coverage)parts->at[part - 1] : COVERAGE_OPEN;
+}
+
+/* ---- for counting what one block covers ---- */
+
+struct coverage_trial {
+    struct journal *journal;
+    struct fact_list block; /* A fact for each id (erasure/blocks.h). It need not be recorded. */
+    const struct fact *act; /* Only what was recorded before this one counts. NULL: all counts. */
+};
+
+struct coverage_tried {
+    bool is_covered;  /* The block covers the part for at least one of those whom it serves. */
+    bool is_erased;   /* It is gone after the block's act. */
+    uint8_t before;   /* Its enum coverage before that act. */
+    uint8_t category; /* A zhurnal.v1.TextCategory. */
+    uint16_t kind;    /* Of an event that names the part; 0: none does. */
+};
+
+/* The record must be of the block's school, or of school 0. Returns the number of its parts, or 0.
+ * *parts is in the arena. */
+size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
+    const struct record *record, struct arena *arena, const struct coverage_tried **parts);
+
+#endif

@@ -1,0 +1,90 @@
+/* An entry: the payload of a command record. It holds the bytes of the draft as the client sent
+ * them, and beside them what the leader adds when it accepts the call. Pure; any thread. */
+#ifndef JOURNAL_ENTRY_ENTRY_H
+#define JOURNAL_ENTRY_ENTRY_H
+
+#include "journal/entry/submission.h"
+
+enum {
+    ENTRY_SALT_KEY_SIZE = 32,
+    /* A new entry decodes within this limit. The judge has several times as much. */
+    ENTRY_ARENA_LIMIT = 32 << 20,
+};
+
+struct frozen_type;
+
+/* What the leader adds. */
+struct entry_stamp {
+    int64_t recorded_at_ms;
+    const Zhurnal__V1__Principal *principal;
+    uint64_t received_by; /* The node that the client called. */
+    uint64_t leader;
+    uint32_t level;
+    uint32_t clock_epoch;
+    bool clock_untrusted;
+    /* Random bytes, fresh for each entry. Salts are made of them for parts that came without. */
+    uint8_t salt_key[ENTRY_SALT_KEY_SIZE];
+};
+
+/* The submission was parsed within SUBMISSION_ARENA_LIMIT. The caller frees *payload. STATUS_OK,
+ * STATUS_TOO_LARGE if it would decode to more than ENTRY_ARENA_LIMIT, or STATUS_NO_MEMORY. */
+int entry_encode(const struct submission *submission, const struct entry_stamp *stamp,
+    uint8_t **payload, size_t *size);
+
+/* Reads this one field. 0 where it is missing. */
+int64_t entry_recorded_at(struct bytes payload);
+
+/* The level that its leader stamped. That may be older than the one that judged it, but an entry
+ * is not on its way while several levels are raised. */
+uint32_t entry_stamped_level(struct bytes payload);
+bool entry_is_of_level_1(struct bytes payload);
+
+/* A decoded entry. draft and principal are in the arena, slice is borrowed from the payload. */
+struct entry {
+    struct bytes payload;
+    struct bytes slice; /* The draft as received. */
+    const Zhurnal__V1__Draft *draft;
+    const Zhurnal__V1__Principal *principal;
+    int64_t recorded_at_ms;
+    bool is_plain; /* The draft is known to have the plain form of proto/codec/decode.h. */
+};
+
+/* Decodes what the rules read. Does not decode sealed parts, and does not check the limits of
+ * submission_check_draft(). STATUS_OK, STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches
+ * its limit, or STATUS_NO_MEMORY. */
+int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
+
+/* The same for the judge: as one feature level knows the messages, and by their frozen sizes
+ * (levels.h). */
+struct entry_types {
+    const struct frozen_type *draft, *principal;
+};
+int entry_decode_as(const struct entry_types *types, struct bytes payload, struct arena *arena,
+    struct entry *entry);
+
+/* The hash by which a repeated draft is known: of its field in an entry, with tag and size. */
+void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
+/* That hash, and the SHA-256 of the payload. A payload begins with its draft, so these bytes are
+ * hashed once for both. */
+void entry_hash(
+    const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE]);
+
+/* True if the submission repeats the recorded entry: the bytes of the draft and all parts are
+ * equal. Salts are compared only where the client sent them. So the text of an erased part is
+ * compared only if the client has sent the salt, which the log no longer has. */
+bool entry_same(const struct submission *submission, struct bytes payload);
+
+/* True if the entry holds personal text, encrypted or not. */
+bool entry_has_parts(struct bytes payload);
+/* True if the part does not say that it is in clear. Nodes write such a part only to erase it. */
+bool entry_lacks_text(struct bytes sealed);
+/* How many such parts the entry has. */
+size_t entry_count_lacking(struct bytes payload);
+/* All parts, borrowed from payload. Part number 1 is the first. The list is in the arena; NULL: the
+ * arena is full. entry_parts() gives their texts at once. */
+struct bytes *entry_sealed(struct bytes payload, struct arena *arena, size_t *count);
+struct bytes *entry_parts(struct bytes payload, struct arena *arena, size_t *count);
+/* The text of a part; an encrypted one is empty. */
+struct bytes entry_text(struct bytes sealed);
+
+#endif

@@ -1,0 +1,25 @@
+/* The form of a request: whether it says all that its events need, before it is recorded.
+ *
+ * - An event of a school has a day.
+ * - An id is not 0, except where the contract gives 0 a meaning (a table in form.c).
+ * - A message that an event needs is there, and one alternative of a oneof. A mark has a value.
+ * - An event names each part that travels beside the draft. The part is about a person whom the
+ *   event names, or about the actor where the event names nobody or several.
+ *
+ * The checks read the descriptors of the contract, so they hold for events that are added later.
+ * Entries that are recorded already are not checked: their verdicts do not change. Any thread. */
+#ifndef JOURNAL_ENTRY_FORM_H
+#define JOURNAL_ENTRY_FORM_H
+
+#include "journal/entry/submission.h"
+
+/* Returns STATUS_OK, STATUS_INVALID with the field's path in submission->field, or the status of
+ * the arena. */
+int form_check(struct submission *submission, struct arena *arena, struct error *err);
+
+/* Whether this field of an event holds the id of a person, or a list of them. */
+bool form_names_a_person(const ProtobufCFieldDescriptor *field);
+/* Whether this field of the type uint32 holds the number of a part. */
+bool form_names_a_part(const ProtobufCFieldDescriptor *field);
+
+#endif

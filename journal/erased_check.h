@@ -1,0 +1,56 @@
+/* Finds the parts of a log that lack their text although no act covers them. Such a part is a
+ * forgery: somebody has removed a text, and the hashes cannot show that. A part that a node
+ * withholds needs a block in the same way.
+ *
+ * An act comes after what it erases. So the records are set aside in a file without a name, and are
+ * checked when the journal has applied the whole log. The file holds no personal text.
+ *
+ * Threads: one. */
+#ifndef JOURNAL_ERASED_CHECK_H
+#define JOURNAL_ERASED_CHECK_H
+
+#include "base/buffer.h"
+#include "journal/journal.h"
+
+#include <stdio.h>
+
+/* What a running node has taken out of a record only for sending it, because a block covers it. */
+struct erased_withheld {
+    const uint32_t *parts; /* In ascending order. */
+    size_t count;
+    bool is_stored_whole; /* The node's own record has not the kind "erased". */
+};
+
+struct erased_findings {
+    uint64_t records, parts; /* That lack a text, or several. */
+    uint64_t uncovered;      /* So many of these parts no act covers. */
+    uint64_t index;          /* The first of those. */
+    uint32_t part;
+    struct {
+        uint64_t count, index; /* Withheld parts that no block covers, and the first of them. */
+        uint32_t part;
+    } unblocked;
+};
+
+/* Zero it, and set `directory`, which is borrowed. */
+struct erased_check {
+    const char *directory;
+    FILE *file;
+    struct buffer scratch;
+    uint64_t set_aside, last_index; /* How many records are in the file; the last one taken. */
+    struct erased_findings found;   /* Of the records so far. */
+};
+
+/* Takes any record. STATUS_CORRUPT: it claims to be erased, and is not in the form of an erased
+ * record. STATUS_NO_MEMORY or STATUS_IO. */
+int erased_check_take(struct erased_check *check, const struct record *record,
+    const struct erased_withheld *withheld, struct arena *arena);
+
+/* Compares the records that were taken with the acts which the journal has committed. Afterwards
+ * the check is ready for another copy of the log. */
+int erased_check_end(struct erased_check *check, struct journal *journal, struct arena *arena,
+    struct erased_findings *findings);
+
+void erased_check_close(struct erased_check *check);
+
+#endif

@@ -1,0 +1,143 @@
+/* Passwords and one-time codes, by which people sign in to a front end, and ended sessions. */
+#include "journal/facts/accounts.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+static bool is_of_office(struct judgement *j, uint64_t person)
+{
+    static const uint32_t roles[] = {ROLE(HEAD), ROLE(DEPUTY), ROLE(SECRETARY), ROLE(TECH)};
+    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
+        if (people_role(j->facts, person, roles[i], j->today) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_granted_head(struct judgement *j, uint64_t person)
+{
+    const struct fact *head = people_role(j->facts, person, ROLE(HEAD), j->today);
+    return head != NULL && head->kind == KIND(ROLE_GRANTED);
+}
+
+/* An acting head who signs in as the head could prolong his own days. */
+static bool may_as_head(struct judgement *j, uint64_t person)
+{
+    return j->level < LEVEL_OF_LEAVERS || !is_granted_head(j, person) ||
+        is_granted_head(j, j->entry->draft->actor->person);
+}
+
+/* The giver of a code can sign in with it. So the secretary gives no code to the office, which has
+ * more rights, and nobody sets a lasting password for another person. */
+static bool check_giver(struct judgement *j, const Zhurnal__V1__CredentialSet *set)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    if (actor->person == set->person) {
+        return true; /* Also before the person is registered: so a new school's head begins. */
+    }
+    bool may_give = ((int)actor->role == ROLE(HEAD) && may_as_head(j, set->person)) ||
+        ((int)actor->role == ROLE(SECRETARY) && !is_of_office(j, set->person));
+    if (!may_give || !set->one_time) {
+        return judge_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);
+    }
+    return known_person(j, set->person) != NULL;
+}
+
+static bool rule_credential_set(struct judgement *j)
+{
+    const Zhurnal__V1__CredentialSet *set = j->event->credential_set;
+    uint64_t login[2];
+    if (set->person == 0 || set->login_hmac.len != ACCOUNTS_HMAC_SIZE || set->secret_part == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    if (!check_giver(j, set)) {
+        return false;
+    }
+    accounts_login(bytes_of(set->login_hmac.data, set->login_hmac.len), login);
+    const struct fact *holder = accounts_of_login(j->facts, login);
+    return holder == NULL || holder->credential.person == set->person ||
+        judge_refuse_clash(j, holder);
+}
+
+static void derive_credential_set(struct derivation *d)
+{
+    const Zhurnal__V1__CredentialSet *e = d->event->credential_set;
+    d->fact.credential.person = e->person;
+    accounts_login(bytes_of(e->login_hmac.data, e->login_hmac.len), d->fact.credential.login);
+    d->fact.credential.expires_ms = e->expires_ms;
+    d->fact.credential.one_time = e->one_time;
+    derive_add(d);
+}
+
+static void rows_of_credential(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_ACCOUNT, fact->credential.person, 0);
+    fact_rows_add(rows, ROW_LOGIN, fact->credential.login[0], fact->credential.login[1]);
+}
+
+static struct event_scope scope_of_credential(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->credential.person, .is_private = true};
+}
+
+const struct event_row event_credential_set = {
+    .kind = KIND(CREDENTIAL_SET),
+    .level = 3,
+    .by = BY_ALL_WHO_RECORD | BY_TECH | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS,
+    .needs = "",
+    .meaning =
+        "a person's password or one-time code (учётная запись) for front ends; the newest holds",
+    .russian = "Пароль или код",
+    .rule = rule_credential_set,
+    .derive = derive_credential_set,
+    .stored_in = rows_of_credential,
+    .scope = scope_of_credential,
+};
+
+/* ---- the end of a session ---- */
+
+/* The person need not be registered: a new school's head signs in before he is. */
+static bool rule_session_ended(struct judgement *j)
+{
+    const Zhurnal__V1__SessionEnded *ended = j->event->session_ended;
+    return (ended->person != 0 && ended->session != 0) || judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static void derive_session_ended(struct derivation *d)
+{
+    d->fact.session_ended.person = d->event->session_ended->person;
+    d->fact.session_ended.session = d->event->session_ended->session;
+    derive_add(d);
+}
+
+static void rows_of_session_ended(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_ENDED_SESSIONS, fact->session_ended.person,
+        accounts_period(fact->recorded_at_ms));
+}
+
+static struct event_scope scope_of_session_ended(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->session_ended.person, .is_private = true};
+}
+
+const struct event_row event_session_ended = {
+    .kind = KIND(SESSION_ENDED),
+    .level = 10,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "a person has signed out (выход), so no front end takes this session again",
+    .russian = "Выход из журнала",
+    .rule = rule_session_ended,
+    .derive = derive_session_ended,
+    .stored_in = rows_of_session_ended,
+    .scope = scope_of_session_ended,
+};

@@ -1,0 +1,407 @@
+/* Classes, groups, subjects and their pages, with plans and timetables. */
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+#include "journal/rules/references.h"
+#include "proto/words/scales.h"
+
+/* False, with the entry refused: the id is taken. */
+static bool check_free(struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind)
+{
+    const struct fact *holder = people_in_force(facts_of(j->facts, row, id, 0), kind);
+    return known_value(j, id != 0) &&
+        (holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder));
+}
+
+/* ---- classes, groups and subjects ---- */
+
+static bool rule_class_formed(struct judgement *j)
+{
+    const Zhurnal__V1__ClassFormed *formed = j->event->class_formed;
+    return known_value(j, formed->grade >= 1 && formed->grade <= KNOWN_GRADE_MAX) &&
+        known_year(j, formed->year) != NULL &&
+        check_free(j, ROW_CLASS, formed->class_id, KIND(CLASS_FORMED)) &&
+        known_as_free(j, formed->class_id);
+}
+
+static void derive_class_formed(struct derivation *d)
+{
+    const Zhurnal__V1__ClassFormed *e = d->event->class_formed;
+    d->fact.class_formed.class_id = e->class_id;
+    d->fact.class_formed.year = e->year;
+    d->fact.class_formed.grade = derive_byte(e->grade);
+    d->fact.class_formed.shift = derive_byte(e->shift);
+    derive_add(d);
+}
+
+static void rows_of_class(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_CLASS, fact->class_formed.class_id, 0);
+    fact_rows_add(rows, ROW_NAMED_BY, fact->class_formed.year, 0);
+}
+
+static bool is_same_class(const struct fact *a, const struct fact *b)
+{
+    return a->class_formed.year == b->class_formed.year;
+}
+
+static bool is_class_referred_to(struct judgement *j, const struct fact *fact)
+{
+    return references_in_row(j, ROW_CLASS, fact->class_formed.class_id, fact) ||
+        references_in_row(j, ROW_PAGES_OF, fact->class_formed.class_id, fact);
+}
+
+const struct event_row event_class_formed = {
+    .kind = KIND(CLASS_FORMED),
+    .level = 1,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the year",
+    .meaning = "a class (класс): «5А», first or second shift (смена)",
+    .russian = "Класс",
+    .rule = rule_class_formed,
+    .derive = derive_class_formed,
+    .stored_in = rows_of_class,
+    .scope = event_scope_of_school,
+    .same_key = is_same_class,
+    .is_referred_to = is_class_referred_to,
+};
+
+static bool rule_class_closed(struct judgement *j)
+{
+    uint64_t class_id = j->event->class_closed->class_id;
+    return known_day(j) && known_class(j, class_id, 0) != NULL &&
+        check_free(j, ROW_CLASS, class_id, KIND(CLASS_CLOSED));
+}
+
+static void derive_class_closed(struct derivation *d)
+{
+    d->fact.class_formed.class_id = d->event->class_closed->class_id;
+    derive_add(d);
+}
+
+const struct event_row event_class_closed = {
+    .kind = KIND(CLASS_CLOSED),
+    .level = 1,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the class",
+    .meaning = "the class ends; `day` is its last",
+    .russian = "Закрытие класса",
+    .rule = rule_class_closed,
+    .derive = derive_class_closed,
+    .stored_in = rows_of_class,
+    .scope = event_scope_of_school,
+    .same_key = event_key_is_row,
+};
+
+static bool rule_subject_defined(struct judgement *j)
+{
+    const Zhurnal__V1__SubjectDefined *defined = j->event->subject_defined;
+    bool has_scale = scales_find(defined->scale, j->level) != NULL;
+    return known_value(j, known_is_text(defined->name) && (has_scale || !defined->marked)) &&
+        check_free(j, ROW_SUBJECT, defined->subject, KIND(SUBJECT_DEFINED));
+}
+
+static void derive_subject_defined(struct derivation *d)
+{
+    const Zhurnal__V1__SubjectDefined *e = d->event->subject_defined;
+    d->fact.subject.subject = e->subject;
+    d->fact.subject.scale = derive_byte((uint32_t)e->scale);
+    d->fact.subject.marked = e->marked;
+    derive_add(d);
+}
+
+static void rows_of_subject(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_SUBJECT, fact->subject.subject, 0);
+}
+
+static bool is_subject_referred_to(struct judgement *j, const struct fact *fact)
+{
+    return references_in_row(j, ROW_NAMED_BY, fact->subject.subject, fact);
+}
+
+const struct event_row event_subject_defined = {
+    .kind = KIND(SUBJECT_DEFINED),
+    .level = 1,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "",
+    .meaning = "a subject (предмет) and its scale: 2–5, or зачёт and незачёт",
+    .russian = "Предмет",
+    .rule = rule_subject_defined,
+    .derive = derive_subject_defined,
+    .stored_in = rows_of_subject,
+    .scope = event_scope_of_school,
+    .same_key = event_key_is_row,
+    .is_referred_to = is_subject_referred_to,
+};
+
+static bool rule_group_formed(struct judgement *j)
+{
+    const Zhurnal__V1__GroupFormed *formed = j->event->group_formed;
+    return known_year(j, formed->year) != NULL &&
+        check_free(j, ROW_GROUP, formed->group, KIND(GROUP_FORMED)) &&
+        known_as_free(j, formed->group);
+}
+
+static void derive_group_formed(struct derivation *d)
+{
+    const Zhurnal__V1__GroupFormed *e = d->event->group_formed;
+    d->fact.group.group = e->group;
+    d->fact.group.year = e->year;
+    derive_add(d);
+}
+
+static void rows_of_group(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_GROUP, fact->group.group, 0);
+    fact_rows_add(rows, ROW_NAMED_BY, fact->group.year, 0);
+}
+
+static bool is_same_group(const struct fact *a, const struct fact *b)
+{
+    return a->group.year == b->group.year;
+}
+
+static bool is_group_referred_to(struct judgement *j, const struct fact *fact)
+{
+    return references_in_row(j, ROW_GROUP, fact->group.group, fact) ||
+        references_in_row(j, ROW_PAGES_OF, fact->group.group, fact);
+}
+
+const struct event_row event_group_formed = {
+    .kind = KIND(GROUP_FORMED),
+    .level = 2,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the year",
+    .meaning = "a study group (учебная группа), within a class or across classes",
+    .russian = "Учебная группа",
+    .rule = rule_group_formed,
+    .derive = derive_group_formed,
+    .stored_in = rows_of_group,
+    .scope = event_scope_of_school,
+    .same_key = is_same_group,
+    .is_referred_to = is_group_referred_to,
+};
+
+/* ---- pages ---- */
+
+/* False, with the entry refused: the owner does not stand, or belongs to another year. */
+static bool check_owner(struct judgement *j, const Zhurnal__V1__PageOpened *opened, uint64_t *owner)
+{
+    const struct fact *fact;
+    uint64_t year = opened->year;
+    switch ((int)opened->owner_case) {
+    case ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID:
+        *owner = opened->class_id;
+        fact = known_class(j, *owner, j->event->day);
+        year = fact != NULL ? fact->class_formed.year : 0;
+        break;
+    case ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP:
+        *owner = opened->group;
+        fact = known_group(j, *owner);
+        year = fact != NULL ? fact->group.year : 0;
+        break;
+    case ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL:
+        *owner = opened->pupil;
+        fact = known_pupil(j, *owner);
+        break;
+    default:
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    return fact != NULL &&
+        (year == opened->year || judge_refuse_about(j, RULE_OUTSIDE_YEAR, opened->year));
+}
+
+/* An owner has one page in a subject and year. */
+static bool rule_page_opened(struct judgement *j)
+{
+    const Zhurnal__V1__PageOpened *opened = j->event->page_opened;
+    uint64_t owner = 0;
+    if (known_year(j, opened->year) == NULL || known_subject(j, opened->subject) == NULL ||
+        !check_owner(j, opened, &owner) ||
+        !check_free(j, ROW_PAGE, opened->page, KIND(PAGE_OPENED))) {
+        return false;
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_PAGES_OF, owner, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->gone_index == 0 && fact->page.subject == opened->subject &&
+            fact->page.year == opened->year && !judge_replaces(j, fact)) {
+            return judge_refuse_clash(j, fact);
+        }
+    }
+    return true;
+}
+
+static void derive_page_opened(struct derivation *d)
+{
+    const Zhurnal__V1__PageOpened *e = d->event->page_opened;
+    d->fact.page.page = e->page;
+    d->fact.page.subject = e->subject;
+    d->fact.page.year = e->year;
+    d->fact.page.owner_kind = derive_byte((uint32_t)e->owner_case);
+    d->fact.page.owner = e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID ? e->class_id
+        : e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP                   ? e->group
+        : e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL                   ? e->pupil
+                                                                                   : 0;
+    derive_add(d);
+}
+
+static void rows_of_opened_page(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PAGE, fact->page.page, 0);
+    fact_rows_add(rows, ROW_PAGES_OF, fact->page.owner, 0);
+    fact_rows_add(rows, ROW_NAMED_BY, fact->page.year, 0);
+    fact_rows_add(rows, ROW_NAMED_BY, fact->page.subject, 0);
+}
+
+static struct event_scope scope_of_page(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->page.page, .is_for_page = true};
+}
+
+static bool is_same_page(const struct fact *a, const struct fact *b)
+{
+    return a->page.owner == b->page.owner && a->page.subject == b->page.subject &&
+        a->page.year == b->page.year;
+}
+
+static bool has_lesson(struct judgement *j, uint64_t page)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    bool found = false;
+    days_open(&days, j->facts, page, 0, UINT32_MAX);
+    while (!found && days_next(&days, &day, &list)) {
+        for (size_t i = 0; i < list.count; i++) {
+            found = found || (list.at[i].gone_index == 0 && !days_is_result(&list.at[i]));
+        }
+    }
+    days_close(&days);
+    return found;
+}
+
+static bool is_page_referred_to(struct judgement *j, const struct fact *fact)
+{
+    return references_in_row(j, ROW_PAGE, fact->page.page, fact) || has_lesson(j, fact->page.page);
+}
+
+const struct event_row event_page_opened = {
+    .kind = KIND(PAGE_OPENED),
+    .level = 1,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the class, group or pupil, the subject and the year",
+    .meaning = "a page (страница журнала): one class, group or pupil in one subject",
+    .russian = "Страница журнала",
+    .rule = rule_page_opened,
+    .derive = derive_page_opened,
+    .stored_in = rows_of_opened_page,
+    .scope = scope_of_page,
+    .same_key = is_same_page,
+    .is_referred_to = is_page_referred_to,
+};
+
+/* A plan is the teacher's own, and nobody else's. It is made before the year begins: whoever holds
+ * the page on the first day may write it already. */
+static bool rule_plan_set(struct judgement *j)
+{
+    const Zhurnal__V1__PlanSet *set = j->event->plan_set;
+    const struct fact *page = known_page(j, set->page);
+    const struct fact *year = page != NULL ? known_year(j, page->page.year) : NULL;
+    if (year == NULL) {
+        return false;
+    }
+    uint32_t day = j->today < year->year.first_day ? year->year.first_day : j->today;
+    if (people_teaching(j->facts, j->entry->draft->actor->person, set->page, day) == NULL) {
+        return judge_refuse_about(j, RULE_NOT_OWN_PAGE, set->page);
+    }
+    uint32_t number = 0;
+    for (size_t i = 0; i < set->n_topics; i++) {
+        if (set->topics[i]->number <= number || !known_is_text(set->topics[i]->topic)) {
+            return judge_refuse(j, RULE_VALUE_MISSING);
+        }
+        number = set->topics[i]->number;
+    }
+    return known_value(j, set->n_topics > 0);
+}
+
+static void derive_plan_set(struct derivation *d)
+{
+    d->fact.page.page = d->event->plan_set->page;
+    derive_add(d);
+}
+
+static void rows_of_page(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PAGE, fact->page.page, 0);
+}
+
+static bool may_void_plan(struct judgement *j)
+{
+    uint64_t page = j->replaced->page.page;
+    return people_teaching(j->facts, j->entry->draft->actor->person, page, j->today) != NULL ||
+        judge_refuse_about(j, RULE_NOT_OWN_PAGE, page);
+}
+
+const struct event_row event_plan_set = {
+    .kind = KIND(PLAN_SET),
+    .level = 2,
+    .by = BY_SUBJECT_TEACHER,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the page",
+    .meaning = "the page's topics in their order (календарно-тематический план)",
+    .russian = "Тематический план",
+    .rule = rule_plan_set,
+    .derive = derive_plan_set,
+    .stored_in = rows_of_page,
+    .scope = scope_of_page,
+    .same_key = event_key_is_row,
+    .may_void = may_void_plan,
+};
+
+/* Without hours the page has no lessons from that day on. */
+static bool rule_timetable_set(struct judgement *j)
+{
+    const Zhurnal__V1__TimetableSet *set = j->event->timetable_set;
+    if (!known_day(j) || known_page(j, set->page) == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < set->n_hours; i++) {
+        const Zhurnal__V1__TimetableHour *hour = set->hours[i];
+        if (hour->weekday == 0 || hour->weekday > KNOWN_WEEKDAYS || hour->slot == 0 ||
+            hour->slot > UINT8_MAX || hour->week > 2) {
+            return judge_refuse(j, RULE_VALUE_MISSING);
+        }
+    }
+    return true;
+}
+
+static void derive_timetable_set(struct derivation *d)
+{
+    d->fact.page.page = d->event->timetable_set->page;
+    derive_add(d);
+}
+
+const struct event_row event_timetable_set = {
+    .kind = KIND(TIMETABLE_SET),
+    .level = 2,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the page",
+    .meaning = "the page's lessons in the week (расписание), from `day` on",
+    .russian = "Расписание уроков",
+    .rule = rule_timetable_set,
+    .derive = derive_timetable_set,
+    .stored_in = rows_of_page,
+    .scope = scope_of_page,
+    .same_key = event_key_is_row,
+};

@@ -1,0 +1,72 @@
+/* The two events that change another event. They leave no fact of their own kind: evolve.c carries
+ * them out. */
+#include "journal/entry/kind.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/references.h"
+
+/* An EntryCorrected that has a reference and a value is judged as the whole event, and never comes
+ * here. */
+static bool rule_entry_corrected(struct judgement *j)
+{
+    return judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static const Zhurnal__V1__EventRef *corrected_event(const Zhurnal__V1__Event *event)
+{
+    return event->entry_corrected->ref;
+}
+
+const struct event_row event_entry_corrected = {
+    .kind = KIND(ENTRY_CORRECTED),
+    .level = 1,
+    .gap_until = 9,
+    .by = BY_TEACHER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_OF_LESSON | EVENT_LEAVES_NO_FACT,
+    .needs = "the event, in force",
+    .meaning = "a correction (исправление) that gives only the new value; judged as the same one "
+               "by Event.replaces",
+    .russian = "Исправление",
+    .rule = rule_entry_corrected,
+    .refers_to = corrected_event,
+};
+
+static bool rule_entry_voided(struct judgement *j)
+{
+    const struct event_row *row = event_table_find(j->replaced->kind);
+    uint32_t role = (uint32_t)j->entry->draft->actor->role;
+    if ((row->flags & EVENT_IS_KEPT) != 0) {
+        return judge_refuse(j, RULE_NOT_VOIDED);
+    }
+    j->is_import = imports_are_open(j, row);
+    if ((row->by & 1U << role) == 0 && !j->is_import) {
+        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    if (j->event->day != j->replaced->day) {
+        return judge_refuse(j, RULE_OTHER_DAY);
+    }
+    if (j->is_import && !imports_check(j)) {
+        return false;
+    }
+    if (references_exist(j, j->replaced)) {
+        return judge_refuse(j, RULE_REFERRED_TO);
+    }
+    return row->may_void == NULL || row->may_void(j);
+}
+
+static const Zhurnal__V1__EventRef *voided_event(const Zhurnal__V1__Event *event)
+{
+    return event->entry_voided->ref;
+}
+
+const struct event_row event_entry_voided = {
+    .kind = KIND(ENTRY_VOIDED),
+    .level = 1,
+    .by = BY_ALL_WHO_RECORD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_LEAVES_NO_FACT,
+    .needs = "the event, in force and no longer referred to",
+    .meaning = "an event is taken back (аннулирование); to undo that, set the fact anew",
+    .russian = "Отмена записи",
+    .rule = rule_entry_voided,
+    .refers_to = voided_event,
+};

@@ -1,0 +1,57 @@
+/* Files of homework come to a school, and go. The events leave rows of files/file_rows.h, and no
+ * facts. When a file has expired is no rule: the leader decides it (reads/shared/attachments.h). */
+#include "journal/entry/kind.h"
+#include "journal/files/file_rows.h"
+#include "journal/rules/judge.h"
+
+static bool rule_file_stored(struct judgement *j)
+{
+    const Zhurnal__V1__FileStored *stored = j->event->file_stored;
+    if (stored->sha256.len != SHA256_SIZE || stored->size == 0 || stored->size > STORED_FILE_MAX) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    /* The quota would not count the other events of the entry. */
+    if (j->entry->draft->n_events != 1) {
+        return judge_refuse(j, RULE_STANDS_ALONE);
+    }
+    const struct file_state state = file_rows_state(j->facts, stored->sha256.data);
+    if (state.file.generation != stored->generation) {
+        return judge_refuse(j, RULE_FILE_CHANGED);
+    }
+    return state.stored_index != 0 ||
+        file_rows_use(j->facts).bytes + stored->size <= stored->quota_bytes ||
+        judge_refuse(j, RULE_FILES_FULL);
+}
+
+const struct event_row event_file_stored = {
+    .kind = KIND(FILE_STORED),
+    .level = LEVEL_OF_FILES,
+    .by = BY_NODE,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_LEAVES_NO_FACT,
+    .needs = "room in the school's quota",
+    .meaning = "a majority of the nodes has a file (файл) that PutFile took; alone in its entry",
+    .russian = "Загрузка файла",
+    .rule = rule_file_stored,
+};
+
+static bool rule_file_deleted(struct judgement *j)
+{
+    const Zhurnal__V1__FileDeleted *deleted = j->event->file_deleted;
+    if (deleted->sha256.len != SHA256_SIZE) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    const struct file_state state = file_rows_state(j->facts, deleted->sha256.data);
+    bool is_as_seen = deleted->seen_index == 0 || state.changed_index <= deleted->seen_index;
+    return (state.stored_index != 0 && is_as_seen) || judge_refuse(j, RULE_FILE_CHANGED);
+}
+
+const struct event_row event_file_deleted = {
+    .kind = KIND(FILE_DELETED),
+    .level = LEVEL_OF_FILES,
+    .by = BY_HEAD | BY_NODE,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_LEAVES_NO_FACT,
+    .needs = "the file",
+    .meaning = "the nodes remove a file (удаление файла); a node records it when the file expires",
+    .russian = "Удаление файла",
+    .rule = rule_file_deleted,
+};

@@ -1,0 +1,236 @@
+/* Final marks, and marks that a pupil brings from another school. */
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+#include "journal/rules/lessons.h"
+#include "journal/rules/locks.h"
+#include "journal/rules/marks.h"
+#include "journal/rules/means.h"
+#include "journal/rules/rights.h"
+#include "proto/words/scales.h"
+
+/* ---- what stands already ---- */
+
+/* Another school's sheet may have closed the period in place of a FinalMarkSet. */
+static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uint64_t period)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_FINALS, pupil, subject);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->gone_index == 0 && fact->final.period == period && fact->final.mark_kind != 0 &&
+            !fact->final.of_lessons && !judge_replaces(j, fact)) {
+            return judge_refuse_clash(j, fact);
+        }
+    }
+    return true;
+}
+
+/* ---- where ---- */
+
+static bool serves(const struct fact *period, uint8_t grade)
+{
+    return period->period.first_grade <= grade &&
+        (period->period.last_grade == 0 || grade <= period->period.last_grade);
+}
+
+/* The final mark of a period that goes on here is the teacher's, from the page's first lesson on.
+ */
+static bool check_imported_period(struct judgement *j, const struct fact *period, uint64_t page)
+{
+    uint32_t kept_from = imports_kept_from(j->facts);
+    bool is_kept_here = period->period.first_day >= kept_from ||
+        (period->period.last_day >= kept_from &&
+            imports_is_taught(j->facts, page, kept_from, period->period.last_day));
+    return !is_kept_here || judge_refuse(j, RULE_KEPT_HERE);
+}
+
+/* A final mark is given before the period ends or after it; who holds the page and who is on it is
+ * asked for the last day that has been reached. */
+static bool open_period(struct judgement *j, const struct fact *period, struct lesson_place *place)
+{
+    uint32_t last_day = period->period.last_day;
+    uint64_t page = place->page->page.page;
+    struct rights_grant grant = {0};
+    place->day = last_day < j->today ? last_day : j->today;
+    if (j->is_import ? !check_imported_period(j, period, page)
+                     : !rights_to_lesson(
+                           j, &(struct rights_place){.page = page, .day = place->day}, &grant)) {
+        return false;
+    }
+    enum lock lock = locks_of_period(j, page, period->period.period);
+    if (lock == LOCK_SHUT) {
+        return judge_refuse_about(j, RULE_PAGE_LOCKED, page);
+    }
+    place->is_opened = lock == LOCK_OPENED;
+    place->until_limit = grant.until_limit;
+    place->possible_since_ms = grant.since_ms;
+    return true;
+}
+
+/* A final mark is voided by the same right and the same limit by which it is set. */
+static bool may_void_final(struct judgement *j)
+{
+    struct lesson_place place = {.page = known_page(j, j->replaced->final.page)};
+    const struct fact *period =
+        place.page != NULL ? known_period(j, j->replaced->final.period) : NULL;
+    return period != NULL && open_period(j, period, &place) &&
+        lessons_judge_time(j, &place, LIMIT_PERIOD, period->period.last_day);
+}
+
+static void warn(struct judgement *j, const struct fact *subject, const struct fact *period)
+{
+    const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
+    const struct deadlines_policy policy = deadlines_policy_of(j->facts, period->period.last_day);
+    const struct mean mean = means_of(j, set->pupil, subject->subject.subject, period);
+    bool is_assessed = set->mark->mark_kind <= ZHURNAL__V1__MARK_KIND__MARK_KIND_FAILED;
+    if (is_assessed && mean.of_lessons && mean.count < policy.marks_minimum) {
+        j->result->warnings |= WARNING_FEW_MARKS;
+    }
+    if (set->mark->mark_kind == ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER &&
+        means_is_far(&mean, set->mark->number, scales_find(subject->subject.scale, j->level))) {
+        j->result->warnings |= WARNING_FAR_FROM_MEAN;
+    }
+}
+
+static bool rule_final_mark_set(struct judgement *j)
+{
+    const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
+    struct lesson_place place = {.page = known_page(j, set->page)};
+    const struct fact *period = place.page != NULL ? known_period(j, set->period) : NULL;
+    const struct fact *subject = period != NULL ? known_subject(j, place.page->page.subject) : NULL;
+    if (subject == NULL || !known_day(j)) {
+        return false;
+    }
+    bool is_early = j->level >= LEVEL_OF_YEARS && period->period.first_day > j->today;
+    if (j->event->day > j->today || is_early) {
+        return judge_refuse(j, RULE_IN_FUTURE);
+    }
+    if (!open_period(j, period, &place) || !lessons_check_pupil(j, set->pupil, &place)) {
+        return false;
+    }
+    /* A correction keeps the period, and who has left the school is in no grade. */
+    uint8_t grade = marks_grade_of(j, set->pupil, place.day);
+    bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
+    if (!is_known && (period->period.year != place.page->page.year || !serves(period, grade))) {
+        return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
+    }
+    if (!marks_check_value(j, subject, grade, set->mark, MARKS_FINAL) ||
+        !check_key(j, set->pupil, subject->subject.subject, set->period)) {
+        return false;
+    }
+    if (!j->is_import) {
+        warn(j, subject, period);
+    }
+    return lessons_judge_time(j, &place, j->row->limit, period->period.last_day);
+}
+
+static void put_mark(struct derivation *d, const Zhurnal__V1__Mark *mark)
+{
+    if (mark != NULL) {
+        d->fact.final.mark_kind = derive_byte((uint32_t)mark->mark_kind);
+        d->fact.final.number = derive_byte(mark->number);
+    }
+}
+
+static void derive_final_mark_set(struct derivation *d)
+{
+    const Zhurnal__V1__FinalMarkSet *e = d->event->final_mark_set;
+    const struct fact *opened =
+        people_in_force(facts_of(d->facts, ROW_PAGE, e->page, 0), KIND(PAGE_OPENED));
+    d->fact.final.pupil = e->pupil;
+    d->fact.final.page = e->page;
+    d->fact.final.period = e->period;
+    d->fact.final.subject = opened != NULL ? opened->page.subject : 0;
+    put_mark(d, e->mark);
+    derive_add(d);
+}
+
+static void rows_of_final(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_FINALS, fact->final.pupil, fact->final.subject);
+}
+
+static struct event_scope scope_of_final(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->final.page, .person = fact->final.pupil};
+}
+
+static bool is_same_final(const struct fact *a, const struct fact *b)
+{
+    return a->final.period == b->final.period && a->final.page == b->final.page;
+}
+
+const struct event_row event_final_mark_set = {
+    .kind = KIND(FINAL_MARK_SET),
+    .level = 2,
+    .by = BY_SUBJECT_TEACHER,
+    .limit = LIMIT_PERIOD,
+    .flags = EVENT_IS_LASTING | EVENT_IS_IMPORTED,
+    .needs = "the page, the period, and the pupil on the page",
+    .meaning = "a final mark (итоговая отметка) of a period; н/а and осв. are possible",
+    .russian = "Итоговая отметка",
+    .rule = rule_final_mark_set,
+    .derive = derive_final_mark_set,
+    .stored_in = rows_of_final,
+    .scope = scope_of_final,
+    .same_key = is_same_final,
+    .may_void = may_void_final,
+};
+
+/* ---- from elsewhere ---- */
+
+static bool rule_marks_brought(struct judgement *j)
+{
+    const Zhurnal__V1__MarksBrought *brought = j->event->marks_brought;
+    const struct fact *subject =
+        known_pupil(j, brought->pupil) != NULL ? known_subject(j, brought->subject) : NULL;
+    if (subject == NULL || known_period(j, brought->period) == NULL || !known_day(j)) {
+        return false;
+    }
+    if (brought->n_marks == 0 && brought->final_mark == NULL) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    uint8_t grade = marks_grade_of(j, brought->pupil, j->today);
+    for (size_t i = 0; i < brought->n_marks; i++) {
+        if (!marks_check_value(j, subject, grade, brought->marks[i], MARKS_OF_LESSON)) {
+            return false;
+        }
+    }
+    return brought->final_mark == NULL ||
+        (marks_check_value(j, subject, grade, brought->final_mark, MARKS_FINAL) &&
+            check_key(j, brought->pupil, brought->subject, brought->period));
+}
+
+static void derive_marks_brought(struct derivation *d)
+{
+    const Zhurnal__V1__MarksBrought *e = d->event->marks_brought;
+    d->fact.final.pupil = e->pupil;
+    d->fact.final.period = e->period;
+    d->fact.final.subject = e->subject;
+    put_mark(d, e->final_mark);
+    derive_add(d);
+    d->fact.final.of_lessons = true;
+    for (size_t i = 0; i < e->n_marks; i++) {
+        put_mark(d, e->marks[i]);
+        derive_add(d);
+    }
+}
+
+const struct event_row event_marks_brought = {
+    .kind = KIND(MARKS_BROUGHT),
+    .level = 2,
+    .by = BY_SECRETARY,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING | EVENT_IS_IMPORTED,
+    .needs = "the pupil, the subject and the period",
+    .meaning = "marks of another school, a hospital or a sanatorium, as its sheet has them",
+    .russian = "Отметки из другой школы",
+    .rule = rule_marks_brought,
+    .derive = derive_marks_brought,
+    .stored_in = rows_of_final,
+    .scope = scope_of_final,
+    .same_key = is_same_final,
+};

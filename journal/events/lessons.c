@@ -1,0 +1,326 @@
+/* A lesson and what is recorded at it: the roll call, homework, notes and comments. */
+#include "journal/rules/lessons.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/locks.h"
+#include "journal/rules/references.h"
+
+static bool judge_time(struct judgement *j, const struct lesson_place *place)
+{
+    return lessons_judge_time(j, place, j->row->limit, place->day);
+}
+
+static const struct fact *lesson_at(struct judgement *j, uint64_t page, uint32_t day, uint8_t slot)
+{
+    const struct fact_list list = days_on(j->facts, page, day);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->slot == slot) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+static bool rule_lesson_held(struct judgement *j)
+{
+    const Zhurnal__V1__LessonHeld *held = j->event->lesson_held;
+    struct lesson_place place;
+    if (held->lesson == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    if (held->slot == 0 || held->slot > UINT8_MAX) {
+        return judge_refuse(j, RULE_SLOT_MISSING);
+    }
+    if (!lessons_open_page(j, held->page, (uint8_t)held->slot, &place)) {
+        return false;
+    }
+    const struct fact *holder = derive_lesson(j->facts, held->lesson);
+    holder = holder != NULL ? holder : lesson_at(j, held->page, place.day, place.slot);
+    if (holder != NULL && j->replaced == NULL) {
+        return judge_refuse_clash(j, holder);
+    }
+    return judge_time(j, &place);
+}
+
+static void derive_lesson_held(struct derivation *d)
+{
+    const Zhurnal__V1__LessonHeld *e = d->event->lesson_held;
+    d->fact.slot = derive_byte(e->slot);
+    d->fact.lesson.lesson = e->lesson;
+    d->fact.lesson.page = e->page;
+    d->fact.lesson.plan_number = e->plan_number;
+    derive_add(d);
+}
+
+static void rows_of_lesson(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_LESSON, fact->lesson.lesson, 0);
+    fact_rows_add_days(rows, fact->day, fact->lesson.page);
+}
+
+static struct event_scope scope_of_lesson(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->lesson.page, .is_for_page = true};
+}
+
+static bool is_same_lesson(const struct fact *a, const struct fact *b)
+{
+    return a->lesson.page == b->lesson.page;
+}
+
+static bool may_void_lesson(struct judgement *j)
+{
+    return lessons_may_void(j, j->replaced->lesson.lesson);
+}
+
+static bool is_lesson_referred_to(struct judgement *j, const struct fact *fact)
+{
+    return (j->is_import || !locks_is_unlocked(j, fact->lesson.page, fact->day)) &&
+        references_marks_of_others(j, fact->lesson.lesson, 0);
+}
+
+const struct event_row event_lesson_held = {
+    .kind = KIND(LESSON_HELD),
+    .level = 1,
+    .by = BY_TEACHER,
+    .limit = LIMIT_NEXT_DAY,
+    .flags = EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .needs = "the page, and its teacher of that day",
+    .meaning = "a lesson (урок) was held on `day`, at bell `slot`, with its topic (тема)",
+    .russian = "Урок",
+    .rule = rule_lesson_held,
+    .derive = derive_lesson_held,
+    .stored_in = rows_of_lesson,
+    .scope = scope_of_lesson,
+    .same_key = is_same_lesson,
+    .may_void = may_void_lesson,
+    .is_referred_to = is_lesson_referred_to,
+};
+
+/* Whoever is named was absent or late, and is named once. A roll call that was taken before a merge
+ * may name both ids of a pupil. */
+static bool check_exception(struct judgement *j, size_t i)
+{
+    const Zhurnal__V1__AttendanceTaken *taken = j->as_sent->attendance_taken;
+    const Zhurnal__V1__AttendanceException *exception = taken->exceptions[i];
+    bool is_valid = exception->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT ||
+        exception->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE;
+    for (size_t k = 0; is_valid && k < i; k++) {
+        is_valid = taken->exceptions[k]->pupil != exception->pupil;
+    }
+    return is_valid || judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static bool rule_attendance_taken(struct judgement *j)
+{
+    const Zhurnal__V1__AttendanceTaken *taken = j->event->attendance_taken;
+    struct lesson_place place;
+    if (!lessons_open(j, taken->lesson, &place)) {
+        return false;
+    }
+    const struct fact *holder =
+        people_in_force(facts_of(j->facts, ROW_LESSON, taken->lesson, 0), KIND(ATTENDANCE_TAKEN));
+    if (holder != NULL && j->replaced == NULL) {
+        return judge_refuse_clash(j, holder);
+    }
+    for (size_t i = 0; i < taken->n_exceptions; i++) {
+        if (!check_exception(j, i) ||
+            !lessons_check_pupil(j, taken->exceptions[i]->pupil, &place)) {
+            return false;
+        }
+    }
+    return judge_time(j, &place);
+}
+
+static void derive_attendance_taken(struct derivation *d)
+{
+    const Zhurnal__V1__AttendanceTaken *e = d->event->attendance_taken;
+    const struct fact *held = derive_lesson(d->facts, e->lesson);
+    d->fact.attendance.lesson = e->lesson;
+    d->fact.attendance.page = derive_page_of(held);
+    d->fact.attendance.other_day = derive_is_other_day(d, held);
+    derive_add(d);
+    for (size_t i = 0; i < e->n_exceptions; i++) {
+        const Zhurnal__V1__AttendanceException *x = e->exceptions[i];
+        d->fact.attendance.pupil = x->pupil;
+        d->fact.attendance.code = derive_byte((uint32_t)x->code);
+        d->fact.attendance.late_minutes =
+            x->late_minutes < UINT16_MAX ? (uint16_t)x->late_minutes : UINT16_MAX;
+        derive_add(d);
+    }
+}
+
+static void rows_of_attendance(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_LESSON, fact->attendance.lesson, 0);
+    if (fact->attendance.other_day && fact->attendance.pupil != 0) {
+        fact_rows_add_days(rows, fact->day, fact->attendance.page);
+    }
+}
+
+static struct event_scope scope_of_attendance(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->attendance.page, .person = fact->attendance.pupil};
+}
+
+static bool may_void_attendance(struct judgement *j)
+{
+    return lessons_may_void(j, j->replaced->attendance.lesson);
+}
+
+const struct event_row event_attendance_taken = {
+    .kind = KIND(ATTENDANCE_TAKEN),
+    .level = 1,
+    .by = BY_TEACHER,
+    .limit = LIMIT_LESSON_DAY,
+    .flags = EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .needs = "the lesson",
+    .meaning = "the roll call (посещаемость): all were there but these: Н absent, ОП late",
+    .russian = "Посещаемость",
+    .rule = rule_attendance_taken,
+    .derive = derive_attendance_taken,
+    .stored_in = rows_of_attendance,
+    .scope = scope_of_attendance,
+    .same_key = event_key_is_row,
+    .may_void = may_void_attendance,
+};
+
+static bool rule_homework_set(struct judgement *j)
+{
+    const Zhurnal__V1__HomeworkSet *set = j->event->homework_set;
+    struct lesson_place place;
+    if (!lessons_open(j, set->lesson, &place)) {
+        return false;
+    }
+    for (size_t i = 0; i < set->n_pupils; i++) {
+        if (!lessons_check_pupil(j, set->pupils[i], &place)) {
+            return false;
+        }
+    }
+    return judge_time(j, &place);
+}
+
+static void add_text(struct derivation *d, uint64_t lesson)
+{
+    d->fact.text.lesson = lesson;
+    d->fact.text.page = derive_page_of(derive_lesson(d->facts, lesson));
+    derive_add(d);
+}
+
+static void derive_homework_set(struct derivation *d)
+{
+    const Zhurnal__V1__HomeworkSet *e = d->event->homework_set;
+    d->fact.text.due_day = e->due_day;
+    add_text(d, e->lesson);
+}
+
+/* Only homework has a day on which it is due. */
+static void rows_of_text(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_LESSON, fact->text.lesson, 0);
+    if (fact->text.due_day != 0) {
+        fact_rows_add_days(rows, fact->text.due_day, fact->text.page);
+    }
+}
+
+static struct event_scope scope_of_text(const struct fact *fact)
+{
+    return (struct event_scope){.lesson = fact->text.lesson, .is_for_page = true};
+}
+
+static bool may_void_text(struct judgement *j)
+{
+    return lessons_may_void(j, j->replaced->text.lesson);
+}
+
+const struct event_row event_homework_set = {
+    .kind = KIND(HOMEWORK_SET),
+    .level = 1,
+    .by = BY_TEACHER,
+    .limit = LIMIT_NEXT_DAY,
+    .flags = EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .needs = "the lesson",
+    .meaning = "homework (домашнее задание) given at a lesson; no pupils: for all",
+    .russian = "Домашнее задание",
+    .rule = rule_homework_set,
+    .derive = derive_homework_set,
+    .stored_in = rows_of_text,
+    .scope = scope_of_text,
+    .same_key = event_key_is_row,
+    .may_void = may_void_text,
+};
+
+static bool rule_note_added(struct judgement *j)
+{
+    struct lesson_place place;
+    return lessons_open(j, j->event->note_added->lesson, &place) && judge_time(j, &place);
+}
+
+static void derive_note_added(struct derivation *d)
+{
+    add_text(d, d->event->note_added->lesson);
+}
+
+const struct event_row event_note_added = {
+    .kind = KIND(NOTE_ADDED),
+    .level = 2,
+    .by = BY_TEACHER,
+    .limit = LIMIT_NEXT_DAY,
+    .flags = EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .needs = "the lesson",
+    .meaning = "a note on the lesson; names nobody",
+    .russian = "Заметка к уроку",
+    .rule = rule_note_added,
+    .derive = derive_note_added,
+    .stored_in = rows_of_text,
+    .scope = scope_of_text,
+    .same_key = event_key_is_row,
+    .may_void = may_void_text,
+};
+
+static bool rule_comment_added(struct judgement *j)
+{
+    const Zhurnal__V1__CommentAdded *added = j->event->comment_added;
+    struct lesson_place place;
+    return lessons_open(j, added->lesson, &place) && lessons_check_pupil(j, added->pupil, &place) &&
+        judge_time(j, &place);
+}
+
+static void derive_comment_added(struct derivation *d)
+{
+    const Zhurnal__V1__CommentAdded *e = d->event->comment_added;
+    d->fact.text.pupil = e->pupil;
+    add_text(d, e->lesson);
+}
+
+static struct event_scope scope_of_comment(const struct fact *fact)
+{
+    return (struct event_scope){.lesson = fact->text.lesson, .person = fact->text.pupil};
+}
+
+static bool is_same_comment(const struct fact *a, const struct fact *b)
+{
+    return a->text.pupil == b->text.pupil;
+}
+
+const struct event_row event_comment_added = {
+    .kind = KIND(COMMENT_ADDED),
+    .level = 1,
+    .by = BY_TEACHER,
+    .limit = LIMIT_NEXT_DAY,
+    .flags = EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .needs = "the lesson, and the pupil on its page",
+    .meaning = "a comment (замечание) on a pupil",
+    .russian = "Замечание",
+    .rule = rule_comment_added,
+    .derive = derive_comment_added,
+    .stored_in = rows_of_text,
+    .scope = scope_of_comment,
+    .same_key = is_same_comment,
+    .may_void = may_void_text,
+};

@@ -1,0 +1,220 @@
+/* Persons who were registered by mistake, or twice. */
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+#include "journal/rules/records.h"
+
+/* Of both persons of a merge together. The time to join their classes grows fast with it. */
+enum { MOVES_MAX = 300 };
+
+static bool is_post(const struct fact *fact)
+{
+    return fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED) ||
+        fact->kind == KIND(TEACHING_ENDED) || fact->kind == KIND(CLASS_TEACHER_ENDED) ||
+        fact->kind == KIND(STAFF_AWAY);
+}
+
+/* Whoever had such a role may have written anywhere, also if the role was voided since. Level 1
+ * granted roles to pupils and guardians too. */
+static bool is_wide_role(const struct fact *fact)
+{
+    return (fact->kind == KIND(ROLE_GRANTED) && fact->role.role != ZHURNAL__V1__ROLE__ROLE_PUPIL &&
+               fact->role.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) ||
+        fact->kind == KIND(ACTING_HEAD_APPOINTED) || fact->kind == KIND(SUBSTITUTION_SET);
+}
+
+/* The journal must go on saying who wrote what. So an id can go only if its posts are voided, and
+ * it has written nothing on their pages. */
+static bool check_no_posts(struct judgement *j, uint64_t person)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (is_wide_role(fact) || (is_post(fact) && fact->gone_index == 0) ||
+            (fact->kind == KIND(TEACHING_ASSIGNED) &&
+                records_has_written(j->facts, person, fact->post.of))) {
+            return judge_refuse_about(j, RULE_HAS_POSTS, person);
+        }
+    }
+    return true;
+}
+
+/* ---- removal ---- */
+
+/* A facts_each_cb that stops at the first fact. */
+static bool stop(void *arg, const struct fact *fact)
+{
+    (void)arg;
+    (void)fact;
+    return false;
+}
+
+static bool has_messages(struct facts *facts, uint64_t person)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    facts_walk_open(&walk, facts, ROW_MESSAGES, person, 0);
+    bool found = facts_walk_next(&walk, &row, &list);
+    facts_walk_close(&walk);
+    return found;
+}
+
+static bool has_records(struct facts *facts, uint64_t person)
+{
+    return records_keep_person(facts, person) || has_messages(facts, person) ||
+        !records_of_periods(facts, person, stop, NULL) ||
+        !records_of_lessons(facts, person, stop, NULL);
+}
+
+/* The searches for records do not see what this entry has recorded so far. */
+static bool check_no_records_before(struct judgement *j)
+{
+    for (size_t i = 0; i + 1 < j->number; i++) {
+        uint32_t kind = (uint32_t)j->entry->draft->events[i]->kind_case;
+        if ((event_table_find(kind)->flags & EVENT_IS_IMPORTED) != 0 ||
+            kind == KIND(ENTRY_CORRECTED) || kind == KIND(MESSAGE_SENT)) {
+            return judge_refuse(j, RULE_NOT_MIXED);
+        }
+    }
+    return true;
+}
+
+static bool rule_person_removed(struct judgement *j)
+{
+    uint64_t person = j->event->person_removed->person;
+    return known_person(j, person) != NULL && check_no_records_before(j) &&
+        check_no_posts(j, person) &&
+        (!has_records(j->facts, person) || judge_refuse_about(j, RULE_HAS_RECORDS, person));
+}
+
+/* evolve.c retires the facts of the person. */
+static void derive_person_removed(struct derivation *d)
+{
+    d->fact.person.person = d->event->person_removed->person;
+    derive_add(d);
+}
+
+static void rows_of_removal(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->person.person, 0);
+}
+
+static struct event_scope scope_of_removal(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->person.person};
+}
+
+const struct event_row event_person_removed = {
+    .kind = KIND(PERSON_REMOVED),
+    .level = 10,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the person, without posts and records",
+    .meaning =
+        "a person who was registered by mistake is removed (удаление), with enrolments, groups, "
+        "links to guardians and codes",
+    .russian = "Удаление личной карточки",
+    .rule = rule_person_removed,
+    .derive = derive_person_removed,
+    .stored_in = rows_of_removal,
+    .scope = scope_of_removal,
+};
+
+/* ---- merge ---- */
+
+static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
+            (fact->guardian.guardian == other || fact->guardian.pupil == other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool check_size(struct judgement *j, uint64_t person, uint64_t dropped)
+{
+    size_t ids = merges_ids_of(j->facts, person).count + merges_ids_of(j->facts, dropped).count;
+    size_t moves = facts_of(j->facts, ROW_PUPIL, person, 0).count +
+        facts_of(j->facts, ROW_PUPIL, dropped, 0).count;
+    return (ids <= MERGES_IDS_MAX && moves <= MOVES_MAX) || judge_refuse(j, RULE_ROW_FULL);
+}
+
+static bool refuse_final_mark(void *arg, const struct fact *fact)
+{
+    return judge_refuse_about(arg, RULE_TWO_FINAL_MARKS, fact->final.subject);
+}
+
+static bool refuse_locked(void *arg, const struct fact *opened, const struct fact *period)
+{
+    (void)period;
+    return judge_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
+}
+
+static bool rule_persons_merged(struct judgement *j)
+{
+    uint64_t person = j->event->persons_merged->person;
+    uint64_t dropped = j->event->persons_merged->dropped;
+    if (known_person(j, person) == NULL || known_person(j, dropped) == NULL) {
+        return false;
+    }
+    if (person == dropped || are_linked(j, person, dropped)) {
+        return judge_refuse(j, RULE_NOT_ONE_PERSON);
+    }
+    return check_no_records_before(j) && check_no_posts(j, dropped) &&
+        check_size(j, person, dropped) &&
+        records_clashing(j->facts, person, dropped, refuse_final_mark, j) &&
+        records_locked(j, person, dropped, refuse_locked, j);
+}
+
+static void derive_persons_merged(struct derivation *d)
+{
+    d->fact.merge.person = d->event->persons_merged->person;
+    d->fact.merge.dropped = d->event->persons_merged->dropped;
+    derive_add(d);
+}
+
+/* In the rows of the two persons it keeps their registrations from being voided. */
+static void rows_of_merge(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add_one(rows, ROW_MERGES);
+    fact_rows_add(rows, ROW_PUPIL, fact->merge.person, 0);
+    fact_rows_add(rows, ROW_PERSON, fact->merge.dropped, 0);
+}
+
+static struct event_scope scope_of_merge(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->merge.person};
+}
+
+static bool may_void_merge(struct judgement *j)
+{
+    if (j->entry->draft->actor->role != ZHURNAL__V1__ROLE__ROLE_HEAD) {
+        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    return records_locked(j, merges_kept(j->facts, j->replaced->merge.person),
+        j->replaced->merge.dropped, refuse_locked, j);
+}
+
+const struct event_row event_persons_merged = {
+    .kind = KIND(PERSONS_MERGED),
+    .level = 10,
+    .by = BY_OFFICE,
+    .flags = EVENT_IS_ACT,
+    .needs = "both persons; their signed pages unlocked",
+    .meaning = "two ids are one person (объединение), who has the records of both. Only the head "
+               "voids it",
+    .russian = "Объединение личных карточек",
+    .rule = rule_persons_merged,
+    .derive = derive_persons_merged,
+    .stored_in = rows_of_merge,
+    .scope = scope_of_merge,
+    .may_void = may_void_merge,
+};

@@ -1,0 +1,240 @@
+/* What the office says of lessons that others hold: cancelled, moved, or held by a substitute. */
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+
+/* ---- cancelled and moved ---- */
+
+/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. */
+static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
+{
+    if (known_page(j, page) == NULL || !known_day(j)) {
+        return false;
+    }
+    if (slot == 0 || slot > UINT8_MAX) {
+        return judge_refuse(j, RULE_SLOT_MISSING);
+    }
+    if (j->event->day < j->today) {
+        return judge_refuse(j, RULE_IN_PAST);
+    }
+    const struct fact_list list = days_on(j->facts, page, j->event->day);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_taken = fact->kind == KIND(LESSON_HELD) || fact->kind == KIND(LESSON_CANCELLED) ||
+            fact->kind == KIND(LESSON_MOVED);
+        bool is_of_day = fact->day == j->event->day || j->level < LEVEL_OF_PLACES;
+        if (is_taken && is_of_day && fact->gone_index == 0 && fact->slot == slot &&
+            !judge_replaces(j, fact)) {
+            return judge_refuse_clash(j, fact);
+        }
+    }
+    return true;
+}
+
+static bool rule_lesson_cancelled(struct judgement *j)
+{
+    const Zhurnal__V1__LessonCancelled *cancelled = j->event->lesson_cancelled;
+    return check_planned(j, cancelled->page, cancelled->slot);
+}
+
+static void derive_lesson_cancelled(struct derivation *d)
+{
+    const Zhurnal__V1__LessonCancelled *e = d->event->lesson_cancelled;
+    d->fact.slot = derive_byte(e->slot);
+    d->fact.change.page = e->page;
+    derive_add(d);
+}
+
+static void rows_of_cancelled(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add_days(rows, fact->day, fact->change.page);
+}
+
+static struct event_scope scope_of_change(const struct fact *fact)
+{
+    return (struct event_scope){.page = fact->change.page, .is_for_page = true};
+}
+
+const struct event_row event_lesson_cancelled = {
+    .kind = KIND(LESSON_CANCELLED),
+    .level = 2,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
+    .needs = "the page",
+    .meaning = "the planned lesson of `day` does not take place",
+    .russian = "Отмена урока",
+    .rule = rule_lesson_cancelled,
+    .derive = derive_lesson_cancelled,
+    .stored_in = rows_of_cancelled,
+    .scope = scope_of_change,
+    .same_key = event_key_is_row,
+};
+
+static bool rule_lesson_moved(struct judgement *j)
+{
+    const Zhurnal__V1__LessonMoved *moved = j->event->lesson_moved;
+    if (!check_planned(j, moved->page, moved->slot)) {
+        return false;
+    }
+    if (moved->to_slot == 0 || moved->to_slot > UINT8_MAX) {
+        return judge_refuse(j, RULE_SLOT_MISSING);
+    }
+    if (moved->to_day < j->today) {
+        return judge_refuse(j, moved->to_day == 0 ? RULE_DAY_MISSING : RULE_IN_PAST);
+    }
+    return true;
+}
+
+static void derive_lesson_moved(struct derivation *d)
+{
+    const Zhurnal__V1__LessonMoved *e = d->event->lesson_moved;
+    d->fact.slot = derive_byte(e->slot);
+    d->fact.change.page = e->page;
+    d->fact.change.to_day = e->to_day;
+    d->fact.change.to_slot = derive_byte(e->to_slot);
+    derive_add(d);
+}
+
+static void rows_of_moved(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add_days(rows, fact->day, fact->change.page);
+    if (fact_ten_days(fact->change.to_day) != fact_ten_days(fact->day)) {
+        fact_rows_add_days(rows, fact->change.to_day, fact->change.page);
+    }
+}
+
+const struct event_row event_lesson_moved = {
+    .kind = KIND(LESSON_MOVED),
+    .level = 2,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
+    .needs = "the page",
+    .meaning = "the planned lesson of `day` takes place at another time",
+    .russian = "Перенос урока",
+    .rule = rule_lesson_moved,
+    .derive = derive_lesson_moved,
+    .stored_in = rows_of_moved,
+    .scope = scope_of_change,
+    .same_key = event_key_is_row,
+};
+
+/* ---- substitutes ---- */
+
+/* A last day is always named: who stays away longer gets another event, and nobody is away for ever
+ * because it was forgotten. */
+static bool rule_staff_away(struct judgement *j)
+{
+    const Zhurnal__V1__StaffAway *away = j->event->staff_away;
+    if (away->from_day == 0 || away->to_day == 0) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    return known_days(j, away->from_day, away->to_day) && known_person(j, away->person) != NULL;
+}
+
+static void derive_staff_away(struct derivation *d)
+{
+    const Zhurnal__V1__StaffAway *e = d->event->staff_away;
+    d->fact.away.person = e->person;
+    d->fact.away.from_day = e->from_day;
+    d->fact.away.to_day = e->to_day;
+    derive_add(d);
+}
+
+static void rows_of_away(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->away.person, 0);
+}
+
+static struct event_scope scope_of_away(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->away.person, .is_private = true};
+}
+
+const struct event_row event_staff_away = {
+    .kind = KIND(STAFF_AWAY),
+    .level = 9,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
+    .needs = "the person",
+    .meaning = "a teacher is away for some days (отсутствие учителя), and needs substitutes",
+    .russian = "Отсутствие учителя",
+    .rule = rule_staff_away,
+    .derive = derive_staff_away,
+    .stored_in = rows_of_away,
+    .scope = scope_of_away,
+    .same_key = event_key_is_row,
+};
+
+/* Who is away for a part of the days can have a substitute of his own. A correction keeps the
+ * substitute, who may have fallen ill since. */
+static bool check_there(struct judgement *j, const Zhurnal__V1__SubstitutionSet *set)
+{
+    return j->replaced != NULL ||
+        !people_away(j->facts, set->substitute, set->from_day, set->to_day) ||
+        judge_refuse_about(j, RULE_SUBSTITUTE_AWAY, set->substitute);
+}
+
+/* May be dated back: a substitute is called at 8:25, and recorded when there is time for it. */
+static bool rule_substitution_set(struct judgement *j)
+{
+    const Zhurnal__V1__SubstitutionSet *set = j->event->substitution_set;
+    if (set->from_day == 0) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    if (set->slot > UINT8_MAX) {
+        return judge_refuse(j, RULE_SLOT_MISSING);
+    }
+    return known_days(j, set->from_day, set->to_day) && known_person(j, set->absent) != NULL &&
+        known_person(j, set->substitute) != NULL &&
+        (set->page == 0 || known_page(j, set->page) != NULL) &&
+        (set->held_page == 0 || known_page(j, set->held_page) != NULL) && check_there(j, set);
+}
+
+static void derive_substitution_set(struct derivation *d)
+{
+    const Zhurnal__V1__SubstitutionSet *e = d->event->substitution_set;
+    d->fact.slot = derive_byte(e->slot);
+    d->fact.substitution.absent = e->absent;
+    d->fact.substitution.substitute = e->substitute;
+    d->fact.substitution.page = e->page;
+    d->fact.substitution.held_page = e->held_page;
+    d->fact.substitution.from_day = e->from_day;
+    d->fact.substitution.to_day = e->to_day;
+    derive_add(d);
+}
+
+static void rows_of_substitution(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->substitution.substitute, 0);
+    fact_rows_add(rows, ROW_PERSON, fact->substitution.absent, 0);
+}
+
+static struct event_scope scope_of_substitution(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->substitution.absent};
+}
+
+static bool is_same_substitution(const struct fact *a, const struct fact *b)
+{
+    return a->substitution.absent == b->substitution.absent &&
+        a->substitution.page == b->substitution.page &&
+        a->substitution.held_page == b->substitution.held_page;
+}
+
+const struct event_row event_substitution_set = {
+    .kind = KIND(SUBSTITUTION_SET),
+    .level = 2,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON,
+    .needs = "both persons",
+    .meaning = "a substitution (замена); gives the role SUBSTITUTE for those lessons",
+    .russian = "Замена",
+    .rule = rule_substitution_set,
+    .derive = derive_substitution_set,
+    .stored_in = rows_of_substitution,
+    .scope = scope_of_substitution,
+    .same_key = is_same_substitution,
+};

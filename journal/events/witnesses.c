@@ -1,0 +1,129 @@
+/* The witnesses of a school. Neither event can be corrected or voided, because a forger can write
+ * as the head: a witness that was once recorded stays in every answer. */
+#include "base/base64.h"
+#include "base/hex.h"
+#include "base/sha256.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+
+enum {
+    WITNESS_RECORDS_MAX = 100,
+    WITNESS_TITLE_MAX = 400,
+    KEY_NAME_MAX = 100,
+    KEY_ID_SIZE = 4,
+    KEY_SIZE = 32,
+    KEY_TYPE_COSIGNATURE = 4,
+    KEY_TEXT_SIZE = BASE64_SIZE(1 + KEY_SIZE),
+    KEY_TAIL_SIZE = 1 + 2 * KEY_ID_SIZE + 1 + KEY_TEXT_SIZE, /* All that follows the name. */
+};
+
+/* Reads NAME+ID+KEY. Verdicts depend on this function and must never change, so it does not use the
+ * reader of proto/proof/, which may learn further kinds of keys. */
+static bool read_key(const char *line, uint8_t key[KEY_SIZE])
+{
+    uint8_t hashed[KEY_NAME_MAX + 1 + KEY_TEXT_SIZE], hash[SHA256_SIZE];
+    char id[2 * KEY_ID_SIZE + 1];
+    size_t name = strcspn(line, "+ \n"), size = 0;
+    const char *tail = line + name;
+    if (name == 0 || name > KEY_NAME_MAX || strlen(tail) != KEY_TAIL_SIZE || tail[0] != '+' ||
+        tail[1 + 2 * KEY_ID_SIZE] != '+' || strpbrk(tail, "-_") != NULL) {
+        return false;
+    }
+    uint8_t *typed = hashed + name + 1;
+    memcpy(hashed, line, name);
+    hashed[name] = '\n';
+    if (!base64_decode(
+            bytes_of(tail + KEY_TAIL_SIZE - KEY_TEXT_SIZE, KEY_TEXT_SIZE), typed, &size) ||
+        size != 1 + KEY_SIZE || typed[0] != KEY_TYPE_COSIGNATURE) {
+        return false;
+    }
+    sha256_of(bytes_of(hashed, name + 1 + size), hash);
+    memcpy(key, typed + 1, KEY_SIZE);
+    return strncmp(hex_encode(hash, KEY_ID_SIZE, id), tail + 1, sizeof id - 1) == 0;
+}
+
+/* The WitnessRecorded of this key, unless the witness has ended since. */
+static const struct fact *find_witness(struct fact_list list, const uint8_t key[KEY_SIZE])
+{
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (memcmp(fact->witness.key, key, KEY_SIZE) == 0) {
+            return fact->kind == KIND(WITNESS_RECORDED) ? fact : NULL;
+        }
+    }
+    return NULL;
+}
+
+static void rows_of_witness(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_WITNESSES);
+}
+
+static bool rule_witness_recorded(struct judgement *j)
+{
+    const Zhurnal__V1__WitnessRecorded *recorded = j->event->witness_recorded;
+    uint8_t key[KEY_SIZE];
+    if (!known_value(
+            j, known_is_text(recorded->title) && strlen(recorded->title) <= WITNESS_TITLE_MAX)) {
+        return false;
+    }
+    if (!read_key(recorded->key, key)) {
+        return judge_refuse(j, RULE_NOT_WITNESS_KEY);
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_WITNESSES, 0, 0);
+    return known_unheld(j, find_witness(list, key)) &&
+        (list.count < WITNESS_RECORDS_MAX || judge_refuse(j, RULE_ROW_FULL));
+}
+
+static void derive_witness_recorded(struct derivation *d)
+{
+    (void)read_key(d->event->witness_recorded->key, d->fact.witness.key);
+    derive_add(d);
+}
+
+const struct event_row event_witness_recorded = {
+    .kind = KIND(WITNESS_RECORDED),
+    .level = 10,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "a witness outside the district (свидетель) checks the journal, and signs with "
+               "this key",
+    .russian = "Свидетель",
+    .rule = rule_witness_recorded,
+    .derive = derive_witness_recorded,
+    .stored_in = rows_of_witness,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_witness_ended(struct judgement *j)
+{
+    uint8_t key[KEY_SIZE];
+    return (read_key(j->event->witness_ended->key, key) &&
+               find_witness(facts_of(j->facts, ROW_WITNESSES, 0, 0), key) != NULL) ||
+        judge_refuse(j, RULE_WITNESS_UNKNOWN);
+}
+
+static void derive_witness_ended(struct derivation *d)
+{
+    (void)read_key(d->event->witness_ended->key, d->fact.witness.key);
+    derive_add(d);
+}
+
+const struct event_row event_witness_ended = {
+    .kind = KIND(WITNESS_ENDED),
+    .level = 10,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the witness",
+    .meaning = "a witness checks the journal no more (свидетель больше не следит); it stays in "
+               "the list",
+    .russian = "Свидетель больше не следит",
+    .rule = rule_witness_ended,
+    .derive = derive_witness_ended,
+    .stored_in = rows_of_witness,
+    .scope = event_scope_of_school,
+};

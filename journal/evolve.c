@@ -1,0 +1,583 @@
+#include "journal/evolve.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/costs.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/entries.h"
+#include "journal/facts/homework.h"
+#include "journal/facts/people.h"
+#include "journal/files/file_rows.h"
+#include "journal/rules/judge.h"
+#include "proto/codec/wire.h"
+
+#include <assert.h>
+
+enum { DRAFT_EVENTS = 4 };
+
+/* ---- the entry ---- */
+
+/* Each event's place in the payload, for readers that come later. A submission under check has no
+ * payload: its draft stands for it. */
+static void find_offsets(struct evolution *e)
+{
+    const uint8_t *start = e->entry->payload.data;
+    size_t k = 0;
+    struct wire_reader reader = wire_reader_of(e->entry->slice);
+    struct wire_field field;
+    size_t count = e->entry->draft->n_events;
+    e->offsets = arena_alloc_as(e->arena, count * sizeof *e->offsets, count * COST_EVENT_OFFSET);
+    if (e->offsets == NULL) {
+        txn_fail(e->txn, e->arena->status);
+        return;
+    }
+    while (wire_next(&reader, &field)) {
+        if (field.number == DRAFT_EVENTS) {
+            assert(k < count);
+            e->offsets[k++] = (uint32_t)(field.whole.data - start);
+        }
+    }
+}
+
+void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_at *at,
+    const struct entry *entry, struct arena *arena)
+{
+    *e = (struct evolution){.facts = facts,
+        .txn = facts->txn,
+        .entries = at->entries,
+        .verdicts = at->verdicts,
+        .arena = arena,
+        .entry = entry,
+        .index = at->index,
+        .level = at->level};
+    facts->until_level_8 = at->level < LEVEL_OF_PRESENCE;
+    facts->until_level_9 = at->level < LEVEL_OF_PROMISES;
+    facts->counts_reads = at->level >= LEVEL_OF_PROMISES;
+    find_offsets(e);
+}
+
+static void note_place(struct evolution *e, uint16_t event, const struct fact_row *row)
+{
+    assert(e->place_count == 0 || e->places != NULL);
+
+    struct verdicts_place *last = e->place_count > 0 ? &e->places[e->place_count - 1] : NULL;
+    if (last != NULL && event - last->last <= 1 && last->row.kind == row->kind &&
+        last->row.a == row->a && last->row.b == row->b) {
+        last->last = event;
+        return;
+    }
+    struct verdicts_place *places = arena_grow_as(
+        e->arena, e->places, e->place_count, sizeof *places, COST_PLACE, &e->place_room);
+    if (places == NULL) {
+        txn_fail(e->txn, e->arena->status);
+        return;
+    }
+    e->places = places;
+    e->places[e->place_count++] =
+        (struct verdicts_place){.first = event, .last = event, .row = *row};
+}
+
+/* These rows are no facts, and cost nothing. */
+static void write_other_rows(struct evolution *e)
+{
+    const Zhurnal__V1__Draft *draft = e->entry->draft;
+    for (size_t i = 0; i < draft->n_events && e->txn->status == STATUS_OK; i++) {
+        const Zhurnal__V1__Event *event = draft->events[i];
+        if (event->kind_case == KIND(HOMEWORK_SET) && event->homework_set->n_pupils > 0) {
+            homework_put_pupils(e->facts, e->index, e->offsets[i], event->homework_set);
+        }
+        const struct file_event noted = {.event = event,
+            .index = e->index,
+            .number = (uint32_t)i + 1,
+            .offset = e->offsets[i],
+            .recorded_at_ms = e->entry->recorded_at_ms,
+            .by_person = draft->actor != NULL};
+        file_rows_note(e->facts, &noted);
+    }
+}
+
+void evolve_end(struct evolution *e, struct bytes *places)
+{
+    /* This allocates, so it is first: if it fails, nothing is written. */
+    if (!verdicts_encode_places(e->places, e->place_count, e->arena, places)) {
+        txn_fail(e->txn, e->arena->status);
+    }
+    facts_write(e->facts);
+    write_other_rows(e);
+}
+
+/* ---- references ---- */
+
+/* An event by its reference; index 0: there is none. */
+struct target {
+    uint64_t index;
+    uint32_t event;
+    struct bytes places; /* Of an earlier entry. */
+};
+
+static bool is_own_id(const struct evolution *e, const Zhurnal__V1__EventRef *ref)
+{
+    return memcmp(ref->entry_id.data, e->entry->draft->entry_id.data, ENTRY_ID_SIZE) == 0;
+}
+
+static struct target find_target(struct evolution *e, const Zhurnal__V1__EventRef *ref)
+{
+    struct verdicts_draft draft;
+    if (ref == NULL || ref->entry_id.len != ENTRY_ID_SIZE) {
+        return (struct target){0};
+    }
+    if (is_own_id(e, ref)) {
+        return (struct target){.index = e->index, .event = ref->event};
+    }
+    uint64_t index = entries_find(e->txn, e->entries, e->entry->draft->school, ref->entry_id.data);
+    if (index == 0 || !verdicts_get_draft(e->txn, e->verdicts, index, &draft)) {
+        return (struct target){0};
+    }
+    return (struct target){.index = index, .event = ref->event, .places = draft.places};
+}
+
+/* The next row with facts of the target; at begins with 0. */
+static bool next_row(struct evolution *e, struct target *target, size_t *at, struct fact_row *row)
+{
+    if (target->index != e->index) {
+        return verdicts_next_place(&target->places, e->facts->school, target->event, row);
+    }
+    while (*at < e->place_count) {
+        const struct verdicts_place *own = &e->places[(*at)++];
+        if (target->event >= own->first && target->event <= own->last) {
+            *row = own->row;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What replaced a fact, and what replaced that. NULL where it was voided. */
+static const struct fact *latest(
+    struct facts *facts, const struct fact_row *row, const struct fact *fact)
+{
+    while (fact != NULL && fact->gone_index != 0) {
+        const struct fact *next = facts_find(facts, row, fact->gone_index, fact->gone_event);
+        fact = next != NULL && next->kind == fact->kind ? next : NULL;
+    }
+    return fact;
+}
+
+const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref)
+{
+    struct target target = find_target(e, ref);
+    struct fact_row row;
+    size_t at = 0;
+    if (target.index == 0 || !next_row(e, &target, &at, &row)) {
+        return NULL;
+    }
+    const struct fact *fact = facts_find(e->facts, &row, target.index, target.event);
+    /* At level 1 a reference to a corrected event means the fact as it is now: of two who correct
+     * at once, the later one holds. From level 2 on the judge refuses the later one. */
+    return e->level == 1 ? latest(e->facts, &row, fact) : fact;
+}
+
+/* ---- retiring ---- */
+
+static struct fact_list stored(struct evolution *e, enum fact_row_kind kind, uint64_t id)
+{
+    return facts_stored(
+        e->facts, &(struct fact_row){.school = e->facts->school, .kind = kind, .a = id});
+}
+
+static void note_dropped_ids(struct evolution *e, struct fact fact)
+{
+    struct merges_ids *ids = &e->replaced_ids;
+    uint64_t *fields[MERGES_FIELDS_MAX];
+    for (size_t i = merges_fields(&fact, fields); i > 0 && ids->count < MERGES_IDS_MAX; i--) {
+        if (merges_dropping(e->facts, *fields[i - 1]) != NULL) {
+            ids->at[ids->count++] = *fields[i - 1];
+        }
+    }
+}
+
+/* A correction is stored under the id of what it corrects. So all versions of a fact stand in the
+ * same rows, and go back to the same person if the merge is voided. */
+static void keep_dropped_ids(struct evolution *e, struct fact *fact)
+{
+    uint64_t *fields[MERGES_FIELDS_MAX];
+    for (size_t i = merges_fields(fact, fields); i > 0; i--) {
+        for (size_t k = 0; k < e->replaced_ids.count; k++) {
+            if (merges_kept(e->facts, e->replaced_ids.at[k]) == *fields[i - 1]) {
+                *fields[i - 1] = e->replaced_ids.at[k];
+            }
+        }
+    }
+}
+
+/* Event number k of this entry replaces or voids the fact, which is a stored one. */
+static void retire(struct evolution *e, const struct fact *fact, size_t k)
+{
+    struct fact_rows rows;
+    if (merges_exist(e->facts)) {
+        note_dropped_ids(e, *fact);
+    }
+    event_table_rows(e->facts->school, fact, &rows);
+    facts_retire(e->facts, fact, &rows, e->index, (uint32_t)k);
+}
+
+/* Level 1 corrected the pupils of a roll call singly, each by an event of its own. */
+static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
+{
+    const struct fact_list list = stored(e, ROW_LESSON, lesson);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].gone_index == 0) {
+            retire(e, &list.at[i], k);
+        }
+    }
+}
+
+/* All facts in force that the event left. Of equal ones facts_retire() takes the last, so this goes
+ * backwards. Until level 8 it went forwards, and left half of the equal marks that a pupil brought.
+ */
+static void retire_event(struct evolution *e, const Zhurnal__V1__EventRef *ref, size_t k)
+{
+    struct target target = find_target(e, ref);
+    const struct fact *first = evolve_target(e, ref);
+    if (first != NULL && first->kind == KIND(ATTENDANCE_TAKEN)) {
+        retire_roll_call(e, first->attendance.lesson, k);
+        return;
+    }
+    struct fact_row row;
+    size_t at = 0;
+    while (next_row(e, &target, &at, &row)) {
+        const struct fact_list list = facts_stored(e->facts, &row);
+        for (size_t i = 0; i < list.count; i++) {
+            const struct fact *fact =
+                &list.at[e->level >= LEVEL_OF_LEAVERS ? list.count - 1 - i : i];
+            if (fact->index == target.index && fact->event == target.event &&
+                fact->gone_index == 0) {
+                retire(e, fact, k);
+            }
+        }
+    }
+}
+
+static bool belongs_to(const struct fact *fact, const struct fact *voided)
+{
+    if (voided->kind == KIND(LESSON_HELD)) {
+        return true;
+    }
+    return voided->kind == KIND(WORK_SET) &&
+        ((fact->kind == KIND(MARK_SET) && fact->mark.work == voided->work.work) ||
+            (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == voided->work.work));
+}
+
+/* What was recorded for a lesson or a work goes with it. */
+static void retire_along(struct evolution *e, const struct fact *voided, size_t k)
+{
+    bool is_lesson = voided->kind == KIND(LESSON_HELD);
+    if (e->level == 1 || (!is_lesson && voided->kind != KIND(WORK_SET))) {
+        return;
+    }
+    const struct fact gone = *voided;
+    const struct fact_list list =
+        stored(e, ROW_LESSON, is_lesson ? gone.lesson.lesson : gone.work.lesson);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].gone_index == 0 && belongs_to(&list.at[i], &gone)) {
+            retire(e, &list.at[i], k);
+        }
+    }
+}
+
+/* The rule has seen to it that these rows hold no records. */
+static void retire_person(struct evolution *e, uint64_t person, size_t k)
+{
+    static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT};
+    for (size_t r = 0; r < sizeof kinds / sizeof *kinds; r++) {
+        const struct fact_list list = stored(e, kinds[r], person);
+        for (size_t i = list.count; i > 0; i--) {
+            if (list.at[i - 1].gone_index == 0) {
+                retire(e, &list.at[i - 1], k);
+            }
+        }
+    }
+}
+
+static void retire_clashing(struct evolution *e, const struct fact *fact)
+{
+    const struct fact_list list = event_table_first_row(e->facts, fact);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].gone_index == 0 && fact_clashes(&list.at[i], fact)) {
+            retire(e, &list.at[i], fact->event);
+        }
+    }
+}
+
+/* ---- events ---- */
+
+static void make_head(
+    struct evolution *e, size_t k, const struct event_verdict *verdict, struct fact *head)
+{
+    const Zhurnal__V1__Draft *draft = e->entry->draft;
+    fact_clear(head);
+    head->index = e->index;
+    head->recorded_at_ms = e->entry->recorded_at_ms;
+    head->author = draft->actor != NULL ? draft->actor->person : 0;
+    head->offset = e->offsets[k - 1];
+    head->day = e->event->day;
+    head->kind = (uint16_t)e->event->kind_case;
+    head->event = (uint16_t)k;
+    head->timeliness = verdict->timeliness;
+}
+
+/* A derive_cb. */
+static void add_fact(void *arg, const struct fact *fact)
+{
+    struct evolution *e = arg;
+    struct fact_rows rows;
+    struct fact correction;
+    if (e->is_full || e->txn->status != STATUS_OK) {
+        return;
+    }
+    if (e->replaced_ids.count > 0) {
+        memcpy(&correction, fact, sizeof correction);
+        keep_dropped_ids(e, &correction);
+        fact = &correction;
+    }
+    /* At level 1 the later of two that clash holds. From level 2 on the judge has refused them. */
+    if (e->level == 1) {
+        retire_clashing(e, fact);
+    }
+    event_table_rows(e->facts->school, fact, &rows);
+    if (rows.count == 0) {
+        return;
+    }
+    if (!facts_add(
+            e->facts, fact, &rows, e->event->replaces != NULL && e->level >= LEVEL_OF_PLACES)) {
+        e->is_full = true;
+        return;
+    }
+    note_place(e, fact->event, &rows.at[0]);
+}
+
+/* From level 8 on the end of a post concerns what has begun by then, so it has a first day too. */
+static void add_end(void *arg, const struct fact *fact)
+{
+    struct fact end = *fact;
+    end.post.from_day = end.post.to_day;
+    add_fact(arg, &end);
+}
+
+/* False: the value is of another kind than the fact. Level 1 accepts that, and it changes nothing.
+ */
+static bool correct_value(struct fact *fact, const Zhurnal__V1__EntryCorrected *corrected)
+{
+    switch ((int)corrected->value_case) {
+    case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_MARK:
+        fact->mark.mark_kind = (uint8_t)corrected->mark->mark_kind;
+        fact->mark.number = (uint8_t)corrected->mark->number;
+        return fact->kind == KIND(MARK_SET);
+    case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_TOPIC:
+        return fact->kind == KIND(LESSON_HELD);
+    case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_HOMEWORK:
+        return fact->kind == KIND(HOMEWORK_SET);
+    case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_TEXT_PART:
+        return fact->kind == KIND(COMMENT_ADDED);
+    case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_ATTENDANCE:
+        return fact->kind == KIND(ATTENDANCE_TAKEN);
+    default:
+        return false;
+    }
+}
+
+/* An EntryCorrected has only the new text of homework. So its fact leads to the rest. */
+static void lead_to_whole(struct fact *fact, const struct fact *old)
+{
+    if (old->kind == KIND(HOMEWORK_SET)) {
+        bool is_whole = old->text.whole_index == 0;
+        fact->text.whole_index = is_whole ? old->index : old->text.whole_index;
+        fact->text.whole_offset = is_whole ? old->offset : old->text.whole_offset;
+    }
+}
+
+/* Level 1: the fact as it was, with the value that the correction gives. */
+static void correct(struct evolution *e, size_t k, const struct event_verdict *verdict)
+{
+    const Zhurnal__V1__EntryCorrected *corrected = e->event->entry_corrected;
+    const struct fact *found = evolve_target(e, corrected->ref);
+    if (found == NULL) {
+        return;
+    }
+    const struct fact old = *found;
+    struct fact fact = old;
+    struct fact head;
+    make_head(e, k, verdict, &head);
+    head.kind = old.kind;
+    head.day = old.day;
+    head.slot = old.slot;
+    memcpy(&fact, &head, offsetof(struct fact, school));
+    if (!correct_value(&fact, corrected)) {
+        return;
+    }
+    lead_to_whole(&fact, &old);
+    retire(e, &old, k);
+    add_fact(e, &fact);
+    if (fact.kind == KIND(ATTENDANCE_TAKEN)) {
+        fact.attendance.pupil = corrected->attendance->pupil;
+        fact.attendance.code = (uint8_t)corrected->attendance->code;
+        fact.attendance.late_minutes = (uint16_t)corrected->attendance->late_minutes;
+        add_fact(e, &fact);
+    }
+}
+
+static void void_event(struct evolution *e, size_t k)
+{
+    const Zhurnal__V1__EntryVoided *voided = e->event->entry_voided;
+    const struct fact *found = evolve_target(e, voided->ref);
+    if (found == NULL) {
+        return;
+    }
+    const struct fact fact = *found;
+    retire_along(e, &fact, k);
+    retire_event(e, voided->ref, k);
+    retire(e, &fact, k);
+}
+
+/* Level 1 let anybody make a head. Only the founder's grants count, so others leave no fact. */
+static bool makes_no_head(const struct evolution *e, const Zhurnal__V1__Event *event)
+{
+    bool is_head = (event->kind_case == KIND(ROLE_GRANTED) &&
+                       event->role_granted->role == ZHURNAL__V1__ROLE__ROLE_HEAD) ||
+        (event->kind_case == KIND(ROLE_REVOKED) &&
+            event->role_revoked->role == ZHURNAL__V1__ROLE__ROLE_HEAD);
+    return is_head &&
+        (int)e->entry->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER;
+}
+
+static bool changes_nothing(const struct evolution *e, const Zhurnal__V1__Event *event)
+{
+    return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && event_table_is_idle(event));
+}
+
+/* A derive_cb. A lesson keeps the number that level 1 recorded, through all corrections. */
+static void add_lesson(void *arg, const struct fact *fact)
+{
+    struct evolution *e = arg;
+    struct fact lesson = *fact;
+    if (e->level == 1) {
+        lesson.lesson.number = e->event->lesson_held->number;
+    } else {
+        const struct fact *old = evolve_target(e, e->event->replaces);
+        lesson.lesson.number = old != NULL ? old->lesson.number : 0;
+    }
+    add_fact(e, &lesson);
+}
+
+/* The same, for homework that an EntryCorrected gave. */
+static void add_restated_homework(void *arg, const struct fact *fact)
+{
+    struct evolution *e = arg;
+    struct fact homework = *fact;
+    const struct fact *old = evolve_target(e, e->event->replaces);
+    if (old != NULL) {
+        lead_to_whole(&homework, old);
+    }
+    add_fact(e, &homework);
+}
+
+static derive_cb adder_of(const struct evolution *e, size_t k)
+{
+    switch ((int)e->event->kind_case) {
+    case KIND(TEACHING_ENDED):
+    case KIND(CLASS_TEACHER_ENDED):
+        return e->level >= LEVEL_OF_LEAVERS ? add_end : add_fact;
+    case KIND(LESSON_HELD):
+        return e->level == 1 || e->event->replaces != NULL ? add_lesson : add_fact;
+    case KIND(HOMEWORK_SET):
+        return e->event != e->entry->draft->events[k - 1] ? add_restated_homework : add_fact;
+    default:
+        return add_fact;
+    }
+}
+
+/* From level 9 on a pupil leaves the groups of his former class with it. */
+static void leave_groups(
+    struct evolution *e, const struct fact *head, const Zhurnal__V1__PupilMoved *moved)
+{
+    const struct fact_list list = facts_of(e->facts, ROW_PUPIL, moved->pupil, 0);
+    struct fact *left = arena_alloc_as(e->arena, list.count * sizeof *left, list.count * COST_FACT);
+    size_t count = 0;
+    if (left == NULL) {
+        txn_fail(e->txn, e->arena->status);
+        return;
+    }
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 && fact->day < head->day &&
+            people_group_is_of_class(e->facts, fact->move.to, moved->from_class, head->day)) {
+            left[count] = *head;
+            left[count].kind = KIND(GROUP_LEFT);
+            left[count].day = civil_day_of_number(civil_day_number(head->day) - 1);
+            left[count].move.pupil = moved->pupil;
+            left[count++].move.from = fact->move.to;
+        }
+    }
+    for (size_t i = 0; i < count; i++) { /* Each changes the list above. */
+        add_fact(e, &left[i]);
+    }
+}
+
+static struct derive_target find_referred(struct evolution *e, const Zhurnal__V1__EventRef *ref)
+{
+    const struct target target = find_target(e, ref);
+    const struct fact *fact = evolve_target(e, ref);
+    return (struct derive_target){.index = target.index,
+        .event = target.event,
+        .author = fact != NULL ? fact->author : 0,
+        .fact = fact};
+}
+
+static void set_event(struct evolution *e, size_t k, const struct event_verdict *verdict)
+{
+    const Zhurnal__V1__Event *event = e->event;
+    if (changes_nothing(e, event)) {
+        return;
+    }
+    const struct event_row *row = event_table_find((uint32_t)event->kind_case);
+    const Zhurnal__V1__EventRef *refers_to = row->refers_to != NULL ? row->refers_to(event) : NULL;
+    const Zhurnal__V1__Actor *actor = e->entry->draft->actor;
+    struct derive_target target =
+        refers_to != NULL ? find_referred(e, refers_to) : (struct derive_target){0};
+    struct fact head;
+    target.role = actor != NULL ? (uint32_t)actor->role : 0;
+    make_head(e, k, verdict, &head);
+    if (e->level > 1 && event->replaces != NULL) {
+        retire_event(e, event->replaces, k);
+    }
+    if (head.kind == KIND(PERSON_REMOVED)) {
+        retire_person(e, event->person_removed->person, k);
+    }
+    event_table_derive(e->facts, &head, event, target, adder_of(e, k), e);
+    if (head.kind == KIND(PUPIL_MOVED) && e->level >= LEVEL_OF_PRESENCE) {
+        leave_groups(e, &head, event->pupil_moved);
+    }
+}
+
+bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
+    const struct event_verdict *verdict)
+{
+    assert(k >= 1 && k <= e->entry->draft->n_events);
+
+    if (e->txn->status != STATUS_OK) {
+        return true;
+    }
+    e->event = event;
+    e->replaced_ids.count = 0;
+    switch ((int)event->kind_case) {
+    case KIND(ENTRY_CORRECTED):
+        correct(e, k, verdict);
+        break;
+    case KIND(ENTRY_VOIDED):
+        void_event(e, k);
+        break;
+    default:
+        set_event(e, k, verdict);
+    }
+    return !e->is_full;
+}

@@ -1,0 +1,63 @@
+/* What accepted events change: from the events of one entry to facts, one event after the other, so
+ * that each is judged with those before it in force.
+ *
+ * Call evolve_begin(). Then judge each event, and call evolve_event() for it. If the entry is
+ * accepted, call evolve_end(). A refused entry needs no call.
+ *
+ * Corrections and voids of all feature levels end here as well: a fact in force is retired, and
+ * from level 2 on a voided lesson or work takes along what was recorded for it. So does a person
+ * who is removed.
+ *
+ * Threads: those of the transaction. Failures are the transaction's. */
+#ifndef JOURNAL_EVOLVE_H
+#define JOURNAL_EVOLVE_H
+
+#include "journal/entry/entry.h"
+#include "journal/facts/merges.h"
+#include "journal/rules/verdict.h"
+#include "journal/verdicts.h"
+
+struct evolution {
+    struct facts *facts;
+    struct txn *txn;
+    struct checked_table entries, verdicts;
+    struct arena *arena;
+    const struct entry *entry;
+    uint64_t index;
+    uint32_t level;
+    const Zhurnal__V1__Event *event; /* The one that is carried out now. */
+    uint32_t *offsets;               /* Of each event in the payload. */
+    struct verdicts_place *places;
+    size_t place_count, place_room;
+    /* The dropped ids that the facts named which the present event has replaced. */
+    struct merges_ids replaced_ids;
+    bool is_full; /* A row took no more facts. */
+};
+
+/* Where earlier entries are found, this one's place in the log, and the feature level that judges
+ * it.
+ */
+struct evolve_at {
+    struct checked_table entries, verdicts;
+    uint64_t index;
+    uint32_t level;
+};
+
+/* All outlive the evolution. The transaction of the facts may only read, where evolve_end() is
+ * never called. */
+void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_at *at,
+    const struct entry *entry, struct arena *arena);
+
+/* The first fact of the event that ref names; it may be gone. At level 1: the one that holds in its
+ * place now. NULL: there is none. */
+const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
+
+/* Event number k, from 1, is accepted. event: as it was judged (facts/restate.h). False: a row is
+ * full, and the entry is to be refused. */
+bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
+    const struct event_verdict *verdict);
+
+/* Writes all facts. *places: for verdicts_add(), in the arena. */
+void evolve_end(struct evolution *e, struct bytes *places);
+
+#endif

@@ -1,0 +1,47 @@
+#include "journal/facts/accounts.h"
+
+#include <string.h>
+
+void accounts_login(struct bytes hmac, uint64_t login[2])
+{
+    assert(hmac.size == ACCOUNTS_HMAC_SIZE);
+
+    memcpy(login, hmac.data, 2 * sizeof *login);
+}
+
+const struct fact *accounts_of_person(struct facts *facts, uint64_t person)
+{
+    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    const struct fact *newest = list.count > 0 ? &list.at[list.count - 1] : NULL;
+    return newest != NULL && newest->gone_index == 0 ? newest : NULL; /* Gone by PersonRemoved. */
+}
+
+const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2])
+{
+    const struct fact_list list = facts_of(facts, ROW_LOGIN, login[0], login[1]);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        const struct fact *newest = accounts_of_person(facts, fact->credential.person);
+        if (newest != NULL && newest->index == fact->index && newest->event == fact->event) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index)
+{
+    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        if (list.at[i - 1].credential.one_time) {
+            return i == list.count || index < list.at[i].index;
+        }
+    }
+    return false;
+}
+
+uint64_t accounts_period(int64_t ms)
+{
+    static const int64_t period_ms = INT64_C(30) * 24 * 3600 * 1000;
+    return ms > 0 ? (uint64_t)(ms / period_ms) + 1 : 1;
+}

@@ -1,0 +1,27 @@
+/* Passwords and one-time codes, as the front ends of a school set them. Of each person the newest
+ * one holds.
+ *
+ * A login is known by the first 16 bytes of its HMAC. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_ACCOUNTS_H
+#define JOURNAL_FACTS_ACCOUNTS_H
+
+#include "base/bytes.h"
+#include "journal/facts/facts.h"
+
+enum { ACCOUNTS_HMAC_SIZE = 32 };
+
+/* hmac must have ACCOUNTS_HMAC_SIZE bytes. */
+void accounts_login(struct bytes hmac, uint64_t login[2]);
+
+/* The CredentialSet that holds for the person; NULL: there is none. */
+const struct fact *accounts_of_person(struct facts *facts, uint64_t person);
+/* The one that holds under this login; NULL: nobody has it now. */
+const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2]);
+/* Whether this entry was recorded before the person had replaced the newest one-time code by a
+ * password. The code's own index is not enough: a portal honours older sessions for a moment. */
+bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index);
+
+/* Ended sessions stand together for 30 days each, so that no row grows without end. Never 0. */
+uint64_t accounts_period(int64_t ms);
+
+#endif

@@ -1,0 +1,79 @@
+/* Parts of answers that many readers get alike, ready-made: the lessons of one page in one week.
+ *
+ * A part is used only while no row that it was made from has changed. Each read notes its row, and
+ * each write too, with the number of its transaction (checked.h). For lessons both note their page
+ * instead, because a part is made from hundreds of them (facts/facts.c). Rows are known by a hash,
+ * so a part may be dropped too early, but is never used too late.
+ *
+ * A text about a person is never kept here: it is read from the log each time, so that an erasure
+ * there is an erasure everywhere.
+ *
+ * Memory: at most CACHE_BYTES of parts. The ones that stand in the way of newer ones go.
+ *
+ * Threads: any. Nobody waits: where two meet at the same part, one goes without it. */
+#ifndef JOURNAL_FACTS_CACHE_H
+#define JOURNAL_FACTS_CACHE_H
+
+#include "base/arena.h"
+#include "base/bytes.h"
+
+#include <stdbool.h>
+
+enum {
+    CACHE_BYTES = 32 << 20,
+    CACHE_ROWS_MAX = 200, /* A part that is made from more is not kept. */
+    /* The size of the last id in a row's key. A search through all rows with the same ids before it
+     * is noted as one row; a part that needs a wider search is not kept. */
+    CACHE_LAST_ID = 8,
+};
+
+struct cache;
+
+/* txn: the last transaction before the first that writes. NULL: no memory. All functions do nothing
+ * where there is no cache. */
+struct cache *cache_create(uint64_t txn);
+void cache_destroy(struct cache *cache);
+
+/* The transaction with this number writes the row. */
+void cache_note_change(struct cache *cache, struct bytes key, uint64_t txn);
+
+/* The rows that a cached part depends on. The cache_note_*() functions below accept NULL for
+ * `rows`, and then do nothing. */
+struct cache_rows {
+    size_t count; /* More than CACHE_ROWS_MAX: it is not kept. */
+    uint32_t at[CACHE_ROWS_MAX];
+};
+void cache_note_row(struct cache_rows *rows, struct bytes key);
+/* The same for a search through all rows that begin with the key's first prefix_size bytes. */
+void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix_size);
+/* Adds the rows of another part, which this part is made from. */
+void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
+
+enum cache_kind {
+    CACHE_SHEET = 1,    /* (page, first day, last day): reads/shared/diary_cache.h */
+    CACHE_ENTRY_ID = 2, /* (index): the id of an entry, for references. */
+    CACHE_WORKS = 3,    /* (page): the facts of its corrected works. */
+    CACHE_RESULTS = 4,  /* (pupil, periods): means and final marks for a diary. */
+    CACHE_CLASS = 5,    /* (class): its grade and name. */
+    CACHE_PAGES = 6,    /* (class, group or pupil): the facts of its pages. */
+    CACHE_TALLIES = 7,  /* (page, first day, last day): what its pupils have there. */
+    CACHE_TEXTS = 8,    /* (first position, count): which of these entries have personal parts. */
+};
+/* The ids are in the brackets above; 0 where there is none. */
+struct cache_key {
+    uint64_t kind, school, id, from, to;
+};
+
+/* For whom a part is looked up. */
+struct cache_reader {
+    struct arena *arena;     /* Takes a copy of the part. */
+    struct cache_rows *rows; /* Of what the reader makes itself; NULL: nothing. */
+    uint64_t txn;            /* The number of its transaction. */
+};
+bool cache_find(struct cache *cache, const struct cache_key *key, const struct cache_reader *reader,
+    struct bytes *part);
+/* txn: in which the part was made from these rows. */
+void cache_put(struct cache *cache, const struct cache_key *key, uint64_t txn,
+    const struct cache_rows *rows, struct bytes part);
+
+#endif

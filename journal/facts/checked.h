@@ -1,0 +1,82 @@
+/* A table whose rows carry a checksum, which every read verifies. All tables of the journal are
+ * such tables, so that a flipped bit never changes what a person reads or a rule sees.
+ *
+ *     stored value: value ‖ CRC-32C u32 over key and value
+ *
+ * A row with a damaged key is not found under its own key. So where nothing is found, the rows on
+ * both sides of the gap are verified too, and the key must lie between theirs. A row that is stale
+ * or missing shows in the sums (sums.h).
+ *
+ * A read that finds damage fails its transaction with STATUS_VIEWS_DAMAGED and sets the flag that
+ * the table was opened with. The owner of the flag has all tables rebuilt from the log.
+ *
+ * Threads: those of the transaction. */
+#ifndef JOURNAL_FACTS_CHECKED_H
+#define JOURNAL_FACTS_CHECKED_H
+
+#include "journal/facts/cache.h"
+#include "storage/env.h"
+
+#include <stdatomic.h>
+
+struct sums;
+
+struct checked_table {
+    struct env_table table;
+    struct sums *sums; /* NULL: none are kept. */
+    atomic_bool *damaged;
+    struct cache *cache;     /* Hears of each write; NULL: none. */
+    struct cache_rows *rows; /* Notes what is read through this copy; NULL: nobody wants to know. */
+};
+
+/* As env_table(). */
+int checked_open(struct checked_table *table, struct env *env, const char *name,
+    atomic_bool *damaged, struct error *err);
+
+/* As txn_put(). No row is ever deleted. */
+void checked_put(struct txn *txn, struct checked_table table, struct bytes key, struct bytes value);
+
+/* As txn_append_room(). The caller writes the value, and then calls checked_seal(). */
+uint8_t *checked_append_room(
+    struct txn *txn, struct checked_table table, struct bytes key, size_t size);
+void checked_seal(
+    struct txn *txn, struct checked_table table, struct bytes key, uint8_t *value, size_t size);
+
+/* As txn_get(). */
+bool checked_get(
+    struct txn *txn, struct checked_table table, struct bytes key, struct bytes *value);
+
+/* A number made of the checksum that stands behind this value, which a read has given. */
+uint32_t checked_checksum(struct bytes value);
+
+/* For a question to every school that needs a row or two of each. Between these two calls txn does
+ * not wait for the first scan of a part (sums.h), because that would be a scan of all history. Rows
+ * are verified as ever, but one may be stale or missing until the scan finds that. So no verdict
+ * and no right may depend on them. Pass the result of the first call to the second. */
+const char *checked_glance_begin(struct txn *txn);
+void checked_glance_end(struct txn *txn, const char *begun);
+
+/* For a reader that misses a row, or cannot decode one. Keeps an earlier failure of txn. */
+void checked_fail(struct txn *txn, struct checked_table table);
+
+/* The rows from a key on, as long as they begin with its first prefix_size bytes. `from` is
+ * borrowed until checked_walk_close(). */
+struct checked_walk {
+    struct checked_table table;
+    struct cursor cursor;
+    struct bytes prefix;
+    bool is_ahead; /* The cursor stands at the next row already, which is this one: */
+    struct bytes key, row;
+};
+void checked_walk_open(struct checked_walk *walk, struct txn *txn, struct checked_table table,
+    struct bytes from, size_t prefix_size);
+/* The same without the first search: begin with checked_walk_seek(). The prefix is borrowed, and
+ * table.rows notes nothing. */
+void checked_walk_begin(
+    struct checked_walk *walk, struct txn *txn, struct checked_table table, struct bytes prefix);
+/* Goes on at this key. */
+void checked_walk_seek(struct checked_walk *walk, struct bytes from);
+bool checked_walk_next(struct checked_walk *walk, struct bytes *key, struct bytes *value);
+void checked_walk_close(struct checked_walk *walk);
+
+#endif

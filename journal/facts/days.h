@@ -1,0 +1,44 @@
+/* The days of a page, one after the other: its lessons, what was cancelled or moved from or to a
+ * day, and homework that is due.
+ *
+ * In the table the pages of a school stand side by side for each ten days, because they are written
+ * in the same days. So this skips from one ten days to the next.
+ *
+ * Days are numbers such as 20261123, and ranges include both ends. Lists are borrowed from the
+ * facts' arena. Threads: those of the transaction. */
+#ifndef JOURNAL_FACTS_DAYS_H
+#define JOURNAL_FACTS_DAYS_H
+
+#include "journal/facts/facts.h"
+
+/* Empty too where the transaction has failed. */
+struct fact_list days_on(struct facts *facts, uint64_t page, uint32_t day);
+
+/* Days with at least one fact. What was changed in memory is not seen. */
+struct days {
+    struct facts_walk walk;
+    struct facts *facts; /* Borrowed. */
+    uint64_t page;
+    uint32_t next, last;
+    uint32_t next_row;
+    struct fact_list row; /* Of the ten days that are read now. */
+};
+void days_open(
+    struct days *days, struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day);
+bool days_next(struct days *days, uint32_t *day, struct fact_list *list);
+void days_close(struct days *days);
+
+/* Where pages of this school year may have lessons: in the calendar years that it touches, because
+ * level 1 accepts lessons before and after it. A school year without days has no bounds. */
+void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day);
+
+/* Whether a fact of a day is a mark or an absence: those that have another day than their lesson
+ * stand there too. Only level 1 accepts them. */
+bool days_is_result(const struct fact *fact);
+
+/* Gives all marks and absences of these days, those that no longer stand too. What was changed in
+ * memory is not seen. False: result() said so, or the transaction has failed. */
+bool days_results(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day,
+    facts_each_cb result, void *arg);
+
+#endif

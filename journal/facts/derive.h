@@ -1,0 +1,63 @@
+/* What the `derive` function of an event (rules/event_table.h) works with, when it turns an
+ * accepted event into facts.
+ *
+ * The texts stay in the log. What an event leaves open, such as the page of a mark's lesson, is
+ * looked up in the facts that stand already. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_DERIVE_H
+#define JOURNAL_FACTS_DERIVE_H
+
+#include "journal/facts/facts.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+/* The event that another one refers to, and who acts in that other one. */
+struct derive_target {
+    uint64_t index; /* 0: there is none. */
+    uint32_t event;
+    uint32_t role; /* The zhurnal.v1.Role of the actor. It is set also where nothing is named. */
+    uint64_t author;
+    const struct fact *fact; /* Its first one; NULL: it has none. Borrowed until derive_add(). */
+};
+
+/* Called for each fact. */
+typedef void (*derive_cb)(void *arg, const struct fact *fact);
+
+/* One event on its way to its facts. */
+struct derivation {
+    struct facts *facts;
+    const Zhurnal__V1__Event *event;
+    struct derive_target target; /* What `refers_to` in the event's row names. */
+    /* Index, author, day and the other common fields are filled in. The union begins cleared. */
+    struct fact fact;
+    derive_cb add;
+    void *arg;
+};
+
+/* Adds d->fact as it is now. To leave several facts, change it and call this again. */
+static inline void derive_add(struct derivation *d)
+{
+    d->add(d->arg, &d->fact);
+}
+
+/* A number for a field of one byte. A larger one becomes 255. */
+static inline uint8_t derive_byte(uint32_t value)
+{
+    return value < UINT8_MAX ? (uint8_t)value : UINT8_MAX;
+}
+
+/* The lesson's LessonHeld in force; NULL: there is none. */
+const struct fact *derive_lesson(struct facts *facts, uint64_t lesson);
+/* The work's WorkSet in force; NULL: there is none. */
+const struct fact *derive_work(struct facts *facts, uint64_t work);
+
+/* In these two, held is a result of derive_lesson(). Only level 1 accepts an event of an unknown
+ * lesson, or of another day than its lesson. */
+static inline uint64_t derive_page_of(const struct fact *held)
+{
+    return held != NULL ? held->lesson.page : 0;
+}
+static inline bool derive_is_other_day(const struct derivation *d, const struct fact *held)
+{
+    return held != NULL && held->day != d->fact.day;
+}
+
+#endif

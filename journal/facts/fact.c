@@ -1,0 +1,66 @@
+#include "journal/facts/fact.h"
+
+#include "journal/entry/kind.h"
+
+static void append(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b)
+{
+    assert(rows->count < FACT_ROWS_MAX);
+
+    rows->at[rows->count++] =
+        (struct fact_row){.school = rows->school, .kind = kind, .a = a, .b = b};
+}
+
+void fact_rows_add(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b)
+{
+    bool is_new = a != 0;
+    for (size_t i = 0; i < rows->count && is_new; i++) {
+        is_new = rows->at[i].kind != kind || rows->at[i].a != a || rows->at[i].b != b;
+    }
+    if (is_new) {
+        append(rows, kind, a, b);
+    }
+}
+
+void fact_rows_add_one(struct fact_rows *rows, enum fact_row_kind kind)
+{
+    append(rows, kind, 0, 0);
+}
+
+/* Level 1 accepts lessons of pages that are not known. */
+void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page)
+{
+    if (page != 0) {
+        append(rows, ROW_DAYS, fact_ten_days(day), page);
+    }
+}
+
+bool fact_clashes(const struct fact *a, const struct fact *b)
+{
+    if (a->kind != b->kind) {
+        return false;
+    }
+    switch (a->kind) {
+    /* A row has only one fact of these kinds. */
+    case KIND(SCHOOL_REGISTERED):
+    case KIND(SUBJECT_DEFINED):
+    case KIND(CLASS_FORMED):
+    case KIND(CLASS_CLOSED):
+    case KIND(PAGE_OPENED):
+    case KIND(PERSON_REGISTERED):
+    case KIND(NODE_ADDED):
+        return true;
+    /* A lesson without an id is known by its page and its day. */
+    case KIND(LESSON_HELD):
+        return b->lesson.lesson != 0 || a->day == b->day;
+    case KIND(SCHOOL_YEAR_OPENED):
+        return a->year.year == b->year.year;
+    case KIND(ATTENDANCE_TAKEN):
+        return a->attendance.pupil == b->attendance.pupil;
+    case KIND(WORK_SET):
+        return a->work.work == b->work.work;
+    case KIND(MARK_SET):
+        return a->mark.pupil == b->mark.pupil && a->mark.work == b->mark.work && a->slot == b->slot;
+    default:
+        return false; /* Any number may be in force; or the latest one holds. */
+    }
+}

@@ -1,0 +1,392 @@
+/* A fact: what one accepted event says, as far as rules and searches need it. The event itself,
+ * with all its texts, stays in the log, and `index` and `offset` lead to it.
+ *
+ * A fact is never changed. What is corrected or voided gets `gone_index`, and the correction is a
+ * fact of its own. So the journal as it stood at any index is a question of comparing two numbers
+ * (fact_stood_at()).
+ *
+ * Facts stand in rows (facts/facts.h). A row holds all that one question asks for: everything
+ * recorded at a lesson, everybody who was ever in a class. One fact may stand in several rows.
+ *
+ * Rows are packed by their words in memory (packed.h). They never leave the machine, and are made
+ * anew from the log where JOURNAL_SCHEMA changes. */
+#ifndef JOURNAL_FACTS_FACT_H
+#define JOURNAL_FACTS_FACT_H
+
+#include <assert.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+/* What a row is about: its ids are in brackets. A new kind goes at the end, and may need a place in
+ * fact_row_has_two_ids() or fact_row_is_single(). */
+enum fact_row_kind {
+    ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, acting heads, extended limits. */
+    ROW_YEARS = 2,    /* (): school years and their periods. */
+    ROW_CALENDAR = 3, /* (): days without lessons, bells. */
+    ROW_SUBJECT = 4,  /* (subject) */
+    ROW_CLASS = 5,    /* (class): its pupils, class teachers and summary sheets. */
+    ROW_GROUP = 6,    /* (group): its pupils. */
+    ROW_PAGE = 7,     /* (page): teachers, plan, timetable, sign-offs, unlocks, corrected works. */
+    ROW_PAGES_OF = 8, /* (class, group or pupil): the pages opened for it. */
+    ROW_PERSON = 9,   /* (person): names, roles, posts, children, exemptions, excuses. */
+    ROW_PUPIL = 10,   /* (pupil): his classes, groups and plans. Each mark asks for them. */
+    ROW_DAYS =
+        11, /* (ten days, page): lessons, what was cancelled or moved, homework due (days.h). */
+    ROW_LESSON = 12,   /* (lesson): all that was recorded at it. */
+    ROW_WORK = 13,     /* (work) */
+    ROW_FINALS = 14,   /* (pupil, subject): final marks, and marks brought from elsewhere. */
+    ROW_REMARK = 15,   /* (remark): with its answers. */
+    ROW_MESSAGES = 16, /* (class or person, month): sent to it, or by it, or read by it. */
+    ROW_NODE = 17,     /* (node): its data directory; in school 0. */
+    ROW_NAMED_BY = 18, /* (year or subject): the classes, groups and pages that name it. */
+    ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
+    ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
+    /* The next three keep only their newest fact. */
+    ROW_SUBSCRIPTION = 21, /* (person, channel) */
+    ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
+    ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
+    ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
+    ROW_ENDED_SESSIONS = 25,   /* (person, accounts_period() of the entry's time) */
+    ROW_MERGES = 26,           /* (): which ids are one person (merges.h). */
+    ROW_WITNESSES = 27,        /* (): all that were ever recorded, and their ends. */
+    ROW_CALENDAR_ADDRESS = 28, /* (person, pupil): the newest CalendarAddressSet alone. */
+    ROW_FILES = 29,            /* It holds no facts: see files/file_rows.h. */
+    ROW_BLOCKS = 30,           /* (person or entry, which of them): blocks and acts (blocks.h). */
+    ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
+    ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
+    ROW_KINDS,
+};
+
+struct fact_row {
+    uint64_t school;
+    enum fact_row_kind kind;
+    uint64_t a, b; /* The ids in the brackets above; 0 where there is none. */
+};
+
+enum { FACT_ROWS_MAX = 4 };
+
+/* The rows in which one fact stands. A reference to its event leads to the first of them. */
+struct fact_rows {
+    uint64_t school;
+    size_t count;
+    struct fact_row at[FACT_ROWS_MAX];
+};
+
+struct fact {
+    uint64_t index;      /* Of the entry. */
+    uint64_t gone_index; /* Of the entry that replaced or voided it; 0: it is in force. */
+    int64_t recorded_at_ms;
+    uint64_t author; /* The person who acted; 0: none. */
+    uint32_t offset; /* Of the event's bytes in the entry's payload. */
+    uint32_t day;    /* Event.day. */
+    /* The words of 8 bytes begin with what changes most often from fact to fact (packed.h). */
+    uint16_t event; /* Its number in the entry, from 1. */
+    uint16_t kind;  /* The event's field in zhurnal.v1.Event. */
+    uint8_t
+        slot; /* A bell of the day; of a mark, the first or second for the same work. 0: none. */
+    uint8_t timeliness;  /* A zhurnal.v1.Timeliness. */
+    uint16_t gone_event; /* The event of gone_index that replaced or voided it. */
+    union {
+        uint64_t ids[2]; /* Most facts begin with those of their row: a and b. */
+        struct {
+            uint64_t school;
+            int32_t utc_offset_minutes;
+        } school;
+        struct {
+            int64_t from_ms;
+            int32_t minutes;
+        } utc_offset;
+        struct {
+            uint32_t day_end_minutes, next_day_minutes;
+            uint32_t checking_days, composition_days, refuse_after_days, marks_minimum;
+            bool next_school_day;
+        } policy;
+        struct {
+            uint64_t year;
+            uint32_t first_day, last_day;
+            uint8_t week_days;
+        } year;
+        struct {
+            uint64_t period, year;
+            uint32_t first_day, last_day;
+            uint8_t period_kind, number, first_grade, last_grade;
+        } period;
+        struct {
+            bool whole_school, no_lessons;
+            uint8_t as_weekday;
+        } calendar;
+        struct {
+            uint64_t class_id, year;
+            uint8_t grade, shift;
+        } class_formed;
+        struct {
+            uint64_t subject;
+            uint8_t scale;
+            bool marked;
+        } subject;
+        struct {
+            uint64_t group, year;
+        } group;
+        /* PupilEnrolled, PupilLeft, PupilMoved, GroupJoined, GroupLeft. */
+        struct {
+            uint64_t pupil;
+            uint64_t from, to; /* Classes or groups; 0: none. */
+            /* PupilLeft from feature level 9 on: he does not come to what was planned for later. */
+            bool for_good;
+        } move;
+        struct {
+            uint64_t page, owner, subject, year;
+            uint8_t owner_kind; /* A Zhurnal__V1__PageOpened__OwnerCase. */
+        } page;
+        /* TeachingAssigned and ClassTeacherAssigned, and their ends. */
+        struct {
+            uint64_t person;
+            uint64_t of; /* The page or the class. */
+            uint32_t from_day, to_day;
+        } post;
+        /* RoleGranted, RoleRevoked, ActingHeadAppointed. */
+        struct {
+            uint64_t person, class_id;
+            uint32_t from_day, to_day;
+            uint8_t role;
+        } role;
+        /* PersonRegistered, PersonUpdated: numbers of parts, 0 where it says nothing. */
+        struct {
+            uint64_t person;
+            uint32_t surname, given_name, patronymic, birth_date;
+        } person;
+        struct {
+            uint64_t person, dropped;
+            /* Only in what merges.h shows of a pupil: a class or group that the dropped id was in.
+             */
+            uint64_t owner;
+        } merge;
+        /* IndividualPlanSet, ExemptionSet. */
+        struct {
+            uint64_t pupil, subject;
+            uint32_t from_day, to_day;
+        } plan;
+        struct {
+            uint64_t guardian, pupil;
+            uint8_t guardian_kind;
+            bool restricted;
+        } guardian;
+        struct {
+            uint64_t lesson, page;
+            uint32_t plan_number;
+            uint32_t number; /* With which level 1 recorded it. 0: the page counts it. */
+        } lesson;
+        /* LessonCancelled, LessonMoved. */
+        struct {
+            uint64_t page;
+            uint32_t to_day;
+            uint8_t to_slot;
+        } change;
+        struct {
+            uint64_t absent, substitute;
+            uint64_t page, held_page; /* 0: all pages of the absent teacher; the same page. */
+            uint32_t from_day, to_day;
+        } substitution;
+        struct {
+            uint64_t person;
+            uint32_t from_day, to_day;
+        } away;
+        /* The roll call itself has no pupil; each pupil who was absent or late has a fact beside
+         * it. */
+        struct {
+            uint64_t lesson, page, pupil;
+            uint16_t late_minutes;
+            uint8_t code;   /* A zhurnal.v1.AttendanceCode. */
+            bool other_day; /* Than its lesson: only level 1 accepts it. */
+        } attendance;
+        struct {
+            uint64_t pupil;
+            uint32_t from_day, to_day;
+            uint8_t reason;
+        } excuse;
+        /* HomeworkSet, NoteAdded, CommentAdded, which alone names a pupil here. */
+        struct {
+            uint64_t lesson, page, pupil;
+            uint32_t due_day; /* Of homework alone. */
+            /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the rest. */
+            uint32_t whole_offset;
+            uint64_t whole_index;
+        } text;
+        /* WorkSet, WrittenWorkChecked. */
+        struct {
+            uint64_t lesson, page, work;
+            uint32_t finished_day;
+            uint8_t work_kind, weight, marks;
+            bool reweighed; /* It replaces another one: marks that stand may have its old weight. */
+        } work;
+        struct {
+            uint64_t lesson, page, pupil, work; /* The lesson is the work's, where there is one. */
+            uint8_t number, mark_kind, weight;
+            bool other_day; /* As above. */
+        } mark;
+        /* FinalMarkSet, MarksBrought. */
+        struct {
+            uint64_t pupil, subject, period, page;
+            uint8_t number, mark_kind; /* 0 where another school's sheet has no final mark. */
+            bool of_lessons;           /* One of the marks that the sheet has beside it. */
+        } final;
+        /* One for each remark of an InspectionRecorded, and its answers. */
+        struct {
+            uint64_t remark, page;
+            uint32_t due_day;
+        } remark;
+        /* PageSignedOff, UnlockGranted. */
+        struct {
+            uint64_t page, period;
+            uint32_t to_day;
+        } control;
+        struct {
+            uint64_t page, teacher;
+            uint32_t from_day, to_day, due_day;
+        } extension;
+        /* SummarySheetIssued, YearClosed. */
+        struct {
+            uint64_t of; /* The class or the year. */
+            uint64_t period;
+            uint32_t revision;
+        } closing;
+        /* MessageSent, one for each that it is for, and one for its author; MessageRead;
+         * DiaryAcknowledged. */
+        struct {
+            uint64_t of;            /* The class or person in whose row it stands. */
+            uint64_t message;       /* Of a MessageRead or an answer: the message's index */
+            uint16_t message_event; /* and its event. */
+        } message;
+        struct {
+            uint64_t node;
+            uint8_t directory[16];
+        } node;
+        struct {
+            uint64_t person;
+            uint64_t login[2]; /* The first 16 bytes of the login's HMAC. */
+            int64_t expires_ms;
+            bool one_time;
+        } credential;
+        struct {
+            uint64_t person, session;
+        } session_ended;
+        struct {
+            uint64_t person;
+            uint64_t since_index; /* Since when it holds without a break. */
+            uint8_t channel;
+            uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
+        } subscription;
+        struct {
+            uint64_t person, pupil;
+            bool ended;
+        } calendar_address;
+        struct {
+            uint64_t through_index;
+        } notices;
+        /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
+         */
+        struct {
+            uint64_t pupil;
+            uint32_t to_day; /* Of PrintoutIssued: the last day that it shows. */
+            bool weekly;
+        } printout;
+        /* WitnessRecorded, WitnessEnded. */
+        struct {
+            uint8_t key[32]; /* Ed25519. */
+        } witness;
+        /* TextsBlocked. A TextsErased repeats the facts of its block. */
+        struct {
+            uint64_t person;       /* 0: anybody. */
+            uint64_t before_index; /* It is never above the index of the block. */
+            uint8_t entry_id[16];
+            uint32_t number;    /* Counts the school's blocks, from 1. */
+            uint8_t categories; /* Bits: 1 << zhurnal.v1.TextCategory. */
+            uint8_t fact_count; /* How many facts the event has. 0 in all but its first. */
+            bool has_entry_id;
+        } block;
+        /* DataRequested, RequestAnswered. */
+        struct {
+            uint64_t requester; /* 0: not known. It stands where a message has `of`. */
+            uint64_t person;
+            uint64_t index; /* Of an answer: the request's index */
+            uint16_t event; /* and its event. */
+            uint8_t request_kind, reason;
+            uint32_t received_day;
+        } request;
+    };
+};
+
+static_assert(sizeof(struct fact) <= 96, "a lesson's row holds dozens of them");
+
+/* Facts are compared and stored by their bytes, so the padding is cleared too. */
+static inline void fact_clear(struct fact *fact)
+{
+    memset(fact, 0, sizeof *fact);
+}
+
+/* Up to ten days of a page stand together: 2026112 is from the 20th to the 29th. */
+static inline uint32_t fact_ten_days(uint32_t day)
+{
+    return day / 10;
+}
+
+/* Messages of a month stand together: a person receives thousands in a school life. 202611 */
+static inline uint32_t fact_month(uint32_t day)
+{
+    return day / 100;
+}
+
+/* Whether the fact stood in the journal when the entry at index had been applied; 0: whether it
+ * stands now. */
+static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
+{
+    return index == 0 ? fact->gone_index == 0
+                      : fact->index <= index && (fact->gone_index == 0 || fact->gone_index > index);
+}
+
+static inline bool fact_row_equals(const struct fact_row *a, const struct fact_row *b)
+{
+    return a->a == b->a && a->b == b->b && a->kind == b->kind && a->school == b->school;
+}
+
+/* For tables in memory. Its upper bits are the best. */
+static inline uint64_t fact_row_hash(const struct fact_row *row)
+{
+    enum { HALF = 32 };
+    const uint64_t odd = UINT64_C(0x9E3779B97F4A7C15);
+    uint64_t hash = (row->school ^ row->kind) * odd;
+    hash = (hash ^ hash >> HALF ^ row->a) * odd;
+    return (hash ^ hash >> HALF ^ row->b) * odd;
+}
+
+/* Whether a row of this kind holds its newest fact alone. */
+static inline bool fact_row_is_single(enum fact_row_kind kind)
+{
+    return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK;
+}
+
+/* Whether rows of this kind are told apart by a and b, and not by a alone. */
+static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
+{
+    return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||
+        kind == ROW_ENDED_SESSIONS || kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT ||
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS;
+}
+
+/* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher
+ * who is his own substitute has one row, not two. */
+void fact_rows_add(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b);
+/* Adds a row of which a school has only one, such as ROW_SCHOOL. */
+void fact_rows_add_one(struct fact_rows *rows, enum fact_row_kind kind);
+/* Adds the ROW_DAYS row of the page that holds this day. It adds nothing if the page is 0. */
+void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page);
+
+/* For feature level 1 only: whether two facts of the same first row have the same key, such as one
+ * pupil's mark for one work. The later fact then retires the earlier one. From level 2 on the rule
+ * of each event refuses the later one instead. */
+bool fact_clashes(const struct fact *a, const struct fact *b);
+
+#endif

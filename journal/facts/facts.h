@@ -1,0 +1,163 @@
+/* The facts of the journal in their rows, as rules and readers see them.
+ *
+ * A row that was asked for is kept in memory, and all changes stay there until facts_write() puts
+ * each changed row once. So the events of an entry see each other; an entry that is refused at its
+ * last event leaves nothing behind; and a check works in a read transaction.
+ *
+ * For most callers a `struct facts` serves one entry, or one answer. The judge of a log has one for
+ * all entries, since they ask for the same classes, pages and persons again and again.
+ *
+ * Table `facts`, key: school u64 ‖ row's kind u8 ‖ a u64 ‖ b u64, where the kind has one; value:
+ * the facts (packed.h).
+ *
+ * Threads: those of the transaction. Failures are the transaction's. When an allocation fails, it
+ * fails with the status of the arena. */
+#ifndef JOURNAL_FACTS_FACTS_H
+#define JOURNAL_FACTS_FACTS_H
+
+#include "base/arena.h"
+#include "journal/facts/checked.h"
+#include "journal/facts/fact.h"
+#include "journal/facts/row_cache.h"
+
+enum {
+    FACTS_KEY_SIZE = 8 + 1 + 8 + 8, /* At most. */
+    /* Facts in one row. The judge refuses what would make it longer, and counts the rows that it
+     * reads. So which facts stand together changes only with a feature level. */
+    FACTS_ROW_MAX = 4000,
+};
+
+struct loaded_row; /* A row in memory. */
+
+/* A hash table, which grows with the number of rows. */
+struct facts_rows {
+    struct arena *arena; /* Borrowed; holds the rows. */
+    struct loaded_row **buckets;
+    unsigned bucket_bits;
+    size_t count;
+};
+
+/* What merges.h has read about the school, for one entry or answer. */
+struct facts_merges {
+    /* Merges count as they stood at this index. 0: now. A reader may change `as_of` for a moment,
+     * and still sees the same persons. */
+    uint64_t as_of;
+    bool is_read;
+    bool has_any;
+    const struct fact *at; /* Row ROW_MERGES. */
+    size_t count;
+    uint64_t filter[16]; /* A bit for the hash of each id that a merge names. */
+};
+
+struct facts {
+    struct txn *txn;
+    struct checked_table table;
+    struct arena *arena; /* Borrowed; of the entry or the answer. */
+    uint64_t school;
+    /* For readers of the past: people.h answers as the journal stood at this index. 0: now. */
+    uint64_t as_of;
+    /* For an entry before feature level 9: facts are derived and answered as they were then. */
+    bool until_level_8;
+    bool until_level_9; /* The same for an entry before feature level 10. */
+    /* For an entry from feature level 10 on: rows that are read and not kept count against the
+     * arena's limit too. So no entry can keep the judge busy for long. */
+    bool counts_reads;
+    struct facts_rows own;       /* Of this entry alone. */
+    struct facts_rows brief;     /* The same, but counted like `shared`. */
+    struct facts_rows shared;    /* Of all entries: what they ask for again and again. */
+    struct row_cache *row_cache; /* Of all entries: stored rows. NULL: none are kept. */
+    uint64_t turn;               /* Counts the calls of facts_next(). */
+    uint64_t changes;            /* Counts the changes of rows of the school, up to ROW_PUPIL. */
+    /* Of each kind the row that was asked for last, in this entry: it is mostly the next one too.
+     */
+    struct loaded_row *recent[ROW_KINDS];
+    struct loaded_row *changed;
+    struct facts_merges merges;
+};
+
+void facts_init(struct facts *facts, struct txn *txn, struct checked_table table,
+    struct arena *arena, uint64_t school);
+
+/* For the judge of a log: rows of the school stay in these two from one entry to the next. Begin
+ * each entry with facts_next(). */
+void facts_init_judge(
+    struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept);
+/* The rows that are kept must be as txn has them. An entry's arena counts them as if it held
+ * them, so that its limit is reached at the same place on every node. */
+void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint64_t school);
+/* Forgets the changes since facts_next(): the entry is refused. */
+void facts_undo(struct facts *facts);
+
+/* Oldest first; of one entry, in the order of its events. A correction stands right behind what it
+ * corrects (feature level 7). */
+struct fact_list {
+    const struct fact *at;
+    size_t count;
+};
+
+/* The row as rules and readers see it: persons who were merged are one (merges.h). Borrowed until
+ * the row is next changed, or the arena is reset. */
+struct fact_list facts_row(struct facts *facts, const struct fact_row *row);
+/* The row as it is stored, with the ids that its events named. Only these facts can be retired. */
+struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
+/* The same for a row of the facts' own school. */
+struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
+
+/* The fact in force, of a kind of which a row has only one. NULL: there is none.
+ */
+const struct fact *facts_only(struct fact_list list, uint16_t kind);
+
+/* The oldest fact in force of a kind, as facts_only(facts_of(…)) finds it. The judge unpacks the
+ * row only so far: each entry asks this of long rows, and the answer stands at their beginning. */
+const struct fact *facts_first(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
+
+/* Adds the fact to all its rows, at the end. in_place: right behind what its event has retired
+ * there. False where one of them is full: then nothing was added. */
+bool facts_add(
+    struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place);
+/* The event of the entry at index replaces or voids the fact, in all its rows. */
+void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
+    uint64_t index, uint32_t event);
+
+/* The event's first fact in this list; NULL: there is none. */
+const struct fact *facts_find_in(struct fact_list list, uint64_t index, uint32_t event);
+/* The same in a row as it is stored. */
+const struct fact *facts_find(
+    struct facts *facts, const struct fact_row *row, uint64_t index, uint32_t event);
+
+/* Puts what has changed. txn must be a write transaction. Does nothing where it has failed. */
+void facts_write(struct facts *facts);
+
+/* Gives each fact of a row of the school as the table has it, and keeps none: what was changed in
+ * memory is not seen. It notes nothing for the cache: days.h has noted the page. False: each() said
+ * so, or txn has failed. */
+typedef bool (*facts_each_cb)(void *arg, const struct fact *fact);
+bool facts_scan(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, facts_each_cb each, void *arg);
+
+/* All rows of one kind, by their ids: every class, every person; or, with a, every month of a
+ * person's messages. What was changed in memory is not seen. */
+struct facts_walk {
+    struct facts *facts; /* Borrowed. */
+    struct checked_walk walk;
+    uint8_t from[FACTS_KEY_SIZE];
+    struct fact_row row; /* Where it stands, and what is there. */
+    struct bytes value;
+    bool as_stored;    /* Set it after opening, to get the rows as facts_stored() gives them. */
+    bool is_of_merged; /* It goes through the rows of several ids. `row` is the next to look for. */
+};
+void facts_walk_open(struct facts_walk *walk, struct facts *facts, enum fact_row_kind kind,
+    uint64_t a, uint64_t from_b);
+/* For days.h: all days of the school. A part of an answer that is kept (cache.h) then depends on
+ * all days of this page, also on those that have no row yet. Begin with facts_walk_seek(). */
+void facts_walk_days(struct facts_walk *walk, struct facts *facts, uint64_t page);
+/* The list is borrowed from the facts' arena. */
+bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_list *list);
+/* Goes to this row, or to the next one there is, and says which. */
+bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row);
+/* The facts of the row that it stands at. */
+bool facts_walk_read(struct facts_walk *walk, struct fact_list *list);
+void facts_walk_close(struct facts_walk *walk);
+
+#endif

@@ -1,0 +1,93 @@
+/* Persons who were merged. This is the only home of what a PersonsMerged means for the facts.
+ *
+ * A merge changes no stored fact: each keeps the id that its event named. facts.h shows the rows
+ * through this module, so rules and readers see one person, under the id that was kept. They see
+ * two again when the merge is voided, and when they read the journal as it stood before it.
+ *
+ * The id that is kept may be dropped by a later merge. A dropped id is never merged again.
+ *
+ * Lists and copies live in the facts' arena. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_MERGES_H
+#define JOURNAL_FACTS_MERGES_H
+
+#include "journal/facts/facts.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+enum { MERGES_IDS_MAX = 16 }; /* Of one person. The rule of PersonsMerged sees to it. */
+
+/* ---- ids ---- */
+
+/* The id under which this person is shown: the same one, unless a merge has dropped it. */
+uint64_t merges_kept(struct facts *facts, uint64_t person);
+/* Whether a merge in force has kept this id, or dropped it. */
+bool merges_name(struct facts *facts, uint64_t person);
+/* The merge in force that has dropped this id; NULL: there is none. */
+const struct fact *merges_dropping(struct facts *facts, uint64_t person);
+
+struct merges_ids {
+    size_t count;
+    uint64_t at[MERGES_IDS_MAX];
+};
+/* This id first, then all that were merged into it. Whoever needs all that the log says about a
+ * person asks for merges_ids_of(merges_kept(id)). */
+struct merges_ids merges_ids_of(struct facts *facts, uint64_t person);
+
+/* ---- facts and events ---- */
+
+enum { MERGES_FIELDS_MAX = 2 };
+/* Where the fact names persons who can be dropped. Returns how many places there are. */
+size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX]);
+/* The stored fact with the kept ids: itself, or a copy. NULL stays NULL. */
+const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fact);
+/* The same for an event. *kept, if not NULL, gets one of the ids that were put in. */
+const Zhurnal__V1__Event *merges_rename_event(
+    struct facts *facts, const Zhurnal__V1__Event *event, uint64_t *kept);
+
+/* The row ROW_PUPIL of this id with all that was merged into it, also if it is dropped itself.
+ *
+ * On each day the pupil is in the class of the kept id, or else in that of the dropped one. Groups
+ * of the dropped id count while its class is the pupil's. Moves that are recorded after the merge
+ * go on from there. */
+struct fact_list merges_moves_of(struct facts *facts, uint64_t person);
+
+/* ---- for facts.c and the files merged_*.c ---- */
+
+void merges_read(struct facts *facts);
+
+/* Whether the school has a merge in force. Below level 10 the judge reads nothing to know that. */
+static inline bool merges_exist(struct facts *facts)
+{
+    if (!facts->merges.is_read) {
+        merges_read(facts);
+    }
+    return facts->merges.has_any;
+}
+
+/* Whether a row of this kind may look different from how it is stored. */
+static inline bool merges_concern(struct facts *facts, enum fact_row_kind kind)
+{
+    const uint64_t kinds = 1U << ROW_CLASS | 1U << ROW_GROUP | 1U << ROW_PAGE | 1U << ROW_PAGES_OF |
+        1U << ROW_PERSON | 1U << ROW_PUPIL | 1U << ROW_DAYS | 1U << ROW_LESSON | 1U << ROW_FINALS |
+        1U << ROW_MESSAGES | 1U << ROW_NAMED_BY | 1U << ROW_ACCOUNT | 1U << ROW_SUBSCRIPTION |
+        1U << ROW_PRINTOUT;
+    static_assert(ROW_KINDS <= 64, "each kind has a bit");
+    return (kinds >> kind & 1) != 0 && merges_exist(facts);
+}
+
+/* The row as it is shown. */
+struct fact_list merges_show(
+    struct facts *facts, const struct fact_row *row, struct fact_list stored);
+/* Puts the kept ids into facts of lessons. Returns how many facts are left. */
+size_t merges_rename_all(struct facts *facts, struct fact *list, size_t count);
+/* Sets row->b to the first one from there on that any id of the person row->a has. False: there is
+ * none. */
+bool merges_next_row(struct facts *facts, struct fact_row *row);
+
+/* A list of facts while it is made. If memory ends, the transaction fails and nothing is added. */
+struct merges_list {
+    struct fact *at;
+    size_t count, room;
+};
+void merges_append(struct facts *facts, struct merges_list *list, const struct fact *fact);
+
+#endif

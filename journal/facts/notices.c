@@ -1,0 +1,61 @@
+#include "journal/facts/notices.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+
+enum { AGAIN_DAYS = 7 }; /* A diary that was printed on a Friday may be missed on Monday. */
+
+/* Each row holds its newest fact alone. */
+static const struct fact *find(struct fact_list list, uint16_t kind)
+{
+    return list.count > 0 && list.at[0].kind == kind ? &list.at[0] : NULL;
+}
+
+const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel)
+{
+    return find(facts_of(facts, ROW_SUBSCRIPTION, person, channel), KIND(SUBSCRIPTION_SET));
+}
+
+/* A link that is younger than the address has followed a restriction, or the end of another link.
+ * The address does not come back with it. */
+const struct fact *notices_calendar(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today)
+{
+    const struct fact *set = person != 0
+        ? find(facts_of(facts, ROW_CALENDAR_ADDRESS, person, pupil), KIND(CALENDAR_ADDRESS_SET))
+        : NULL;
+    if (set == NULL || set->calendar_address.ended || merges_kept(facts, person) != person) {
+        return NULL;
+    }
+    if (person == pupil) {
+        return people_enrolment(facts, pupil, today) != NULL ? set : NULL;
+    }
+    const struct fact *link = people_guardian(facts, person, pupil, today);
+    return link != NULL && !link->guardian.restricted && link->index < set->index ? set : NULL;
+}
+
+uint64_t notices_through(struct facts *facts)
+{
+    const struct fact *newest = find(facts_of(facts, ROW_NOTICES, 0, 0), KIND(NOTICE_PROGRESS));
+    return newest != NULL ? newest->notices.through_index : 0;
+}
+
+const struct fact *notices_printout(struct facts *facts, uint64_t pupil)
+{
+    return find(facts_of(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
+}
+
+uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)
+{
+    const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
+    return last != NULL ? last->printout.to_day : 0;
+}
+
+bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today)
+{
+    const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
+    return notices_printout(facts, pupil) != NULL ||
+        (last != NULL && civil_day_number(today) - civil_day_number(last->day) < AGAIN_DAYS);
+}

@@ -1,0 +1,25 @@
+/* What stands about notices and printed diaries: subscriptions, how far their notices are sent, who
+ * asked for a diary on paper. Of each the newest event alone counts. Threads: those of the facts'
+ * transaction. */
+#ifndef JOURNAL_FACTS_NOTICES_H
+#define JOURNAL_FACTS_NOTICES_H
+
+#include "journal/facts/facts.h"
+
+/* The person's SubscriptionSet in force; NULL: there is none. */
+const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel);
+/* The CalendarAddressSet by which the person's address of this pupil's calendar holds today; NULL:
+ * none does. */
+const struct fact *notices_calendar(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today);
+/* Up to this index deliverers have taken the notices over; 0: they have not begun. */
+uint64_t notices_through(struct facts *facts);
+/* The PrintoutRequested in force; NULL: nobody asks for this pupil's diary on paper. */
+const struct fact *notices_printout(struct facts *facts, uint64_t pupil);
+/* The last day of the diaries that were printed for whoever asked; 0: there is none. */
+uint32_t notices_printed_to(struct facts *facts, uint64_t pupil);
+/* Whether the family waits for it; or did, and it was printed less than a week ago: the paper may
+ * have jammed. */
+bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today);
+
+#endif

@@ -1,0 +1,185 @@
+#include "journal/facts/packed.h"
+
+#include "base/integer.h"
+
+#include <string.h>
+
+enum {
+    WORD = 8,
+    WORDS = sizeof(struct fact) / WORD,
+    OFFSET_WORD = offsetof(struct fact, offset) / WORD,
+    EVENT_WORD = offsetof(struct fact, event) / WORD,
+    HEAD_SIZE = 2,
+    /* The byte before a word. */
+    NUMBER = 0x0f,
+    SIZE_SHIFT = 4,
+    SIZE_MASK = 0x07,
+    LAST = 0x80,
+};
+
+static_assert(sizeof(struct fact) % WORD == 0 && WORDS <= NUMBER + 1, "each word has a number");
+static_assert(offsetof(struct fact, offset) % WORD == 0 && offsetof(struct fact, event) % WORD == 0,
+    "expect() changes the beginnings of their words");
+
+typedef uint64_t __attribute__((may_alias)) fact_word;
+
+/* What the first fact of a row is compared with. */
+static void make_first(const struct fact_row *row, struct fact *first)
+{
+    fact_clear(first);
+    first->ids[0] = row->a;
+    first->ids[1] = row->b;
+}
+
+/* The word, with other bytes at its beginning. The processor would wait if they were written to
+ * memory, and the whole word were read from there. */
+static inline uint64_t begin_with(uint64_t word, const void *bytes, size_t size)
+{
+    memcpy(&word, bytes, size);
+    return word;
+}
+
+/* Events of an entry stand one behind the other, and many have the same size. So the next fact is
+ * expected as far on as the last two are from each other. words: those of the last fact. */
+static inline void expect(uint64_t words[WORDS], const struct fact *last, const struct fact *before)
+{
+    uint32_t of_one_entry = last->index == before->index;
+    uint32_t offset = last->offset + of_one_entry * (last->offset - before->offset);
+    uint16_t event =
+        (uint16_t)(last->event + of_one_entry * (uint32_t)(last->event - before->event));
+    words[OFFSET_WORD] = begin_with(words[OFFSET_WORD], &offset, sizeof offset);
+    words[EVENT_WORD] = begin_with(words[EVENT_WORD], &event, sizeof event);
+}
+
+/* ---- writing ---- */
+
+size_t packed_room(size_t count)
+{
+    return HEAD_SIZE + count * WORDS * (1 + WORD);
+}
+
+/* Writes all 8 bytes, but those above the size are written again, by what follows. */
+static uint8_t *put_word(uint8_t *at, unsigned number, uint64_t difference)
+{
+    unsigned size = WORD - (unsigned)__builtin_clzll(difference | 1) / 8;
+    *at = (uint8_t)(number | (size - 1) << SIZE_SHIFT);
+    put_u64_le(at + 1, difference);
+    return at + 1 + size;
+}
+
+static uint8_t *put_fact(uint8_t *at, const struct fact *fact, uint64_t expected[WORDS])
+{
+    const fact_word *words = (const fact_word *)fact;
+    unsigned differing =
+        0; /* A bit for each word. A branch for each would often be guessed wrong. */
+#pragma GCC unroll 16
+    for (unsigned i = 0; i < WORDS; i++) {
+        differing |= (unsigned)(words[i] != expected[i]) << i;
+    }
+    differing |= differing == 0; /* A fact that is as expected has a word too. */
+    uint8_t *last;
+    do {
+        unsigned i = (unsigned)__builtin_ctz(differing);
+        last = at;
+        at = put_word(at, i, words[i] ^ expected[i]);
+        expected[i] = words[i];
+        differing &= differing - 1;
+    } while (differing != 0);
+    *last |= LAST;
+    return at;
+}
+
+size_t packed_write(
+    const struct fact_row *row, const struct fact *facts, size_t count, uint8_t *out)
+{
+    assert(count <= UINT16_MAX);
+
+    struct fact first;
+    uint64_t expected[WORDS];
+    const struct fact *before = &first;
+    uint8_t *at = out;
+    make_first(row, &first);
+    memcpy(expected, &first, sizeof first);
+    *at++ = (uint8_t)count;
+    *at++ = (uint8_t)(count >> 8);
+    for (size_t i = 0; i < count; i++) {
+        at = put_fact(at, &facts[i], expected);
+        expect(expected, &facts[i], before);
+        before = &facts[i];
+    }
+    return (size_t)(at - out);
+}
+
+/* ---- reading ---- */
+
+size_t packed_count(struct bytes packed)
+{
+    return packed.size >= HEAD_SIZE ? (size_t)(packed.data[0] | packed.data[1] << 8) : 0;
+}
+
+/* The word at this place, where less than 8 bytes are left. */
+static uint64_t get_last_word(struct bytes packed, size_t at)
+{
+    uint64_t word = 0;
+    for (size_t i = packed.size; i > at; i--) {
+        word = word << 8 | packed.data[i - 1];
+    }
+    return word;
+}
+
+/* Changes the fact that was expected. Returns where the next one begins: behind the end if the row
+ * is malformed. */
+static size_t read_fact(struct bytes packed, size_t at, uint64_t words[WORDS])
+{
+    unsigned head;
+    do {
+        if (at >= packed.size || (packed.data[at] & NUMBER) >= WORDS) {
+            return SIZE_MAX;
+        }
+        head = packed.data[at++];
+        unsigned size = 1 + (head >> SIZE_SHIFT & SIZE_MASK);
+        uint64_t word =
+            packed.size - at >= WORD ? get_u64_le(packed.data + at) : get_last_word(packed, at);
+        words[head & NUMBER] ^= word & UINT64_MAX >> 8 * (WORD - size);
+        at += size;
+    } while ((head & LAST) == 0);
+    return at;
+}
+
+struct bytes packed_facts(struct bytes packed)
+{
+    size_t head = packed.size >= HEAD_SIZE ? HEAD_SIZE : packed.size;
+    return bytes_of(packed.data + head, packed.size - head);
+}
+
+bool packed_read_some(
+    const struct fact_row *row, struct bytes *rest, struct fact *facts, size_t from, size_t to)
+{
+    struct fact first;
+    const struct fact *last = from > 0 ? &facts[from - 1] : &first;
+    const struct fact *before = from > 1 ? &facts[from - 2] : &first;
+    const struct bytes packed = *rest;
+    size_t at = 0;
+    make_first(row, &first);
+    uint64_t words[WORDS];
+    memcpy(words, last, sizeof words);
+    for (size_t i = from; i < to; i++) {
+        expect(words, last, before);
+        at = read_fact(packed, at, words);
+        memcpy(&facts[i], words, sizeof words);
+        before = last;
+        last = &facts[i];
+    }
+    if (at > packed.size) {
+        return false;
+    }
+    *rest = bytes_of(packed.data + at, packed.size - at);
+    return true;
+}
+
+bool packed_read(const struct fact_row *row, struct bytes packed, struct fact *facts)
+{
+    struct bytes rest = packed_facts(packed);
+    return packed.size >= HEAD_SIZE &&
+        packed_read_some(row, &rest, facts, 0, packed_count(packed)) && rest.size == 0;
+}

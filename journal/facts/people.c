@@ -1,0 +1,420 @@
+#include "journal/facts/people.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+const struct fact *people_in_force(struct fact_list list, uint16_t kind)
+{
+    for (size_t i = list.count; i > 0; i--) {
+        if (list.at[i - 1].kind == kind && list.at[i - 1].gone_index == 0) {
+            return &list.at[i - 1];
+        }
+    }
+    return NULL;
+}
+
+/* Both inclusive; 0 is open. */
+static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
+{
+    return from_day <= day && (to_day == 0 || day <= to_day);
+}
+
+static bool holds(const struct facts *facts, const struct fact *fact)
+{
+    return fact_stood_at(fact, facts->as_of);
+}
+
+/* ---- posts ---- */
+
+/* An end that was recorded before feature level 8 has no first day: it ended all posts that had
+ * been given, also those that begin later. */
+static bool ends(const struct facts *facts, const struct fact *fact, const struct fact *assigned)
+{
+    uint16_t ended = assigned->kind == KIND(TEACHING_ASSIGNED) ? KIND(TEACHING_ENDED)
+                                                               : KIND(CLASS_TEACHER_ENDED);
+    return fact->kind == ended && holds(facts, fact) &&
+        fact->post.person == assigned->post.person && fact->post.of == assigned->post.of &&
+        (fact->post.from_day == 0 || assigned->post.from_day <= fact->post.to_day);
+}
+
+/* A post that was given later is not ended by what was said before it. */
+static bool has_ended(
+    const struct facts *facts, struct fact_list list, const struct fact *assigned, uint32_t day)
+{
+    for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
+        if (ends(facts, fact, assigned) && fact->post.to_day < day) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* list: of the page or the class. */
+static const struct fact *find_post(const struct facts *facts, struct fact_list list,
+    uint16_t assigned, uint64_t person, uint32_t day)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == assigned && holds(facts, fact) && fact->post.person == person &&
+            covers(fact->post.from_day, fact->post.to_day, day) &&
+            !has_ended(facts, list, fact, day)) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+const struct fact *people_teaching(
+    struct facts *facts, uint64_t person, uint64_t page, uint32_t day)
+{
+    return find_post(
+        facts, facts_of(facts, ROW_PAGE, page, 0), KIND(TEACHING_ASSIGNED), person, day);
+}
+
+const struct fact *people_class_teacher(
+    struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day)
+{
+    return find_post(
+        facts, facts_of(facts, ROW_CLASS, class_id, 0), KIND(CLASS_TEACHER_ASSIGNED), person, day);
+}
+
+uint32_t people_post_end(
+    const struct facts *facts, struct fact_list list, const struct fact *assigned)
+{
+    uint32_t end = assigned->post.to_day;
+    for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
+        if (ends(facts, fact, assigned) && (end == 0 || fact->post.to_day < end)) {
+            end = fact->post.to_day;
+        }
+    }
+    return end;
+}
+
+/* The last day of an absence that includes this day; 0: there is none. */
+static uint32_t end_of_absence(const struct facts *facts, struct fact_list list, uint32_t day)
+{
+    uint32_t end = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(STAFF_AWAY) && holds(facts, fact) && fact->away.from_day <= day &&
+            day <= fact->away.to_day && end < fact->away.to_day) {
+            end = fact->away.to_day;
+        }
+    }
+    return end;
+}
+
+bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    uint32_t end = end_of_absence(facts, list, from_day);
+    while (end != 0 && end < to_day) { /* Who stays away longer gets another event. */
+        end = end_of_absence(facts, list, civil_day_of_number(civil_day_number(end) + 1));
+    }
+    return end != 0 && to_day != 0;
+}
+
+static bool opens(struct facts *facts, const struct fact *fact, uint64_t page, uint32_t day)
+{
+    uint64_t held = fact->substitution.held_page;
+    uint64_t replaced = fact->substitution.page;
+    if (held != 0 || replaced != 0) {
+        return (held != 0 ? held : replaced) == page;
+    }
+    return people_teaching(facts, fact->substitution.absent, page, day) != NULL;
+}
+
+const struct fact *people_substitution(
+    struct facts *facts, uint64_t person, uint64_t page, uint32_t day, uint8_t slot)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(SUBSTITUTION_SET) && holds(facts, fact) &&
+            fact->substitution.substitute == person &&
+            covers(fact->substitution.from_day, fact->substitution.to_day, day) &&
+            (fact->slot == 0 || slot == 0 || fact->slot == slot) && opens(facts, fact, page, day)) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+/* ---- roles ---- */
+
+/* An end that was recorded before feature level 9 has no first day: it ended all grants, also those
+ * that begin later. */
+bool people_revokes(const struct fact *revoked, const struct fact *granted)
+{
+    return revoked->kind == KIND(ROLE_REVOKED) && revoked->role.role == granted->role.role &&
+        (revoked->role.from_day == 0 || granted->role.from_day <= revoked->role.to_day);
+}
+
+static bool is_revoked(
+    const struct facts *facts, struct fact_list list, const struct fact *granted, uint32_t day)
+{
+    for (const struct fact *fact = granted; fact < list.at + list.count; fact++) {
+        if (holds(facts, fact) && people_revokes(fact, granted) && fact->role.to_day < day) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        bool is_grant =
+            fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED);
+        if (is_grant && holds(facts, fact) && fact->role.role == role &&
+            covers(fact->role.from_day, fact->role.to_day, day) &&
+            !is_revoked(facts, list, fact, day)) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+/* ---- pupils ---- */
+
+/* PupilLeft and GroupLeft name the last day; all others the first one. */
+static bool has_effect(const struct fact *fact, uint32_t day)
+{
+    return fact->move.to == 0 ? fact->day < day : fact->day <= day;
+}
+
+static bool is_later(const struct fact *fact, const struct fact *than)
+{
+    return than == NULL || fact->day >= than->day;
+}
+
+static bool is_class_move(const struct fact *fact)
+{
+    return fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
+        fact->kind == KIND(PUPIL_MOVED);
+}
+
+bool people_is_forestalled(
+    const struct facts *facts, struct fact_list list, const struct fact *move)
+{
+    for (const struct fact *fact = move; fact < list.at + list.count; fact++) {
+        if (fact->kind == KIND(PUPIL_LEFT) && fact->move.for_good && fact->day < move->day &&
+            holds(facts, fact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day)
+{
+    return people_enrolment_in(facts, facts_of(facts, ROW_PUPIL, pupil, 0), day);
+}
+
+const struct fact *people_enrolment_in(
+    const struct facts *facts, struct fact_list list, uint32_t day)
+{
+    const struct fact *last = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (holds(facts, fact) && is_class_move(fact) && has_effect(fact, day) &&
+            (is_later(fact, last) || fact->move.for_good)) {
+            last = fact;
+        }
+    }
+    return last != NULL && last->move.to != 0 ? last : NULL;
+}
+
+uint64_t people_entered(const struct fact *fact)
+{
+    bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
+        fact->kind == KIND(GROUP_JOINED);
+    return is_move ? fact->move.to : fact->kind == KIND(PERSONS_MERGED) ? fact->merge.owner : 0;
+}
+
+/* Whoever leaves the school leaves all groups, and does not return to them by himself. */
+static bool has_left_since(
+    struct facts *facts, uint64_t pupil, const struct fact *joined, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(PUPIL_LEFT) && holds(facts, fact) && fact->move.pupil == pupil &&
+            has_effect(fact, day) && fact->day >= joined->day) {
+            return true;
+        }
+        if (fact->index == joined->index && fact->event == joined->event &&
+            people_is_forestalled(facts, list, fact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The same as people_is_forestalled(), for a move that was found in its group's row. */
+static bool is_forestalled_in_group(struct facts *facts, const struct fact *move)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, move->move.pupil, 0);
+    for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
+        if (fact->index == move->index && fact->event == move->event && fact->kind == move->kind) {
+            return people_is_forestalled(facts, list, fact);
+        }
+    }
+    return false;
+}
+
+/* From feature level 10 on, what was planned for the time after a pupil's leaving does not end a
+ * group that he has joined anew. */
+const struct fact *people_in_group(
+    struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_GROUP, group, 0);
+    const struct fact *last = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_move = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
+        if (holds(facts, fact) && is_move && fact->move.pupil == pupil && has_effect(fact, day) &&
+            is_later(fact, last) &&
+            (facts->until_level_9 || !is_forestalled_in_group(facts, fact))) {
+            last = fact;
+        }
+    }
+    return last != NULL && last->move.to != 0 && !has_left_since(facts, pupil, last, day) ? last
+                                                                                          : NULL;
+}
+
+static const struct fact *year_of(struct facts *facts, const struct fact *group)
+{
+    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; group != NULL && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.year == group->group.year) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+/* Groups are formed in August too, when their pupils are still in the classes of the year before.
+ */
+bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_GROUP, group, 0);
+    const struct fact *year = year_of(facts, people_in_force(list, KIND(GROUP_FORMED)));
+    bool is_own = year != NULL && day <= year->year.last_day;
+    for (size_t i = 0; is_own && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0) {
+            uint32_t begin = year->year.first_day > fact->day ? year->year.first_day : fact->day;
+            const struct fact *enrolled = people_enrolment(facts, fact->move.pupil, begin);
+            is_own = enrolled != NULL && enrolled->move.to == class_id;
+        }
+    }
+    return is_own;
+}
+
+/* The first day of the first school year that begins after this day; 0: there is none. */
+static uint32_t next_year_after(const struct facts *facts, struct fact_list years, uint32_t day)
+{
+    uint32_t next = 0;
+    for (size_t i = 0; i < years.count; i++) {
+        const struct fact *fact = &years.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && holds(facts, fact) &&
+            fact->year.first_day > day && (next == 0 || fact->year.first_day < next)) {
+            next = fact->year.first_day;
+        }
+    }
+    return next;
+}
+
+uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
+{
+    uint32_t day = plan->plan.from_day != 0 ? plan->plan.from_day : plan->day;
+    uint32_t year_end = 0;
+    if (plan->plan.to_day != 0 || facts->until_level_8) {
+        return plan->plan.to_day;
+    }
+    const struct fact_list years = facts_of(facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < years.count; i++) {
+        const struct fact *fact = &years.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && holds(facts, fact) &&
+            fact->year.last_day >= day && (year_end == 0 || fact->year.last_day < year_end)) {
+            year_end = fact->year.last_day;
+        }
+    }
+    uint32_t next = year_end != 0 ? next_year_after(facts, years, year_end) : 0;
+    return next != 0 ? next - 1 : 0;
+}
+
+/* A pupil with an individual plan in the subject has a page of his own, and stands on no other. */
+static bool has_own_plan(struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
+            fact->plan.subject == subject &&
+            covers(fact->plan.from_day, people_plan_end(facts, fact), day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct fact *people_on_page(
+    struct facts *facts, const struct fact *page, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    if (enrolled == NULL) {
+        return NULL; /* Who has left the school stands on no page, whatever group he was in. */
+    }
+    switch ((int)page->page.owner_kind) {
+    case ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL:
+        return page->page.owner == pupil ? page : NULL;
+    case ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP:
+        enrolled = people_in_group(facts, page->page.owner, pupil, day);
+        break;
+    default:
+        enrolled = enrolled->move.to == page->page.owner ? enrolled : NULL;
+    }
+    return enrolled != NULL && !has_own_plan(facts, pupil, page->page.subject, day) ? enrolled
+                                                                                    : NULL;
+}
+
+const struct fact *people_guardian(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact *last = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_link = fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED);
+        if (is_link && holds(facts, fact) && fact->guardian.pupil == pupil &&
+            fact->guardian.guardian == person && fact->day <= day && is_later(fact, last)) {
+            last = fact;
+        }
+    }
+    return last != NULL && last->kind == KIND(GUARDIAN_LINKED) ? last : NULL;
+}
+
+bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(TEACHING_ASSIGNED) || fact->gone_index != 0 ||
+            people_teaching(facts, person, fact->post.of, day) == NULL) {
+            continue;
+        }
+        const struct fact *page =
+            people_in_force(facts_of(facts, ROW_PAGE, fact->post.of, 0), KIND(PAGE_OPENED));
+        if (page != NULL && people_on_page(facts, page, pupil, day) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,72 @@
+/* Who was what on which day: posts, roles, classes and groups, as the facts of persons, classes and
+ * pages say it.
+ *
+ * Days are those of the school's calendar (20261123). "On a day" asks for what holds of that day
+ * now, whenever it was recorded; or, with facts->as_of, what held of it then. Threads: those of the
+ * facts' transaction. */
+#ifndef JOURNAL_FACTS_PEOPLE_H
+#define JOURNAL_FACTS_PEOPLE_H
+
+#include "journal/facts/facts.h"
+
+/* The newest fact of this kind in force; NULL: there is none. Borrowed like the list. */
+const struct fact *people_in_force(struct fact_list list, uint16_t kind);
+
+/* The assignment by which the person holds the page on that day; NULL: he does not. */
+const struct fact *people_teaching(
+    struct facts *facts, uint64_t person, uint64_t page, uint32_t day);
+/* The same of a class and its class teacher. */
+const struct fact *people_class_teacher(
+    struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
+/* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded. 0: open.
+ * list is the row that the assignment stands in. */
+uint32_t people_post_end(
+    const struct facts *facts, struct fact_list list, const struct fact *assigned);
+/* Whether the person is recorded as away on all these days. to_day 0: they have no end. */
+bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day);
+/* The substitution that lets the person write to the page's lesson of that day and bell. */
+const struct fact *people_substitution(
+    struct facts *facts, uint64_t person, uint64_t page, uint32_t day, uint8_t slot);
+
+/* The grant of HEAD, DEPUTY, SECRETARY or TECH; NULL: the person does not have the role on that
+ * day. */
+const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day);
+/* Whether a later RoleRevoked of the same person ends this grant. It leaves those that begin after
+ * its last day. */
+bool people_revokes(const struct fact *revoked, const struct fact *granted);
+
+/* Whether the pupil has left before the day for which this was recorded: a move to the class of the
+ * next school year, for example. list: the pupil's row, with the move. */
+bool people_is_forestalled(
+    const struct facts *facts, struct fact_list list, const struct fact *move);
+/* The enrolment or move by which the pupil is in a class on that day; NULL: in none. The class is
+ * move.to. */
+const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day);
+/* The same, from the pupil's row. */
+const struct fact *people_enrolment_in(
+    const struct facts *facts, struct fact_list list, uint32_t day);
+/* For a fact of a pupil's row: the class or group whose pages may have marks of the pupil because
+ * of it. 0: none. */
+uint64_t people_entered(const struct fact *fact);
+/* The joining by which the pupil is in the group on that day; NULL: he is not. */
+const struct fact *people_in_group(
+    struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day);
+/* Whether the group is one of this class on this day: all who have joined it came from there. */
+bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day);
+/* The last day of an IndividualPlanSet. One without an end is for its school year: then it is the
+ * number before the next year's first day, which need not be in the calendar. 0: open. */
+uint32_t people_plan_end(struct facts *facts, const struct fact *plan);
+/* What brought the pupil onto the page: an enrolment, a joining of its group, or the page itself
+ * where it is the pupil's own. NULL: the pupil is not on the page on that day. */
+const struct fact *people_on_page(
+    struct facts *facts, const struct fact *page, uint64_t pupil, uint32_t day);
+
+/* Whether the person holds a page on which the pupil is on that day. */
+bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
+
+/* The link that makes the person the pupil's guardian on that day; NULL: there is none. It may be
+ * restricted. */
+const struct fact *people_guardian(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
+
+#endif

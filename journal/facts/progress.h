@@ -1,0 +1,29 @@
+/* How far the journal is, and what holds from there on. One row, in table `state`:
+ *
+ *     version u8 ‖ index u64 ‖ digest (32) ‖ level u32 ‖ clock epoch u32 ‖ last stamp i64
+ *     ‖ epoch u64 ‖ epoch's index u64 */
+#ifndef JOURNAL_FACTS_PROGRESS_H
+#define JOURNAL_FACTS_PROGRESS_H
+
+#include "base/sha256.h"
+#include "journal/facts/checked.h"
+
+struct journal_progress {
+    uint64_t index;              /* The last record that was applied. */
+    uint8_t digest[SHA256_SIZE]; /* The running digest up to it. */
+    uint32_t level;              /* The feature level that judges the next entry. */
+    uint32_t clock_epoch;
+    /* The last command's recorded_at. Only a ClockReset, which opens a new clock epoch, may be
+     * stamped earlier. */
+    int64_t last_stamp_ms;
+    /* The cluster's epoch, and the index of the membership that began it. A restored cluster has a
+     * new one. */
+    uint64_t epoch, epoch_index;
+};
+
+/* Of a journal that has applied nothing: zeros, and level 1. */
+struct journal_progress progress_get(struct txn *txn, struct checked_table table);
+void progress_put(
+    struct txn *txn, struct checked_table table, const struct journal_progress *progress);
+
+#endif

@@ -1,0 +1,24 @@
+/* An EntryCorrected gives one new value. A correction by Event.replaces says the whole event anew.
+ * Here the first form is turned into the second, so that rules and readers know only one.
+ *
+ * Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_RESTATE_H
+#define JOURNAL_FACTS_RESTATE_H
+
+#include "journal/facts/facts.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+/* said: an EntryCorrected. fact: the one that it names, or the one that it has left. Day, ids and
+ * all other values are the fact's. Where that is NULL or of another kind than the value, they are
+ * 0, and the judge refuses the event. Homework lacks its pupils (homework.h) and attachments: no
+ * fact has them.
+ *
+ * The event is in the facts' arena, and borrows from `said`. NULL: `said` has no reference or no
+ * value, or the transaction has failed. */
+Zhurnal__V1__Event *restate(
+    struct facts *facts, const Zhurnal__V1__Event *said, const struct fact *fact);
+
+/* The MarkSet that has left this fact, with `mark` for its value. It borrows `mark`. */
+void restate_mark(Zhurnal__V1__MarkSet *set, const struct fact *fact, Zhurnal__V1__Mark *mark);
+
+#endif

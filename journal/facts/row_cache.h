@@ -1,0 +1,37 @@
+/* Rows of a table as they are stored, kept in memory for the judge of a log: entry after entry asks
+ * for the same pupils and pages. A row takes a third of the memory here that its facts take.
+ *
+ * The rows lie one behind the other in one block of ROW_CACHE_BYTES. When it is full, all are
+ * forgotten. Threads: one at a time. */
+#ifndef JOURNAL_FACTS_ROW_CACHE_H
+#define JOURNAL_FACTS_ROW_CACHE_H
+
+#include "base/arena.h"
+#include "base/bytes.h"
+#include "journal/facts/fact.h"
+
+#include <stdbool.h>
+
+enum { ROW_CACHE_BYTES = 8 << 20 };
+
+struct row_cache {
+    struct arena unpacked;           /* For the user: rows that the present entry has unpacked. */
+    struct row_cache_memory *memory; /* NULL: nothing is kept. */
+    size_t used, count;              /* Bytes and keys, with those that were dropped. */
+    bool is_full;
+};
+
+void row_cache_init(struct row_cache *cache);
+void row_cache_deinit(struct row_cache *cache);
+void row_cache_forget(struct row_cache *cache);
+/* Between two entries: empties `unpacked`, and forgets the rows if there is no room for more. */
+void row_cache_next(struct row_cache *cache);
+
+/* Keys have one id. *value is borrowed until row_cache_next() or row_cache_forget(). */
+bool row_cache_find(const struct row_cache *cache, const struct fact_row *key, struct bytes *value);
+/* Copies a row that is not kept yet. Without room it does nothing. */
+void row_cache_put(struct row_cache *cache, const struct fact_row *key, struct bytes value);
+/* For a row that has changed. Does nothing if it is not kept. */
+void row_cache_drop(struct row_cache *cache, const struct fact_row *key);
+
+#endif

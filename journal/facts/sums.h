@@ -1,0 +1,74 @@
+/* Sums over the rows of a table. A row's checksum cannot show that the row is stale or missing, as
+ * after a write that the disk has lost. The sum of its part does.
+ *
+ * A part is the rows whose keys begin with the same u64, but for its last `shift` bits: a school,
+ * or 65,536 indexes. Its sum adds a mix of each row's checksum. A write subtracts the row that it
+ * finds, and adds the new one. So a stale row stays visible after it was overwritten. The sums
+ * stand in the table `state`, and commit with the rows:
+ *
+ *     key: 128 + the table's number u8 ‖ part u64    value: sum u64
+ *
+ * A scan checks the order of the rows, their checksums and the sum. It takes a part together with
+ * all rows up to the next part that has a sum, so no row escapes it. Each part is scanned before
+ * its first use after a start: by whoever needs it, unless sums_scan_unchecked() was there before.
+ *
+ * Threads: those of the transaction. */
+#ifndef JOURNAL_FACTS_SUMS_H
+#define JOURNAL_FACTS_SUMS_H
+
+#include "journal/facts/checked.h"
+
+enum { SUMS_SLOTS = 64, SUMS_ONE_PART = 64 };
+
+struct sums_part {
+    uint64_t part;
+    atomic_bool is_checked;
+};
+
+/* Set the fields up to only_grows, and the others to zeros. Must not move while it is open. */
+struct sums {
+    const char *name;
+    struct checked_table rows;  /* The table, without these sums. */
+    struct checked_table state; /* Where the sums stand. */
+    uint8_t number;
+    unsigned shift;  /* SUMS_ONE_PART: all rows are one part. */
+    bool only_grows; /* No row is ever replaced. */
+    /* The parts that there were at the start, in order. */
+    struct sums_part *parts;
+    size_t count;
+    atomic_size_t unchecked;
+    /* What the write transaction adds. A slot counts if its bit in `used` is set. */
+    struct {
+        uint64_t part, by;
+    } changes[SUMS_SLOTS];
+    uint64_t used;
+};
+
+/* Notes the parts that there are, as unchecked. Not needed for an empty table. */
+void sums_open(struct txn *txn, struct sums *sums);
+void sums_close(struct sums *sums);
+
+/* Scans the part of this key, if nobody has since the start. */
+void sums_check_first(struct txn *txn, struct sums *sums, struct bytes key);
+/* True if that has nothing to do. */
+bool sums_is_checked(const struct sums *sums, struct bytes key);
+
+/* ---- for checked.c ---- */
+
+/* A row with this checksum comes, or goes. */
+void sums_add(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
+void sums_subtract(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
+
+/* ---- for the owner of the table ---- */
+
+/* At the beginning of each write transaction, and before its commit. */
+void sums_begin(struct sums *sums);
+void sums_write(struct txn *txn, struct sums *sums);
+
+/* Scans from *part on, which is 0 or what the call before has left there. Returns the bytes that it
+ * has read. *part is 0 at the end of the table. Damage fails txn, as in checked.h. */
+uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead);
+/* The same for the first part that nobody has checked since the start, if there is one. */
+uint64_t sums_scan_unchecked(struct txn *txn, struct sums *sums);
+
+#endif

@@ -1,0 +1,89 @@
+/* What the log says about the files of homework. All rows stand in the table `facts`, under
+ * school u64 ‖ ROW_FILES u8 ‖ a letter:
+ *
+ *     letter and key                  value
+ *     F sha256                        struct file_state
+ *     H sha256 ‖ index ‖ offset       the lesson of a HomeworkSet that names the file
+ *     P sha256 ‖ person               the index of this person's last upload
+ *     U                               struct file_use
+ *     C index ‖ event, in school 0    a file that was stored or deleted there
+ *
+ * They are no facts, because facts count against the limits of an entry: homework of levels 1 to 9
+ * may have attachments, and its costs are frozen. So nothing here takes memory from the arena, and
+ * the events of one entry do not see each other's rows.
+ *
+ * Threads: those of the facts' transaction. Failures are the transaction's. */
+#ifndef JOURNAL_FILES_FILE_ROWS_H
+#define JOURNAL_FILES_FILE_ROWS_H
+
+#include "journal/facts/facts.h"
+#include "storage/files/stored_file.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+enum { LEVEL_OF_FILES = 10, FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
+
+struct file_state {
+    struct stored_file file; /* Its generation is that of the next upload, if it is deleted. */
+    uint64_t stored_index;   /* Since this entry the nodes have it. 0: they do not. */
+    uint64_t head_index;     /* The last deletion by a head or an erasure; 0: there was none. */
+    uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
+    uint64_t uploader;       /* The next two are of the last upload. */
+    int64_t uploaded_at_ms;
+};
+
+static inline bool file_is_deleted_by_head(const struct file_state *state)
+{
+    return state->stored_index == 0 && state->head_index != 0 &&
+        state->head_index == state->file.generation;
+}
+
+/* All zeros but school and hash, if the file was never uploaded. */
+struct file_state file_rows_state(struct facts *facts, const uint8_t sha256[SHA256_SIZE]);
+
+/* The index of the person's last upload of the file; 0: there was none. */
+uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE], uint64_t person);
+
+/* The files that the school has now. */
+struct file_use {
+    uint64_t bytes, count;
+};
+struct file_use file_rows_use(struct facts *facts);
+
+/* An accepted event, and where it stands. */
+struct file_event {
+    const Zhurnal__V1__Event *event;
+    uint64_t index;
+    uint32_t number, offset;
+    int64_t recorded_at_ms;
+    bool by_person;
+};
+/* Writes at once what the event changes. Most kinds change nothing. */
+void file_rows_note(struct facts *facts, const struct file_event *noted);
+
+/* ---- walks; each function returns false if each() said so ---- */
+
+/* Whether the HomeworkSet behind this fact names the file. */
+bool file_rows_names(
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *homework);
+/* Gives each version of each homework that names the file, also those that are gone. lesson: the
+ * row in which it stands. */
+typedef bool (*file_homework_cb)(void *arg, struct fact_list lesson, const struct fact *homework);
+bool file_rows_each_homework(
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_homework_cb each, void *arg);
+
+/* Gives the files that were ever uploaded, by school and hash, from `from` on. It goes on into the
+ * next schools, whatever facts->school is. */
+typedef bool (*file_state_cb)(void *arg, const struct file_state *state);
+bool file_rows_each(
+    struct facts *facts, const struct stored_file *from, file_state_cb each, void *arg);
+
+/* Gives each file of any school that was stored or deleted after this index, as it was stored. */
+typedef bool (*file_change_cb)(void *arg, uint64_t index, const struct stored_file *file);
+bool file_rows_each_change(struct facts *facts, uint64_t after, file_change_cb each, void *arg);
+
+/* What belongs beside a backup that ends at this index, and what must not lie there. `deleted` may
+ * be NULL. */
+void file_rows_for_backup(
+    struct facts *facts, uint64_t index, struct stored_files *kept, struct stored_files *deleted);
+
+#endif

@@ -1,0 +1,24 @@
+/* The messages of an entry as each feature level knows them: made from messages.def.
+ * Threads: any, once they are made. */
+#ifndef JOURNAL_LEVELS_H
+#define JOURNAL_LEVELS_H
+
+#include "journal/rules/decide.h"
+#include "proto/codec/frozen.h"
+
+/* The rows of messages.def. */
+extern const struct frozen_list levels_messages;
+
+/* Must not move. */
+struct levels {
+    struct arena arena;
+    struct entry_types at[JOURNAL_LEVEL_MAX + 1]; /* By level, from 1. */
+};
+
+/* draft: the descriptor of zhurnal.v1.Draft. STATUS_OK, or STATUS_NO_MEMORY: then there is nothing
+ * to deinit. */
+int levels_init(
+    struct levels *levels, const ProtobufCMessageDescriptor *draft, struct frozen_list list);
+void levels_deinit(struct levels *levels);
+
+#endif

@@ -1,0 +1,430 @@
+#include "journal/person/concern.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/person/wording.h"
+#include "journal/reads/shared/event_scope.h"
+#include "journal/reads/shared/pages.h"
+
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+enum {
+    /* The longest accepted chain of references is a void of an answer to a request. */
+    TARGETS_MAX = 4,
+    THREAD_MAX = 2000, /* Messages that answer each other. */
+};
+
+enum concern {
+    CONCERN_NONE,
+    CONCERN_HIS,
+    /* It is the affair of another guardian or pupil. So is all that refers to it. */
+    CONCERN_FOREIGN,
+};
+
+struct question {
+    struct source *source;
+    const struct whom *whom;
+};
+
+bool concern_is_family(uint32_t role)
+{
+    return role == ROLE(GUARDIAN) || role == ROLE(PUPIL);
+}
+
+/* ---- whom an event names ---- */
+
+struct named {
+    unsigned his;
+    unsigned others;  /* Other pupils and guardians. Members of the staff do not count. */
+    unsigned foreign; /* So many of the others are guardians whose own affair the event is. */
+    bool has_text;    /* A part has the person as its subject. */
+    bool has_parts;
+};
+
+static void count_id(
+    const struct whom *whom, enum wording_form form, uint64_t id, struct named *named)
+{
+    if (form != WORDING_PERSON && form != WORDING_GUARDIAN && form != WORDING_STAFF) {
+        return;
+    }
+    bool is_other = id != 0 && form != WORDING_STAFF && !whom_is_either(whom, id);
+    named->his += whom_is_person(whom, id);
+    named->others += is_other;
+    named->foreign += is_other && form == WORDING_GUARDIAN;
+}
+
+static void count_part(
+    const struct whom *whom, const struct said *said, uint32_t part, struct named *named)
+{
+    named->has_parts |= part != 0;
+    named->has_text |= part != 0 && whom_is_person(whom, said_subject(said, part));
+}
+
+/* Most fields can name nobody, and this spares the search for their rows. */
+static bool may_name(const ProtobufCFieldDescriptor *field)
+{
+    return field->type == PROTOBUF_C_TYPE_FIXED64 ||
+        (field->type == PROTOBUF_C_TYPE_UINT32 && strstr(field->name, "_part") != NULL);
+}
+
+/* Recursive: how deep messages nest is fixed by the schema. */
+static void count_named(const struct whom *whom, const struct said *said,
+    const ProtobufCMessage *message, struct named *named)
+{
+    const ProtobufCMessageDescriptor *type = message->descriptor;
+    for (unsigned i = 0; i < type->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &type->fields[i];
+        const struct said_values values = said_values(message, field);
+        const struct wording_field *row =
+            values.count > 0 && may_name(field) ? wording_of_field(type, field) : NULL;
+        for (size_t k = 0; k < values.count; k++) {
+            if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+                count_named(whom, said, said_pointer(values, k), named);
+            } else if (row != NULL && field->type == PROTOBUF_C_TYPE_FIXED64) {
+                count_id(whom, row->form, said_number(values, k), named);
+            } else if (row != NULL) {
+                count_part(whom, said, (uint32_t)said_number(values, k), named);
+            }
+        }
+    }
+}
+
+static struct named named_by(const struct question *q, const struct said *said)
+{
+    struct named named = {0};
+    count_named(q->whom, said, &said->event->base, &named);
+    if (said->event != said->recorded) {
+        count_part(q->whom, said, said->recorded->entry_corrected->reason_part, &named);
+    }
+    /* A correction belongs to the pupil of what it corrects. If two pupils were merged by mistake
+     * at that time, it names the other one. */
+    bool is_correction = said->fact != NULL && said->recorded->replaces != NULL;
+    uint64_t owner = is_correction && named.his + named.others == 1 &&
+            said->event->kind_case != KIND(GUARDIAN_LINKED)
+        ? event_scope_fact(q->source, said->fact).person
+        : 0;
+    if (owner != 0) {
+        named.his = whom_is_person(q->whom, owner);
+        named.others = !named.his;
+    }
+    return named;
+}
+
+bool concern_has_element(
+    const struct whom *whom, const struct said *said, const ProtobufCMessage *element)
+{
+    struct named named = {0};
+    count_named(whom, said, element, &named);
+    return named.his > 0 ||
+        (named.others == 0 &&
+            (!named.has_parts || named.has_text || whom_is_person(whom, said->author)));
+}
+
+/* Whether another guardian or pupil has recorded it. The role of a refused entry may be untrue, and
+ * entries of the first feature level may have none. */
+static bool is_by_other_family(const struct whom *whom, const struct said *said)
+{
+    return !whom_is_either(whom, said->author) &&
+        (concern_is_family(said->role) ||
+            ((said->role == 0 || !said->is_accepted) &&
+                whom_lists(&whom->other_guardians, said->author)));
+}
+
+/* The head records the letter of a restricted or former guardian without a requester. */
+static bool may_be_request_of_another(const struct whom *whom, const struct said *said)
+{
+    return said->event->kind_case == KIND(DATA_REQUESTED) &&
+        said->event->data_requested->requester == 0 && !concern_is_family(said->role) &&
+        whom->other_guardians.count > 0;
+}
+
+/* ---- roll calls ---- */
+
+static bool is_his_absence(const struct whom *whom, const struct fact *fact)
+{
+    return fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.code != 0 &&
+        whom_is_person(whom, fact->attendance.pupil);
+}
+
+const struct fact *concern_absence(
+    const struct whom *whom, struct fact_list lesson, uint64_t index, uint32_t event)
+{
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < lesson.count; i++) {
+        const struct fact *fact = &lesson.at[i];
+        /* If it names two ids of a merged pupil, he who came late was not absent. */
+        if (fact->index == index && fact->event == event && is_his_absence(whom, fact) &&
+            (found == NULL || fact->attendance.code > found->attendance.code)) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
+bool concern_is_same_absence(const struct fact *a, const struct fact *b)
+{
+    return a == NULL || b == NULL ? a == b
+                                  : a->attendance.code == b->attendance.code &&
+            a->attendance.late_minutes == b->attendance.late_minutes;
+}
+
+static bool is_roll_call(const struct said *said)
+{
+    return said->fact != NULL && said->fact->kind == KIND(ATTENDANCE_TAKEN);
+}
+
+/* A correction says the whole roll call anew, mostly because of another pupil. */
+static bool changes_his_presence(const struct whom *whom, const struct said *said)
+{
+    const struct fact *before = NULL;
+    for (size_t i = 0; i < said->row.count; i++) {
+        const struct fact *fact = &said->row.at[i];
+        if (fact->gone_index == said->index && fact->gone_event == said->number &&
+            is_his_absence(whom, fact)) {
+            before = concern_absence(whom, said->row, fact->index, fact->event);
+        }
+    }
+    return !concern_is_same_absence(
+        before, concern_absence(whom, said->row, said->index, said->number));
+}
+
+/* ---- messages ---- */
+
+static bool any_is(const struct whom *whom, bool (*is)(const struct whom *, uint64_t),
+    const uint64_t *ids, size_t count)
+{
+    bool found = false;
+    for (size_t i = 0; i < count && !found; i++) {
+        found = is(whom, ids[i]);
+    }
+    return found;
+}
+
+/* A message with all those that it answers. */
+struct thread {
+    struct said first;
+    bool is_foreign;
+    bool has_guardian; /* Who gets the export has written in it as a guardian, or was named. */
+    /* The person has written the last message or received it: in any role, and as family. */
+    bool is_his, is_his_as_family;
+};
+
+static void note_party(const struct whom *whom, const struct said *said, struct thread *thread)
+{
+    bool is_his = whom_is_person(whom, said->author);
+    thread->is_his |= is_his;
+    thread->is_his_as_family |= is_his && concern_is_family(said->role);
+}
+
+static struct thread read_thread(const struct question *q, const struct said *said)
+{
+    const struct whom *whom = q->whom;
+    const Zhurnal__V1__MessageSent *sent = said->event->message_sent;
+    bool is_named = any_is(whom, whom_is_person, sent->guardians, sent->n_guardians);
+    struct thread thread = {.first = *said,
+        .is_his = is_named || any_is(whom, whom_is_person, sent->staff, sent->n_staff),
+        .is_his_as_family = is_named};
+    for (unsigned count = 0; !thread.is_foreign; count++) {
+        const struct said *last = &thread.first;
+        struct said answered;
+        if (count < 2) {
+            note_party(whom, last, &thread);
+        }
+        thread.is_foreign = is_by_other_family(whom, last) || count == THREAD_MAX;
+        thread.has_guardian |= last->role == ROLE(GUARDIAN) && whom_is_guardian(whom, last->author);
+        if (last->event->message_sent->reply_to == NULL ||
+            !said_find_target(q->source, last, &answered) ||
+            answered.event->kind_case != KIND(MESSAGE_SENT)) {
+            break;
+        }
+        thread.first = answered;
+    }
+    sent = thread.first.event->message_sent;
+    thread.has_guardian |= any_is(whom, whom_is_guardian, sent->guardians, sent->n_guardians);
+    thread.is_foreign |= sent->n_guardians > 0 && sent->n_pupils == 0 && sent->class_id == 0 &&
+        !any_is(whom, whom_is_either, sent->guardians, sent->n_guardians);
+    return thread;
+}
+
+static bool is_his_teacher(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    return enrolled != NULL &&
+        (people_class_teacher(facts, person, enrolled->move.to, day) != NULL ||
+            people_teaches_pupil(facts, person, pupil, day));
+}
+
+/* A letter between a guardian and the school does not say which child it is about. It counts as
+ * this pupil's only if it cannot be about a sibling. */
+static bool is_not_about_sibling(const struct question *q, const struct said *first)
+{
+    const Zhurnal__V1__MessageSent *sent = first->event->message_sent;
+    const struct whom_ids *siblings = &q->whom->siblings;
+    struct facts *facts = &q->source->facts;
+    uint64_t teacher = merges_kept(facts,
+        !concern_is_family(first->role) ? first->author
+            : sent->n_staff == 1        ? sent->staff[0]
+                                        : 0);
+    uint32_t day = first->event->day;
+    bool is_sure = siblings->count == 0 ||
+        (teacher != 0 && is_his_teacher(facts, teacher, q->whom->person.at[0], day));
+    for (size_t i = 0; is_sure && i < siblings->count; i++) {
+        is_sure = !is_his_teacher(facts, teacher, siblings->at[i], day);
+    }
+    return is_sure;
+}
+
+static bool reaches_pupil(const struct question *q, const Zhurnal__V1__Event *event)
+{
+    const Zhurnal__V1__MessageSent *sent = event->message_sent;
+    const struct day_span day = {event->day, event->day};
+    struct day_span stay;
+    return any_is(q->whom, whom_is_person, sent->pupils, sent->n_pupils) ||
+        (sent->class_id != 0 &&
+            pages_stay_in(q->source, q->whom->person.at[0], sent->class_id, day, &stay));
+}
+
+static enum concern concern_of_message(const struct question *q, const struct said *said)
+{
+    const struct thread thread = read_thread(q, said);
+    const Zhurnal__V1__MessageSent *first = thread.first.event->message_sent;
+    bool is_first = thread.first.index == said->index && thread.first.number == said->number;
+    bool is_for_pupils = first->n_pupils > 0 || first->class_id != 0;
+    uint64_t subject = said_subject(said, said->event->message_sent->text_part);
+    if (thread.is_foreign) {
+        return CONCERN_FOREIGN;
+    }
+    /* What a teacher writes to the guardians of single pupils is about these families. */
+    if (thread.is_his_as_family ||
+        (thread.is_his && first->n_pupils == 0 && first->n_guardians == 0)) {
+        return CONCERN_HIS;
+    }
+    if (is_for_pupils && !reaches_pupil(q, thread.first.event)) {
+        return CONCERN_NONE;
+    }
+    /* The school has written it about the guardian himself, as it does when it answers a request.
+     */
+    bool is_guardians_own =
+        whom_is_guardian(q->whom, subject) && !whom_is_guardian(q->whom, said->author);
+    bool is_his = (is_for_pupils && (is_first || (first->n_pupils == 1 && first->class_id == 0))) ||
+        (whom_is_person(q->whom, subject) && !thread.is_his) ||
+        (thread.has_guardian && !is_guardians_own && is_not_about_sibling(q, &thread.first));
+    return is_his ? CONCERN_HIS : CONCERN_NONE;
+}
+
+/* ---- all events ---- */
+
+/* All that is written on a page of his own is about this pupil. */
+static bool is_on_own_page(const struct question *q, struct said *said)
+{
+    if (q->whom->own_pages.count == 0 ||
+        wording_section((uint32_t)said->event->kind_case) !=
+            ZHURNAL__V1__PERSON_SECTION__PERSON_SECTION_LESSONS) {
+        return false;
+    }
+    said_find_fact(q->source, said);
+    return said->fact != NULL &&
+        whom_lists(&q->whom->own_pages, event_scope_fact(q->source, said->fact).page);
+}
+
+static bool is_correction(const Zhurnal__V1__Event *event)
+{
+    return event->replaces != NULL || event->kind_case == KIND(ENTRY_CORRECTED);
+}
+
+/* Of an event that names nobody: what its target is, it is too. */
+static enum concern concern_of(const struct question *q, struct said *said, unsigned depth);
+static enum concern concern_by_target(
+    const struct question *q, struct said *said, const struct named *named, unsigned depth)
+{
+    struct said target;
+    bool has_target = depth < TARGETS_MAX && said_find_target(q->source, said, &target);
+    enum concern of_target = has_target ? concern_of(q, &target, depth + 1) : CONCERN_NONE;
+    if (of_target == CONCERN_FOREIGN) {
+        return CONCERN_FOREIGN;
+    }
+    bool is_author = whom_is_person(q->whom, said->author);
+    if (said->event->kind_case == KIND(MESSAGE_READ)) { /* It is about its reader alone. */
+        return is_author && (concern_is_family(said->role) || of_target == CONCERN_HIS)
+            ? CONCERN_HIS
+            : CONCERN_NONE;
+    }
+    if (of_target == CONCERN_HIS || (is_author && concern_is_family(said->role))) {
+        return CONCERN_HIS;
+    }
+    /* The reason why a teacher has voided a mark is about that pupil, whatever its subject says. */
+    bool is_about_others = is_author && has_target && named_by(q, &target).others > 0;
+    bool is_own_service = is_author &&
+        wording_section((uint32_t)said->event->kind_case) ==
+            ZHURNAL__V1__PERSON_SECTION__PERSON_SECTION_SERVICES &&
+        said->event->kind_case != KIND(PRINTOUT_ISSUED);
+    return (named->has_text && !is_about_others) || is_own_service || is_on_own_page(q, said)
+        ? CONCERN_HIS
+        : CONCERN_NONE;
+}
+
+/* Recursive, at most TARGETS_MAX deep. */
+static enum concern concern_of(const struct question *q, struct said *said, unsigned depth)
+{
+    if (said_message(said->event) == NULL) {
+        return CONCERN_NONE;
+    }
+    if (is_by_other_family(q->whom, said) || may_be_request_of_another(q->whom, said)) {
+        return CONCERN_FOREIGN;
+    }
+    if (said->event->kind_case == KIND(MESSAGE_SENT)) {
+        return concern_of_message(q, said);
+    }
+    if (is_correction(said->recorded)) {
+        said_find_fact(q->source, said);
+    }
+    const struct named named = named_by(q, said);
+    if (named.his > 0 && said->event->kind_case == KIND(ATTENDANCE_TAKEN)) {
+        said_find_fact(q->source, said);
+    }
+    if (is_roll_call(said)) {
+        bool is_his = depth == 0
+            ? changes_his_presence(q->whom, said)
+            : concern_absence(q->whom, said->row, said->index, said->number) != NULL;
+        return is_his ? CONCERN_HIS : CONCERN_NONE;
+    }
+    if (named.foreign > 0) {
+        return CONCERN_FOREIGN;
+    }
+    if (named.his > 0) {
+        return CONCERN_HIS;
+    }
+    if (named.others > 0) { /* A guardian has signed a diary, or asked about a child. */
+        return whom_is_person(q->whom, said->author) && concern_is_family(said->role)
+            ? CONCERN_HIS
+            : CONCERN_NONE;
+    }
+    return concern_by_target(q, said, &named, depth);
+}
+
+bool concern_has_item(struct source *source, const struct whom *whom, struct said *said)
+{
+    const struct question q = {.source = source, .whom = whom};
+    return concern_of(&q, said, 0) == CONCERN_HIS;
+}
+
+bool concern_has_text(struct source *source, const struct whom *whom, const struct said *said,
+    uint32_t part, bool is_reason)
+{
+    const struct question q = {.source = source, .whom = whom};
+    uint64_t subject = said_subject(said, part);
+    struct said target;
+    if (whom_is_person(whom, subject)) {
+        return true;
+    }
+    const struct named named = named_by(&q, said);
+    bool has_others = named.others > 0 ||
+        (said_find_target(source, said, &target) && named_by(&q, &target).others > 0);
+    /* Two sisters may share the part with their surname, and its subject is only one of them. */
+    if (named.his > 0 && !has_others) {
+        return true;
+    }
+    /* A message or a homework for several pupils has its author as its subject. */
+    return (subject == said->author || whom_is_guardian(whom, subject)) &&
+        !(is_reason && has_others);
+}

@@ -1,0 +1,32 @@
+/* What belongs into the export about a person. This is the only home of that rule, and
+ * docs/api/person.md states it for users.
+ *
+ * Threads: the source's. Failures are the source's. */
+#ifndef JOURNAL_PERSON_CONCERN_H
+#define JOURNAL_PERSON_CONCERN_H
+
+#include "journal/person/said.h"
+#include "journal/person/whom.h"
+
+/* Whether the export has an item for the event. It may call said_find_fact(). */
+bool concern_has_item(struct source *source, const struct whom *whom, struct said *said);
+
+/* Of a message inside an event that has an item, such as one pupil of a roll call, or one remark of
+ * an inspection. */
+bool concern_has_element(
+    const struct whom *whom, const struct said *said, const ProtobufCMessage *element);
+
+/* Whether the text of this part may be shown. If not, it may speak of somebody else. */
+bool concern_has_text(struct source *source, const struct whom *whom, const struct said *said,
+    uint32_t part, bool is_reason);
+
+/* Whether the role is that of a guardian or a pupil. */
+bool concern_is_family(uint32_t role);
+
+/* What an accepted roll call says of the pupil. NULL: he was there. */
+const struct fact *concern_absence(
+    const struct whom *whom, struct fact_list lesson, uint64_t index, uint32_t event);
+/* Whether two such facts say the same. */
+bool concern_is_same_absence(const struct fact *a, const struct fact *b);
+
+#endif

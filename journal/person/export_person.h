@@ -1,0 +1,20 @@
+/* ExportPerson: all that the journal holds about one person. It has the form of reading.h.
+ *
+ * The call reads the school's entries in the log, because the facts have neither refused entries
+ * nor all events. Each answer covers a bounded number of them, so a read transaction never gets
+ * old.
+ */
+#ifndef JOURNAL_PERSON_EXPORT_PERSON_H
+#define JOURNAL_PERSON_EXPORT_PERSON_H
+
+#include "journal/reads/shared/reading.h"
+
+enum {
+    /* An answer ends after the entry that reaches one of these. */
+    EXPORT_PERSON_EVENTS = 50000,
+    EXPORT_PERSON_BYTES = 1 << 20,
+};
+
+int reads_export_person(struct reading *reading, const void *request, void *reply);
+
+#endif

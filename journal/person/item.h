@@ -1,0 +1,27 @@
+/* Words one event for the export, as far as it is about the person (concern.h).
+ *
+ * Threads: the sources'. */
+#ifndef JOURNAL_PERSON_ITEM_H
+#define JOURNAL_PERSON_ITEM_H
+
+#include "journal/person/said.h"
+#include "journal/person/whom.h"
+#include <zhurnal/v1/report.pb-c.h>
+
+struct item_sources {
+    struct source *answer; /* Its arena gets the item, and it keeps the rows with names. */
+    struct source *brief;  /* The one in which `said` was read. */
+};
+
+/* NULL: no memory. verdict is that of the event's entry. */
+Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struct whom *whom,
+    struct said *said, const struct verdict *verdict);
+
+/* Adds a copy of both texts to a list. False: no memory. */
+bool item_add_detail(struct source *source, Zhurnal__V1__PersonDetail ***details, size_t *count,
+    const char *label, const char *text);
+
+/* «17.12.2026 10:43», in the school's time. NULL: no memory. */
+char *item_moment(struct source *source, int64_t ms);
+
+#endif

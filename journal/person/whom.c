@@ -1,0 +1,128 @@
+#include "journal/person/whom.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+
+static bool has(const uint64_t *ids, size_t count, uint64_t id)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (ids[i] == id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool whom_is_person(const struct whom *whom, uint64_t id)
+{
+    return has(whom->person.at, whom->person.count, id);
+}
+
+bool whom_is_guardian(const struct whom *whom, uint64_t id)
+{
+    return has(whom->guardian.at, whom->guardian.count, id);
+}
+
+bool whom_is_either(const struct whom *whom, uint64_t id)
+{
+    return whom_is_person(whom, id) || whom_is_guardian(whom, id);
+}
+
+bool whom_lists(const struct whom_ids *ids, uint64_t id)
+{
+    return has(ids->at, ids->count, id);
+}
+
+static bool add(struct source *source, struct whom_ids *ids, uint64_t id)
+{
+    if (whom_lists(ids, id)) {
+        return true;
+    }
+    uint64_t *grown = arena_grow(source->arena, ids->at, ids->count, sizeof id, &ids->room);
+    if (grown != NULL) {
+        ids->at = grown;
+        ids->at[ids->count++] = id;
+    }
+    return grown != NULL;
+}
+
+/* Events name a merged person by any of his ids. */
+static bool add_person(struct source *source, struct whom_ids *ids, uint64_t person)
+{
+    const struct merges_ids all =
+        merges_ids_of(&source->facts, merges_kept(&source->facts, person));
+    bool ok = true;
+    for (size_t i = 0; ok && i < all.count; i++) {
+        ok = add(source, ids, all.at[i]);
+    }
+    return ok;
+}
+
+/* Links that have ended or were voided count too, because leaving a name out harms nobody. */
+static bool add_guardians_of(struct whom *whom, struct source *source, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, pupil, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        ok = link->kind != KIND(GUARDIAN_LINKED) || link->guardian.pupil != pupil ||
+            whom_is_either(whom, link->guardian.guardian) ||
+            add_person(source, &whom->other_guardians, link->guardian.guardian);
+    }
+    return ok;
+}
+
+static bool add_children(struct whom *whom, struct source *source, uint32_t today)
+{
+    uint64_t person = whom->person.at[0];
+    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, person, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        if (list.at[i].kind != KIND(GUARDIAN_LINKED) || list.at[i].guardian.guardian != person) {
+            continue;
+        }
+        uint64_t pupil = list.at[i].guardian.pupil;
+        const struct fact *link = people_guardian(&source->facts, person, pupil, today);
+        ok = add_guardians_of(whom, source, pupil) &&
+            (link == NULL || link->guardian.restricted ||
+                add_person(source, &whom->children, pupil));
+    }
+    return ok;
+}
+
+static bool add_siblings(struct whom *whom, struct source *source, uint64_t guardian)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, guardian, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        ok = link->kind != KIND(GUARDIAN_LINKED) || link->guardian.guardian != guardian ||
+            whom_is_person(whom, link->guardian.pupil) ||
+            add(source, &whom->siblings, link->guardian.pupil);
+    }
+    return ok;
+}
+
+static bool add_own_pages(struct whom *whom, struct source *source)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_PAGES_OF, whom->person.at[0], 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *opened = &list.at[i];
+        ok = opened->kind != KIND(PAGE_OPENED) ||
+            opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
+            add(source, &whom->own_pages, opened->page.page);
+    }
+    return ok;
+}
+
+bool whom_init(
+    struct whom *whom, struct source *source, uint64_t person, uint64_t guardian, uint32_t today)
+{
+    *whom = (struct whom){.person = merges_ids_of(&source->facts, person)};
+    if (guardian != 0) {
+        whom->guardian = merges_ids_of(&source->facts, guardian);
+    }
+    return add_guardians_of(whom, source, person) && add_children(whom, source, today) &&
+        (guardian == 0 || add_siblings(whom, source, guardian)) && add_own_pages(whom, source);
+}

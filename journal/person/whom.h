@@ -1,0 +1,36 @@
+/* Whom an export is about, who gets it, and whose names it must not have.
+ *
+ * Lists live in the source's arena. Threads: the source's. */
+#ifndef JOURNAL_PERSON_WHOM_H
+#define JOURNAL_PERSON_WHOM_H
+
+#include "journal/facts/merges.h"
+#include "journal/reads/shared/source.h"
+
+struct whom_ids {
+    uint64_t *at;
+    size_t count, room;
+};
+
+struct whom {
+    /* Each with all ids that were merged into it. The first is the kept one. */
+    struct merges_ids person;
+    struct merges_ids guardian; /* Who gets the export of a pupil. It may be empty. */
+    /* All others who were ever guardians of the person, or of a child of the person. */
+    struct whom_ids other_guardians;
+    struct whom_ids siblings;  /* The other pupils whose guardian `guardian` ever was. */
+    struct whom_ids children;  /* The pupils whose data the person may read today, as a guardian. */
+    struct whom_ids own_pages; /* The pages that were opened for this pupil alone. */
+};
+
+/* Both ids are kept ones, and guardian may be 0. False: no memory. */
+bool whom_init(
+    struct whom *whom, struct source *source, uint64_t person, uint64_t guardian, uint32_t today);
+
+bool whom_is_person(const struct whom *whom, uint64_t id);
+bool whom_is_guardian(const struct whom *whom, uint64_t id);
+/* Whether it is one of these two. */
+bool whom_is_either(const struct whom *whom, uint64_t id);
+bool whom_lists(const struct whom_ids *ids, uint64_t id);
+
+#endif

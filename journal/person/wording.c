@@ -1,0 +1,270 @@
+#include "journal/person/wording.h"
+
+#include "journal/entry/kind.h"
+#include "proto/words/words.h"
+
+#include <string.h>
+
+#define COUNT(array)  (sizeof(array) / sizeof *(array))
+#define SECTION(name) ZHURNAL__V1__PERSON_SECTION__PERSON_SECTION_##name
+
+/* ---- kinds ---- */
+
+enum { SECTION_KINDS_MAX = 24 };
+
+static const struct {
+    Zhurnal__V1__PersonSection section;
+    uint16_t kinds[SECTION_KINDS_MAX];
+} SECTIONS[] = {
+    {SECTION(IDENTITY),
+        {KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED), KIND(PERSON_REMOVED), KIND(PERSONS_MERGED),
+            KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED)}},
+    {SECTION(SCHOOLING),
+        {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT), KIND(GROUP_JOINED),
+            KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(PAGE_OPENED)}},
+    {SECTION(FINAL_MARKS), {KIND(FINAL_MARK_SET), KIND(MARKS_BROUGHT)}},
+    {SECTION(MARKS), {KIND(MARK_SET)}},
+    {SECTION(ABSENCES), {KIND(ATTENDANCE_TAKEN), KIND(ABSENCE_EXCUSED)}},
+    {SECTION(LESSONS),
+        {KIND(COMMENT_ADDED), KIND(HOMEWORK_SET), KIND(LESSON_HELD), KIND(NOTE_ADDED),
+            KIND(WORK_SET)}},
+    {SECTION(MESSAGES), {KIND(MESSAGE_SENT), KIND(MESSAGE_READ), KIND(DIARY_ACKNOWLEDGED)}},
+    {SECTION(WORK),
+        {KIND(ROLE_GRANTED), KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED),
+            KIND(TEACHING_ASSIGNED), KIND(TEACHING_ENDED), KIND(CLASS_TEACHER_ASSIGNED),
+            KIND(CLASS_TEACHER_ENDED), KIND(SUBSTITUTION_SET), KIND(STAFF_AWAY),
+            KIND(LESSON_CANCELLED), KIND(LESSON_MOVED), KIND(INSPECTION_RECORDED),
+            KIND(REMARK_ANSWERED), KIND(UNLOCK_GRANTED), KIND(DEADLINE_EXTENDED),
+            KIND(FILE_STORED)}},
+    {SECTION(SERVICES),
+        {KIND(CREDENTIAL_SET), KIND(SESSION_ENDED), KIND(SUBSCRIPTION_SET),
+            KIND(SUBSCRIPTION_ENDED), KIND(NOTICE_DELIVERED), KIND(NOTICE_FAILED),
+            KIND(CALENDAR_ADDRESS_SET), KIND(PRINTOUT_REQUESTED), KIND(PRINTOUT_ENDED),
+            KIND(PRINTOUT_ISSUED)}},
+    {SECTION(REQUESTS),
+        {KIND(DATA_REQUESTED), KIND(REQUEST_ANSWERED), KIND(TEXTS_BLOCKED), KIND(TEXTS_ERASED)}},
+};
+
+Zhurnal__V1__PersonSection wording_section(uint32_t kind)
+{
+    for (size_t i = 0; i < COUNT(SECTIONS); i++) {
+        for (size_t k = 0; k < SECTION_KINDS_MAX && SECTIONS[i].kinds[k] != 0; k++) {
+            if (SECTIONS[i].kinds[k] == kind) {
+                return SECTIONS[i].section;
+            }
+        }
+    }
+    return SECTION(UNSPECIFIED);
+}
+
+/* ---- fields ---- */
+
+#define FIELD(field, how, text)          \
+    {                                    \
+        field, WORDING_##how, text, NULL \
+    }
+#define FIELD_OF(type, field, how, text) \
+    {                                    \
+        field, WORDING_##how, text, type \
+    }
+
+static const char SECRET[] = "it would help somebody to sign in, or to take over a subscription";
+static const char TECHNICAL[] = "it is a number or a hash that tells a reader nothing";
+
+/* The first row that fits is taken. */
+static const struct wording_field FIELDS[] = {
+    FIELD_OF("NoticeRef", "person", GUARDIAN, "Кому"),
+    FIELD_OF("PersonsMerged", "person", PERSON, ""),
+    FIELD("person", PERSON, "Ученик"),
+    FIELD("dropped", PERSON, ""),
+    FIELD("pupil", PERSON, "Ученик"),
+    FIELD("pupils", PERSON, "Ученик"),
+    FIELD("guardians", PERSON, "Кому"),
+    FIELD("guardian", GUARDIAN, "Представитель"),
+    FIELD("requester", GUARDIAN, "Заявитель"),
+    FIELD("staff", STAFF, "Кому"),
+    FIELD("teacher", STAFF, "Учитель"),
+    FIELD("absent", STAFF, "Отсутствует"),
+    FIELD("substitute", STAFF, "Заменяет"),
+    FIELD("uploader", STAFF, "Загрузил(а)"),
+
+    FIELD_OF("MessageSent", "class_id", CLASS, "Всем родителям класса"),
+    FIELD("class_id", CLASS, "Класс"),
+    FIELD("from_class", CLASS, "Из класса"),
+    FIELD("to_class", CLASS, "В класс"),
+    FIELD("group", GROUP, "Группа"),
+    FIELD("subject", SUBJECT, ""),
+    FIELD("page", PAGE, "Класс или группа"),
+    FIELD("held_page", PAGE, "Урок записан у"),
+    FIELD("pages", LEFT_OUT, "they are the pages of all teachers whom the inspection looked at"),
+    FIELD("lesson", LESSON, ""),
+    FIELD_OF("WorkSet", "work", LEFT_OUT, TECHNICAL),
+    FIELD("work", WORK, "Работа"),
+    FIELD("period", PERIOD, "Период"),
+    FIELD("year", LEFT_OUT, "the event's day tells it"),
+
+    FIELD("surname_part", PART, "Фамилия"),
+    FIELD("given_name_part", PART, "Имя"),
+    FIELD("patronymic_part", PART, "Отчество"),
+    FIELD("birth_date_part", PART, "Дата рождения"),
+    FIELD("document_part", PART, "Документ"),
+    FIELD("address_part", PART, "Адрес"),
+    FIELD("text_part", PART, ""),
+    FIELD("reason_part", REASON_PART, "Пояснение"),
+    FIELD("correction_reason_part", REASON_PART, "Пояснение"),
+    FIELD("secret_part", LEFT_OUT, SECRET),
+    FIELD("login_hmac", LEFT_OUT, SECRET),
+    FIELD("session", LEFT_OUT, SECRET),
+    FIELD_OF("SubscriptionSet", "code", LEFT_OUT, SECRET),
+
+    FIELD("text", STRING, ""),
+    FIELD("homework", STRING, ""),
+    FIELD("topic", STRING, "Тема"),
+    FIELD("title", STRING, "Название"),
+    FIELD_OF("Attachment", "name", STRING, "Файл"),
+    FIELD("order_number", STRING, "Приказ"),
+    FIELD("act_number", STRING, "Акт"),
+    FIELD("provider_id", STRING, "Номер у службы доставки"),
+
+    FIELD_OF("LessonMoved", "to_day", DAY, "На день"),
+    FIELD("from_day", DAY, "С"),
+    FIELD("to_day", DAY, "По"),
+    FIELD("last_day", DAY, "Последний день"),
+    FIELD("due_day", DAY, "Срок"),
+    FIELD("expires_ms", MOMENT, "Действует до"),
+
+    FIELD_OF("MarkSet", "slot", LEFT_OUT, "it only orders the two marks for one work"),
+    FIELD("slot", NUMBER, "Номер урока"),
+    FIELD("to_slot", NUMBER, "На урок номер"),
+    FIELD("weight", NUMBER, "Вес"),
+    FIELD("late_minutes", NUMBER, "Минут"),
+    FIELD_OF("FileStored", "size", NUMBER, "Размер в байтах"),
+    FIELD_OF("NoticeFailed", "code", NUMBER, "Код отказа"),
+    FIELD_OF("WorkSet", "marks", NUMBER, "Отметок за работу"),
+    FIELD("mean", MEAN, "Средний балл"),
+    FIELD("mark", MARK, ""),
+    FIELD("marks", MARK, "Текущие отметки"),
+    FIELD("final_mark", MARK, "Итоговая отметка"),
+
+    FIELD("restricted", FLAG, "доступ к данным ученика закрыт"),
+    FIELD("one_time", FLAG, "одноразовый код"),
+    FIELD("weekly", FLAG, "каждую неделю"),
+    FIELD("ended", FLAG, "отключён"),
+
+    FIELD("role", ENUM, ""),
+    FIELD("guardian_kind", ENUM, ""),
+    FIELD("code", ENUM, ""),
+    FIELD("absence_reason", ENUM, ""),
+    FIELD("work_kind", ENUM, ""),
+    FIELD("printout_kind", ENUM, ""),
+    FIELD("request_kind", ENUM, ""),
+    FIELD("outcome", ENUM, ""),
+    FIELD("channel", ENUM, "Способ"),
+    FIELD("topics", ENUM, "О чём"),
+    FIELD("categories", ENUM, "Какие тексты"),
+    FIELD("reason", ENUM, "Причина"),
+    FIELD("correction_reason", ENUM, "Причина исправления"),
+
+    FIELD("exceptions", NESTED, ""),
+    FIELD("attendance", NESTED, ""),
+    FIELD("attachments", NESTED, ""),
+    FIELD("remarks", NESTED, ""),
+    FIELD("notice", NESTED, ""),
+
+    FIELD("ref", REFERENCE, "К записи"),
+    FIELD("replaces", REFERENCE, "Вместо записи"),
+    FIELD("reply_to", REFERENCE, "Ответ на сообщение"),
+    FIELD_OF("RequestAnswered", "request", REFERENCE, "На запрос"),
+    FIELD_OF("TextsErased", "blocked", REFERENCE, "По записи"),
+    FIELD("request", LEFT_OUT, "it may be the request of another guardian"),
+    FIELD("blocked", LEFT_OUT, "the block has an item of its own"),
+
+    FIELD("sha256", LEFT_OUT, TECHNICAL),
+    FIELD("size", LEFT_OUT, TECHNICAL),
+    FIELD("generation", LEFT_OUT, TECHNICAL),
+    FIELD("quota_bytes", LEFT_OUT, TECHNICAL),
+    FIELD("entry_id", LEFT_OUT, TECHNICAL),
+    FIELD("before_index", LEFT_OUT, TECHNICAL),
+    FIELD("due_lesson", LEFT_OUT, TECHNICAL),
+    FIELD("plan_number", LEFT_OUT, TECHNICAL),
+    FIELD("remark", LEFT_OUT, TECHNICAL),
+    FIELD_OF("LessonHeld", "number", LEFT_OUT, TECHNICAL),
+    FIELD_OF("NoticeRef", "index", LEFT_OUT, TECHNICAL),
+    FIELD_OF("NoticeRef", "event", LEFT_OUT, TECHNICAL),
+};
+
+const struct wording_field *wording_of_field(
+    const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field)
+{
+    for (size_t i = 0; i < COUNT(FIELDS); i++) {
+        const struct wording_field *row = &FIELDS[i];
+        if (row->name[0] == field->name[0] && strcmp(row->name, field->name) == 0 &&
+            (row->message == NULL || strcmp(row->message, type->short_name) == 0)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+/* ---- values of enums ---- */
+
+/* Those that proto/words/words.def does not have. */
+static const struct {
+    const char *name, *word;
+} VALUES[] = {
+    {"ROLE_HEAD", "директор"},
+    {"ROLE_DEPUTY", "завуч"},
+    {"ROLE_SUBJECT_TEACHER", "учитель"},
+    {"ROLE_CLASS_TEACHER", "классный руководитель"},
+    {"ROLE_SUBSTITUTE", "учитель на замене"},
+    {"ROLE_SECRETARY", "секретарь"},
+    {"ROLE_TECH", "техник"},
+    {"ROLE_PUPIL", "ученик"},
+    {"ROLE_GUARDIAN", "родитель"},
+    {"ROLE_AUDITOR", "проверяющий"},
+    {"ROLE_SYSTEM", "программа"},
+    {"GUARDIAN_KIND_PARENT", "родитель"},
+    {"GUARDIAN_KIND_TRUSTEE", "опекун или попечитель"},
+    {"GUARDIAN_KIND_SELF", "сам совершеннолетний ученик"},
+    {"NOTICE_CHANNEL_EMAIL", "электронная почта"},
+    {"NOTICE_CHANNEL_SMS", "СМС"},
+    {"NOTICE_CHANNEL_APP", "приложение"},
+    {"NOTICE_TOPIC_MARK", "отметки"},
+    {"NOTICE_TOPIC_ABSENCE", "пропуски"},
+    {"NOTICE_TOPIC_HOMEWORK", "домашние задания"},
+    {"NOTICE_TOPIC_MESSAGE", "сообщения"},
+    {"PRINTOUT_KIND_PAGE", "страница журнала"},
+    {"PRINTOUT_KIND_DIARY", "дневник"},
+    {"PRINTOUT_KIND_LIST", "список класса"},
+    {"PRINTOUT_KIND_JOURNAL", "журнал класса"},
+    {"REQUEST_KIND_SEE", "показать данные"},
+    {"REQUEST_KIND_ERASE", "удалить данные"},
+    {"REQUEST_OUTCOME_DONE", "выполнен"},
+    {"REQUEST_OUTCOME_REFUSED", "отказано"},
+    {"TEXT_CATEGORY_NAME", "имя и дата рождения"},
+    {"TEXT_CATEGORY_CONTACT", "адреса и пароли"},
+    {"TEXT_CATEGORY_NOTE", "замечания, сообщения и пояснения"},
+    {"ERASURE_REASON_WITHDRAWN", "согласие отозвано"},
+    {"ERASURE_REASON_EXPIRED", "срок хранения истёк"},
+    {"ERASURE_REASON_UNLAWFUL", "данные записаны без основания"},
+};
+
+const char *wording_of_enum(const ProtobufCEnumDescriptor *type, int value)
+{
+    const enum words_list list = type == &zhurnal__v1__attendance_code__descriptor
+        ? WORDS_ATTENDANCE_CODE
+        : type == &zhurnal__v1__absence_reason__descriptor    ? WORDS_ABSENCE_REASON
+        : type == &zhurnal__v1__correction_reason__descriptor ? WORDS_CORRECTION_REASON
+        : type == &zhurnal__v1__work_kind__descriptor         ? WORDS_WORK_KIND
+                                                              : WORDS_LISTS;
+    if (list != WORDS_LISTS) {
+        return words_of(list, (uint32_t)value)->screen;
+    }
+    const ProtobufCEnumValue *named = protobuf_c_enum_descriptor_get_value(type, value);
+    for (size_t i = 0; named != NULL && i < COUNT(VALUES); i++) {
+        if (strcmp(VALUES[i].name, named->name) == 0) {
+            return VALUES[i].word;
+        }
+    }
+    return "";
+}

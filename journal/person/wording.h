@@ -1,0 +1,60 @@
+/* How the export about a person words an event: the section of each kind, and what becomes of each
+ * field. A field without a row is never shown. tests/journal/test_person_schema.c fails if a kind
+ * or a field that can be about a person has no row.
+ *
+ * Pure; any thread. */
+#ifndef JOURNAL_PERSON_WORDING_H
+#define JOURNAL_PERSON_WORDING_H
+
+#include <zhurnal/v1/report.pb-c.h>
+
+#include <stdint.h>
+
+enum wording_form {
+    WORDING_LEFT_OUT, /* The row's label says why. */
+    /* Ids of persons. */
+    WORDING_PERSON,   /* A pupil, or anybody else whose affairs are private. */
+    WORDING_GUARDIAN, /* The event is this guardian's own affair, whichever child it names. */
+    WORDING_STAFF,
+    /* Ids of things, which are shown by their names. */
+    WORDING_CLASS,
+    WORDING_GROUP,
+    WORDING_SUBJECT,
+    WORDING_PAGE,
+    WORDING_LESSON,
+    WORDING_WORK,
+    WORDING_PERIOD,
+    /* Values. */
+    WORDING_STRING,
+    WORDING_PART,
+    WORDING_REASON_PART, /* It may speak of any person whom the event or its target names. */
+    WORDING_DAY,
+    WORDING_MOMENT,
+    WORDING_NUMBER,
+    WORDING_MEAN,
+    WORDING_FLAG, /* The label stands alone if the field is true. */
+    WORDING_ENUM,
+    WORDING_MARK,
+    WORDING_NESTED,
+    WORDING_REFERENCE,
+};
+
+struct wording_field {
+    const char *name;
+    enum wording_form form;
+    const char *label;   /* "": the value stands without one. */
+    const char *message; /* The row is for this message alone, such as "NoticeRef". NULL: any. */
+};
+
+/* NULL: the field has no row. */
+const struct wording_field *wording_of_field(
+    const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field);
+
+/* PERSON_SECTION_UNSPECIFIED: the kind has no row. A correction or a void has none, because it
+ * stands in the section of its target. */
+Zhurnal__V1__PersonSection wording_section(uint32_t kind);
+
+/* "" for 0, and for a value without a word. */
+const char *wording_of_enum(const ProtobufCEnumDescriptor *type, int value);
+
+#endif

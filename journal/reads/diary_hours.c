@@ -1,0 +1,327 @@
+#include "journal/reads/diary_hours.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/reads/shared/schedule.h"
+#include "journal/rules/deadlines.h"
+
+#include <stdlib.h>
+
+enum {
+    BACK_DAYS = 28,   /* So far the lesson before an hour is sought. */
+    AHEAD_DAYS = 120, /* So far the next school day is sought: the summer is shorter. */
+    MINUTE_MS = 60 * 1000,
+    DAY_MINUTES = 24 * 60,
+};
+
+typedef Zhurnal__V1__DiaryHour Hour;
+
+struct hours {
+    struct source *source;
+    uint64_t pupil;
+    struct bells bells;
+    Zhurnal__V1__GetDiaryResponse *reply;
+};
+
+static uint32_t days_later(uint32_t day, int64_t count)
+{
+    return civil_day_of_number(civil_day_number(day) + count);
+}
+
+/* ---- one hour ---- */
+
+/* NULL: no memory. */
+static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
+{
+    Hour *hour = source_new(h->source, &zhurnal__v1__diary_hour__descriptor);
+    if (!SOURCE_ADD(h->source, h->reply, hours, hour)) {
+        return NULL;
+    }
+    hour->day = day;
+    hour->slot = slot;
+    hour->page = opened->page.page;
+    hour->subject = opened->page.subject;
+    hour->subject_name = source_subject_name(h->source, opened->page.subject);
+    return hour->subject_name != NULL ? hour : NULL;
+}
+
+static void put_times(struct hours *h, const struct fact *opened, Hour *hour)
+{
+    Zhurnal__V1__PlannedLesson rung = ZHURNAL__V1__PLANNED_LESSON__INIT;
+    rung.slot = hour->slot;
+    if (civil_day_exists(hour->day)) { /* Level 1 has taken lessons on other days too. */
+        bells_find(&h->bells, opened, hour->day, &rung);
+    }
+    if (rung.to_minute == 0) {
+        return;
+    }
+    int64_t local_ms = (civil_day_number(hour->day) * DAY_MINUTES + rung.from_minute) * MINUTE_MS;
+    hour->from_minute = rung.from_minute;
+    hour->to_minute = rung.to_minute;
+    hour->begins_at_ms =
+        local_ms - (int64_t)deadlines_offset_minutes(&h->source->facts, local_ms) * MINUTE_MS;
+}
+
+static void put_moves(const struct schedule_lesson *lesson, Hour *hour)
+{
+    for (size_t i = 0; i < lesson->n_changes; i++) {
+        const struct fact *fact = lesson->changes[i];
+        if (fact->kind != KIND(LESSON_MOVED)) {
+            continue;
+        }
+        if (fact->day != hour->day || fact->slot != hour->slot) {
+            hour->moved_from_day = fact->day;
+            hour->moved_from_slot = fact->slot;
+        } else if (hour->cancelled) {
+            hour->moved_to_day = fact->change.to_day;
+            hour->moved_to_slot = fact->change.to_slot;
+        }
+    }
+}
+
+/* A substitute may hold another subject. The hour is then one of that page. */
+static bool put_substitute(
+    struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, Hour *hour)
+{
+    struct page_teachers teachers = {0};
+    struct schedule_holder holder = {0};
+    bool ok = pages_teachers(
+        h->source, schedule->opened, (struct day_span){hour->day, hour->day}, &teachers);
+    for (size_t i = 0; ok && i < teachers.n_at && holder.substitution == NULL; i++) {
+        ok = schedule_find_holder(schedule, lesson, teachers.at[i]->person, &holder);
+    }
+    if (!ok || holder.substitution == NULL) {
+        return ok;
+    }
+    if (holder.page->page.page != hour->page) {
+        hour->replaced_page = hour->page;
+        hour->replaced_subject_name = hour->subject_name;
+        hour->page = holder.page->page.page;
+        hour->subject = holder.page->page.subject;
+        hour->subject_name = source_subject_name(h->source, hour->subject);
+    }
+    hour->substitute_name = source_person_name(h->source, holder.person);
+    return hour->subject_name != NULL && hour->substitute_name != NULL;
+}
+
+/* ---- the hours of a page ---- */
+
+/* A teacher who gives no homework records that as a homework too. So without one nothing is known.
+ */
+static bool may_give_homework(struct hours *h, const struct schedule_lesson *lesson)
+{
+    return lesson->held == 0 ||
+        source_find(h->source, facts_of(&h->source->facts, ROW_LESSON, lesson->held, 0),
+            KIND(HOMEWORK_SET)) == NULL;
+}
+
+/* Sets *is_awaited by the last lesson of the day, and says whether there is one. */
+static bool note_last(struct hours *h, const struct schedule_day *lessons, bool *is_awaited)
+{
+    for (size_t i = lessons->n_at; i > 0; i--) {
+        if (!lessons->at[i - 1]->is_cancelled) {
+            *is_awaited = may_give_homework(h, lessons->at[i - 1]);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, bool *is_awaited)
+{
+    bool ok = true;
+    bool is_found = false;
+    for (int back = 1; ok && !is_found && back <= BACK_DAYS; back++) {
+        struct schedule_day lessons;
+        ok = schedule_read_day(schedule, days_later(day, -back), &lessons);
+        is_found = ok && note_last(h, &lessons, is_awaited);
+    }
+    return ok;
+}
+
+/* A lesson that is held outside the timetable gets its hour from its line. */
+static bool add_planned(
+    struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, bool is_awaited)
+{
+    if (!lesson->is_planned) {
+        return true;
+    }
+    Hour *hour = add_hour(h, schedule->opened, lesson->day, lesson->slot);
+    if (hour == NULL) {
+        return false;
+    }
+    hour->room = lesson->room != NULL ? lesson->room : hour->room;
+    hour->cancelled = lesson->is_cancelled && lesson->held == 0;
+    hour->homework_awaited = is_awaited && !hour->cancelled;
+    put_times(h, schedule->opened, hour);
+    put_moves(lesson, hour);
+    return hour->cancelled || put_substitute(h, schedule, lesson, hour);
+}
+
+/* The limits of a stay need not be in the calendar, so days are counted from one that is. */
+static uint32_t first_day_of(const struct page_stay *stay, uint32_t from)
+{
+    while (from < stay->days.from && from <= stay->days.to) {
+        from = days_later(from, 1);
+    }
+    return from;
+}
+
+static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t from)
+{
+    struct schedule schedule = {.source = h->source, .bells = &h->bells, .opened = stay->opened};
+    bool is_awaited = false;
+    uint32_t day = first_day_of(stay, from);
+    bool ok = look_back(h, &schedule, day, &is_awaited);
+    for (; ok && day <= stay->days.to; day = days_later(day, 1)) {
+        struct schedule_day lessons;
+        ok = schedule_read_day(&schedule, day, &lessons);
+        for (size_t i = 0; ok && i < lessons.n_at; i++) {
+            ok = add_planned(h, &schedule, lessons.at[i], is_awaited);
+        }
+        (void)note_last(h, &lessons, &is_awaited);
+    }
+    return ok;
+}
+
+/* ---- the lines ---- */
+
+/* What has no bell comes last. */
+static int by_time(const void *left, const void *right)
+{
+    const Hour *a = *(Hour *const *)left;
+    const Hour *b = *(Hour *const *)right;
+    uint32_t slot_a = a->slot != 0 ? a->slot : UINT32_MAX;
+    uint32_t slot_b = b->slot != 0 ? b->slot : UINT32_MAX;
+    return a->day != b->day            ? (a->day > b->day) - (a->day < b->day)
+        : slot_a != slot_b             ? (slot_a > slot_b) - (slot_a < slot_b)
+        : a->cancelled != b->cancelled ? b->cancelled - a->cancelled
+        : a->page != b->page           ? (a->page > b->page) - (a->page < b->page)
+                                       : (a->line > b->line) - (a->line < b->line);
+}
+
+static int64_t roll_call_at_ms(struct hours *h, uint64_t lesson)
+{
+    const struct fact_list list = facts_of(&h->source->facts, ROW_LESSON, lesson, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == h->pupil &&
+            source_holds(h->source, fact)) {
+            return fact->recorded_at_ms;
+        }
+    }
+    return 0;
+}
+
+static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t number)
+{
+    const struct fact *opened = line->stay->opened;
+    Hour *found = NULL;
+    for (size_t i = 0; i < h->reply->n_hours && found == NULL; i++) {
+        Hour *hour = h->reply->hours[i];
+        bool is_this = hour->day == line->day && hour->slot == line->slot &&
+            hour->page == opened->page.page && hour->line == 0;
+        found = is_this ? hour : NULL;
+    }
+    if (found == NULL) {
+        found = add_hour(h, opened, line->day, line->slot);
+        if (found == NULL) {
+            return false;
+        }
+        put_times(h, opened, found);
+    }
+    found->line = number;
+    found->absence_at_ms = roll_call_at_ms(h, line->lesson);
+    return true;
+}
+
+static bool has_homework(struct hours *h, const struct diary_line *line)
+{
+    return line->has_due &&
+        source_find(h->source, days_on(&h->source->facts, line->stay->opened->page.page, line->day),
+            KIND(HOMEWORK_SET)) != NULL;
+}
+
+/* Homework stands at the page's first lesson of the day that takes place, or else at one that does
+ * not. Without either it gets an hour of its own. */
+static bool join_homework(struct hours *h, const struct diary_line *line, uint32_t number)
+{
+    Hour *found = NULL;
+    for (size_t i = 0; i < h->reply->n_hours; i++) {
+        Hour *hour = h->reply->hours[i];
+        if (hour->day != line->day || hour->page != line->stay->opened->page.page) {
+            continue;
+        }
+        if (found == NULL ||
+            (hour->cancelled != found->cancelled ? found->cancelled : hour->slot < found->slot)) {
+            found = hour;
+        }
+        hour->homework_awaited = false;
+    }
+    found = found != NULL ? found : add_hour(h, line->stay->opened, line->day, 0);
+    if (found != NULL) {
+        found->due_line = number;
+    }
+    return found != NULL;
+}
+
+static bool join_lines(struct hours *h, const struct diary_lines *lines)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < lines->n_at; i++) {
+        ok = lines->at[i]->lesson == 0 || join_lesson(h, lines->at[i], (uint32_t)i + 1);
+    }
+    for (size_t i = 0; ok && i < lines->n_at; i++) {
+        ok = !has_homework(h, lines->at[i]) || join_homework(h, lines->at[i], (uint32_t)i + 1);
+    }
+    return ok;
+}
+
+/* ---- the next school day ---- */
+
+static bool has_planned(const struct schedule_day *lessons)
+{
+    bool has = false;
+    for (size_t i = 0; i < lessons->n_at && !has; i++) {
+        has = lessons->at[i]->is_planned;
+    }
+    return has;
+}
+
+static bool find_next_day(struct hours *h, uint32_t after)
+{
+    struct page_list pages = {0};
+    const struct day_span days = {days_later(after, 1), days_later(after, AHEAD_DAYS)};
+    uint32_t first = UINT32_MAX;
+    bool ok = pages_of_pupil(h->source, h->pupil, days, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        const struct page_stay *stay = pages.at[i];
+        struct schedule schedule = {
+            .source = h->source, .bells = &h->bells, .opened = stay->opened};
+        for (uint32_t day = first_day_of(stay, days.from);
+             ok && day <= stay->days.to && day < first; day = days_later(day, 1)) {
+            struct schedule_day lessons;
+            ok = schedule_read_day(&schedule, day, &lessons);
+            first = ok && has_planned(&lessons) ? day : first;
+        }
+    }
+    h->reply->next_school_day = first != UINT32_MAX ? first : 0;
+    return ok;
+}
+
+bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span days,
+    const struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply)
+{
+    struct page_list pages = {0};
+    struct hours h = {.source = source, .pupil = pupil, .reply = reply};
+    bool ok = bells_open(&h.bells, source) && pages_of_pupil(source, pupil, days, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        ok = add_stay(&h, pages.at[i], days.from);
+    }
+    ok = ok && join_lines(&h, lines) && (reply->next_day != 0 || find_next_day(&h, days.to));
+    if (ok && reply->n_hours > 1) {
+        qsort(reply->hours, reply->n_hours, sizeof *reply->hours, by_time);
+    }
+    return ok;
+}

@@ -1,0 +1,229 @@
+/* GetControl: remarks with their answers, sign-offs and unlocks, page by page. */
+#include "journal/entry/kind.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/rules/locks.h"
+
+struct response {
+    struct reading *reading;
+    struct source *source;
+    Zhurnal__V1__PageControl *page; /* The one that is being read. */
+};
+
+/* ---- remarks ---- */
+
+static bool add_answer(
+    struct response *r, Zhurnal__V1__OpenRemark *remark, const struct fact *answered)
+{
+    Zhurnal__V1__RemarkAnswer *answer =
+        source_new(r->source, &zhurnal__v1__remark_answer__descriptor);
+    const Zhurnal__V1__Event *event = source_event(r->source, answered);
+    if (!SOURCE_ADD(r->source, remark, answers, answer)) {
+        return false;
+    }
+    answer->recorded_at_ms = answered->recorded_at_ms;
+    answer->author_name = source_person_name(r->source, answered->author);
+    if (event->kind_case == KIND(REMARK_ANSWERED)) {
+        answer->text = source_stated_part(
+            r->source, answered, event->remark_answered->text_part, &answer->text_state);
+    }
+    return answer->author_name != NULL && answer->text != NULL;
+}
+
+/* An inspection has many remarks. */
+static uint32_t text_part(const Zhurnal__V1__Event *event, uint64_t remark)
+{
+    if (event->kind_case != KIND(INSPECTION_RECORDED)) {
+        return 0; /* It cannot be read. */
+    }
+    for (size_t i = 0; i < event->inspection_recorded->n_remarks; i++) {
+        if (event->inspection_recorded->remarks[i]->remark == remark) {
+            return event->inspection_recorded->remarks[i]->text_part;
+        }
+    }
+    return 0;
+}
+
+/* An inspection that found nothing on the page has a fact without a remark. */
+static bool add_remark(struct response *r, const struct fact *made)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_REMARK, made->remark.remark, 0);
+    if (made->remark.remark == 0 || source_find(r->source, list, KIND(REMARK_CLOSED)) != NULL) {
+        return true;
+    }
+    Zhurnal__V1__OpenRemark *remark = source_new(r->source, &zhurnal__v1__open_remark__descriptor);
+    if (!SOURCE_ADD(r->source, r->page, remarks, remark)) {
+        return false;
+    }
+    remark->remark = made->remark.remark;
+    remark->due_day = made->remark.due_day;
+    remark->recorded_at_ms = made->recorded_at_ms;
+    remark->author_name = source_person_name(r->source, made->author);
+    remark->text = source_stated_part(r->source, made,
+        text_part(source_event(r->source, made), made->remark.remark), &remark->text_state);
+    bool ok = remark->author_name != NULL && remark->text != NULL;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        ok = list.at[i].kind != KIND(REMARK_ANSWERED) || !source_holds(r->source, &list.at[i]) ||
+            add_answer(r, remark, &list.at[i]);
+    }
+    return ok;
+}
+
+/* ---- sign-offs ---- */
+
+static Zhurnal__V1__PeriodLock *find_lock(const struct response *r, uint64_t period)
+{
+    for (size_t i = 0; i < r->page->n_locks; i++) {
+        if (r->page->locks[i]->period == period) {
+            return r->page->locks[i];
+        }
+    }
+    return NULL;
+}
+
+/* A page that was unlocked is signed off anew. */
+static bool sign_off(struct response *r, const struct fact *fact)
+{
+    Zhurnal__V1__PeriodLock *lock = find_lock(r, fact->control.period);
+    if (lock == NULL) {
+        lock = source_new(r->source, &zhurnal__v1__period_lock__descriptor);
+        if (!SOURCE_ADD(r->source, r->page, locks, lock)) {
+            return false;
+        }
+    }
+    lock->period = fact->control.period;
+    lock->recorded_at_ms = fact->recorded_at_ms;
+    lock->author_name = source_person_name(r->source, fact->author);
+    lock->open_to_day = 0;
+    return lock->author_name != NULL;
+}
+
+/* Whatever is unlocked undoes the signature of the year (events/inspections.c): until it is signed
+ * anew, the year has no lock. One that is open itself says until when. */
+static void undo_year(struct response *r, const struct fact *unlocked)
+{
+    Zhurnal__V1__PageControl *page = r->page;
+    size_t kept = 0;
+    for (size_t i = 0; i < page->n_locks; i++) {
+        uint64_t id = page->locks[i]->period;
+        const struct fact *period = locks_find_period(&r->source->facts, id);
+        bool is_open =
+            id == unlocked->control.period && unlocked->control.to_day >= r->reading->access.today;
+        if (is_open || period == NULL ||
+            period->period.period_kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR) {
+            page->locks[kept++] = page->locks[i];
+        }
+    }
+    page->n_locks = kept;
+}
+
+static bool unlock(struct response *r, const struct fact *fact)
+{
+    undo_year(r, fact);
+    Zhurnal__V1__PeriodLock *lock = find_lock(r, fact->control.period);
+    if (lock == NULL || fact->control.to_day < r->reading->access.today) {
+        return true;
+    }
+    const Zhurnal__V1__Event *event = source_event(r->source, fact);
+    lock->open_to_day = fact->control.to_day;
+    if (event->kind_case == KIND(UNLOCK_GRANTED)) {
+        lock->open_reason = source_part(r->source, fact, event->unlock_granted->reason_part);
+    }
+    return lock->open_reason != NULL;
+}
+
+/* ---- pages ---- */
+
+static bool add_fact(struct response *r, const struct fact *fact)
+{
+    switch (source_holds(r->source, fact) ? fact->kind : 0) {
+    case KIND(INSPECTION_RECORDED):
+        return add_remark(r, fact);
+    case KIND(PAGE_SIGNED_OFF):
+        return sign_off(r, fact);
+    case KIND(UNLOCK_GRANTED):
+        return unlock(r, fact);
+    default:
+        return true;
+    }
+}
+
+/* Remarks are between the office and whoever keeps the page: a class teacher reads the page, but
+ * not them. */
+static bool may_read(const struct read_rights *access, uint64_t page)
+{
+    bool may = read_rights_to_all(access, READ_RIGHTS_PAGE);
+    for (size_t i = 0; i < access->count && !may; i++) {
+        may = access->grants[i]->page == page &&
+            (access->role == 0 || access->role == (uint32_t)access->grants[i]->role);
+    }
+    return may;
+}
+
+static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
+    const struct fact *opened, struct fact_list list)
+{
+    uint32_t today = r->reading->access.today;
+    r->page = source_new(r->source, &zhurnal__v1__page_control__descriptor);
+    if (!SOURCE_ADD(r->source, reply, pages, r->page)) {
+        return false;
+    }
+    r->page->page = pages_summary(r->source, opened, (struct day_span){today, today});
+    bool ok = r->page->page != NULL;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        ok = add_fact(r, &list.at[i]);
+    }
+    return ok;
+}
+
+/* The present school year; 0: there is none. */
+static uint64_t find_year(struct reading *reading)
+{
+    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(&reading->source, fact) &&
+            (found == NULL ||
+                reading_is_nearer(reading,
+                    (struct day_span){fact->year.first_day, fact->year.last_day},
+                    (struct day_span){found->year.first_day, found->year.last_day}))) {
+            found = fact;
+        }
+    }
+    return found != NULL ? found->year.year : 0;
+}
+
+static bool add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    uint64_t year = find_year(r->reading);
+    bool ok = true;
+    facts_walk_open(&walk, &r->source->facts, ROW_PAGE, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        const struct fact *opened = source_find(r->source, list, KIND(PAGE_OPENED));
+        ok = opened == NULL || opened->page.year != year || !may_read(&r->reading->access, row.a) ||
+            add_page(r, reply, opened, list);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
+int reads_get_control(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetControlRequest *asked = request;
+    struct response r = {.reading = reading, .source = &reading->source};
+    if (asked->page == 0) {
+        return read_rights_to_anything(&reading->access, READ_RIGHTS_PAGE)
+            ? (add_pages(&r, reply) ? STATUS_OK : reading_no_memory(reading))
+            : reading_refuse(reading);
+    }
+    const struct fact *opened = pages_find(&reading->source, asked->page);
+    if (opened == NULL || !may_read(&reading->access, asked->page)) {
+        return reading_refuse(reading);
+    }
+    const struct fact_list list = facts_of(&reading->source.facts, ROW_PAGE, asked->page, 0);
+    return add_page(&r, reply, opened, list) ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,124 @@
+/* GetCredential and SampleCredentials: by which password or code a person may sign in. */
+#include "journal/facts/accounts.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/contacts.h"
+
+enum { SAMPLES = 8 };
+
+/* A day more than the longest life of a portal's cookie. */
+static const int64_t ENDED_FOR_MS = INT64_C(181) * 24 * 3600 * 1000;
+
+static char *secret_of(struct reading *reading, const struct fact *credential)
+{
+    const Zhurnal__V1__Event *event = source_event(&reading->source, credential);
+    bool is_there = event->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET;
+    return source_open_part(
+        &reading->source, credential, is_there ? event->credential_set->secret_part : 0);
+}
+
+static bool add_ended(struct source *source, struct fact_list list, uint64_t since_index,
+    Zhurnal__V1__GetCredentialResponse *reply)
+{
+    size_t count = reply->n_ended_sessions;
+    uint64_t *ids = arena_alloc(source->arena, (count + list.count + 1) * sizeof *ids);
+    if (ids == NULL) {
+        return false;
+    }
+    if (count > 0) {
+        memcpy(ids, reply->ended_sessions, count * sizeof *ids);
+    }
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].index >= since_index) {
+            ids[count++] = list.at[i].session_ended.session;
+        }
+    }
+    reply->ended_sessions = ids;
+    reply->n_ended_sessions = count;
+    return true;
+}
+
+/* Earlier sessions have ended with their credential. */
+static bool list_ended(
+    struct source *source, const struct fact *credential, Zhurnal__V1__GetCredentialResponse *reply)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool has_memory = true;
+    facts_walk_open(&walk, &source->facts, ROW_ENDED_SESSIONS, credential->credential.person,
+        accounts_period(source->reader->now_ms - ENDED_FOR_MS));
+    while (has_memory && facts_walk_next(&walk, &row, &list)) {
+        has_memory = add_ended(source, list, credential->index, reply);
+    }
+    facts_walk_close(&walk);
+    return has_memory;
+}
+
+int reads_get_credential(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetCredentialRequest *asked = request;
+    Zhurnal__V1__GetCredentialResponse *credential = reply;
+    uint64_t login[2];
+    if (asked->login_hmac.len != ACCOUNTS_HMAC_SIZE) {
+        return error_set(reading->err, STATUS_INVALID, "login_hmac has %zu bytes, not %d",
+            asked->login_hmac.len, ACCOUNTS_HMAC_SIZE);
+    }
+    accounts_login(bytes_of(asked->login_hmac.data, asked->login_hmac.len), login);
+    const struct fact *fact = accounts_of_login(&reading->source.facts, login);
+    if (fact == NULL || contacts_is_hidden(&reading->source, fact)) {
+        return error_set(reading->err, STATUS_NOT_FOUND, "nobody has this login");
+    }
+    const struct journal_reader *reader = reading->source.reader;
+    const struct journal_progress progress = journal_progress(reader->views, reader->journal);
+    credential->person = fact->credential.person;
+    credential->secret = secret_of(reading, fact);
+    credential->one_time = fact->credential.one_time;
+    credential->expires_ms = fact->credential.expires_ms;
+    credential->epoch = progress.epoch;
+    credential->level = progress.level;
+    return list_ended(&reading->source, fact, credential) ? STATUS_OK : reading_no_memory(reading);
+}
+
+/* ---- SampleCredentials ---- */
+
+/* newest has room for SAMPLES facts, and stays sorted with the newest first. */
+static void keep_if_newer(const struct fact *newest[SAMPLES], const struct fact *fact)
+{
+    for (size_t i = 0; i < SAMPLES && fact != NULL; i++) {
+        if (newest[i] == NULL || fact->index > newest[i]->index) {
+            const struct fact *older = newest[i];
+            newest[i] = fact;
+            fact = older;
+        }
+    }
+}
+
+int reads_sample_credentials(struct reading *reading, const void *request, void *reply)
+{
+    Zhurnal__V1__SampleCredentialsResponse *out = reply;
+    const struct fact *newest[SAMPLES] = {0};
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    (void)request;
+    facts_walk_open(&walk, &reading->source.facts, ROW_ACCOUNT, 0, 0);
+    while (facts_walk_next(&walk, &row, &list)) {
+        const struct fact *last = list.count > 0 ? &list.at[list.count - 1] : NULL;
+        const struct fact *oldest = newest[SAMPLES - 1];
+        if (last != NULL && (oldest == NULL || last->index > oldest->index) &&
+            !contacts_is_hidden(&reading->source, last)) {
+            keep_if_newer(newest, last);
+        }
+    }
+    facts_walk_close(&walk);
+    for (size_t i = 0; i < SAMPLES && newest[i] != NULL; i++) {
+        Zhurnal__V1__CredentialSample *sample =
+            source_new(&reading->source, &zhurnal__v1__credential_sample__descriptor);
+        if (!SOURCE_ADD(&reading->source, out, samples, sample)) {
+            return reading_no_memory(reading);
+        }
+        sample->person = newest[i]->credential.person;
+        sample->secret = secret_of(reading, newest[i]);
+    }
+    return STATUS_OK;
+}

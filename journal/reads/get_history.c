@@ -1,0 +1,145 @@
+/* GetHistory: every value that a fact has had, the voided one too. */
+#include "journal/entry/kind.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/event_scope.h"
+#include "journal/reads/shared/quote.h"
+#include "journal/verdicts.h"
+
+struct response {
+    struct reading *reading;
+    struct source *source;
+    struct fact_list row; /* All versions stand in it. */
+    Zhurnal__V1__GetHistoryResponse *reply;
+};
+
+/* ---- the chain ---- */
+
+static uint64_t find_entry(
+    const struct response *r, const Zhurnal__V1__EventRef *ref, struct bytes *places)
+{
+    return ref != NULL ? source_find_entry(r->source, ref->entry_id, places) : 0;
+}
+
+/* The event's first fact, and the row that it stands in. NULL: the event is not known, or left no
+ * fact. */
+static const struct fact *find_fact(struct response *r, const Zhurnal__V1__EventRef *ref)
+{
+    struct facts *facts = &r->source->facts;
+    struct bytes places;
+    struct fact_row place;
+    uint64_t index = find_entry(r, ref, &places);
+    if (index == 0 || !verdicts_next_place(&places, facts->school, ref->event, &place)) {
+        return NULL;
+    }
+    r->row = facts_stored(facts, &place);
+    return facts_find(facts, &place, index, ref->event);
+}
+
+/* What a void names. */
+static const struct fact *find_voided(struct response *r, const Zhurnal__V1__EventRef *ref)
+{
+    struct bytes places;
+    struct fact voiding;
+    uint64_t index = find_entry(r, ref, &places);
+    if (index == 0 || !source_find_event(r->source, index, ref->event, &voiding)) {
+        return NULL;
+    }
+    const Zhurnal__V1__Event *event = source_event(r->source, &voiding);
+    return event->kind_case == KIND(ENTRY_VOIDED) ? find_fact(r, event->entry_voided->ref) : NULL;
+}
+
+/* An event that left no fact, such as most printouts. Only who recorded it reads it here. */
+static bool find_own(struct response *r, const Zhurnal__V1__EventRef *ref, struct fact *own)
+{
+    struct source *source = r->source;
+    struct bytes places;
+    struct verdict verdict;
+    uint64_t index = find_entry(r, ref, &places);
+    return index != 0 && index <= source_index(source) &&
+        journal_verdict(
+            source->facts.txn, source->reader->journal, index, source->arena, &verdict) &&
+        verdict.outcome == VERDICT_ACCEPTED && source_find_event(source, index, ref->event, own) &&
+        event_scope_may_read(r->reading, own, &(struct event_scope){.is_message = true});
+}
+
+static const struct fact *find_first(const struct response *r, const struct fact *fact)
+{
+    for (size_t i = (size_t)(fact - r->row.at); i > 0; i--) {
+        const struct fact *before = &r->row.at[i - 1];
+        if (before->kind == fact->kind && before->gone_index == fact->index &&
+            before->gone_event == fact->event) {
+            fact = before;
+        }
+    }
+    return fact;
+}
+
+/* NULL: it is in force, or was voided. */
+static const struct fact *find_next(const struct response *r, const struct fact *fact)
+{
+    for (size_t i = 0; i < r->row.count && !source_holds(r->source, fact); i++) {
+        const struct fact *next = &r->row.at[i];
+        if (next->kind == fact->kind && next->index == fact->gone_index &&
+            next->event == fact->gone_event) {
+            return next;
+        }
+    }
+    return NULL;
+}
+
+/* ---- versions ---- */
+
+static bool add_version(struct response *r, const struct fact *fact)
+{
+    Zhurnal__V1__Version *version = source_new(r->source, &zhurnal__v1__version__descriptor);
+    if (version == NULL || !SOURCE_ADD(r->source, r->reply, versions, version)) {
+        return false;
+    }
+    version->fact = quote_fact(r->source, fact, true);
+    version->index = fact->index;
+    version->recorded_at_ms = fact->recorded_at_ms;
+    version->author = fact->author;
+    version->author_name = source_person_name(r->source, fact->author);
+    version->timeliness = (Zhurnal__V1__Timeliness)fact->timeliness;
+    return version->fact != NULL && version->author_name != NULL;
+}
+
+static bool read_versions(struct response *r, const struct fact *first)
+{
+    const struct fact *last = first;
+    bool ok = add_version(r, first);
+    for (const struct fact *next = find_next(r, last); ok && next != NULL;
+         next = find_next(r, last)) {
+        ok = add_version(r, next);
+        last = next;
+    }
+    struct fact voiding;
+    return ok &&
+        (source_holds(r->source, last) ||
+            !source_find_event(r->source, last->gone_index, last->gone_event, &voiding) ||
+            add_version(r, &voiding));
+}
+
+int reads_get_history(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetHistoryRequest *asked = request;
+    struct response r = {.reading = reading, .source = &reading->source, .reply = reply};
+    struct fact own;
+    const struct fact *fact = find_fact(&r, asked->ref);
+    fact = fact != NULL ? fact : find_voided(&r, asked->ref);
+    if (fact == NULL && find_own(&r, asked->ref, &own)) {
+        return add_version(&r, &own) ? STATUS_OK : reading_no_memory(reading);
+    }
+    const struct event_scope about = fact != NULL ? event_scope_fact(&reading->source, fact)
+                                                  : (struct event_scope){.is_message = true};
+    if (fact != NULL ? !event_scope_may_read(reading, fact, &about)
+                     : !read_rights_to_all(&reading->access, READ_RIGHTS_PAGE)) {
+        return reading_refuse(reading);
+    }
+    const struct fact *first = fact != NULL ? find_first(&r, fact) : NULL;
+    if (first == NULL || first->index > source_index(&reading->source)) {
+        return error_set(reading->err, STATUS_NOT_FOUND,
+            "no such event in this school: name it as `ref` does in the answers of other calls");
+    }
+    return read_versions(&r, first) ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,330 @@
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/people.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/results.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* A page while it is read. */
+struct response {
+    struct reading *reading;
+    struct source *source;
+    const struct fact *opened; /* Its PageOpened. */
+    uint64_t id;
+    struct day_span days;
+    Zhurnal__V1__GetPageResponse *page;
+};
+
+/* ---- people ---- */
+
+/* The school year of the page; 0 … the last day of all where it is not known. */
+static struct day_span year_of(struct response *r)
+{
+    const struct fact *year = pages_year(r->source, r->opened);
+    return year != NULL && year->year.last_day != 0
+        ? (struct day_span){year->year.first_day, year->year.last_day}
+        : (struct day_span){0, READING_LAST_DAY};
+}
+
+/* Only pupils who were on the page on one of the days asked for. A limit that lies outside the
+ * school year is none. */
+static bool add_pupil(struct response *r, uint64_t id)
+{
+    struct page_list stays = {0};
+    const struct day_span always = {0, READING_LAST_DAY};
+    const struct day_span year = year_of(r);
+    struct day_span days = {READING_LAST_DAY, 0}; /* From the first stay to the last. */
+    bool is_there = false;
+    if (!pages_add_stays(r->source, r->opened, id, always, &stays)) {
+        return false;
+    }
+    for (size_t i = 0; i < stays.n_at; i++) {
+        const struct day_span stay = stays.at[i]->days;
+        is_there = is_there || (stay.from <= r->days.to && stay.to >= r->days.from);
+        days.from = stay.from < days.from ? stay.from : days.from;
+        days.to = stay.to > days.to ? stay.to : days.to;
+    }
+    if (!is_there) {
+        return true;
+    }
+    Zhurnal__V1__PagePupil *pupil = source_new(r->source, &zhurnal__v1__page_pupil__descriptor);
+    if (!SOURCE_ADD(r->source, r->page, pupils, pupil)) {
+        return false;
+    }
+    pupil->from_day = days.from > year.from ? days.from : 0;
+    pupil->to_day = days.to < year.to ? days.to : 0;
+    pupil->person = id;
+    pupil->name = source_stated_name(r->source, id, &pupil->name_state);
+    return pupil->name != NULL;
+}
+
+static int read_people(struct response *r)
+{
+    struct page_teachers teachers = {0};
+    bool ok = pages_teachers(r->source, r->opened, r->days, &teachers);
+    r->page->teachers = teachers.at;
+    r->page->n_teachers = teachers.n_at;
+    struct pupil_ids ids = {0};
+    ok = ok && pages_pupils_ever(r->source, r->opened, &ids);
+    for (size_t i = 0; ok && i < ids.count; i++) {
+        ok = add_pupil(r, ids.at[i]);
+    }
+    if (!ok) {
+        return reading_no_memory(r->reading);
+    }
+    pages_sort_pupils(r->page->pupils, r->page->n_pupils);
+    return STATUS_OK;
+}
+
+/* ---- the page's own names ---- */
+
+static char *year_label(struct response *r)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_YEARS, 0, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(r->source, fact) &&
+            fact->year.year == r->opened->page.year) {
+            const Zhurnal__V1__Event *event = source_event(r->source, fact);
+            if (event->kind_case == KIND(SCHOOL_YEAR_OPENED)) {
+                return event->school_year_opened->label;
+            }
+        }
+    }
+    return source_copy(r->source, "");
+}
+
+static int read_head(struct response *r)
+{
+    Zhurnal__V1__GetPageResponse *page = r->page;
+    page->school = r->source->facts.school;
+    page->page = r->id;
+    page->subject = r->opened->page.subject;
+    page->grade = pages_grade(r->source, r->opened);
+    page->school_name = source_school_name(r->source);
+    page->class_name = pages_owner_name(r->source, r->opened);
+    page->subject_name = source_subject_name(r->source, r->opened->page.subject);
+    page->year_label = year_label(r);
+    return page->school_name != NULL && page->class_name != NULL && page->subject_name != NULL &&
+            page->year_label != NULL
+        ? STATUS_OK
+        : reading_no_memory(r->reading);
+}
+
+/* ---- the plan and the results ---- */
+
+static void read_plan(struct response *r)
+{
+    const struct fact *set = source_latest(
+        r->source, facts_of(&r->source->facts, ROW_PAGE, r->id, 0), KIND(PLAN_SET), r->days.to);
+    const Zhurnal__V1__Event *event = set != NULL ? source_event(r->source, set) : NULL;
+    if (event != NULL && event->kind_case == KIND(PLAN_SET)) {
+        r->page->plan = event->plan_set->topics;
+        r->page->n_plan = event->plan_set->n_topics;
+    }
+}
+
+static bool read_pupil_results(struct response *r, Zhurnal__V1__PagePupil *pupil,
+    const struct period_list *periods, struct result_list *results)
+{
+    struct page_list pages = {0};
+    struct brought_list brought = {0};
+    bool ok = pages_of_marks(r->source, pupil->person, results_days(periods), &pages) &&
+        results_add(r->source, pupil->person, r->opened->page.subject, &pages, periods, results) &&
+        results_brought(r->source, pupil->person, r->opened, &pages, periods, &brought);
+    pupil->brought = brought.at;
+    pupil->n_brought = brought.n_at;
+    return ok;
+}
+
+static bool read_results(struct response *r)
+{
+    const struct day_span days = day_span_common(r->days, year_of(r));
+    struct result_list results = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < r->page->n_pupils; i++) {
+        struct period_list periods = {0};
+        uint8_t grade = pages_pupil_grade(r->source, r->page->pupils[i]->person, days.to);
+        ok = results_periods(r->source, r->days, r->opened->page.year, grade, &periods) &&
+            read_pupil_results(r, r->page->pupils[i], &periods, &results);
+    }
+    r->page->results = results.at;
+    r->page->n_results = results.n_at;
+    return ok;
+}
+
+/* ---- lessons, by whole days, up to what a message may hold ---- */
+
+struct lessons {
+    uint32_t number; /* Of the page's lessons so far, those of earlier days included. */
+    struct reading_cut cut;
+};
+
+/* Those who were on the page that day, but came after the roll call was recorded. */
+static bool add_not_called(
+    struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
+    const struct fact *roll = NULL;
+    for (size_t i = 0; i < list.count && roll == NULL; i++) {
+        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].attendance.pupil == 0 &&
+            source_holds(r->source, &list.at[i])) {
+            roll = &list.at[i];
+        }
+    }
+    if (roll == NULL) {
+        return true;
+    }
+    lesson->not_called =
+        arena_alloc(r->source->arena, (r->page->n_pupils + 1) * sizeof *lesson->not_called);
+    for (size_t i = 0; lesson->not_called != NULL && i < r->page->n_pupils; i++) {
+        uint64_t pupil = r->page->pupils[i]->person;
+        if (!reading_was_called(r->source, r->opened, roll, pupil) &&
+            people_on_page(&r->source->facts, r->opened, pupil, held->day) != NULL) {
+            lesson->not_called[lesson->n_not_called++] = pupil;
+        }
+    }
+    return lesson->not_called != NULL;
+}
+
+/* A lesson of level 1 has the number with which it was recorded. The others count on. */
+static uint32_t number_of(const struct fact *held, uint32_t before)
+{
+    return held->lesson.number != 0 ? held->lesson.number : before + 1;
+}
+
+static int add_lesson(struct response *r, struct lessons *lessons, const struct fact *held)
+{
+    Zhurnal__V1__PageLesson *lesson = reading_lesson(r->source, held, r->opened, 0);
+    if (!SOURCE_ADD(r->source, r->page, lessons, lesson) || !add_not_called(r, held, lesson)) {
+        return reading_no_memory(r->reading);
+    }
+    lesson->number = lessons->number = number_of(held, lessons->number);
+    int status =
+        reading_cut_at(r->reading, &lessons->cut, held->day, &lesson->base, &r->page->n_lessons);
+    r->page->next_day = lessons->cut.next_day;
+    return status;
+}
+
+/* The next lesson of the day by slot, whatever the order in which they were recorded; of one slot
+ * by that order. after NULL: the first. */
+static const struct fact *next_lesson(
+    const struct response *r, struct fact_list list, const struct fact *after)
+{
+    const struct fact *next = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_later = after == NULL || fact->slot > after->slot ||
+            (fact->slot == after->slot && fact > after);
+        if (fact->kind == KIND(LESSON_HELD) && is_later && source_holds(r->source, fact) &&
+            (next == NULL || fact->slot < next->slot)) {
+            next = fact;
+        }
+    }
+    return next;
+}
+
+static int add_day(struct response *r, struct lessons *lessons, struct fact_list list)
+{
+    int status = STATUS_OK;
+    for (const struct fact *held = next_lesson(r, list, NULL);
+         held != NULL && status == STATUS_OK && r->page->next_day == 0;
+         held = next_lesson(r, list, held)) {
+        status = add_lesson(r, lessons, held);
+    }
+    return status;
+}
+
+/* Leaves out days on which the page can have no lessons. */
+static void open_days(struct response *r, uint32_t from, uint32_t to, struct days *days)
+{
+    uint32_t first;
+    uint32_t last;
+    days_of_year(&r->source->facts, r->opened->page.year, &first, &last);
+    days_open(days, &r->source->facts, r->id, from > first ? from : first, to < last ? to : last);
+}
+
+/* Of the page's last lesson before the first day that was asked for; 0: there is none. */
+static uint32_t number_before(struct response *r)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    uint32_t number = 0;
+    if (r->days.from == 0) {
+        return 0;
+    }
+    open_days(r, 0, r->days.from - 1, &days);
+    while (days_next(&days, &day, &list)) {
+        for (const struct fact *held = next_lesson(r, list, NULL); held != NULL;
+             held = next_lesson(r, list, held)) {
+            number = number_of(held, number);
+        }
+    }
+    days_close(&days);
+    return number;
+}
+
+static int read_lessons(struct response *r)
+{
+    struct lessons lessons = {.number = number_before(r), .cut = {.reply = &r->page->base}};
+    if (r->source->arena->used > READING_REPLY_MAX &&
+        zhurnal__v1__get_page_response__get_packed_size(r->page) > READING_REPLY_MAX) {
+        return error_set(r->reading->err, STATUS_TOO_LARGE,
+            "the names on page %" PRIu64 " alone hold more than a message may: ask for fewer days, "
+            "or have the longest corrected",
+            r->id);
+    }
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    int status = STATUS_OK;
+    open_days(r, r->days.from, r->days.to, &days);
+    while (status == STATUS_OK && r->page->next_day == 0 && days_next(&days, &day, &list)) {
+        status = add_day(r, &lessons, list);
+    }
+    days_close(&days);
+    return status;
+}
+
+/* ---- the call ---- */
+
+static int read_page(struct response *r)
+{
+    int status = read_head(r);
+    if (status == STATUS_OK) {
+        status = read_people(r);
+    }
+    if (status == STATUS_OK) {
+        read_plan(r);
+        status = read_results(r) ? STATUS_OK : reading_no_memory(r->reading);
+    }
+    return status == STATUS_OK ? read_lessons(r) : status;
+}
+
+int reads_get_page(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetPageRequest *asked = request;
+    struct response r = {.reading = reading,
+        .source = &reading->source,
+        .opened = pages_find(&reading->source, asked->page),
+        .id = asked->page,
+        .days = {asked->from_day, asked->to_day},
+        .page = reply};
+    if (!read_rights_to_page(&reading->access, r.opened)) {
+        return reading_refuse(reading);
+    }
+    if (r.opened == NULL) {
+        return error_set(reading->err, STATUS_NOT_FOUND,
+            "no page %" PRIu64 " in school %" PRIu64
+            ": check both ids, or ask again with min_index if it was opened just now",
+            r.id, reading->source.facts.school);
+    }
+    int status = reading_check_days(reading, &r.days);
+    return status == STATUS_OK ? read_page(&r) : status;
+}

@@ -1,0 +1,27 @@
+/* GetProof, as far as the views answer it: all but the signature and the keys.
+ *
+ * Threads: any one, over a read transaction. */
+#ifndef JOURNAL_READS_GET_PROOF_H
+#define JOURNAL_READS_GET_PROOF_H
+
+#include "journal/journal.h"
+#include "proto/proof/checkpoint.h"
+#include <zhurnal/v1/proof.pb-c.h>
+
+enum { GET_PROOF_LEAVES_MAX = 1 << 16 };
+
+struct get_proof {
+    /* The caller sets the cluster, and the epoch that the node is in. */
+    struct checkpoint checkpoint;
+    Zhurnal__V1__GetProofResponse reply; /* It borrows only from the arena. */
+    struct arena *arena;
+    struct error *err;
+};
+
+/* Fills the rest of the checkpoint, and the reply. STATUS_UNAVAILABLE: the views have not reached
+ * the first record of the node's epoch, so nothing may be signed. Otherwise STATUS_OK,
+ * STATUS_NO_MEMORY or the transaction's status. */
+int get_proof_answer(struct txn *txn, struct journal *journal,
+    const Zhurnal__V1__GetProofRequest *request, struct get_proof *answer);
+
+#endif

@@ -1,0 +1,364 @@
+/* GetRoster: all people of a school and all that sets it up, for loading lists and for exports. */
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/merges.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/roster_marks.h"
+#include "journal/reads/shared/quote.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/records.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* An answer ends after the row with which it passes ANSWER_SIZE. */
+enum { ANSWER_SIZE = 1 << 20, KINDS_MAX = 12, TOKEN_SIZE = 48 };
+
+/* A fact stands in several rows. It is quoted from the one that is listed here. */
+static const struct part {
+    enum fact_row_kind row;
+    uint16_t kinds[KINDS_MAX];
+} parts[] = {
+    {ROW_SCHOOL, {KIND(SCHOOL_REGISTERED), KIND(UTC_OFFSET_SET), KIND(JOURNAL_STARTED)}},
+    {ROW_MERGES, {KIND(PERSONS_MERGED)}},
+    {ROW_YEARS, {KIND(SCHOOL_YEAR_OPENED), KIND(PERIOD_DEFINED), KIND(YEAR_CLOSED)}},
+    {ROW_CALENDAR, {KIND(CALENDAR_DAY_SET), KIND(BELL_SCHEDULE_SET)}},
+    {ROW_SUBJECT, {KIND(SUBJECT_DEFINED)}},
+    {ROW_CLASS,
+        {KIND(CLASS_FORMED), KIND(CLASS_CLOSED), KIND(CLASS_TEACHER_ASSIGNED),
+            KIND(CLASS_TEACHER_ENDED)}},
+    {ROW_GROUP, {KIND(GROUP_FORMED)}},
+    {ROW_PAGE,
+        {KIND(PAGE_OPENED), KIND(TEACHING_ASSIGNED), KIND(TEACHING_ENDED), KIND(TIMETABLE_SET),
+            KIND(PAGE_SIGNED_OFF)}},
+    {ROW_PERSON,
+        {KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED), KIND(ROLE_GRANTED), KIND(ROLE_REVOKED),
+            KIND(ACTING_HEAD_APPOINTED), KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED)}},
+    {ROW_PUPIL,
+        {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT), KIND(GROUP_JOINED),
+            KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET)}},
+    /* These two are read only for old marks. */
+    {ROW_LESSON, {0}},
+    {ROW_FINALS, {0}},
+};
+
+struct roster_answer {
+    struct reading *reading;
+    struct source *source;
+    Zhurnal__V1__GetRosterResponse *out;
+    size_t size; /* Encoded, so far. */
+    bool with_old_marks;
+    uint32_t kept_from;
+};
+
+/* ---- facts ---- */
+
+static bool is_wanted(
+    const struct roster_answer *a, const struct part *part, uint64_t id, const struct fact *fact)
+{
+    bool is_listed = false;
+    for (size_t i = 0; i < KINDS_MAX; i++) {
+        is_listed = is_listed || part->kinds[i] == fact->kind;
+    }
+    if (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) {
+        return is_listed && fact->guardian.pupil == id;
+    }
+    if (fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED)) {
+        const struct fact_row own = {
+            .school = a->source->facts.school, .kind = ROW_PERSON, .a = id};
+        return is_listed && /* A merged person's row shows the names of all ids. */
+            (!merges_name(&a->source->facts, id) ||
+                facts_find(&a->source->facts, &own, fact->index, fact->event) != NULL);
+    }
+    return is_listed &&
+        (fact->kind != KIND(PAGE_SIGNED_OFF) ||
+            read_rights_to_all(&a->reading->access, READ_RIGHTS_PAGE));
+}
+
+/* A move ends the groups of the former class too. No event says so: the answer does, with the move
+ * as the ref. */
+static bool say_group_left(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
+{
+    Zhurnal__V1__GroupLeft *left = source_new(source, &zhurnal__v1__group_left__descriptor);
+    quote->event = source_new(source, &zhurnal__v1__event__descriptor);
+    if (left == NULL || quote->event == NULL) {
+        return false;
+    }
+    left->group = fact->move.from;
+    left->pupil = fact->move.pupil;
+    quote->event->day = fact->day;
+    quote->event->kind_case = KIND(GROUP_LEFT);
+    quote->event->group_left = left;
+    return true;
+}
+
+static Zhurnal__V1__Person *names_said(struct source *source, const struct fact *fact)
+{
+    Zhurnal__V1__Person *said = source_new(source, &zhurnal__v1__person__descriptor);
+    if (said == NULL) {
+        return NULL;
+    }
+    said->surname = source_open_part(source, fact, fact->person.surname);
+    said->given_name = source_open_part(source, fact, fact->person.given_name);
+    said->patronymic = source_open_part(source, fact, fact->person.patronymic);
+    said->birth_date = source_open_part(source, fact, fact->person.birth_date);
+    return source->arena->status == STATUS_OK ? said : NULL;
+}
+
+static bool add_fact(struct roster_answer *a, const struct fact *fact)
+{
+    struct source *source = a->source;
+    Zhurnal__V1__RosterFact *told = source_new(source, &zhurnal__v1__roster_fact__descriptor);
+    Zhurnal__V1__Fact *quote = quote_fact(source, fact, false);
+    if (told == NULL || quote == NULL) {
+        return false;
+    }
+    told->fact = quote;
+    told->index = fact->index;
+    told->author = fact->author;
+    told->follows = fact->kind == KIND(GROUP_LEFT) &&
+        (quote->event->kind_case == KIND(PUPIL_MOVED) ||
+            quote->event->kind_case == KIND(PERSONS_MERGED));
+    if (told->follows && !say_group_left(source, fact, quote)) {
+        return false;
+    }
+    if (fact->gone_index != 0) {
+        const struct fact by = {.index = fact->gone_index, .event = fact->gone_event};
+        told->gone_by = source_ref(source, &by);
+    } else if (fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED)) {
+        told->names = names_said(source, fact);
+    }
+    if (source->arena->status != STATUS_OK) {
+        return false;
+    }
+    a->size += protobuf_c_message_get_packed_size(&told->base);
+    return SOURCE_ADD(source, a->out, facts, told);
+}
+
+static bool add_person(struct roster_answer *a, uint64_t id)
+{
+    struct source_name name;
+    Zhurnal__V1__Person *person = source_new(a->source, &zhurnal__v1__person__descriptor);
+    if (person == NULL) {
+        return false;
+    }
+    source_name_of(a->source, id, &name);
+    person->person = id;
+    person->name_state = name.state;
+    person->surname = source_text(a->source, name.surname);
+    person->given_name = source_text(a->source, name.given_name);
+    person->patronymic = source_text(a->source, name.patronymic);
+    person->birth_date = source_text(a->source, name.birth_date);
+    if (a->source->arena->status != STATUS_OK) {
+        return false;
+    }
+    a->size += protobuf_c_message_get_packed_size(&person->base);
+    return SOURCE_ADD(a->source, a->out, persons, person);
+}
+
+static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t first;
+    uint32_t last;
+    uint32_t day;
+    bool is_taught = false;
+    days_of_year(&a->source->facts, opened->page.year, &first, &last);
+    days_open(&days, &a->source->facts, opened->page.page, first, last);
+    while (!is_taught && days_next(&days, &day, &list)) {
+        is_taught = source_find(a->source, list, KIND(LESSON_HELD)) != NULL;
+    }
+    days_close(&days);
+    if (!is_taught) {
+        return true;
+    }
+    a->out->taught_pages = source_grow(a->source, a->out->taught_pages, a->out->n_taught_pages);
+    static_assert(sizeof(uint64_t) == sizeof(void *), "source_grow() makes room for a pointer");
+    if (a->out->taught_pages == NULL) {
+        return false;
+    }
+    a->out->taught_pages[a->out->n_taught_pages++] = opened->page.page;
+    return true;
+}
+
+static bool add_row(
+    struct roster_answer *a, const struct part *part, uint64_t id, struct fact_list list)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        ok = !is_wanted(a, part, id, &list.at[i]) || add_fact(a, &list.at[i]);
+    }
+    if (ok && part->row == ROW_PERSON &&
+        source_find(a->source, list, KIND(PERSON_REGISTERED)) != NULL) {
+        return add_person(a, id);
+    }
+    const struct fact *opened =
+        part->row == ROW_PAGE ? source_find(a->source, list, KIND(PAGE_OPENED)) : NULL;
+    return ok && (opened == NULL || add_if_taught(a, opened));
+}
+
+/* Adds the rows of one part from this id on, or sets the token where the answer is full. */
+static bool add_part(struct roster_answer *a, size_t number, uint64_t from)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &a->source->facts, parts[number].row, 0, 0);
+    row =
+        (struct fact_row){.school = a->source->facts.school, .kind = parts[number].row, .a = from};
+    bool has_row = from != 0 ? facts_walk_seek(&walk, &row) && facts_walk_read(&walk, &list)
+                             : facts_walk_next(&walk, &row, &list);
+    /* A token has only the first id of a row, so the final marks of a pupil stay in one answer. */
+    struct arena_mark mark = arena_mark(a->source->arena);
+    for (uint64_t last = 0; ok && has_row && (a->size < ANSWER_SIZE || row.a == last);) {
+        const size_t size = a->size;
+        last = row.a;
+        ok = add_row(a, &parts[number], row.a, list) &&
+            (!a->with_old_marks ||
+                roster_marks_add(a->reading, a->kept_from, &row, list, a->out, &a->size));
+        /* The lessons of many years would fill the arena, so those that add nothing are given back.
+         */
+        if (ok && row.kind == ROW_LESSON && a->size == size) {
+            arena_return(a->source->arena, &mark);
+        }
+        mark = arena_mark(a->source->arena);
+        has_row = facts_walk_next(&walk, &row, &list);
+    }
+    facts_walk_close(&walk);
+    if (ok && has_row) {
+        char token[TOKEN_SIZE];
+        (void)snprintf(token, sizeof token, "%zu-%" PRIu64, number, row.a);
+        a->out->next_token = source_copy(a->source, token);
+        ok = a->out->next_token != NULL;
+    }
+    return ok;
+}
+
+/* ---- who has records ---- */
+
+static int by_person(const void *key, const void *item)
+{
+    const uint64_t person = *(const uint64_t *)key;
+    const uint64_t other = (*(Zhurnal__V1__PersonRecords *const *)item)->person;
+    return (person > other) - (person < other);
+}
+
+static Zhurnal__V1__PersonRecords *records_of(const struct roster_answer *a, uint64_t person)
+{
+    Zhurnal__V1__PersonRecords **found =
+        bsearch(&person, a->out->records, a->out->n_records, sizeof *a->out->records, by_person);
+    return found != NULL ? *found : NULL;
+}
+
+static uint64_t pupil_of_record(const struct fact *fact)
+{
+    switch (fact->gone_index == 0 ? fact->kind : 0) {
+    case KIND(MARK_SET):
+        return fact->mark.pupil;
+    case KIND(ATTENDANCE_TAKEN):
+        return fact->attendance.pupil;
+    case KIND(COMMENT_ADDED):
+        return fact->text.pupil;
+    case KIND(FINAL_MARK_SET):
+    case KIND(MARKS_BROUGHT):
+        return fact->final.pupil;
+    default:
+        return 0;
+    }
+}
+
+/* The lessons of many years would fill the arena, so each row is given back. */
+static void note_records(struct roster_answer *a, enum fact_row_kind kind)
+{
+    struct facts *facts = &a->source->facts;
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    facts_walk_open(&walk, facts, kind, 0, 0);
+    walk.as_stored = true; /* To show a merged row, the facts would keep others in the arena. */
+    (void)merges_exist(facts);
+    const struct arena_mark mark = arena_mark(a->source->arena);
+    while (facts_walk_next(&walk, &row, &list)) {
+        for (size_t i = 0; i < list.count; i++) {
+            const struct fact *fact = &list.at[i];
+            Zhurnal__V1__PersonRecords *about =
+                records_of(a, merges_kept(facts, pupil_of_record(fact)));
+            Zhurnal__V1__PersonRecords *by =
+                records_of(a, merges_kept(facts, kind == ROW_MESSAGES ? row.a : fact->author));
+            if (about != NULL && about->last_index < fact->index) {
+                about->last_index = fact->index;
+            }
+            if (by != NULL) {
+                by->has_acted = true;
+            }
+        }
+        arena_return(a->source->arena, &mark);
+    }
+    facts_walk_close(&walk);
+}
+
+static bool add_records(struct roster_answer *a)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &a->source->facts, ROW_PERSON, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) { /* By their ids. */
+        Zhurnal__V1__PersonRecords *records =
+            source_new(a->source, &zhurnal__v1__person_records__descriptor);
+        ok = SOURCE_ADD(a->source, a->out, records, records);
+        if (ok) {
+            records->person = row.a;
+            records->has_acted = records_keep_person(&a->source->facts, row.a);
+        }
+    }
+    facts_walk_close(&walk);
+    if (ok && a->out->n_records > 0) {
+        note_records(a, ROW_LESSON);
+        note_records(a, ROW_FINALS);
+        note_records(a, ROW_MESSAGES);
+    }
+    return ok;
+}
+
+/* ---- the call ---- */
+
+/* The token is the number of the part, a hyphen, and the id of the next row. */
+static bool read_token(const char *token, size_t *number, uint64_t *from)
+{
+    char *end;
+    *number = strtoul(token, &end, 10);
+    *from = *end == '-' ? strtoull(end + 1, &end, 10) : 0;
+    return *end == '\0' && *number < COUNT(parts);
+}
+
+int reads_get_roster(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetRosterRequest *asked = request;
+    struct roster_answer a = {.reading = reading, .source = &reading->source, .out = reply};
+    size_t number;
+    uint64_t from;
+    if (!read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
+        return reading_refuse(reading);
+    }
+    if (!read_token(asked->token, &number, &from)) {
+        return error_set(
+            reading->err, STATUS_INVALID, "this is no token of GetRoster: begin without one");
+    }
+    a.out->level = journal_progress(a.source->reader->views, a.source->reader->journal).level;
+    a.out->today = reading->access.today;
+    a.with_old_marks = asked->with_old_marks;
+    a.kept_from = imports_kept_from(&a.source->facts);
+    bool ok = !asked->with_records || asked->token[0] != '\0' || add_records(&a);
+    for (; ok && number < COUNT(parts) && a.out->next_token[0] == '\0'; number++, from = 0) {
+        const bool is_of_marks = parts[number].row == ROW_LESSON || parts[number].row == ROW_FINALS;
+        ok = (is_of_marks && !a.with_old_marks) || add_part(&a, number, from);
+    }
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,161 @@
+/* GetSchool: what changes a few times a year, as the events said it. */
+#include "journal/entry/kind.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/quote.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/imports.h"
+
+#include <inttypes.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+struct response {
+    struct source *source;
+    struct quote_list facts;
+    const struct fact *year; /* NULL: the school has none yet. */
+};
+
+static struct day_span days_of(const struct fact *year)
+{
+    return (struct day_span){year->year.first_day, year->year.last_day};
+}
+
+/* The year that was asked for. 0: today's. */
+static const struct fact *find_year(struct reading *reading, uint64_t id)
+{
+    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(&reading->source, fact) &&
+            (id != 0
+                    ? fact->year.year == id
+                    : found == NULL || reading_is_nearer(reading, days_of(fact), days_of(found)))) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
+static bool quote(struct response *r, struct fact_list list, uint16_t kind)
+{
+    return quote_kinds(r->source, list, &kind, 1, true, &r->facts);
+}
+
+/* Classes and groups of the year, and all subjects: each in a row of its own. */
+static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &r->source->facts, row_kind, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        const struct fact *fact = source_find(r->source, list, kind);
+        uint64_t year = fact == NULL     ? 0
+            : kind == KIND(CLASS_FORMED) ? fact->class_formed.year
+            : kind == KIND(GROUP_FORMED) ? fact->group.year
+                                         : 0;
+        if (fact != NULL && (year == 0 || (r->year != NULL && year == r->year->year.year))) {
+            ok = quote(r, (struct fact_list){.at = fact, .count = 1}, kind) &&
+                (kind != KIND(CLASS_FORMED) || quote(r, list, KIND(CLASS_CLOSED)));
+        }
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
+/* Of periods and days, those of the year. */
+static bool quote_year(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
+{
+    const struct fact_list list = facts_of(&r->source->facts, row_kind, 0, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count && r->year != NULL; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_in = kind == KIND(PERIOD_DEFINED)
+            ? fact->kind == kind && fact->period.year == r->year->year.year
+            : fact->day >= r->year->year.first_day && fact->day <= r->year->year.last_day;
+        ok = !is_in || quote(r, (struct fact_list){.at = fact, .count = 1}, kind);
+    }
+    return ok;
+}
+
+static bool add_policy(struct source *source, uint32_t day, Zhurnal__V1__GetSchoolResponse *out)
+{
+    const struct deadlines_policy holds = deadlines_policy_of(&source->facts, day);
+    Zhurnal__V1__PolicyAdopted *policy =
+        source_new(source, &zhurnal__v1__policy_adopted__descriptor);
+    Zhurnal__V1__PolicyInForce *in_force =
+        source_new(source, &zhurnal__v1__policy_in_force__descriptor);
+    if (policy == NULL || !SOURCE_ADD(source, out, policies, in_force)) {
+        return false;
+    }
+    in_force->from_day = day;
+    in_force->policy = policy;
+    policy->day_end_minutes = holds.day_end_minutes;
+    policy->next_day_minutes = holds.next_day_minutes;
+    policy->next_school_day = holds.next_school_day;
+    policy->checking_days = holds.checking_days;
+    policy->composition_days = holds.composition_days;
+    policy->refuse_after_days = holds.refuse_after_days;
+    policy->marks_minimum = holds.marks_minimum;
+    return true;
+}
+
+/* The first day after this one from which a policy holds; 0: there is none. */
+static uint32_t next_policy_day(struct source *source, uint32_t day)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_SCHOOL, 0, 0);
+    uint32_t next = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(POLICY_ADOPTED) && source_holds(source, fact) && fact->day > day &&
+            (next == 0 || fact->day < next)) {
+            next = fact->day;
+        }
+    }
+    return next;
+}
+
+static bool add_policies(struct source *source, Zhurnal__V1__GetSchoolResponse *out)
+{
+    bool ok = add_policy(source, 0, out);
+    for (uint32_t day = next_policy_day(source, 0); ok && day != 0;
+         day = next_policy_day(source, day)) {
+        ok = add_policy(source, day, out);
+    }
+    return ok;
+}
+
+int reads_get_school(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetSchoolRequest *asked = request;
+    Zhurnal__V1__GetSchoolResponse *out = reply;
+    static const uint16_t of_school[] = {
+        KIND(SCHOOL_REGISTERED), KIND(UTC_OFFSET_SET), KIND(POLICY_ADOPTED)};
+    static const uint16_t of_years[] = {KIND(SCHOOL_YEAR_OPENED), KIND(YEAR_CLOSED)};
+    struct response r = {.source = &reading->source};
+    if (!read_rights_to_school(&reading->access)) {
+        return reading_refuse(reading);
+    }
+    r.year = find_year(reading, asked->year);
+    if (r.year == NULL && asked->year != 0) {
+        return error_set(
+            reading->err, STATUS_NOT_FOUND, "the school has no year %" PRIu64, asked->year);
+    }
+    struct facts *facts = &reading->source.facts;
+    bool ok = quote_kinds(r.source, facts_of(facts, ROW_SCHOOL, 0, 0), of_school, COUNT(of_school),
+                  true, &r.facts) &&
+        quote_kinds(r.source, facts_of(facts, ROW_YEARS, 0, 0), of_years, COUNT(of_years), true,
+            &r.facts) &&
+        quote_year(&r, ROW_YEARS, KIND(PERIOD_DEFINED)) &&
+        quote_year(&r, ROW_CALENDAR, KIND(CALENDAR_DAY_SET)) &&
+        quote(&r, facts_of(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
+        quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
+        quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
+        quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out);
+    out->kept_from_day = imports_kept_from(facts);
+    out->facts = r.facts.at;
+    out->n_facts = r.facts.n_at;
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}

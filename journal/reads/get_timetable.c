@@ -1,0 +1,384 @@
+/* GetTimetable: planned lessons of some days, what changed them, and what was held. */
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/people.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/away.h"
+#include "journal/reads/shared/bells.h"
+#include "journal/reads/shared/lesson_gaps.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/plan.h"
+#include "journal/reads/shared/quote.h"
+#include "journal/reads/shared/schedule.h"
+#include "journal/rules/imports.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* Whose timetable is asked for, by the generated names. */
+#define OF(name) ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_##name
+
+enum { DAYS_MAX = 62 };
+
+/* A page whose lessons are shown. */
+struct planned_page {
+    const struct fact *opened;
+    const struct fact
+        *shown; /* Where the lesson is written: a substitute may hold another subject. */
+    struct day_span days;
+    const struct fact *substitution; /* Only the lessons that it gives to somebody; NULL: all. */
+    Zhurnal__V1__PageSummary *summary;
+    struct plan plan;
+    struct schedule schedule;
+};
+
+struct timetable {
+    struct reading *reading;
+    struct source *source;
+    struct day_span days;
+    uint64_t teacher; /* Whose it is; 0: a class's or a pupil's. */
+    bool with_gaps;
+    struct planned_page **pages;
+    size_t n_pages;
+    struct bells bells;
+    Zhurnal__V1__GetTimetableResponse *reply;
+};
+
+/* ---- whose pages ---- */
+
+/* substitution may be NULL. */
+static bool add_page(struct timetable *t, const struct fact *opened, struct day_span days,
+    const struct fact *substitution)
+{
+    struct planned_page *page = arena_alloc(t->source->arena, sizeof *page);
+    const struct fact *held =
+        substitution != NULL ? pages_find(t->source, substitution->substitution.held_page) : NULL;
+    if (page == NULL) {
+        return false;
+    }
+    *page = (struct planned_page){.opened = opened,
+        .shown = held != NULL ? held : opened,
+        .days = days,
+        .substitution = substitution,
+        .schedule = {.source = t->source, .bells = &t->bells, .opened = opened}};
+    page->summary = pages_summary(t->source, page->shown, days);
+    plan_open(&page->plan, t->source, opened);
+    return page->summary != NULL && SOURCE_ADD(t->source, t, pages, page);
+}
+
+static bool add_pages(
+    struct timetable *t, const struct page_list *list, const struct fact *substitution)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < list->n_at; i++) {
+        ok = add_page(t, list->at[i]->opened, list->at[i]->days, substitution);
+    }
+    return ok;
+}
+
+static bool add_substitution(struct timetable *t, const struct fact *fact)
+{
+    const struct day_span days = day_span_common(t->days,
+        (struct day_span){fact->substitution.from_day,
+            fact->substitution.to_day != 0 ? fact->substitution.to_day : READING_LAST_DAY});
+    struct page_list list = {0};
+    if (days.from > days.to) {
+        return true;
+    }
+    if (fact->substitution.page != 0) {
+        const struct fact *opened = pages_find(t->source, fact->substitution.page);
+        return opened == NULL || add_page(t, opened, days, fact);
+    }
+    return pages_of_teacher(t->source, fact->substitution.absent, days, &list) &&
+        add_pages(t, &list, fact);
+}
+
+/* The teacher's own pages, and those on which he substitutes. */
+static bool add_teacher(struct timetable *t, uint64_t teacher)
+{
+    struct page_list own = {0};
+    const struct fact_list person = facts_of(&t->source->facts, ROW_PERSON, teacher, 0);
+    t->teacher = teacher;
+    bool ok = pages_of_teacher(t->source, teacher, t->days, &own) && add_pages(t, &own, NULL);
+    for (size_t i = 0; ok && i < person.count; i++) {
+        const struct fact *fact = &person.at[i];
+        ok = fact->kind != KIND(SUBSTITUTION_SET) || !source_holds(t->source, fact) ||
+            fact->substitution.substitute != teacher || add_substitution(t, fact);
+    }
+    return ok;
+}
+
+/* Of the school years that the days are in. */
+static bool add_school(struct timetable *t)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &t->source->facts, ROW_PAGE, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        const struct fact *opened = source_find(t->source, list, KIND(PAGE_OPENED));
+        ok = opened == NULL || !pages_is_of_days(t->source, opened, t->days) ||
+            add_page(t, opened, t->days, NULL);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
+static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *asked)
+{
+    struct page_list list = {0};
+    switch ((int)asked->of_case) {
+    case OF(CLASS_ID):
+        return pages_of_class(t->source, asked->class_id, t->days, &list) &&
+            add_pages(t, &list, NULL);
+    case OF(PUPIL):
+        return pages_of_pupil(t->source, asked->pupil, t->days, &list) && add_pages(t, &list, NULL);
+    case OF(TEACHER):
+        return add_teacher(t, asked->teacher);
+    case OF(AWAY):
+        return add_school(t);
+    default:
+        return add_teacher(t, t->reading->access.person);
+    }
+}
+
+/* ---- one lesson ---- */
+
+struct holder {
+    struct schedule_holder who;
+    bool is_away;
+};
+
+static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t day, uint32_t slot)
+{
+    const struct fact_list list = days_on(&source->facts, page, day);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(LESSON_HELD) && source_holds(source, &list.at[i]) &&
+            list.at[i].slot == slot) {
+            return list.at[i].lesson.lesson;
+        }
+    }
+    return 0;
+}
+
+/* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
+ * One of them who is away is not missed. */
+static bool find_holder(struct timetable *t, struct planned_page *page,
+    struct schedule_lesson *lesson, struct holder *holder)
+{
+    const struct day_span day = {lesson->day, lesson->day};
+    struct page_teachers teachers = {0};
+    bool ok = pages_teachers(t->source, page->opened, day, &teachers);
+    *holder = (struct holder){.who.page = page->opened};
+    for (size_t i = 0; ok && i < teachers.n_at && holder->who.substitution == NULL; i++) {
+        struct holder one;
+        ok = schedule_find_holder(&page->schedule, lesson, teachers.at[i]->person, &one.who);
+        one.is_away = people_away(&t->source->facts, one.who.person, day.from, day.to);
+        if (i == 0 || one.who.substitution != NULL || holder->is_away ||
+            (one.who.person == t->teacher && !one.is_away)) {
+            *holder = one;
+        }
+    }
+    return ok;
+}
+
+/* The lesson itself, and then its roll call. */
+static void put_limit(
+    struct timetable *t, Zhurnal__V1__PlannedLesson *lesson, const struct schedule_holder *holder)
+{
+    struct schedule_duty duty = {.kind = KIND(LESSON_HELD),
+        .day = lesson->day,
+        .slot = lesson->slot,
+        .person = holder->person,
+        .page = holder->page,
+        .is_substitute = holder->substitution != NULL};
+    if (lesson->lesson != 0) {
+        const struct fact_list facts = facts_of(&t->source->facts, ROW_LESSON, lesson->lesson, 0);
+        duty.kind = source_find(t->source, facts, KIND(ATTENDANCE_TAKEN)) == NULL
+            ? KIND(ATTENDANCE_TAKEN)
+            : 0;
+    }
+    if (duty.kind != 0 && !lesson->cancelled &&
+        lesson->day >= imports_kept_from(&t->source->facts)) {
+        lesson->due_at_ms =
+            schedule_due_at_ms(t->reading->access.facts, &duty, t->source->reader->now_ms);
+    }
+}
+
+static bool add_lesson(struct timetable *t, struct planned_page *page,
+    const struct schedule_lesson *found, const struct holder *holder)
+{
+    const struct schedule_holder *who = &holder->who;
+    Zhurnal__V1__PlannedLesson *lesson =
+        source_new(t->source, &zhurnal__v1__planned_lesson__descriptor);
+    if (!SOURCE_ADD(t->source, t->reply, lessons, lesson)) {
+        return false;
+    }
+    lesson->day = found->day;
+    lesson->slot = found->slot;
+    lesson->page = page->summary;
+    lesson->room = found->room != NULL ? found->room : lesson->room;
+    lesson->cancelled = found->is_cancelled;
+    lesson->substitute = who->substitution != NULL ? who->person : 0;
+    lesson->lesson = found->held == 0 && who->page != page->opened
+        ? lesson_held_on(t->source, who->page->page.page, found->day, found->slot)
+        : found->held;
+    bells_find(&t->bells, page->opened, found->day, lesson);
+    put_limit(t, lesson, who);
+    if (lesson->lesson == 0 && !lesson->cancelled) {
+        if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
+            lesson->absent = who->person;
+        }
+        plan_next(&page->plan, &lesson->plan_number, &lesson->plan_topic);
+    }
+    bool ok = !t->with_gaps || lesson_gaps_add(t->source, t->reading->access.facts, who, lesson);
+    for (size_t i = 0; ok && i < found->n_changes; i++) {
+        Zhurnal__V1__EventRef *ref = source_ref(t->source, found->changes[i]);
+        ok = SOURCE_ADD(t->source, lesson, changes, ref);
+    }
+    return ok;
+}
+
+/* ---- all lessons ---- */
+
+static int compare(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+static int by_slot(const void *left, const void *right)
+{
+    const Zhurnal__V1__PlannedLesson *a = *(Zhurnal__V1__PlannedLesson *const *)left;
+    const Zhurnal__V1__PlannedLesson *b = *(Zhurnal__V1__PlannedLesson *const *)right;
+    int order = compare(a->day, b->day);
+    order = order != 0 ? order : compare(a->slot, b->slot);
+    order = order != 0 ? order : compare(a->page->page, b->page->page);
+    return order != 0 ? order : compare(b->substitute, a->substitute);
+}
+
+/* A substitute with a subject of his own writes on a page that may be his anyway: he sees the
+ * lesson once. */
+static void sort_lessons(Zhurnal__V1__GetTimetableResponse *reply)
+{
+    size_t count = 0;
+    if (reply->n_lessons > 1) {
+        qsort(reply->lessons, reply->n_lessons, sizeof *reply->lessons, by_slot);
+    }
+    for (size_t i = 0; i < reply->n_lessons; i++) {
+        const Zhurnal__V1__PlannedLesson *lesson = reply->lessons[i];
+        const Zhurnal__V1__PlannedLesson *before = count > 0 ? reply->lessons[count - 1] : NULL;
+        if (before == NULL || before->day != lesson->day || before->slot != lesson->slot ||
+            before->page->page != lesson->page->page) {
+            reply->lessons[count++] = reply->lessons[i];
+        }
+    }
+    reply->n_lessons = count;
+}
+
+/* Whether the page is there for this lesson. */
+static bool is_shown(const struct planned_page *page, const struct fact *substitution)
+{
+    return page->substitution == NULL ||
+        (substitution != NULL && substitution->index == page->substitution->index &&
+            substitution->event == page->substitution->event);
+}
+
+static bool read_day(struct timetable *t, struct planned_page *page, uint32_t day)
+{
+    struct schedule_day lessons;
+    bool ok = schedule_read_day(&page->schedule, day, &lessons);
+    for (size_t i = 0; ok && i < lessons.n_at; i++) {
+        struct holder holder;
+        ok = find_holder(t, page, lessons.at[i], &holder) &&
+            (!is_shown(page, holder.who.substitution) ||
+                add_lesson(t, page, lessons.at[i], &holder));
+    }
+    return ok;
+}
+
+static bool read_page(struct timetable *t, struct planned_page *page)
+{
+    int64_t last = civil_day_number(page->days.to);
+    bool ok = true;
+    for (int64_t day = civil_day_number(page->days.from); ok && day <= last; day++) {
+        ok = read_day(t, page, civil_day_of_number(day));
+    }
+    return ok;
+}
+
+/* ---- the hours that the timetable consists of ---- */
+
+static bool add_hours(struct timetable *t, const struct planned_page *page)
+{
+    const struct fact *set =
+        source_latest(t->source, facts_of(&t->source->facts, ROW_PAGE, page->opened->page.page, 0),
+            KIND(TIMETABLE_SET), t->days.to);
+    return set == NULL || SOURCE_ADD(t->source, t->reply, hours, quote_fact(t->source, set, false));
+}
+
+/* ---- those who are away ---- */
+
+static bool answer_away(struct timetable *t)
+{
+    struct away_pages pages = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < t->n_pages; i++) {
+        ok = SOURCE_ADD(t->source, &pages, at, t->pages[i]->summary);
+    }
+    return ok && away_answer(t->source, &pages, t->days.from, t->reply);
+}
+
+/* ---- the call ---- */
+
+/* A timetable has no marks in it: the staff may read each other's. Who is away is for the office.
+ */
+static bool may_read(
+    const struct read_rights *access, const Zhurnal__V1__GetTimetableRequest *request)
+{
+    if (request->of_case == OF(AWAY)) {
+        return read_rights_to_all(access, READ_RIGHTS_ROSTER);
+    }
+    if (read_rights_to_all(access, READ_RIGHTS_STAFF)) {
+        return true;
+    }
+    switch ((int)request->of_case) {
+    case OF(PUPIL):
+        return read_rights_to_person(access, READ_RIGHTS_ROSTER, request->pupil);
+    case OF(CLASS_ID):
+    case OF(TEACHER):
+        return false;
+    default:
+        return access->person != 0;
+    }
+}
+
+int reads_get_timetable(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetTimetableRequest *asked = request;
+    struct timetable t = {.reading = reading,
+        .source = &reading->source,
+        .days = {asked->from_day, asked->to_day},
+        .with_gaps = asked->with_gaps && asked->of_case == OF(_NOT_SET),
+        .reply = reply};
+    if (!may_read(&reading->access, asked)) {
+        return reading_refuse(reading);
+    }
+    if (!civil_day_exists(asked->from_day) || !civil_day_exists(asked->to_day) ||
+        asked->from_day > asked->to_day ||
+        civil_day_number(asked->to_day) - civil_day_number(asked->from_day) >= DAYS_MAX) {
+        return error_set(reading->err, STATUS_INVALID,
+            "from_day %" PRIu32 ", to_day %" PRIu32
+            ": name both, as 20261123, and at most %d days at once",
+            asked->from_day, asked->to_day, (int)DAYS_MAX);
+    }
+    bool ok = bells_open(&t.bells, t.source) && find_pages(&t, asked);
+    for (size_t i = 0; ok && i < t.n_pages; i++) {
+        ok = read_page(&t, t.pages[i]) &&
+            (asked->of_case != OF(CLASS_ID) || add_hours(&t, t.pages[i]));
+    }
+    sort_lessons(t.reply);
+    ok = ok && (asked->of_case != OF(AWAY) || answer_away(&t));
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,384 @@
+/* ListPersons and GetPerson: who is who in the school. */
+#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/contacts.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/quote.h"
+#include "proto/words/collate.h"
+#include "proto/words/fold.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* Enumerators by the generated names. */
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+enum { LIMIT_USUAL = 100, LIMIT_MAX = 1000, TOKEN_SIZE = 21, NAME_SIZE = 1024 };
+
+/* ---- one person ---- */
+
+static Zhurnal__V1__Person *read_names(struct source *source, uint64_t id)
+{
+    Zhurnal__V1__Person *person = source_new(source, &zhurnal__v1__person__descriptor);
+    struct source_name name;
+    if (person == NULL) {
+        return NULL;
+    }
+    source_name_of(source, id, &name);
+    person->person = id;
+    person->name_state = name.state;
+    person->surname = source_text(source, name.surname);
+    person->given_name = source_text(source, name.given_name);
+    person->patronymic = source_text(source, name.patronymic);
+    return person->surname != NULL && person->given_name != NULL && person->patronymic != NULL
+        ? person
+        : NULL;
+}
+
+/* A guardian's children are shown to those who may know them. */
+static bool read_grants(struct reading *reading, Zhurnal__V1__Person *person)
+{
+    struct read_rights theirs;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    bool ok = true;
+    actor.person = person->person;
+    read_rights_init(&theirs, reading->access.facts, &actor, false, reading->access.today);
+    for (size_t i = 0; ok && i < theirs.count; i++) {
+        uint64_t pupil = theirs.grants[i]->pupil;
+        ok = (pupil != 0 && !read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) ||
+            SOURCE_ADD(&reading->source, person, grants, theirs.grants[i]);
+    }
+    return ok;
+}
+
+static bool add_merged(struct source *source, uint64_t id, Zhurnal__V1__Person *person)
+{
+    Zhurnal__V1__MergedPerson *merged = source_new(source, &zhurnal__v1__merged_person__descriptor);
+    struct source_name name;
+    if (!SOURCE_ADD(source, person, merged, merged)) {
+        return false;
+    }
+    source_name_of(source, id, &name);
+    merged->person = id;
+    merged->name_state = name.state;
+    merged->surname = source_text(source, name.surname);
+    merged->given_name = source_text(source, name.given_name);
+    merged->patronymic = source_text(source, name.patronymic);
+    merged->birth_date = source_text(source, name.birth_date);
+    merged->merge = quote_fact(source, merges_dropping(&source->facts, id), false);
+    return merged->surname != NULL && merged->given_name != NULL && merged->patronymic != NULL &&
+        merged->birth_date != NULL && merged->merge != NULL;
+}
+
+static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
+{
+    struct source_name name;
+    bool ok = true;
+    if (read_rights_to_private(&reading->access, person->person)) {
+        const struct merges_ids ids = merges_ids_of(&reading->source.facts, person->person);
+        source_name_of(&reading->source, person->person, &name);
+        person->birth_date = source_text(&reading->source, name.birth_date);
+        for (size_t i = 1; ok && i < ids.count; i++) {
+            ok = add_merged(&reading->source, ids.at[i], person);
+        }
+    }
+    if (read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
+        const struct fact *set = accounts_of_person(reading->access.facts, person->person);
+        person->has_password =
+            set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
+    }
+    return ok && person->birth_date != NULL;
+}
+
+/* ---- GetPerson ---- */
+
+/* Whom the pupil's family writes to. */
+static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct quote_list *facts)
+{
+    struct facts *now = reading->access.facts;
+    const struct fact *enrolled = people_enrolment(now, pupil, reading->access.today);
+    uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
+    const struct fact_list list = facts_of(now, ROW_CLASS, class_id, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && class_id != 0 && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        const struct fact *held = fact->kind == KIND(CLASS_TEACHER_ASSIGNED)
+            ? people_class_teacher(now, fact->post.person, class_id, reading->access.today)
+            : NULL;
+        if (held != NULL && held->index == fact->index && held->event == fact->event) {
+            Zhurnal__V1__Fact *quote = quote_fact(&reading->source, fact, false);
+            ok = SOURCE_ADD(&reading->source, facts, at, quote);
+        }
+    }
+    return ok;
+}
+
+/* From other schools. */
+static bool quote_brought(struct source *source, uint64_t pupil, struct quote_list *facts)
+{
+    static const uint16_t kind = KIND(MARKS_BROUGHT);
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &source->facts, ROW_FINALS, pupil, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        ok = quote_kinds(source, list, &kind, 1, true, facts);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
+static bool ends_groups(const Zhurnal__V1__Event *event)
+{
+    return event->kind_case == KIND(PUPIL_MOVED) || event->kind_case == KIND(PERSONS_MERGED);
+}
+
+/* A move ends the groups of the former class too, and a merge may. No event says so for each of
+ * them: the answer does, with that event as the ref. */
+static bool quote_left_groups(
+    struct source *source, struct fact_list pupil, struct quote_list *facts)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < pupil.count; i++) {
+        const struct fact *fact = &pupil.at[i];
+        if (fact->kind != KIND(GROUP_LEFT) || !source_holds(source, fact) ||
+            !ends_groups(source_event(source, fact))) {
+            continue;
+        }
+        Zhurnal__V1__Fact *quote = source_new(source, &zhurnal__v1__fact__descriptor);
+        Zhurnal__V1__Event *event = source_new(source, &zhurnal__v1__event__descriptor);
+        Zhurnal__V1__GroupLeft *left = source_new(source, &zhurnal__v1__group_left__descriptor);
+        if (quote == NULL || event == NULL || left == NULL) {
+            return false;
+        }
+        left->group = fact->move.from;
+        left->pupil = fact->move.pupil;
+        event->day = fact->day;
+        event->kind_case = KIND(GROUP_LEFT);
+        event->group_left = left;
+        quote->event = event;
+        quote->ref = source_ref(source, fact);
+        ok = quote->ref != NULL && SOURCE_ADD(source, facts, at, quote);
+    }
+    return ok;
+}
+
+/* What the actor may know of the person's own facts. */
+static bool quote_person(struct reading *reading, uint64_t person, struct quote_list *facts)
+{
+    static const uint16_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT),
+        KIND(GROUP_JOINED), KIND(GROUP_LEFT), KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED),
+        KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(ABSENCE_EXCUSED), KIND(ROLE_GRANTED),
+        KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED), KIND(TEACHING_ASSIGNED),
+        KIND(CLASS_TEACHER_ASSIGNED)};
+    struct source *source = &reading->source;
+    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
+    return !read_rights_to_private(&reading->access, person) ||
+        (quote_kinds(source, pupil, kinds, COUNT(kinds), true, facts) &&
+            quote_left_groups(source, pupil, facts) &&
+            quote_kinds(source, row, kinds, COUNT(kinds), true, facts) &&
+            quote_brought(source, person, facts));
+}
+
+static bool is_removed(struct fact_list row)
+{
+    return row.count > 0 && row.at[row.count - 1].kind == KIND(PERSON_REMOVED);
+}
+
+int reads_get_person(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetPersonRequest *asked = request;
+    Zhurnal__V1__GetPersonResponse *out = reply;
+    uint64_t id = merges_kept(&reading->source.facts, asked->person);
+    struct quote_list facts = {0};
+    if (!read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, id)) {
+        return reading_refuse(reading);
+    }
+    const struct fact_list row = facts_of(&reading->source.facts, ROW_PERSON, id, 0);
+    const struct fact_list pupil = facts_of(&reading->source.facts, ROW_PUPIL, id, 0);
+    if ((row.count == 0 && pupil.count == 0) || is_removed(row)) {
+        return error_set(reading->err, STATUS_NOT_FOUND,
+            "no person %" PRIu64 " in school %" PRIu64
+            ": check both ids, or ask again with min_index if registered just now",
+            id, reading->source.facts.school);
+    }
+    out->person = read_names(&reading->source, id);
+    bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
+        read_grants(reading, out->person) && quote_person(reading, id, &facts) &&
+        (!read_rights_to_private(&reading->access, id) || quote_class_teacher(reading, id, &facts));
+    out->facts = facts.at;
+    out->n_facts = facts.n_at;
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}
+
+/* ---- ListPersons ---- */
+
+struct listing {
+    struct reading *reading;
+    struct source *source;
+    const Zhurnal__V1__ListPersonsRequest *asked;
+    Zhurnal__V1__Person **persons; /* All that fit, before they are cut to one answer. */
+    size_t n_persons;
+};
+
+/* By the beginning of the whole name, or of the given name. */
+static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
+{
+    char name[NAME_SIZE];
+    (void)snprintf(
+        name, sizeof name, "%s %s %s", person->surname, person->given_name, person->patronymic);
+    return fold_begins(name, asked) || fold_begins(person->given_name, asked);
+}
+
+/* Without a surname only those who have a role here today: it finds those who left, too. */
+static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
+{
+    bool has_role = false;
+    for (size_t i = 0; i < person->n_grants && !has_role; i++) {
+        has_role = l->asked->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ||
+            person->grants[i]->role == l->asked->role;
+    }
+    bool needs_role =
+        l->asked->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED || l->asked->surname[0] == 0;
+    return (has_role || !needs_role) && is_called(person, l->asked->surname);
+}
+
+static bool add_person(struct listing *l, uint64_t id)
+{
+    for (size_t i = 0; i < l->n_persons && l->asked->class_id != 0; i++) {
+        if (l->persons[i]->person == id) {
+            return true; /* The guardian of two children in the class. */
+        }
+    }
+    if (!read_rights_to_person(&l->reading->access, READ_RIGHTS_ROSTER, id)) {
+        return true;
+    }
+    Zhurnal__V1__Person *person = read_names(l->source, id);
+    if (person == NULL || !read_grants(l->reading, person)) {
+        return false;
+    }
+    return !is_wanted(l, person) || SOURCE_ADD(l->source, l, persons, person);
+}
+
+static bool add_school(struct listing *l)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &l->source->facts, ROW_PERSON, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        ok = merges_dropping(&l->source->facts, row.a) != NULL || add_person(l, row.a);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
+static bool add_pupil(struct listing *l, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(&l->source->facts, ROW_PERSON, pupil, 0);
+    bool ok = add_person(l, pupil);
+    for (size_t i = 0; ok && i < list.count; i++) {
+        uint64_t guardian = list.at[i].guardian.guardian;
+        if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
+            people_guardian(l->reading->access.facts, guardian, pupil, l->reading->access.today) !=
+                NULL) {
+            ok = add_person(l, guardian);
+        }
+    }
+    return ok;
+}
+
+/* Its pupils, their guardians, and its class teachers. */
+static bool add_class(struct listing *l)
+{
+    const struct day_span today = {l->reading->access.today, l->reading->access.today};
+    const struct fact_list list = facts_of(&l->source->facts, ROW_CLASS, l->asked->class_id, 0);
+    struct pupil_ids ids;
+    struct day_span stay;
+    bool ok = pages_pupils_of_row(l->source, list, &ids);
+    for (size_t i = 0; ok && i < ids.count; i++) {
+        ok = !pages_stay_in(l->source, ids.at[i], l->asked->class_id, today, &stay) ||
+            add_pupil(l, ids.at[i]);
+    }
+    for (size_t i = 0; ok && i < list.count; i++) {
+        ok = list.at[i].kind != KIND(CLASS_TEACHER_ASSIGNED) ||
+            !source_holds(l->source, &list.at[i]) || add_person(l, list.at[i].post.person);
+    }
+    return ok;
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const Zhurnal__V1__Person *a = *(Zhurnal__V1__Person *const *)left;
+    const Zhurnal__V1__Person *b = *(Zhurnal__V1__Person *const *)right;
+    int order = collate(a->surname, b->surname);
+    order = order != 0 ? order : collate(a->given_name, b->given_name);
+    order = order != 0 ? order : collate(a->patronymic, b->patronymic);
+    return order != 0 ? order : (a->person > b->person) - (a->person < b->person);
+}
+
+/* The token is the id of the last person of the answer before. */
+static int find_start(struct listing *l, size_t *start)
+{
+    *start = 0;
+    if (l->asked->token[0] == 0) {
+        return STATUS_OK;
+    }
+    uint64_t last = strtoull(l->asked->token, NULL, 10);
+    for (size_t i = 0; i < l->n_persons; i++) {
+        if (l->persons[i]->person == last) {
+            *start = i + 1;
+            return STATUS_OK;
+        }
+    }
+    return error_set(l->reading->err, STATUS_INVALID,
+        "the list has changed since this token was given: begin again without one");
+}
+
+static int put_answer(struct listing *l, Zhurnal__V1__ListPersonsResponse *out)
+{
+    size_t start;
+    size_t limit = l->asked->limit != 0 ? l->asked->limit : LIMIT_USUAL;
+    limit = limit < LIMIT_MAX ? limit : LIMIT_MAX;
+    int status = find_start(l, &start);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    bool ok = true;
+    size_t end = l->n_persons - start > limit ? start + limit : l->n_persons;
+    for (size_t i = start; ok && i < end; i++) {
+        ok = read_own_facts(l->reading, l->persons[i]);
+    }
+    out->persons = end > start ? l->persons + start : NULL;
+    out->n_persons = end - start;
+    if (ok && end < l->n_persons) {
+        out->next_token = arena_alloc(l->source->arena, TOKEN_SIZE);
+        ok = out->next_token != NULL;
+        if (ok) {
+            (void)snprintf(out->next_token, TOKEN_SIZE, "%" PRIu64, l->persons[end - 1]->person);
+        }
+    }
+    return ok ? STATUS_OK : reading_no_memory(l->reading);
+}
+
+int reads_list_persons(struct reading *reading, const void *request, void *reply)
+{
+    struct listing l = {.reading = reading, .source = &reading->source, .asked = request};
+    if (!read_rights_to_anything(&reading->access, READ_RIGHTS_ROSTER)) {
+        return reading_refuse(reading);
+    }
+    if (!(l.asked->class_id != 0 ? add_class(&l) : add_school(&l))) {
+        return reading_no_memory(reading);
+    }
+    if (l.n_persons > 1) {
+        qsort(l.persons, l.n_persons, sizeof *l.persons, by_name);
+    }
+    return put_answer(&l, reply);
+}

@@ -1,0 +1,23 @@
+/* What ListReads needs of the journal: who may ask, what stands for a pupil in the record of reads,
+ * and names. node/access_log/ searches the record itself.
+ *
+ * Threads: the source's. */
+#ifndef JOURNAL_READS_LIST_READS_H
+#define JOURNAL_READS_LIST_READS_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/peer/v1/peer.pb-c.h>
+#include <zhurnal/v1/reads.pb-c.h>
+
+/* Checks the right of the actor, and fills in the filter's schools, objects, readers and offset
+ * from UTC. The caller has checked the certificate. All it points to is in the arena. */
+int list_reads_filter(const struct journal_reader *reader,
+    const Zhurnal__V1__ListReadsRequest *request, struct arena *arena,
+    Zhurnal__Peer__V1__ScanReadsRequest *filter, struct error *err);
+
+/* Adds the index and the names to an answer that has its school and its reads. */
+int list_reads_name(const struct journal_reader *reader,
+    const Zhurnal__V1__ListReadsRequest *request, struct arena *arena,
+    Zhurnal__V1__ListReadsResponse *reply);
+
+#endif

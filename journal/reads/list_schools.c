@@ -1,0 +1,51 @@
+/* ListSchools: the id and the name of each school. */
+#include "journal/entry/kind.h"
+#include "journal/reads/calls.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+/* Adds nothing for an id under which entries were only refused. False: out of memory. */
+static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchoolsResponse *out)
+{
+    struct source source;
+    source_init(&source, all->reader, id, 0, all->arena);
+    const struct fact *registered =
+        source_find(&source, facts_of(&source.facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED));
+    if (registered == NULL) {
+        return true;
+    }
+    const Zhurnal__V1__Event *event = source_event(&source, registered);
+    Zhurnal__V1__ListedSchool *school = source_new(all, &zhurnal__v1__listed_school__descriptor);
+    if (!SOURCE_ADD(all, out, schools, school)) {
+        return false;
+    }
+    school->school = id;
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) {
+        school->name = event->school_registered->name;
+    }
+    return true;
+}
+
+/* An auditor of some schools learns of no other. */
+static bool is_listed_for(const Zhurnal__V1__Principal *caller, uint64_t id)
+{
+    bool is_listed = caller->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
+        caller->n_schools == 0;
+    for (size_t i = 0; i < caller->n_schools; i++) {
+        is_listed |= caller->schools[i] == id;
+    }
+    return is_listed;
+}
+
+int reads_list_schools(struct reading *reading, const void *request, void *reply)
+{
+    const struct journal_reader *reader = reading->source.reader;
+    bool has_memory = true;
+    (void)request;
+    /* A portal asks this first, and its schools must not wait for the check of all others. */
+    const char *begun = checked_glance_begin(reader->views);
+    for (uint64_t id = 0; has_memory && journal_next_school(reader->views, reader->journal, &id);) {
+        has_memory = !is_listed_for(reader->caller, id) || add_school(&reading->source, id, reply);
+    }
+    checked_glance_end(reader->views, begun);
+    return has_memory ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,42 @@
+/* ListWitnesses: all witnesses that the head has ever recorded. The answer has no personal data, so
+ * the call needs no actor. */
+#include "journal/entry/kind.h"
+#include "journal/reads/calls.h"
+
+/* A key that is recorded again after its end is listed again, so the first end after a record is
+ * its own. 0: there is none. */
+static int64_t find_end(struct fact_list list, size_t i)
+{
+    const struct fact *recorded = &list.at[i];
+    for (size_t k = i + 1; k < list.count; k++) {
+        if (memcmp(list.at[k].witness.key, recorded->witness.key, sizeof recorded->witness.key) ==
+            0) {
+            return list.at[k].recorded_at_ms;
+        }
+    }
+    return 0;
+}
+
+int reads_list_witnesses(struct reading *reading, const void *request, void *reply)
+{
+    Zhurnal__V1__ListWitnessesResponse *out = reply;
+    struct source *source = &reading->source;
+    const struct fact_list list = facts_of(&source->facts, ROW_WITNESSES, 0, 0);
+    (void)request;
+    for (size_t i = 0; i < list.count; i++) {
+        const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);
+        if (event->kind_case != KIND(WITNESS_RECORDED)) {
+            continue;
+        }
+        Zhurnal__V1__RecordedWitness *witness =
+            source_new(source, &zhurnal__v1__recorded_witness__descriptor);
+        if (!SOURCE_ADD(source, out, witnesses, witness)) {
+            return reading_no_memory(reading);
+        }
+        witness->key = event->witness_recorded->key;
+        witness->title = event->witness_recorded->title;
+        witness->recorded_at_ms = list.at[i].recorded_at_ms;
+        witness->ended_at_ms = find_end(list, i);
+    }
+    return STATUS_OK;
+}

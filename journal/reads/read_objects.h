@@ -1,0 +1,52 @@
+/* Whose data a call gives out, for the record of reads (node/access_log/).
+ *
+ * A request names its object by its fields `pupil`, `person`, `page` and `class_id`. Without them
+ * it counts as a read of the whole school. So a new call is never recorded too narrowly. Some calls
+ * choose the people themselves, and then the answer says who they are.
+ *
+ * Threads: any. */
+#ifndef JOURNAL_READS_READ_OBJECTS_H
+#define JOURNAL_READS_READ_OBJECTS_H
+
+#include "journal/reads/shared/source.h"
+
+/* The numbers of zhurnal.v1.ReadObject. */
+enum read_object_kind {
+    READ_OBJECT_NONE = 0,
+    READ_OBJECT_PERSON = 1,
+    READ_OBJECT_PAGE = 2,
+    READ_OBJECT_CLASS = 3,
+    READ_OBJECT_SCHOOL = 4,
+    READ_OBJECT_FILE = 5,
+};
+
+/* An answer about more objects counts as one about the school. */
+enum { READ_OBJECTS_MAX = 64 };
+
+struct read_object {
+    enum read_object_kind kind;
+    uint64_t id;
+    uint64_t reader; /* For whom a front end reads, if the request has no actor. */
+    /* Of a page or a class: it changes when a pupil comes, so the next read is recorded again. */
+    uint64_t version;
+};
+
+struct read_objects {
+    uint64_t index; /* The answer is as of this index. 0: the node's applied one. */
+    size_t count;   /* At least 1. */
+    struct read_object at[READ_OBJECTS_MAX];
+    struct read_objects *next; /* Only notices have more, because each has its own reader. */
+};
+
+/* What the request names. request may be NULL. */
+void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects);
+
+/* What the answer holds, in the arena. reply may be NULL. Returns NULL if the request says all, and
+ * also without memory. */
+const struct read_objects *read_objects_of_answer(const struct journal_reader *reader,
+    const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena);
+
+/* The field of this name, if it is one number of 64 bits. Otherwise 0. */
+uint64_t read_objects_number(const ProtobufCMessage *message, const char *name);
+
+#endif

@@ -1,0 +1,14 @@
+/* The part of GetRoster that a load of old marks needs: what stands where such marks would go. The
+ * events are made from the facts, without texts, because there may be very many.
+ * Threads: the reading's. */
+#ifndef JOURNAL_READS_ROSTER_MARKS_H
+#define JOURNAL_READS_ROSTER_MARKS_H
+
+#include "journal/reads/shared/reading.h"
+
+/* Adds what a row of facts gives to the answer, and its share of the answer's limit to *size.
+ * Returns false if there is no memory. kept_from is imports_kept_from(). */
+bool roster_marks_add(struct reading *reading, uint32_t kept_from, const struct fact_row *row,
+    struct fact_list list, Zhurnal__V1__GetRosterResponse *out, size_t *size);
+
+#endif

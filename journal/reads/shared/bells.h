@@ -1,0 +1,44 @@
+/* The school's calendar: on which days there are lessons, and when its bells ring. Threads: the
+ * source's. */
+#ifndef JOURNAL_READS_SHARED_BELLS_H
+#define JOURNAL_READS_SHARED_BELLS_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+struct bells_event {
+    const struct fact *fact;
+    const Zhurnal__V1__Event *event;
+};
+
+enum { BELLS_CLASSES_MAX = 16 };
+
+/* The classes whose pupils are on a page. */
+struct bells_classes {
+    uint64_t page;
+    size_t count; /* 0: none, or too many. Such a page goes by the whole school's days. */
+    const struct fact *formed[BELLS_CLASSES_MAX];
+};
+
+struct bells {
+    struct source *source;
+    struct bells_event **events; /* CalendarDaySet and BellScheduleSet. */
+    size_t n_events;
+    struct bells_classes classes; /* Of the page that was asked about last. */
+};
+
+/* False: no memory. */
+bool bells_open(struct bells *bells, struct source *source);
+
+struct bells_day {
+    uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
+    uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
+};
+/* A day of this page. */
+struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day);
+
+/* Sets from_minute and to_minute by the lesson's slot. */
+void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
+    Zhurnal__V1__PlannedLesson *lesson);
+
+#endif

@@ -1,0 +1,30 @@
+#include "journal/reads/shared/contacts.h"
+
+#include "journal/entry/kind.h"
+
+static bool has_hidden_part(struct source *source, const struct fact *fact)
+{
+    const Zhurnal__V1__Event *event = source_event(source, fact);
+    const uint32_t part = event->kind_case == KIND(CREDENTIAL_SET)
+        ? event->credential_set->secret_part
+        : event->kind_case == KIND(SUBSCRIPTION_SET) ? event->subscription_set->address_part
+                                                     : 0;
+    return source_part_state(source, fact, part) != ZHURNAL__V1__TEXT_STATE__TEXT_STATE_UNSPECIFIED;
+}
+
+bool contacts_is_hidden(struct source *source, const struct fact *fact)
+{
+    if (fact->kind != KIND(CALENDAR_ADDRESS_SET)) {
+        return has_hidden_part(source, fact);
+    }
+    /* The address of a calendar is in no part. It ends with the password under which it was made.
+     */
+    const struct fact_list list =
+        facts_of(&source->facts, ROW_ACCOUNT, fact->calendar_address.person, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        if (list.at[i - 1].index <= fact->index) {
+            return has_hidden_part(source, &list.at[i - 1]);
+        }
+    }
+    return false;
+}

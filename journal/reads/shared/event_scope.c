@@ -1,0 +1,96 @@
+#include "journal/reads/shared/event_scope.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/pages.h"
+
+/* Also of a lesson that was voided since. */
+static uint64_t page_of_lesson(struct source *source, uint64_t lesson)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        if (list.at[i - 1].kind == KIND(LESSON_HELD)) {
+            return list.at[i - 1].lesson.page;
+        }
+    }
+    return 0;
+}
+
+struct event_scope event_scope_fact(struct source *source, const struct fact *fact)
+{
+    const struct event_row *row = event_table_find(fact->kind);
+    if (row == NULL || row->scope == NULL) {
+        return (struct event_scope){.is_message = true}; /* No event leaves such a fact. */
+    }
+    struct event_scope scope = row->scope(fact);
+    scope.person = merges_kept(&source->facts, scope.person);
+    if (scope.lesson != 0) {
+        scope.page = page_of_lesson(source, scope.lesson);
+    }
+    return scope;
+}
+
+static bool is_given_to(struct source *source, const struct fact *fact, uint64_t pupil)
+{
+    if (fact->kind != KIND(HOMEWORK_SET)) {
+        return true;
+    }
+    Zhurnal__V1__PageHomework *homework = reading_homework(source, fact);
+    return homework != NULL && reading_homework_narrow(homework, pupil);
+}
+
+bool event_scope_has_pupil(
+    struct source *source, const struct fact *fact, const struct event_scope *scope, uint64_t pupil)
+{
+    const struct fact *opened = scope->page != 0 ? pages_find(source, scope->page) : NULL;
+    return opened != NULL && people_on_page(&source->facts, opened, pupil, fact->day) != NULL &&
+        is_given_to(source, fact, pupil);
+}
+
+/* Homework for some pupils by name is not for the others. */
+static bool is_for_all(
+    struct source *source, const struct fact *fact, const struct event_scope *scope)
+{
+    if (!scope->is_for_page || fact->kind != KIND(HOMEWORK_SET)) {
+        return scope->is_for_page;
+    }
+    const Zhurnal__V1__Event *event = source_event(source, fact);
+    return event->kind_case == KIND(HOMEWORK_SET) && event->homework_set->n_pupils == 0;
+}
+
+static bool has_own_pupil(
+    struct reading *reading, const struct fact *fact, const struct event_scope *scope)
+{
+    bool found = false;
+    for (size_t i = 0; i < reading->access.count && !found; i++) {
+        uint64_t pupil = reading->access.grants[i]->pupil;
+        found = pupil != 0 && read_rights_to_person(&reading->access, READ_RIGHTS_DIARY, pupil) &&
+            event_scope_has_pupil(&reading->source, fact, scope, pupil);
+    }
+    return found;
+}
+
+bool event_scope_may_read(
+    struct reading *reading, const struct fact *fact, const struct event_scope *scope)
+{
+    const struct read_rights *access = &reading->access;
+    if (scope->is_for_head && read_rights_to_report(access, BY_HEAD, 0)) {
+        return true;
+    }
+    if (scope->is_message || scope->is_for_head) {
+        return access->reads_all || (fact->author != 0 && fact->author == access->person);
+    }
+    if (scope->page != 0 &&
+        read_rights_to_page(access, pages_find(&reading->source, scope->page))) {
+        return true;
+    }
+    if (scope->person != 0) {
+        return read_rights_to_person(access, READ_RIGHTS_DIARY, scope->person) ||
+            (scope->page == 0 && read_rights_to_all(access, READ_RIGHTS_ROSTER));
+    }
+    return scope->page != 0
+        ? is_for_all(&reading->source, fact, scope) && has_own_pupil(reading, fact, scope)
+        : read_rights_to_school(access);
+}

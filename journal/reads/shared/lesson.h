@@ -1,0 +1,27 @@
+/* One lesson with all that was recorded at it, for pages and diaries. Threads: the source's. */
+#ifndef JOURNAL_READS_SHARED_LESSON_H
+#define JOURNAL_READS_SHARED_LESSON_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/page.pb-c.h>
+
+/* held is the lesson's LessonHeld, opened the PageOpened of its page. pupil: only what concerns
+ * this pupil; 0: everything. NULL: no memory. */
+Zhurnal__V1__PageLesson *reading_lesson(
+    struct source *source, const struct fact *held, const struct fact *opened, uint64_t pupil);
+
+/* Whether the roll call of the lesson, an AttendanceTaken, speaks of the pupil: he was on the page
+ * when it was recorded. If his enrolment was dated back later, nobody said whether he was there. */
+bool reading_was_called(
+    struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil);
+
+/* Homework, as pages and diaries show it. NULL: no memory. */
+Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);
+/* Leaves out the names of all pupils but this one: they are not for his family. False: it is given
+ * to others by name, and not to him. pupil 0: all may know. */
+bool reading_homework_narrow(Zhurnal__V1__PageHomework *homework, uint64_t pupil);
+
+/* How much a mark on this page counts: its work may have got another weight since. */
+uint32_t reading_weight(struct source *source, uint64_t page, const struct fact *mark);
+
+#endif

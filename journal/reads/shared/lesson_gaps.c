@@ -1,0 +1,137 @@
+#include "journal/reads/shared/lesson_gaps.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/imports.h"
+
+#define GAP(name) ZHURNAL__V1__GAP_KIND__GAP_KIND_##name
+
+struct search {
+    struct source *source;
+    struct facts *rules_facts;
+    const struct schedule_holder *holder;
+    Zhurnal__V1__PlannedLesson *lesson;
+    struct fact_list facts; /* Of the lesson. Empty: it is not recorded. */
+};
+
+/* NULL: no memory. */
+static Zhurnal__V1__LessonGap *add_gap(struct search *s, Zhurnal__V1__GapKind kind)
+{
+    Zhurnal__V1__LessonGap *gap = source_new(s->source, &zhurnal__v1__lesson_gap__descriptor);
+    if (!SOURCE_ADD(s->source, s->lesson, gaps, gap)) {
+        return NULL;
+    }
+    gap->gap_kind = kind;
+    return gap;
+}
+
+/* A gap that an event of this kind closes. */
+static bool add_duty(struct search *s, Zhurnal__V1__GapKind kind, uint32_t event)
+{
+    const struct schedule_duty duty = {.kind = event,
+        .day = s->lesson->day,
+        .slot = s->lesson->slot,
+        .person = s->holder->person,
+        .page = s->holder->page,
+        .is_substitute = s->holder->substitution != NULL};
+    Zhurnal__V1__LessonGap *gap = add_gap(s, kind);
+    if (gap != NULL) {
+        gap->due_at_ms = schedule_due_at_ms(s->rules_facts, &duty, s->source->reader->now_ms);
+    }
+    return gap != NULL;
+}
+
+/* ---- written works ---- */
+
+/* A pupil who was absent has not written the work. A debt counts as a mark here: it is the
+ * teacher's way to say that the work is missing. */
+static bool needs_mark(const struct search *s, uint64_t work, uint64_t pupil)
+{
+    for (size_t i = 0; i < s->facts.count; i++) {
+        const struct fact *fact = &s->facts.at[i];
+        bool is_mark =
+            fact->kind == KIND(MARK_SET) && fact->mark.pupil == pupil && fact->mark.work == work;
+        bool is_absence = fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == pupil &&
+            fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
+        if ((is_mark || is_absence) && source_holds(s->source, fact)) {
+            return false;
+        }
+    }
+    return people_on_page(&s->source->facts, s->holder->page, pupil, s->lesson->day) != NULL;
+}
+
+static bool add_work(struct search *s, const struct fact *work)
+{
+    const struct fact *page = s->holder->page;
+    struct pupil_ids pupils;
+    uint32_t count = 0;
+    if (!pages_pupils_ever(s->source, page, &pupils)) {
+        return false;
+    }
+    for (size_t i = 0; i < pupils.count; i++) {
+        count += needs_mark(s, work->work.work, pupils.at[i]);
+    }
+    if (count == 0) {
+        return true;
+    }
+    Zhurnal__V1__LessonGap *gap = add_gap(s, GAP(MARKS));
+    if (gap == NULL) {
+        return false;
+    }
+    gap->work = work->work.work;
+    gap->work_kind = (Zhurnal__V1__WorkKind)work->work.work_kind;
+    gap->pupils = count;
+    gap->last_day = deadlines_last_checking_day(s->rules_facts,
+        &(struct deadline_work){.page = page->page.page,
+            .day = s->lesson->day,
+            .is_composition = gap->work_kind == ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION});
+    return true;
+}
+
+static bool add_works(struct search *s)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < s->facts.count; i++) {
+        const struct fact *fact = &s->facts.at[i];
+        if (fact->kind == KIND(WORK_SET) && source_holds(s->source, fact) &&
+            fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER) {
+            ok = add_work(s, fact);
+        }
+    }
+    return ok;
+}
+
+/* ---- the lesson ---- */
+
+static bool has(const struct search *s, uint16_t kind)
+{
+    return source_find(s->source, s->facts, kind) != NULL;
+}
+
+bool lesson_gaps_add(struct source *source, struct facts *rules_facts,
+    const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson)
+{
+    struct search s = {
+        .source = source, .rules_facts = rules_facts, .holder = holder, .lesson = lesson};
+    if (lesson->lesson != 0) {
+        s.facts = facts_of(&source->facts, ROW_LESSON, lesson->lesson, 0);
+    }
+    const struct fact *held = source_find(source, s.facts, KIND(LESSON_HELD));
+    const Zhurnal__V1__Event *event = held != NULL ? source_event(source, held) : NULL;
+    if (event != NULL && event->kind_case == KIND(LESSON_HELD)) {
+        lesson->topic = source_copy(source, event->lesson_held->topic);
+    }
+    if (lesson->topic == NULL) {
+        return false;
+    }
+    if (lesson->cancelled || lesson->day < imports_kept_from(&source->facts)) {
+        return true;
+    }
+    return (has(&s, KIND(ATTENDANCE_TAKEN)) ||
+               add_duty(&s, GAP(ROLL_CALL), KIND(ATTENDANCE_TAKEN))) &&
+        (lesson->topic[0] != '\0' || add_duty(&s, GAP(TOPIC), KIND(LESSON_HELD))) &&
+        (has(&s, KIND(HOMEWORK_SET)) || add_duty(&s, GAP(HOMEWORK), KIND(HOMEWORK_SET))) &&
+        add_works(&s);
+}

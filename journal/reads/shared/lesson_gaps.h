@@ -1,0 +1,13 @@
+/* What a teacher has yet to record for one lesson of the timetable, and until when. Threads: the
+ * source's. */
+#ifndef JOURNAL_READS_SHARED_LESSON_GAPS_H
+#define JOURNAL_READS_SHARED_LESSON_GAPS_H
+
+#include "journal/reads/shared/schedule.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+/* Fills in topic and gaps of the lesson, whose other fields are set. False: no memory. */
+bool lesson_gaps_add(struct source *source, struct facts *rules_facts,
+    const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson);
+
+#endif

@@ -1,0 +1,144 @@
+#include "journal/reads/shared/quote.h"
+
+#include "journal/rules/event_table.h"
+#include "proto/codec/wire.h"
+
+#include <string.h>
+
+enum { FIELDS_MAX = 64 }; /* No event has as many fields with parts. */
+
+struct numbers {
+    uint32_t at[FIELDS_MAX];
+    size_t count;
+    uint32_t largest;
+};
+
+static void add_number(struct numbers *numbers, uint32_t number)
+{
+    if (number != 0 && numbers->count < FIELDS_MAX) {
+        numbers->at[numbers->count++] = number;
+        numbers->largest = number > numbers->largest ? number : numbers->largest;
+    }
+}
+
+/* Fields of this name hold the number of a part: the convention of entry.proto. */
+static bool is_part(const ProtobufCFieldDescriptor *field)
+{
+    static const char suffix[] = "_part";
+    size_t size = strlen(field->name);
+    return field->type == PROTOBUF_C_TYPE_UINT32 && size > sizeof suffix - 1 &&
+        strcmp(field->name + size - (sizeof suffix - 1), suffix) == 0;
+}
+
+/* The parts that the message names, and those in its lists, such as the remarks of an inspection.
+ */
+static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
+{
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const char *place = (const char *)message + field->offset;
+        if (is_part(field)) {
+            uint32_t number;
+            memcpy(&number, place, sizeof number);
+            add_number(numbers, number);
+        } else if (field->label == PROTOBUF_C_LABEL_REPEATED &&
+            field->type == PROTOBUF_C_TYPE_MESSAGE) {
+            size_t count;
+            ProtobufCMessage *const *list;
+            memcpy(&count, (const char *)message + field->quantifier_offset, sizeof count);
+            memcpy(&list, place, sizeof list);
+            for (size_t k = 0; k < count; k++) {
+                find_in(list[k], numbers);
+            }
+        }
+    }
+}
+
+static struct numbers numbers_of(const Zhurnal__V1__Event *event)
+{
+    struct numbers numbers = {0};
+    find_in(&event->base, &numbers);
+    if (event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET) {
+        find_in(&event->school_registered->base, &numbers); /* Whatever kind it is: a union. */
+    }
+    return numbers;
+}
+
+/* Parts stand at their numbers, so those of other events are empty. */
+static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
+{
+    const struct numbers numbers = numbers_of(quote->event);
+    quote->parts = arena_alloc(source->arena, (numbers.largest + 1) * sizeof *quote->parts);
+    if (quote->parts == NULL) {
+        return false;
+    }
+    quote->n_parts = numbers.largest;
+    for (size_t i = 0; i < quote->n_parts; i++) {
+        quote->parts[i] = (char *)(uintptr_t)protobuf_c_empty_string;
+    }
+    for (size_t i = 0; i < numbers.count; i++) {
+        Zhurnal__V1__TextState state;
+        char *text = source_stated_part(source, fact, numbers.at[i], &state);
+        if (state != 0 && quote->part_states == NULL) {
+            quote->n_part_states = quote->n_parts;
+            quote->part_states = arena_alloc(source->arena, quote->n_parts * sizeof state);
+        }
+        if (text == NULL || (state != 0 && quote->part_states == NULL)) {
+            return false;
+        }
+        if (state != 0) {
+            quote->part_states[numbers.at[i] - 1] = state;
+        }
+        quote->parts[numbers.at[i] - 1] = text;
+    }
+    return true;
+}
+
+static bool has_secret_parts(uint32_t kind)
+{
+    const struct event_row *row = event_table_find(kind);
+    return row != NULL && (row->flags & EVENT_HAS_SECRET_PARTS) != 0;
+}
+
+Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts)
+{
+    Zhurnal__V1__Fact *quote = source_new(source, &zhurnal__v1__fact__descriptor);
+    if (quote == NULL) {
+        return NULL;
+    }
+    quote->ref = source_ref(source, fact);
+    /* The cast is safe: the message is only encoded. */
+    quote->event = (Zhurnal__V1__Event *)(uintptr_t)source_shown_event(source, fact);
+    bool is_secret =
+        has_secret_parts(fact->kind) || has_secret_parts((uint32_t)quote->event->kind_case);
+    bool ok = quote->ref != NULL && (!with_parts || is_secret || add_parts(source, fact, quote));
+    return ok ? quote : NULL;
+}
+
+static bool is_one_of(const struct fact *fact, const uint16_t *kinds, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (fact->kind == kinds[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *kinds, size_t count,
+    bool with_parts, struct quote_list *list)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < from.count; i++) {
+        const struct fact *fact = &from.at[i];
+        /* A merge may show one enrolment on two days. */
+        bool is_repeated = i > 0 && fact->index == from.at[i - 1].index &&
+            fact->event == from.at[i - 1].event &&
+            (fact->kind != from.at[i - 1].kind || fact->day == from.at[i - 1].day);
+        if (is_one_of(fact, kinds, count) && !is_repeated && source_holds(source, fact)) {
+            Zhurnal__V1__Fact *quote = quote_fact(source, fact, with_parts);
+            ok = SOURCE_ADD(source, list, at, quote);
+        }
+    }
+    return ok;
+}

@@ -1,0 +1,20 @@
+/* Events as they were said, for calls that answer with them. Threads: the source's. */
+#ifndef JOURNAL_READS_SHARED_QUOTE_H
+#define JOURNAL_READS_SHARED_QUOTE_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+/* with_parts: the actor may read the texts about persons that the event names. NULL: no memory. */
+Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts);
+
+struct quote_list {
+    Zhurnal__V1__Fact **at;
+    size_t n_at;
+};
+/* Quotes the facts of these kinds in the list that belong into the answer. One event is quoted
+ * once. False: no memory. */
+bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *kinds, size_t count,
+    bool with_parts, struct quote_list *list);
+
+#endif

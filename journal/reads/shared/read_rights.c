@@ -1,0 +1,360 @@
+#include "journal/reads/shared/read_rights.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/notices.h"
+#include "journal/facts/people.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+enum {
+    /* A post opens its page so long before it begins, to prepare lessons, and so long after it has
+     * ended, because the time limits of the last lessons run on. */
+    MARGIN_DAYS = 14,
+    GRANTS_FIRST = 8,
+};
+
+enum {
+    NONE = READ_RIGHTS_NONE,
+    ASKED = READ_RIGHTS_ASKED,
+    OWN = READ_RIGHTS_OWN,
+    ALL = READ_RIGHTS_ALL
+};
+
+/* Columns: school, roster, staff, page, diary, class. */
+const uint8_t access_table[READ_RIGHTS_ROLES][READ_RIGHTS_THINGS] = {
+    [ROLE(HEAD)] = {ALL, ALL, ALL, ALL, ALL, ALL},
+    [ROLE(DEPUTY)] = {ALL, ALL, ALL, ALL, ALL, ALL},
+    [ROLE(SUBJECT_TEACHER)] = {ALL, OWN, ALL, OWN, NONE, NONE},
+    [ROLE(CLASS_TEACHER)] = {ALL, OWN, ALL, OWN, OWN, OWN},
+    [ROLE(SUBSTITUTE)] = {ALL, OWN, ALL, OWN, NONE, NONE},
+    [ROLE(SECRETARY)] = {ALL, ALL, ALL, NONE, ASKED, NONE},
+    [ROLE(PUPIL)] = {ALL, OWN, NONE, NONE, OWN, NONE},
+    [ROLE(GUARDIAN)] = {ALL, OWN, NONE, NONE, OWN, NONE},
+};
+
+/* ---- grants ---- */
+
+static Zhurnal__V1__Grant *add_grant(
+    struct read_rights *access, uint32_t role, uint32_t from_day, uint32_t to_day)
+{
+    size_t count = access->count;
+    Zhurnal__V1__Grant *grant = arena_alloc(access->facts->arena, sizeof *grant);
+    if (count == 0 || (count >= GRANTS_FIRST && (count & (count - 1)) == 0)) {
+        size_t room = count == 0 ? GRANTS_FIRST : 2 * count;
+        void *grown = arena_alloc(access->facts->arena, room * sizeof *access->grants);
+        if (grown != NULL && count > 0) {
+            memcpy(grown, access->grants, count * sizeof *access->grants);
+        }
+        access->grants = grown;
+    }
+    if (grant == NULL || access->grants == NULL) {
+        txn_fail(access->facts->txn, STATUS_NO_MEMORY);
+        access->count = 0;
+        return NULL;
+    }
+    zhurnal__v1__grant__init(grant);
+    grant->role = (Zhurnal__V1__Role)role;
+    grant->from_day = from_day;
+    grant->to_day = to_day;
+    access->grants[access->count++] = grant;
+    return grant;
+}
+
+static uint32_t days_later(uint32_t day, int days)
+{
+    return civil_day_of_number(civil_day_number(day) + days);
+}
+
+static bool is_near(const struct read_rights *access, uint32_t from_day, uint32_t to_day)
+{
+    return from_day <= days_later(access->today, MARGIN_DAYS) &&
+        (to_day == 0 || to_day >= days_later(access->today, -MARGIN_DAYS));
+}
+
+static void grant_roles(struct read_rights *access)
+{
+    static const uint32_t roles[] = {ROLE(HEAD), ROLE(DEPUTY), ROLE(SECRETARY), ROLE(TECH)};
+    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
+        const struct fact *fact =
+            people_role(access->facts, access->person, roles[i], access->today);
+        if (fact != NULL) {
+            Zhurnal__V1__Grant *grant =
+                add_grant(access, roles[i], fact->role.from_day, fact->role.to_day);
+            if (grant != NULL) {
+                grant->class_id = fact->role.class_id;
+            }
+        }
+    }
+}
+
+static void grant_page(
+    struct read_rights *access, uint32_t role, uint64_t page, uint32_t from_day, uint32_t to_day)
+{
+    if (is_near(access, from_day, to_day)) {
+        Zhurnal__V1__Grant *grant = add_grant(access, role, from_day, to_day);
+        if (grant != NULL) {
+            grant->page = page;
+        }
+    }
+}
+
+static void grant_post(struct read_rights *access, struct fact_list list, size_t i)
+{
+    const struct fact *fact = &list.at[i];
+    uint32_t to_day = people_post_end(access->facts, list, fact);
+    if (fact->kind == KIND(TEACHING_ASSIGNED)) {
+        grant_page(access, ROLE(SUBJECT_TEACHER), fact->post.of, fact->post.from_day, to_day);
+    } else if (is_near(access, fact->post.from_day, to_day)) {
+        Zhurnal__V1__Grant *grant =
+            add_grant(access, ROLE(CLASS_TEACHER), fact->post.from_day, to_day);
+        if (grant != NULL) {
+            grant->class_id = fact->post.of;
+        }
+    }
+}
+
+/* A substitution that names no page is for all pages of the absent teacher. */
+static void grant_substitution(struct read_rights *access, const struct fact *fact)
+{
+    uint64_t page =
+        fact->substitution.held_page != 0 ? fact->substitution.held_page : fact->substitution.page;
+    uint32_t from_day = fact->substitution.from_day;
+    uint32_t to_day = fact->substitution.to_day;
+    if (page != 0) {
+        grant_page(access, ROLE(SUBSTITUTE), page, from_day, to_day);
+        return;
+    }
+    const struct fact_list list = facts_of(access->facts, ROW_PERSON, fact->substitution.absent, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *post = &list.at[i];
+        if (post->kind == KIND(TEACHING_ASSIGNED) && post->gone_index == 0 &&
+            people_teaching(access->facts, post->post.person, post->post.of, from_day) != NULL) {
+            grant_page(access, ROLE(SUBSTITUTE), post->post.of, from_day, to_day);
+        }
+    }
+}
+
+static void grant_child(struct read_rights *access, const struct fact *fact)
+{
+    const struct fact *link =
+        people_guardian(access->facts, access->person, fact->guardian.pupil, access->today);
+    bool is_this = link != NULL && link->index == fact->index && link->event == fact->event;
+    if (is_this && !link->guardian.restricted) {
+        Zhurnal__V1__Grant *grant = add_grant(access, ROLE(GUARDIAN), link->day, 0);
+        if (grant != NULL) {
+            grant->pupil = link->guardian.pupil;
+        }
+    }
+}
+
+static void grant_own_diary(struct read_rights *access)
+{
+    const struct fact *enrolled = people_enrolment(access->facts, access->person, access->today);
+    Zhurnal__V1__Grant *grant =
+        enrolled != NULL ? add_grant(access, ROLE(PUPIL), enrolled->day, 0) : NULL;
+    if (grant != NULL) {
+        grant->class_id = enrolled->move.to;
+        grant->pupil = access->person;
+    }
+}
+
+void read_rights_init(struct read_rights *access, struct facts *facts,
+    const Zhurnal__V1__Actor *actor, bool reads_all, uint32_t today)
+{
+    *access = (struct read_rights){.facts = facts,
+        .person = actor != NULL ? actor->person : 0,
+        .role = actor != NULL ? (uint32_t)actor->role : 0,
+        .today = today,
+        .reads_all = reads_all};
+    if (access->person == 0) {
+        return;
+    }
+    grant_roles(access);
+    const struct fact_list list = facts_of(facts, ROW_PERSON, access->person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->gone_index != 0) {
+            continue;
+        }
+        if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
+            grant_post(access, list, i);
+        } else if (fact->kind == KIND(SUBSTITUTION_SET) &&
+            fact->substitution.substitute == access->person) {
+            grant_substitution(access, fact);
+        } else if (fact->kind == KIND(GUARDIAN_LINKED) &&
+            fact->guardian.guardian == access->person) {
+            grant_child(access, fact);
+        }
+    }
+    grant_own_diary(access);
+}
+
+/* ---- questions ---- */
+
+static enum read_rights_scope scope_of(
+    const struct read_rights *access, const Zhurnal__V1__Grant *grant, enum read_rights_thing thing)
+{
+    uint32_t role = (uint32_t)grant->role;
+    return access->role != 0 && access->role != role
+        ? READ_RIGHTS_NONE
+        : (enum read_rights_scope)access_table[role][thing];
+}
+
+/* A head, deputy or secretary of one class alone does not see the school. */
+static bool is_for_school(const Zhurnal__V1__Grant *grant)
+{
+    return grant->class_id == 0 || grant->role == (int)ROLE(PUPIL) ||
+        grant->role == (int)ROLE(CLASS_TEACHER);
+}
+
+bool read_rights_to_all(const struct read_rights *access, enum read_rights_thing thing)
+{
+    bool may = access->reads_all;
+    for (size_t i = 0; i < access->count && !may; i++) {
+        may = scope_of(access, access->grants[i], thing) == READ_RIGHTS_ALL &&
+            is_for_school(access->grants[i]);
+    }
+    return may;
+}
+
+bool read_rights_to_anything(const struct read_rights *access, enum read_rights_thing thing)
+{
+    bool may = access->reads_all;
+    for (size_t i = 0; i < access->count && !may; i++) {
+        may = scope_of(access, access->grants[i], thing) != READ_RIGHTS_NONE;
+    }
+    return may;
+}
+
+bool read_rights_to_school(const struct read_rights *access)
+{
+    return read_rights_to_all(access, READ_RIGHTS_SCHOOL);
+}
+
+static bool is_in_class(const struct read_rights *access, uint64_t pupil, uint64_t class_id)
+{
+    const struct fact *enrolled = people_enrolment(access->facts, pupil, access->today);
+    return enrolled != NULL && enrolled->move.to == class_id;
+}
+
+/* Pages of the class itself, of a group with one of its pupils, and of a single pupil. */
+static bool is_page_of_class(
+    const struct read_rights *access, const struct fact *opened, uint64_t class_id)
+{
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID) {
+        return opened->page.owner == class_id;
+    }
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return is_in_class(access, opened->page.owner, class_id);
+    }
+    const struct fact_list list = facts_of(access->facts, ROW_GROUP, opened->page.owner, 0);
+    bool found = false;
+    for (size_t i = 0; i < list.count && !found; i++) {
+        found = list.at[i].kind == KIND(GROUP_JOINED) && list.at[i].gone_index == 0 &&
+            is_in_class(access, list.at[i].move.pupil, class_id);
+    }
+    return found;
+}
+
+bool read_rights_to_page(const struct read_rights *access, const struct fact *opened)
+{
+    bool may = read_rights_to_all(access, READ_RIGHTS_PAGE);
+    for (size_t i = 0; i < access->count && !may && opened != NULL; i++) {
+        const Zhurnal__V1__Grant *grant = access->grants[i];
+        may = scope_of(access, grant, READ_RIGHTS_PAGE) != READ_RIGHTS_NONE &&
+            (grant->page != 0 ? grant->page == opened->page.page
+                              : is_page_of_class(access, opened, grant->class_id));
+    }
+    return may;
+}
+
+bool read_rights_to_class(const struct read_rights *access, uint64_t class_id)
+{
+    bool may = read_rights_to_all(access, READ_RIGHTS_CLASS);
+    for (size_t i = 0; i < access->count && !may; i++) {
+        may = scope_of(access, access->grants[i], READ_RIGHTS_CLASS) != READ_RIGHTS_NONE &&
+            access->grants[i]->class_id == class_id;
+    }
+    return may;
+}
+
+static bool is_guardian_in_class(
+    const struct read_rights *access, uint64_t person, uint64_t class_id)
+{
+    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    bool found = false;
+    for (size_t i = 0; i < list.count && !found; i++) {
+        const struct fact *fact = &list.at[i];
+        found = fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
+            fact->guardian.guardian == person &&
+            is_in_class(access, fact->guardian.pupil, class_id);
+    }
+    return found;
+}
+
+/* Whether the person is one whom the grant is about: the pupil, or one of the class or the page. */
+static bool is_own_person(
+    const struct read_rights *access, const Zhurnal__V1__Grant *grant, uint64_t person)
+{
+    if (grant->pupil != 0) {
+        return grant->pupil == person;
+    }
+    if (grant->page == 0) {
+        return is_in_class(access, person, grant->class_id) ||
+            is_guardian_in_class(access, person, grant->class_id);
+    }
+    const struct fact *opened =
+        people_in_force(facts_of(access->facts, ROW_PAGE, grant->page, 0), KIND(PAGE_OPENED));
+    return opened != NULL && people_on_page(access->facts, opened, person, access->today) != NULL;
+}
+
+/* Who has, or had, a post or an office in the school. */
+static bool is_staff(const struct read_rights *access, uint64_t person)
+{
+    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    bool found = false;
+    for (size_t i = 0; i < list.count && !found; i++) {
+        const struct fact *fact = &list.at[i];
+        found = fact->gone_index == 0 &&
+            (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED) ||
+                fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED));
+    }
+    return found;
+}
+
+bool read_rights_to_person(
+    const struct read_rights *access, enum read_rights_thing thing, uint64_t person)
+{
+    bool may = read_rights_to_all(access, thing) ||
+        (thing == READ_RIGHTS_ROSTER &&
+            ((person == access->person && person != 0) ||
+                (read_rights_to_all(access, READ_RIGHTS_STAFF) && is_staff(access, person))));
+    for (size_t i = 0; i < access->count && !may; i++) {
+        const Zhurnal__V1__Grant *grant = access->grants[i];
+        enum read_rights_scope scope = scope_of(access, grant, thing);
+        may = scope == READ_RIGHTS_ASKED
+            ? is_for_school(grant) && notices_may_print(access->facts, person, access->today)
+            : scope != READ_RIGHTS_NONE && is_own_person(access, grant, person);
+    }
+    return may;
+}
+
+bool read_rights_to_private(const struct read_rights *access, uint64_t person)
+{
+    return read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person ||
+        read_rights_to_person(access, READ_RIGHTS_DIARY, person);
+}
+
+bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id)
+{
+    bool may = access->reads_all;
+    for (size_t i = 0; i < access->count && !may; i++) {
+        const Zhurnal__V1__Grant *grant = access->grants[i];
+        bool is_asked = access->role == 0 || access->role == (uint32_t)grant->role;
+        may = is_asked && (roles >> grant->role & 1) != 0 && grant->page == 0 &&
+            grant->pupil == 0 && (grant->class_id == 0 || grant->class_id == class_id);
+    }
+    return may;
+}

@@ -1,0 +1,154 @@
+#include "journal/reads/shared/reading.h"
+
+#include "base/civil_day.h"
+#include "journal/rules/deadlines.h"
+
+#include <assert.h>
+#include <inttypes.h>
+
+/* Fields have the same names in all requests and replies; the descriptor tells where. NULL: this
+ * message does not have it. */
+static void *field_of(const ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    return field != NULL ? (char *)(uintptr_t)message + field->offset : NULL;
+}
+
+/* Level 1 judged no roles: anybody could grant them. */
+static bool reads_all(const struct journal_reader *reader)
+{
+    return reader->caller->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
+        journal_progress(reader->views, reader->journal).level == 1;
+}
+
+void reading_begin(struct reading *reading, const struct journal_reader *reader,
+    const ProtobufCMessage *request, struct arena *arena, struct error *err)
+{
+    const uint64_t *as_of = field_of(request, "as_of_index");
+    const uint64_t *named = field_of(request, "school");
+    const uint64_t school = named != NULL ? *named : 0;
+    Zhurnal__V1__Actor *const *actor = field_of(request, "actor");
+    reading->err = err;
+    source_init(&reading->source, reader, school, as_of != NULL ? *as_of : 0, arena);
+    struct facts *now = &reading->source.facts;
+    if (now->as_of != 0) {
+        now = &reading->now;
+        facts_init(now, reader->views, reader->journal->facts, arena, school);
+    }
+    read_rights_init(&reading->access, now, actor != NULL ? *actor : NULL, reads_all(reader),
+        deadlines_day_at(now, reader->now_ms));
+}
+
+/* The index that the answer is as of. */
+static int put_index(struct reading *reading, const ProtobufCMessage *reply)
+{
+    const struct journal_reader *reader = reading->source.reader;
+    uint64_t applied = journal_progress(reader->views, reader->journal).index;
+    uint64_t *index = field_of(reply, "index");
+    assert(index != NULL); /* Every answer begins with it. */
+    *index = source_index(&reading->source);
+    return *index <= applied ? STATUS_OK
+                             : error_set(reading->err, STATUS_OUT_OF_RANGE,
+                                   "this node has applied entries up to index %" PRIu64
+                                   ": ask with min_index for one to come",
+                                   applied);
+}
+
+int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
+    const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
+    struct error *err)
+{
+    struct reading reading;
+    reading_begin(&reading, reader, request, arena, err);
+    ProtobufCMessage *message = source_new(&reading.source, call->reply);
+    if (message == NULL) {
+        return reading_no_memory(&reading);
+    }
+    int status = put_index(&reading, message);
+    if (status == STATUS_OK) {
+        status = call->reading(&reading, request, message);
+    }
+    *reply = message;
+    /* What a transaction met explains everything else. */
+    int failed = source_status(&reading.source);
+    return failed != STATUS_OK ? error_set(err, failed, "%s", status_text(failed)) : status;
+}
+
+int reading_refuse(struct reading *reading)
+{
+    return error_set(reading->err, STATUS_DENIED,
+        "the journal does not let this person read it: GetAccess lists what the person may read");
+}
+
+int reading_no_memory(struct reading *reading)
+{
+    return error_set(reading->err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+}
+
+static bool is_bound(uint32_t day)
+{
+    return day == 0 || (civil_day_exists(day) && day < READING_LAST_DAY);
+}
+
+int reading_check_days(struct reading *reading, struct day_span *days)
+{
+    if (!is_bound(days->from) || !is_bound(days->to)) {
+        return error_set(reading->err, STATUS_INVALID,
+            "from_day %" PRIu32 ", to_day %" PRIu32 ": days are written as 20261123, or left out",
+            days->from, days->to);
+    }
+    days->to = days->to != 0 ? days->to : READING_LAST_DAY;
+    if (days->from > days->to) {
+        return error_set(reading->err, STATUS_INVALID,
+            "from_day %" PRIu32 " is after to_day %" PRIu32, days->from, days->to);
+    }
+    return STATUS_OK;
+}
+
+bool reading_is_nearer(const struct reading *reading, struct day_span a, struct day_span b)
+{
+    bool a_began = a.from <= reading->access.today;
+    bool b_began = b.from <= reading->access.today;
+    if (a_began != b_began) {
+        return a_began;
+    }
+    return a.from != b.from ? (a.from > b.from) == a_began : a.to < b.to;
+}
+
+/* Bytes of a repeated message's tag and length. */
+enum { MESSAGE_OVERHEAD = 1 + 5 };
+
+/* What was encoded is never larger than the memory that it was made in. So most answers need not be
+ * measured. */
+static void measure(
+    struct reading *reading, struct reading_cut *cut, const ProtobufCMessage *lesson)
+{
+    if (cut->size != 0) {
+        cut->size += protobuf_c_message_get_packed_size(lesson) + MESSAGE_OVERHEAD;
+    } else if (reading->source.arena->used > READING_REPLY_MAX) {
+        cut->size = protobuf_c_message_get_packed_size(cut->reply);
+    }
+}
+
+int reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
+    const ProtobufCMessage *lesson, size_t *count)
+{
+    if (day != cut->day) {
+        cut->day = day;
+        cut->day_start = *count - 1;
+    }
+    measure(reading, cut, lesson);
+    if (cut->size <= READING_REPLY_MAX) {
+        return STATUS_OK;
+    }
+    if (cut->day_start == 0) {
+        return error_set(reading->err, STATUS_TOO_LARGE,
+            "day %" PRIu32
+            " holds more than a message may: ask for the days before it, and for those after it",
+            day);
+    }
+    *count = cut->day_start;
+    cut->next_day = day;
+    return STATUS_OK;
+}

@@ -1,0 +1,57 @@
+#include "journal/reads/shared/recording.h"
+
+#include "journal/facts/merges.h"
+#include "journal/rules/deadlines.h"
+
+bool recording_is_for_operator(const struct journal_reader *reader)
+{
+    return reader->caller->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR;
+}
+
+bool recording_may_list(const struct reading *reading)
+{
+    return recording_is_for_operator(reading->source.reader) ||
+        read_rights_to_report(&reading->access, BY_HEAD, 0);
+}
+
+char *recording_name(struct source *source, uint64_t person)
+{
+    return person == 0 || recording_is_for_operator(source->reader)
+        ? source_copy(source, "")
+        : source_person_name(source, merges_kept(&source->facts, person));
+}
+
+char *recording_beginning(struct source *source, struct bytes text)
+{
+    enum { TEXT_MAX = 8000, CONTINUATION_MASK = 0xc0, CONTINUATION = 0x80 };
+    static const char more[] = "…";
+    if (text.size <= TEXT_MAX) {
+        return source_text(source, text);
+    }
+    size_t size = TEXT_MAX;
+    while (size > 0 && (text.data[size] & CONTINUATION_MASK) == CONTINUATION) {
+        size--;
+    }
+    char *cut = arena_alloc(source->arena, size + sizeof more);
+    if (cut != NULL) {
+        memcpy(cut, text.data, size);
+        memcpy(cut + size, more, sizeof more);
+    }
+    return cut;
+}
+
+Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *fact)
+{
+    Zhurnal__V1__Recording *recording = source_new(source, &zhurnal__v1__recording__descriptor);
+    if (recording == NULL) {
+        return NULL;
+    }
+    recording->ref = source_ref(source, fact);
+    recording->index = fact->index;
+    recording->recorded_at_ms = fact->recorded_at_ms;
+    recording->day = deadlines_day_at(&source->facts, fact->recorded_at_ms);
+    recording->author = fact->author;
+    recording->author_name = recording_name(source, fact->author);
+    recording->event_day = fact->day;
+    return recording->ref != NULL && recording->author_name != NULL ? recording : NULL;
+}

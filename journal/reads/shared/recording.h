@@ -1,0 +1,24 @@
+/* What the lists of blocks and of requests have in common: who may read them, and how they tell who
+ * has recorded an event. Threads: any one, over read transactions. */
+#ifndef JOURNAL_READS_SHARED_RECORDING_H
+#define JOURNAL_READS_SHARED_RECORDING_H
+
+#include "journal/reads/shared/reading.h"
+#include <zhurnal/v1/erasure_lists.pb-c.h>
+
+/* An operator carries out erasures, so he learns of them. He gets no names and no texts. */
+bool recording_is_for_operator(const struct journal_reader *reader);
+/* The head, an auditor or an operator. */
+bool recording_may_list(const struct reading *reading);
+
+/* The person's name, or "" for an operator. NULL: no memory. */
+char *recording_name(struct source *source, uint64_t person);
+
+/* A copy of the text, cut after 8,000 bytes, so that one long text cannot make a whole list too
+ * large for a message. NULL: no memory. */
+char *recording_beginning(struct source *source, struct bytes text);
+
+/* NULL: no memory. */
+Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *fact);
+
+#endif

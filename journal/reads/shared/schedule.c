@@ -1,0 +1,200 @@
+#include "journal/reads/shared/schedule.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/event_table.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/rights.h"
+
+#include <stdlib.h>
+
+/* ---- the lessons of a day ---- */
+
+/* The lesson at this bell, which is new where none is there yet. NULL: no memory. */
+static struct schedule_lesson *put_slot(
+    struct source *source, struct schedule_day *lessons, uint32_t day, uint32_t slot)
+{
+    for (size_t i = 0; i < lessons->n_at; i++) {
+        if (lessons->at[i]->slot == slot) {
+            return lessons->at[i];
+        }
+    }
+    struct schedule_lesson *lesson = arena_alloc(source->arena, sizeof *lesson);
+    if (lesson != NULL) {
+        *lesson = (struct schedule_lesson){.day = day, .slot = slot};
+    }
+    return SOURCE_ADD(source, lessons, at, lesson) ? lesson : NULL;
+}
+
+/* The timetable that holds on the day; NULL: there is none. */
+static const Zhurnal__V1__TimetableSet *timetable_on(struct schedule *s, uint32_t day)
+{
+    const struct fact *set = source_latest(s->source,
+        facts_of(&s->source->facts, ROW_PAGE, s->opened->page.page, 0), KIND(TIMETABLE_SET), day);
+    if (set != NULL && set != s->set) {
+        s->set = set;
+        s->set_event = source_event(s->source, set);
+    }
+    return set != NULL && s->set_event->kind_case == KIND(TIMETABLE_SET)
+        ? s->set_event->timetable_set
+        : NULL;
+}
+
+static bool add_planned(struct schedule *s, uint32_t day, struct schedule_day *lessons)
+{
+    const Zhurnal__V1__TimetableSet *set = timetable_on(s, day);
+    if (set == NULL || day < imports_kept_from(&s->source->facts)) {
+        return true;
+    }
+    const struct bells_day calendar = bells_day(s->bells, s->opened, day);
+    for (size_t i = 0; calendar.weekday != 0 && i < set->n_hours; i++) {
+        const Zhurnal__V1__TimetableHour *hour = set->hours[i];
+        if (hour->weekday == calendar.weekday && (hour->week == 0 || hour->week == calendar.week)) {
+            struct schedule_lesson *lesson = put_slot(s->source, lessons, day, hour->slot);
+            if (lesson == NULL) {
+                return false;
+            }
+            lesson->is_planned = true;
+            lesson->room = hour->room;
+        }
+    }
+    return true;
+}
+
+static bool apply_change(
+    struct source *source, struct schedule_day *lessons, uint32_t day, const struct fact *fact)
+{
+    struct schedule_lesson *lesson;
+    if (fact->kind == KIND(LESSON_HELD)) {
+        lesson = put_slot(source, lessons, day, fact->slot);
+        if (lesson != NULL) {
+            lesson->held = fact->lesson.lesson;
+        }
+        return lesson != NULL;
+    }
+    bool is_move = fact->kind == KIND(LESSON_MOVED);
+    if ((is_move || fact->kind == KIND(LESSON_CANCELLED)) && fact->day == day) {
+        lesson = put_slot(source, lessons, day, fact->slot);
+        if (lesson == NULL || !SOURCE_ADD(source, lesson, changes, fact)) {
+            return false;
+        }
+        lesson->is_cancelled = true;
+    }
+    if (is_move && fact->change.to_day == day && day >= imports_kept_from(&source->facts)) {
+        lesson = put_slot(source, lessons, day, fact->change.to_slot);
+        if (lesson == NULL || !SOURCE_ADD(source, lesson, changes, fact)) {
+            return false;
+        }
+        lesson->is_planned = true;
+        lesson->is_cancelled = false; /* Another lesson may have left this bell. */
+    }
+    return true;
+}
+
+static int by_slot(const void *left, const void *right)
+{
+    const struct schedule_lesson *a = *(struct schedule_lesson *const *)left;
+    const struct schedule_lesson *b = *(struct schedule_lesson *const *)right;
+    return (a->slot > b->slot) - (a->slot < b->slot);
+}
+
+bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons)
+{
+    struct source *source = schedule->source;
+    const struct fact_list list = days_on(&source->facts, schedule->opened->page.page, day);
+    *lessons = (struct schedule_day){0};
+    bool ok = add_planned(schedule, day, lessons);
+    for (size_t i = 0; ok && i < list.count; i++) {
+        ok = !source_holds(source, &list.at[i]) || apply_change(source, lessons, day, &list.at[i]);
+    }
+    if (ok && lessons->n_at > 1) {
+        qsort(lessons->at, lessons->n_at, sizeof *lessons->at, by_slot);
+    }
+    return ok;
+}
+
+/* ---- who holds a lesson ---- */
+
+static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
+    const struct schedule_lesson *lesson, const struct schedule_holder *absent)
+{
+    uint64_t page = fact->substitution.page;
+    return fact->kind == KIND(SUBSTITUTION_SET) && source_holds(s->source, fact) &&
+        fact->substitution.absent == absent->person && fact->substitution.from_day <= lesson->day &&
+        (fact->substitution.to_day == 0 || fact->substitution.to_day >= lesson->day) &&
+        (page == s->opened->page.page || (page == 0 && absent->substitution == NULL)) &&
+        (fact->slot == 0 || fact->slot == lesson->slot);
+}
+
+/* The newest substitution for this person. What was said before he was called himself does not
+ * count, so a chain of them ends. */
+static const struct fact *find_substitution(const struct schedule *s,
+    const struct schedule_lesson *lesson, const struct schedule_holder *absent)
+{
+    const struct fact_list list = facts_of(&s->source->facts, ROW_PERSON, absent->person, 0);
+    const struct fact *called = absent->substitution;
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (called != NULL && fact->index == called->index && fact->event == called->event) {
+            found = NULL;
+        } else if (is_for_lesson(s, fact, lesson, absent)) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
+bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *lesson,
+    uint64_t teacher, struct schedule_holder *holder)
+{
+    *holder = (struct schedule_holder){.person = teacher, .page = schedule->opened};
+    for (const struct fact *next = find_substitution(schedule, lesson, holder); next != NULL;
+         next = find_substitution(schedule, lesson, holder)) {
+        holder->person = next->substitution.substitute;
+        holder->substitution = next;
+        if (!SOURCE_ADD(schedule->source, lesson, changes, next)) {
+            return false;
+        }
+    }
+    if (holder->person == teacher) { /* Nobody was sent, or he has come back. */
+        holder->substitution = NULL;
+    }
+    const struct fact *held = holder->substitution != NULL
+        ? pages_find(schedule->source, holder->substitution->substitution.held_page)
+        : NULL;
+    holder->page = held != NULL ? held : schedule->opened;
+    return true;
+}
+
+/* ---- until when it is to be recorded ---- */
+
+/* When the holder could write first, as the rules see it. */
+static int64_t possible_since_ms(struct facts *facts, const struct schedule_duty *duty)
+{
+    struct judgement j = {.facts = facts};
+    uint64_t page = duty->page->page.page;
+    const struct fact *right = duty->is_substitute
+        ? people_substitution(facts, duty->person, page, duty->day, (uint8_t)duty->slot)
+        : people_teaching(facts, duty->person, page, duty->day);
+    int64_t page_ms = rights_since_ms(&j, duty->page, duty->day);
+    int64_t right_ms = right != NULL ? rights_since_ms(&j, right, duty->day) : 0;
+    return right_ms > page_ms ? right_ms : page_ms;
+}
+
+int64_t schedule_due_at_ms(struct facts *facts, const struct schedule_duty *duty, int64_t now_ms)
+{
+    const struct deadline_question question = {
+        .limit = (enum event_limit)event_table_find(duty->kind)->limit,
+        .day = duty->day,
+        .page = duty->page->page.page,
+        .author = duty->person,
+        .recorded_at_ms = now_ms,
+        .possible_since_ms = possible_since_ms(facts, duty)};
+    struct event_verdict verdict = {0};
+    deadlines_judge(facts, &question, &verdict);
+    return verdict.due_at_ms;
+}

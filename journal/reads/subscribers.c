@@ -1,0 +1,87 @@
+/* ListSubscriptions, and the search for subscribers. */
+#include "journal/reads/subscribers.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/facts/notices.h"
+#include "journal/facts/people.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/contacts.h"
+
+const Zhurnal__V1__SubscriptionSet *subscribers_event(
+    struct source *source, const struct fact *subscription)
+{
+    static const Zhurnal__V1__SubscriptionSet erased = ZHURNAL__V1__SUBSCRIPTION_SET__INIT;
+    const Zhurnal__V1__Event *event = source_event(source, subscription);
+    return event->kind_case == KIND(SUBSCRIPTION_SET) ? event->subscription_set : &erased;
+}
+
+bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg)
+{
+    bool ok = true;
+    for (uint32_t channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
+         ok && channel <= ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP; channel++) {
+        const struct fact *fact = notices_subscription(&reading->source.facts, person, channel);
+        ok = fact == NULL || contacts_is_hidden(&reading->source, fact) || each(arg, fact);
+    }
+    return ok;
+}
+
+bool subscribers_guardians(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
+{
+    struct facts *facts = &reading->source.facts;
+    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(GUARDIAN_LINKED) || fact->guardian.pupil != pupil) {
+            continue;
+        }
+        /* The newest link counts, and each guardian once. */
+        const struct fact *link =
+            people_guardian(facts, fact->guardian.guardian, pupil, reading->access.today);
+        bool is_this = link != NULL && link->index == fact->index && link->event == fact->event;
+        ok = !is_this || link->guardian.restricted ||
+            subscribers_person(reading, link->guardian.guardian, each, arg);
+    }
+    return ok;
+}
+
+bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
+{
+    return subscribers_person(reading, pupil, each, arg) &&
+        subscribers_guardians(reading, pupil, each, arg);
+}
+
+/* ---- ListSubscriptions ---- */
+
+struct response {
+    struct source *source;
+    Zhurnal__V1__ListSubscriptionsResponse *reply;
+};
+
+static bool add(void *arg, const struct fact *fact)
+{
+    struct response *r = arg;
+    Zhurnal__V1__Subscription *own = source_new(r->source, &zhurnal__v1__subscription__descriptor);
+    const Zhurnal__V1__SubscriptionSet *set = subscribers_event(r->source, fact);
+    if (!SOURCE_ADD(r->source, r->reply, subscriptions, own)) {
+        return false;
+    }
+    own->channel = set->channel;
+    own->n_topics = set->n_topics;
+    own->topics = set->topics;
+    own->code = set->code;
+    own->address = source_part(r->source, fact, set->address_part);
+    own->before_code =
+        accounts_is_before_code(&r->source->facts, fact->subscription.person, fact->index);
+    return own->address != NULL;
+}
+
+int reads_get_subscriptions(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__ListSubscriptionsRequest *asked = request;
+    struct response r = {.source = &reading->source, .reply = reply};
+    return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
+                                                               : reading_no_memory(reading);
+}

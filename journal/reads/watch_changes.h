@@ -1,0 +1,12 @@
+/* WatchChanges: what an entry has changed, as far as the actor may know of it. */
+#ifndef JOURNAL_READS_WATCH_CHANGES_H
+#define JOURNAL_READS_WATCH_CHANGES_H
+
+#include "journal/reads/shared/reading.h"
+
+/* The changes of the entry at index, which has been applied; none for entries of other schools, and
+ * for refused ones. Returns as other calls do. */
+int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChangesRequest *request,
+    uint64_t index, Zhurnal__V1__WatchChangesResponse *reply);
+
+#endif

@@ -1,0 +1,24 @@
+/* The rows of a report, and how headings that stand in rows become columns. All is in the source's
+ * arena. */
+#ifndef JOURNAL_REPORTS_ACROSS_H
+#define JOURNAL_REPORTS_ACROSS_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/report.pb-c.h>
+
+struct report_table {
+    char **columns;
+    size_t column_count;
+    Zhurnal__V1__Row **rows;
+    size_t n_rows; /* As SOURCE_ADD() wants it. */
+};
+
+/* A row with so many empty values. NULL: no memory. */
+Zhurnal__V1__Row *table_row(struct source *source, size_t count);
+
+/* The last two columns hold a heading and a value. Afterwards each heading is a column, in the
+ * order of collate(), and rows that are equal before them are one. Such rows must follow each
+ * other. False: no memory. */
+bool table_across(struct source *source, struct report_table *table);
+
+#endif

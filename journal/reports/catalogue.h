@@ -1,0 +1,54 @@
+/* The reports that the program holds. Each is one .sql file of this folder, which begins with
+ *
+ *     -- title: Своевременность записей по учителям
+ *     -- parameters: from day, to day
+ *     -- roles: head, deputy
+ *     -- totals: 2, 3                (optional)
+ *     -- across                      (optional)
+ *
+ * and goes on with one query. A parameter's kind is day, class, period or person, and the query
+ * names it as :from. across: the last two columns hold a heading and a value, and become a column
+ * for each heading. A column's name that begins with = is an expression, whose value becomes the
+ * heading: AS "='Меньше ' || marks_minimum(:to)". totals: the columns that a screen may add up,
+ * counted from 1. A line "-- include: cells" stands for the file parts/cells.sql (join.sh).
+ *
+ * Threads: any. */
+#ifndef JOURNAL_REPORTS_CATALOGUE_H
+#define JOURNAL_REPORTS_CATALOGUE_H
+
+#include <zhurnal/v1/report.pb-c.h>
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum {
+    REPORT_PARAMETERS_MAX = 4,
+    REPORT_TOTALS_MAX = 16,
+    REPORT_TITLE_SIZE = 160,
+    REPORT_WORD_SIZE = 24
+};
+
+struct report_parameter {
+    char name[REPORT_WORD_SIZE];
+    Zhurnal__V1__ParameterKind kind;
+};
+
+struct report {
+    const char *name; /* Part of the program, like sql. */
+    const char *sql;
+    char title[REPORT_TITLE_SIZE];
+    struct report_parameter parameters[REPORT_PARAMETERS_MAX];
+    size_t parameter_count;
+    uint32_t roles; /* 1 << role for each that may run it; 0: it is no report, but base.sql. */
+    uint32_t totals[REPORT_TOTALS_MAX];
+    size_t total_count;
+    bool across;
+};
+
+/* The next file by name. *at begins as NULL. False: there is none left. */
+bool catalogue_next(const char **at, struct report *report);
+bool catalogue_find(const char *name, struct report *report);
+/* The text of a file that must be there, such as `base`. */
+const char *catalogue_sql(const char *name);
+
+#endif

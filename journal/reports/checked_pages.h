@@ -1,0 +1,19 @@
+/* SQLite files whose pages have checksums. SQLite has none of its own: it would answer from a page
+ * with a flipped bit, and the tables of reports lie on the disk for years.
+ *
+ * The last four bytes of each page are reserved. They hold the CRC-32C of the page's offset and of
+ * its other bytes, little-endian. Any program can read such a file. What another program has
+ * written counts as damage. The frames of the WAL file have SQLite's own checksums.
+ *
+ * Threads: any. */
+#ifndef JOURNAL_REPORTS_CHECKED_PAGES_H
+#define JOURNAL_REPORTS_CHECKED_PAGES_H
+
+#include <sqlite3.h>
+
+enum { CHECKED_PAGE_SIZE = 4096 };
+
+/* As sqlite3_open_v2(). A statement that meets a damaged page fails with SQLITE_CORRUPT. */
+int checked_pages_open(const char *path, int flags, sqlite3 **db);
+
+#endif

@@ -1,0 +1,43 @@
+/* The facts of one school, made outside a node from that school's records and their verdicts.
+ * zhurnalctl export needs them for the tables that a node fills from its own facts (fill.h).
+ *
+ *     extract_open()  →  each record of the school and of school 0: extract_add()
+ *                     →  extract_read()  →  extract_close()
+ *
+ * Nothing is judged anew: what the node has accepted takes effect. So an export works with a newer
+ * node too. No text is written to the disk.
+ *
+ * Threads: one. */
+#ifndef JOURNAL_REPORTS_EXTRACT_H
+#define JOURNAL_REPORTS_EXTRACT_H
+
+#include "journal/reads/shared/source.h"
+
+struct extract {
+    struct journal journal;
+    struct txn txn;
+    bool in_txn;
+    size_t batch;       /* Entries in the transaction. */
+    uint32_t level;     /* The feature level that has judged the last entry. */
+    struct arena arena; /* Of one entry. */
+    /* The records with a timetable or a calendar, by index: facts do not hold all of these events.
+     */
+    struct arena kept_arena;
+    struct record *kept;
+    size_t kept_count, kept_room;
+    struct journal_reader reader;
+};
+
+/* directory is empty, and the caller's to delete afterwards. extract may not move until it is
+ * closed. After a failure there is nothing to close. */
+int extract_open(struct extract *extract, const char *directory, struct error *err);
+void extract_close(struct extract *extract);
+
+/* verdict is the command's. Indexes must grow. */
+int extract_add(struct extract *extract, const struct record *record, const struct verdict *verdict,
+    struct error *err);
+
+/* Ends the adding. *reader is valid until extract_close(). It has no log, so it reads no names. */
+int extract_read(struct extract *extract, const struct journal_reader **reader, struct error *err);
+
+#endif

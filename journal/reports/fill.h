@@ -1,0 +1,71 @@
+/* Fills the tables of one school from the records of a log, in their order. A node
+ * fills them for its reports, and zhurnalctl export for an auditor.
+ *
+ *     fill_open()  →  from fill_next() on, each record: fill_add()  →  fill_close()
+ *
+ * All is one transaction. What is corrected or voided follows from Event.replaces and EntryVoided:
+ * a voided lesson or work takes along what was recorded for it.
+ *
+ * Threads: one at a time. Several processes or threads may fill one file: SQLite lets one after the
+ * other. */
+#ifndef JOURNAL_REPORTS_FILL_H
+#define JOURNAL_REPORTS_FILL_H
+
+#include "journal/reads/shared/source.h"
+#include "journal/reports/rows.h"
+#include "journal/rules/verdict.h"
+#include "storage/record.h"
+
+/* Who opens the file waits so long for another fill. A caller holds read transactions open, so any
+ * longer he waits elsewhere. */
+enum { FILL_BUSY_MS = 100 };
+
+struct fill_options {
+    uint64_t school;
+    bool is_export;  /* A file for others: it has no companions or checksums, and no other fill uses
+                        it. */
+    bool with_texts; /* Texts about persons too, in the table `text` and the view `person`. */
+};
+
+struct fill {
+    sqlite3 *db;
+    uint64_t school;
+    bool with_texts;
+    bool is_of_level_1; /* The entry is. That level accepts what stands already. */
+    uint64_t upto;      /* The last index that was read. */
+    uint64_t derived;   /* The last index that the computed tables know. */
+    /* As it was stored. What the caller puts here is stored with upto. */
+    uint8_t origin[SHA256_SIZE];
+    struct schema schema;
+    struct rows rows;
+    sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_moved, *find_offset;
+    struct arena arena; /* Of one entry, pupil or page. */
+    int status;         /* The first failure; after it nothing is added. */
+    bool is_damaged;    /* That failure shows that the file is of no use. */
+    char reason[128];   /* SQLite's own words for it. */
+};
+
+/* Makes the file where it is missing. fill may not move until it is closed. Call fill_close() in
+ * every case. STATUS_BUSY: another fill is at work, and this one may try again. */
+int fill_open(
+    struct fill *fill, const char *path, const struct fill_options *options, struct error *err);
+
+/* The first index that the tables do not know yet. */
+uint64_t fill_next(const struct fill *fill);
+
+/* The records between fill_next() and this one are not the school's. verdict is the command's. */
+void fill_add(struct fill *fill, const struct record *record, const struct verdict *verdict);
+
+/* Keeps what was added if nothing has failed, and otherwise leaves the file as it was. upto: the
+ * last index that was read, whether or not it was the school's. STATUS_OK, STATUS_FULL,
+ * STATUS_NO_MEMORY, a status of the reader, or STATUS_IO.
+ *
+ * reader has the school's facts as they were at upto. From them and by derived.sql the computed
+ * tables are brought up to date, as reports need them. NULL: more records follow first. */
+int fill_close(
+    struct fill *fill, uint64_t upto, const struct journal_reader *reader, struct error *err);
+
+/* False for a command that does not name the school. Reads a few bytes of the payload. */
+bool fill_wants(const struct record *record, uint64_t school);
+
+#endif

@@ -1,0 +1,49 @@
+/* What the files fill*.c share. */
+#ifndef JOURNAL_REPORTS_FILL_PRIVATE_H
+#define JOURNAL_REPORTS_FILL_PRIVATE_H
+
+#include "journal/reports/fill.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+/* Remembers the first failure. Returns true while there is none. */
+bool fill_check(struct fill *fill, int result);
+bool fill_run(struct fill *fill, const char *sql);
+/* The first column of the only row; 0: there is none. */
+int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement);
+int64_t fill_ask_once(struct fill *fill, const char *sql);
+
+static inline int64_t fill_row_id(uint64_t index, uint32_t event)
+{
+    return (int64_t)(index << SCHEMA_EVENT_BITS | event);
+}
+
+/* ---- fill_facts.c ---- */
+
+/* Fills member, on_page, teaching and planned anew, where events after fill->derived concern them.
+ */
+void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
+
+/* ---- fill_merges.c ---- */
+
+/* Puts the kept ids of merged persons into all tables. Call it after derived.sql. */
+void fill_merges(struct fill *fill);
+/* Gives all rows the ids back that their events named. */
+void fill_unmerge(struct fill *fill);
+
+/* ---- fill_changes.c ---- */
+
+/* What said who the person is, and where, is no more in force. */
+void fill_remove(struct fill *fill, uint64_t person, int64_t gone);
+/* Of rows_find_cb: arg is the struct fill, ref an EventRef. */
+int64_t fill_find_row(void *arg, const void *ref);
+/* The event that ref names is no more in force, and what was recorded for it neither. */
+void fill_void(struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t gone);
+/* A correction of level 1 says only the new value. The corrected event gets a new row with it, as
+ * if the whole fact had been said anew. */
+void fill_correct(
+    struct fill *fill, const Zhurnal__V1__EntryCorrected *corrected, const struct row_head *head);
+
+/* Level 1: of two rows that say the same, the new one holds. */
+void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t id);
+
+#endif

@@ -1,0 +1,258 @@
+#include "journal/reports/functions.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/reports/due_texts.h"
+#include "journal/reports/schema.h"
+#include "journal/rules/deadlines.h"
+#include "proto/words/collate.h"
+#include "proto/words/scales.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+/* The text lives in the source's arena, at least as long as the query. NULL: no memory. */
+static void give(sqlite3_context *context, const char *text)
+{
+    if (text == NULL) {
+        sqlite3_result_error_nomem(context);
+    } else {
+        sqlite3_result_text(context, text, -1, SQLITE_STATIC);
+    }
+}
+
+static void on_name(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct functions *functions = sqlite3_user_data(context);
+    uint64_t person = (uint64_t)sqlite3_value_int64(values[0]);
+    size_t slot = person % FUNCTIONS_NAMES;
+    (void)count;
+    if (person == 0) {
+        return; /* NULL */
+    }
+    if (functions->names[slot].person != person) {
+        functions->names[slot].person = person;
+        functions->names[slot].name = source_person_name(functions->source, person);
+    }
+    give(context, functions->names[slot].name);
+}
+
+static void on_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct functions *functions = sqlite3_user_data(context);
+    const uint64_t id = (uint64_t)sqlite3_value_int64(values[0]);
+    const uint32_t event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1));
+    struct fact at;
+    uint32_t part = (uint32_t)sqlite3_value_int64(values[1]);
+    (void)count;
+    if (part != 0 && source_find_event(functions->source, id >> SCHEMA_EVENT_BITS, event, &at)) {
+        give(context, source_part(functions->source, &at, part));
+    }
+}
+
+static void on_date_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    enum { FIELD = 100, YEAR = 10000, MOMENT = 1000000 };
+    char text[64];
+    int64_t moment = sqlite3_value_int64(values[0]);
+    int64_t day = moment >= (int64_t)YEAR * MOMENT ? moment / MOMENT : moment;
+    (void)count;
+    if (moment == 0) {
+        return; /* NULL */
+    }
+    int used = snprintf(text, sizeof text, "%02" PRId64 ".%02" PRId64 ".%04" PRId64, day % FIELD,
+        day / FIELD % FIELD, day / YEAR);
+    if (moment != day) {
+        snprintf(text + used, sizeof text - (size_t)used, " %02" PRId64 ":%02" PRId64,
+            moment / YEAR % FIELD, moment / FIELD % FIELD);
+    }
+    sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+}
+
+/* ---- the words of proto/words/words.def ---- */
+
+static const struct words_row *row_of(enum words_list list, sqlite3_value *name)
+{
+    return words_named(list, (const char *)sqlite3_value_text(name));
+}
+
+/* The result stays NULL if the table has no word. */
+static void give_word(sqlite3_context *context, const char *word)
+{
+    if (word[0] != '\0') {
+        sqlite3_result_text(context, word, -1, SQLITE_STATIC);
+    }
+}
+
+static void on_mark_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const char *word = row_of(WORDS_MARK_KIND, values[0])->report_short;
+    (void)count;
+    if (word[0] == '\0' && sqlite3_value_type(values[0]) != SQLITE_NULL) {
+        sqlite3_result_value(context, values[1]);
+    } else {
+        give_word(context, word);
+    }
+}
+
+static void on_attendance_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_ATTENDANCE_CODE, values[0])->report_short);
+}
+
+static void on_correction_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_CORRECTION_REASON, values[0])->report);
+}
+
+static void on_period_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct words_row *kind = row_of(WORDS_PERIOD_KIND, values[0]);
+    char text[WORDS_SIZE];
+    (void)count;
+    if (kind->report[0] != '\0' && words_is_numbered((Zhurnal__V1__PeriodKind)kind->value)) {
+        snprintf(text, sizeof text, "%lld %s", sqlite3_value_int64(values[1]), kind->report);
+        sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+    } else {
+        give_word(context, kind->report);
+    }
+}
+
+/* ---- days and order ---- */
+
+static void on_days_between(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    uint32_t from = (uint32_t)sqlite3_value_int64(values[0]);
+    uint32_t to = (uint32_t)sqlite3_value_int64(values[1]);
+    (void)count;
+    if (civil_day_exists(from) && civil_day_exists(to)) {
+        sqlite3_result_int64(context, civil_day_number(to) - civil_day_number(from));
+    }
+}
+
+/* ---- the school's time limits ---- */
+
+static struct source *source_of(sqlite3_context *context)
+{
+    const struct functions *functions = sqlite3_user_data(context);
+    return functions->source;
+}
+
+static struct deadlines_policy policy_of(sqlite3_context *context, sqlite3_value *day)
+{
+    return deadlines_policy_of(&source_of(context)->facts, (uint32_t)sqlite3_value_int64(day));
+}
+
+static void on_marks_minimum(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    sqlite3_result_int64(context, policy_of(context, values[0]).marks_minimum);
+}
+
+static void on_next_day_minutes(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    sqlite3_result_int64(context, policy_of(context, values[0]).next_day_minutes);
+}
+
+static void on_last_checking_day(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct deadline_work work = {.page = (uint64_t)sqlite3_value_int64(values[0]),
+        .day = (uint32_t)sqlite3_value_int64(values[1]),
+        .is_composition = sqlite3_value_int(values[2]) != 0};
+    (void)count;
+    if (civil_day_exists(work.day)) {
+        sqlite3_result_int64(
+            context, deadlines_last_checking_day(&source_of(context)->facts, &work));
+    }
+}
+
+static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct deadline_question question = {
+        .limit = (enum event_limit)event_table_find(KIND(LESSON_HELD))->limit,
+        .page = (uint64_t)sqlite3_value_int64(values[0]),
+        .day = (uint32_t)sqlite3_value_int64(values[1]),
+        .author = (uint64_t)sqlite3_value_int64(values[2]),
+        .recorded_at_ms = sqlite3_value_int64(values[3])};
+    struct event_verdict verdict = {0};
+    (void)count;
+    if (civil_day_exists(question.day)) {
+        deadlines_judge(&source_of(context)->facts, &question, &verdict);
+        sqlite3_result_int(context, verdict.timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE);
+    }
+}
+
+/* ---- means ---- */
+
+static void on_mean(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct functions *functions = sqlite3_user_data(context);
+    uint32_t mean;
+    (void)count;
+    if (!pupil_means_find(&functions->means, (uint64_t)sqlite3_value_int64(values[0]),
+            (uint64_t)sqlite3_value_int64(values[1]), (uint64_t)sqlite3_value_int64(values[2]),
+            &mean)) {
+        sqlite3_result_error_nomem(context);
+    } else if (mean != 0) {
+        sqlite3_result_int64(context, mean);
+    }
+}
+
+static void on_mark_of_mean(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct scale *five = &scales[SCALES_ROW_FIVE];
+    int64_t mean = sqlite3_value_int64(values[0]);
+    (void)count;
+    if (mean != 0) {
+        sqlite3_result_int64(context,
+            (int64_t)five->lowest + (mean >= five->fair_hundredths) +
+                (mean >= five->good_hundredths) + (mean >= five->top_hundredths));
+    }
+}
+
+/* ---- all functions ---- */
+
+/* SQLite's strings need not end with a NUL; those that it compares are short. */
+static int on_collate(void *arg, int left_size, const void *left, int right_size, const void *right)
+{
+    char a[512];
+    char b[512];
+    (void)arg;
+    snprintf(a, sizeof a, "%.*s", left_size, (const char *)left);
+    snprintf(b, sizeof b, "%.*s", right_size, (const char *)right);
+    return collate(a, b);
+}
+
+int functions_add(sqlite3 *db, struct functions *functions, struct source *source)
+{
+    const int flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC;
+    const struct {
+        const char *name;
+        int arguments;
+        void (*function)(sqlite3_context *, int, sqlite3_value **);
+    } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"date_text", 1, on_date_text},
+        {"mark_text", 2, on_mark_text}, {"attendance_text", 1, on_attendance_text},
+        {"correction_text", 1, on_correction_text}, {"period_text", 2, on_period_text},
+        {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
+        {"next_day_minutes", 1, on_next_day_minutes},
+        {"last_checking_day", 3, on_last_checking_day},
+        {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"mean", 3, on_mean},
+        {"mark_of_mean", 1, on_mark_of_mean}};
+    *functions = (struct functions){.source = source};
+    pupil_means_init(&functions->means, source);
+    int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);
+    for (size_t i = 0; i < sizeof all / sizeof *all && result == SQLITE_OK; i++) {
+        result = sqlite3_create_function(
+            db, all[i].name, all[i].arguments, flags, functions, all[i].function, NULL, NULL);
+    }
+    return result == SQLITE_OK ? due_texts_add_functions(db, source) : result;
+}
+
+void functions_deinit(struct functions *functions)
+{
+    pupil_means_deinit(&functions->means);
+}

@@ -1,0 +1,58 @@
+/* What queries can do beyond SQLite's own functions:
+ *
+ *     name(person)       «Абдулаев Ислам Русланович», read from the log
+ *     text(id, part)     the text of a part that the event of row id names, read from the log
+ *     mark_text(mark_kind, number)  5, «зач», «.», «н/а» …
+ *     attendance_text(code)         «Н», «ОП»
+ *     correction_text(reason)       «описка» …
+ *     period_text(period_kind, number)  «2 четверть», «год» …
+ *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»
+ *     days_between(a, b) how many days day b is after day a
+ *     COLLATE ru         the order of a class list
+ *
+ * A report never computes a time limit itself. These ask rules/deadlines.h:
+ *
+ *     marks_minimum(day), next_day_minutes(day)     of the school's policy on that day
+ *     last_checking_day(page, day, is_composition)  of a written work of that day
+ *     lesson_is_overdue(page, day, teacher, at_ms)  whether the lesson's limit has passed by then,
+ *                                                   with its extensions
+ *
+ * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
+ *
+ *     retention_due(term, day), retention_text(term)  the first day after the term; its words
+ *     last_day_in_school(person, day)  `day` if the person has not left by then; 0: he never came
+ *     open_texts(entry)  the texts that no block covers, in JSON: [[person, "NOTE"], …]
+ *
+ * Nor does a report compute a mean itself:
+ *
+ *     mean(pupil, subject, period)  in hundredths, as pages and diaries have it; NULL: no marks.
+ *                                   It is fast if it is asked class by class, and pupil by pupil
+ *     mark_of_mean(mean)            the mark of the five-point scale that this mean leads to
+ *
+ * Names and texts stand in the log alone. For one that is blocked or erased, name() and text() give
+ * a placeholder (reads/shared/source.h). */
+#ifndef JOURNAL_REPORTS_FUNCTIONS_H
+#define JOURNAL_REPORTS_FUNCTIONS_H
+
+#include "journal/reports/pupil_means.h"
+
+#include <sqlite3.h>
+
+enum { FUNCTIONS_NAMES = 1024 };
+
+struct functions {
+    struct source *source;
+    /* Reports name the same persons again and again. */
+    struct {
+        uint64_t person;
+        const char *name;
+    } names[FUNCTIONS_NAMES];
+    struct pupil_means means;
+};
+
+/* functions outlives the connection. Returns an SQLite result code. */
+int functions_add(sqlite3 *db, struct functions *functions, struct source *source);
+/* Also for functions that are still zeroed. */
+void functions_deinit(struct functions *functions);
+
+#endif

@@ -1,0 +1,47 @@
+/* Runs one report over the tables of its school. The query only reads, and is bounded: in the steps
+ * that SQLite may take, in rows, and in memory by the source's arena.
+ *
+ * Threads: those of the source. */
+#ifndef JOURNAL_REPORTS_QUERY_H
+#define JOURNAL_REPORTS_QUERY_H
+
+#include "journal/reads/shared/source.h"
+#include "journal/reports/catalogue.h"
+
+enum {
+    QUERY_ROWS_MAX = 20000,
+    QUERY_PART_ROWS = 500, /* In one message of the answer. */
+    /* SQLite asks every so many steps whether it may go on: every 0.1 ms. The whole is some 10 s.
+     */
+    QUERY_STEPS = 10000,
+    QUERY_PAUSES_MAX = 100000,
+};
+
+struct query {
+    const struct report *report;
+    int64_t arguments[REPORT_PARAMETERS_MAX]; /* In the order of the report's parameters. */
+    /* False: nobody waits for the answer any more. NULL: somebody does. */
+    bool (*is_wanted)(void *arg);
+    void *arg;
+    /* For reports.h. */
+    uint64_t disk_budget; /* Bytes for the tables of all schools. 0: as the disk allows. */
+    bool is_filling;      /* The last call has left the tables incomplete. */
+    bool has_discarded; /* A call makes the tables anew only once, so it ends on a bad disk too. */
+};
+
+/* The answer in messages that are small enough to send; at least one. All is in the source's arena.
+ */
+struct query_answer {
+    Zhurnal__V1__RunReportResponse *parts;
+    size_t count;
+};
+
+/* Runs the query on the database at `path`, which fill.h has filled. Returns STATUS_OK,
+ * STATUS_TOO_LARGE, STATUS_CANCELLED, STATUS_NO_MEMORY, STATUS_IO, STATUS_CORRUPT (the file is
+ * damaged) or STATUS_BUSY. STATUS_BUSY means that another thread is closing the file: try again.
+ * The caller also checks source_status(), because a failed read of the log or the views is not
+ * returned here. */
+int query_run(const char *path, const struct query *query, struct source *source,
+    struct query_answer *answer, struct error *err);
+
+#endif

@@ -1,0 +1,29 @@
+/* The reports of a node: one file of tables for each school, beside the group's views. It is filled
+ * from the log when somebody asks, and goes on from where it stands. So a write pays nothing for
+ * it.
+ *
+ * The files outlive the process, and are disposable: one that is damaged or of another origin is
+ * filled anew (refresh.h), and idle ones go when the disk is needed (table_files.h).
+ *
+ * Threads: any one, over read transactions. */
+#ifndef JOURNAL_REPORTS_REPORTS_H
+#define JOURNAL_REPORTS_REPORTS_H
+
+#include "journal/reads/shared/reading.h"
+#include "journal/reports/query.h"
+
+/* Checks the rights and the arguments, reads the log into the school's tables, at most one piece of
+ * it, and then runs the report. answer->count 0: the tables are not complete yet, call again.
+ *
+ * *answer is in the arena, which has READING_ARENA_LIMIT. query holds is_wanted, its argument and
+ * disk_budget. The rest is filled in here, and the caller keeps it when it calls again. */
+int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
+    struct query *query, struct arena *arena, struct query_answer *answer, struct error *err);
+
+/* Reads one more piece for a caller who has gone. Returns true if more is left to read. */
+bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, uint64_t disk_budget);
+
+/* ListReports: those that the actor may run with some arguments. */
+int reads_list_reports(struct reading *reading, const void *request, void *reply);
+
+#endif

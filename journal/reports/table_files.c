@@ -1,0 +1,192 @@
+#include "journal/reports/table_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+/* Older releases delete all files with this prefix at their start. */
+#define PREFIX "reports-"
+#define USE    "-use"
+
+enum { MS_IN_S = 1000, DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
+
+/* ---- one school ---- */
+
+static bool join(char out[DIRECTORY_PATH_SIZE], const char *path, const char *suffix)
+{
+    return snprintf(out, DIRECTORY_PATH_SIZE, "%s%s", path, suffix) < DIRECTORY_PATH_SIZE;
+}
+
+/* Sets errno if it returns false. */
+static bool open_lock(struct table_file *file, const char *directory, uint64_t school)
+{
+    char use[DIRECTORY_PATH_SIZE];
+    char name[sizeof PREFIX "18446744073709551615"];
+    snprintf(name, sizeof name, PREFIX "%" PRIu64, school);
+    errno = ENAMETOOLONG;
+    file->lock =
+        directory_join(file->path, directory, name) == STATUS_OK && join(use, file->path, USE)
+        ? open(use, O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR)
+        : -1;
+    return file->lock >= 0;
+}
+
+int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
+    struct error *err)
+{
+    const struct timespec now = {.tv_sec = now_ms / MS_IN_S};
+    const struct timespec times[] = {now, now};
+    if (!open_lock(file, directory, school) ||
+        TEMP_FAILURE_RETRY(flock(file->lock, LOCK_SH)) != 0) {
+        int status = error_set(err, errno == ENOSPC ? STATUS_FULL : STATUS_IO,
+            "the tables of reports cannot be opened: %s", strerrordesc_np(errno));
+        table_file_release(file);
+        return status;
+    }
+    (void)futimens(file->lock, times);
+    return STATUS_OK;
+}
+
+void table_file_release(struct table_file *file)
+{
+    if (file->lock >= 0) {
+        (void)close(file->lock);
+        file->lock = -1;
+    }
+}
+
+/* A power cut must not leave a database without its WAL file, or with that of another one. */
+static bool delete_if_unused(const struct table_file *file)
+{
+    static const char *const companions[] = {"-wal", "-shm", "-journal"};
+    char path[DIRECTORY_PATH_SIZE];
+    if (flock(file->lock, LOCK_EX | LOCK_NB) != 0) {
+        return false;
+    }
+    (void)unlink(file->path);
+    (void)directory_sync_parent(file->path);
+    for (size_t i = 0; i < sizeof companions / sizeof *companions; i++) {
+        (void)(join(path, file->path, companions[i]) && unlink(path) == 0);
+    }
+    (void)directory_sync_parent(file->path);
+    return true;
+}
+
+bool table_file_discard(struct table_file *file)
+{
+    (void)flock(file->lock, LOCK_UN); /* Two who have seen damage must not wait for each other. */
+    for (int i = 0; i < DISCARD_TRIES; i++) {
+        if (delete_if_unused(file)) {
+            return true;
+        }
+        (void)sqlite3_sleep(DISCARD_PAUSE_MS);
+    }
+    return false;
+}
+
+/* ---- all schools ---- */
+
+/* NULL: there is no further file of reports. */
+static const char *next_name(DIR *directory)
+{
+    const struct dirent *entry;
+    /* Nobody else reads this stream. NOLINTNEXTLINE(concurrency-mt-unsafe) */
+    while ((entry = readdir(directory)) != NULL) {
+        if (strncmp(entry->d_name, PREFIX, strlen(PREFIX)) == 0) {
+            return entry->d_name;
+        }
+    }
+    return NULL;
+}
+
+struct survey {
+    uint64_t bytes;  /* Of all files. */
+    uint64_t school; /* Whose tables are idle for the longest time. 0: none are idle. */
+    int64_t used_ms;
+};
+
+/* 0: it is not known. A time far ahead is that of a wrong clock. */
+static int64_t last_use_ms(DIR *directory, const char *name, int64_t now_ms)
+{
+    char use[DIRECTORY_PATH_SIZE];
+    struct stat about;
+    bool is_known = join(use, name, USE) && fstatat(dirfd(directory), use, &about, 0) == 0 &&
+        about.st_mtim.tv_sec <= (now_ms + TABLE_FILES_IDLE_MS) / MS_IN_S;
+    return is_known ? about.st_mtim.tv_sec * MS_IN_S : 0;
+}
+
+static struct survey look_at(DIR *directory, int64_t now_ms)
+{
+    struct survey survey = {.used_ms = now_ms - TABLE_FILES_IDLE_MS};
+    rewinddir(directory);
+    for (const char *name = next_name(directory); name != NULL; name = next_name(directory)) {
+        struct stat about;
+        char *end;
+        if (fstatat(dirfd(directory), name, &about, 0) != 0) {
+            continue;
+        }
+        survey.bytes += (uint64_t)about.st_blocks * BLOCK_SIZE;
+        uint64_t school = strtoull(name + strlen(PREFIX), &end, DECIMAL);
+        int64_t used_ms = *end == '\0' ? last_use_ms(directory, name, now_ms) : INT64_MAX;
+        if (used_ms < survey.used_ms) {
+            survey.school = school;
+            survey.used_ms = used_ms;
+        }
+    }
+    return survey;
+}
+
+/* The log needs the disk more than the tables do. */
+static bool fits(DIR *directory, uint64_t bytes, uint64_t budget)
+{
+    struct statvfs disk;
+    return (budget == 0 || bytes <= budget) &&
+        (fstatvfs(dirfd(directory), &disk) != 0 ||
+            bytes <= (uint64_t)disk.f_bavail * disk.f_frsize);
+}
+
+void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)
+{
+    DIR *files = opendir(directory);
+    if (files == NULL) {
+        return;
+    }
+    /* It ends when nothing more was freed. The next report tries again. */
+    for (uint64_t before = UINT64_MAX;;) {
+        struct table_file file;
+        const struct survey survey = look_at(files, now_ms);
+        if (survey.school == 0 || survey.bytes >= before || fits(files, survey.bytes, budget) ||
+            !open_lock(&file, directory, survey.school)) {
+            break;
+        }
+        (void)delete_if_unused(&file);
+        table_file_release(&file);
+        before = survey.bytes;
+    }
+    (void)closedir(files);
+}
+
+void table_files_clear(const char *directory)
+{
+    DIR *files = opendir(directory);
+    bool has_deleted = false;
+    if (files == NULL) {
+        return;
+    }
+    for (const char *name = next_name(files); name != NULL; name = next_name(files)) {
+        has_deleted |= unlinkat(dirfd(files), name, 0) == 0;
+    }
+    (void)closedir(files);
+    if (has_deleted) {
+        (void)directory_sync(directory);
+    }
+}

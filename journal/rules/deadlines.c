@@ -1,0 +1,272 @@
+#include "journal/rules/deadlines.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+
+enum {
+    MS_IN_MINUTE = 60 * 1000,
+    MINUTES_IN_DAY = 24 * 60,
+    NOON = 12 * 60,
+    DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
+    /* The regulation's own, in force where a school says nothing. */
+    CHECKING_DAYS = 7,
+    COMPOSITION_DAYS = 10,
+    MARKS_MINIMUM = 3,
+    FIRST_SENIOR_GRADE = 10,
+};
+
+#define MS_IN_DAY ((int64_t)MINUTES_IN_DAY * MS_IN_MINUTE)
+
+/* ---- the school's time ---- */
+
+int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
+{
+    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    int32_t minutes = 0;
+    int64_t from_ms = INT64_MIN;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->gone_index != 0) {
+            continue;
+        }
+        if (fact->kind == KIND(SCHOOL_REGISTERED) && from_ms == INT64_MIN) {
+            minutes = fact->school.utc_offset_minutes;
+        } else if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.from_ms <= at_ms &&
+            fact->utc_offset.from_ms >= from_ms) {
+            minutes = fact->utc_offset.minutes;
+            from_ms = fact->utc_offset.from_ms;
+        }
+    }
+    return minutes;
+}
+
+/* Rounded down, before 1970 too. */
+static int64_t day_number_at(int64_t local_ms)
+{
+    return local_ms / MS_IN_DAY - (local_ms % MS_IN_DAY < 0);
+}
+
+uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
+{
+    int64_t local_ms = at_ms + (int64_t)deadlines_offset_minutes(facts, at_ms) * MS_IN_MINUTE;
+    return civil_day_of_number(day_number_at(local_ms));
+}
+
+/* So many minutes after the day's midnight. */
+static int64_t moment(
+    struct facts *facts, int64_t day_number, uint32_t minutes, int64_t judged_at_ms)
+{
+    int64_t local_ms = day_number * MS_IN_DAY + (int64_t)minutes * MS_IN_MINUTE;
+    return local_ms - (int64_t)deadlines_offset_minutes(facts, judged_at_ms) * MS_IN_MINUTE;
+}
+
+/* ---- the school's policy ---- */
+
+static uint32_t or_else(uint32_t said, uint32_t otherwise)
+{
+    return said != 0 ? said : otherwise;
+}
+
+struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact *policy = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(POLICY_ADOPTED) && fact->gone_index == 0 && fact->day <= day &&
+            (policy == NULL || fact->day >= policy->day)) {
+            policy = fact;
+        }
+    }
+    static const struct fact none;
+    const struct fact *said = policy != NULL ? policy : &none;
+    return (struct deadlines_policy){
+        .day_end_minutes = or_else(said->policy.day_end_minutes, MINUTES_IN_DAY),
+        .next_day_minutes = or_else(said->policy.next_day_minutes, NOON),
+        .checking_days = or_else(said->policy.checking_days, CHECKING_DAYS),
+        .composition_days = or_else(said->policy.composition_days, COMPOSITION_DAYS),
+        .refuse_after_days = said->policy.refuse_after_days,
+        .marks_minimum = or_else(said->policy.marks_minimum, MARKS_MINIMUM),
+        .next_school_day = said->policy.next_school_day};
+}
+
+/* ---- written works ---- */
+
+static bool is_senior_class(struct facts *facts, uint64_t class_id)
+{
+    const struct fact *formed = facts_first(facts, ROW_CLASS, class_id, KIND(CLASS_FORMED));
+    return formed != NULL && formed->class_formed.grade >= FIRST_SENIOR_GRADE;
+}
+
+static bool is_senior_on(struct facts *facts, const struct fact *page, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    return enrolled != NULL && is_senior_class(facts, enrolled->move.to) &&
+        people_on_page(facts, page, pupil, day) != NULL;
+}
+
+static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
+{
+    const struct fact *page = people_in_force(facts_of(facts, ROW_PAGE, id, 0), KIND(PAGE_OPENED));
+    if (page == NULL) {
+        return false;
+    }
+    if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return is_senior_on(facts, page, page->page.owner, day);
+    }
+    if (page->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
+        return is_senior_class(facts, page->page.owner);
+    }
+    const struct fact_list list = facts_of(facts, ROW_GROUP, page->page.owner, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 &&
+            is_senior_on(facts, page, fact->move.pupil, day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_work *work)
+{
+    const struct deadlines_policy policy = deadlines_policy_of(facts, work->day);
+    bool is_long = work->is_composition &&
+        (work->of_any_grade || is_senior_page(facts, work->page, work->day));
+    uint32_t days = is_long ? policy.composition_days : policy.checking_days;
+    return civil_day_of_number(civil_day_number(work->day) + days);
+}
+
+/* ---- the next day ---- */
+
+static unsigned week_days_on(struct facts *facts, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.first_day <= day && day <= fact->year.last_day) {
+            return fact->year.week_days;
+        }
+    }
+    return 6;
+}
+
+static bool has_lessons(struct facts *facts, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_CALENDAR, 0, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->gone_index == 0 && fact->day == day &&
+            fact->calendar.whole_school) {
+            return !fact->calendar.no_lessons;
+        }
+    }
+    return civil_day_weekday(day) <= week_days_on(facts, day);
+}
+
+static int64_t next_day(struct facts *facts, uint32_t day, const struct deadlines_policy *policy)
+{
+    int64_t next = civil_day_number(day) + 1;
+    for (int i = 0; policy->next_school_day && i < DAYS_OFF_MAX; i++) {
+        if (has_lessons(facts, civil_day_of_number(next))) {
+            break;
+        }
+        next++;
+    }
+    return next;
+}
+
+/* ---- limits ---- */
+
+/* A midnight belongs to the day that it ends. */
+static uint32_t day_of_limit(struct facts *facts, int64_t limit_ms)
+{
+    return deadlines_day_at(facts, limit_ms - 1);
+}
+
+/* Where extensions cover the limit, the end of the latest day to which they move it. */
+static int64_t extend(
+    struct facts *facts, const struct deadline_question *question, int64_t limit_ms)
+{
+    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    uint32_t day = 0;
+    int64_t extended_ms = limit_ms;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(DEADLINE_EXTENDED) || fact->gone_index != 0 ||
+            (fact->extension.page != 0 && fact->extension.page != question->page) ||
+            (fact->extension.teacher != 0 && fact->extension.teacher != question->author)) {
+            continue;
+        }
+        day = day != 0 ? day : day_of_limit(facts, limit_ms);
+        if (fact->extension.from_day <= day && day <= fact->extension.to_day) {
+            int64_t until_ms = moment(
+                facts, civil_day_number(fact->extension.due_day) + 1, 0, question->recorded_at_ms);
+            extended_ms = until_ms > extended_ms ? until_ms : extended_ms;
+        }
+    }
+    return extended_ms;
+}
+
+struct limits {
+    int64_t on_time_ms, late_ms; /* Between them it is GRACE. */
+};
+
+static struct limits limits_of(struct facts *facts, const struct deadline_question *question)
+{
+    const struct deadlines_policy policy = deadlines_policy_of(facts, question->day);
+    int64_t at_ms = question->recorded_at_ms;
+    struct limits limits;
+    if (question->limit == LIMIT_LESSON_DAY || question->limit == LIMIT_NEXT_DAY) {
+        limits.late_ms =
+            moment(facts, next_day(facts, question->day, &policy), policy.next_day_minutes, at_ms);
+        limits.on_time_ms = question->limit == LIMIT_NEXT_DAY
+            ? limits.late_ms
+            : moment(facts, civil_day_number(question->day), policy.day_end_minutes, at_ms);
+    } else {
+        limits.late_ms = moment(facts, civil_day_number(question->day) + 1, 0, at_ms);
+        limits.on_time_ms = limits.late_ms;
+    }
+    return limits;
+}
+
+static int64_t latest(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Nobody is late before 12:00 of the day after he could write at all. */
+static int64_t possible_until(struct facts *facts, const struct deadline_question *question)
+{
+    if (question->possible_since_ms == 0) {
+        return INT64_MIN;
+    }
+    int64_t day = civil_day_number(deadlines_day_at(facts, question->possible_since_ms));
+    return moment(facts, day + 1, NOON, question->recorded_at_ms);
+}
+
+void deadlines_judge(
+    struct facts *facts, const struct deadline_question *question, struct event_verdict *result)
+{
+    result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;
+    if (question->limit == LIMIT_NONE || question->day == 0) {
+        return;
+    }
+    const struct limits limits = limits_of(facts, question);
+    int64_t at_ms = question->recorded_at_ms;
+    int64_t extended_ms = extend(facts, question, limits.on_time_ms);
+    int64_t late_ms = latest(extended_ms, extend(facts, question, limits.late_ms));
+    late_ms = latest(late_ms, possible_until(facts, question));
+    result->due_at_ms = late_ms;
+    if (at_ms < limits.on_time_ms) {
+        result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_ON_TIME;
+    } else if (at_ms >= extended_ms && at_ms < limits.late_ms) {
+        result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_GRACE;
+    } else if (at_ms < late_ms) {
+        result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_EXTENDED;
+    } else {
+        result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE;
+    }
+}

@@ -1,0 +1,171 @@
+/* The table of all events. The row of an event says who may record it, and names the functions that
+ * judge it, store it and decide who may read it. `zhurnalctl events` and docs/api/events.md are
+ * printed from the table.
+ *
+ * Each row is defined beside its functions in journal/events/, whose README says how to add
+ * one. A released row keeps its level and its behaviour, because old logs are judged by it again.
+ * Pure; any thread. */
+#ifndef JOURNAL_RULES_EVENT_TABLE_H
+#define JOURNAL_RULES_EVENT_TABLE_H
+
+#include "journal/facts/derive.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Who may record an event, as a set of bits. The first eleven are the roles of zhurnal.v1.Role, in
+ * which a person acts; the rest are certificates that write without a person. */
+enum event_by {
+    BY_HEAD = 1 << 1,
+    BY_DEPUTY = 1 << 2,
+    BY_SUBJECT_TEACHER = 1 << 3,
+    BY_CLASS_TEACHER = 1 << 4,
+    BY_SUBSTITUTE = 1 << 5,
+    BY_SECRETARY = 1 << 6,
+    BY_TECH = 1 << 7,
+    BY_PUPIL = 1 << 8,
+    BY_GUARDIAN = 1 << 9,
+    BY_AUDITOR = 1 << 10,
+    BY_SYSTEM = 1 << 11,
+    BY_FOUNDER = 1 << 12,
+    BY_OPERATOR = 1 << 13,
+    BY_NODE = 1 << 14,
+
+    BY_HEADS = BY_HEAD | BY_DEPUTY,
+    BY_TEACHER = BY_SUBJECT_TEACHER | BY_SUBSTITUTE,
+    BY_STAFF = BY_HEADS | BY_SUBJECT_TEACHER | BY_CLASS_TEACHER,
+    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* They keep the rosters and the orders. */
+    BY_FAMILY = BY_PUPIL | BY_GUARDIAN,
+    BY_ALL_WHO_RECORD = BY_STAFF | BY_SUBSTITUTE | BY_SECRETARY,
+};
+
+/* Which limit an event is judged by (rules/deadlines.h). */
+enum event_limit {
+    LIMIT_NONE,
+    LIMIT_LESSON_DAY, /* The end of the lesson's day; with grace until 12:00 of the next one. */
+    LIMIT_NEXT_DAY,   /* 12:00 of the day after the lesson's. */
+    LIMIT_MARK,   /* Of a lesson: LIMIT_LESSON_DAY; of a written work: the end of the day on which
+                     checking ended. */
+    LIMIT_PERIOD, /* The end of the period's last day. */
+    LIMIT_REMARK, /* The end of the day that the remark names. */
+};
+
+enum event_flag {
+    EVENT_IS_ACT = 1 << 0,  /* An action: it cannot be corrected. */
+    EVENT_IS_KEPT = 1 << 1, /* Never voided. */
+    EVENT_ANY_WRITER_CORRECTS =
+        1 << 2,                   /* Corrected by whoever may record it, not by its author alone. */
+    EVENT_IS_OF_CLUSTER = 1 << 3, /* Recorded in school 0, and all others never there. */
+    /* The law keeps final marks and movements of pupils for decades, and lessons for five years.
+     * So they never share an entry. */
+    EVENT_IS_LASTING = 1 << 4,
+    EVENT_IS_OF_LESSON = 1 << 5, /* Kept as long as lessons, so never beside a lasting event. */
+    /* The event stays in the log alone. Its row has no `derive`, `stored_in` and `scope`. */
+    EVENT_LEAVES_NO_FACT = 1 << 6,
+    /* No answer that quotes the event shows its personal parts: the hash of a password, or the
+     * address of a subscription. */
+    EVENT_HAS_SECRET_PARTS = 1 << 7,
+    /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
+    EVENT_IS_IMPORTED = 1 << 8,
+};
+
+/* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
+ * (reads/shared/event_scope.h). With no field set, everybody in the school may. */
+struct event_scope {
+    uint64_t page;    /* 0: none. */
+    uint64_t lesson;  /* In place of `page`: the page on which this lesson was held last. */
+    uint64_t person;  /* The only person whom the fact concerns. 0: none, or several. */
+    bool is_for_page; /* Every pupil of the page may know it: a topic, but not a roll call. */
+    /* It says more about the person than a name, a role or a class. WatchChanges tells only the
+     * office, the class teacher and the family. */
+    bool is_private;
+    bool is_message; /* Only its author and its recipients may know it. */
+    /* Only the head and its author may read it. WatchChanges goes by the other fields. */
+    bool is_for_head;
+};
+
+struct judgement;
+
+/* tests/journal/test_event_table.c says which field a row lacks. */
+struct event_row {
+    uint16_t kind;       /* Its field in zhurnal.v1.Event. */
+    uint16_t level;      /* The first feature level that knows it. */
+    uint16_t gap_until;  /* Levels above `level`, up to this one, refuse it. 0: none does. */
+    uint16_t by;         /* enum event_by. */
+    uint16_t flags;      /* enum event_flag. */
+    uint8_t limit;       /* enum event_limit. */
+    const char *needs;   /* What must stand in the journal first; "" for nothing. */
+    const char *meaning; /* One sentence, with the Russian term. */
+    const char *russian; /* What a refusal calls it in Russian. */
+
+    /* Checks the values, what the event refers to, who may write there, and time limits; it sets
+     * j->result. To refuse, it returns judge_refuse(). The judge has checked `by` and
+     * Event.replaces before. Only events of the cluster may have no rule. */
+    bool (*rule)(struct judgement *j);
+    /* Optional: the reference to another event that this one holds. The rule gets that event's fact
+     * as j->named, in place of the one that Event.replaces names. */
+    const Zhurnal__V1__EventRef *(*refers_to)(const Zhurnal__V1__Event *event);
+
+    /* Fills d->fact from d->event, and calls derive_add() for each fact. A correction is derived
+     * before its rule has run, so the values may be invalid. */
+    void (*derive)(struct derivation *d);
+    /* Lists the rows in which a fact stands, by fact_rows_add() and its like. */
+    void (*stored_in)(struct fact_rows *rows, const struct fact *fact);
+    struct event_scope (*scope)(const struct fact *fact);
+
+    /* A correction keeps the day, the slot and the first row of the fact. This function compares
+     * what else it must keep. An EVENT_IS_ACT has none. */
+    bool (*same_key)(const struct fact *a, const struct fact *b);
+    /* Whether the actor may void j->replaced; it refuses as a rule does. An EVENT_IS_KEPT has none.
+     * An EVENT_ANY_WRITER_CORRECTS needs none if everybody in `by` may. */
+    bool (*may_void)(struct judgement *j);
+    /* Optional: whether other facts refer to this one, so that it cannot be voided. Without it, a
+     * fact is referred to if a later fact in its first row `ends` it. */
+    bool (*is_referred_to)(struct judgement *j, const struct fact *fact);
+    /* Optional: whether this fact ends what the other fact, of any kind, has begun. */
+    bool (*ends)(const struct fact *fact, const struct fact *begun);
+};
+
+/* A `scope` for what everybody in the school may read. */
+struct event_scope event_scope_of_school(const struct fact *fact);
+/* A `same_key` for an event whose key is only its day, its slot and its first row. */
+bool event_key_is_row(const struct fact *a, const struct fact *b);
+
+/* All rows, in the order of entry.proto. */
+extern const struct event_row *const events_table[];
+extern const size_t events_count;
+
+/* NULL: no feature level knows such an event. */
+const struct event_row *event_table_find(uint32_t kind);
+
+/* Whether the level knows the event. */
+bool event_table_known(uint32_t kind, uint32_t level);
+
+/* The event that gives a role which nobody grants; 0: none does. */
+uint16_t event_table_giving(uint32_t role);
+/* Whether the event is a RoleGranted for a role that another event gives. From level 10 on that is
+ * accepted, and changes nothing. */
+bool event_table_is_idle(const Zhurnal__V1__Event *event);
+
+/* "MarkSet"; static. */
+const char *event_table_name(uint32_t kind);
+
+/* ---- calls through the row of a kind ---- */
+
+/* Calls add() for each fact that the event leaves. The kind must be known. head has the fields of a
+ * fact that do not depend on the kind: index, author, day and so on. */
+void event_table_derive(struct facts *facts, const struct fact *head,
+    const Zhurnal__V1__Event *event, struct derive_target target, derive_cb add, void *arg);
+
+/* Lists the rows in which the fact stands. There are none if its ids are 0. */
+void event_table_rows(uint64_t school, const struct fact *fact, struct fact_rows *rows);
+/* The facts in the first of those rows, where all versions of the fact stand. */
+struct fact_list event_table_first_row(struct facts *facts, const struct fact *fact);
+
+/* Whether the fact may correct the other one: both have the same kind, day, ids and natural key,
+ * and differ only in their values. */
+bool event_table_same_key(uint64_t school, const struct fact *fact, const struct fact *other);
+
+#endif

@@ -1,0 +1,96 @@
+#include "journal/rules/imports.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+
+uint32_t imports_kept_from(struct facts *facts)
+{
+    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(JOURNAL_STARTED) && fact_stood_at(fact, facts->as_of)) {
+            return fact->day;
+        }
+    }
+    return 0;
+}
+
+/* Below level 10 no school has a JournalStarted. */
+bool imports_are_open(struct judgement *j, const struct event_row *row)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    uint32_t role = actor != NULL ? 1U << actor->role : 0;
+    return (role & BY_OFFICE) != 0 && (role & row->by) == 0 &&
+        (row->flags & EVENT_IS_IMPORTED) != 0 && imports_kept_from(j->facts) != 0;
+}
+
+bool imports_check(struct judgement *j)
+{
+    if (j->event->day == 0) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    if (j->event->day >= imports_kept_from(j->facts) ||
+        (j->replaced != NULL && !imports_made(j->replaced))) {
+        return judge_refuse(j, RULE_KEPT_HERE);
+    }
+    if (j->event->kind_case != KIND(ENTRY_VOIDED)) {
+        j->result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_IMPORTED;
+    }
+    return true;
+}
+
+/* A teacher may have corrected the topic of a lesson that the office copied. */
+static bool was_imported(struct fact_list list, const struct fact *held)
+{
+    for (const struct fact *fact = list.at; fact <= held; fact++) {
+        if (fact->kind == KIND(LESSON_HELD) && fact->lesson.lesson == held->lesson.lesson &&
+            imports_made(fact) &&
+            (fact == held || held->timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_NA)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_taught_lesson(struct fact_list list, uint32_t first_day, uint32_t last_day)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->day >= first_day &&
+            fact->day <= last_day && !was_imported(list, fact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    bool found = false;
+    days_open(&days, facts, page, first_day, last_day);
+    while (!found && days_next(&days, &day, &list)) {
+        found = has_taught_lesson(list, day, day);
+    }
+    days_close(&days);
+    return found;
+}
+
+bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t last_day)
+{
+    struct facts_walk walk;
+    struct fact_row row = {
+        .school = facts->school, .kind = ROW_DAYS, .a = fact_ten_days(first_day)};
+    struct fact_list list;
+    bool found = false;
+    facts_walk_open(&walk, facts, ROW_DAYS, 0, 0);
+    bool has_row = facts_walk_seek(&walk, &row) && facts_walk_read(&walk, &list);
+    while (has_row && !found && row.a <= fact_ten_days(last_day)) {
+        found = has_taught_lesson(list, first_day, last_day);
+        has_row = facts_walk_next(&walk, &row, &list);
+    }
+    facts_walk_close(&walk);
+    return found;
+}

@@ -1,0 +1,138 @@
+#include "journal/rules/judge.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/homework.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/facts/restate.h"
+#include "journal/rules/corrections.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/rights.h"
+
+#include <assert.h>
+
+void judge_note_refusal(struct judgement *j, enum rule rule)
+{
+    j->verdict->outcome = VERDICT_REFUSED;
+    j->verdict->rule = rule;
+    j->verdict->event = (uint32_t)j->number;
+    j->verdict->kind =
+        j->number != 0 ? (uint32_t)j->entry->draft->events[j->number - 1]->kind_case : 0;
+}
+
+bool judge_replaces(const struct judgement *j, const struct fact *fact)
+{
+    return j->replaced != NULL && fact->index == j->replaced->index &&
+        fact->event == j->replaced->event;
+}
+
+/* ---- the entry ---- */
+
+static bool check_school(struct judgement *j)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_SCHOOL, 0, 0);
+    return j->facts->school == 0 ||
+        people_in_force(list, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) != NULL ||
+        judge_refuse_about(j, RULE_SCHOOL_UNKNOWN, j->facts->school);
+}
+
+/* Stops at the first event that may not stand in this school, or with those before it. */
+static bool check_mix(struct judgement *j)
+{
+    const Zhurnal__V1__Draft *draft = j->entry->draft;
+    uint16_t flags = 0;
+    for (j->number = 1; j->number <= draft->n_events; j->number++) {
+        const struct event_row *row =
+            event_table_find((uint32_t)draft->events[j->number - 1]->kind_case);
+        bool is_of_cluster = (row->flags & EVENT_IS_OF_CLUSTER) != 0;
+        if (is_of_cluster != (draft->school == 0)) {
+            return judge_refuse(j, is_of_cluster ? RULE_WRONG_SCHOOL : RULE_CLUSTER_ONLY);
+        }
+        flags |= row->flags;
+        if ((flags & EVENT_IS_LASTING) != 0 && (flags & EVENT_IS_OF_LESSON) != 0) {
+            return judge_refuse(j, RULE_NOT_MIXED);
+        }
+    }
+    return true;
+}
+
+static bool check_actor_is_kept(struct judgement *j)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    uint64_t person = actor != NULL ? actor->person : 0;
+    uint64_t kept = merges_kept(j->facts, person);
+    return kept == person || judge_refuse_about(j, RULE_PERSON_MERGED, kept);
+}
+
+bool judge_entry(struct judgement *j)
+{
+    j->number = 0;
+    j->today = deadlines_day_at(j->facts, j->entry->recorded_at_ms);
+    return check_school(j) && rights_check_actor(j) && check_actor_is_kept(j) && check_mix(j);
+}
+
+/* ---- one event ---- */
+
+/* Gives restated homework the pupils of the HomeworkSet that it corrects, so that its rule checks
+ * them again. Those of this entry are not stored yet. */
+static void name_pupils(
+    struct judgement *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
+{
+    uint64_t index = homework->text.whole_index != 0 ? homework->text.whole_index : homework->index;
+    if (index != j->index) {
+        homework_get_pupils(j->facts, homework, set);
+        return;
+    }
+    Zhurnal__V1__Event *const *events = j->entry->draft->events;
+    const Zhurnal__V1__Event *event = events[homework->event - 1];
+    while (event->kind_case ==
+        KIND(ENTRY_CORRECTED)) { /* It was accepted, so it names an earlier event. */
+        event = events[event->entry_corrected->ref->event - 1];
+    }
+    assert(event->kind_case == KIND(HOMEWORK_SET));
+    set->pupils = event->homework_set->pupils;
+    set->n_pupils = event->homework_set->n_pupils;
+}
+
+/* The whole event for which an EntryCorrected stands; itself, if it lacks its reference or its
+ * value. */
+static const Zhurnal__V1__Event *make_whole(struct judgement *j, const struct fact *named)
+{
+    Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
+    if (whole != NULL && whole->kind_case == KIND(HOMEWORK_SET) && named != NULL &&
+        named->kind == KIND(HOMEWORK_SET)) {
+        name_pupils(j, named, whole->homework_set);
+    }
+    return whole != NULL ? whole : j->event;
+}
+
+/* A teacher's entry may have waited in a browser while the pupil was merged, so it may name the
+ * dropped id. The office changes the lists themselves, and has to know whom it means. */
+static bool check_dropped_id(struct judgement *j, uint64_t kept)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    bool is_office = actor == NULL || (BY_OFFICE & 1U << actor->role) != 0;
+    return kept == 0 || !is_office || j->event->replaces != NULL ||
+        judge_refuse_about(j, RULE_PERSON_MERGED, kept);
+}
+
+bool judge_event(struct judgement *j, size_t k, const struct fact *named)
+{
+    assert(k >= 1 && k <= j->entry->draft->n_events);
+
+    uint64_t kept = 0;
+    named = merges_rename_fact(j->facts, named);
+    j->number = k;
+    j->as_sent = j->entry->draft->events[k - 1];
+    j->event = merges_rename_event(j->facts, j->as_sent, &kept);
+    if (j->event->kind_case == KIND(ENTRY_CORRECTED) && j->event->replaces == NULL) {
+        j->event = j->as_sent = make_whole(j, named);
+    }
+    j->row = event_table_find((uint32_t)j->event->kind_case);
+    j->named = named;
+    assert(j->row != NULL); /* The kinds were checked before. */
+    j->is_import = imports_are_open(j, j->row);
+    return rights_check_role(j) && check_dropped_id(j, kept) && corrections_check(j, named) &&
+        (!j->is_import || imports_check(j)) && (j->row->rule == NULL || j->row->rule(j));
+}

@@ -1,0 +1,129 @@
+#include "journal/rules/known.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/rules/locks.h"
+
+/* The newest fact of this kind in the row of this id. */
+static const struct fact *find(
+    struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind, enum rule missing)
+{
+    const struct fact *fact =
+        id != 0 ? people_in_force(facts_of(j->facts, row, id, 0), kind) : NULL;
+    if (fact == NULL) {
+        (void)judge_refuse_about(j, missing, id);
+    }
+    return fact;
+}
+
+/* ---- people ---- */
+
+const struct fact *known_person(struct judgement *j, uint64_t person)
+{
+    return find(j, ROW_PERSON, person, KIND(PERSON_REGISTERED), RULE_PERSON_UNKNOWN);
+}
+
+const struct fact *known_pupil(struct judgement *j, uint64_t pupil)
+{
+    const struct fact *person = known_person(j, pupil);
+    if (person == NULL) {
+        return NULL;
+    }
+    if (people_in_force(facts_of(j->facts, ROW_PUPIL, pupil, 0), KIND(PUPIL_ENROLLED)) == NULL) {
+        (void)judge_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
+        return NULL;
+    }
+    return person;
+}
+
+/* ---- years ---- */
+
+const struct fact *known_year(struct judgement *j, uint64_t year)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.year == year) {
+            return fact;
+        }
+    }
+    (void)judge_refuse_about(j, RULE_YEAR_UNKNOWN, year);
+    return NULL;
+}
+
+const struct fact *known_period(struct judgement *j, uint64_t period)
+{
+    const struct fact *defined = locks_find_period(j->facts, period);
+    if (defined == NULL) {
+        (void)judge_refuse_about(j, RULE_PERIOD_UNKNOWN, period);
+    }
+    return defined;
+}
+
+/* ---- classes, groups, subjects, pages ---- */
+
+const struct fact *known_class(struct judgement *j, uint64_t class_id, uint32_t day)
+{
+    const struct fact *formed =
+        find(j, ROW_CLASS, class_id, KIND(CLASS_FORMED), RULE_CLASS_UNKNOWN);
+    if (formed == NULL) {
+        return NULL;
+    }
+    const struct fact *closed =
+        people_in_force(facts_of(j->facts, ROW_CLASS, class_id, 0), KIND(CLASS_CLOSED));
+    if (closed != NULL && closed->day < day) {
+        (void)judge_refuse_about(j, RULE_CLASS_UNKNOWN, class_id);
+        return NULL;
+    }
+    return formed;
+}
+
+const struct fact *known_group(struct judgement *j, uint64_t group)
+{
+    return find(j, ROW_GROUP, group, KIND(GROUP_FORMED), RULE_GROUP_UNKNOWN);
+}
+
+const struct fact *known_subject(struct judgement *j, uint64_t subject)
+{
+    return find(j, ROW_SUBJECT, subject, KIND(SUBJECT_DEFINED), RULE_SUBJECT_UNKNOWN);
+}
+
+const struct fact *known_page(struct judgement *j, uint64_t page)
+{
+    return find(j, ROW_PAGE, page, KIND(PAGE_OPENED), RULE_PAGE_UNKNOWN);
+}
+
+bool known_as_free(struct judgement *j, uint64_t id)
+{
+    if (j->level < LEVEL_OF_PRESENCE || j->replaced != NULL) {
+        return true; /* A correction keeps the id of its event. */
+    }
+    bool is_taken =
+        people_in_force(facts_of(j->facts, ROW_PERSON, id, 0), KIND(PERSON_REGISTERED)) != NULL ||
+        people_in_force(facts_of(j->facts, ROW_CLASS, id, 0), KIND(CLASS_FORMED)) != NULL ||
+        people_in_force(facts_of(j->facts, ROW_GROUP, id, 0), KIND(GROUP_FORMED)) != NULL;
+    return !is_taken || judge_refuse_about(j, RULE_ID_TAKEN, id);
+}
+
+bool known_unheld(struct judgement *j, const struct fact *holder)
+{
+    return holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder);
+}
+
+bool known_to_end(struct judgement *j, const struct fact *fact, uint64_t about)
+{
+    return fact != NULL || j->replaced != NULL || judge_refuse_about(j, RULE_NOTHING_TO_END, about);
+}
+
+/* ---- days ---- */
+
+bool known_day(struct judgement *j)
+{
+    return j->event->day != 0 || judge_refuse(j, RULE_DAY_MISSING);
+}
+
+bool known_days(struct judgement *j, uint32_t from_day, uint32_t to_day)
+{
+    return to_day == 0 || from_day <= to_day || judge_refuse(j, RULE_DAYS_REVERSED);
+}

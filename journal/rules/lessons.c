@@ -1,0 +1,201 @@
+#include "journal/rules/lessons.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/corrections.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/locks.h"
+#include "journal/rules/rights.h"
+
+/* ---- where ---- */
+
+static int64_t later(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Level 1 opened years without days, and pages without years: those have no bounds. */
+static bool is_in_year(struct judgement *j, uint64_t year, uint32_t day)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.year == year) {
+            return fact->year.last_day == 0 ||
+                (fact->year.first_day <= day && day <= fact->year.last_day);
+        }
+    }
+    return true;
+}
+
+/* Nothing but rows of the school says whether a place is open, so it stays open until one changes.
+ */
+static bool find_place(
+    const struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+{
+    const struct lessons_found *found = j->found;
+    if (found->place_changes != j->facts->changes + 1 || found->place.day != j->event->day ||
+        found->place.slot != slot || found->place.page->page.page != page) {
+        return false;
+    }
+    *place = found->place;
+    return true;
+}
+
+static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+{
+    uint32_t day = j->event->day;
+    *place = (struct lesson_place){.day = day, .slot = slot};
+    place->page = people_in_force(facts_of(j->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    if (place->page == NULL) {
+        return judge_refuse_about(j, RULE_PAGE_UNKNOWN, page);
+    }
+    if (day == 0) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    if (day > j->today) {
+        return judge_refuse(j, RULE_IN_FUTURE);
+    }
+    if (!is_in_year(j, place->page->page.year, day)) {
+        return judge_refuse_about(j, RULE_OUTSIDE_YEAR, place->page->page.year);
+    }
+    struct rights_grant grant = {0};
+    if (!j->is_import &&
+        !rights_to_lesson(
+            j, &(struct rights_place){.page = page, .day = day, .slot = slot}, &grant)) {
+        return false;
+    }
+    enum lock lock = locks_of_day(j, page, day);
+    if (lock == LOCK_SHUT) {
+        return judge_refuse_about(j, RULE_PAGE_LOCKED, page);
+    }
+    place->is_opened = lock == LOCK_OPENED;
+    place->until_limit = grant.until_limit;
+    place->possible_since_ms = later(grant.since_ms, rights_since_ms(j, place->page, day));
+    j->found->place = *place;
+    j->found->place_changes = j->facts->changes + 1;
+    return true;
+}
+
+bool lessons_open_page(struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+{
+    return find_place(j, page, slot, place) || open_page(j, page, slot, place);
+}
+
+bool lessons_open(struct judgement *j, uint64_t lesson, struct lesson_place *place)
+{
+    const struct fact *held = derive_lesson(j->facts, lesson);
+    if (held == NULL) {
+        return judge_refuse_about(j, RULE_LESSON_UNKNOWN, lesson);
+    }
+    if (held->day != j->event->day) {
+        return judge_refuse(j, RULE_OTHER_DAY);
+    }
+    if (j->is_import && !imports_made(held)) {
+        return judge_refuse(j, RULE_KEPT_HERE);
+    }
+    if (!lessons_open_page(j, held->lesson.page, held->slot, place)) {
+        return false;
+    }
+    place->lesson = lesson;
+    return true;
+}
+
+/* Marks and comments are corrected for the same pupil. Whom homework was for is in no fact. */
+static bool stood_there(struct judgement *j, uint64_t pupil)
+{
+    if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
+        return j->replaced != NULL && j->replaced->kind != KIND(HOMEWORK_SET);
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_LESSON, j->replaced->attendance.lesson, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].gone_index == 0 &&
+            list.at[i].attendance.pupil == pupil) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* From level 8 on a correction may say anew what was said of a pupil who is no longer on the page
+ * that day: his leaving was recorded late. */
+bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_place *place)
+{
+    const struct fact *enrolled = people_on_page(j->facts, place->page, pupil, place->day);
+    if (enrolled == NULL) {
+        return (j->level >= LEVEL_OF_LEAVERS && stood_there(j, pupil)) ||
+            judge_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
+    }
+    place->possible_since_ms =
+        later(place->possible_since_ms, rights_since_ms(j, enrolled, place->day));
+    return true;
+}
+
+/* ---- when ---- */
+
+static bool is_too_late(struct judgement *j, const struct lesson_place *place)
+{
+    uint32_t days = deadlines_policy_of(j->facts, place->day).refuse_after_days;
+    return days != 0 && civil_day_number(j->today) > civil_day_number(place->day) + days;
+}
+
+static bool is_same(const struct deadline_question *a, const struct deadline_question *b)
+{
+    return a->limit == b->limit && a->day == b->day && a->page == b->page &&
+        a->author == b->author && a->recorded_at_ms == b->recorded_at_ms &&
+        a->possible_since_ms == b->possible_since_ms;
+}
+
+static void judge_limit(struct judgement *j, const struct deadline_question *question)
+{
+    struct lessons_found *found = j->found;
+    if (found->limit_changes != j->facts->changes + 1 || !is_same(&found->question, question)) {
+        found->limit = (struct event_verdict){0};
+        deadlines_judge(j->facts, question, &found->limit);
+        found->question = *question;
+        found->limit_changes = j->facts->changes + 1;
+    }
+    j->result->timeliness = found->limit.timeliness;
+    j->result->due_at_ms = found->limit.due_at_ms;
+}
+
+bool lessons_judge_time(
+    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
+{
+    if (j->is_import) {
+        return true; /* No time limit applies, and imports_check() has said who may change it. */
+    }
+    const struct deadline_question question = {.limit = limit,
+        .day = day,
+        .page = place->page->page.page,
+        .author = j->entry->draft->actor->person,
+        .recorded_at_ms = j->entry->recorded_at_ms,
+        .possible_since_ms = place->possible_since_ms};
+    judge_limit(j, &question);
+    bool is_late = j->result->timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE;
+    if (is_late && place->until_limit) {
+        return judge_refuse(j, RULE_RIGHT_ENDED);
+    }
+    if (is_late && is_too_late(j, place)) {
+        return judge_refuse(j, RULE_TOO_LATE);
+    }
+    if (j->replaced != NULL) {
+        return corrections_may_change(j, !place->until_limit, is_late || place->is_opened);
+    }
+    if (place->is_opened) {
+        j->result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_AFTER_SIGNOFF;
+    }
+    return true;
+}
+
+bool lessons_may_void(struct judgement *j, uint64_t lesson)
+{
+    struct lesson_place place;
+    return lessons_open(j, lesson, &place) &&
+        lessons_judge_time(j, &place, event_table_find(j->replaced->kind)->limit, j->replaced->day);
+}

@@ -1,0 +1,43 @@
+/* What all that is recorded at a lesson has in common: the lesson must stand, the writer must have
+ * a right to it, its days must not be locked, and a time limit judges it. */
+#ifndef JOURNAL_RULES_LESSONS_H
+#define JOURNAL_RULES_LESSONS_H
+
+#include "journal/rules/deadlines.h"
+#include "journal/rules/judge.h"
+
+struct lesson_place {
+    const struct fact *page; /* PageOpened. */
+    uint64_t lesson;
+    uint32_t day;
+    uint8_t slot;
+    int64_t possible_since_ms; /* As in struct deadline_question. */
+    bool until_limit;          /* The writer's right ends with the time limit. */
+    bool is_opened;            /* Signed off, but unlocked. */
+};
+
+/* What was found for the last event. The next one of the entry is mostly of the same lesson. */
+struct lessons_found {
+    /* Each holds while facts.changes has this value less 1; 0: there is none. */
+    uint64_t place_changes, limit_changes;
+    struct lesson_place place;
+    struct deadline_question question;
+    struct event_verdict limit;
+};
+
+/* The page must stand, take an entry of this day, and be the writer's. */
+bool lessons_open_page(
+    struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place);
+/* The same through a lesson that was held. */
+bool lessons_open(struct judgement *j, uint64_t lesson, struct lesson_place *place);
+/* The pupil must be on the page on the lesson's day. */
+bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_place *place);
+/* Sets j->result; refuses where the writer's right has ended, the school takes nothing so late, or
+ * the event corrects what this person may not change. day: of the limit. */
+bool lessons_judge_time(
+    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
+/* Whether the actor may void j->replaced, which was recorded at this lesson. The same right and the
+ * same time limit hold as for recording it. */
+bool lessons_may_void(struct judgement *j, uint64_t lesson);
+
+#endif

@@ -1,0 +1,27 @@
+/* Pages that are signed off are locked for the days of that period, until a deputy or the head
+ * unlocks them. */
+#ifndef JOURNAL_RULES_LOCKS_H
+#define JOURNAL_RULES_LOCKS_H
+
+#include "journal/rules/judge.h"
+
+enum lock {
+    LOCK_NONE,
+    LOCK_OPENED, /* Signed off, and unlocked for now: what is recorded is AFTER_SIGNOFF. */
+    LOCK_SHUT,
+};
+
+/* NULL: there is no such period. */
+const struct fact *locks_find_period(struct facts *facts, uint64_t period);
+
+/* The event that closed the year. NULL: it is open. */
+const struct fact *locks_find_closing(struct facts *facts, uint64_t year);
+
+/* For lessons of that day. */
+enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day);
+/* Whether an unlock of a period with lessons on that day is in force, signed off or not. */
+bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day);
+/* For the period's final marks. */
+enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period);
+
+#endif

@@ -1,0 +1,47 @@
+#include "journal/rules/marks.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "proto/words/scales.h"
+
+/* Enumerators by the generated names. */
+#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+
+uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
+    const struct fact *formed = enrolled != NULL
+        ? facts_first(j->facts, ROW_CLASS, enrolled->move.to, KIND(CLASS_FORMED))
+        : NULL;
+    return formed != NULL ? formed->class_formed.grade : 0;
+}
+
+static bool is_on_scale(
+    const Zhurnal__V1__Mark *mark, const struct scale *scale, enum marks_use use)
+{
+    switch ((int)mark->mark_kind) {
+    case MARK(NUMBER):
+        return scale != NULL && scales_has_number(scale, mark->number);
+    case MARK(PASSED):
+    case MARK(FAILED):
+        return scale != NULL && scale->has_pass;
+    case MARK(DEBT):
+        return use == MARKS_OF_LESSON;
+    case MARK(NOT_ASSESSED):
+    case MARK(EXEMPT):
+        return use == MARKS_FINAL;
+    default:
+        return false; /* Of a later level. */
+    }
+}
+
+bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t grade,
+    const Zhurnal__V1__Mark *mark, enum marks_use use)
+{
+    if (grade == 1 || !subject->subject.marked) {
+        return judge_refuse(j, RULE_NOT_MARKED);
+    }
+    const struct scale *scale = scales_find(subject->subject.scale, j->level);
+    return (mark != NULL && is_on_scale(mark, scale, use)) || judge_refuse(j, RULE_NOT_ON_SCALE);
+}

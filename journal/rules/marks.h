@@ -1,0 +1,20 @@
+/* What marks of lessons and final marks have in common. */
+#ifndef JOURNAL_RULES_MARKS_H
+#define JOURNAL_RULES_MARKS_H
+
+#include "journal/rules/lessons.h"
+
+enum marks_use {
+    MARKS_OF_LESSON, /* «.» for a debt too. */
+    MARKS_FINAL,     /* н/а and осв. too. */
+};
+
+/* False, with the entry refused: nobody marks this subject or this pupil, or the mark is not on the
+ * subject's scale. */
+bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t grade,
+    const Zhurnal__V1__Mark *mark, enum marks_use use);
+
+/* Of the class that the pupil is in on that day; 0: of none. */
+uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day);
+
+#endif

@@ -1,0 +1,51 @@
+/* The mean of a pupil's marks in a subject, with which a final mark is compared. In whole numbers:
+ * all nodes must agree. */
+#ifndef JOURNAL_RULES_MEANS_H
+#define JOURNAL_RULES_MEANS_H
+
+#include "journal/facts/tally.h"
+#include "journal/rules/judge.h"
+#include "proto/words/scales.h"
+
+/* What a page has in the days of a period, before this entry. */
+struct means_sums {
+    uint64_t page;
+    uint32_t first_day, last_day;
+    struct tally_list pupils;
+    struct means_sums *next; /* In its bucket. */
+};
+
+/* The pages on which a pupil may have marks. */
+struct means_page {
+    uint64_t page, subject, year;
+};
+struct means_pupil {
+    uint64_t pupil;
+    uint64_t changes; /* facts->changes at that time. */
+    struct means_page *pages;
+    size_t count, room;
+    struct means_pupil *next;
+};
+
+/* What the final marks of an entry were compared with. They are those of a whole class, or of all
+ * subjects of a pupil, so the next one mostly asks for the same. */
+struct means {
+    struct means_sums **sums; /* A hash table; NULL: there are none yet. */
+    struct means_pupil *pupils;
+};
+
+struct mean {
+    uint32_t count;       /* Marks of all kinds, debts not counted. */
+    uint32_t sum, weight; /* Of the numbers among them. */
+    bool of_lessons;      /* Otherwise of the final marks of a year's periods, or of nothing. */
+};
+
+/* Of a quarter, trimester or half-year: the marks of its days, on all pages that the pupil has been
+ * on, and those brought from elsewhere. Of a year: its final marks. */
+struct mean means_of(
+    struct judgement *judgement, uint64_t pupil, uint64_t subject, const struct fact *period);
+
+/* Whether a final mark is farther from the mean than its scale allows without a warning. */
+bool means_is_far(const struct mean *mean, uint32_t number, const struct scale *scale);
+
+#endif

@@ -1,0 +1,115 @@
+#include "journal/rules/page_changed.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+static bool is_after(const struct fact *fact, uint64_t seen_index)
+{
+    return fact->index > seen_index || fact->gone_index > seen_index;
+}
+
+/* ---- lessons ---- */
+
+static bool lesson_changed(struct facts *facts, uint64_t lesson, uint64_t seen_index)
+{
+    const struct fact_list list = facts_of(facts, ROW_LESSON, lesson, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (is_after(&list.at[i], seen_index)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool day_changed(struct facts *facts, struct fact_list day, uint64_t seen_index)
+{
+    for (size_t i = 0; i < day.count; i++) {
+        if (day.at[i].kind == KIND(LESSON_HELD) &&
+            lesson_changed(facts, day.at[i].lesson.lesson, seen_index)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool lessons_changed(
+    struct facts *facts, uint64_t page, const struct fact *period, uint64_t seen_index)
+{
+    struct days days;
+    struct fact_list held;
+    uint32_t day;
+    bool changed = false;
+    days_open(&days, facts, page, period->period.first_day, period->period.last_day);
+    while (!changed && days_next(&days, &day, &held)) {
+        changed = day_changed(facts, held, seen_index);
+    }
+    days_close(&days);
+    return changed;
+}
+
+/* ---- final marks ---- */
+
+/* A merge, or its void, changes whose marks the page shows. */
+static bool merges_changed(struct facts *facts, uint64_t pupil, uint64_t seen_index)
+{
+    if (facts->until_level_9) {
+        return false;
+    }
+    const struct fact_list list = facts_of(facts, ROW_MERGES, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (is_after(fact, seen_index) &&
+            (merges_kept(facts, fact->merge.person) == pupil || fact->merge.dropped == pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool finals_changed(
+    struct facts *facts, const struct fact_row *row, uint64_t period, uint64_t seen_index)
+{
+    const struct fact_list list = facts_row(facts, row);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].final.period == period && is_after(&list.at[i], seen_index)) {
+            return true;
+        }
+    }
+    return merges_changed(facts, row->a, seen_index);
+}
+
+static bool results_changed(
+    struct facts *facts, const struct fact *page, uint64_t period, uint64_t seen_index)
+{
+    struct fact_row row = {.school = facts->school, .kind = ROW_FINALS, .b = page->page.subject};
+    if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        row.a = page->page.owner;
+        return finals_changed(facts, &row, period, seen_index);
+    }
+    bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
+    const struct fact_list members =
+        facts_of(facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
+    for (size_t i = 0; i < members.count; i++) {
+        const struct fact *fact = &members.at[i];
+        bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
+            fact->kind == KIND(GROUP_JOINED);
+        row.a = is_move ? fact->move.pupil : 0;
+        if (is_move && finals_changed(facts, &row, period, seen_index)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool page_changed(
+    struct facts *facts, uint64_t page, const struct fact *period, uint64_t seen_index)
+{
+    const struct fact *opened =
+        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    bool has_lessons = period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+    return (has_lessons && lessons_changed(facts, page, period, seen_index)) ||
+        (opened != NULL && results_changed(facts, opened, period->period.period, seen_index));
+}

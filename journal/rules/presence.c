@@ -1,0 +1,97 @@
+#include "journal/rules/presence.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+
+static uint32_t later_of(uint32_t a, uint32_t b)
+{
+    return a > b ? a : b;
+}
+
+/* The summer between two years belongs to the first one: its pupils wait to be moved up. */
+static bool is_past_year(struct facts *facts, uint64_t year, uint32_t today)
+{
+    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    uint32_t own_first_day = UINT32_MAX, newest_first_day = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(SCHOOL_YEAR_OPENED) || fact->gone_index != 0) {
+            continue;
+        }
+        if (fact->year.year == year) {
+            own_first_day = fact->year.first_day;
+        } else if (fact->year.first_day <= today) {
+            newest_first_day = later_of(newest_first_day, fact->year.first_day);
+        }
+    }
+    return own_first_day < newest_first_day;
+}
+
+static bool is_past_class(struct facts *facts, uint64_t class_id, uint32_t today)
+{
+    const struct fact_list list = facts_of(facts, ROW_CLASS, class_id, 0);
+    const struct fact *closed = people_in_force(list, KIND(CLASS_CLOSED));
+    const struct fact *formed = people_in_force(list, KIND(CLASS_FORMED));
+    return (closed != NULL && closed->day < today) ||
+        (formed != NULL && is_past_year(facts, formed->class_formed.year, today));
+}
+
+static bool is_past_page(struct facts *facts, uint64_t page, uint32_t today)
+{
+    const struct fact *opened =
+        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    return opened != NULL && is_past_year(facts, opened->page.year, today);
+}
+
+/* A pupil's class changes only on the days of his moves. */
+static bool has_class(struct facts *facts, uint64_t pupil, uint32_t today)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *enrolled =
+            people_enrolment_in(facts, list, later_of(today, list.at[i].day));
+        if (enrolled != NULL && !is_past_class(facts, enrolled->move.to, today)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool keeps_here(
+    struct facts *facts, uint64_t person, const struct fact *fact, uint32_t today)
+{
+    switch (fact->kind) {
+    case KIND(ROLE_GRANTED):
+    case KIND(ACTING_HEAD_APPOINTED):
+        return people_role(facts, person, fact->role.role, later_of(today, fact->role.from_day)) !=
+            NULL;
+    case KIND(TEACHING_ASSIGNED):
+        return !is_past_page(facts, fact->post.of, today) &&
+            people_teaching(facts, person, fact->post.of, later_of(today, fact->post.from_day)) !=
+            NULL;
+    case KIND(CLASS_TEACHER_ASSIGNED):
+        return !is_past_class(facts, fact->post.of, today) &&
+            people_class_teacher(
+                facts, person, fact->post.of, later_of(today, fact->post.from_day)) != NULL;
+    case KIND(SUBSTITUTION_SET):
+        return fact->substitution.substitute == person &&
+            (fact->substitution.to_day == 0 || fact->substitution.to_day >= today);
+    case KIND(GUARDIAN_LINKED):
+        return people_guardian(facts, person, fact->guardian.pupil, later_of(today, fact->day)) !=
+            NULL &&
+            has_class(facts, fact->guardian.pupil, today);
+    default:
+        return false;
+    }
+}
+
+bool presence_in_school(struct facts *facts, uint64_t person, uint32_t today)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].gone_index == 0 && keeps_here(facts, person, &list.at[i], today)) {
+            return true;
+        }
+    }
+    return has_class(facts, person, today);
+}

@@ -1,0 +1,261 @@
+#include "journal/rules/records.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/rules/locks.h"
+
+/* ---- pages ---- */
+
+static void add_pages_of(struct facts *facts, uint64_t owner, struct merges_list *pages)
+{
+    for (size_t i = 0; i < pages->count; i++) {
+        if (pages->at[i].page.owner == owner) {
+            return;
+        }
+    }
+    const struct fact_list list = facts_of(facts, ROW_PAGES_OF, owner, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].gone_index == 0) {
+            merges_append(facts, pages, &list.at[i]);
+        }
+    }
+}
+
+/* A pupil keeps the marks of an enrolment that was voided, so such moves count too. */
+static void add_pages(struct facts *facts, uint64_t pupil, struct merges_list *pages)
+{
+    const struct fact_list moves = merges_moves_of(facts, pupil);
+    for (size_t i = 0; i < moves.count; i++) {
+        uint64_t owner = people_entered(&moves.at[i]);
+        if (owner != 0) {
+            add_pages_of(facts, owner, pages);
+        }
+    }
+    add_pages_of(facts, pupil, pages);
+}
+
+/* The days of the pupil's first and last move. first is after last if there is none. */
+struct span {
+    uint32_t first, last;
+};
+
+static struct span span_of(struct fact_list moves)
+{
+    struct span span = {.first = UINT32_MAX};
+    for (size_t i = 0; i < moves.count; i++) {
+        const struct fact *fact = &moves.at[i];
+        if (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
+            fact->kind == KIND(PUPIL_LEFT)) {
+            span.first = fact->day < span.first ? fact->day : span.first;
+            span.last = fact->day > span.last ? fact->day : span.last;
+        }
+    }
+    return span;
+}
+
+/* ---- lessons ---- */
+
+struct search {
+    uint64_t person;
+    facts_each_cb each;
+    void *arg;
+};
+
+/* Gives all facts of the page's lessons from that day on. */
+static bool scan_lessons(
+    struct facts *facts, uint64_t page, uint32_t first_day, facts_each_cb each, void *arg)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    bool goes_on = true;
+    days_open(&days, facts, page, first_day, UINT32_MAX);
+    while (goes_on && days_next(&days, &day, &list)) {
+        for (size_t i = 0; goes_on && i < list.count; i++) {
+            const struct fact *fact = &list.at[i];
+            goes_on = fact->kind != KIND(LESSON_HELD) || fact->gone_index != 0 ||
+                facts_scan(facts, ROW_LESSON, fact->lesson.lesson, each, arg);
+        }
+    }
+    days_close(&days);
+    return goes_on;
+}
+
+static bool give_own(void *arg, const struct fact *fact)
+{
+    const struct search *s = arg;
+    struct fact copy = *fact;
+    uint64_t *fields[MERGES_FIELDS_MAX];
+    return fact->gone_index != 0 || merges_fields(&copy, fields) == 0 || *fields[0] != s->person ||
+        s->each(s->arg, fact);
+}
+
+bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg)
+{
+    struct search search = {.person = pupil, .each = each, .arg = arg};
+    struct merges_list pages = {0};
+    uint32_t first_day = span_of(merges_moves_of(facts, pupil)).first;
+    bool goes_on = true;
+    add_pages(facts, pupil, &pages);
+    for (size_t i = 0; goes_on && i < pages.count; i++) {
+        goes_on = scan_lessons(facts, pages.at[i].page.page, first_day, give_own, &search);
+    }
+    return goes_on;
+}
+
+/* ---- final marks ---- */
+
+bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool goes_on = true;
+    facts_walk_open(&walk, facts, ROW_FINALS, pupil, 0);
+    while (goes_on && facts_walk_next(&walk, &row, &list)) {
+        for (size_t i = 0; goes_on && i < list.count; i++) {
+            goes_on = list.at[i].gone_index != 0 || each(arg, &list.at[i]);
+        }
+    }
+    facts_walk_close(&walk);
+    return goes_on;
+}
+
+static bool is_final_mark(const struct fact *fact)
+{
+    return fact->gone_index == 0 && fact->final.mark_kind != 0 && !fact->final.of_lessons;
+}
+
+struct comparing {
+    struct facts *facts;
+    struct search search;
+};
+
+static bool give_clashing(void *arg, const struct fact *fact)
+{
+    const struct comparing *c = arg;
+    const struct fact_list list =
+        facts_of(c->facts, ROW_FINALS, c->search.person, fact->final.subject);
+    for (size_t i = 0; is_final_mark(fact) && i < list.count; i++) {
+        if (is_final_mark(&list.at[i]) && list.at[i].final.period == fact->final.period) {
+            return c->search.each(c->search.arg, fact);
+        }
+    }
+    return true;
+}
+
+bool records_clashing(
+    struct facts *facts, uint64_t person, uint64_t dropped, facts_each_cb each, void *arg)
+{
+    struct comparing comparing = {facts, {.person = person, .each = each, .arg = arg}};
+    return records_of_periods(facts, dropped, give_clashing, &comparing);
+}
+
+/* ---- the person ---- */
+
+/* Who has chosen a password may have signed a diary, or subscribed to notices. */
+static bool has_signed_in(struct facts *facts, uint64_t person)
+{
+    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (!list.at[i].credential.one_time) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* While a merge stood, the kept id may have got marks on pages on which it is not by itself. */
+static bool was_ever_kept(struct facts *facts, uint64_t person)
+{
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(PERSONS_MERGED)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool records_keep_person(struct facts *facts, uint64_t person)
+{
+    return merges_name(facts, person) || was_ever_kept(facts, person) ||
+        has_signed_in(facts, person) ||
+        people_in_force(facts_of(facts, ROW_PERSON, person, 0), KIND(ABSENCE_EXCUSED)) != NULL ||
+        people_in_force(facts_of(facts, ROW_PAGES_OF, person, 0), KIND(PAGE_OPENED)) != NULL;
+}
+
+/* ---- what a teacher has written ---- */
+
+static bool is_by_another(void *arg, const struct fact *fact)
+{
+    return fact->author != *(const uint64_t *)arg;
+}
+
+static bool has_author(struct fact_list list, uint64_t person)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].author == person) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_given_final_mark(struct facts *facts, uint64_t person, const struct fact *opened)
+{
+    uint64_t subject = opened->page.subject;
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return has_author(facts_of(facts, ROW_FINALS, opened->page.owner, subject), person);
+    }
+    bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
+    const struct fact_list members =
+        facts_of(facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
+    for (size_t i = 0; i < members.count; i++) {
+        if (people_entered(&members.at[i]) != 0 &&
+            has_author(facts_of(facts, ROW_FINALS, members.at[i].move.pupil, subject), person)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool records_has_written(struct facts *facts, uint64_t person, uint64_t page)
+{
+    const struct fact_list list = facts_of(facts, ROW_PAGE, page, 0);
+    const struct fact *opened = people_in_force(list, KIND(PAGE_OPENED));
+    return has_author(list, person) || !scan_lessons(facts, page, 0, is_by_another, &person) ||
+        (opened != NULL && has_given_final_mark(facts, person, opened));
+}
+
+/* ---- locks ---- */
+
+bool records_locked(
+    struct judgement *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg)
+{
+    const struct fact_list moves = merges_moves_of(j->facts, dropped);
+    const struct fact_list years = facts_of(j->facts, ROW_YEARS, 0, 0);
+    struct span span = span_of(moves);
+    struct merges_list pages = {0};
+    bool goes_on = true;
+    if (people_enrolment_in(j->facts, moves, UINT32_MAX) != NULL) {
+        span.last = UINT32_MAX;
+    }
+    add_pages(j->facts, person, &pages);
+    add_pages(j->facts, dropped, &pages);
+    for (size_t i = 0; goes_on && i < pages.count; i++) {
+        const struct fact *opened = &pages.at[i];
+        for (size_t k = 0; goes_on && k < years.count; k++) {
+            const struct fact *period = &years.at[k];
+            bool concerns = period->kind == KIND(PERIOD_DEFINED) && period->gone_index == 0 &&
+                period->period.year == opened->page.year && period->period.last_day >= span.first &&
+                period->period.first_day <= span.last;
+            goes_on = !concerns ||
+                locks_of_period(j, opened->page.page, period->period.period) != LOCK_SHUT ||
+                each(arg, opened, period);
+        }
+    }
+    return goes_on;
+}

@@ -1,0 +1,32 @@
+/* What the journal holds about one person: for removing a person, for merging two, and for the
+ * preview of a merge. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_RULES_RECORDS_H
+#define JOURNAL_RULES_RECORDS_H
+
+#include "journal/rules/judge.h"
+
+/* Each function gives facts in force until each() returns false, and then returns false itself. */
+
+/* The pupil's marks, absences and comments, on the pages of every class and group that the pupil
+ * was ever in. */
+bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg);
+/* The pupil's final marks, and the marks that were brought from elsewhere. */
+bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg);
+/* The final marks of `dropped` for whose subject and period `person` has one too. */
+bool records_clashing(
+    struct facts *facts, uint64_t person, uint64_t dropped, facts_each_cb each, void *arg);
+
+/* Whether the person was merged, has chosen a password, or has an excused absence or an own page.
+ */
+bool records_keep_person(struct facts *facts, uint64_t person);
+/* Whether the person has written on the page: a lesson, anything at a lesson, a plan or a final
+ * mark. */
+bool records_has_written(struct facts *facts, uint64_t person, uint64_t page);
+
+/* The pages of both ids that are locked for a period in which `dropped` was a pupil. It does not
+ * matter whether the two are merged already. j needs only its facts, level and today. */
+typedef bool (*records_locked_cb)(void *arg, const struct fact *opened, const struct fact *period);
+bool records_locked(
+    struct judgement *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg);
+
+#endif

@@ -1,0 +1,64 @@
+#include "journal/rules/references.h"
+
+#include "journal/entry/kind.h"
+#include "journal/rules/imports.h"
+
+static bool is_other_event(const struct fact *fact, const struct fact *than)
+{
+    return fact->index != than->index || fact->event != than->event;
+}
+
+/* Corrected works stand in the row of their page for readers alone. */
+bool references_in_row(
+    struct judgement *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
+{
+    /* A merge may hide an enrolment, and its void shows it again. */
+    const struct fact_list list = facts_stored(
+        j->facts, &(struct fact_row){.school = j->facts->school, .kind = kind, .a = id});
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].gone_index == 0 && list.at[i].kind != KIND(WORK_SET) &&
+            is_other_event(&list.at[i], fact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t work)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_LESSON, lesson, 0);
+    uint64_t actor = j->entry->draft->actor->person;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_of_another = j->is_import
+            ? !imports_made(fact)
+            : fact->author != actor && fact->author != j->replaced->author;
+        if (fact->kind == KIND(MARK_SET) && fact->gone_index == 0 && is_of_another &&
+            (work == 0 || fact->mark.work == work)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_end(struct judgement *j, const struct fact *begun)
+{
+    const struct fact_list list = event_table_first_row(j->facts, begun);
+    bool is_later = false;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        const struct event_row *row = event_table_find(fact->kind);
+        if (fact->gone_index == 0 && is_later && row != NULL && row->ends != NULL &&
+            row->ends(fact, begun)) {
+            return true;
+        }
+        is_later = is_later || !is_other_event(fact, begun);
+    }
+    return false;
+}
+
+bool references_exist(struct judgement *j, const struct fact *fact)
+{
+    const struct event_row *row = event_table_find(fact->kind);
+    return row->is_referred_to != NULL ? row->is_referred_to(j, fact) : has_end(j, fact);
+}

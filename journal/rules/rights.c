@@ -1,0 +1,162 @@
+#include "journal/rules/rights.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+enum { LEVEL_OF_SYSTEM = 4 };
+
+/* ---- roles ---- */
+
+/* Any post of this kind that the person has, or had: which page it opens is asked for each event.
+ */
+static bool had_post(struct fact_list list, uint16_t kind, uint64_t person)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == kind && fact->gone_index == 0 &&
+            (kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
+            (kind != KIND(GUARDIAN_LINKED) || fact->guardian.guardian == person)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
+{
+    if (role == ROLE(SUBJECT_TEACHER)) { /* Of nearly all entries. */
+        return facts_first(j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) != NULL;
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    switch (role) {
+    case ROLE(HEAD):
+    case ROLE(DEPUTY):
+    case ROLE(SECRETARY):
+    case ROLE(TECH):
+        return people_role(j->facts, person, role, j->today) != NULL;
+    case ROLE(CLASS_TEACHER):
+        return had_post(list, KIND(CLASS_TEACHER_ASSIGNED), person);
+    case ROLE(SUBSTITUTE):
+        return had_post(list, KIND(SUBSTITUTION_SET), person);
+    case ROLE(PUPIL):
+        return people_enrolment(j->facts, person, j->today) != NULL;
+    case ROLE(GUARDIAN):
+        return had_post(list, KIND(GUARDIAN_LINKED), person);
+    case ROLE(SYSTEM):
+        return person == 0;
+    default:
+        return false;
+    }
+}
+
+/* From level 4 on a front end records some events itself: nobody acts in the role SYSTEM. */
+static bool is_system(const struct judgement *j, const Zhurnal__V1__Actor *actor)
+{
+    return j->level >= LEVEL_OF_SYSTEM && (int)actor->role == ROLE(SYSTEM);
+}
+
+/* The bit of a certificate that writes without a person; 0: a front end's. */
+static uint32_t bit_of(const struct judgement *j)
+{
+    switch ((int)j->entry->principal->kind) {
+    case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER:
+        return BY_FOUNDER;
+    case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR:
+        return BY_OPERATOR;
+    case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_NODE:
+        return BY_NODE;
+    default:
+        return 0;
+    }
+}
+
+bool rights_check_actor(struct judgement *j)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    if (bit_of(j) != 0) {
+        return actor == NULL || judge_refuse(j, RULE_ACTOR_NOT_EXPECTED);
+    }
+    return (actor != NULL && (actor->person != 0 || is_system(j, actor)) && actor->role > 0 &&
+               (int)actor->role <= ROLE(SYSTEM)) ||
+        judge_refuse(j, RULE_ACTOR_MISSING);
+}
+
+bool rights_check_role(struct judgement *j)
+{
+    uint32_t certificate = bit_of(j);
+    if (certificate != 0) {
+        return (j->row->by & certificate) != 0 || judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    uint32_t role = (uint32_t)actor->role;
+    if ((j->row->by & 1U << role) == 0 && !j->is_import) {
+        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    return holds_role(j, actor->person, role) ||
+        judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor->person);
+}
+
+bool rights_to_pupil(struct judgement *j, uint64_t pupil)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    const struct fact *enrolled = people_enrolment(j->facts, pupil, j->today);
+    uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
+    return (int)actor->role != ROLE(CLASS_TEACHER) ||
+        (class_id != 0 &&
+            people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL) ||
+        judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+}
+
+/* ---- since when ---- */
+
+static bool held_of(const struct fact *fact, uint32_t day)
+{
+    switch (fact->kind) {
+    case KIND(TEACHING_ASSIGNED):
+        return fact->post.from_day <= day;
+    case KIND(SUBSTITUTION_SET):
+        return fact->substitution.from_day <= day;
+    default:
+        return true; /* A correction keeps the day. */
+    }
+}
+
+int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day)
+{
+    const struct fact_list list = event_table_first_row(j->facts, fact);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *before = &list.at[i - 1];
+        if (before->gone_index == fact->index && before->gone_event == fact->event &&
+            before->kind == fact->kind && held_of(before, day)) {
+            fact = before;
+        }
+    }
+    return fact->recorded_at_ms;
+}
+
+/* ---- lessons ---- */
+
+bool rights_to_lesson(
+    struct judgement *j, const struct rights_place *place, struct rights_grant *grant)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    bool holds_page = false;
+    const struct fact *right;
+    if ((int)actor->role == ROLE(SUBSTITUTE)) {
+        right = people_substitution(j->facts, actor->person, place->page, place->day, place->slot);
+    } else {
+        /* Who holds the page today may write to all its lessons, also to those of others before
+         * him. */
+        holds_page = people_teaching(j->facts, actor->person, place->page, j->today) != NULL;
+        right = people_teaching(j->facts, actor->person, place->page, place->day);
+    }
+    if (right == NULL && !holds_page) {
+        return judge_refuse_about(j, RULE_NOT_OWN_PAGE, place->page);
+    }
+    grant->until_limit = !holds_page;
+    grant->since_ms = right != NULL ? rights_since_ms(j, right, place->day) : 0;
+    return true;
+}

@@ -1,0 +1,38 @@
+/* Who may do what, as the journal itself says it. */
+#ifndef JOURNAL_RULES_RIGHTS_H
+#define JOURNAL_RULES_RIGHTS_H
+
+#include "journal/rules/judge.h"
+
+/* Whether the entry names a person and a role where a front end sends it, and nobody where founder,
+ * operator or a node does. Otherwise it is refused. */
+bool rights_check_actor(struct judgement *j);
+
+/* Whether the actor may record events of this kind at all: the role that the request names must be
+ * one of those, and the journal must hold it for the person today. Otherwise the entry is refused.
+ */
+bool rights_check_role(struct judgement *j);
+
+/* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
+bool rights_to_pupil(struct judgement *j, uint64_t pupil);
+
+/* When it was first recorded that the right, the page or the enrolment holds of that day: its
+ * corrections do not begin it anew. */
+int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day);
+
+/* The right to write to one lesson. */
+struct rights_place {
+    uint64_t page;
+    uint32_t day;
+    uint8_t slot; /* 0: not of one lesson alone. */
+};
+struct rights_grant {
+    int64_t since_ms; /* When the right of that day was recorded; 0: there was none. */
+    bool until_limit; /* It ends when the event's time limit has passed. */
+};
+/* False, with the entry refused: the actor neither holds the page, nor held it or substituted on
+ * that day. */
+bool rights_to_lesson(
+    struct judgement *j, const struct rights_place *place, struct rights_grant *grant);
+
+#endif

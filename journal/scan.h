@@ -1,0 +1,37 @@
+/* Looks for damage in the tables of a journal, part by part (sums.h). What it finds shows in
+ * journal_is_damaged().
+ *
+ * Threads: any. A struct scan belongs to one at a time. */
+#ifndef JOURNAL_SCAN_H
+#define JOURNAL_SCAN_H
+
+#include "journal/journal.h"
+
+/* Begins as zeros. */
+struct scan {
+    uint64_t rounds;  /* That are complete. */
+    bool reads_ahead; /* The caller sets it when the pages are not in memory. */
+    unsigned table;   /* Private, like the next field. */
+    uint64_t part;
+};
+
+/* True if every part was checked since the journal was opened. */
+bool scan_has_checked_all(const struct journal *journal);
+
+/* How many were not. */
+size_t scan_count_unchecked(const struct journal *journal);
+
+/* The same question for the parts that belong to one school, and their check. */
+bool scan_has_checked_school(const struct journal *journal, uint64_t school);
+void scan_school(struct journal *journal, uint64_t school);
+
+/* Checks one of the parts that were not. Returns the bytes that it has read. */
+uint64_t scan_unchecked(struct journal *journal);
+
+/* Checks the next part of the round. Returns the bytes that it has read. */
+uint64_t scan_next(struct scan *scan, struct journal *journal);
+
+/* One whole round. False: the journal is damaged. */
+bool scan_all(struct journal *journal);
+
+#endif

@@ -1,0 +1,135 @@
+#include "journal/scrub.h"
+
+#include "journal/coverage.h"
+#include "proto/codec/wire.h"
+#include "proto/proof/erased.h"
+#include "storage/log_scrub.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { ENTRY_DRAFT = 1, DRAFT_EVENTS = 4, SCAN_RECORDS = 4000, SCAN_BYTES = 1 << 20 };
+
+/* ---- is it due? ---- */
+
+int scrub_due(const struct log *log, struct journal *journal, uint64_t *act)
+{
+    struct txn txn;
+    txn_begin_read(&txn, &journal->views.env);
+    const uint64_t newest = coverage_newest_act(&txn, journal);
+    txn_abort(&txn);
+    *act = txn.status == STATUS_OK && newest > log_scrubbed(log) ? newest : 0;
+    return txn.status;
+}
+
+static bool has_act(const struct record *record)
+{
+    struct bytes draft;
+    struct bytes act;
+    struct wire_field field;
+    if (!record_is_entry(record->kind) || !wire_first(record->payload, ENTRY_DRAFT, &draft)) {
+        return false;
+    }
+    struct wire_reader reader = wire_reader_of(draft);
+    while (wire_next(&reader, &field)) {
+        if (field.number == DRAFT_EVENTS && field.type == WIRE_BYTES &&
+            wire_first(field.bytes, ZHURNAL__V1__EVENT__KIND_TEXTS_ERASED, &act)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool scrub_may_become_due(const struct log *log, uint64_t applied)
+{
+    struct log_bounds bounds;
+    const uint64_t scrubbed = log_scrubbed(log);
+    uint64_t next = (applied > scrubbed ? applied : scrubbed) + 1;
+    bool reads = log_flushed(log, &bounds) == STATUS_OK;
+    bool found = false;
+    while (reads && !found && next <= bounds.committed) {
+        struct record *records;
+        size_t count;
+        /* A damaged record ends the search: it would end the scrub too. */
+        reads = log_read_from(log, next, SCAN_RECORDS, SCAN_BYTES, &records, &count) == STATUS_OK &&
+            count > 0;
+        for (size_t i = 0; i < count && !found && next <= bounds.committed; i++, next++) {
+            found = has_act(&records[i]);
+        }
+        free(records);
+    }
+    return found;
+}
+
+/* ---- the copy ---- */
+
+struct eraser {
+    struct scrub *scrub;
+    struct txn views;
+    struct arena arena;
+    struct coverage_parts parts; /* Of the present record. */
+    struct buffer payload;       /* The same. */
+};
+
+static bool is_covered(void *context, size_t part)
+{
+    const struct eraser *eraser = context;
+    return coverage_of_part(&eraser->parts, part) == COVERAGE_ERASED;
+}
+
+static int erase(void *arg, struct record *record, struct error *err)
+{
+    struct eraser *eraser = arg;
+    struct scrub *scrub = eraser->scrub;
+    if (record->index >= scrub->act || !record_is_entry(record->kind)) {
+        return STATUS_OK; /* An act covers only entries before it. */
+    }
+    size_t count = 0;
+    arena_reuse(&eraser->arena);
+    buffer_clear(&eraser->payload);
+    int status =
+        coverage_of_record(&eraser->views, scrub->journal, record, &eraser->arena, &eraser->parts);
+    if (status == STATUS_OK && eraser->parts.most == COVERAGE_ERASED) {
+        const struct erased_order order = {.payload = record->payload,
+            .is_erased = record->kind == RECORD_ERASED,
+            .covers = is_covered,
+            .context = eraser};
+        status = erased_make(&order, &eraser->payload, &count);
+    }
+    if (status != STATUS_OK) {
+        return error_set(err, status,
+            "the texts of the entry at index %" PRIu64 " cannot be erased: %s", record->index,
+            status == STATUS_MALFORMED
+                ? "no node writes an entry in that form. Check the log with zhurnalctl verify"
+                : status_text(status));
+    }
+    if (count > 0) {
+        record->kind = RECORD_ERASED;
+        record->payload = buffer_bytes(&eraser->payload);
+        scrub->records++;
+        scrub->parts += count;
+    }
+    return STATUS_OK;
+}
+
+static void tell_progress(void *arg, uint64_t done, uint64_t total)
+{
+    const struct scrub *scrub = ((const struct eraser *)arg)->scrub;
+    if (scrub->progress != NULL) {
+        scrub->progress(scrub->arg, done, total);
+    }
+}
+
+int scrub_copy(struct scrub *scrub, struct error *err)
+{
+    struct eraser eraser = {.scrub = scrub};
+    const struct log_scrub order = {
+        .scrubbed = scrub->act, .change = erase, .progress = tell_progress, .arg = &eraser};
+    arena_init(&eraser.arena, JOURNAL_ARENA_LIMIT);
+    txn_begin_read(&eraser.views, &scrub->journal->views.env);
+    int status = log_scrub_copy(scrub->log, &order, err);
+    txn_abort(&eraser.views);
+    arena_reset(&eraser.arena);
+    buffer_deinit(&eraser.payload);
+    return status;
+}

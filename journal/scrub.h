@@ -1,0 +1,32 @@
+/* Carries out the acts of erasure on a log: the parts that they cover (coverage.h) lose their text
+ * in a copy of it (storage/log_scrub.h). docs/internals/erasure.md says how and why.
+ *
+ * Threads: the one that writes the log. Nothing else may use the log or write the views. */
+#ifndef JOURNAL_SCRUB_H
+#define JOURNAL_SCRUB_H
+
+#include "journal/journal.h"
+
+/* Sets *act to the index of the newest act that the views have applied, if that is above the
+ * scrubbed index of the log, and otherwise to 0. Returns the status of the views. */
+int scrub_due(const struct log *log, struct journal *journal, uint64_t *act);
+
+/* True if a committed entry after the index `applied` and above the scrubbed index has a
+ * TextsErased, so that a scrub may be due when the views have caught up. This reads those records,
+ * and judges none. */
+bool scrub_may_become_due(const struct log *log, uint64_t applied);
+
+struct scrub {
+    struct log *log;
+    struct journal *journal;
+    uint64_t act;                                               /* From scrub_due(). */
+    void (*progress)(void *arg, uint64_t done, uint64_t total); /* In records. May be NULL. */
+    void *arg;
+    uint64_t records, parts; /* So many were changed and erased. */
+};
+
+/* log_scrub_copy() with all applied acts. It also fails with the status of the views, and with
+ * STATUS_MALFORMED if a covered part cannot be erased: err names its entry. */
+int scrub_copy(struct scrub *scrub, struct error *err);
+
+#endif

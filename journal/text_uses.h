@@ -1,0 +1,38 @@
+/* Which personal parts an event names, of which category they are, and whom they are about.
+ * coverage.h decides by it, so what it says of a released event must never change.
+ *
+ * Threads: those of the facts' transaction. Failures are the transaction's. */
+#ifndef JOURNAL_TEXT_USES_H
+#define JOURNAL_TEXT_USES_H
+
+#include "journal/journal.h"
+
+/* An event of the log, accepted or not. */
+struct text_event {
+    struct journal *journal;
+    struct facts *facts; /* Of the entry's school. */
+    uint64_t index;
+    struct bytes draft;
+    const Zhurnal__V1__Event *event;
+};
+
+/* One field of an event that names a part. */
+struct text_use {
+    uint32_t part;
+    uint32_t kind; /* Of the event. */
+    Zhurnal__V1__TextCategory category;
+    /* Whom the event is about, under the ids that were recorded: the pupil of a comment or of a
+     * corrected mark, the pupils of homework, the families that a message is for. Both lists may be
+     * empty. */
+    struct {
+        const uint64_t *at;
+        size_t count;
+    } persons[2];
+};
+
+/* `use` is borrowed for the call. */
+typedef void (*text_use_cb)(void *arg, const struct text_use *use);
+
+void text_uses_each(const struct text_event *event, text_use_cb each, void *arg);
+
+#endif

@@ -1,0 +1,86 @@
+/* Verifies a log offline: judges every record anew, with the code of the nodes, and compares hashes
+ * and verdicts with what a node says. It stops at the first difference and names its index.
+ *
+ *     verifier_open()  →  each record from index 1 on: verifier_take()  →  verifier_end()
+ *     for each further copy of the log: verifier_compare() from index 1 on
+ *     after each copy: verifier_check_erased()
+ *     verifier_close()
+ *
+ * A changed record is found even if its checksum was changed too: every leaf is part of the running
+ * digest, and of the next verdict of its school. An erased record is an exception: its leaf has the
+ * hash that it had before. It is compared with the other copies by its leaf in the school's tree.
+ *
+ * Threads: one. */
+#ifndef JOURNAL_VERIFIER_H
+#define JOURNAL_VERIFIER_H
+
+#include "journal/erased_check.h"
+#include "journal/files/file_rows.h"
+#include "journal/journal.h"
+
+struct verifier_counts {
+    uint64_t records, accepted, refused, duplicates;
+    uint64_t events, corrections, voids, late, extended, clock_resets; /* Of accepted entries. */
+    uint64_t recoveries; /* How often one node went on alone, perhaps without the newest entries. */
+    int64_t first_ms, last_ms; /* When the first and the last entry were recorded. */
+};
+
+struct verifier {
+    struct journal journal;
+    struct txn txn;
+    bool in_txn;
+    size_t batch; /* Records in the transaction. */
+    struct arena arena;
+    uint32_t group;
+    uint8_t (*leaves)[SHA256_SIZE]; /* Of index 1, 2 … */
+    size_t room;
+    struct buffer erased_indexes; /* Of the first copy, as uint64_t. */
+    struct erased_check erased;
+    struct erased_withheld withheld; /* Set it before a record of a running node is passed. */
+    struct verifier_counts counts;
+    uint8_t digest[SHA256_SIZE]; /* After verifier_end(). */
+    /* Set it after verifier_open(): no hashes are kept in memory, 32 bytes for each record. Then
+     * the log cannot be compared with other copies, only its digest, and erased parts are not
+     * checked. */
+    bool digest_only;
+    /* Set them after verifier_open(): each record of the first copy is passed on with the verdict
+     * that the rules give. It returns a status. May be NULL. */
+    int (*on_judged)(void *arg, const struct record *record, const struct verdict *verdict);
+    void *arg;
+    bool keep; /* Set it after verifier_end(): a node can go on with these tables. */
+};
+
+/* directory is empty, and the caller's to delete afterwards: the tables that judging needs are
+ * written there. It is borrowed. verifier may not move until it is closed. */
+int verifier_open(
+    struct verifier *verifier, const char *directory, uint32_t group, struct error *err);
+void verifier_close(struct verifier *verifier);
+
+/* said is the verdict that the copy has for a command; NULL: the copy has none. STATUS_OK;
+ * STATUS_CORRUPT: err names the first index that differs, which may be an earlier one;
+ * STATUS_UNIMPLEMENTED, STATUS_NO_MEMORY or STATUS_FULL: err says why it cannot be judged here. */
+int verifier_take(struct verifier *verifier, const struct record *record,
+    const struct verdict *said, struct error *err);
+/* False for an entry with a time that no leader stamps, and that the rules cannot count with.
+ * verifier_take() refuses it. */
+bool verifier_has_possible_time(const struct record *record);
+/* Adds the files of homework that the log has after the record which was taken last. */
+int verifier_list_files(struct verifier *verifier, struct stored_files *files, struct error *err);
+/* Ends the first copy. Fails as verifier_take() does. */
+int verifier_end(struct verifier *verifier, struct error *err);
+
+/* Compares a record of another copy, up to the last index that was taken. said as above. */
+int verifier_compare(struct verifier *verifier, const struct record *record,
+    const struct verdict *said, struct error *err);
+
+/* Tells which parts the copy that was read last lacks, and whether the acts of the first copy cover
+ * them. Only after verifier_end(). */
+int verifier_check_erased(
+    struct verifier *verifier, struct erased_findings *findings, struct error *err);
+
+/* Compares a running digest that a node has told. Only after verifier_end(), and for index 1 to the
+ * last. */
+int verifier_check_digest(const struct verifier *verifier, uint64_t index,
+    const uint8_t digest[SHA256_SIZE], struct error *err);
+
+#endif

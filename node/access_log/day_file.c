@@ -1,0 +1,201 @@
+#include "node/access_log/day_file.h"
+
+#include "base/civil_day.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { PIECE_SIZE = 64 << 10, DAY_DIGITS = 8, DECIMAL = 10, PRIVATE = 0600 };
+
+uint32_t day_file_day(int64_t time_ms)
+{
+    return civil_day_of_number(time_ms / READ_LINE_DAY_MS);
+}
+
+bool day_file_path(
+    char path[DIRECTORY_PATH_SIZE], const char *folder, uint32_t day, const char *suffix)
+{
+    int size = snprintf(path, DIRECTORY_PATH_SIZE, "%s/%08" PRIu32 "%s", folder, day, suffix);
+    return size > 0 && size < DIRECTORY_PATH_SIZE;
+}
+
+static int fail(struct error *err, const char *what, const char *path)
+{
+    int number = errno;
+    return error_set(err, number == ENOSPC || number == EDQUOT ? STATUS_FULL : STATUS_IO,
+        "cannot %s %s: %s", what, path, strerrordesc_np(number));
+}
+
+/* ---- the folder ---- */
+
+static uint32_t day_of_name(const char *name)
+{
+    bool has_digits = strspn(name, "0123456789") == DAY_DIGITS && name[DAY_DIGITS] == '\0';
+    uint32_t day = has_digits ? (uint32_t)strtoul(name, NULL, DECIMAL) : 0;
+    return civil_day_exists(day) ? day : 0;
+}
+
+static int is_day(const struct dirent *entry)
+{
+    return day_of_name(entry->d_name) != 0 && entry->d_type != DT_DIR;
+}
+
+static int by_name(const struct dirent **a, const struct dirent **b)
+{
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+int day_files_list(const char *folder, struct day_files *days, struct error *err)
+{
+    struct dirent **names;
+    *days = (struct day_files){0};
+    int count = scandir(folder, &names, is_day, by_name);
+    if (count < 0) {
+        return errno == ENOENT ? STATUS_OK : fail(err, "look into", folder);
+    }
+    days->at = calloc((size_t)count + 1, sizeof *days->at);
+    for (int i = 0; i < count; i++) {
+        if (days->at != NULL) {
+            days->at[days->count++] = day_of_name(names[i]->d_name);
+        }
+        free(names[i]);
+    }
+    free((void *)names);
+    return days->at != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+}
+
+int day_files_check_room(const char *path, uint64_t size, struct error *err)
+{
+    struct statvfs disk;
+    if (statvfs(path, &disk) != 0 || disk.f_blocks == 0) {
+        return STATUS_OK; /* The write will tell. */
+    }
+    return (uint64_t)disk.f_bavail * disk.f_frsize >= DAY_FILES_LEAVE + size
+        ? STATUS_OK
+        : error_set(err, STATUS_FULL, "the disk of %s has less than %d MiB left", path,
+              DAY_FILES_LEAVE >> 20);
+}
+
+/* ---- writing ---- */
+
+static bool write_all(int fd, struct bytes data)
+{
+    while (data.size > 0) {
+        ssize_t done = write(fd, data.data, data.size);
+        if (done < 0 && errno != EINTR) {
+            return false;
+        }
+        data = done > 0 ? bytes_of(data.data + done, data.size - (size_t)done) : data;
+    }
+    return true;
+}
+
+/* A torn last line gets its line end, so that it does not spoil the next one. */
+static bool append_to(int fd, struct bytes lines, bool mends, bool *was_empty)
+{
+    struct stat file;
+    char last = '\n';
+    if (fstat(fd, &file) != 0 || (file.st_size > 0 && pread(fd, &last, 1, file.st_size - 1) < 0)) {
+        return false;
+    }
+    *was_empty = file.st_size == 0;
+    return (last == '\n' || !mends || write_all(fd, bytes_of("\n", 1))) && write_all(fd, lines) &&
+        fdatasync(fd) == 0;
+}
+
+static int append(
+    const char *folder, uint32_t day, struct bytes lines, bool mends, struct error *err)
+{
+    const int flags = O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC;
+    char path[DIRECTORY_PATH_SIZE];
+    bool was_empty = false;
+    if (!day_file_path(path, folder, day, "")) {
+        return error_set(err, STATUS_TOO_LARGE, "the path %s is too long", folder);
+    }
+    int fd = open(path, flags, PRIVATE);
+    if (fd < 0 && errno == ENOENT && mends) {
+        int made = directory_make(folder, err);
+        if (made != STATUS_OK) {
+            return made;
+        }
+        fd = open(path, flags, PRIVATE);
+    }
+    if (fd < 0) {
+        return fail(err, "open", path);
+    }
+    int status = append_to(fd, lines, mends, &was_empty) ? STATUS_OK : fail(err, "write", path);
+    (void)close(fd);
+    return status == STATUS_OK && was_empty && directory_sync(folder) != STATUS_OK
+        ? fail(err, "flush", folder)
+        : status;
+}
+
+int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct error *err)
+{
+    return append(folder, day, lines, true, err);
+}
+
+int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err)
+{
+    return append(folder, day, data, false, err);
+}
+
+int day_file_replace(const char *path, const struct bytes *pieces, size_t count, struct error *err)
+{
+    char draft[DIRECTORY_PATH_SIZE + sizeof ".new"];
+    (void)snprintf(draft, sizeof draft, "%s.new", path);
+    int fd = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, PRIVATE);
+    if (fd < 0) {
+        return fail(err, "open", draft);
+    }
+    bool is_written = true;
+    for (size_t i = 0; is_written && i < count; i++) {
+        is_written = write_all(fd, pieces[i]);
+    }
+    is_written = is_written && fdatasync(fd) == 0 && rename(draft, path) == 0 &&
+        directory_sync_parent(path) == STATUS_OK;
+    int status = is_written ? STATUS_OK : fail(err, "write", path);
+    (void)close(fd);
+    if (!is_written) {
+        (void)unlink(draft);
+    }
+    return status;
+}
+
+/* ---- reading ---- */
+
+int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *end)
+{
+    uint8_t *piece = malloc(PIECE_SIZE);
+    bool is_inside = false; /* Of a line that is longer than a piece, which only damage makes. */
+    ssize_t got = 0;
+    *end = from;
+    while (piece != NULL && (got = pread(fd, piece, PIECE_SIZE, (off_t)from)) > 0) {
+        size_t at = 0;
+        for (const uint8_t *stop; (stop = memchr(piece + at, '\n', (size_t)got - at)) != NULL;) {
+            const struct bytes text = bytes_of(piece + at, (size_t)(stop - piece) - at);
+            struct read_line line;
+            if (!is_inside && read_line_parse(text, &line)) {
+                each(arg, &line, from + at);
+            }
+            is_inside = false;
+            at += text.size + 1;
+            *end = from + at;
+        }
+        if (at == 0 && got < PIECE_SIZE) {
+            break; /* The last line is torn, or is being written. */
+        }
+        is_inside = at == 0;
+        from += at > 0 ? at : PIECE_SIZE;
+    }
+    int status = piece == NULL ? STATUS_NO_MEMORY : got < 0 ? STATUS_IO : STATUS_OK;
+    free(piece);
+    return status;
+}

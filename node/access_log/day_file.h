@@ -1,0 +1,76 @@
+/* The files of the record of reads: one for each day in UTC, named YYYYMMDD, and beside a large one
+ * its index. Lines are only ever appended. What is no whole, valid line is skipped.
+ *
+ * Threads: any, but only one appends. All of it waits for the disk, so not the loop. */
+#ifndef NODE_ACCESS_LOG_DAY_FILE_H
+#define NODE_ACCESS_LOG_DAY_FILE_H
+
+#include "node/access_log/read_line.h"
+#include "storage/disk/directory.h"
+#include "storage/disk/reserve.h"
+
+#include <assert.h>
+
+#define DAY_FILES_FOLDER "reads"
+#define DAY_INDEX_SUFFIX ".index"
+
+enum {
+    /* No line is written with less free space. The log and the views need it for their reserves. */
+    DAY_FILES_LEAVE = 256 << 20,
+    DAY_INDEX_FROM = 256 << 10, /* A smaller file is read faster than an index. */
+};
+static_assert(DAY_FILES_LEAVE >= 4 * RESERVE_AHEAD, "both reserves can be made twice");
+
+uint32_t day_file_day(int64_t time_ms);
+/* suffix may be "". False: the path is too long. */
+bool day_file_path(
+    char path[DIRECTORY_PATH_SIZE], const char *folder, uint32_t day, const char *suffix);
+
+/* The days that have a file, in ascending order. A missing folder has none. Free `at`. */
+struct day_files {
+    uint32_t *at;
+    size_t count;
+};
+int day_files_list(const char *folder, struct day_files *days, struct error *err);
+
+/* STATUS_FULL: after size more bytes, the disk of path would have less than DAY_FILES_LEAVE. */
+int day_files_check_room(const char *path, uint64_t size, struct error *err);
+
+/* Appends whole lines of one day, and flushes them. Makes the folder if it is missing. */
+int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct error *err);
+/* The same for a copy: it takes any bytes, puts nothing before them, and makes no folder. */
+int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err);
+
+/* Replaces the file at path with these bytes, so that a power cut leaves the old or the new one. */
+int day_file_replace(const char *path, const struct bytes *pieces, size_t count, struct error *err);
+
+/* offset is where the line begins in its file. */
+typedef void (*day_line_cb)(void *arg, const struct read_line *line, uint64_t offset);
+
+/* Gives each line that begins at `from` or later. *end: where the last whole line ends. */
+int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *end);
+
+/* ---- the index: day_index.c ---- */
+
+/* What a line can be found by. Different things may have the same key. */
+uint32_t day_key_of_object(uint64_t school, enum read_object_kind kind, uint64_t id);
+uint32_t day_key_of_person(uint64_t person);
+uint32_t day_key_of_certificate(const char *certificate);
+uint32_t day_key_of_gaps(void);
+
+/* Writes the index of a day, unless the file is small or the index covers it. */
+int day_index_make(const char *folder, uint32_t day, struct error *err);
+
+struct day_search {
+    const uint32_t *keys;
+    size_t key_count;
+    day_line_cb each;
+    void *arg;
+};
+
+/* Gives each line that has one of the keys once, and may give other lines too. It reads the whole
+ * file if the index is missing or damaged. A missing file has no lines. */
+int day_file_search(
+    const char *folder, uint32_t day, const struct day_search *search, struct error *err);
+
+#endif

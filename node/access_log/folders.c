@@ -1,0 +1,309 @@
+#include "node/access_log/folders.h"
+
+#include "base/civil_day.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { COPY_PIECE = 8 << 20 };
+
+static bool goes_on(struct reads_wish wish)
+{
+    return wish.is_wanted == NULL || wish.is_wanted(wish.arg);
+}
+
+/* ---- all folders ---- */
+
+typedef int (*folder_cb)(void *arg, const char *folder, struct error *err);
+
+static int may_be_folder(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && entry->d_type != DT_REG;
+}
+
+static bool is_folder(const char *path)
+{
+    struct stat found;
+    return stat(path, &found) == 0 && S_ISDIR(found.st_mode);
+}
+
+/* Each of these two functions returns the first failure, and goes on after it. */
+static int each_below(
+    const char *parent, const char *except, folder_cb each, void *arg, struct error *err)
+{
+    struct dirent **names;
+    int count = scandir(parent, &names, may_be_folder, NULL);
+    int status = STATUS_OK;
+    if (count < 0) {
+        return errno == ENOENT || errno == ENOTDIR
+            ? STATUS_OK
+            : error_set(err, STATUS_IO, "cannot look into %s: %s", parent, strerrordesc_np(errno));
+    }
+    for (int i = 0; i < count; i++) {
+        char path[DIRECTORY_PATH_SIZE];
+        if (directory_join(path, parent, names[i]->d_name) == STATUS_OK &&
+            strcmp(path, except) != 0 && is_folder(path)) {
+            int own = each(arg, path, status == STATUS_OK ? err : NULL);
+            status = status == STATUS_OK ? own : status;
+        }
+        free(names[i]);
+    }
+    free((void *)names);
+    return status;
+}
+
+/* The node's own copy is left out. */
+static int each_folder(
+    const struct reads_folders *folders, folder_cb each, void *arg, struct error *err)
+{
+    const char *const parents[] = {folders->own, folders->copies};
+    int status = each(arg, folders->own, err);
+    for (size_t i = 0; i < 2 && parents[i][0] != '\0'; i++) {
+        int own =
+            each_below(parents[i], folders->copy, each, arg, status == STATUS_OK ? err : NULL);
+        status = status == STATUS_OK ? own : status;
+    }
+    return status;
+}
+
+/* ---- searching ---- */
+
+struct search {
+    struct found_reads *found;
+    struct reads_wish wish;
+    struct day_search day;
+};
+
+static void take_line(void *arg, const struct read_line *line, uint64_t offset)
+{
+    (void)offset;
+    found_add(arg, line);
+}
+
+/* Each line that the filter asks for has one of these keys. The first one is that of gaps. */
+static uint32_t *keys_of(const Zhurnal__Peer__V1__ScanReadsRequest *filter, size_t *count)
+{
+    uint32_t *keys = calloc(filter->n_objects + filter->n_readers + 3, sizeof *keys);
+    if (keys == NULL) {
+        return NULL;
+    }
+    *count = 0;
+    keys[(*count)++] = day_key_of_gaps();
+    keys[(*count)++] = day_key_of_object(0, READ_OBJECT_SCHOOL, 0);
+    if (filter->n_objects > 0 && filter->n_schools == 1) {
+        for (size_t i = 0; i < filter->n_objects; i++) {
+            keys[(*count)++] = day_key_of_object(filter->schools[0],
+                (enum read_object_kind)filter->objects[i]->kind, filter->objects[i]->id);
+        }
+    } else if (filter->n_readers > 0) {
+        for (size_t i = 0; i < filter->n_readers; i++) {
+            keys[(*count)++] = day_key_of_person(filter->readers[i]);
+        }
+    } else {
+        keys[(*count)++] = day_key_of_certificate(filter->certificate);
+    }
+    return keys;
+}
+
+/* Whether no line of this day can get onto the page that is asked for. */
+static bool is_off_page(struct found_reads *found, uint32_t day)
+{
+    const Zhurnal__Peer__V1__ScanReadsRequest *filter = found->filter;
+    if (filter->summary) {
+        return false;
+    }
+    found_sort(found);
+    return (filter->before_ms != 0 && filter->before_ms < filter->to_ms &&
+               day > day_file_day(filter->before_ms)) ||
+        (found->count == filter->limit &&
+            day < day_file_day(found->at[found->count - 1].line.time_ms));
+}
+
+static int search_folder(void *arg, const char *folder, struct error *err)
+{
+    const struct search *search = arg;
+    struct found_reads *found = search->found;
+    const uint32_t first = day_file_day(found->filter->from_ms);
+    const uint32_t last = day_file_day(found->filter->to_ms);
+    struct day_files days;
+    int status = day_files_list(folder, &days, err);
+    if (days.count > 0 && (found->first_day == 0 || days.at[0] < found->first_day)) {
+        found->first_day = days.at[0];
+    }
+    for (size_t i = days.count; i > 0 && status == STATUS_OK && found->status == STATUS_OK; i--) {
+        const uint32_t day = days.at[i - 1];
+        struct day_search asked = search->day;
+        if (!goes_on(search->wish)) {
+            status = error_set(err, STATUS_CANCELLED, "nobody waits for the answer");
+        } else if (day >= first && day <= last) {
+            /* Each page names the gaps of the whole period. */
+            asked.key_count = is_off_page(found, day) ? 1 : asked.key_count;
+            status = day_file_search(folder, day, &asked, err);
+        }
+    }
+    free(days.at);
+    return status;
+}
+
+int reads_folders_search(const struct reads_folders *folders, struct found_reads *found,
+    struct reads_wish wish, struct error *err)
+{
+    struct search search = {.found = found, .wish = wish, .day = {.each = take_line, .arg = found}};
+    uint32_t *keys = keys_of(found->filter, &search.day.key_count);
+    if (keys == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    search.day.keys = keys;
+    int status = each_folder(folders, search_folder, &search, err);
+    free(keys);
+    found_sort(found);
+    return status == STATUS_OK && found->status != STATUS_OK
+        ? error_set(err, found->status, "%s", status_text(found->status))
+        : status;
+}
+
+/* ---- keeping ---- */
+
+static bool is_too_old(const struct reads_round *round, uint32_t day)
+{
+    return round->removes &&
+        civil_day_number(round->today) - civil_day_number(day) > READS_KEPT_DAYS;
+}
+
+static void remove_old(const struct reads_round *round, const char *folder)
+{
+    struct day_files days;
+    (void)day_files_list(folder, &days, NULL);
+    for (size_t i = 0; i < days.count && i < READS_REMOVED_MAX && is_too_old(round, days.at[i]);
+         i++) {
+        char path[DIRECTORY_PATH_SIZE];
+        if (day_file_path(path, folder, days.at[i], DAY_INDEX_SUFFIX)) {
+            (void)unlink(path);
+        }
+        if (day_file_path(path, folder, days.at[i], "")) {
+            (void)unlink(path);
+        }
+    }
+    free(days.at);
+}
+
+/* Today's file still grows, so it gets no index. */
+static int keep_folder(void *arg, const char *folder, struct error *err)
+{
+    const struct reads_round *round = arg;
+    struct day_files days;
+    remove_old(round, folder);
+    int status = day_files_list(folder, &days, err);
+    for (size_t i = days.count; i > 0 && status == STATUS_OK && goes_on(round->wish); i--) {
+        if (days.at[i - 1] < round->today) {
+            status = day_index_make(folder, days.at[i - 1], err);
+        }
+    }
+    free(days.at);
+    return status;
+}
+
+/* Appends bytes that the copy lacks, and gives their number in *done. A copy never shrinks, also if
+ * somebody cuts the node's own file. */
+static int copy_piece(const char *copy, uint32_t day, int source, size_t *done, struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct stat found;
+    off_t from = day_file_path(path, copy, day, "") && stat(path, &found) == 0 ? found.st_size : 0;
+    *done = 0;
+    if (fstat(source, &found) != 0 || found.st_size <= from) {
+        return STATUS_OK;
+    }
+    size_t size = found.st_size - from < COPY_PIECE ? (size_t)(found.st_size - from) : COPY_PIECE;
+    uint8_t *piece = malloc(size);
+    ssize_t got = piece != NULL ? pread(source, piece, size, from) : -1;
+    int status = got > 0 ? day_files_check_room(copy, size, err)
+                         : error_set(err, STATUS_IO, "cannot read the reads of day %u", day);
+    if (status == STATUS_OK) {
+        status = day_file_extend(copy, day, bytes_of(piece, (size_t)got), err);
+        *done = (size_t)got;
+    }
+    free(piece);
+    return status;
+}
+
+static int is_visible(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.';
+}
+
+/* If the disk of the backups has just gone, their directory is missing, or is an empty mount point.
+ * A copy there would fill the disk below it. */
+static bool has_backups(const struct reads_folders *folders)
+{
+    char directory[DIRECTORY_PATH_SIZE];
+    struct dirent **names;
+    memcpy(directory, folders->copies, sizeof directory);
+    char *slash = strrchr(directory, '/');
+    if (slash != NULL) {
+        slash[1] = '\0';
+    }
+    const int count = scandir(directory, &names, is_visible, NULL);
+    for (int i = 0; i < count; i++) {
+        free(names[i]);
+    }
+    if (count >= 0) {
+        free((void *)names);
+    }
+    return count > 0;
+}
+
+/* It makes no directory above these two, for the same reason. */
+static int make_copy(const struct reads_folders *folders, struct error *err)
+{
+    const char *const paths[] = {folders->copies, folders->copy};
+    for (size_t i = 0; i < 2; i++) {
+        if (mkdir(paths[i], S_IRWXU) == 0) {
+            (void)directory_sync_parent(paths[i]);
+        } else if (errno != EEXIST) {
+            return error_set(
+                err, STATUS_IO, "cannot make %s: %s", paths[i], strerrordesc_np(errno));
+        }
+    }
+    return STATUS_OK;
+}
+
+static int copy_days(
+    const struct reads_folders *folders, const struct reads_round *round, struct error *err)
+{
+    struct day_files days;
+    int status = day_files_list(folders->own, &days, err);
+    status = status == STATUS_OK && days.count > 0 ? make_copy(folders, err) : status;
+    for (size_t i = days.count; i > 0 && status == STATUS_OK && goes_on(round->wish); i--) {
+        const uint32_t day = days.at[i - 1];
+        char path[DIRECTORY_PATH_SIZE];
+        int source = !is_too_old(round, day) && day_file_path(path, folders->own, day, "")
+            ? open(path, O_RDONLY | O_CLOEXEC)
+            : -1;
+        if (source < 0) {
+            continue;
+        }
+        for (size_t done = COPY_PIECE; status == STATUS_OK && done == COPY_PIECE;) {
+            status = copy_piece(folders->copy, day, source, &done, err);
+        }
+        (void)close(source);
+    }
+    free(days.at);
+    return status;
+}
+
+int reads_folders_keep(
+    const struct reads_folders *folders, const struct reads_round *round, struct error *err)
+{
+    int status = STATUS_OK;
+    if (round->copies && folders->copy[0] != '\0' && has_backups(folders)) {
+        remove_old(round, folders->copy);
+        status = copy_days(folders, round, err);
+    }
+    int kept = each_folder(folders, keep_folder, (void *)round, status == STATUS_OK ? err : NULL);
+    return status == STATUS_OK ? kept : status;
+}

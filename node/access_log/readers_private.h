@@ -1,0 +1,111 @@
+/* What the files of this folder share. */
+#ifndef NODE_ACCESS_LOG_READERS_PRIVATE_H
+#define NODE_ACCESS_LOG_READERS_PRIVATE_H
+
+#include "base/buffer.h"
+#include "node/access_log/folders.h"
+#include "node/access_log/readers.h"
+
+#include <stdatomic.h>
+
+enum {
+    READERS_FLUSH_MS = 1000,
+    READERS_WAITING_MAX = 4 << 20, /* Bytes of lines that may wait for the disk. */
+    READERS_STALLED_MS = 10000,    /* A flush that takes longer counts as a failure. */
+    READERS_ANSWER_MS = 20000,     /* For each member's part of ListReads. */
+};
+
+/* Reads that could not be recorded, until a line says so. */
+struct reads_gap {
+    uint64_t count;
+    int64_t first_ms, last_ms;
+};
+
+/* A search, or a round of upkeep, waits until the lines before it are written. */
+struct flush_waiter {
+    LIST_ENTRY(flush_waiter) link;
+    uint64_t flush; /* The number of the flush that it waits for. */
+    void (*flushed)(struct flush_waiter *waiter, bool is_stalled);
+};
+
+struct reads_writing {
+    struct pool_job job;
+    struct buffer waiting; /* Lines for the next flush. */
+    struct reads_gap gap;
+    bool is_running;
+    bool is_last;             /* The last flush began after the stop. */
+    uint64_t begun, begun_ms; /* How many flushes have begun, and when the last one did. */
+    uint64_t gap_ms;          /* When a gap was last written. */
+    LIST_HEAD(, flush_waiter) waiters;
+    /* The job owns these while it runs. */
+    struct buffer lines;
+    struct reads_gap told; /* The gap that it writes. What is left of it was not written. */
+    struct reads_gap lost; /* Of the lines. */
+    struct error err;
+};
+
+struct reads_keeping {
+    struct pool_job job;
+    struct flush_waiter waiter;
+    bool is_running; /* Also while it waits. */
+    uint64_t due_ms;
+    int64_t backup_ms; /* The newest backup that was noticed. */
+    struct reads_round round;
+    struct error err;
+};
+
+/* The reads that have a line in this hour, as a hash table of their hashes. */
+struct reads_seen {
+    uint64_t *at;
+    size_t room, count;
+    int64_t hour;
+    uint64_t seed;
+};
+
+struct readers {
+    struct service *service;
+    struct reads_folders folders;
+    char self[READ_LINE_WORD_SIZE]; /* This node's certificate, for lines. */
+    int64_t started_ms;             /* Since 1970 UTC. */
+    atomic_bool stops;
+    struct reads_seen seen;
+    struct reads_writing writing;
+    struct reads_keeping keeping;
+    unsigned searches;             /* That are on the pool. The address stands for them there. */
+    LIST_HEAD(, listing) listings; /* Calls of ListReads that wait for this node's own search. */
+};
+
+/* note.c */
+/* The time for a line, as the nodes agree. */
+int64_t readers_now_ms(const struct readers *readers);
+/* Each read gets a line again. */
+void readers_forget(struct readers *readers);
+
+/* writing.c */
+void readers_write(struct readers *readers, const struct read_line *line);
+void readers_turn_writing(struct readers *readers);
+/* Calls waiter->flushed once: at once, or in a later turn. */
+void readers_await_flush(struct readers *readers, struct flush_waiter *waiter);
+
+/* scan.c */
+/* One search of this node's folders. It belongs to the readers until `done`, which may run before
+ * readers_scan() returns. Then deinit `found`. */
+struct reads_scan {
+    struct pool_job job; /* Private, like the next two fields. */
+    struct flush_waiter waiter;
+    struct readers *readers;
+    struct rpc_call *call; /* Keep a reference to it. The search stops when it ends. */
+    void (*done)(struct reads_scan *scan);
+    struct found_reads found;
+    struct error err;
+};
+void readers_scan(struct readers *readers, struct reads_scan *scan,
+    const Zhurnal__Peer__V1__ScanReadsRequest *filter);
+extern const struct rpc_method readers_scan_method;
+
+/* list.c */
+/* Answers without this node's part where its search takes too long. */
+void readers_turn_listings(struct readers *readers);
+extern const struct rpc_method readers_list_method;
+
+#endif

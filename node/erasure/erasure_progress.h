@@ -1,0 +1,57 @@
+/* Keeps what service->erasure points to up to date: how far the acts of erasure have reached this
+ * node's log, its files of homework, its backups and its other copies.
+ *
+ * The disks are searched only if the journal has an act. Until the first search has ended, the node
+ * claims nothing.
+ *
+ * Threads: the loop's. The search runs on the pool. */
+#ifndef NODE_ERASURE_ERASURE_PROGRESS_H
+#define NODE_ERASURE_ERASURE_PROGRESS_H
+
+#include "journal/coverage.h"
+#include "node/erasure/kept_copies.h"
+#include "node/service/service.h"
+
+enum {
+    ERASURE_PROGRESS_EVERY_MS = 10000,
+    ERASURE_PROGRESS_SOON_MS =
+        1000, /* While entries come, or an act is open: somebody may wait for it. */
+};
+
+/* What one search has found. */
+struct erasure_progress_found {
+    struct kept_copies copies;
+    uint64_t act_index;
+    struct coverage_act open; /* The oldest act that this node has not carried out. */
+};
+
+/* Private. It must stay until no job of the pool runs. */
+struct erasure_progress {
+    struct service *service;
+    Zhurnal__V1__ErasureStatus status;
+    struct pool_job job;
+    bool running, has_looked;
+    uint64_t looked_ms, looked_applied;
+    struct erasure_progress_found shown;
+    Zhurnal__V1__KeptCopy listed[KEPT_COPIES_LISTED], *list[KEPT_COPIES_LISTED];
+    /* The thread has these while it runs. */
+    struct erasure_progress_found found;
+    uint64_t own_index;            /* The lesser scrubbed index of the log and the files. */
+    struct kept_copies in_backups; /* It is valid for this fingerprint and this act. */
+    uint32_t fingerprint;
+    uint64_t backups_act;
+};
+
+/* Sets service->erasure. */
+void erasure_progress_init(struct erasure_progress *progress, struct service *service);
+/* For each turn of the loop while the node runs. */
+void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms);
+
+/* When the schedule deletes a backup of which there are so many newer ones: milliseconds since 1970
+ * UTC. newest_ms is the time of the newest one. Pure. */
+int64_t erasure_progress_backup_goes_ms(
+    const struct config_backup *config, int64_t newest_ms, unsigned newer);
+/* The latest time for a chain, if the first clean backup was made at clean_ms. 0: none is yet. */
+int64_t erasure_progress_chain_goes_ms(int64_t clean_ms, int64_t now_ms);
+
+#endif

@@ -1,0 +1,431 @@
+#include "node/erasure/kept_copies.h"
+
+#include "proto/codec/guard.h"
+#include "storage/backup.h"
+#include "storage/chain/backup_name.h"
+#include "storage/disk/crc32c.h"
+#include "storage/disk/directory.h"
+#include "storage/files/backup_copies.h"
+#include "storage/log.h"
+
+#include <errno.h>
+#include <fts.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+/* Somebody may have named a directory with a whole file system below it. */
+enum { ENTRIES_MAX = 20000, ASCII_MAX = 0x7f };
+
+/* ---- the list ---- */
+
+void kept_copies_init(struct kept_copies *copies)
+{
+    *copies = (struct kept_copies){.own_scrubbed = UINT64_MAX, .other_scrubbed = UINT64_MAX};
+}
+
+/* What an administrator must delete comes before what goes by itself. */
+static bool comes_before(const struct kept_copy *a, const struct kept_copy *b)
+{
+    bool a_goes = a->kind == ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
+    bool b_goes = b->kind == ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
+    if (a->scrubbed != b->scrubbed) {
+        return a->scrubbed < b->scrubbed;
+    }
+    return a_goes != b_goes ? b_goes : strcmp(a->path, b->path) < 0;
+}
+
+void kept_copies_add(struct kept_copies *copies, uint64_t act_index, const struct kept_copy *copy)
+{
+    bool is_own = copy->kind == ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
+    uint64_t *least = is_own ? &copies->own_scrubbed : &copies->other_scrubbed;
+    *least = copy->scrubbed < *least ? copy->scrubbed : *least;
+    copies->own_count += is_own && copy->made_ms != 0 && !copy->is_increment;
+    if (copy->made_ms > copies->own_newest_ms) {
+        copies->own_newest_ms = copy->made_ms;
+    }
+    if (copy->scrubbed >= act_index && copy->made_ms != 0 &&
+        (copies->own_clean_ms == 0 || copy->made_ms < copies->own_clean_ms)) {
+        copies->own_clean_ms = copy->made_ms;
+    }
+    if (copy->scrubbed >= act_index || copy->has_full) {
+        return;
+    }
+    unsigned at = copies->count;
+    if (at == KEPT_COPIES_LISTED) {
+        copies->more++;
+        if (!comes_before(copy, &copies->listed[--at])) {
+            return;
+        }
+    } else {
+        copies->count++;
+    }
+    for (; at > 0 && comes_before(copy, &copies->listed[at - 1]); at--) {
+        copies->listed[at] = copies->listed[at - 1];
+    }
+    copies->listed[at] = *copy;
+}
+
+/* The name of a file may have any bytes, but a string of the API must be UTF-8. */
+static void put_text(char *out, size_t size, const char *text)
+{
+    (void)snprintf(out, size, "%s", text);
+    bool is_valid = guard_is_text(bytes_of(out, strlen(out)));
+    for (char *at = out; !is_valid && *at != '\0'; at++) {
+        if ((unsigned char)*at > ASCII_MAX) {
+            *at = '?';
+        }
+    }
+}
+
+static struct kept_copy copy_at(const char *path, Zhurnal__V1__CopyKind kind)
+{
+    struct kept_copy copy = {.kind = kind};
+    put_text(copy.path, sizeof copy.path, path);
+    return copy;
+}
+
+void kept_copies_add_unseen(
+    struct kept_copies *copies, uint64_t act_index, const char *path, const char *why)
+{
+    struct kept_copy copy = copy_at(path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNSEEN);
+    put_text(copy.failure, sizeof copy.failure, why);
+    kept_copies_add(copies, act_index, &copy);
+}
+
+/* ---- walking ---- */
+
+/* In the data directory, each of these may be a symbolic link to a place that is searched. It is no
+ * copy there, and nobody may be told to delete it. */
+static const char *const IN_USE[] = {"log", "log/data.mdb", "log/ahead", "views", "files", "reads"};
+enum { IN_USE_COUNT = sizeof IN_USE / sizeof *IN_USE };
+
+struct walk {
+    const struct kept_search *search;
+    struct kept_copies *copies; /* NULL: only the fingerprint is wanted. */
+    uint32_t fingerprint;
+    struct stat other; /* The directory that the other walk searches. */
+    struct stat in_use[IN_USE_COUNT];
+    /* For each directory below the root, and each file. False: do not enter the directory. */
+    bool (*visit)(struct walk *walk, const FTSENT *entry);
+};
+
+static void add(struct walk *walk, const struct kept_copy *copy)
+{
+    if (walk->copies != NULL) {
+        kept_copies_add(walk->copies, walk->search->act_index, copy);
+    }
+}
+
+static void add_unseen(struct walk *walk, const char *path, const char *why)
+{
+    walk->fingerprint = crc32c(walk->fingerprint, why, strlen(why));
+    if (walk->copies != NULL) {
+        kept_copies_add_unseen(walk->copies, walk->search->act_index, path, why);
+    }
+}
+
+static bool is_same_file(const struct stat *a, const struct stat *b)
+{
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
+}
+
+static void find_in_use(struct walk *walk)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    for (size_t i = 0; i < IN_USE_COUNT; i++) {
+        if (directory_join(path, walk->search->data, IN_USE[i]) != STATUS_OK ||
+            stat(path, &walk->in_use[i]) != 0) {
+            walk->in_use[i] = (struct stat){0};
+        }
+    }
+}
+
+static bool is_in_use(const struct walk *walk, const FTSENT *entry)
+{
+    bool is_so = false;
+    for (size_t i = 0; i < IN_USE_COUNT; i++) {
+        is_so = is_so || is_same_file(entry->fts_statp, &walk->in_use[i]);
+    }
+    return is_so;
+}
+
+/* Whether anything that is in use lies below this directory. */
+static bool holds_in_use(const struct walk *walk, const FTSENT *entry)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    char folder[PATH_MAX];
+    char real[PATH_MAX];
+    if (realpath(entry->fts_path, folder) == NULL) {
+        return false;
+    }
+    const size_t size = strlen(folder);
+    for (size_t i = 0; i < IN_USE_COUNT; i++) {
+        if (directory_join(path, walk->search->data, IN_USE[i]) == STATUS_OK &&
+            realpath(path, real) != NULL && strncmp(real, folder, size) == 0 && real[size] == '/') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note(struct walk *walk, const FTSENT *entry)
+{
+    const struct stat *st = entry->fts_statp;
+    const int64_t facts[] = {
+        (int64_t)st->st_ino, st->st_size, st->st_ctim.tv_sec, st->st_ctim.tv_nsec};
+    walk->fingerprint = crc32c(walk->fingerprint, entry->fts_path, entry->fts_pathlen);
+    walk->fingerprint = crc32c(walk->fingerprint, facts, sizeof facts);
+}
+
+/* A disk of its own has the folder lost+found, which only root may read. A file that is gone since
+ * it was listed holds nothing. */
+static void take_failure(struct walk *walk, const FTSENT *entry)
+{
+    if (entry->fts_errno != ENOENT && strcmp(entry->fts_name, "lost+found") != 0) {
+        add_unseen(walk, entry->fts_path, strerrordesc_np(entry->fts_errno));
+    }
+}
+
+static void take(struct walk *walk, FTS *tree, FTSENT *entry)
+{
+    int info = entry->fts_info;
+    if (info == FTS_D && entry->fts_level > FTS_ROOTLEVEL) {
+        if (is_same_file(entry->fts_statp, &walk->other) || !walk->visit(walk, entry)) {
+            (void)fts_set(tree, entry, FTS_SKIP);
+        }
+    } else if (info == FTS_F && entry->fts_statp->st_size > 0) {
+        note(walk, entry);
+        (void)walk->visit(walk, entry);
+    } else if (info == FTS_DNR || info == FTS_NS || info == FTS_ERR) {
+        take_failure(walk, entry);
+    }
+}
+
+/* Symbolic links are followed: a backup that is only linked here can be restored all the same. */
+static void walk_through(struct walk *walk, const char *root, const char *other)
+{
+    char *const roots[] = {(char *)root, NULL};
+    if (other == NULL || stat(other, &walk->other) != 0) {
+        walk->other = (struct stat){0};
+    }
+    find_in_use(walk);
+    FTS *tree = fts_open(roots, FTS_LOGICAL | FTS_NOCHDIR, NULL);
+    if (tree == NULL) {
+        add_unseen(walk, root, strerrordesc_np(errno));
+        return;
+    }
+    for (unsigned seen = 0;; seen++) {
+        errno = 0;
+        FTSENT *entry = fts_read(tree);
+        if (entry == NULL && errno != 0) {
+            add_unseen(walk, root, strerrordesc_np(errno));
+        } else if (entry != NULL && seen == ENTRIES_MAX) {
+            add_unseen(walk, root, "it has too many files that are no backups");
+        }
+        if (entry == NULL || seen == ENTRIES_MAX) {
+            break;
+        }
+        take(walk, tree, entry);
+    }
+    (void)fts_close(tree);
+}
+
+static bool is_one_of(const char *name, const char *const *names)
+{
+    while (*names != NULL && strcmp(name, *names) != 0) {
+        names++;
+    }
+    return *names != NULL;
+}
+
+/* ---- one backup ---- */
+
+/* The head is in clear also in an encrypted backup, and it is written first. So it tells the
+ * scrubbed index of one that is unfinished too. False: the file is gone. */
+static bool read_scrubbed_index(
+    const struct kept_search *search, const char *path, struct kept_copy *copy, int64_t *full_ms)
+{
+    struct backup backup;
+    struct error err;
+    int status = backup_open(&backup, path, &err);
+    if (status != STATUS_OK) {
+        *copy = copy_at(path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNKNOWN_FILE);
+        return status != STATUS_NOT_FOUND;
+    }
+    bool is_of_this_log = backup.head.epoch == search->node->epoch &&
+        backup.head.group == search->node->group &&
+        memcmp(backup.head.cluster, search->node->cluster, UUID_SIZE) == 0;
+    *copy = copy_at(path,
+        is_of_this_log ? ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_BACKUP
+                       : ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_EPOCH);
+    copy->scrubbed = is_of_this_log ? backup.head.scrubbed_index : 0;
+    *full_ms = backup_full_made_at_ms(&backup.head);
+    backup_close(&backup);
+    return true;
+}
+
+/* Whether this node's full backup of that time lies beside the entry. */
+static bool has_full(const struct walk *walk, const FTSENT *entry, int64_t full_ms)
+{
+    char name[BACKUP_NAME_SIZE];
+    char path[DIRECTORY_PATH_SIZE];
+    struct stat st;
+    const int folder = entry->fts_pathlen - entry->fts_namelen;
+    return backup_name_make(walk->search->node->node, full_ms, name) &&
+        snprintf(path, sizeof path, "%.*s%s", folder, entry->fts_path, name) < (int)sizeof path &&
+        stat(path, &st) == 0 && st.st_size > 0;
+}
+
+/* A name from the future was given under a wrong clock. The schedule takes that backup for the
+ * newest and keeps it, so it does not count as one that goes by itself. */
+static void add_backup(struct walk *walk, const FTSENT *entry, bool may_be_own)
+{
+    const struct kept_search *search = walk->search;
+    struct kept_copy copy;
+    int64_t full_ms = 0;
+    if (walk->copies == NULL || !read_scrubbed_index(search, entry->fts_path, &copy, &full_ms)) {
+        return;
+    }
+    int64_t made_ms = backup_name_time(search->node->node, entry->fts_name);
+    if (may_be_own &&
+        ((made_ms != 0 && made_ms <= search->now_ms) ||
+            backup_name_is_unfinished(search->node->node, entry->fts_name))) {
+        copy.kind = ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
+        copy.made_ms = made_ms;
+        copy.is_increment = backup_name_is_increment(entry->fts_name);
+        copy.has_full = copy.is_increment && has_full(walk, entry, full_ms);
+    }
+    add(walk, &copy);
+}
+
+/* ---- the data directory ---- */
+
+/* node/files/ answers for the files of homework. The other folders hold no texts. */
+static const char *const NODE_FOLDERS[] = {"views", "files", "reads", "tls", NULL};
+static const char *const LOG_KEYS[] = {"log.key", "log.pub", "log.key.new", "log.pub.new", NULL};
+
+static void add_aside(struct walk *walk, const FTSENT *entry)
+{
+    const struct kept_copy copy = copy_at(entry->fts_path, ZHURNAL__V1__COPY_KIND__COPY_KIND_ASIDE);
+    add(walk, &copy);
+}
+
+/* The folder `log` itself, or anything below it. */
+static bool is_in_log(const FTSENT *entry)
+{
+    while (entry->fts_level > 1) {
+        entry = entry->fts_parent;
+    }
+    return strcmp(entry->fts_name, "log") == 0;
+}
+
+/* The scrubbed index of the log speaks only for the files that a scrub replaces or that hold no
+ * texts. */
+static bool visit_log(struct walk *walk, const FTSENT *entry)
+{
+    static const char *const own[] = {LOG_FILE_NAMES, NULL};
+    if (entry->fts_level > 1 && is_in_use(walk, entry)) {
+        return false;
+    }
+    if (entry->fts_info == FTS_F && (entry->fts_level != 2 || !is_one_of(entry->fts_name, own))) {
+        add_aside(walk, entry);
+    }
+    return true;
+}
+
+static bool visit_data(struct walk *walk, const FTSENT *entry)
+{
+    const char *name = entry->fts_name;
+    bool is_top = entry->fts_level == 1;
+    if (is_in_log(entry)) {
+        return visit_log(walk, entry);
+    }
+    if (is_in_use(walk, entry) ||
+        (is_top && (is_one_of(name, NODE_FOLDERS) || is_one_of(name, LOG_KEYS)))) {
+        return false;
+    }
+    if ((is_top && strncmp(name, "log", strlen("log")) == 0 && !holds_in_use(walk, entry)) ||
+        strcmp(name, "data.mdb") == 0) {
+        add_aside(walk, entry);
+        return false;
+    }
+    if (entry->fts_info == FTS_F && strstr(name, ".backup") != NULL) {
+        add_backup(walk, entry, false);
+    }
+    return strcmp(name, BACKUP_COPIES_NAME) != 0;
+}
+
+static bool is_one_directory(const struct kept_search *search)
+{
+    struct stat data;
+    struct stat backups;
+    return search->backups != NULL && stat(search->data, &data) == 0 &&
+        stat(search->backups, &backups) == 0 && is_same_file(&data, &backups);
+}
+
+/* The backups lie among the node's own files, which are not copies of anything. */
+static bool visit_both(struct walk *walk, const FTSENT *entry)
+{
+    if (entry->fts_info == FTS_F && entry->fts_level == 1 &&
+        strstr(entry->fts_name, ".backup") != NULL) {
+        add_backup(walk, entry, true);
+        return true;
+    }
+    return visit_data(walk, entry);
+}
+
+void kept_copies_find_aside(struct kept_copies *copies, const struct kept_search *search)
+{
+    struct walk walk = {.search = search,
+        .copies = copies,
+        .visit = is_one_directory(search) ? visit_both : visit_data};
+    walk_through(&walk, search->data, search->backups);
+}
+
+/* ---- the backup directory ---- */
+
+static bool visit_backups(struct walk *walk, const FTSENT *entry)
+{
+    static const char *const folders[] = {BACKUP_COPIES_NAME, "reads", NULL};
+    if (is_in_use(walk, entry)) {
+        return false;
+    }
+    if (entry->fts_info == FTS_F) {
+        add_backup(walk, entry, entry->fts_level == 1);
+        return true;
+    }
+    if (entry->fts_level == 1) {
+        return !is_one_of(entry->fts_name, folders);
+    }
+    /* The node deletes no file of homework in a copy of this folder. */
+    if (strcmp(entry->fts_name, BACKUP_COPIES_NAME) == 0) {
+        const struct kept_copy copy =
+            copy_at(entry->fts_path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNKNOWN_FILE);
+        note(walk, entry);
+        add(walk, &copy);
+        return false;
+    }
+    return true;
+}
+
+static uint32_t walk_backups(struct kept_copies *copies, const struct kept_search *search)
+{
+    struct walk walk = {.search = search, .copies = copies, .visit = visit_backups};
+    if (search->backups != NULL && !is_one_directory(search)) {
+        walk_through(&walk, search->backups, search->data);
+    }
+    return walk.fingerprint;
+}
+
+void kept_copies_find_backups(struct kept_copies *copies, const struct kept_search *search)
+{
+    (void)walk_backups(copies, search);
+}
+
+uint32_t kept_copies_fingerprint(const struct kept_search *search)
+{
+    return walk_backups(NULL, search);
+}

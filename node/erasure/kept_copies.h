@@ -1,0 +1,63 @@
+/* Finds the copies of the journal that a node's machine keeps beside its log: everything in the
+ * backup directory, and what was put aside in the data directory. Each copy has a scrubbed index,
+ * which is the index of the newest act of erasure that has reached it.
+ *
+ * Whatever cannot be read or recognised has the scrubbed index 0, because it may hold any text. The
+ * search changes and deletes nothing.
+ *
+ * Threads: one at a time. It waits for disks, so not the loop. */
+#ifndef NODE_ERASURE_KEPT_COPIES_H
+#define NODE_ERASURE_KEPT_COPIES_H
+
+#include "storage/state.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+enum { KEPT_COPIES_LISTED = 32, KEPT_PATH_SIZE = 512, KEPT_FAILURE_SIZE = 256 };
+
+struct kept_copy {
+    char path[KEPT_PATH_SIZE]; /* UTF-8. A longer one is cut. */
+    Zhurnal__V1__CopyKind kind;
+    uint64_t scrubbed;
+    int64_t made_ms;   /* Of a whole backup of this node, from its name. */
+    bool is_increment; /* The same. */
+    bool has_full;     /* Then it is not listed: the full backup stands for its chain. */
+    char failure[KEPT_FAILURE_SIZE]; /* Why a directory cannot be seen. */
+};
+
+struct kept_copies {
+    /* The least scrubbed indexes of the node's own backups and of all else. UINT64_MAX: there is
+     * none. */
+    uint64_t own_scrubbed, other_scrubbed;
+    /* The copies whose scrubbed index is below act_index. If not all fit, the least scrubbed
+     * indexes are listed. */
+    struct kept_copy listed[KEPT_COPIES_LISTED];
+    unsigned count, more;
+    /* All whole and full backups of this node, with any scrubbed index. */
+    unsigned own_count;
+    /* The time of its newest backup, and of the first one that the act has reached. 0: none. */
+    int64_t own_newest_ms, own_clean_ms;
+};
+
+struct kept_search {
+    const struct state_identity *node;
+    const char *data;    /* The data directory. */
+    const char *backups; /* The backup directory. NULL: there is none. */
+    uint64_t act_index;  /* The newest act. */
+    int64_t now_ms;
+};
+
+void kept_copies_init(struct kept_copies *copies);
+void kept_copies_add(struct kept_copies *copies, uint64_t act_index, const struct kept_copy *copy);
+/* Adds a directory that nobody can look into. */
+void kept_copies_add_unseen(
+    struct kept_copies *copies, uint64_t act_index, const char *path, const char *why);
+
+/* Each adds what it finds. */
+void kept_copies_find_backups(struct kept_copies *copies, const struct kept_search *search);
+void kept_copies_find_aside(struct kept_copies *copies, const struct kept_search *search);
+
+/* A number that changes when a file of the backup directory does. It opens no file, so that a disk
+ * may stay asleep. */
+uint32_t kept_copies_fingerprint(const struct kept_search *search);
+
+#endif

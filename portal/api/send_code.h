@@ -1,0 +1,20 @@
+/* Sends a code to an address, on the pool. Threads: the loop's. */
+#ifndef PORTAL_API_SEND_CODE_H
+#define PORTAL_API_SEND_CODE_H
+
+#include "portal/api/context.h"
+#include "portal/notices/courier.h"
+
+/* So many at a time: each may occupy the pool for a minute, and passwords need the pool too. */
+enum { SEND_CODE_MAX = 2 };
+
+typedef void (*send_code_cb)(void *arg, const struct courier_answer *answer);
+
+/* Copies the message and gives it an id. Its subject must be static. It waits while SEND_CODE_MAX
+ * are under way. done is called once, perhaps at once. */
+void send_code_begin(
+    struct portal *portal, const struct courier_message *message, send_code_cb done, void *arg);
+/* Ends those that wait, because the portal stops. */
+void send_code_cancel(struct portal_shared *shared);
+
+#endif

@@ -1,0 +1,32 @@
+/* One look of the portal at one school. It runs the comparison of a witness at every node, verifies
+ * what the recorded witnesses have signed, and writes the report that «Подлинность» shows.
+ * docs/api/portal-genuine.md describes the report.
+ *
+ * It waits for the nodes and the disk. Threads: any but the loop's, and one at a time for a school.
+ */
+#ifndef PORTAL_WITNESS_LOOK_H
+#define PORTAL_WITNESS_LOOK_H
+
+#include "base/uuid.h"
+#include "portal/common/nodes_blocking.h"
+#include "proto/proof/signed_note.h"
+
+struct json_t; /* jansson's. */
+
+enum { LOOK_SILENCE_S = 86400 }; /* A witness that has confirmed nothing newer is silent. */
+
+struct look_options {
+    struct nodes_blocking *caller;
+    const char *directory; /* What the portal remembers of the cluster's schools. */
+    const struct note_keys *log_keys;
+    uint8_t cluster[UUID_SIZE];
+    uint64_t school;
+    uint64_t person;     /* A head or deputy, for whom entries are read. 0: none are read. */
+    const char *outcome; /* The head ends the portal's alarms with these words. NULL: not now. */
+    int64_t now;         /* Seconds since 1970. */
+};
+
+/* The caller releases the report. NULL: out of memory. What else fails stands in the report. */
+struct json_t *look_at_school(const struct look_options *options);
+
+#endif

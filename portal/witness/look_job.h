@@ -1,0 +1,74 @@
+/* What the files of this folder share: a look while it is made. */
+#ifndef PORTAL_WITNESS_LOOK_JOB_H
+#define PORTAL_WITNESS_LOOK_JOB_H
+
+#include "portal/witness/look.h"
+#include "portal/witness/proof_reply.h"
+#include "proto/proof/witness_dir.h"
+#include "proto/proof/witness_files.h"
+
+#include <jansson.h>
+
+struct look {
+    const struct look_options *options;
+    struct note_keys log_keys;
+    struct witness_school kept;
+    /* The file portal.json in the school's folder. `witnesses` has all that the journal has ever
+     * listed, `cases` what their statements have shown, and `outcomes` what the head has said. */
+    json_t *memory, *witnesses, *cases, *outcomes;
+    json_t *strangers; /* The names of witnesses that sign, but are not recorded. */
+
+    bool has_files;  /* `kept` is what the disk holds. */
+    bool may_save;   /* So is `memory`. */
+    bool has_closed; /* The head's outcome has ended a case. */
+
+    struct arena reply;                /* Of the last call. */
+    enum grpc_code code;               /* Of the last call. */
+    bool is_fresh[CONTACTS_NODES_MAX]; /* The nodes that have all that is committed. */
+    unsigned place;                    /* The node that is being compared. */
+    struct checkpoint served;          /* The newest that a fresh node has signed. */
+    json_t *served_note;               /* NULL: none has. */
+    struct error failure;              /* The first one. */
+    struct error refusal;              /* Why a node that answers gives no proof. */
+    bool has_no_key;                   /* A node has said that it signs no checkpoints. */
+};
+
+/* Asks one node. The reply lives until the next call. NULL: the call failed. */
+const void *look_ask(struct look *look, unsigned place, struct nodes_question question,
+    const ProtobufCMessageDescriptor *type);
+/* The same for GetProof, at a node that must be fresh. */
+const Zhurnal__V1__GetProofResponse *look_ask_proof(
+    struct look *look, unsigned place, uint64_t old_size, uint64_t leaves_from);
+
+/* 0 and "" where the member is missing. */
+static inline json_int_t look_number(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+static inline const char *look_text(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text != NULL ? text : "";
+}
+static inline void look_set(json_t *object, const char *name, json_int_t number)
+{
+    (void)json_object_set_new(object, name, json_integer(number));
+}
+
+/* ---- statements.c ---- */
+
+/* Adds the witnesses that this node lists. False: it has not answered. */
+bool statements_list_witnesses(struct look *look, unsigned place);
+/* Takes what a node holds. It may have been written by anybody. */
+void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *reply);
+/* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
+void statements_judge(struct look *look);
+/* An alarm as a case of the report. NULL: out of memory. */
+json_t *statements_case(const char *source, const struct witness_alarm *alarm);
+
+/* ---- named_entry.c ---- */
+
+/* What the entry with this school_index says today, without texts. NULL: it cannot be read. */
+json_t *named_entry_find(struct look *look, uint64_t school_index);
+
+#endif

@@ -1,0 +1,23 @@
+/* Reads an answer of GetProof. Any thread. */
+#ifndef PORTAL_WITNESS_PROOF_REPLY_H
+#define PORTAL_WITNESS_PROOF_REPLY_H
+
+#include "proto/proof/checkpoint.h"
+#include <zhurnal/v1/proof.pb-c.h>
+
+#define PROOF_REPLY_PATH "/zhurnal.v1.JournalService/GetProof"
+
+/* The checkpoint that the node serves. It checks no signature. False: there is none. */
+bool proof_reply_checkpoint(const Zhurnal__V1__GetProofResponse *reply, struct checkpoint *served);
+/* Whether the reply proves that `old` is the beginning of the tree that the node serves. */
+bool proof_reply_continues(
+    const Zhurnal__V1__GetProofResponse *reply, const struct checkpoint *old);
+
+/* Adds the keys that the node knows. */
+void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct note_keys *keys);
+/* Begins with the keys of the log.pub that lies beside this certificate of the authority, or with
+ * none. A forger can make a node forget a key, and then an old printout would look false. It waits
+ * for the disk. */
+void proof_reply_own_keys(const char *authority, struct note_keys *keys);
+
+#endif

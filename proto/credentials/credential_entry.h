@@ -1,0 +1,41 @@
+/* The entry that records a person's password or one-time code.
+ *
+ * Threads: any. Making one takes as long as keys_hash(), so the portal does it on the pool. */
+#ifndef PROTO_CREDENTIALS_CREDENTIAL_ENTRY_H
+#define PROTO_CREDENTIALS_CREDENTIAL_ENTRY_H
+
+#include "base/uuid.h"
+#include "proto/credentials/keys.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+struct new_credential {
+    uint64_t school;
+    uint64_t actor; /* The person who sets it, in this role. */
+    Zhurnal__V1__Role role;
+    uint64_t person; /* The person who signs in by it. */
+    const char *login, *secret;
+    bool one_time;      /* The secret is a code of keys_make_code(). */
+    int64_t expires_ms; /* 0: never. */
+};
+
+/* Its parts point to each other, so it must not be moved. */
+struct credential_entry {
+    Zhurnal__V1__AppendRequest request; /* A front end of the school sends it. */
+    char sealed[KEYS_SEALED_SIZE];      /* What GetCredential returns as the secret. */
+
+    Zhurnal__V1__Draft draft;
+    Zhurnal__V1__Actor actor;
+    Zhurnal__V1__Event event, *events[1];
+    Zhurnal__V1__CredentialSet set;
+    Zhurnal__V1__Personal part, *parts[1];
+    uint8_t id[UUID_SIZE], login[KEYS_LOGIN_SIZE];
+};
+
+/* keys: those of the school. False: out of memory. */
+bool credential_entry_make(
+    struct credential_entry *entry, const struct keys *keys, const struct new_credential *new);
+
+/* Today by the time zone of this machine, for the events of accounts. No rule judges their day. */
+uint32_t credential_entry_day(void);
+
+#endif

@@ -1,0 +1,108 @@
+/* The key that only the portals of a school hold, and what it protects: logins and the hashes of
+ * passwords. The journal keeps both, and neither an auditor nor a thief of the log can guess at
+ * them.
+ *
+ * Threads: any. keys_hash() and keys_verify() take a tenth of a second and 32 MiB, so call them
+ * on the pool. */
+#ifndef PROTO_CREDENTIALS_KEYS_H
+#define PROTO_CREDENTIALS_KEYS_H
+
+#include "base/status.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum {
+    KEYS_KEY_SIZE = 32,
+    KEYS_LOGIN_SIZE = 32,   /* Of an HMAC. */
+    KEYS_HASH_SIZE = 128,   /* Of an argon2id string, with its NUL. */
+    KEYS_SEALED_SIZE = 256, /* In base64, with its NUL. */
+    KEYS_CODE_SIZE = 15,    /* "4821-9930-1754" */
+    KEYS_SECRET_MAX = 200,
+    KEYS_MAIL_PERIOD_MS = 30 * 60 * 1000,
+    KEYS_ADDRESS_CODE_SIZE = 7, /* "482193" */
+    KEYS_BROWSER_KEY_SIZE = 45, /* 32 bytes in base64, with the NUL. */
+    KEYS_CALENDAR_SIZE = 16,
+    KEYS_MARK_SIZE = 60, /* 16 digits, 32 bytes in base64, and the NUL. */
+};
+
+struct keys {
+    uint8_t login_key[KEYS_KEY_SIZE];
+    uint8_t seal_key[KEYS_KEY_SIZE];
+    uint8_t browser_key[KEYS_KEY_SIZE];
+    uint8_t address_key[KEYS_KEY_SIZE];
+    uint8_t mail_key[KEYS_KEY_SIZE];
+    uint8_t calendar_key[KEYS_KEY_SIZE];
+    char nobodys_hash[KEYS_HASH_SIZE]; /* Of a password that nobody knows. */
+};
+
+/* Writes a new key to a new file that only its owner can read. STATUS_EXISTS: the file is there. */
+int keys_create(const char *path, struct error *err);
+/* keys_read() and keys_derive() together. */
+int keys_open(struct keys *keys, const char *path, struct error *err);
+
+/* Writes this key as keys_create() does. */
+int keys_write(const char *path, const uint8_t key[KEYS_KEY_SIZE], struct error *err);
+/* STATUS_INVALID: the file is missing, holds no key, or others may read it. */
+int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
+/* The key of one school, from the key of a portal that serves all schools. A school's own portal
+ * gets this one alone: it tells nothing about the keys of the others. */
+void keys_of_school(
+    const uint8_t district[KEYS_KEY_SIZE], uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
+/* key: that of one school. */
+void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE]);
+
+/* Whose account a sealed hash belongs to: in another's it does not open. */
+struct keys_owner {
+    uint64_t school, person;
+};
+
+/* The same for «Иванова  Анна» and «иванова анна»: case, ё and repeated spaces do not count. */
+void keys_login(
+    const struct keys *keys, uint64_t school, const char *login, uint8_t out[KEYS_LOGIN_SIZE]);
+
+/* Twelve digits in three groups: they are read out, printed and typed in any keyboard layout. */
+void keys_make_code(char code[KEYS_CODE_SIZE]);
+/* Without the spaces and hyphens between the groups. */
+void keys_clean_code(char *code);
+
+/* False: out of memory. */
+bool keys_hash(const char *secret, char hash[KEYS_HASH_SIZE]);
+bool keys_verify(const char *hash, const char *secret);
+
+void keys_seal(const struct keys *keys, const struct keys_owner *owner,
+    const char hash[KEYS_HASH_SIZE], char sealed[KEYS_SEALED_SIZE]);
+/* False: it was sealed under another key, or for another account. */
+bool keys_unseal(const struct keys *keys, const struct keys_owner *owner, const char *sealed,
+    char hash[KEYS_HASH_SIZE]);
+
+/* The code that proves that a person reads what is sent to this address: always the same. channel
+ * is a zhurnal.v1.NoticeChannel. */
+void keys_address_code(const struct keys *keys, const struct keys_owner *owner, unsigned channel,
+    const char *address, char code[KEYS_ADDRESS_CODE_SIZE]);
+
+/* The code by which a parent who has forgotten the password signs in, in the form of
+ * keys_make_code(). credential: the hash that changes with each password. now_ms is since 1970 UTC.
+ * A code is taken until the end of the period after its own. */
+void keys_mail_code(const struct keys *keys, const struct keys_owner *owner,
+    const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, char code[KEYS_CODE_SIZE]);
+bool keys_is_mail_code(const struct keys *keys, const struct keys_owner *owner,
+    const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, const char *typed);
+
+/* A key for what a person's browser keeps while it has no network: always the same for the same
+ * person, and known only while he is signed in. */
+void keys_browser_key(
+    const struct keys *keys, const struct keys_owner *owner, char key[KEYS_BROWSER_KEY_SIZE]);
+
+/* The secret in the address of a calendar, which the owner has made for this pupil at that time. */
+void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint64_t pupil,
+    int64_t made_at_ms, uint8_t secret[KEYS_CALENDAR_SIZE]);
+
+/* What a browser keeps after somebody has signed in there by this login. It proves that later, to
+ * each portal of the school. browser: a number that no other browser has. */
+void keys_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], uint64_t browser,
+    char mark[KEYS_MARK_SIZE]);
+bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark);
+
+#endif

@@ -1,0 +1,69 @@
+/* Whether all is well with a cluster, from its nodes' answers to Status: the one judgement behind
+ * `status` and `check`. Pure. */
+#ifndef RPC_CLUSTER_HEALTH_HEALTH_H
+#define RPC_CLUSTER_HEALTH_HEALTH_H
+
+#include <zhurnal/v1/cluster.pb-c.h>
+
+#include <stdbool.h>
+
+enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 32 };
+
+struct health_node {
+    const char *endpoint;
+    const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */
+    const char *error;                         /* Why it does not answer. */
+    /* Set by the functions below: it is not of the cluster that is judged. Another node that
+     * answers is in a newer epoch, or this one is a copy for looking into an old state. */
+    bool is_old;
+};
+
+enum health_level {
+    HEALTH_WARNING,  /* It may become a problem. */
+    HEALTH_PROBLEM,  /* The journal goes on without this node, or for now. */
+    HEALTH_CRITICAL, /* Writes are refused, a node's journal cannot be trusted, or both are near. */
+};
+
+/* Worth knowing, but no fault: it changes no exit code. */
+struct health_notice {
+    const char *kind; /* For programs: "mixed-versions". */
+    bool is_of_links; /* It advises on the keys `links` and `prefer`. */
+    char text[HEALTH_LINE_SIZE];
+};
+
+struct health {
+    int64_t now_ms;
+    unsigned answers;
+    uint64_t leader;   /* All nodes that answer name this one. 0: there is none. */
+    uint64_t leads;    /* A majority of the members name this one. 0: none is known. */
+    unsigned problems; /* 0: all is well. */
+    unsigned behind;   /* Of the problems: nodes that lack entries, and may have them soon. */
+    /* One sentence for each problem, and some for what may become one. */
+    char lines[HEALTH_LINES_MAX][HEALTH_LINE_SIZE];
+    enum health_level levels[HEALTH_LINES_MAX]; /* Of each line. */
+    unsigned line_count;
+    struct health_notice notices[HEALTH_NOTICES_MAX];
+    unsigned notice_count;
+};
+
+/* The highest index that a node knows to be committed. */
+uint64_t health_committed(struct health_node *nodes, unsigned count);
+
+/* committed: up to there every node must have applied the log. now_ms: since 1970 UTC. */
+void health_judge(struct health *health, struct health_node *nodes, unsigned count,
+    uint64_t committed, int64_t now_ms);
+
+/* Adds warnings about what is missing for bad days. A cluster may be well without it. */
+void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* Finds the notices. Call it after health_judge(). */
+void health_notice(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* The front ends that have called one node in the last minute, for its metrics. */
+struct health_callers {
+    int64_t first_end_ms; /* When the first of their certificates expires. 0: there is none. */
+    unsigned reporting;   /* How many of them are portals that report. */
+};
+struct health_callers health_count_callers(const Zhurnal__V1__StatusResponse *status);
+
+#endif

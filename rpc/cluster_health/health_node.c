@@ -1,0 +1,290 @@
+/* What one node says of itself, and the leader of the clocks. */
+#include "base/duration.h"
+#include "base/node_name.h"
+#include "rpc/certs/certificate.h"
+#include "rpc/cluster_health/health_private.h"
+#include "rpc/tls/tls.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+enum {
+    MS_IN_S = 1000,
+    SLOW_FLUSH_MS = 500,
+    DISK_LEFT_MIN = 1 << 30,
+    FILES_UNDER_WAY = 20,
+    /* An answer is up to --timeout seconds old, by default 30. */
+    CLOCK_DIFFERENCE_MS = 60000,
+    CLOCK_OFF_MS = 2000, /* A clock that is further off does not count. */
+};
+
+static const int64_t HOUR_MS = INT64_C(60) * 60 * 1000;
+static const int64_t EXPIRES_SOON_MS = INT64_C(30) * 24 * 60 * 60 * 1000;
+
+/* The error without the endpoint's address, which the line already names. */
+void health_judge_silent(struct health *health, const struct health_node *node, bool is_stranger)
+{
+    const char *why = strstr(node->error, node->endpoint);
+    why = why != NULL ? why + strlen(node->endpoint) : node->error;
+    why += strspn(why, ": ");
+    if (strstr(why, TLS_PEER_EXPIRED) != NULL) {
+        critical(health,
+            "the certificate of the node at %s has expired: issue a new one by zhurnalctl cert "
+            "issue",
+            node->endpoint);
+        return;
+    }
+    problem(health, "%s does not answer: %s%s", node->endpoint, why,
+        is_stranger ? ". No member has this address: name those of zhurnalctl member list" : "");
+}
+
+const char *health_time(int64_t at_ms, char date[HEALTH_DATE_SIZE])
+{
+    struct tm tm;
+    const time_t at = (time_t)(at_ms / MS_IN_S);
+    if (gmtime_r(&at, &tm) == NULL ||
+        strftime(date, HEALTH_DATE_SIZE, "%Y-%m-%d %H:%M UTC", &tm) == 0) {
+        return "?";
+    }
+    return date;
+}
+
+bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms)
+{
+    int64_t ends_s = ends_ms / MS_IN_S;
+    int64_t ahead_s = certificate_warning_s(begins_ms != 0 ? begins_ms / MS_IN_S : ends_s, ends_s);
+    return ends_ms != 0 && ends_ms <= now_ms + ahead_s * MS_IN_S;
+}
+
+void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, int64_t now_ms)
+{
+    char date[HEALTH_DATE_SIZE];
+    bool is_over = ends_ms <= now_ms;
+    enum health_level level = is_over         ? HEALTH_CRITICAL
+        : ends_ms <= now_ms + EXPIRES_SOON_MS ? HEALTH_PROBLEM
+                                              : HEALTH_WARNING;
+    /* Only a certificate that is still shown can be renewed. */
+    health_add(health, level,
+        "the certificate of %s %s on %.10s: issue a new one by zhurnalctl cert issue%s", whose,
+        is_over ? "expired" : "expires", health_time(ends_ms, date),
+        is_over ? "" : ", or prolong it by cert renew");
+}
+
+static void judge_certificates(
+    struct health *health, const char *name, const node_status *status, int64_t now_ms)
+{
+    char date[HEALTH_DATE_SIZE];
+    if (health_ends_soon(status->certificate_begins_ms, status->certificate_ends_ms, now_ms)) {
+        health_judge_end(health, name, status->certificate_ends_ms, now_ms);
+    }
+    if (health_ends_soon(status->authority_begins_ms, status->authority_ends_ms, now_ms)) {
+        bool is_near = status->authority_ends_ms <= now_ms + EXPIRES_SOON_MS;
+        health_add(health, is_near ? HEALTH_PROBLEM : HEALTH_WARNING,
+            "the certificate of the authority expires on %.10s, and then nobody can connect: "
+            "zhurnalctl cert renew",
+            health_time(status->authority_ends_ms, date));
+    }
+}
+
+/* One may fail, and a large one takes a while. */
+static void judge_backup(
+    struct health *health, const char *name, const node_status *status, int64_t now_ms)
+{
+    char date[HEALTH_DATE_SIZE];
+    if (status->backup_failure[0] != '\0') {
+        warning(health, "%s cannot save a backup: %s", name, status->backup_failure);
+    }
+    int64_t since_ms = status->backup_ms != 0 ? status->backup_ms : now_ms - status->uptime_ms;
+    if (status->backup_every_ms == 0 ||
+        now_ms - since_ms <= 2 * status->backup_every_ms + HOUR_MS) {
+        return;
+    }
+    if (status->backup_ms == 0) {
+        problem(health, "%s has made no backup: its log says why", name);
+    } else {
+        problem(health, "the newest backup of %s is of %s: its log says why", name,
+            health_time(status->backup_ms, date));
+    }
+}
+
+/* A few files are always on their way while teachers upload. */
+static void judge_files(
+    struct health *health, const char *name, const Zhurnal__V1__FilesStatus *files)
+{
+    if (files->unfetched > 0) {
+        problem(health, "%s lacks %" PRIu32 " of the files of homework, and cannot fetch them%s%s",
+            name, files->unfetched, files->failure[0] != '\0' ? ": " : "", files->failure);
+    } else if (files->missing > FILES_UNDER_WAY) {
+        problem(health, "%s fetches the files of homework: %" PRIu32 " are still missing", name,
+            files->missing);
+    }
+    if (files->backup_missing > 0) {
+        warning(health, "the newest backup of %s lacks %" PRIu32 " of its files%s%s", name,
+            files->backup_missing, files->backup_failure[0] != '\0' ? ": " : "",
+            files->backup_failure);
+    }
+}
+
+void health_judge_machine(
+    struct health *health, const char *name, const node_status *status, int64_t now_ms)
+{
+    if (status->disk_full) {
+        critical(health, "%s has no room for its log or its views: it takes no writes", name);
+    } else if (status->disk_size_bytes != 0 && status->disk_left_bytes < DISK_LEFT_MIN) {
+        problem(health,
+            "%s has only %" PRIu64 " MiB of its disk left: free some before it takes no writes",
+            name, status->disk_left_bytes >> 20);
+    }
+    if (status->slowest_flush_ms > SLOW_FLUSH_MS) {
+        warning(health, "the disk of %s is slow: a write took %" PRIu32 " ms", name,
+            status->slowest_flush_ms);
+    }
+    judge_certificates(health, name, status, now_ms);
+    judge_backup(health, name, status, now_ms);
+    health_judge_erasure(health, name, status, now_ms);
+    if (status->files != NULL) {
+        judge_files(health, name, status->files);
+    }
+}
+
+static void judge_log(struct health *health, const char *name, const group_status *group)
+{
+    if (group->damaged_index != 0 && group->n_members > 1) {
+        problem(health,
+            "%s has a damaged log at index %" PRIu64 ", and none of the others that run has this "
+            "record: start those that are off",
+            name, group->damaged_index);
+    } else if (group->damaged_index != 0) {
+        problem(health,
+            "%s has a damaged log at index %" PRIu64
+            ", and can make no backups: put the record back "
+            "from an older one, with zhurnalctl backup mend",
+            name, group->damaged_index);
+    }
+    if (is_in_doubt(group)) {
+        problem(health, "%s %s", name, group->doubt);
+    }
+    if (group->mended_records > 0) {
+        warning(health,
+            "the disk of %s has damaged %" PRIu64 " records, which were copied again: replace it",
+            name, group->mended_records);
+    }
+}
+
+void health_judge_progress(
+    struct health *health, const char *name, const group_status *group, uint64_t committed)
+{
+    judge_log(health, name, group);
+    if (group->refill != NULL && group->refill[0] != '\0') {
+        problem(health, "%s %s", name, group->refill);
+    } else if (group->parked != NULL && group->parked[0] != '\0') {
+        critical(health, "%s has stopped applying entries: %s", name, group->parked);
+    } else if (group->pulling_to_index > 0) {
+        problem(health, "%s is catching up to index %" PRIu64, name, group->pulling_to_index);
+    } else if (group->rebuilding) {
+        problem(health, "%s rebuilds its views: until then it answers no reads", name);
+    } else if (group->applied_index < committed) {
+        problem(health, "%s is behind: it has applied index %" PRIu64 " of %" PRIu64, name,
+            group->applied_index, committed);
+        health->behind++;
+    }
+}
+
+static bool is_off(const Zhurnal__V1__MemberStatus *member)
+{
+    return member->clock_heard && llabs(member->clock_ahead_ms) > CLOCK_OFF_MS;
+}
+
+/* The others may be wrong alike. This machine is one more witness. */
+static bool agrees_with_us(
+    const group_status *group, const Zhurnal__V1__MemberStatus *member, int64_t now_ms)
+{
+    return group->clock_ms != 0 && llabs(group->clock_ms - now_ms) > CLOCK_DIFFERENCE_MS &&
+        llabs(group->clock_ms + member->clock_ahead_ms - now_ms) <= CLOCK_DIFFERENCE_MS;
+}
+
+static void judge_member_clocks(struct health *health, const group_status *group, int64_t now_ms)
+{
+    for (size_t i = 0; i < group->n_members; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        char name[NODE_NAME_SIZE];
+        char off[DURATION_SIZE];
+        if (is_off(member) && agrees_with_us(group, member, now_ms)) {
+            problem(health,
+                "the clock of %s is right by this machine, and the others are %s %s: find out who "
+                "is right before you set one",
+                node_name(member->node, name), duration_text(-member->clock_ahead_ms, off),
+                member->clock_ahead_ms > 0 ? "behind" : "ahead");
+        } else if (is_off(member)) {
+            problem(health, "the clock of %s is %s %s: set it, and check its time synchronisation",
+                node_name(member->node, name), duration_text(member->clock_ahead_ms, off),
+                member->clock_ahead_ms > 0 ? "ahead" : "behind");
+        }
+    }
+}
+
+/* Nobody can tell which clock is right, so all are named. */
+static void name_all_clocks(struct health *health, const group_status *group)
+{
+    char shown[HEALTH_LINE_SIZE] = "";
+    size_t used = 0;
+    for (size_t i = 0; i < group->n_members && used < sizeof shown; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        char name[NODE_NAME_SIZE];
+        char date[HEALTH_DATE_SIZE];
+        if (member->clock_heard) {
+            int n = snprintf(shown + used, sizeof shown - used, ", %s shows %s",
+                node_name(member->node, name),
+                health_time(group->clock_ms + member->clock_ahead_ms, date));
+            used += n > 0 ? (size_t)n : 0;
+        }
+    }
+    problem(health, "no majority of the clocks agrees, and entries are marked: %s", shown + 2);
+}
+
+/* Without a majority of clocks the leader counts on from their last agreement. */
+static void judge_agreement(struct health *health, const group_status *group, int64_t now_ms)
+{
+    char date[HEALTH_DATE_SIZE];
+    if (group->clock_untrusted && group->clock_agreed_ms == 0) {
+        name_all_clocks(health, group);
+        return;
+    }
+    judge_member_clocks(health, group, now_ms);
+    if (group->clock_untrusted && group->n_members == 1) {
+        problem(health,
+            "the clock has jumped, and entries are marked: time goes on from %s. The node "
+            "believes the clock after ten minutes",
+            health_time(group->clock_agreed_ms, date));
+    } else if (group->clock_untrusted) {
+        problem(health,
+            "no majority of the clocks agrees, and entries are marked: time goes on from %s",
+            health_time(group->clock_agreed_ms, date));
+    }
+}
+
+/* The leader says how the clocks of all members stand. clock_ms is 0 if its software is older than
+ * this field. */
+void health_judge_clocks(struct health *health, const group_status *group, int64_t now_ms)
+{
+    char theirs[HEALTH_DATE_SIZE];
+    char ours[HEALTH_DATE_SIZE];
+    char ahead[DURATION_SIZE];
+    int64_t ahead_ms = group->clock_ms != 0 ? group->clock_ms - now_ms : 0;
+    judge_agreement(health, group, now_ms);
+    if (llabs(ahead_ms) > CLOCK_DIFFERENCE_MS) {
+        problem(health,
+            "the clocks of the cluster show %s, that of this machine %s: check the time "
+            "synchronisation of both",
+            health_time(group->clock_ms, theirs), health_time(now_ms, ours));
+    }
+    if (group->clock_ms != 0 && group->newest_ms - group->clock_ms > CLOCK_DIFFERENCE_MS) {
+        critical(health,
+            "the newest entry is %s ahead of the clocks, and writes are refused. If the clocks are "
+            "wrong, set them. If they are right: zhurnalctl clock reset",
+            duration_text(group->newest_ms - group->clock_ms, ahead));
+    }
+}

@@ -1,0 +1,224 @@
+/* Notices: what the operator should know of a cluster that works. They change no exit code.
+ *
+ * Monitors and scripts rely on the exit codes of `status` and `check`. So whatever may be true of a
+ * healthy cluster that was set up by the manual of an earlier release is a notice, never a warning.
+ * To add one, write a function and a row of NOTICES, and describe it in docs/man/zhurnalctl.1
+ * and docs/operating/monitoring.md. */
+#include "base/node_name.h"
+#include "rpc/cluster_health/health_private.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+/* Adds to the end of the text, as far as there is room. */
+__attribute__((format(printf, 2, 3))) static void add(
+    struct health_notice *notice, const char *format, ...)
+{
+    size_t used = strlen(notice->text);
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(notice->text + used, sizeof notice->text - used, format, arguments);
+    va_end(arguments);
+}
+
+void health_notice_list(struct health_notice *notice, const char *head, const char *format, ...)
+{
+    char item[HEALTH_LINE_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(item, sizeof item, format, arguments);
+    va_end(arguments);
+    const char *before = notice->text[0] == '\0' ? head : ",";
+    /* A text that is cut inside a character could not be shown as JSON. */
+    if (strlen(notice->text) + strlen(before) + 1 + strlen(item) < sizeof notice->text) {
+        add(notice, "%s %s", before, item);
+    }
+}
+
+/* Two releases once had the same version. They differ in the level that they know. */
+static bool run_alike(const node_status *a, const node_status *b)
+{
+    return strcmp(a->version, b->version) == 0 && a->level_max == b->level_max;
+}
+
+static void mixed_versions(struct health_notice *notice, const struct health_view *view)
+{
+    const struct health_node *nodes = view->nodes;
+    unsigned count = view->count;
+    const node_status *first = NULL;
+    bool mixed = false;
+    for (unsigned i = 0; i < count; i++) {
+        if (group_of(&nodes[i]) != NULL) {
+            first = first != NULL ? first : nodes[i].status;
+            mixed |= !run_alike(first, nodes[i].status);
+        }
+    }
+    if (!mixed) {
+        return;
+    }
+    add(notice, "the nodes run different versions. Upgrade the older ones, one after another:");
+    for (unsigned i = 0; i < count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = nodes[i].status;
+        if (group_of(&nodes[i]) != NULL) {
+            add(notice, "%s %s has %.32s (level %" PRIu32 ")", status == first ? "" : ",",
+                node_name(status->node, name), status->version, status->level_max);
+        }
+    }
+}
+
+/* A member that has not answered may know less. A node that rebuilds its views is still at a level
+ * of the past. */
+static void low_level(struct health_notice *notice, const struct health_view *view)
+{
+    const struct health_node *nodes = view->nodes;
+    unsigned count = view->count;
+    uint32_t level = 0;
+    uint32_t known = UINT32_MAX;
+    for (unsigned i = 0; i < count; i++) {
+        const group_status *group = group_of(&nodes[i]);
+        if (group != NULL) {
+            level = !group->rebuilding && group->level > level ? group->level : level;
+            known = nodes[i].status->level_max < known ? nodes[i].status->level_max : known;
+        }
+    }
+    if (level > 0 && level < known && health_all_members_answer(nodes, count)) {
+        add(notice,
+            "the cluster judges by feature level %" PRIu32 ", and all nodes know level %" PRIu32
+            ". To see what is new, and how to use it: zhurnalctl level",
+            level, known);
+    }
+}
+
+/* A node of an earlier release says nothing of this key, and mixed_versions() names it. */
+static void no_log_key(struct health_notice *notice, const struct health_view *view)
+{
+    const char *failure = NULL;
+    for (unsigned i = 0; i < view->count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        if (group_of(&view->nodes[i]) != NULL && !status->look_only &&
+            status->log_key_failure[0] != '\0') {
+            health_notice_list(
+                notice, "witnesses get no checkpoints from", "%s", node_name(status->node, name));
+            failure = failure != NULL ? failure : status->log_key_failure;
+        }
+    }
+    if (failure != NULL && strlen(notice->text) + 2 + strlen(failure) < sizeof notice->text) {
+        add(notice, ": %s", failure);
+    } else if (failure != NULL) {
+        add(notice, ": the node's log says why. Run zhurnalctl cert log-key");
+    }
+}
+
+static void mixed_log_keys(struct health_notice *notice, const struct health_view *view)
+{
+    const node_status *first = NULL;
+    for (unsigned i = 0; i < view->count && notice->text[0] == '\0'; i++) {
+        char name[NODE_NAME_SIZE];
+        char other[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        if (group_of(&view->nodes[i]) == NULL || status->log_key[0] == '\0') {
+            continue;
+        }
+        first = first != NULL ? first : status;
+        if (strcmp(first->log_key, status->log_key) != 0) {
+            add(notice,
+                "%s and %s sign checkpoints with different keys. Give all nodes the newest one: "
+                "zhurnalctl cert log-key",
+                node_name(first->node, name), node_name(status->node, other));
+        }
+    }
+}
+
+static void no_recipient(struct health_notice *notice, const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        if (group_of(&view->nodes[i]) != NULL && status->backup_clear) {
+            health_notice_list(notice,
+                "backups are saved in clear, so whoever gets one can read all names and marks. "
+                "Make a key by zhurnalctl backup key, and name it by backup recipient. The nodes "
+                "are:",
+                "%s", node_name(status->node, name));
+        }
+    }
+}
+
+static void clear_disk(struct health_notice *notice, const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        if (group_of(&view->nodes[i]) != NULL && status->disk_clear[0] != '\0') {
+            health_notice_list(notice,
+                "a stolen disk may show all names and marks. These nodes cannot see that the disk "
+                "of their data is encrypted:",
+                "%s (%s)", node_name(status->node, name), status->disk_clear);
+        }
+    }
+}
+
+static void unrecorded_reads(struct health_notice *notice, const struct health_view *view)
+{
+    const char *failure = NULL;
+    for (unsigned i = 0; i < view->count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        if (group_of(&view->nodes[i]) != NULL &&
+            (status->reads_lost > 0 || status->reads_failure[0] != '\0')) {
+            health_notice_list(notice, "the record of reads is not complete on",
+                "%s (%" PRIu64 " lost since its start)", node_name(status->node, name),
+                status->reads_lost);
+            failure = status->reads_failure[0] != '\0' ? status->reads_failure : failure;
+        }
+    }
+    if (failure != NULL && strlen(notice->text) + 2 + strlen(failure) < sizeof notice->text) {
+        add(notice, ": %s", failure);
+    }
+}
+
+/* Programs read the kinds, so they never change. A function that writes no text finds nothing. */
+static const struct {
+    const char *kind;
+    void (*find)(struct health_notice *notice, const struct health_view *view);
+    bool is_of_links;
+} NOTICES[] = {
+    {"mixed-versions", .find = mixed_versions},
+    {"low-level", .find = low_level},
+    {"unrecorded-orders", .find = health_notice_unrecorded},
+    {"unknown-refusal", .find = health_notice_unknown_refusals},
+    {"unsigned-refusal", .find = health_notice_unsigned_refusals},
+    {"removed-node", .find = health_notice_removed},
+    {"mixed-recipients", .find = health_notice_recipients},
+    {"clear-backups", .find = health_notice_clear_backups},
+    {"ending-certificates", .find = health_notice_people},
+    {"no-log-key", .find = no_log_key},
+    {"mixed-log-keys", .find = mixed_log_keys},
+    {"no-recipient", .find = no_recipient},
+    {"clear-disk", .find = clear_disk},
+    {"unrecorded-reads", .find = unrecorded_reads},
+    {"slow-links", .find = health_notice_slow_links, .is_of_links = true},
+    {"mixed-links", .find = health_notice_mixed_links, .is_of_links = true},
+    {"far-voter", .find = health_notice_far_voter, .is_of_links = true},
+    {"unknown-prefer", .find = health_notice_unknown_prefer, .is_of_links = true},
+    {"mixed-prefer", .find = health_notice_mixed_prefer, .is_of_links = true},
+};
+static_assert(sizeof NOTICES / sizeof NOTICES[0] <= HEALTH_NOTICES_MAX, "all notices have room");
+
+void health_notice(struct health *health, const struct health_node *nodes, unsigned count)
+{
+    const struct health_view view = {.nodes = nodes, .count = count, .now_ms = health->now_ms};
+    health->notice_count = 0;
+    for (size_t i = 0; i < sizeof NOTICES / sizeof NOTICES[0]; i++) {
+        struct health_notice *notice = &health->notices[health->notice_count];
+        *notice =
+            (struct health_notice){.kind = NOTICES[i].kind, .is_of_links = NOTICES[i].is_of_links};
+        NOTICES[i].find(notice, &view);
+        health->notice_count += notice->text[0] != '\0';
+    }
+}

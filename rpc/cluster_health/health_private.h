@@ -1,0 +1,112 @@
+/* What the files of this folder share. */
+#ifndef RPC_CLUSTER_HEALTH_HEALTH_PRIVATE_H
+#define RPC_CLUSTER_HEALTH_HEALTH_PRIVATE_H
+
+#include "base/bytes.h"
+#include "rpc/cluster_health/health.h"
+
+enum { HEALTH_DATE_SIZE = 32 };
+#define HEALTH_DAY_MS (INT64_C(24) * 60 * 60 * 1000)
+
+typedef Zhurnal__V1__StatusResponse node_status;
+typedef Zhurnal__V1__GroupStatus group_status;
+
+/* NULL: the node does not answer, or belongs to the cluster as it was before a recovery. */
+static inline const group_status *group_of(const struct health_node *node)
+{
+    bool counts = node->status != NULL && !node->is_old && node->status->n_groups > 0;
+    return counts ? node->status->groups[0] : NULL;
+}
+
+/* NULL also if the node's version knows no orders, or if a front end has asked. */
+static inline const Zhurnal__V1__OrdersStatus *orders_of(const struct health_node *node)
+{
+    return group_of(node) != NULL ? node->status->orders : NULL;
+}
+
+static inline bool is_same_bytes(ProtobufCBinaryData a, ProtobufCBinaryData b)
+{
+    return bytes_equal(bytes_of(a.data, a.len), bytes_of(b.data, b.len));
+}
+
+/* All answers, and the time by which they are judged. */
+struct health_view {
+    const struct health_node *nodes;
+    unsigned count;
+    int64_t now_ms;
+};
+
+/* The node may have lost the last entries that it confirmed. group->doubt says why. */
+static inline bool is_in_doubt(const group_status *group)
+{
+    return group->doubt != NULL && group->doubt[0] != '\0';
+}
+
+/* NULL: this node has not answered. */
+const struct health_node *health_find(
+    const struct health_node *nodes, unsigned count, uint64_t node);
+/* Sets is_old of each node. */
+void health_find_old(struct health_node *nodes, unsigned count);
+
+/* Whether all members that a node names have answered. */
+bool health_all_members_answer(const struct health_node *nodes, unsigned count);
+
+/* Adds a line, unless it is there. */
+void health_add(struct health *health, enum health_level level, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+#define warning(health, ...)  health_add(health, HEALTH_WARNING, __VA_ARGS__)
+#define problem(health, ...)  health_add(health, HEALTH_PROBLEM, __VA_ARGS__)
+#define critical(health, ...) health_add(health, HEALTH_CRITICAL, __VA_ARGS__)
+
+/* health_node.c */
+/* "2026-12-17 14:03 UTC". Its first ten characters are the date. */
+const char *health_time(int64_t at_ms, char date[HEALTH_DATE_SIZE]);
+/* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
+bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
+/* Adds the line for such a certificate. */
+void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, int64_t now_ms);
+/* is_stranger: no member has the address of this endpoint. */
+void health_judge_silent(struct health *health, const struct health_node *node, bool is_stranger);
+void health_judge_machine(
+    struct health *health, const char *name, const node_status *status, int64_t now_ms);
+void health_judge_progress(
+    struct health *health, const char *name, const group_status *group, uint64_t committed);
+/* The leader says how the clocks of all members stand. */
+void health_judge_clocks(struct health *health, const group_status *group, int64_t now_ms);
+
+/* erasure.c */
+void health_judge_erasure(
+    struct health *health, const char *name, const node_status *status, int64_t now_ms);
+
+/* health_callers.c */
+void health_judge_callers(struct health *health, const struct health_view *view);
+void health_notice_people(struct health_notice *notice, const struct health_view *view);
+
+/* health_orders.c */
+/* caller is like "operator duty". The node refuses him by its configuration or by an order. */
+bool health_refuses(const node_status *status, const char *caller);
+/* Whose key was stolen must find no node that still trusts it, such as a new one. */
+void health_compare_refusals(
+    struct health *health, const node_status *strict, const node_status *status);
+void health_judge_orders(struct health *health, const char *name, const struct health_node *node);
+void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view);
+void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view);
+void health_notice_recipients(struct health_notice *notice, const struct health_view *view);
+void health_notice_clear_backups(struct health_notice *notice, const struct health_view *view);
+void health_notice_unrecorded(struct health_notice *notice, const struct health_view *view);
+void health_notice_removed(struct health_notice *notice, const struct health_view *view);
+
+/* health_links.c */
+void health_notice_slow_links(struct health_notice *notice, const struct health_view *view);
+void health_notice_mixed_links(struct health_notice *notice, const struct health_view *view);
+void health_notice_far_voter(struct health_notice *notice, const struct health_view *view);
+void health_notice_unknown_prefer(struct health_notice *notice, const struct health_view *view);
+void health_notice_mixed_prefer(struct health_notice *notice, const struct health_view *view);
+
+/* health_notice.c */
+/* Adds an item to a list, as far as there is room. The first item gets the head before it. */
+void health_notice_list(struct health_notice *notice, const char *head, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+#endif

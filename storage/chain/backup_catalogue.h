@@ -1,0 +1,54 @@
+/* The files of backups that are at hand, and which one follows which. Only their heads decide that.
+ * So no private key is needed, files may be renamed, and chains of several nodes may lie together.
+ *
+ * Threads: one at a time for each catalogue, but not an event loop. */
+#ifndef STORAGE_CHAIN_BACKUP_CATALOGUE_H
+#define STORAGE_CHAIN_BACKUP_CATALOGUE_H
+
+#include "storage/backup.h"
+
+#include <sys/stat.h>
+
+/* A full backup or an increment. */
+struct backup_link {
+    char *path;
+    struct backup_head head;
+    uint64_t size;
+    bool is_cut; /* Its end is not there. Other damage is found only by reading all of it. */
+};
+
+/* Zeroed at first. Adding to it moves the links. */
+struct backup_catalogue {
+    struct backup_link *links; /* In the order in which they were added. */
+    size_t count;
+    /* Private: the directories that were read. */
+    struct stat *directories;
+    size_t directory_count;
+};
+
+int backup_catalogue_add(
+    struct backup_catalogue *catalogue, const struct backup *opened, struct error *err);
+/* Fails as backup_open() does. */
+int backup_catalogue_add_file(
+    struct backup_catalogue *catalogue, const char *path, struct error *err);
+/* Adds the backups in this directory by the order of their names, but not those below it. It skips
+ * the files whose head cannot be read, and the unfinished ones, which end in ".new". It reads no
+ * directory twice. */
+int backup_catalogue_add_directory(
+    struct backup_catalogue *catalogue, const char *path, struct error *err);
+/* The same for the directory of this file, and for that of its target if it is a symbolic link. It
+ * is no failure if they cannot be read. */
+int backup_catalogue_add_beside(
+    struct backup_catalogue *catalogue, const char *path, struct error *err);
+void backup_catalogue_free(struct backup_catalogue *catalogue);
+
+/* The link that this increment follows. Of several copies it is the first that is not cut, if there
+ * is one. NULL: it is missing, or `link` is a full backup. */
+const struct backup_link *backup_catalogue_previous(
+    const struct backup_catalogue *catalogue, const struct backup_link *link);
+/* Goes back from `last`. Returns the first link that is cut, or whose predecessor is missing. NULL:
+ * the chain is there, back to its full backup. */
+const struct backup_link *backup_catalogue_break(
+    const struct backup_catalogue *catalogue, const struct backup_link *last);
+
+#endif

@@ -1,0 +1,688 @@
+/* What stands on paper, which calls it takes, and what is registered. A school in JSON answers the
+ * calls. */
+#include "base/civil_day.h"
+#include "base/hex.h"
+#include "base/sha256.h"
+#include "documents/paper/paper.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
+#include "tests/lib/test.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    QUARTER = 101,
+    YEAR = 102,
+    CLASS = 110,
+    PAGE = 130,
+    ANNA = 41,
+    PUPILS = 40,
+    LESSONS = 40,
+    TEXT_MAX = 1 << 20,
+    ENTRY = 1,     /* The first byte of its id. */
+    INDEX = 18342, /* Of the entry that registers the paper. */
+};
+
+static const int64_t NOW_MS = 1797500000000; /* 17 December 2026 */
+static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
+
+static const char school[] =
+    "{\"facts\": ["
+    "{\"event\": {\"schoolRegistered\": {\"name\": \"Школа <№ 1>\", \"utcOffsetMinutes\": 180}}},"
+    "{\"event\": {\"schoolYearOpened\": {\"year\": 1, \"label\": \"2026/27\", \"firstDay\": "
+    "20260901,"
+    " \"lastDay\": 20270526, \"weekDays\": 5}}},"
+    "{\"event\": {\"periodDefined\": {\"period\": 101, \"year\": 1, \"periodKind\": 1, \"number\": "
+    "2,"
+    " \"firstDay\": 20261105, \"lastDay\": 20261230, \"firstGrade\": 1, \"lastGrade\": 9}}},"
+    "{\"event\": {\"periodDefined\": {\"period\": 102, \"year\": 1, \"periodKind\": 4, \"number\": "
+    "1,"
+    " \"firstDay\": 20260901, \"lastDay\": 20270526}}},"
+    "{\"event\": {\"periodDefined\": {\"period\": 103, \"year\": 1, \"periodKind\": 1, \"number\": "
+    "3,"
+    " \"firstDay\": 20270111, \"lastDay\": 20270320, \"firstGrade\": 1, \"lastGrade\": 9}}},"
+    "{\"event\": {\"periodDefined\": {\"period\": 104, \"year\": 1, \"periodKind\": 3, \"number\": "
+    "1,"
+    " \"firstDay\": 20260901, \"lastDay\": 20261230, \"firstGrade\": 10, \"lastGrade\": 11}}},"
+    "{\"event\": {\"classFormed\": {\"classId\": 110, \"year\": 1, \"grade\": 7, \"letter\": "
+    "\"Б\"}}}]}";
+
+/* What the nodes answer, and what they were asked. */
+struct nodes {
+    char *page;            /* JSON */
+    unsigned revision;     /* Of the summary sheets that were issued. */
+    const char *printouts; /* JSON */
+    int64_t now_ms;
+    uint64_t as_of;       /* Of the diary that was asked for last. */
+    uint32_t to_day;      /* Of the page. */
+    const char *proof;    /* JSON. NULL: the cluster has no key. */
+    uint64_t proof_index; /* The least that GetProof was asked for. */
+    Zhurnal__V1__AppendRequest *recorded;
+    struct arena arena;
+};
+
+/* ---- answers ---- */
+
+static void add(char *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void add(char *text, const char *format, ...)
+{
+    size_t used = strlen(text);
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text + used, TEXT_MAX - used, format, arguments);
+    va_end(arguments);
+}
+
+/* A class of 40 with 40 lessons. mark: of Anna in the first one. */
+static void fill_page(struct nodes *nodes, unsigned lessons, unsigned mark)
+{
+    char *text = nodes->page;
+    text[0] = '\0';
+    add(text,
+        "{\"className\": \"7Б\", \"subjectName\": \"Математика\", \"yearLabel\": \"2026/27\","
+        "\"teachers\": [{\"person\": 21, \"name\": \"Дадаева Залина Мусаевна\"}], \"pupils\": [");
+    for (unsigned i = 0; i < PUPILS; i++) {
+        /* The first has left in the morning, and the second has come from another class. */
+        add(text, "%s{\"person\": %u, %s \"name\": \"%s\"}", i > 0 ? "," : "", ANNA + i,
+            i == 0 ? "\"toDay\": 20261104,"
+                : i == 1
+                ? "\"brought\": [{\"day\": 20260907, \"authorName\": \"Исаева Ася\", \"period\": "
+                  "102, \"mark\": {\"markKind\": 1, \"number\": 4}}, {\"day\": 20261106, "
+                  "\"authorName\": \"Исаева Ася Руслановна\", \"period\": 101, "
+                  "\"mark\": {\"markKind\": 1, \"number\": 3}}],"
+                : "",
+            i == 0       ? "<img src=x onerror=alert(1)> & Анна"
+                : i == 1 ? "Хасанов Анзор Мусаевич"
+                : i == 2 ? "Хасанов Анзор Адамович"
+                         : "Магомадова-Тимирсултанова Хадижат-Зулихан Абдулмуслимовна");
+    }
+    add(text,
+        "], \"results\": [{\"pupil\": 41, \"period\": 101, \"mean\": 367, \"finalMark\": "
+        "{\"markKind\": 1, \"number\": 4}}], \"lessons\": [");
+    for (unsigned i = 0; i < lessons; i++) {
+        uint32_t day = civil_day_of_number(civil_day_number(20261105) + i);
+        add(text,
+            "%s{\"lesson\": %u, \"day\": %u, \"slot\": 1, \"number\": %u, \"topic\": \"Тема %u\", "
+            "\"homework\": [{\"text\": \"<b>§ 14</b>\"}]",
+            i > 0 ? "," : "", 1000 + i, day, i + 1, i + 1);
+        if (i == 0) {
+            add(text,
+                ", \"marks\": [{\"pupil\": 41, \"mark\": {\"markKind\": 1, \"number\": %u}, "
+                "\"corrections\": 1,"
+                " \"ref\": {\"entryId\": \"AAAAAAAAAAAAAAAAAAAAAA==\", \"event\": 1}}]",
+                mark);
+        }
+        add(text, "}");
+    }
+    add(text, "]}");
+}
+
+static const char history[] =
+    "{\"versions\": ["
+    "{\"fact\": {\"event\": {\"markSet\": {\"mark\": {\"markKind\": 1, \"number\": 2}}}}, "
+    "\"index\": 5},"
+    "{\"fact\": {\"event\": {\"correctionReason\": 1, \"markSet\": {\"mark\": {\"markKind\": 1, "
+    "\"number\": 5}}}}, \"index\": 9,"
+    " \"authorName\": \"Дадаева Залина Мусаевна\", \"recordedAtMs\": 1794000000000}]}";
+static const char class[] =
+    "{\"pupils\": [{\"person\": 41, \"name\": \"Алиева Анна\"}, {\"person\": 42, \"name\": "
+    "\"Бакаев Борис\"}],"
+    "\"pages\": [{\"page\": 130, \"subject\": 120, \"subjectName\": \"Математика\", \"className\": "
+    "\"7Б\"}],"
+    "\"results\": [{\"pupil\": 41, \"subject\": 120, \"period\": 101, \"absences\": 3,"
+    " \"finalMark\": {\"markKind\": 1, \"number\": 4}},"
+    "{\"pupil\": 41, \"subject\": 120, \"period\": 102, \"absences\": 3}]}";
+static const char persons[] =
+    "{\"persons\": [{\"person\": 41, \"surname\": \"Алиева\", \"givenName\": \"Анна\", "
+    "\"birthDate\": \"2013-03-07\","
+    " \"grants\": [{\"role\": 8, \"classId\": 110}]}, {\"person\": 42, \"surname\": \"Бакаев\", "
+    "\"givenName\":"
+    " \"Борис\", \"grants\": [{\"role\": 8, \"classId\": 110}]}, {\"person\": 31, \"surname\": "
+    "\"Алиева\","
+    " \"givenName\": \"Хава\", \"grants\": [{\"role\": 9, \"pupil\": 41}]}]}";
+static const char timetable[] = "{\"lessons\": [{\"day\": 20261214, \"slot\": 2, \"page\": "
+                                "{\"page\": 130, \"subjectName\": \"Математика\"}}]}";
+static const char diary[] = "{\"name\": \"Алиева Анна\", \"className\": \"7Б\", \"lessons\": "
+                            "[{\"page\": 130, \"subjectName\": \"Математика\","
+                            " \"lesson\": {\"day\": 20261214, \"slot\": 2, \"lesson\": 7, "
+                            "\"marks\": [{\"pupil\": 41, \"mark\": {\"markKind\": 1,"
+                            " \"number\": 5}}]}, \"due\": [{\"text\": \"упр. 233\"}]}]}";
+
+/* Anna's week is printed, Boris's is not, and Anna's sister wants one diary. */
+static const char printouts[] =
+    "{\"printouts\": [{\"pupil\": 41, \"weekly\": true, \"printedToDay\": 20261218},"
+    " {\"pupil\": 42, \"weekly\": true, \"printedToDay\": 20261211}, {\"pupil\": 43, "
+    "\"printedToDay\": "
+    "20261218}]}";
+
+static const char *answer_to(const struct nodes *nodes, const char *method)
+{
+    const struct {
+        const char *method, *json;
+    } answers[] = {{"GetSchool", school}, {"GetPage", nodes->page}, {"GetHistory", history},
+        {"GetClass", class}, {"ListPersons", persons}, {"GetTimetable", timetable},
+        {"GetDiary", diary}, {"ListPrintouts", nodes->printouts},
+        {"GetControl", "{\"pages\": [{}]}"}, {"GetProof", nodes->proof},
+        {"Append", "{\"index\": 18342, \"recordedAtMs\": 1797500000000}"}};
+    for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
+        if (strcmp(answers[i].method, method) == 0) {
+            return answers[i].json;
+        }
+    }
+    fail_msg("nobody answers %s", method);
+    return "";
+}
+
+/* ---- printing ---- */
+
+static struct bytes pack(struct nodes *nodes, const ProtobufCMessage *message)
+{
+    uint8_t *packed = arena_alloc(&nodes->arena, protobuf_c_message_get_packed_size(message) + 1);
+    return bytes_of(packed, protobuf_c_message_pack(message, packed));
+}
+
+static struct bytes encode(struct nodes *nodes, const char *method, const char *json)
+{
+    struct error err = {0};
+    ProtobufCMessage *message = NULL;
+    const ProtobufCMethodDescriptor *found = protobuf_c_service_descriptor_get_method_by_name(
+        &zhurnal__v1__journal_service__descriptor, method);
+    if (json_decode(found->output, json, strlen(json), &nodes->arena, &message, &err) != 0) {
+        fail_msg("%s: %s", method, err.text);
+    }
+    return pack(nodes, message);
+}
+
+/* What the first entry has recorded, by the number of its event. False: there is no such event. */
+static bool quote_recorded(struct nodes *nodes, uint32_t number, struct bytes *answer)
+{
+    Zhurnal__V1__GetHistoryResponse quote = ZHURNAL__V1__GET_HISTORY_RESPONSE__INIT;
+    Zhurnal__V1__Version version = ZHURNAL__V1__VERSION__INIT;
+    Zhurnal__V1__Fact fact = ZHURNAL__V1__FACT__INIT;
+    if (nodes->recorded == NULL || number > nodes->recorded->draft->n_events) {
+        return false;
+    }
+    fact.event = nodes->recorded->draft->events[number - 1];
+    version.fact = &fact;
+    version.index = INDEX;
+    version.recorded_at_ms = NOW_MS;
+    quote.n_versions = 1;
+    quote.versions = &(Zhurnal__V1__Version *){&version};
+    *answer = pack(nodes, &quote.base);
+    return true;
+}
+
+/* The journal refuses a revision that was issued before, and another entry of the same id. */
+static bool record(struct nodes *nodes, const Zhurnal__V1__AppendRequest *request)
+{
+    const Zhurnal__V1__Event *event = request->draft->events[0];
+    const struct bytes packed = pack(nodes, &request->base);
+    if (nodes->recorded != NULL) {
+        const struct bytes first = pack(nodes, &nodes->recorded->base);
+        return first.size == packed.size && memcmp(first.data, packed.data, first.size) == 0;
+    }
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_SUMMARY_SHEET_ISSUED &&
+        event->summary_sheet_issued->revision <= nodes->revision) {
+        return false;
+    }
+    if (!request->check_only) {
+        nodes->recorded = (void *)(uintptr_t)guard_decode(
+            &zhurnal__v1__append_request__descriptor, packed, &nodes->arena, NULL);
+    }
+    return true;
+}
+
+static void take(struct nodes *nodes, struct paper *paper)
+{
+    const struct paper_call *call = paper_next(paper);
+    const char *method = strrchr(call->path, '/') + 1;
+    const char *json = answer_to(nodes, method);
+    struct bytes answer = {0};
+    struct error err = {0};
+    if (strcmp(method, "GetDiary") == 0) {
+        nodes->as_of = ((const Zhurnal__V1__GetDiaryRequest *)call->request)->as_of_index;
+    } else if (strcmp(method, "GetPage") == 0) {
+        nodes->to_day = ((const Zhurnal__V1__GetPageRequest *)call->request)->to_day;
+    } else if (strcmp(method, "GetHistory") == 0) {
+        const Zhurnal__V1__EventRef *ref =
+            ((const Zhurnal__V1__GetHistoryRequest *)call->request)->ref;
+        if (ref->entry_id.data[0] == ENTRY && !quote_recorded(nodes, ref->event, &answer)) {
+            assert_true(paper_take_refusal(paper, GRPC_NOT_FOUND));
+            return;
+        }
+    } else if (strcmp(method, "GetProof") == 0) {
+        nodes->proof_index = ((const Zhurnal__V1__GetProofRequest *)call->request)->min_index;
+        if (json == NULL) {
+            assert_true(paper_take_refusal(paper, GRPC_FAILED_PRECONDITION));
+            return;
+        }
+    } else if (strcmp(method, "Append") == 0) {
+        const Zhurnal__V1__AppendRequest *request = (const void *)call->request;
+        if (!record(nodes, request)) {
+            assert_true(paper_take_refusal(paper, GRPC_ALREADY_EXISTS));
+            return;
+        }
+        json = request->check_only ? "{}" : json;
+    }
+    answer = answer.size > 0 ? answer : encode(nodes, method, json);
+    if (paper_take(paper, answer, &err) != STATUS_OK) {
+        fail_msg("%s: %s", method, err.text);
+    }
+}
+
+static struct paper *print_period(
+    struct nodes *nodes, enum paper_kind kind, uint64_t id, uint64_t period, bool is_registered)
+{
+    const struct paper_options options = {.kind = kind,
+        .id = id,
+        .period = period,
+        .now_ms = nodes->now_ms,
+        .school = 77,
+        .person = 11,
+        .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
+        .is_registered = is_registered,
+        .entry_id = {ENTRY}};
+    struct paper *paper = paper_create(&options);
+    while (paper_next(paper) != NULL) {
+        take(nodes, paper);
+    }
+    return paper;
+}
+
+static struct paper *print(
+    struct nodes *nodes, enum paper_kind kind, uint64_t id, bool is_registered)
+{
+    return print_period(nodes, kind, id, kind == PAPER_PAGE ? QUARTER : 0, is_registered);
+}
+
+static unsigned count(const char *text, const char *part)
+{
+    unsigned n = 0;
+    while ((text = strstr(text, part)) != NULL) {
+        n++;
+        text += strlen(part);
+    }
+    return n;
+}
+
+static unsigned count_in(const struct paper *paper, const char *part)
+{
+    char *html = paper_html(paper, NULL);
+    unsigned n = count(html, part);
+    free(html);
+    return n;
+}
+
+static int set_up(void **state)
+{
+    struct nodes *nodes = calloc(1, sizeof *nodes);
+    nodes->page = calloc(1, TEXT_MAX);
+    nodes->printouts = printouts;
+    nodes->now_ms = NOW_MS;
+    arena_init(&nodes->arena, 64 << 20);
+    fill_page(nodes, LESSONS, 5);
+    *state = nodes;
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    struct nodes *nodes = *state;
+    arena_reset(&nodes->arena);
+    free(nodes->page);
+    free(nodes);
+    return 0;
+}
+
+/* ---- tests ---- */
+
+/* No mark looks as if it was set after the pupil left, and the new page has those of the old one.
+ */
+static void a_page_is_whole_after_a_change_of_class(void **state)
+{
+    const struct nodes *nodes = *state;
+    struct paper *paper = print(*state, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, " по 04.11"), 0);
+    assert_true(count_in(paper, " по 05.11") > 0);
+    assert_int_equal(count_in(paper, "Хасанов Анзор: 3, Исаева\u00a0А.\u00a0Р. 06.11"), 1);
+    paper_free(paper);
+    assert_int_equal(nodes->to_day, 20261230);
+    paper = print_period(*state, PAPER_PAGE, PAGE, YEAR, false);
+    assert_int_equal(nodes->to_day, 0); /* With the exams after the last lesson. */
+    assert_int_equal(
+        count_in(paper, ": 4, Исаева\u00a0А. 07.09; 3, Исаева\u00a0А.\u00a0Р. 06.11"), 1);
+    paper_free(paper);
+}
+
+/* The page of one pupil has the pupil's name. */
+static void the_page_of_one_pupil_has_the_periods_of_the_grade(void **state)
+{
+    struct nodes *nodes = *state;
+    (void)snprintf(nodes->page, TEXT_MAX, "%s",
+        "{\"className\": \"Алиева Анна\", \"grade\": 10, \"subjectName\": \"Физика\"}");
+    struct paper *paper = print_period(nodes, PAPER_PAGE, PAGE, 0, false);
+    assert_int_equal(count_in(paper, "Алиева Анна, Физика. I полугодие"), 1);
+    paper_free(paper);
+}
+
+static void text_of_people_is_never_markup(void **state)
+{
+    struct paper *paper = print(*state, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "<img"), 0);
+    assert_int_equal(count_in(paper, "<b>"), 0);
+    assert_true(count_in(paper, "&lt;img src=x") > 0);
+    assert_int_equal(count_in(paper, "&lt;b&gt;§ 14&lt;/b&gt;"), LESSONS);
+    assert_int_equal(count_in(paper, "Школа &lt;№ 1&gt;"), 1);
+    assert_int_equal(count_in(paper, "<script"), 0);
+    paper_free(paper);
+}
+
+/* R10 */
+static void a_long_quarter_has_several_tables_that_all_name_the_page(void **state)
+{
+    struct paper *paper = print(*state, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "<table class=\"marks full\">"), 2);
+    assert_int_equal(count_in(paper, "<table class=\"topics\">"), 1);
+    assert_int_equal(count_in(paper, "Математика. II четверть, 2026/27</th>"), 3);
+    assert_int_equal(count_in(paper, "<td class=\"mean\">3,67</td><td class=\"end\">4</td>"), 1);
+    assert_int_equal(count_in(paper, "Тема 40"), 1);
+    assert_int_equal(count_in(paper, "Дадаева\u00a0З.\u00a0М."), 2); /* She signs, and corrected. */
+    paper_free(paper);
+}
+
+static void pupils_of_one_name_have_their_patronymic(void **state)
+{
+    struct paper *paper = print(*state, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "Хасанов Анзор Адамович"), 2);
+    assert_int_equal(count_in(paper, "Хасанов Анзор Мусаевич"), 2);
+    paper_free(paper);
+}
+
+/* R14 */
+static void the_former_mark_stays_legible(void **state)
+{
+    struct paper *paper = print(*state, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "05.11: 2 → 5"), 1);
+    assert_int_equal(count_in(paper, ", ошибка при вводе"), 1);
+    paper_free(paper);
+}
+
+/* R46 */
+static void a_composition_is_named_as_one(void **state)
+{
+    struct nodes *nodes = *state;
+    (void)snprintf(nodes->page, TEXT_MAX, "%s",
+        "{\"className\": \"7Б\", \"pupils\": [{\"person\": 41, \"name\": \"Анна\"}], \"lessons\": "
+        "[{\"day\": "
+        "20261105, \"slot\": 1, \"works\": [{\"work\": 9, \"workKind\": "
+        "\"WORK_KIND_COMPOSITION\"}], "
+        "\"marks\": [{\"pupil\": 41, \"work\": 9, \"mark\": {\"markKind\": 1, \"number\": 5}}]}]}");
+    struct paper *paper = print(nodes, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "соч"), 1);
+    assert_int_equal(count_in(paper, "изл"), 0);
+    paper_free(paper);
+}
+
+static void an_empty_page_says_so(void **state)
+{
+    struct nodes *nodes = *state;
+    (void)snprintf(
+        nodes->page, TEXT_MAX, "%s", "{\"className\": \"7Б\", \"subjectName\": \"Музыка\"}");
+    struct paper *paper = print(nodes, PAPER_PAGE, PAGE, false);
+    assert_int_equal(count_in(paper, "<table"), 0);
+    assert_int_equal(count_in(paper, "7Б, Музыка. II четверть"), 1);
+    assert_int_equal(count_in(paper, "Уроков в этом периоде не записано."), 1);
+    paper_free(paper);
+}
+
+static void hash_of(const struct paper *paper, char hex[2 * SHA256_SIZE + 1])
+{
+    uint8_t hash[SHA256_SIZE];
+    sha256_of(paper_text(paper), hash);
+    (void)hex_encode(hash, sizeof hash, hex);
+}
+
+/* R10: the same page printed again has the same hash, and another one when a mark was changed. */
+static void the_footer_has_the_hash_of_the_text(void **state)
+{
+    struct nodes *nodes = *state;
+    char hashes[3][2 * SHA256_SIZE + 1];
+    for (unsigned i = 0; i < 3; i++) {
+        fill_page(nodes, LESSONS, i < 2 ? 5 : 4);
+        struct paper *paper = print(nodes, PAPER_PAGE, PAGE, false);
+        hash_of(paper, hashes[i]);
+        assert_int_equal(count_in(paper, hashes[i]), 1);
+        paper_free(paper);
+    }
+    assert_string_equal(hashes[0], hashes[1]);
+    assert_string_not_equal(hashes[0], hashes[2]);
+}
+
+/* A page with a lesson in each month, and with every kind of mark, work and absence. */
+static void fill_page_with_all_words(struct nodes *nodes)
+{
+    char *text = nodes->page;
+    text[0] = '\0';
+    add(text,
+        "{\"className\": \"7Б\", \"pupils\": [{\"person\": 41, \"name\": \"Анна\"}], \"results\": ["
+        "{\"pupil\": 41, \"period\": 101, \"finalMark\": {\"markKind\": 5}},"
+        "{\"pupil\": 41, \"period\": 104, \"finalMark\": {\"markKind\": 6}},"
+        "{\"pupil\": 41, \"period\": 102, \"finalMark\": {\"markKind\": 2}}], \"lessons\": [");
+    for (unsigned i = 0; i < 12; i++) {
+        add(text,
+            "%s{\"day\": %u, \"works\": [{\"workKind\": %u}], "
+            "\"attendance\": [{\"pupil\": 41, \"code\": %u}], "
+            "\"marks\": [{\"pupil\": 41, \"mark\": {\"markKind\": %u, \"number\": %u}}]}",
+            i > 0 ? "," : "", 20260115 + 100 * i, i % 8, 1 + i % 2, 1 + i % 4,
+            i % 4 == 0 ? 5U : 0U);
+    }
+    add(text, "]}");
+}
+
+static void assert_hash(struct paper *paper, const char *expected)
+{
+    char hash[2 * SHA256_SIZE + 1];
+    hash_of(paper, hash);
+    assert_string_equal(hash, expected);
+    paper_free(paper);
+}
+
+/* Journals hold the hashes of papers that are already printed. If this test fails, those papers can
+ * no longer be verified: mend the code, and keep the hashes. */
+static void papers_keep_their_hashes(void **state)
+{
+    struct nodes *nodes = *state;
+    assert_hash(print(nodes, PAPER_PAGE, PAGE, false),
+        "5391718733cb5317b083c107017692b456c17de3aa1430124f446f1a0d8cbcfd");
+    assert_hash(print(nodes, PAPER_DIARY, ANNA, false),
+        "3d4da965b41c5763e31773ebf9f2ea32b6e47c95ffa00f336c27a66e1131aa36");
+    assert_hash(print_period(nodes, PAPER_SHEET, CLASS, YEAR, false),
+        "941876beeefe5a4977614eeb263500a77d8b512763b39285059f3b1ae3e2cc19");
+    fill_page_with_all_words(nodes);
+    assert_hash(print_period(nodes, PAPER_PAGE, PAGE, YEAR, false),
+        "58040e26811db28c23b30e5136d2a1554ed52796c6e117463d6ee91603fd08c8");
+}
+
+/* R08, R27 */
+static void a_printout_is_registered_with_its_hash(void **state)
+{
+    struct nodes *nodes = *state;
+    struct paper *paper = print(nodes, PAPER_PAGE, PAGE, true);
+    uint8_t hash[SHA256_SIZE];
+    const Zhurnal__V1__PrintoutIssued *issued = nodes->recorded->draft->events[0]->printout_issued;
+    sha256_of(paper_text(paper), hash);
+    assert_int_equal(issued->of_case, ZHURNAL__V1__PRINTOUT_ISSUED__OF_PAGE);
+    assert_int_equal(issued->page, PAGE);
+    assert_int_equal(issued->from_day, 20261105);
+    assert_memory_equal(issued->sha256.data, hash, sizeof hash);
+    assert_int_equal(paper_index(paper), 18342);
+    assert_int_equal(count_in(paper, "Запись 18342 от 17.12.2026"), 1);
+    paper_free(paper);
+}
+
+static void each_diary_of_a_class_is_a_document_of_its_own(void **state)
+{
+    struct nodes *nodes = *state;
+    struct paper *paper = print(nodes, PAPER_DIARIES, CLASS, true);
+    const Zhurnal__V1__Draft *draft = nodes->recorded->draft;
+    assert_int_equal(count_in(paper, "<article"), 2);
+    assert_int_equal(draft->n_events, 2);
+    assert_int_equal(draft->events[1]->printout_issued->pupil, 42);
+    assert_int_equal(draft->events[1]->printout_issued->to_day, 20261218);
+    assert_int_equal(count_in(paper, "упр. 233"), 2);
+    paper_free(paper);
+}
+
+/* R27 */
+static void one_paper_has_all_diaries_that_families_wait_for(void **state)
+{
+    struct nodes *nodes = *state;
+    struct paper *paper = print(nodes, PAPER_ASKED, 77, true);
+    const Zhurnal__V1__Draft *draft = nodes->recorded->draft;
+    assert_int_equal(draft->n_events, 2);
+    assert_int_equal(draft->events[0]->printout_issued->pupil, 42);
+    assert_int_equal(draft->events[1]->printout_issued->pupil, 43);
+    assert_int_equal(draft->events[0]->printout_issued->to_day, 20261218);
+    paper_free(paper);
+}
+
+/* The answer was lost: the next day nobody waits any more, and the lessons are other ones. */
+static void a_paper_is_made_again_as_it_was_registered(void **state)
+{
+    struct nodes *nodes = *state;
+    paper_free(print(nodes, PAPER_ASKED, 77, true));
+    assert_int_equal(nodes->as_of, 0);
+    nodes->printouts = "{}";
+    nodes->now_ms += DAY_MS;
+    struct paper *paper = print(nodes, PAPER_ASKED, 77, true);
+    assert_int_equal(nodes->as_of, INDEX);
+    assert_int_equal(count_in(paper, "<article"), 2);
+    assert_int_equal(count_in(paper, "Запись 18342 от 17.12.2026"), 2);
+    paper_free(paper);
+}
+
+/* The journal gives no class list of the past. */
+static void what_has_changed_since_is_printed_as_a_working_copy(void **state)
+{
+    struct nodes *nodes = *state;
+    nodes->revision = 2;
+    paper_free(print(nodes, PAPER_SHEET, CLASS, true));
+    struct paper *paper = print(nodes, PAPER_SHEET, CLASS, true);
+    assert_int_equal(paper_index(paper), INDEX);
+    paper_free(paper);
+    nodes->recorded->draft->events[0]->summary_sheet_issued->sha256.data[0] ^= 1;
+    paper = print(nodes, PAPER_SHEET, CLASS, true);
+    assert_int_equal(paper_index(paper), 0);
+    assert_int_equal(count_in(paper, "Рабочая копия"), 1);
+    paper_free(paper);
+    nodes->recorded = NULL;
+    paper_free(print(nodes, PAPER_LIST, CLASS, true));
+    nodes->now_ms += DAY_MS;
+    paper = print(nodes, PAPER_LIST, CLASS, true);
+    assert_int_equal(count_in(paper, " на 18.12.2026"), 1);
+    assert_int_equal(count_in(paper, "Рабочая копия"), 1);
+    paper_free(paper);
+}
+
+static void a_sheet_gets_the_next_revision(void **state)
+{
+    struct nodes *nodes = *state;
+    nodes->revision = 2;
+    struct paper *paper = print(nodes, PAPER_SHEET, CLASS, true);
+    const Zhurnal__V1__SummarySheetIssued *issued =
+        nodes->recorded->draft->events[0]->summary_sheet_issued;
+    assert_false(nodes->recorded->check_only);
+    assert_int_equal(issued->revision, 3);
+    assert_int_equal(issued->period, QUARTER);
+    assert_int_equal(count_in(paper, "ещё не подписаны: Математика"), 1);
+    paper_free(paper);
+}
+
+/* Of the second quarter and the year there are absences, and the third has not begun. */
+static void a_sheet_says_nothing_about_a_quarter_to_come(void **state)
+{
+    struct paper *paper = print_period(*state, PAPER_SHEET, CLASS, YEAR, false);
+    assert_int_equal(count_in(paper, "<td class=\"absences\">3</td>"), 2);
+    assert_int_equal(count_in(paper, "<td class=\"absences\">0</td>"), 2);
+    assert_int_equal(count_in(paper, "<td class=\"absences\"></td>"), 2);
+    paper_free(paper);
+}
+
+static void a_class_is_listed_with_its_parents(void **state)
+{
+    struct paper *paper = print(*state, PAPER_LIST, CLASS, false);
+    assert_int_equal(count_in(paper, "07.03.2013</td><td class=\"text\">Алиева Хава</td>"), 1);
+    assert_int_equal(count_in(paper, "Всего: 2"), 1);
+    paper_free(paper);
+}
+
+static void a_journal_has_the_list_and_all_pages(void **state)
+{
+    struct paper *paper = print(*state, PAPER_JOURNAL, CLASS, false);
+    assert_int_equal(count_in(paper, "<article"), 1);
+    assert_int_equal(count_in(paper, "<section class=\"list\">"), 1);
+    assert_int_equal(count_in(paper, "<section class=\"page\">"), 1);
+    assert_int_equal(count_in(paper, "прошито, пронумеровано"), 1);
+    paper_free(paper);
+}
+
+#define PROOF(index)                                                                          \
+    "{\"index\": " #index ", \"checkpoint\": \"zhurnal/00112233445566778899aabbccddeeff/77/1" \
+    "\\n9\\nCsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=\\n\\n— <name> AAAAAAAA\\n\"}"
+
+static void each_document_has_the_qr_code_outside_its_hashed_text(void **state)
+{
+    struct nodes *nodes = *state;
+    struct paper *plain = print(nodes, PAPER_DIARIES, CLASS, false);
+    nodes->proof = PROOF(18342);
+    struct paper *paper = print(nodes, PAPER_DIARIES, CLASS, false);
+    assert_int_equal(count_in(plain, "<svg"), 0);
+    assert_true(count_in(paper, "<article") > 1);
+    assert_int_equal(count_in(paper, "<use href="), count_in(paper, "<article"));
+    assert_int_equal(count_in(paper, "<name>"), 0);
+    assert_true(bytes_equal(paper_text(paper), paper_text(plain)));
+    paper_free(plain);
+    paper_free(paper);
+}
+
+static void a_checkpoint_must_cover_what_was_read_and_registered(void **state)
+{
+    struct nodes *nodes = *state;
+    nodes->proof = PROOF(18341);
+    struct paper *paper = print(nodes, PAPER_PAGE, PAGE, true);
+    assert_int_equal(nodes->proof_index, INDEX);
+    assert_int_equal(count_in(paper, "<svg"), 0);
+    paper_free(paper);
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+    const struct CMUnitTest tests[] = {
+        TEST(a_page_is_whole_after_a_change_of_class),
+        TEST(the_page_of_one_pupil_has_the_periods_of_the_grade),
+        TEST(text_of_people_is_never_markup),
+        TEST(a_long_quarter_has_several_tables_that_all_name_the_page),
+        TEST(pupils_of_one_name_have_their_patronymic),
+        TEST(the_former_mark_stays_legible),
+        TEST(a_composition_is_named_as_one),
+        TEST(an_empty_page_says_so),
+        TEST(the_footer_has_the_hash_of_the_text),
+        TEST(papers_keep_their_hashes),
+        TEST(a_printout_is_registered_with_its_hash),
+        TEST(each_diary_of_a_class_is_a_document_of_its_own),
+        TEST(one_paper_has_all_diaries_that_families_wait_for),
+        TEST(a_paper_is_made_again_as_it_was_registered),
+        TEST(what_has_changed_since_is_printed_as_a_working_copy),
+        TEST(a_sheet_gets_the_next_revision),
+        TEST(a_sheet_says_nothing_about_a_quarter_to_come),
+        TEST(a_class_is_listed_with_its_parents),
+        TEST(a_journal_has_the_list_and_all_pages),
+        TEST(each_document_has_the_qr_code_outside_its_hashed_text),
+        TEST(a_checkpoint_must_cover_what_was_read_and_registered),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,318 @@
+/* A timetable gives the same lessons as a list, as a grid of any shape, and from aSc Timetables. */
+#include "documents/tables/lessons/timetable_list.h"
+#include "tests/lib/test.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { CLASSES = 3, DAYS = 5, SLOTS = 4, SEEDS = 60 };
+
+static struct arena arena;
+static struct notes notes;
+static struct timetable_list list;
+
+static int set_up(void **state)
+{
+    (void)state;
+    arena_init(&arena, WORKBOOK_ARENA_LIMIT);
+    notes_init(&notes, &arena, NOTES_RUSSIAN);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    arena_reset(&arena);
+    return 0;
+}
+
+#define ADD(text, ...) \
+    ((text) = notes_format(&notes, "%s%s", text, notes_format(&notes, __VA_ARGS__)))
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* Returns a line "class weekday.slot.week|subject|teacher|room|group" for each lesson, sorted. */
+static const char *read_file(const char *text)
+{
+    struct workbook book = {0};
+    const struct bytes content = bytes_of(text, strlen(text));
+    list = (struct timetable_list){0};
+    notes_init(&notes, &arena, NOTES_RUSSIAN);
+    if (workbook_form_of(content) == WORKBOOK_XML) {
+        timetable_asc_read(&list, "asc.xml", content, &notes);
+    } else {
+        assert_int_equal(workbook_read(&book, NULL, content, &notes), STATUS_OK);
+        assert_true(timetable_list_fits(&book.sheets[0], &notes));
+        timetable_list_read(&list, &book.sheets[0], NULL, (struct class_title){0}, &notes);
+    }
+    const char **lines = arena_alloc(&arena, (list.count + 1) * sizeof *lines);
+    assert_non_null(lines);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct listed_hour *at = &list.at[i];
+        lines[i] = notes_format(&notes, "%u%s %u.%u.%u|%s|%s|%s|%s\n", at->class_title.grade,
+            at->class_title.letter, at->weekday, at->slot, at->week, at->subject, at->teacher,
+            at->room, at->group);
+    }
+    qsort((void *)lines, list.count, sizeof *lines, by_text);
+    const char *all = "";
+    for (size_t i = 0; i < list.count; i++) {
+        ADD(all, "%s", lines[i]);
+    }
+    return all;
+}
+
+static void assert_noted(enum note_kind kind, uint32_t row, const char *words)
+{
+    for (size_t i = 0; i < notes.count; i++) {
+        const struct note *note = &notes.at[i];
+        if (note->kind == kind && note->place.row == row && strstr(note->text, words) != NULL) {
+            return;
+        }
+    }
+    fail_msg("no note of row %u says: %s", row, words);
+}
+
+static void test_what_a_cell_says(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        {"Алгебра", "5А 1.1.0|Алгебра|||\n"},
+        {"Русский язык (14)", "5А 1.1.0|Русский язык||14|\n"},
+        {"История России Иванова И.И. каб.12а", "5А 1.1.0|История России|Иванова И.И.|12а|\n"},
+        {"Химия И. И. Иванова", "5А 1.1.0|Химия|И. И. Иванова||\n"},
+        {"Физика, Рогов Лев Ильич, каб. 3", "5А 1.1.0|Физика|Рогов Лев Ильич|3|\n"},
+        {"Физ-ра с/з", "5А 1.1.0|Физ-ра||с/з|\n"},
+        {"Англ. яз. Цой И. Л./Ким А. А. 12/14",
+            "5А 1.1.0|Англ. яз.|Ким А. А.|14|2\n5А 1.1.0|Англ. яз.|Цой И. Л.|12|1\n"},
+        {"Труд (2 гр.) / Информатика (1 гр.)", "5А 1.1.0|Информатика|||1\n5А 1.1.0|Труд|||2\n"},
+        {"Музыка (нечёт.) / ИЗО (чёт.)", "5А 1.1.1|Музыка|||\n5А 1.1.2|ИЗО|||\n"},
+        {"—", ""},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(
+            read_file(notes_format(&notes, "День\tУрок\t5А\nПн\t1\t%s\n", cases[i][0])),
+            cases[i][1]);
+        assert_int_equal(notes_status(&notes), STATUS_OK);
+    }
+}
+
+/* ---- one timetable in many shapes ---- */
+
+static const char *const class_names[CLASSES] = {"5А", "5Б", "10А"};
+static const char *const day_names[][DAYS] = {
+    {"Пн", "Вт", "Ср", "Чт", "Пт"}, {"ПОНЕДЕЛЬНИК", "ВТОРНИК", "СРЕДА", "ЧЕТВЕРГ", "ПЯТНИЦА"}};
+
+struct made {
+    const char *const *days;
+    /* The subject is "" where there is no lesson. */
+    struct {
+        const char *subject, *teacher, *room, *all;
+    } at[CLASSES][DAYS][SLOTS];
+};
+
+static void make(struct made *made, unsigned seed)
+{
+    static const char *const subjects[] = {"", "Алгебра", "Русский язык", "ИЗО", "Окружающий мир"};
+    static const char *const teachers[] = {"Цой И. Л.", "Рогова Инна Львовна"};
+    static const char *const rooms[] = {"7", "12а", "214", "спортзал"};
+    made->days = day_names[seed % 2];
+    for (size_t i = 0; i < (size_t)CLASSES * DAYS * SLOTS; i++) {
+        const char *subject = subjects[rand_r(&seed) % 5];
+        const char *teacher = subject[0] != '\0' ? teachers[rand_r(&seed) % 2] : "";
+        const char *room = subject[0] != '\0' ? rooms[rand_r(&seed) % 4] : "";
+        __typeof__(&made->at[0][0][0]) at =
+            &made->at[i / SLOTS / DAYS][i / SLOTS % DAYS][i % SLOTS];
+        at->subject = subject;
+        at->teacher = teacher;
+        at->room = room;
+        at->all = notes_format(&notes, "%s %s %s", subject, teacher, room);
+    }
+}
+
+static const char *as_list(const struct made *made)
+{
+    const char *text = "Расписание уроков\nКласс;День недели;Урок;Предмет;Учитель;Кабинет\n";
+    for (size_t i = 0; i < (size_t)CLASSES * DAYS * SLOTS; i++) {
+        const size_t c = i / SLOTS / DAYS;
+        const size_t d = i / SLOTS % DAYS;
+        const size_t s = i % SLOTS;
+        ADD(text, "%s;%s;%zu;%s;%s;%s\n", class_names[c], s == 0 ? made->days[d] : "", s + 1,
+            made->at[c][d][s].subject, made->at[c][d][s].teacher, made->at[c][d][s].room);
+    }
+    return text;
+}
+
+/* The teacher stands in the row below the subject, and the room in a column of its own. */
+static const char *with_classes_above(const struct made *made)
+{
+    const char *text = "Утверждаю\n\t\t\t5 а\t\t5-Б\t\t10A\t\n"
+                       "День\t№\tВремя\tПредмет\tКаб.\tПредмет\tКаб.\tПредмет\tКаб.\n";
+    for (size_t i = 0; i < (size_t)DAYS * SLOTS; i++) {
+        const size_t d = i / SLOTS;
+        const size_t s = i % SLOTS;
+        const char *below = "\t\t";
+        ADD(text, "%s\t%zu\t%zu:00-%zu:40", s == 0 ? made->days[d] : "", s + 1, s + 8, s + 8);
+        for (size_t c = 0; c < CLASSES; c++) {
+            ADD(text, "\t%s\t%s", made->at[c][d][s].subject, made->at[c][d][s].room);
+            ADD(below, "\t%s\t", made->at[c][d][s].teacher);
+        }
+        ADD(text, "\n%s\n", below);
+    }
+    return text;
+}
+
+static const char *with_a_grid_for_each_class(const struct made *made)
+{
+    const char *text = "";
+    for (size_t c = 0; c < CLASSES; c++) {
+        ADD(text, "%s класс\n№", class_names[c]);
+        for (size_t d = 0; d < DAYS; d++) {
+            ADD(text, "\t%s", made->days[d]);
+        }
+        for (size_t i = 0; i < (size_t)DAYS * SLOTS; i++) {
+            const char *start =
+                i % DAYS == 0 ? notes_format(&notes, "\n%zu урок", i / DAYS + 1) : "";
+            ADD(text, "%s\t%s", start, made->at[c][i % DAYS][i / DAYS].all);
+        }
+        ADD(text, "\n");
+    }
+    return text;
+}
+
+static const char *with_a_row_for_each_class(const struct made *made)
+{
+    const char *text = "Класс";
+    const char *slots = "";
+    for (size_t i = 0; i < (size_t)DAYS * SLOTS; i++) {
+        ADD(text, "\t%s", i % SLOTS == 0 ? made->days[i / SLOTS] : "");
+        ADD(slots, "\t%zu", i % SLOTS + 1);
+    }
+    ADD(text, "\n%s", slots);
+    for (size_t c = 0; c < CLASSES; c++) {
+        ADD(text, "\n%s", class_names[c]);
+        for (size_t i = 0; i < (size_t)DAYS * SLOTS; i++) {
+            ADD(text, "\t%s", made->at[c][i / SLOTS][i % SLOTS].all);
+        }
+    }
+    return text;
+}
+
+static void check_shapes(unsigned seed)
+{
+    const char *(*const shapes[])(const struct made *) = {
+        as_list, with_classes_above, with_a_grid_for_each_class, with_a_row_for_each_class};
+    struct made made;
+    size_t count = 0;
+    make(&made, seed);
+    for (size_t i = 0; i < (size_t)CLASSES * DAYS * SLOTS; i++) {
+        count += made.at[i / SLOTS / DAYS][i / SLOTS % DAYS][i % SLOTS].subject[0] != '\0';
+    }
+    const char *expected = read_file(as_list(&made));
+    for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++) {
+        const char *text = shapes[i](&made);
+        const char *read = read_file(text);
+        if (strcmp(read, expected) != 0 || list.count != count || notes.counts[NOTE_FAULT] > 0) {
+            fail_msg("seed %u, shape %zu:\n%s\ngives\n%s", seed, i, text, read);
+        }
+    }
+}
+
+static void test_all_shapes_give_the_same_lessons(void **state)
+{
+    (void)state;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        arena_reset(&arena);
+        check_shapes(seed);
+    }
+}
+
+static void test_a_lesson_never_gets_the_wrong_day(void **state)
+{
+    (void)state;
+    (void)read_file(
+        "День\t№\t5А\t5Б\nПн\t1\tАлгебра\t\n\t2\tХимия\t\n\t1\tФизика\t\nВт\t2\tТруд\t\n");
+    assert_noted(NOTE_FAULT, 4, "«Физика» не указан день недели");
+    (void)read_file("День\t№\t5А\t5Б\nПн\t1\tАлгебра\t\nВтроник\t2\tХимия\t\n");
+    assert_noted(NOTE_FAULT, 3, "«Химия» не указан день недели");
+    (void)read_file("Класс;День;Урок;Предмет\n5А;Втроник;1;Химия\n");
+    assert_noted(NOTE_FAULT, 2, "«Втроник» не подходит");
+}
+
+/* ---- aSc Timetables ---- */
+
+#define ASC(cards)                                                                                            \
+    "<?xml version='1.0' encoding='UTF-8'?><timetable>"                                                       \
+    "<periods><period period='1' starttime='8:30' endtime='9:10'/></periods>"                                 \
+    "<subjects><subject id='S' name='Труд' short='Т'/></subjects>"                                       \
+    "<teachers><teacher id='T1' name='Цой Инна'/><teacher id='T2' name='Ким Анна'/></teachers>" \
+    "<classrooms><classroom id='R' name='Мастерская' short='14'/></classrooms>"                     \
+    "<classes><class id='A' name='5a'/><class id='B' name='5 Б'/><class id='X' name='Хор'/>"              \
+    "</classes><groups><group id='GA' classid='A' name='Весь класс' entireclass='1'/>"               \
+    "<group id='GB' classid='B' name='1 группа' entireclass='0'/></groups><lessons>"                    \
+    "<lesson id='L1' subjectid='S' classids='A,B,X' groupids='GA,GB' teacherids='T1'/>"                       \
+    "<lesson id='L2' subjectid='S' classids='A' teacherids='T1,T2' classroomids='R'/>"                        \
+    "</lessons><cards>" cards "</cards></timetable>"
+
+static void test_asc_of_2012(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        read_file(ASC("<card lessonid='L1' period='1' days='01000' weeks='11' classroomids='R'/>"
+                      "<card lessonid='L2' period='3' days='00001' weeks='01' terms='1'/>\n"
+                      "<card lessonid='L2' period='0' days='10000'/>\n"
+                      "<card lessonid='L2' period='2' days='10000' weeks='100'/>\n"
+                      "<card lessonid='L2' period='2' days='10000' terms='10'/>\n"
+                      "<card lessonid='L9' period='2' days='10000'/>")),
+        "5А 2.1.0|Труд|Цой Инна|14|\n5А 5.3.2|Труд|Ким Анна||\n5А 5.3.2|Труд|Цой Инна||\n"
+        "5Б 2.1.0|Труд|Цой Инна|14|1 группа\n");
+    assert_int_equal(list.bells[1].from_minute, 510);
+    assert_noted(NOTE_NOT_READ, 1, "«Хор» – не название класса");
+    assert_noted(NOTE_NOT_READ, 2, "уроки считают");
+    assert_noted(NOTE_NOT_READ, 3, "только нечётные и чётные");
+    assert_noted(NOTE_NOT_READ, 4, "только часть года");
+    assert_noted(NOTE_NOT_READ, 5, "нет класса или предмета");
+}
+
+static void test_asc_of_2008_and_other_xml(void **state)
+{
+    (void)state;
+    assert_string_equal(read_file(ASC("<card day='0' period='2' subjectid='S' teacherid='T2' "
+                                      "classroomid='R' classids='B'/>")),
+        "5Б 1.2.0|Труд|Ким Анна|14|\n");
+    assert_noted(NOTE_NOT_READ, 1, "не поставлен в расписание");
+    (void)read_file("<?xml version='1.0'?><school/>");
+    assert_noted(NOTE_FAULT, 0, "не выгрузка из aSc");
+}
+
+static void test_a_list_of_pupils_is_no_timetable(void **state)
+{
+    static const char *const texts[] = {
+        "Класс:;5А\n№;ФИО;Дата рождения\n1;Ким Ян;03.04.2015\n",
+        "Класс;5А\n1;Ким Ян;03.04.2015\n",
+        "5А класс;;5Б класс\nКим Ян;;Ли Ада\n",
+        "Фамилия, имя;пн;ср\n;07.09;09.09\nКим Ян;5;4\n",
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        struct workbook book = {0};
+        assert_int_equal(
+            workbook_read(&book, NULL, bytes_of(texts[i], strlen(texts[i])), &notes), STATUS_OK);
+        assert_false(timetable_list_fits(&book.sheets[0], &notes));
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(test_what_a_cell_says),
+        TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
+        TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
+        TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),
+        TEST_WITH_FIXTURE(test_asc_of_2012),
+        TEST_WITH_FIXTURE(test_asc_of_2008_and_other_xml),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

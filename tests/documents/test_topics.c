@@ -1,0 +1,199 @@
+/* A teacher's plan of topics (КТП), in the shapes that teachers have. */
+#include "documents/import/columns.h"
+#include "documents/tables/lessons/topics.h"
+#include "tests/lib/test.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { YEAR_BEGINS = 20260901, TOPICS = 68, SEEDS = 300 };
+
+static struct arena arena;
+static struct notes notes;
+static struct topics_list list;
+
+static int set_up(void **state)
+{
+    (void)state;
+    arena_init(&arena, WORKBOOK_ARENA_LIMIT);
+    notes_init(&notes, &arena, NOTES_RUSSIAN);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    arena_reset(&arena);
+    return 0;
+}
+
+#define ADD(text, ...) \
+    ((text) = notes_format(&notes, "%s%s", text, notes_format(&notes, __VA_ARGS__)))
+
+/* Returns a line "number|topic|hours|day|homework" for each topic. `answers` is JSON. */
+static const char *read_with(const char *text, const char *answers)
+{
+    static struct workbook book;
+    static struct table_choices choices;
+    json_t *json = json_loads(answers, 0, NULL);
+    book = (struct workbook){0};
+    notes_init(&notes, &arena, NOTES_RUSSIAN);
+    assert_int_equal(topics_open(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
+    choices = columns_choices(json, &book, &notes);
+    topics_read(&list, &book, YEAR_BEGINS, &choices, &notes);
+    json_decref(json);
+    const char *lines = "";
+    for (size_t i = 0; i < list.count; i++) {
+        const struct listed_topic *at = &list.at[i];
+        ADD(lines, "%u|%s|%u|%u|%s\n", at->number, at->topic, at->hours, at->day, at->homework);
+    }
+    return lines;
+}
+
+static const char *read_plan(const char *text)
+{
+    return read_with(text, "{}");
+}
+
+static void assert_noted(enum note_kind kind, uint32_t row, const char *words)
+{
+    for (size_t i = 0; i < notes.count; i++) {
+        const struct note *note = &notes.at[i];
+        if (note->kind == kind && note->place.row == row && strstr(note->text, words) != NULL) {
+            return;
+        }
+    }
+    fail_msg("no note of row %u says: %s", row, words);
+}
+
+static void test_a_date_is_not_taken_for_hours(void **state)
+{
+    (void)state;
+    const char *text = "";
+    for (unsigned i = 1; i <= TOPICS; i++) {
+        ADD(text, "%u\tТема\t%02u.09\n", i, i % 28 + 1);
+    }
+    (void)read_plan(text);
+    assert_int_equal(notes_status(&notes), STATUS_OK);
+    assert_int_equal(list.count, TOPICS);
+    assert_int_equal(list.hours, TOPICS);
+    assert_int_equal(list.at[0].day, 20260902);
+}
+
+static void test_heads_sections_and_totals_are_no_topics(void **state)
+{
+    (void)state;
+    const char *text = "Календарно-тематическое планирование, 5 класс\n"
+                       "№ п/п\tТема урока\tКоличество часов\t\tДата\t\tДомашнее задание\n"
+                       "\t\tВсего\tКонтрольные работы\tплан\tфакт\t\n"
+                       "Раздел 1. Числа (3 ч)\n"
+                       "1\tМодуль числа\t1\t\t02.09\t03.09\t§ 1, № 5\n"
+                       "2\tИтоги и выводы\t2\t1\t07.09, 09.09\t\t-\n"
+                       "\tДроби\t4\n"
+                       "3\tУчитель и ученик\t3\t\t12.01\t\tупр. 3\n"
+                       "4\tИтоговая контрольная работа\t1\t1\t\t\t\n"
+                       "\tОБЩЕЕ КОЛИЧЕСТВО ЧАСОВ ПО ПРОГРАММЕ\t7\t2\n";
+    assert_string_equal(read_plan(text),
+        "1|Модуль числа|1|20260902|§ 1, № 5\n2|Итоги и выводы|2|20260907|\n"
+        "3|Учитель и ученик|3|20270112|упр. 3\n4|Итоговая контрольная работа|1|0|\n");
+    assert_int_equal(list.stated_hours, 7);
+    assert_int_equal(notes.counts[NOTE_FAULT] + notes.counts[NOTE_WARNING], 0);
+}
+
+/* Word leaves the merged cells out when a table is copied, so the second line begins at the left.
+ */
+static void test_a_head_that_word_has_shifted(void **state)
+{
+    (void)state;
+    assert_string_equal(read_plan("№\tНаименование разделов и тем\tКол-во часов\nВсего\tТеория\n"
+                                  "1-2\tДроби\t\n3\tПроценты\t1 ч\nВсего: 3 часа\n"),
+        "1|Дроби|2|0|\n3|Проценты|1|0|\n");
+    assert_int_equal(list.stated_hours, 3);
+}
+
+static void test_lines_of_a_document(void **state)
+{
+    (void)state;
+    assert_string_equal(read_plan("Глава I. Дроби\n1. Сложение, вычитание, 2 ч\n2) Сутки: 24 часа\n"
+                                  "5. Объём куба (3 часа)\nПовторение\n"),
+        "1|Сложение, вычитание|2|0|\n2|Сутки: 24 часа|1|0|\n5|Объём "
+        "куба|3|0|\n6|Повторение|1|0|\n");
+    assert_string_equal(read_plan("Сложение, вычитание\nУмножение, деление\n"),
+        "1|Сложение, вычитание|1|0|\n2|Умножение, деление|1|0|\n");
+}
+
+static void test_what_is_wrong_names_its_row(void **state)
+{
+    (void)state;
+    (void)read_plan("№\tТема\tЧасы\tДата\n1\tДроби\t0,5\t\n2\t***\t1\t\n3\tКуб\t1\tосенью\n"
+                    "\tИтого\t9\t\n");
+    assert_noted(NOTE_FAULT, 2, "«0,5» – не число часов");
+    assert_noted(NOTE_FAULT, 3, "нет темы");
+    assert_noted(NOTE_WARNING, 4, "«осенью» – не дата");
+    assert_noted(NOTE_WARNING, 0, "в строке итога – 9");
+    (void)read_plan("1\t2\n3\t4\n");
+    assert_noted(NOTE_FAULT, 0, "ни одной темы");
+}
+
+static void test_a_person_corrects_columns_and_rows(void **state)
+{
+    (void)state;
+    const char *text = "1\tДроби\t2\tрисунок\n\tПовторение\t3\t\n2\tКуб\t1\tмодель\n3\tШар\t1\t\n";
+    assert_string_equal(read_plan(text), "1|Дроби|2|0|\n2|Куб|1|0|\n3|Шар|1|0|\n");
+    assert_string_equal(
+        read_with(text,
+            "{\"column-1-4\": \"homework\", \"row-1-2\": \"read\", \"row-1-4\": \"\", "
+            "\"column-9-1\": \"topic\", \"row-1-0\": \"\", \"sheet-1-1\": \"\"}"),
+        "1|Дроби|2|0|рисунок\n2|Повторение|3|0|\n3|Куб|1|0|модель\n");
+}
+
+static void test_the_shape_of_a_plan_does_not_change_its_topics(void **state)
+{
+    (void)state;
+    static const char *const heads[][4] = {{"№", "Тема", "Часы", "Дата"},
+        {"№ УРОКА", "ТЕМА УРОКА", "КОЛ-ВО ЧАСОВ", "ДАТА ПРОВЕДЕНИЯ"},
+        {"Number", "Topic", "Hours", "Date"}};
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        unsigned chance = seed;
+        const char *const *head = heads[rand_r(&chance) % 3];
+        const char by = "\t;"[rand_r(&chance) % 2];
+        const int first = rand_r(&chance) % 2; /* Hours before the date, or after it. */
+        const char *text = rand_r(&chance) % 2 ? "Поурочное планирование\n\n" : "";
+        const char *expected = "";
+        unsigned sum = 0;
+        if (rand_r(&chance) % 3 != 0) {
+            ADD(text, "%s%c%s%c%s%c%s\n", head[0], by, head[1], by, head[2 + first], by,
+                head[3 - first]);
+        }
+        for (unsigned i = 1; i <= 12; i++) {
+            const unsigned hours = 1 + (unsigned)rand_r(&chance) % 3;
+            const char *cells[] = {notes_format(&notes, "%u", hours),
+                notes_format(&notes, "%02u.10%s", i, seed % 2 ? "" : ".2026")};
+            if (rand_r(&chance) % 5 == 0) {
+                ADD(text, "%sРаздел %u. Числа (17 ч)\n", seed % 3 ? "" : (char[]){by, '\0'}, i);
+            }
+            ADD(text, "%u%cЗадачи, часть %u%c%s%c%s\n", i, by, i, by, cells[first], by,
+                cells[1 - first]);
+            ADD(expected, "%u|Задачи, часть %u|%u|%u|\n", i, i, hours, 20261000 + i);
+            sum += hours;
+        }
+        ADD(text, "%cИтого%c%u\n", by, by, sum);
+        if (strcmp(read_plan(text), expected) != 0 || list.stated_hours != sum) {
+            fail_msg("seed %u:\n%s\ngives\n%s", seed, text, read_plan(text));
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(test_a_date_is_not_taken_for_hours),
+        TEST_WITH_FIXTURE(test_heads_sections_and_totals_are_no_topics),
+        TEST_WITH_FIXTURE(test_a_head_that_word_has_shifted),
+        TEST_WITH_FIXTURE(test_lines_of_a_document),
+        TEST_WITH_FIXTURE(test_what_is_wrong_names_its_row),
+        TEST_WITH_FIXTURE(test_a_person_corrects_columns_and_rows),
+        TEST_WITH_FIXTURE(test_the_shape_of_a_plan_does_not_change_its_topics),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

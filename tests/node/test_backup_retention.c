@@ -1,0 +1,145 @@
+/* Which of a node's own backups go, with given times. */
+#include "node/backup/backup_retention.h"
+#include "tests/lib/test.h"
+
+#include <string.h>
+
+enum { DAYS_MAX = 64, ACT = 100 };
+
+static const int64_t DAY_MS = 24 * INT64_C(60) * 60 * 1000;
+
+static struct own_backup list[DAYS_MAX];
+static struct own_backups own;
+static struct config_backup config;
+
+static int64_t day(size_t number)
+{
+    return (int64_t)(number + 1) * DAY_MS;
+}
+
+/* A letter is a day: F has a full backup, and i an increment. S has a full one after a scrub, and M
+ * one after a mend, which has no scrubbed index. x has a full one that is gone, and a dot has
+ * nothing. */
+static struct backup_retention given(const char *days, uint64_t keep, size_t today)
+{
+    int64_t chain_ms = 0;
+    uint64_t scrubbed = 0;
+    uint64_t scrubs = 0;
+    size_t first = DAYS_MAX;
+    for (size_t i = 0; days[i] != '\0'; i++) {
+        scrubbed = days[i] == 'S' ? ++scrubs * ACT : days[i] == 'M' ? 0 : scrubbed;
+        chain_ms = strchr("FSMx", days[i]) != NULL ? day(i) : chain_ms;
+        if (strchr(".x", days[i]) == NULL) {
+            list[--first] = (struct own_backup){.at_ms = day(i),
+                .is_increment = days[i] == 'i',
+                .chain_ms = chain_ms,
+                .scrubbed = scrubbed};
+        }
+    }
+    own = (struct own_backups){.at = list + first, .count = DAYS_MAX - first};
+    config = (struct config_backup){.every_ms = DAY_MS, .full_every_ms = 30 * DAY_MS, .keep = keep};
+    return (struct backup_retention){.config = &config,
+        .own = &own,
+        .present_ms = own_backups_newest(&own, day(today))->chain_ms,
+        .now_ms = day(today)};
+}
+
+/* `staying` has a dot in place of each backup that goes. */
+static void assert_stay(
+    const struct backup_retention *retention, const char *days, const char *staying)
+{
+    char found[DAYS_MAX + 1] = "";
+    memcpy(found, days, strlen(days) + 1);
+    for (size_t i = 0; i < own.count; i++) {
+        if (backup_retention_goes(retention, &own.at[i])) {
+            found[own.at[i].at_ms / DAY_MS - 1] = '.';
+        }
+    }
+    assert_string_equal(found, staying);
+    assert_int_equal(backup_retention_any_goes(retention), strcmp(days, staying) != 0);
+}
+
+/* Today is the last day. */
+static void expect(const char *days, uint64_t keep, const char *staying)
+{
+    const struct backup_retention retention = given(days, keep, strlen(days) - 1);
+    assert_stay(&retention, days, staying);
+}
+
+static void keep_counts_full_backups_and_a_chain_goes_whole(void **state)
+{
+    (void)state;
+    expect("FFFF", 3, ".FFF");
+    expect("FiiiFiii", 2, "FiiiFiii");
+    expect("FiiiFiiiF", 2, "....FiiiF");
+    expect("FiiiFiiiFi", 1, "........Fi");
+    expect("Fiiiiiiiiiiiiiiiiiiii", 1, "Fiiiiiiiiiiiiiiiiiiii");
+}
+
+static void increments_without_their_full_backup_push_no_chain_out(void **state)
+{
+    (void)state;
+    expect("FixiF", 2, "FixiF");
+    expect("FixiFF", 2, "..x.FF");
+}
+
+static void older_chains_go_seven_days_after_a_scrub(void **state)
+{
+    (void)state;
+    expect("FiFiSiiiiii", 3, "FiFiSiiiiii");
+    expect("FiFiSiiiiiii", 3, "....Siiiiiii");
+    expect("FiFiS", 2, "..FiS");
+    struct backup_retention retention = given("FiFiSi", 3, 5);
+    assert_int_equal(backup_retention_next_ms(&retention), day(4 + BACKUP_AFTER_SCRUB_DAYS));
+    retention = given("FiSiFi", 3, 5);
+    assert_int_equal(backup_retention_next_ms(&retention), day(2 + BACKUP_AFTER_SCRUB_DAYS));
+    retention = given("SiFi", 3, 3);
+    assert_int_equal(backup_retention_next_ms(&retention), INT64_MAX);
+}
+
+static void a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one(void **state)
+{
+    (void)state;
+    expect("FiSiiiSiii", 5, "..SiiiSiii");
+}
+
+static void a_chain_from_after_a_mend_waits_for_the_next_scrub(void **state)
+{
+    (void)state;
+    expect("SiiiiiiiMiiiiiiiiF", 5, "SiiiiiiiMiiiiiiiiF");
+    expect("SiMiSiiiiii", 5, "SiMiSiiiiii");
+    expect("SiMiSiiiiiii", 5, "....Siiiiiii");
+}
+
+static void without_chains_a_scrub_shortens_nothing(void **state)
+{
+    static const char days[] = "FS........F";
+    (void)state;
+    const struct backup_retention retention = given(days, 3, strlen(days) - 1);
+    config.full_every_ms = 0;
+    assert_stay(&retention, days, days);
+    assert_int_equal(backup_retention_next_ms(&retention), INT64_MAX);
+}
+
+static void the_present_chain_stays_beside_those_from_the_future(void **state)
+{
+    (void)state;
+    struct backup_retention retention = given("FiFi..FiF", 2, 3);
+    assert_stay(&retention, "FiFi..FiF", "..Fi....F");
+    retention = given("Siiiiiii..Mi", 2, BACKUP_AFTER_SCRUB_DAYS);
+    assert_stay(&retention, "Siiiiiii..Mi", "Siiiiiii....");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(keep_counts_full_backups_and_a_chain_goes_whole),
+        cmocka_unit_test(increments_without_their_full_backup_push_no_chain_out),
+        cmocka_unit_test(older_chains_go_seven_days_after_a_scrub),
+        cmocka_unit_test(a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one),
+        cmocka_unit_test(a_chain_from_after_a_mend_waits_for_the_next_scrub),
+        cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
+        cmocka_unit_test(the_present_chain_stays_beside_those_from_the_future),
+    };
+    return cmocka_run_group_tests_name("node/backup/backup_retention", tests, NULL, NULL);
+}
