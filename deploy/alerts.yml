@@ -1,5 +1,5 @@
 # Alerts for Prometheus, from the metrics of zhurnald (docs/operating/monitoring.md). Each has the words of
-# `zhurnalctl status`, and docs/operating/troubleshooting.md says what to do about them.
+# `zhurnalctl status`, and docs/operating/repair.md says what to do about them.
 # Prometheus reads this file through rule_files in its configuration, and each node is a target.
 groups:
   - name: zhurnal

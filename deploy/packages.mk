@@ -1,4 +1,4 @@
-# The part of the Makefile that makes packages, in $(O)/dist. docs/operating/packages.md describes them.
+# The part of the Makefile that makes packages, in $(O)/dist. docs/operating/install.md describes them.
 #
 # make deb [ARCH=arm64]       the package for this release of Debian
 # make bundle [ARCH=arm64]    the programs with all their libraries, for other systems

@@ -3,7 +3,7 @@
  *
  * A block covers texts in entries before it: those of its school, accepted or not, and the refused
  * ones of school 0. A text has the category of the event that names it. It is about the person whom
- * that event is about, and a note is also about the subject of its part. docs/api/erasure.md has
+ * that event is about, and a note is also about the subject of its part. docs/api/writing.md has
  * the whole rule.
  *
  * One part may serve several events, as the surname of two sisters does. Then each event's text is

@@ -1,5 +1,5 @@
 /* Carries out the acts of erasure on a log: the parts that they cover (coverage.h) lose their text
- * in a copy of it (storage/log_scrub.h). docs/internals/erasure.md says how and why.
+ * in a copy of it (storage/log_scrub.h). node/erasure/README.md says how and why.
  *
  * Threads: the one that writes the log. Nothing else may use the log or write the views. */
 #ifndef JOURNAL_SCRUB_H

@@ -1,5 +1,5 @@
 # The part of the Makefile that builds and runs tests, campaigns, the demo and benchmarks.
-# docs/internals/testing.md says when to run which.
+# docs/CONTRIBUTING.md says when to run which.
 .PHONY: try-npm test test-programs sanitize asan tsan coverage demo run bench
 
 TEST_LIB := $(patsubst %.c,$(B)/%.o,$(filter-out %/choose_case.c,$(call below,tests/lib,c)))

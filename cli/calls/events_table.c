@@ -157,7 +157,7 @@ static const char INTRODUCTION[] =
     "| Level | The [feature level](README.md#feature-levels) from which the event is known. `1, "
     "10+` means level 1, and from level 10 on. |\n"
     "| Recorded by | The roles in which a person may record it. Founder, operator and node are "
-    "certificates. The office also [copies old marks](moving-in.md#old-marks). |\n"
+    "certificates. The office also [copies old marks](writing.md#old-marks). |\n"
     "| Limit | When it becomes late, by the default [time limits](rules.md#time-limits). |\n"
     "\n"
     "`zhurnalctl events -o markdown` writes this page, from the table that the rules read. Do "

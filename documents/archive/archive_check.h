@@ -1,4 +1,4 @@
-/* Checks the archive of a school year, as its verify.py does. docs/archive.md says what that
+/* Checks the archive of a school year, as its verify.py does. docs/audit.md says what that
  * proves.
  *
  * Pure; any thread. The files may come from anybody. */

@@ -1,5 +1,5 @@
 /* The archive of one school year: journals as HTML, tables as CSV, and the entries with what proves
- * them. docs/archive.md describes its files.
+ * them. docs/audit.md describes its files.
  *
  * It calls no node, so the portal and the command line make the same archive. They make the calls
  * that it asks for, one after the other, and give it the answers:

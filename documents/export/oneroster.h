@@ -1,5 +1,5 @@
 /* Writes the CSV files of a OneRoster 1.1 set. What the standard has no column for stands in
- * columns named metadata.…, and in further files. docs/operating/school-export.md describes them.
+ * columns named metadata.…, and in further files. docs/operating/schools.md describes them.
  *
  * The functions that write
  * return nothing: oneroster_finish() reports a failure. Threads: any, one at a time. */

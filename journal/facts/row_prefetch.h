@@ -4,7 +4,7 @@
  * work after each step.
  *
  * They change nothing in the cache and allocate nothing, so no verdict depends on them.
- * docs/benchmarks-other.md says what they save. The code is in row_cache.c.
+ * docs/benchmarks.md says what they save. The code is in row_cache.c.
  *
  * Threads: that of the cache. */
 #ifndef JOURNAL_FACTS_ROW_PREFETCH_H

@@ -1,5 +1,5 @@
 /* What belongs into the export about a person. This is the only home of that rule, and
- * docs/api/person.md states it for users.
+ * docs/api/reading.md states it for users.
  *
  * Threads: the source's. Failures are the source's. */
 #ifndef JOURNAL_PERSON_CONCERN_H

@@ -1,4 +1,4 @@
-/* The calls that read, one file each: docs/api/read-calls.md says what they answer. All are of the
+/* The calls that read, one file each: docs/api/reading.md says what they answer. All are of the
  * form that reading.h describes, and take and fill the messages of the same name in JournalService;
  * GetCredential is of AccountService, the notices and subscriptions of NoticeService. */
 #ifndef JOURNAL_READS_CALLS_H

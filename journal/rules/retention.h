@@ -1,6 +1,6 @@
 /* How long the school keeps texts about persons. This is the only home of these terms: the report
  * `retention` and the export about a person both ask here. No verdict depends on them, and nothing
- * is erased by itself. docs/law.md says where each term comes from.
+ * is erased by itself. docs/personal-data.md says where each term comes from.
  *
  * Pure; any thread. */
 #ifndef JOURNAL_RULES_RETENTION_H

@@ -1,4 +1,4 @@
-/* One line of the record of reads (docs/internals/reads.md). It holds numbers, and words of this
+/* One line of the record of reads (node/access_log/README.md). It holds numbers, and words of this
  * program or of a certificate. So no caller can put a text about a person, a tab or a line end
  * there.
  *

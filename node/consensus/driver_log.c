@@ -62,7 +62,7 @@ void driver_fail_forked(struct driver *d, uint64_t index)
     error_set(&err, STATUS_PRECONDITION,
         "the leader has another entry at index %" PRIu64 " than is committed here, so the other "
         "nodes have lost acknowledged entries. Keep the data of this node: it may have the only "
-        "copy of them. See \"The logs contradict each other\" in docs/operating/recovery.md",
+        "copy of them. See \"The logs contradict each other\" in docs/operating/backups.md",
         index);
     driver_fail(d, err.status, err.text);
 }

@@ -1,7 +1,7 @@
 /* Keeps faults of libraft 0.22.1 away from the cluster, and checks what peers send. The library is
  * built without its assertions, so nothing else notices a breach of its contract.
  *
- * Each guard has a name. docs/internals/libraft.md says which fault it is against, and
+ * Each guard has a name. docs/internals/consensus.md says which fault it is against, and
  * tests/node/test_guards.c shows what goes wrong without it.
  *
  *  - STALE: an answer to a message of an older term carries an uninitialised index, which a leader

@@ -44,7 +44,7 @@ void daemon_differs(struct daemon *d, uint64_t index)
             ", also after the views were rebuilt. This node stays stopped: test the memory of "
             "this machine, and compare the versions of all nodes. Keep its data: the other nodes "
             "may have lost entries. See \"The logs contradict each other\" in "
-            "docs/operating/recovery.md",
+            "docs/operating/backups.md",
             index);
         _exit(DAEMON_REFUSED);
     }

@@ -1,5 +1,5 @@
 /* Orders and the log: the group takes those that it applies, and its leader records those that the
- * log lacks. docs/internals/orders.md has the rules. */
+ * log lacks. rpc/orders/README.md has the rules. */
 #include "base/integer.h"
 #include "journal/facts/order_entries.h"
 #include "node/group/group_private.h"

@@ -1,5 +1,5 @@
 /* Hands one message over: an e-mail to the school's mail server, by SMTP; an SMS or a message for
- * an app to a provider, by an HTTP request that docs/operating/notices.md describes.
+ * an app to a provider, by an HTTP request that docs/operating/portal.md describes.
  *
  * courier_send() blocks for up to a minute: call it on a thread of its own, or on the pool.
  * Threads: one at a time. */

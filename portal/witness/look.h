@@ -1,6 +1,6 @@
 /* One look of the portal at one school. It runs the comparison of a witness at every node, verifies
  * what the recorded witnesses have signed, and writes the report that «Подлинность» shows.
- * docs/api/portal-genuine.md describes the report.
+ * docs/api/portal-http.md describes the report.
  *
  * It waits for the nodes and the disk. Threads: any but the loop's, and one at a time for a school.
  */

@@ -7,7 +7,7 @@ HEAD = """# Benchmarks
 
 ![Writes of zhurnal, etcd and PostgreSQL](benchmarks.svg)
 
-`make bench` writes this page. It runs etcd beside zhurnal: three nodes each on one machine, with
+`make bench` writes most of this page. It runs etcd beside zhurnal: three nodes each on one machine, with
 mutual TLS, in turns. Both get the same bytes from the same client: entries as teachers write them, each of them once.
 zhurnal also judges every entry by the rules of the school journal, and updates its views. PostgreSQL gets the same
 entries through libpq.
@@ -19,9 +19,10 @@ A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurna
 and gives one ratio. All three numbers are medians of the rounds, so the first may differ a little from the quotient of
 the others.
 
-`make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look. [Other figures](benchmarks-other.md) has
+`make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look. [The last part](#other-figures) has
 ten years of a district, and what is measured by other commands.
 """
+BY_HAND = "\n## Other figures\n"
 
 # Readable on white and on black.
 TEXT, OURS, THEIRS = "#6e7781", "#2f81f7", "#8c959f"
@@ -69,6 +70,7 @@ def write(output, names, docs):
                for name in names if (output / f"{name}.json").exists()}
     complete = len(results) == len(names) and all(r["full"] and r["quiet"] for r in results.values())
     text = "\n".join([HEAD, *(section(*item) for item in results.items())])
+    text += BY_HAND + (docs / "benchmarks.md").read_text(encoding="utf-8").split(BY_HAND)[1]
     bars = [(other, *row) for name, other in CHARTED.items() if name in results for row in results[name]["chart"]]
     for directory, page in [(output, "report.md")] + ([(docs, "benchmarks.md")] if complete else []):
         (directory / page).write_text(text, encoding="utf-8")

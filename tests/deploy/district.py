@@ -272,7 +272,7 @@ def other_ways(trial):
         trial.joined(machine)
         trial.check(machine, "its units are clean", f"systemd-analyze verify --man=no {UNITS}", r"\A\Z")
         trial.expect("its portal is healthy", wait_for("/health", lambda: " 200 " in machine.run(HEALTH).stdout))
-    page = (ROOT / "docs/operating/packages.md").read_text().split("### From `make install`")[1].split("\n## ")[0]
+    page = (ROOT / "docs/operating/install.md").read_text().split("### From `make install`")[1].split("\n#")[0]
     steps = " && ".join(re.findall(r"^    (.*)", page, re.MULTILINE)).replace("apt install", "apt install -y")
     trial.check(f, "the manual's steps lead from make install to the package",
                 f"mv zhurnal.deb zhurnal_1.deb && {steps} && systemctl is-enabled {UNITS} && "

@@ -2,7 +2,7 @@
 
 - Each relative link, picture and #anchor in a Markdown file leads somewhere.
 - Each Markdown file that code, a message, a man page or another page names by its path is there.
-- No page of docs/ is too long to read.
+- The manual as a whole is not too long. A page may be as long as its topic needs.
 - A reader gets from README.md to every page of docs/ by links.
 
 The checks take a tree: a dictionary from the path of each file to its text. So the test also gives them small trees
@@ -19,8 +19,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # These may name pages that are not there: this test, and the files that old releases have written.
 NAME_OTHER_PAGES = ("tests/docs/test_manual.py", "tests/releases/format-")
 SKIPPED = 77
-WORDS_WANTED, WORDS_MAX = 2500, 2700
-GENERATED = {"docs/api/events.md"}
+WORDS_MAX = 100_000
 
 # A block between fences, or an indented block after an empty line.
 CODE_BLOCK = re.compile(r"^ *(```|~~~)(?s:.*?)^ *\1|(?<=\n\n)(?: {4}.*\n?)+", re.MULTILINE)
@@ -100,12 +99,12 @@ def missing_pages(tree):
                 yield f"{place(path, text, found)}: {name} has no heading #{found[2]}"
 
 
-def long_pages(tree):
+def long_manual(tree):
     """A word has a letter or a digit, so the bars of a table are none. Code counts, and the targets of links do not."""
-    for path in pages_of(tree, "docs/"):
-        words = sum(any(map(str.isalnum, word)) for word in LINK.sub("", tree[path]).split())
-        if words > WORDS_MAX and path not in GENERATED:
-            yield f"{path}: {words} words; shorten it to about {WORDS_WANTED}, or split it by topic"
+    text = LINK.sub("", "\n".join(tree[path] for path in pages_of(tree, "docs/")))
+    words = sum(any(map(str.isalnum, word)) for word in text.split())
+    if words > WORDS_MAX:
+        yield f"docs/: {words} words, but at most {WORDS_MAX} are allowed; remove what is said twice"
 
 
 def lost_pages(tree):
@@ -123,7 +122,7 @@ def lost_pages(tree):
 CHECKS = {
     "each link leads somewhere": broken_links,
     "each page that is named is there": missing_pages,
-    "no page is too long": long_pages,
+    "the manual is not too long": long_manual,
     "links lead from README.md to each page": lost_pages,
 }
 
@@ -133,7 +132,7 @@ SOUND = {
                  "![A picture](docs/p.png) `[code](none)`\n\n    [block](none)\n\n```\n[fence](none)\n```\n",
     "docs/a-b.md": "# Что это: `x_y`?\n\n[Up](../README.md), [here](#что-это-x_y)\n\n```\n# No heading\n```\n",
     "docs/api/README.md": "# Calls\n\n## Calls\n\n[Events][1]\n\n[1]: events.md\n",
-    "docs/api/events.md": "word " * (WORDS_MAX + 1),
+    "docs/api/events.md": "word " * (WORDS_MAX // 2),
     "docs/p.png": "",
     "docs/man/x.8": "\\fIdocs/a\\-b.md\\fR",
     "src/x.c": "/* docs/api/README.md#calls, other.md, docs/*.md, /usr/share/doc/zhurnal/docs/a-b.md */",
@@ -152,7 +151,7 @@ FAULTS = [
     (missing_pages, "docs/a-b.md", "`src/README.md` says more."),
     (missing_pages, "docs/man/x.8", "\\fIdocs/a\\-c.md\\fR"),
     (missing_pages, "deploy/x.service", "Documentation=file:/usr/share/doc/zhurnal/docs/gone.md"),
-    (long_pages, "docs/a-b.md", "word " * WORDS_MAX),
+    (long_manual, "docs/a-b.md", "word " * (WORDS_MAX // 2)),
     (lost_pages, "docs/lost.md", "[Only itself](lost.md)"),
 ]
 
@@ -162,7 +161,7 @@ def faults_of_the_checks():
         yield from (f"in the sound tree: {fault}" for fault in check(SOUND))
     for check, path, added in FAULTS:
         found = list(check({**SOUND, path: f"{SOUND.get(path, '')}\n{added}\n"}))
-        if len(found) != 1 or not found[0].startswith(f"{path}:"):
+        if len(found) != 1 or not found[0].startswith("docs/:" if check is long_manual else f"{path}:"):
             yield f"{check.__name__} finds {found} for {added[:60]!r}"
 
 

@@ -1,4 +1,4 @@
-"""The write-ahead file of a stopped node, and what a bad disk does to it (docs/internals/write-ahead-file.md)."""
+"""The write-ahead file of a stopped node, and what a bad disk does to it (docs/internals/formats.md)."""
 import mmap
 import struct
 

@@ -31,7 +31,7 @@ shows() { holds "  shows $1" "$(grep -cE -- "$1" "$home/out")" -ge 1; }
 # directory is /var/lib/zhurnal.
 manual=$(cd "$(dirname "$0")/../../docs" && pwd)/operating
 as_printed() {
-    grep -qxF -- "    $*" <(sed 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' "$manual"/*.md) ||
+    grep -qxF -- "    $*" <(sed 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|; s| district\b| ca|' "$manual"/*.md) ||
         { echo "docs/operating/ does not have: $*" && return 99; }
     "$@"
 }

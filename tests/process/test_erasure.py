@@ -121,7 +121,7 @@ class District:
         return {node.id: node.status().backup_ms for node in self.nodes}
 
     def as_head(self, *events, entry_id=None):
-        """The way of docs/operating/erasure.md."""
+        """The way of docs/personal-data.md."""
         draft = {
             "school": str(SCHOOL),
             "actor": {"person": str(HEAD), "role": "ROLE_HEAD"},

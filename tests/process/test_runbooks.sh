@@ -4,8 +4,8 @@
 set -euo pipefail
 docs=$(cd "$(dirname "$0")/../../docs" && pwd)
 # In the order of reading, because the first command that fits is taken.
-manual=("$docs"/operating/{by-hand,install,school-import,certificates,portal,monitoring,members,backups,recovery}.md
-    "$docs"/operating/{troubleshooting,security}.md "$docs/audit.md")
+manual=("$docs"/operating/{by-hand,install,schools,members,portal,monitoring,backups}.md
+    "$docs"/operating/{repair,security}.md "$docs/audit.md")
 
 if [ "${1:-}" != inside ]; then
     unshare --mount --net --pid --fork true 2>/dev/null || { echo "needs root for networks of its own" && exit 77; }
@@ -32,7 +32,7 @@ trap clean_up EXIT
 documented() {
     local command
     # No pipe: grep ends before sed, whose failure would count.
-    command=$(grep -F -m 1 -- "$1" < <(sed -n 's/^ \{4,7\}//p' "${manual[@]}" |
+    command=$(grep -F -m 1 -- "$1" < <(sed -n 's/--tls district/--tls ca/; s| district/| ca/|g; s/^ \{4,7\}//p' "${manual[@]}" |
         sed -e ':again' -e '/\\$/{N;s/\\\n *//;b again' -e '}')) || die "the document has no command with '$1'"
     printf '%s' "${command%%  #*}"
 }
@@ -236,7 +236,7 @@ pass 'all nodes have moved at once'
 
 printf '\n---- a machine is dead ----\n'
 power_off a3
-run office 'member list' 's/--tls district //'
+run office 'member list' 's/--tls ca //'
 grep -qE '^a3 .* no answer$' "$home/said" || die 'member list does not show that a3 is dead'
 run office 'cert issue --tls ca --node a4'
 machine a4 4
@@ -406,7 +406,7 @@ echo '# somebody needs this line' >>/etc/caddy/Caddyfile
 cp /etc/caddy/Caddyfile "$home/Caddyfile"
 join a7
 grep -q 'port 7402' "$home/joined" || die 'join does not make way for the node'
-run office 'portal add e.example=CODE --name' "s/district/ca/; s/e.example=CODE/school1.example=$code/"
+run office 'portal add e.example=CODE --name' "s/e.example=CODE/school1.example=$code/"
 grep -q 'reverse_proxy 127.0.0.1:8080' "$home/said" || die 'the lines for caddy are not printed'
 cmp /etc/caddy/Caddyfile "$home/Caddyfile" || die 'a changed file of caddy is replaced'
 signs_in a7
@@ -414,7 +414,7 @@ pass 'a node gets a portal too, and a changed file of caddy stays'
 
 machine e 20
 join e
-run office 'member add e.example=CODE' "s/district/ca/; s/CODE/$code/"
+run office 'member add e.example=CODE' "s/CODE/$code/"
 on office zhurnalctl --tls ca status --wait 30 || die 'the paired node does not work beside the old one'
 [ -z "$(on e find /var/lib/zhurnal /var/lib/zhurnal-backup /etc/zhurnal/tls ! -user zhurnal)" ] || die 'root owns files of the node'
 pass 'a paired node joins the cluster'

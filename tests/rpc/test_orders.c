@@ -1,5 +1,5 @@
 /* The set of orders, its file and its exchange. The capitals name rules of
- * docs/internals/orders.md.
+ * rpc/orders/README.md.
  */
 #include "rpc/certs/mbed.h"
 #include "rpc/orders/exchange.h"

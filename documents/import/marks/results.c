@@ -1,5 +1,5 @@
 /* OneRoster's lineItems and results, and the three tables that an export adds to them: attendance,
- * excuses and homework. docs/operating/old-marks.md describes the columns. */
+ * excuses and homework. docs/operating/schools.md describes the columns. */
 #include "documents/import/marks/old_marks.h"
 #include "proto/words/words.h"
 

@@ -1,6 +1,6 @@
 /* A school as tables of text, with the names of OneRoster where it has them: from one JSON file, or
  * from sheets that are called users, classes and so on. Every row knows its place, so that a note
- * can name it. docs/operating/import-tables.md describes the columns. Memory and threads: job.h. */
+ * can name it. docs/operating/schools.md describes the columns. Memory and threads: job.h. */
 #ifndef DOCUMENTS_IMPORT_MODEL_ROSTER_H
 #define DOCUMENTS_IMPORT_MODEL_ROSTER_H
 

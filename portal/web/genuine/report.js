@@ -1,4 +1,4 @@
-// The report of GET api/genuine (docs/api/portal-genuine.md), and the words that all parts of the screen share.
+// The report of GET api/genuine (docs/api/portal-http.md), and the words that all parts of the screen share.
 import {many} from '../lib/ui.js';
 import {now, when} from '../lib/dates.js';
 
