@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 enum {
-    RATE_LIMIT_BYTES = 1 << 30, /* At once. A school with 800 pupils needs some 20 MiB a year. */
+    RATE_LIMIT_BYTES = 1 << 30, /* At once. A school needs some 25 MB a year. */
     /* Regained in a second. That is 5 GiB a day, so there is time to see the disks fill up. */
     RATE_LIMIT_BYTES_PER_S = 64 << 10,
     RATE_LIMIT_CALLERS =

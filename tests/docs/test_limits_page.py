@@ -1,12 +1,15 @@
-"""Each row of docs/limits.md states the value that its constant has in the code."""
+"""Each limit in a document has the value that its constant has in the code.
+
+A row of docs/limits.md names its constants as `file.h:NAME`. Elsewhere <!--file.h:NAME--> follows the number."""
 import pathlib
 import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "portal", "cli")
+CONSTANT = r"[\w/]+\.\w+:\w+"
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
-MILLISECONDS = {"ms": 1, "s": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
+MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
 # A constant that ends so counts time in units of so many milliseconds.
 TIME_SUFFIXES = {"_US": 0.001, "_MS": 1, "_S": 1000}
 
@@ -16,7 +19,7 @@ def value_in(source, name):
     found = re.search(rf"\b{name} = ([^,}}\n]+)|#define {name} (.+)", source)
     if not found:
         return None
-    expression = re.sub(r"/\*.*|UINT64_C", "", found[1] or found[2])
+    expression = re.sub(r"/\*.*|U?INT64_C", "", found[1] or found[2])
     expression = re.sub(r"[A-Z][A-Z0-9_]+", lambda other: str(value_in(source, other[0])), expression)
     assert re.fullmatch(r"[0-9 ()<*/+-]+", expression), f"{name} is {expression}"
     return eval(expression.replace("/", "//"))
@@ -40,17 +43,30 @@ def values_in_words(words, name):
     return values
 
 
+def stated_limits():
+    """Yields the place, the words with the number, and the constant."""
+    pages = (page for folder in ("docs", *PRODUCT) for page in (ROOT / folder).rglob("*.md"))
+    for page in (ROOT / "README.md", *pages):
+        for number, line in enumerate(page.read_text(encoding="utf-8").splitlines(), 1):
+            place = f"{page.relative_to(ROOT)}:{number}"
+            # Only the number right before the comment counts, so that no other one of the sentence stands in for it.
+            for words, constant in re.findall(rf"(\d[\d,.]*(?: \w+)?)? *<!-- *({CONSTANT}) *-->", line):
+                yield place, words, constant
+            if page.name == "limits.md":
+                for constant in re.findall(f"`({CONSTANT})`", line):
+                    yield place, line.split("|")[2], constant
+
+
 def main():
     passed = failed = 0
-    pages = sorted((ROOT / "docs").glob("limits*.md"))
-    for row in "".join(page.read_text(encoding="utf-8") for page in pages).splitlines():
-        for file, name in re.findall(r"`(\w+\.[ch]):(\w+)`", row):
-            values = values_in_code(file, name)
-            if len(values) == 1 and values <= values_in_words(row.split("|")[2], name):
-                passed += 1
-            else:
-                failed += 1
-                print(f"FAILED: {name} of {file} is {sorted(values) or 'not there'}, but the page says {row}")
+    for place, words, constant in stated_limits():
+        file, name = constant.split(":")
+        values = values_in_code(file, name)
+        if len(values) == 1 and values <= values_in_words(words, name):
+            passed += 1
+        else:
+            failed += 1
+            print(f"FAILED: {place} says {words!r}, but {constant} is {sorted(values) or 'not there'}")
     print(f"{passed} passed, {failed} failed")
     return 1 if failed or not passed else 0
 
