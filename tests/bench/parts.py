@@ -215,9 +215,9 @@ def portal(bench):
 PARTS = {"writes": pairs.writes, "postgresql": postgresql.writes,
          "failover": pairs.failover, "dead-machine": pairs.dead_machine,
          "catch-up": pairs.catch_up, "million": million,
-         "storm": storm, "year": year, "trees": trees.cost, "proofs": trees.proofs,
-         "record": record.cost, "scrub": scrub.scrub,
+         "storm": storm, "year": year, "proofs": trees.proofs,
+         "scrub": scrub.scrub,
          "daily-backup": daily_backup.measure, "power-cut": power_cut.power_cut, "slow-link": slow_link.measure,
          "first-report": first_report.measure, "portal": portal}
-# These may take half an hour and 30 GB, so they run only if they are named. Each writes a report of its own.
-LONG_PARTS = {"ten-years": ten_years.ten_years}
+# These run only if they are named, and each writes a report of its own. The first may take half an hour and 30 GB.
+LONG_PARTS = {"ten-years": ten_years.ten_years, "trees": trees.cost, "record": record.cost}
