@@ -18,6 +18,19 @@ printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
 mkdir cli/crowd
 touch cli/crowd/{1..46}.c rpc/tls/unlisted.c
 seq 701 >rpc/long.c
+echo '#include "storage/members.h"' >>rpc/cluster_health/health.c
+echo '#include "proto/codec/wire.h"' >>storage/state.c
+# permit TABLE ROW: adds a row to a table of the check.
+permit() { sed -i "/^$1=\"\$/a $2" .ci/check; }
+permit walls 'rpc/cluster_health storage' # The table of top folders still forbids it.
+permit walls 'cli/recovery cli/audit'
+permit walls 'portal/web/page portal/web/desk'
+permit walls 'portal/web/desk portal/web/diary'
+permit walls 'portal/web/diary portal/web/page'
+permit walls 'base/config proto/words' # No row of the walls names the way back.
+permit tops 'storage journal'
+permit walls 'cli/setup portal/auth'
+permit tops 'documents node'
 
 said=$(.ci/check 2>&1) && { echo "the check has passed" && exit 1; }
 passed=0 failed=0
@@ -31,6 +44,14 @@ for offence in \
     'storage/log.h:.*type arena of base/arena.h' \
     'storage/log.h:.*hex_encode of base/hex.h' \
     'cli/crowd: 46 source files' \
+    'rpc/cluster_health/health.c:.*walls' \
+    'storage/state.c:.*walls' \
+    'check:\( cli/audit\| cli/recovery\)\{2\} .*circle' \
+    'check:\( portal/web/\(page\|desk\|diary\)\)\{3\} .*circle' \
+    'check:\( base\| proto\)\{2\} .*circle' \
+    'check:\( storage\| journal\)\{2\} .*circle' \
+    'check: cli portal .*a program' \
+    'check: documents node .*a program' \
     'unlisted' \
     'rpc/long.c .*700 lines'; do
     if grep -q "$offence" <<<"$said"; then
