@@ -5,7 +5,7 @@
 #include "node/service/service.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
-/* Sets out->orders and out->callers, which point into the arena and the keeper. Returns false
+/* Sets out->orders and out->callers, which point into the arena and the order store. Returns false
  * without memory. */
 bool cluster_fill_orders(
     const struct service *service, struct arena *arena, Zhurnal__V1__StatusResponse *out);
