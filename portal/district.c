@@ -1,5 +1,6 @@
 #include "portal/district.h"
 
+#include "base/file.h"
 #include "rpc/client.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
@@ -65,7 +66,8 @@ static void save_further(const struct district *district)
         size += (size_t)snprintf(text + size, sizeof text - size, "%s\n", district->further.at[i]);
     }
     if (district->path[0] != '\0' &&
-        orders_file_replace(district->path, bytes_of(text, size), &err) != STATUS_OK) {
+        file_replace(district->path, bytes_of(text, size), FILE_OF_DIRECTORY_OWNER, &err) !=
+            STATUS_OK) {
         (void)fprintf(stderr, "zhurnal-portal: the further members are not saved: %s\n", err.text);
     }
 }

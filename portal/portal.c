@@ -1,5 +1,6 @@
 #include "portal/portal.h"
 
+#include "base/directory.h"
 #include "portal/api/genuine.h"
 #include "portal/api/proof/archiving.h"
 #include "portal/api/sign_out.h"
@@ -9,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 int portal_read_keys(
     const struct portal_config *config, uint64_t school, struct keys *keys, struct error *err)
@@ -58,7 +58,7 @@ static int start_notices(struct portal *portal, struct error *err)
     char *slash = strrchr(memcpy(parent, portal->config.spool, sizeof parent), '/');
     if (portal->prefix[0] != '\0' && slash != NULL) {
         *slash = '\0';
-        (void)mkdir(parent, S_IRWXU); /* If it fails, the school's own directory says why. */
+        (void)directory_make_one(parent, NULL); /* The school's own directory reports a failure. */
     }
     return notices_start(&portal->notices, &portal->config, &portal->keys, err);
 }

@@ -1,5 +1,6 @@
 #include "portal/site.h"
 
+#include "base/file.h"
 #include "base/version.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
@@ -321,16 +322,13 @@ struct https_texts {
 static char *read_pem(const char *path, struct error *err)
 {
     enum { PEM_MAX = 64 << 10 };
-    char *text = calloc(1, PEM_MAX);
-    FILE *file = fopen(path, "re");
-    bool read = text != NULL && file != NULL && fread(text, 1, PEM_MAX - 1, file) > 0;
-    if (file != NULL) {
-        (void)fclose(file);
-    }
-    if (!read) {
-        free(text);
+    struct buffer file = {0};
+    const bool is_read =
+        file_read_part(path, 0, PEM_MAX - 1, &file, NULL) == STATUS_OK && file.size > 0;
+    char *text = is_read ? strndup((const char *)buffer_bytes(&file).data, file.size) : NULL;
+    buffer_wipe(&file);
+    if (text == NULL) {
         (void)error_set(err, STATUS_INVALID, "cannot read %s", path);
-        return NULL;
     }
     return text;
 }

@@ -9,7 +9,7 @@
 #define STORAGE_BACKUP_FILE_H
 
 #include "base/bytes.h"
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 struct backup_file {
     char path[DIRECTORY_PATH_SIZE];

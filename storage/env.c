@@ -1,8 +1,8 @@
 #include "storage/env.h"
 
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/bad_page.h"
-#include "storage/disk/directory.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,8 +1,8 @@
 #include "storage/founding.h"
 
+#include "base/directory.h"
 #include "base/endpoint.h"
 #include "base/hex.h"
-#include "storage/disk/directory.h"
 #include "storage/log.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 

@@ -22,7 +22,7 @@
 #ifndef STORAGE_FOUNDING_H
 #define STORAGE_FOUNDING_H
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "storage/log.h"
 #include "storage/state.h"
 

@@ -1,5 +1,6 @@
 /* Reads and writes the founding file. */
 #include "base/config/ini.h"
+#include "base/file.h"
 #include "base/hex.h"
 #include "storage/founding.h"
 
@@ -155,7 +156,8 @@ int founding_write(const struct founding *founding, const char *path, struct err
         return error_set(err, status, "cannot make %s: %s", path, strerrordesc_np(errno));
     }
     print(founding, file);
-    bool failed = fflush(file) != 0 || ferror(file) != 0 || fsync(fileno(file)) != 0;
+    bool failed =
+        fflush(file) != 0 || ferror(file) != 0 || !file_flush_with_name(fileno(file), path);
     if (fclose(file) != 0 || failed) {
         (void)unlink(path);
         return error_set(err, STATUS_IO, "cannot write %s: %s", path, strerrordesc_np(errno));

@@ -1,8 +1,8 @@
 #include "storage/free_list.h"
 
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
-#include "storage/disk/directory.h"
 
 #include <lmdb.h>
 

@@ -1,7 +1,7 @@
 #include "storage/log.h"
 
+#include "base/directory.h"
 #include "storage/disk/damage.h"
-#include "storage/disk/directory.h"
 #include "storage/log_private.h"
 
 #include <assert.h>

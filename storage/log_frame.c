@@ -13,9 +13,9 @@
  *         56     …  records
  *
  * The last four are the bounds after the change (storage/log_lmdb.c). */
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/disk/damage.h"
-#include "storage/disk/directory.h"
 #include "storage/log_private.h"
 
 #include <assert.h>

@@ -3,7 +3,7 @@
 #ifndef STORAGE_LOG_PRIVATE_H
 #define STORAGE_LOG_PRIVATE_H
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "storage/log.h"
 #include "storage/log_tail.h"
 

@@ -1,9 +1,9 @@
 #include "storage/state.h"
 
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/disk/damage.h"
-#include "storage/disk/directory.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -36,7 +36,7 @@
 #ifndef STORAGE_VIEWS_H
 #define STORAGE_VIEWS_H
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "storage/env.h"
 
 #include <pthread.h>

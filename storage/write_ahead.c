@@ -1,8 +1,8 @@
 #include "storage/write_ahead.h"
 
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
-#include "storage/disk/directory.h"
 #include "storage/write_ahead_private.h"
 
 #include <assert.h>

@@ -1,5 +1,7 @@
 #include "base/config/ini.h"
 
+#include "base/file.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -263,19 +265,13 @@ int ini_split(struct ini *ini, struct bytes content, struct error *err)
 
 int ini_load(struct ini *ini, const char *path, struct error *err)
 {
+    struct buffer content = {0};
     init(ini);
-    FILE *file = fopen(path, "re");
-    if (file == NULL) {
-        return error_set(err, errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO,
-            "cannot open the file: %s", strerrordesc_np(errno));
-    }
-    uint8_t *content = malloc(INI_FILE_MAX + 1);
-    size_t size = content != NULL ? fread(content, 1, INI_FILE_MAX + 1, file) : 0;
-    int status = content == NULL || ferror(file) != 0
-        ? error_set(err, STATUS_IO, "cannot read the file: %s", strerrordesc_np(errno))
-        : ini_split(ini, bytes_of(content, size), err);
-    free(content);
-    (void)fclose(file);
+    int status = file_read_part(path, 0, INI_FILE_MAX + 1, &content, NULL);
+    status = status == STATUS_OK
+        ? ini_split(ini, buffer_bytes(&content), err)
+        : error_set(err, status, "cannot read the file: %s", strerrordesc_np(errno));
+    buffer_deinit(&content);
     return status;
 }
 

@@ -1,12 +1,13 @@
 #include "cli/audit/archive_directory.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "cli/common/scratch.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -14,11 +15,6 @@
 #include <unistd.h>
 
 enum { FILES_MAX = 10000, NAME_SIZE = 512 };
-
-static int failed(const char *doing, const char *path, struct error *err)
-{
-    return error_set(err, STATUS_IO, "cannot %s %s: %s", doing, path, strerrordesc_np(errno));
-}
 
 /* ---- writing ---- */
 
@@ -33,12 +29,6 @@ static const char *trimmed(const char *path, char out[CLI_PATH_SIZE])
     return out;
 }
 
-static const char *parent_of(const char *path, char out[CLI_PATH_SIZE])
-{
-    (void)trimmed(path, out);
-    return dirname(out); // NOLINT(concurrency-mt-unsafe): glibc's is safe
-}
-
 static int is_not_dots(const struct dirent *entry)
 {
     return strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
@@ -46,16 +36,16 @@ static int is_not_dots(const struct dirent *entry)
 
 int archive_directory_check_free(const char *path, struct error *err)
 {
-    char text[CLI_PATH_SIZE];
+    char text[DIRECTORY_PATH_SIZE];
     struct stat own;
     struct stat above;
     struct dirent **names = NULL;
-    const char *parent = parent_of(path, text);
+    const char *parent = directory_parent(path, text);
     if (stat(parent, &above) != 0 || access(parent, W_OK) != 0) {
-        return failed("write in", parent, err);
+        return file_error(err, "write in", parent);
     }
     if (lstat(path, &own) != 0) {
-        return errno == ENOENT && *path != '\0' ? STATUS_OK : failed("make", path, err);
+        return errno == ENOENT && *path != '\0' ? STATUS_OK : file_error(err, "make", path);
     }
     const int count = S_ISDIR(own.st_mode) ? scandir(path, &names, is_not_dots, NULL) : -1;
     for (int i = 0; i < count; i++) {
@@ -68,44 +58,14 @@ int archive_directory_check_free(const char *path, struct error *err)
         : error_set(err, STATUS_EXISTS, "%s is there already: name a new directory", path);
 }
 
-static bool flush_directory(int at, const char *path)
+static int write_file(const char *directory, const struct archive_file *file, struct error *err)
 {
-    int fd = openat(at, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const bool flushed = fd >= 0 && fsync(fd) == 0;
-    return fd >= 0 && close(fd) == 0 && flushed;
-}
-
-/* Makes the folders in which the file stands. */
-static bool make_folders(int directory, const char *name)
-{
-    char folder[CLI_PATH_SIZE];
-    char text[CLI_PATH_SIZE];
-    bool ok = true;
-    for (const char *end = strchr(name, '/'); ok && end != NULL; end = strchr(end + 1, '/')) {
-        (void)snprintf(folder, sizeof folder, "%.*s", (int)(end - name), name);
-        ok = mkdirat(directory, folder, ACCESSPERMS) == 0
-            ? flush_directory(directory, parent_of(folder, text))
-            : errno == EEXIST;
-    }
-    return ok;
-}
-
-static bool write_file(int directory, const struct archive_file *file)
-{
-    char text[CLI_PATH_SIZE];
-    const char *folder = parent_of(file->name, text);
-    if (!make_folders(directory, file->name)) {
-        return false;
-    }
-    int fd = openat(directory, file->name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE);
-    bool ok = fd >= 0;
-    for (size_t done = 0; ok && done < file->bytes.size;) {
-        const ssize_t written = write(fd, file->bytes.data + done, file->bytes.size - done);
-        ok = written > 0;
-        done += ok ? (size_t)written : 0;
-    }
-    ok = ok && fsync(fd) == 0;
-    return fd >= 0 && close(fd) == 0 && ok && flush_directory(directory, folder);
+    char path[DIRECTORY_PATH_SIZE];
+    char folder[DIRECTORY_PATH_SIZE];
+    int status = directory_join(path, directory, file->name) == STATUS_OK
+        ? directory_make_by_umask(directory_parent(path, folder), err)
+        : error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", directory);
+    return status == STATUS_OK ? file_create(path, file->bytes, FILE_BY_UMASK, err) : status;
 }
 
 int archive_directory_write(const char *path, struct archive_files files, struct error *err)
@@ -114,23 +74,20 @@ int archive_directory_write(const char *path, struct archive_files files, struct
     char partial[CLI_PATH_SIZE];
     (void)snprintf(partial, sizeof partial, "%s.unfinished-XXXXXX", trimmed(path, text));
     if (mkdtemp(partial) == NULL) {
-        return failed("make", path, err);
+        return file_error(err, "make", path);
     }
-    int directory = open(partial, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool ok = directory >= 0;
-    for (size_t i = 0; ok && i < files.count; i++) {
-        ok = write_file(directory, &files.at[i]);
+    int status = STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < files.count; i++) {
+        status = write_file(partial, &files.at[i], err);
     }
-    int status = ok && rename(partial, text) == 0 ? STATUS_OK : failed("write", path, err);
-    if (directory >= 0) {
-        (void)close(directory);
+    if (status == STATUS_OK && rename(partial, text) != 0) {
+        status = file_error(err, "write", path);
     }
     if (status != STATUS_OK) {
         scratch_remove(partial);
         return status;
     }
-    return flush_directory(AT_FDCWD, parent_of(path, text)) ? STATUS_OK
-                                                            : failed("flush", path, err);
+    return directory_sync_parent(path) == STATUS_OK ? STATUS_OK : file_error(err, "flush", path);
 }
 
 /* ---- reading ---- */
@@ -140,12 +97,12 @@ static int map_file(const char *path, struct bytes *bytes, struct error *err)
     struct stat file;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
-        return failed("read", path, err);
+        return file_error(err, "read", path);
     }
     const void *data = fstat(fd, &file) != 0 ? MAP_FAILED
         : file.st_size > 0 ? mmap(NULL, (size_t)file.st_size, PROT_READ, MAP_PRIVATE, fd, 0)
                            : "";
-    int status = data != MAP_FAILED ? STATUS_OK : failed("read", path, err);
+    int status = data != MAP_FAILED ? STATUS_OK : file_error(err, "read", path);
     *bytes = bytes_of(data, status == STATUS_OK ? (size_t)file.st_size : 0);
     (void)close(fd);
     return status;
@@ -180,11 +137,11 @@ int archive_directory_read(const char *path, struct archive_files *files, struct
     if (access(sums, F_OK) != 0) {
         return errno == ENOTDIR
             ? error_set(err, STATUS_INVALID, "%s is no directory: if it is a zip, unpack it", path)
-            : failed("read", sums, err);
+            : file_error(err, "read", sums);
     }
     FTS *walk = all != NULL ? fts_open((char *[]){top, NULL}, FTS_LOGICAL, by_name) : NULL;
     if (walk == NULL) {
-        return failed("read", path, err);
+        return file_error(err, "read", path);
     }
     int status = STATUS_OK;
     const FTSENT *entry;
@@ -193,7 +150,7 @@ int archive_directory_read(const char *path, struct archive_files *files, struct
         if (entry->fts_info == FTS_F) {
             status = add_file(entry, strlen(top) + 1, all, &files->count, err);
         } else if (entry->fts_errno != 0) {
-            status = failed("read", entry->fts_path, err);
+            status = file_error(err, "read", entry->fts_path);
         }
     }
     (void)fts_close(walk);

@@ -1,7 +1,7 @@
 #include "cli/audit/evidence.h"
 
+#include "base/file.h"
 #include "cli/common/command.h"
-#include "cli/common/whole_file.h"
 #include "proto/proof/witness_dir.h"
 
 #include <inttypes.h>
@@ -49,7 +49,7 @@ static int read_in(const char *directory, const char *name, struct buffer *out, 
 {
     char path[CLI_PATH_SIZE];
     (void)snprintf(path, sizeof path, "%s/%s", directory, name);
-    return whole_file_read(path, BUFFER_SIZE_MAX / 2, out, err);
+    return file_read(path, BUFFER_SIZE_MAX / 2, out, err);
 }
 
 /* An archive has `checkpoint` and `leaves`, and so has each copy that a witness keeps. */
@@ -136,7 +136,7 @@ int evidence_read(struct evidence_list *list, const char *path, struct error *er
         status = read_directory(list, path, err);
     } else {
         const char *source = strcmp(path, "-") == 0 ? "/dev/stdin" : path;
-        if (whole_file_read(source, EVIDENCE_FILE_MAX, &contents, err) != STATUS_OK) {
+        if (file_read(source, EVIDENCE_FILE_MAX, &contents, err) != STATUS_OK) {
             buffer_deinit(&contents);
             return err->status;
         }

@@ -1,5 +1,6 @@
 /* zhurnalctl export: a whole school as a zip of workbooks and OneRoster files, or its journal as an
  * SQLite file for an auditor. */
+#include "base/file.h"
 #include "base/wall_clock.h"
 #include "cli/audit/export_zip.h"
 #include "cli/client/records.h"
@@ -176,7 +177,7 @@ static int export_zip(void)
     export.options.school = export.school;
     export.options.now_ms = wall_clock_ms();
     int code = export_zip_write(&export.session, &export.options, file, &counts);
-    bool is_stored = fsync(fileno(file)) == 0;
+    bool is_stored = fflush(file) == 0 && file_flush_with_name(fileno(file), export.zip);
     if ((fclose(file) != 0 || !is_stored) && code == EXIT_OK) {
         say("%s cannot be written: %s", export.zip, strerrordesc_np(errno));
         code = EXIT_REFUSED;

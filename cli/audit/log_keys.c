@@ -1,6 +1,6 @@
 #include "cli/audit/log_keys.h"
 
-#include "cli/common/whole_file.h"
+#include "base/file.h"
 
 #include <inttypes.h>
 #include <unistd.h>
@@ -18,7 +18,7 @@ int log_keys_load(const struct context *context, const char *file, struct note_k
         }
         file = path;
     }
-    int status = whole_file_read(file, NOTE_SIZE_MAX, &text, &err);
+    int status = file_read(file, NOTE_SIZE_MAX, &text, &err);
     if (status == STATUS_OK && note_keys_parse(buffer_bytes(&text), keys, &err) != STATUS_OK) {
         status = error_wrap(&err, STATUS_INVALID, "%s", file);
     }

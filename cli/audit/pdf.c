@@ -1,5 +1,6 @@
 #include "cli/audit/pdf.h"
 
+#include "base/file.h"
 #include "cli/common/scratch.h"
 
 #include <errno.h>
@@ -17,9 +18,7 @@ static bool write_document(const char *directory, struct bytes html)
 {
     char path[ARGUMENT_SIZE];
     snprintf(path, sizeof path, "%s/paper.html", directory);
-    FILE *file = fopen(path, "wxe");
-    bool written = file != NULL && fwrite(html.data, 1, html.size, file) == html.size;
-    return file != NULL && fclose(file) == 0 && written;
+    return file_write_unflushed(path, html, NULL) == STATUS_OK;
 }
 
 /* ---- the browser ---- */

@@ -1,4 +1,5 @@
 /* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
+#include "base/file.h"
 #include "base/wall_clock.h"
 #include "cli/audit/pdf.h"
 #include "cli/client/names.h"
@@ -6,7 +7,6 @@
 #include "cli/common/options.h"
 #include "documents/paper/paper.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,13 +47,8 @@ static bool ends_with(const char *text, const char *end)
 
 static int write_file(const char *path, struct bytes text)
 {
-    FILE *file = fopen(path, "we");
-    bool written = file != NULL && fwrite(text.data, 1, text.size, file) == text.size;
-    if (file == NULL || fclose(file) != 0 || !written) {
-        say("cannot write %s: %s", path, strerrordesc_np(errno));
-        return EXIT_REFUSED;
-    }
-    return EXIT_OK;
+    struct error err;
+    return file_write_unflushed(path, text, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
 /* Without a browser there is HTML under the same name, which any browser prints. */

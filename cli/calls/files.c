@@ -1,17 +1,16 @@
 /* zhurnalctl files: the files of homework. */
 #include "base/base64.h"
+#include "base/file.h"
 #include "base/hex.h"
 #include "cli/client/method.h"
 #include "cli/common/options.h"
 #include "cli/common/table.h"
-#include "cli/common/whole_file.h"
 #include "proto/codec/json.h"
 #include "storage/files/stored_file.h"
 #include <zhurnal/v1/file.pb-c.h>
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum { PERCENT = 100, LIST_LIMIT = 1000 };
@@ -151,7 +150,7 @@ static int put(const struct context *context, char *path)
         say("for which teacher? give --person ID");
         return EXIT_WRONG_USE;
     }
-    int status = whole_file_read(path, STORED_FILE_MAX, &contents, &err);
+    int status = file_read(path, STORED_FILE_MAX, &contents, &err);
     if (status == STATUS_TOO_LARGE) {
         error_set(&err, status, "%s is larger than %d MiB", path, STORED_FILE_MAX >> 20);
     }
@@ -209,8 +208,9 @@ static int write_out(const struct stored_file *file, struct bytes contents, cons
         return fwrite(contents.data, 1, contents.size, stdout) == contents.size ? EXIT_OK
                                                                                 : EXIT_REFUSED;
     }
-    return whole_file_write(path, contents, S_IRUSR | S_IWUSR, &err) == STATUS_OK ? EXIT_OK
-                                                                                  : say_error(&err);
+    return file_replace_if_changed(path, contents, FILE_PRIVATE, &err) == STATUS_OK
+        ? EXIT_OK
+        : say_error(&err);
 }
 
 static int get(const struct context *context, const char *hash, const char *path)

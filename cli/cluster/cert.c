@@ -2,10 +2,12 @@
 #include "cli/cluster/cert.h"
 
 #include "base/bytes.h"
+#include "base/directory.h"
+#include "base/file.h"
 #include "base/hex.h"
 #include "base/uuid.h"
 #include "cli/common/options.h"
-#include "cli/common/whole_file.h"
+#include "cli/common/text_buffer.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
@@ -87,7 +89,7 @@ static int put_authority(const struct authority *authority, const char *path, st
 {
     const struct bytes wanted = authority_certificate(authority);
     struct buffer there;
-    int status = pem_file_create(path, wanted, err);
+    int status = file_create(path, wanted, FILE_PRIVATE, err);
     if (status != STATUS_EXISTS) {
         return status;
     }
@@ -95,7 +97,7 @@ static int put_authority(const struct authority *authority, const char *path, st
     status = pem_file_read(path, &there, err);
     if (status == STATUS_OK && !bytes_equal(buffer_bytes(&there), wanted)) {
         status = is_renewal_of(wanted, buffer_bytes(&there))
-            ? orders_file_replace(path, wanted, err)
+            ? file_replace(path, wanted, FILE_OF_DIRECTORY_OWNER, err)
             : error_set(err, STATUS_INVALID, "%s is another authority's: give another --out", path);
     }
     buffer_deinit(&there);
@@ -126,7 +128,7 @@ static int hand_on_orders_of_nodes(const struct orders *orders, const char *path
         }
     }
     if (status == STATUS_OK && text.size > 0 && access(path, F_OK) != 0) {
-        status = orders_file_replace(path, buffer_bytes(&text), err);
+        status = file_replace(path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, err);
     }
     buffer_deinit(&text);
     return status;
@@ -170,7 +172,7 @@ static int sign(struct district_orders *district, const char *from, const char *
     }
     int status = authority_issue(authority, &issue.request, (int64_t)time(NULL), &issued, &err);
     if (status == STATUS_OK) {
-        status = pem_file_make_dir(out, &err);
+        status = directory_make_one(out, &err);
     }
     if (status == STATUS_OK) {
         status = save(authority, &issued, &files, &err);
@@ -209,16 +211,16 @@ static bool is_revoked(const struct orders *orders)
 /* With the addresses, the directory is all that a witness needs. */
 static int hand_on_endpoints(const struct context *context, const char *out)
 {
-    enum { PUBLIC = 0644 };
     char path[CLI_PATH_SIZE];
     struct buffer text = {0};
     struct error err;
     (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, out);
     for (unsigned i = 0; i < context->endpoint_count; i++) {
-        whole_file_add(&text, "%s\n", context->endpoints[i]);
+        text_buffer_add(&text, "%s\n", context->endpoints[i]);
     }
-    int status =
-        text.size > 0 ? whole_file_write(path, buffer_bytes(&text), PUBLIC, &err) : STATUS_OK;
+    int status = text.size > 0
+        ? file_replace_if_changed(path, buffer_bytes(&text), FILE_PUBLIC, &err)
+        : STATUS_OK;
     buffer_deinit(&text);
     if (status != STATUS_OK) {
         return say_error(&err);

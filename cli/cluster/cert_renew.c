@@ -1,5 +1,6 @@
 /* zhurnalctl cert renew: signs the authority and the present keys of nodes and portals again. They
  * find their new certificates in the orders, so nothing is copied. */
+#include "base/file.h"
 #include "cli/cluster/cert.h"
 #include "cli/common/table.h"
 #include "rpc/orders/orders_file.h"
@@ -58,7 +59,7 @@ static int renew_authority(struct renewal *renewal, struct error *err)
     }
     if (status == STATUS_OK && !bytes_equal(pem, orders_authority_pem(district->orders))) {
         (void)snprintf(path, sizeof path, "%s/ca.pem", renewal->round.context.tls);
-        status = orders_file_replace(path, pem, err);
+        status = file_replace(path, pem, FILE_OF_DIRECTORY_OWNER, err);
     }
     renewal->ends_s = own.not_after_s;
     if (status == STATUS_OK) {

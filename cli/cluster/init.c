@@ -1,10 +1,10 @@
 /* zhurnalctl init: founds a cluster. */
 #include "base/bytes.h"
+#include "base/directory.h"
 #include "base/hex.h"
 #include "cli/common/command.h"
 #include "journal/rules/decide.h"
 #include "rpc/certs/authority.h"
-#include "storage/disk/directory.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 

@@ -1,5 +1,6 @@
 #include "cli/import/files.h"
 
+#include "base/file.h"
 #include "cli/common/command.h"
 #include "documents/tables/workbook.h"
 
@@ -12,7 +13,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-enum { FILES_MAX = 1000, PIECE_SIZE = 1 << 16, NAMES_SIZE_MAX = 16 << 20 };
+enum { FILES_MAX = 1000, NAMES_SIZE_MAX = 16 << 20 };
 
 static int say_unreadable(const char *path)
 {
@@ -24,19 +25,9 @@ static int say_unreadable(const char *path)
  * may be a pipe, so its size is not asked. */
 static int read_bytes(struct lists_file *file, struct buffer *buffer, size_t most)
 {
-    FILE *in = fopen(file->name, "rbe");
-    bool ok = in != NULL;
-    while (ok && buffer->size <= most && !feof(in)) {
-        uint8_t *room = buffer_reserve(buffer, PIECE_SIZE);
-        if (room != NULL) {
-            buffer_commit(buffer, fread(room, 1, PIECE_SIZE, in));
-        }
-        ok = room != NULL && !ferror(in);
-    }
-    const int code = ok ? EXIT_OK : say_unreadable(file->name);
-    if (in != NULL) {
-        (void)fclose(in);
-    }
+    const int code = file_read_part(file->name, 0, most + 1, buffer, NULL) == STATUS_OK
+        ? EXIT_OK
+        : say_unreadable(file->name);
     file->content = buffer_bytes(buffer);
     return code;
 }

@@ -1,5 +1,6 @@
 /* HTTPS for the portal by Debian's caddy. Its file is replaced only if nobody has changed it. */
-#include "cli/common/whole_file.h"
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
 #include "cli/pairing/join_machine.h"
 #include "rpc/certs/pem_file.h"
 
@@ -9,14 +10,14 @@
 /* The hash of the other lines follows it. */
 #define HEAD "# Written by zhurnalctl join, which replaces this file only while it is unchanged: "
 
-enum { SUM_SIZE = 8, HEAD_SIZE = (int)sizeof HEAD + 2 * SUM_SIZE, PUBLIC = 0644 };
+enum { SUM_SIZE = 8, HEAD_SIZE = (int)sizeof HEAD + 2 * SUM_SIZE };
 
 static void add_head(struct buffer *text, struct bytes lines)
 {
     uint8_t sum[SHA256_SIZE];
     char digits[2 * SUM_SIZE + 1];
     sha256_of(lines, sum);
-    whole_file_add(text, HEAD "%s\n", hex_encode(sum, SUM_SIZE, digits));
+    text_buffer_add(text, HEAD "%s\n", hex_encode(sum, SUM_SIZE, digits));
 }
 
 static bool is_ours(struct bytes file)
@@ -61,8 +62,9 @@ static const char *install(struct bytes lines)
     } else {
         buffer_clear(&text);
         add_head(&text, lines);
-        whole_file_add(&text, "%.*s", (int)lines.size, (const char *)lines.data);
-        if (whole_file_write(CADDYFILE, buffer_bytes(&text), PUBLIC, NULL) != STATUS_OK) {
+        text_buffer_add(&text, "%.*s", (int)lines.size, (const char *)lines.data);
+        if (file_replace_if_changed(CADDYFILE, buffer_bytes(&text), FILE_PUBLIC, NULL) !=
+            STATUS_OK) {
             why = "join cannot write " CADDYFILE ". Write these lines into it";
         }
     }

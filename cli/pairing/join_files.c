@@ -1,5 +1,6 @@
 /* The files that an Assignment becomes. Each value in them has passed assignment_read(). */
-#include "cli/common/whole_file.h"
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
 #include "cli/pairing/join_machine.h"
 #include "cli/pairing/pairing_wire.h"
 #include "journal/rules/decide.h"
@@ -14,7 +15,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { PRIVATE = 0600, PUBLIC = 0644, OLD_MAX = 1000, OPEN_DIRECTORIES = 16, NAME_SIZE = 64 };
+enum { OLD_MAX = 1000, OPEN_DIRECTORIES = 16, NAME_SIZE = 64 };
 
 /* After the first failure, the functions that take it do nothing. */
 struct writing {
@@ -61,7 +62,7 @@ static void put_key_file(struct writing *w, const char *name, struct bytes conte
         (void)keep_old(w, path, contents);
     }
     if (w->status == STATUS_OK) {
-        w->status = whole_file_write(path, contents, PRIVATE, w->err);
+        w->status = file_replace_if_changed(path, contents, FILE_PRIVATE, w->err);
     }
 }
 
@@ -79,7 +80,7 @@ static void put_config(struct writing *w, struct buffer *text)
     const char *path = w->program->config;
     unsigned old = w->status == STATUS_OK ? keep_old(w, path, buffer_bytes(text)) : 0;
     if (w->status == STATUS_OK) {
-        w->status = whole_file_write(path, buffer_bytes(text), PUBLIC, w->err);
+        w->status = file_replace_if_changed(path, buffer_bytes(text), FILE_PUBLIC, w->err);
     }
     if (old > 0) {
         join_remark(w->machine, "The configuration that was there is kept as %s.old%u.", path, old);
@@ -173,30 +174,30 @@ static void add_node_config(const struct writing *w, struct buffer *text)
     const struct join_machine *machine = w->machine;
     const Zhurnal__Pairing__V1__Assignment *message = w->assignment->message;
     const char *keys = machine->node.keys;
-    whole_file_add(text,
+    text_buffer_add(text,
         "# Written by zhurnalctl join, and yours to change. `man zhurnald` describes each key.\n\n"
         "[node]\ndata = %s\n",
         machine->node.state);
     if (machine->listen != NULL) {
-        whole_file_add(text, "listen = %s\n", machine->listen);
+        text_buffer_add(text, "listen = %s\n", machine->listen);
     } else {
-        whole_file_add(text, "listen = 0.0.0.0:%d\n", PAIRING_PORT);
-        whole_file_add(text, "%slisten = [::]:%d\n", machine->has_ipv6 ? "" : "#", PAIRING_PORT);
+        text_buffer_add(text, "listen = 0.0.0.0:%d\n", PAIRING_PORT);
+        text_buffer_add(text, "%slisten = [::]:%d\n", machine->has_ipv6 ? "" : "#", PAIRING_PORT);
     }
-    whole_file_add(text, "%slinks = slow\n", message->node->slow_links ? "" : "#");
+    text_buffer_add(text, "%slinks = slow\n", message->node->slow_links ? "" : "#");
     bool is_new = !message->node->founds && !founding_stands(machine->node.state);
     for (size_t i = 0; is_new && i < message->n_members; i++) {
         if (strcmp(message->members[i], message->node->address) != 0) {
-            whole_file_add(text, "join = %s\n", message->members[i]);
+            text_buffer_add(text, "join = %s\n", message->members[i]);
         }
     }
-    whole_file_add(text,
+    text_buffer_add(text,
         "\n[tls]\nauthority = %s/ca.pem\ncertificate = %s/node.pem\nkey = %s/node.key\n\n"
         "[backup]\n# Copy this whole directory to another building too.\ndirectory = %s\n"
         "full_every = 30 d\nkeep = 2\n",
         keys, keys, keys, machine->backups);
     if (machine->listen == NULL && machine->is_system) {
-        whole_file_add(text, "\n[metrics]\nlisten = 127.0.0.1:%d\n", PAIRING_PORT + 1);
+        text_buffer_add(text, "\n[metrics]\nlisten = 127.0.0.1:%d\n", PAIRING_PORT + 1);
     }
 }
 
@@ -244,18 +245,18 @@ static void add_portal_config(const struct writing *w, struct buffer *text)
     const struct join_machine *machine = w->machine;
     const Zhurnal__Pairing__V1__Assignment *message = w->assignment->message;
     const char *keys = machine->portal.keys;
-    whole_file_add(text,
+    text_buffer_add(text,
         "# Written by zhurnalctl join, and yours to change. `man zhurnal-portal` describes each "
         "key.\n\n[portal]\n");
     if (w->assignment->school != 0) {
-        whole_file_add(text, "school = %" PRIu64 "\n", w->assignment->school);
+        text_buffer_add(text, "school = %" PRIu64 "\n", w->assignment->school);
     }
-    whole_file_add(text, "listen = %s\naddress = https://%s\nkey = %s/portal.key\n\n[cluster]\n",
+    text_buffer_add(text, "listen = %s\naddress = https://%s\nkey = %s/portal.key\n\n[cluster]\n",
         machine->portal_listen, message->portal->name, keys);
     for (size_t i = 0; i < message->n_members; i++) {
-        whole_file_add(text, "node = %s\n", message->members[i]);
+        text_buffer_add(text, "node = %s\n", message->members[i]);
     }
-    whole_file_add(text,
+    text_buffer_add(text,
         "authority = %s/ca.pem\ncertificate = %s/frontend.pem\nkey = %s/frontend.key\n"
         "orders = %s/" ORDERS_FILE "\n\n[proxy]\naddress_header = X-Forwarded-For\n",
         keys, keys, keys, machine->portal.state);
@@ -278,7 +279,7 @@ int join_write_portal(
         uint64_t school = given->school_keys[i]->school;
         (void)snprintf(name, sizeof name, "portal-%" PRIu64 ".key", school);
         put_vault_key(&w, name, given->school_keys[i]->key.data);
-        whole_file_add(
+        text_buffer_add(
             &config, "\n[school %" PRIu64 "]\nkey = %s/%s\n", school, portal->keys, name);
     }
     put_config(&w, &config);

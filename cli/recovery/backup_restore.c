@@ -4,6 +4,7 @@
  * records are judged anew and written, in one passage. The node can start only if their digest is
  * that of the backup.
  */
+#include "base/file.h"
 #include "base/hex.h"
 #include "base/wall_clock.h"
 #include "cli/common/moment.h"
@@ -14,7 +15,6 @@
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/restored_orders.h"
 #include "journal/entry/entry.h"
-#include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 
@@ -207,7 +207,7 @@ static int mark_as_copy(bool is_copy, struct error *err)
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", restore.options->data);
     }
     if (is_copy) {
-        return orders_file_replace(path, bytes_of(TEXT, sizeof TEXT - 1), err);
+        return file_replace(path, bytes_of(TEXT, sizeof TEXT - 1), FILE_OF_DIRECTORY_OWNER, err);
     }
     return unlink(path) == 0 || errno == ENOENT
         ? STATUS_OK

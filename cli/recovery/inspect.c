@@ -1,6 +1,6 @@
 /* zhurnalctl inspect: what the files of a log hold. */
+#include "base/directory.h"
 #include "cli/common/command.h"
-#include "storage/disk/directory.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 #include "storage/log.h"

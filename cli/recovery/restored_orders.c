@@ -1,9 +1,10 @@
 #include "cli/recovery/restored_orders.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "journal/entry/entry.h"
 #include "proto/codec/wire.h"
 #include "rpc/orders/orders_file.h"
-#include "storage/disk/directory.h"
 
 #include <stdlib.h>
 #include <time.h>
@@ -140,7 +141,7 @@ int restored_orders_write(
         return orders_save(restored->district.orders, path, err);
     }
     return restored->unchecked.size > 0
-        ? orders_file_replace(path, buffer_bytes(&restored->unchecked), err)
+        ? file_replace(path, buffer_bytes(&restored->unchecked), FILE_OF_DIRECTORY_OWNER, err)
         : STATUS_OK;
 }
 

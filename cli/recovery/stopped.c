@@ -1,7 +1,7 @@
 #include "cli/recovery/stopped.h"
 
+#include "base/directory.h"
 #include "cli/common/command.h"
-#include "storage/disk/directory.h"
 #include "storage/founding.h"
 
 #include <errno.h>

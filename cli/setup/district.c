@@ -1,6 +1,7 @@
 #include "cli/setup/district.h"
 
-#include "cli/common/whole_file.h"
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
 #include "rpc/cluster_health/health.h"
 
 #include <errno.h>
@@ -9,7 +10,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-enum { PUBLIC = 0644, PAUSE_MS = 100, NS_IN_S = 1000000000 };
+enum { PAUSE_MS = 100, NS_IN_S = 1000000000 };
 
 const char *district_path(
     const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE])
@@ -99,10 +100,10 @@ static int write_endpoints(const char *dir, const struct context *endpoints)
     struct buffer text = {0};
     struct error err;
     for (unsigned i = 0; i < endpoints->endpoint_count; i++) {
-        whole_file_add(&text, "%s\n", endpoints->endpoints[i]);
+        text_buffer_add(&text, "%s\n", endpoints->endpoints[i]);
     }
     (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, dir);
-    int status = whole_file_write(path, buffer_bytes(&text), PUBLIC, &err);
+    int status = file_replace_if_changed(path, buffer_bytes(&text), FILE_PUBLIC, &err);
     buffer_deinit(&text);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }

@@ -1,7 +1,8 @@
 /* The keys and certificates of the district's directory. Each file appears whole or not at all, and
  * a key before its certificate, so an interrupted command leaves nothing that its repetition trips
  * over. */
-#include "cli/common/whole_file.h"
+#include "base/directory.h"
+#include "base/file.h"
 #include "cli/setup/district.h"
 #include "rpc/certs/key_pair.h"
 #include "rpc/certs/log_key.h"
@@ -13,8 +14,6 @@
 #include <stdio.h>
 #include <time.h>
 #include <unistd.h>
-
-enum { PRIVATE = 0600 };
 
 static int exit_code_of(int status, const struct error *err)
 {
@@ -54,7 +53,7 @@ int district_make(struct district_directory *district)
         return EXIT_REFUSED;
     }
     district->inventory.may_found = true;
-    int code = exit_code_of(pem_file_make_dir(context.tls, &err), &err);
+    int code = exit_code_of(directory_make_one(context.tls, &err), &err);
     if (code == EXIT_OK) {
         code = district_save(district);
     }
@@ -99,7 +98,7 @@ static int put(const struct district_directory *district, const char *name, cons
 {
     char path[CLI_PATH_SIZE];
     (void)snprintf(path, sizeof path, "%s/%s.%s", district->context.tls, name, ending);
-    return whole_file_write(path, buffer_bytes(contents), PRIVATE, err);
+    return file_replace_if_changed(path, buffer_bytes(contents), FILE_PRIVATE, err);
 }
 
 /* A revocation ends a name for good, so the next one is district-2. */
@@ -188,8 +187,8 @@ static int make_secret(const struct district_directory *district, const char *na
     random_bytes(key, sizeof key);
     (void)hex_encode(key, sizeof key, line);
     line[sizeof line - 1] = '\n';
-    int status = whole_file_write(
-        district_path(district, name, path), bytes_of(line, sizeof line), PRIVATE, &err);
+    int status = file_replace_if_changed(
+        district_path(district, name, path), bytes_of(line, sizeof line), FILE_PRIVATE, &err);
     sodium_memzero(key, sizeof key);
     sodium_memzero(line, sizeof line);
     return exit_code_of(status, &err);

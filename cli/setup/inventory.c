@@ -2,12 +2,11 @@
 
 #include "base/config/ini.h"
 #include "base/config/option_rows.h"
-#include "cli/common/whole_file.h"
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-enum { PRIVATE = 0600 };
 
 static const char *const MACHINE_STATES[] = {"sent", "paired", "member", "gone", NULL};
 static const char *const SCHOOL_STATES[] = {"begun", "coded", "older", NULL};
@@ -180,28 +179,28 @@ int inventory_read(struct inventory *inventory, const char *path, struct error *
 static void add_text(struct buffer *text, const char *name, const char *value)
 {
     if (value[0] != '\0') {
-        whole_file_add(text, "%s = %s\n", name, value);
+        text_buffer_add(text, "%s = %s\n", name, value);
     }
 }
 
 static void add_node(struct buffer *text, const char *name, uint64_t node)
 {
     if (node != 0) {
-        whole_file_add(text, "%s = %" PRIx64 "\n", name, node);
+        text_buffer_add(text, "%s = %" PRIx64 "\n", name, node);
     }
 }
 
 static void add_number(struct buffer *text, const char *name, uint64_t number)
 {
     if (number != 0) {
-        whole_file_add(text, "%s = %" PRIu64 "\n", name, number);
+        text_buffer_add(text, "%s = %" PRIu64 "\n", name, number);
     }
 }
 
 static void add_machine(struct buffer *text, const struct paired_machine *machine)
 {
     char pin[2 * PAIRING_PIN_SIZE + 1];
-    whole_file_add(text, "\n[machine %s]\n", hex_encode(machine->pin, sizeof machine->pin, pin));
+    text_buffer_add(text, "\n[machine %s]\n", hex_encode(machine->pin, sizeof machine->pin, pin));
     add_text(text, "address", machine->address);
     add_text(text, "state", MACHINE_STATES[machine->state]);
     add_node(text, "node", machine->node);
@@ -217,19 +216,19 @@ static void add_machine(struct buffer *text, const struct paired_machine *machin
 int inventory_write(const struct inventory *inventory, const char *path, struct error *err)
 {
     struct buffer text = {0};
-    whole_file_add(&text, "# zhurnalctl keeps this file. Do not change it.\n\n[cluster]\n");
+    text_buffer_add(&text, "# zhurnalctl keeps this file. Do not change it.\n\n[cluster]\n");
     add_text(&text, "may_found", inventory->may_found ? "yes" : "");
     for (size_t i = 0; i < inventory->machine_count; i++) {
         add_machine(&text, &inventory->machines[i]);
     }
     for (size_t i = 0; i < inventory->school_count; i++) {
         const struct added_school *school = &inventory->schools[i];
-        whole_file_add(&text, "\n[school %" PRIu64 "]\n", school->id);
+        text_buffer_add(&text, "\n[school %" PRIu64 "]\n", school->id);
         add_text(&text, "state", SCHOOL_STATES[school->state]);
         add_number(&text, "head", school->head);
         add_text(&text, "code", school->code);
     }
-    int status = whole_file_write(path, buffer_bytes(&text), PRIVATE, err);
+    int status = file_replace_if_changed(path, buffer_bytes(&text), FILE_PRIVATE, err);
     buffer_wipe(&text);
     return status;
 }

@@ -2,7 +2,7 @@
 
 #include "base/endpoint.h"
 #include "base/wall_clock.h"
-#include "cli/common/whole_file.h"
+#include "cli/common/text_buffer.h"
 #include "proto/codec/guard.h"
 
 #include <ctype.h>
@@ -138,9 +138,9 @@ int newcomer_parse(struct newcomer *newcomer, const char *const *words, size_t c
         if (*used > 0 && strchr(words[*used], '.') != NULL && strchr(words[*used], '@') == NULL) {
             break;
         }
-        whole_file_add(&text, "%s%s", *used > 0 ? " " : "", words[*used]);
+        text_buffer_add(&text, "%s%s", *used > 0 ? " " : "", words[*used]);
     }
-    whole_file_add(&text, "%c", '\0');
+    text_buffer_add(&text, "%c", '\0');
     int code = take_text(newcomer, (const char *)buffer_bytes(&text).data);
     buffer_wipe(&text);
     return code;

@@ -1,7 +1,9 @@
 #include "cli/witness/home.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "base/wall_clock.h"
-#include "cli/common/whole_file.h"
+#include "cli/common/text_buffer.h"
 #include "proto/proof/proof_text.h"
 #include "proto/proof/witness_files.h"
 
@@ -18,8 +20,6 @@
 enum {
     MS_IN_S = 1000,
     FILE_MAX = 64 << 10,
-    PRIVATE = 0600,
-    PUBLIC = 0644,
     /* A last look that is further ahead had a wrong clock, and no node took its statement. */
     AHEAD_SECONDS = 600,
 };
@@ -37,12 +37,13 @@ static int become_owner(const char *dir, struct error *err)
               err, STATUS_DENIED, "cannot act as the owner of %s: %s", dir, strerrordesc_np(errno));
 }
 
-static int write_text(
-    const char *dir, const char *name, struct buffer *text, mode_t mode, struct error *err)
+static int write_text(const char *dir, const char *name, struct buffer *text,
+    enum file_access access, struct error *err)
 {
     char path[WITNESS_PATH_SIZE];
     int status = witness_file_path(path, dir, name, err);
-    status = status != STATUS_OK ? status : whole_file_write(path, buffer_bytes(text), mode, err);
+    status = status != STATUS_OK ? status
+                                 : file_replace_if_changed(path, buffer_bytes(text), access, err);
     buffer_wipe(text);
     return status;
 }
@@ -55,10 +56,10 @@ static int make_key(struct witness_home *home, const char *name, struct error *e
     if (status != STATUS_OK) {
         return status;
     }
-    whole_file_add(&text, "%s\n", note_signer_text(&home->signer, line));
+    text_buffer_add(&text, "%s\n", note_signer_text(&home->signer, line));
     explicit_bzero(line, sizeof line);
     home->is_new = true;
-    return write_text(home->dir, SIGNING_KEY, &text, PRIVATE, err);
+    return write_text(home->dir, SIGNING_KEY, &text, FILE_PRIVATE, err);
 }
 
 static int open_key(struct witness_home *home, const char *name, struct error *err)
@@ -86,8 +87,8 @@ static int open_key(struct witness_home *home, const char *name, struct error *e
             "certificate. Or delete the key, and let the head record the new one",
             home->dir, key->name, name);
     }
-    whole_file_add(&text, "%s\n", note_key_text(key, line));
-    return write_text(home->dir, "witness.pub", &text, PUBLIC, err);
+    text_buffer_add(&text, "%s\n", note_key_text(key, line));
+    return write_text(home->dir, "witness.pub", &text, FILE_PUBLIC, err);
 }
 
 int witness_home_read_log_keys(const char *folder, struct note_keys *keys, struct error *err)
@@ -119,9 +120,9 @@ int witness_home_add_log_key(
     struct buffer text = {0};
     for (size_t i = 0; i < keys->count; i++) {
         char line[NOTE_KEY_TEXT_SIZE];
-        whole_file_add(&text, "%s\n", note_key_text(&keys->keys[i], line));
+        text_buffer_add(&text, "%s\n", note_key_text(&keys->keys[i], line));
     }
-    return write_text(home->dir, LOG_KEYS, &text, PUBLIC, err);
+    return write_text(home->dir, LOG_KEYS, &text, FILE_PUBLIC, err);
 }
 
 static int set_time(struct witness_home *home, struct error *err)
@@ -136,8 +137,8 @@ static int set_time(struct witness_home *home, struct error *err)
         home->now = (int64_t)last + 1;
     }
     buffer_clear(&text);
-    whole_file_add(&text, "%" PRId64 "\n", home->now);
-    return write_text(home->dir, "last", &text, PUBLIC, err);
+    text_buffer_add(&text, "%" PRId64 "\n", home->now);
+    return write_text(home->dir, "last", &text, FILE_PUBLIC, err);
 }
 
 int witness_home_open(struct witness_home *home, const char *dir, const char *name, const char *tls,
@@ -146,7 +147,7 @@ int witness_home_open(struct witness_home *home, const char *dir, const char *na
     struct note_keys given = {0};
     *home = (struct witness_home){.dir = dir};
     int status = tls != NULL ? witness_home_read_log_keys(tls, &given, err) : STATUS_OK;
-    status = status != STATUS_OK ? status : witness_folder_make(dir, err);
+    status = status != STATUS_OK ? status : directory_make_by_umask(dir, err);
     status = status != STATUS_OK ? status : become_owner(dir, err);
     status = status != STATUS_OK ? status : lock_take(&home->lock, dir, err);
     if (status == STATUS_LOCKED) {

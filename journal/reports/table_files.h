@@ -10,7 +10,7 @@
 #ifndef JOURNAL_REPORTS_TABLE_FILES_H
 #define JOURNAL_REPORTS_TABLE_FILES_H
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 #include <stdbool.h>
 #include <stdint.h>

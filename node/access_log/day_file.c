@@ -1,6 +1,7 @@
 #include "node/access_log/day_file.h"
 
 #include "base/civil_day.h"
+#include "base/file.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -24,13 +25,6 @@ bool day_file_path(
 {
     int size = snprintf(path, DIRECTORY_PATH_SIZE, "%s/%08" PRIu32 "%s", folder, day, suffix);
     return size > 0 && size < DIRECTORY_PATH_SIZE;
-}
-
-static int fail(struct error *err, const char *what, const char *path)
-{
-    int number = errno;
-    return error_set(err, number == ENOSPC || number == EDQUOT ? STATUS_FULL : STATUS_IO,
-        "cannot %s %s: %s", what, path, strerrordesc_np(number));
 }
 
 /* ---- the folder ---- */
@@ -58,7 +52,7 @@ int day_files_list(const char *folder, struct day_files *days, struct error *err
     *days = (struct day_files){0};
     int count = scandir(folder, &names, is_day, by_name);
     if (count < 0) {
-        return errno == ENOENT ? STATUS_OK : fail(err, "look into", folder);
+        return errno == ENOENT ? STATUS_OK : file_error(err, "look into", folder);
     }
     days->at = calloc((size_t)count + 1, sizeof *days->at);
     for (int i = 0; i < count; i++) {
@@ -85,18 +79,6 @@ int day_files_check_room(const char *path, uint64_t size, struct error *err)
 
 /* ---- writing ---- */
 
-static bool write_all(int fd, struct bytes data)
-{
-    while (data.size > 0) {
-        ssize_t done = write(fd, data.data, data.size);
-        if (done < 0 && errno != EINTR) {
-            return false;
-        }
-        data = done > 0 ? bytes_of(data.data + done, data.size - (size_t)done) : data;
-    }
-    return true;
-}
-
 /* A torn last line gets its line end, so that it does not spoil the next one. */
 static bool append_to(int fd, struct bytes lines, bool mends, bool *was_empty)
 {
@@ -106,8 +88,8 @@ static bool append_to(int fd, struct bytes lines, bool mends, bool *was_empty)
         return false;
     }
     *was_empty = file.st_size == 0;
-    return (last == '\n' || !mends || write_all(fd, bytes_of("\n", 1))) && write_all(fd, lines) &&
-        fdatasync(fd) == 0;
+    return (last == '\n' || !mends || file_write_all(fd, bytes_of("\n", 1))) &&
+        file_write_and_flush(fd, lines);
 }
 
 static int append(
@@ -128,12 +110,13 @@ static int append(
         fd = open(path, flags, PRIVATE);
     }
     if (fd < 0) {
-        return fail(err, "open", path);
+        return file_error(err, "open", path);
     }
-    int status = append_to(fd, lines, mends, &was_empty) ? STATUS_OK : fail(err, "write", path);
+    int status =
+        append_to(fd, lines, mends, &was_empty) ? STATUS_OK : file_error(err, "write", path);
     (void)close(fd);
     return status == STATUS_OK && was_empty && directory_sync(folder) != STATUS_OK
-        ? fail(err, "flush", folder)
+        ? file_error(err, "flush", folder)
         : status;
 }
 
@@ -145,28 +128,6 @@ int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct
 int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err)
 {
     return append(folder, day, data, false, err);
-}
-
-int day_file_replace(const char *path, const struct bytes *pieces, size_t count, struct error *err)
-{
-    char draft[DIRECTORY_PATH_SIZE + sizeof ".new"];
-    (void)snprintf(draft, sizeof draft, "%s.new", path);
-    int fd = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, PRIVATE);
-    if (fd < 0) {
-        return fail(err, "open", draft);
-    }
-    bool is_written = true;
-    for (size_t i = 0; is_written && i < count; i++) {
-        is_written = write_all(fd, pieces[i]);
-    }
-    is_written = is_written && fdatasync(fd) == 0 && rename(draft, path) == 0 &&
-        directory_sync_parent(path) == STATUS_OK;
-    int status = is_written ? STATUS_OK : fail(err, "write", path);
-    (void)close(fd);
-    if (!is_written) {
-        (void)unlink(draft);
-    }
-    return status;
 }
 
 /* ---- reading ---- */

@@ -5,8 +5,8 @@
 #ifndef NODE_ACCESS_LOG_DAY_FILE_H
 #define NODE_ACCESS_LOG_DAY_FILE_H
 
+#include "base/directory.h"
 #include "node/access_log/read_line.h"
-#include "storage/disk/directory.h"
 #include "storage/disk/reserve.h"
 
 #include <assert.h>
@@ -40,9 +40,6 @@ int day_files_check_room(const char *path, uint64_t size, struct error *err);
 int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct error *err);
 /* The same for a copy: it takes any bytes, puts nothing before them, and makes no folder. */
 int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err);
-
-/* Replaces the file at path with these bytes, so that a power cut leaves the old or the new one. */
-int day_file_replace(const char *path, const struct bytes *pieces, size_t count, struct error *err);
 
 /* offset is where the line begins in its file. */
 typedef void (*day_line_cb)(void *arg, const struct read_line *line, uint64_t offset);

@@ -5,6 +5,7 @@
  * The numbers are in this machine's byte order. An index can always be made again, and a search
  * does without one that it does not understand. */
 #include "base/buffer.h"
+#include "base/file.h"
 #include "node/access_log/day_file.h"
 #include "storage/disk/crc32c.h"
 
@@ -166,6 +167,18 @@ static void fill_head(struct head *head, struct buffer *entries)
     head->crc = crc32c(0, head, offsetof(struct head, crc));
 }
 
+static int save_index(
+    const char *path, const struct head *head, struct bytes entries, struct error *err)
+{
+    struct buffer file = {0};
+    int status = buffer_append(&file, head, sizeof *head) == STATUS_OK &&
+            buffer_append(&file, entries.data, entries.size) == STATUS_OK
+        ? file_replace(path, buffer_bytes(&file), FILE_PRIVATE, err)
+        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    buffer_deinit(&file);
+    return status;
+}
+
 static int write_index(const char *folder, uint32_t day, int file, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -182,9 +195,9 @@ static int write_index(const char *folder, uint32_t day, int file, struct error 
         head.covered = (uint32_t)end;
         head.last_crc = last_crc_of(file, head.covered);
         fill_head(&head, &making.entries);
-        const struct bytes pieces[] = {bytes_of(&head, sizeof head), buffer_bytes(&making.entries)};
         status = day_files_check_room(folder, making.entries.size, err);
-        status = status == STATUS_OK ? day_file_replace(path, pieces, 2, err) : status;
+        status = status == STATUS_OK ? save_index(path, &head, buffer_bytes(&making.entries), err)
+                                     : status;
     } else {
         status = fail_reading(err, status, folder, day);
     }

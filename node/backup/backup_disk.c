@@ -1,6 +1,6 @@
 #include "node/backup/backup_disk.h"
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 #include <errno.h>
 #include <mntent.h>

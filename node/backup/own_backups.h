@@ -5,8 +5,8 @@
 #ifndef NODE_BACKUP_OWN_BACKUPS_H
 #define NODE_BACKUP_OWN_BACKUPS_H
 
+#include "base/directory.h"
 #include "storage/backup.h"
-#include "storage/disk/directory.h"
 
 struct own_backup {
     int64_t at_ms; /* From its name, so in whole seconds. */

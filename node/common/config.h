@@ -4,10 +4,10 @@
 #define NODE_COMMON_CONFIG_H
 
 #include "base/config/config_file.h"
+#include "base/directory.h"
 #include "node/common/logline.h"
 #include "rpc/certs/identity.h"
 #include "storage/backup_cipher.h"
-#include "storage/disk/directory.h"
 #include "storage/founding.h"
 
 enum {

@@ -1,6 +1,6 @@
 #include "node/common/disk_crypt.h"
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 #include <dirent.h>
 #include <stdbool.h>

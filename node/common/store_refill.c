@@ -3,13 +3,13 @@
  * DIR/members names the members as this node knew them last: a CRC-32C (u32, little-endian) over
  * the rest, then the payload of the newest membership record. Nothing depends on it while the log
  * is whole. It is written beside the old one and renamed. */
+#include "base/file.h"
 #include "base/integer.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
 #include "storage/disk/crc32c.h"
 #include "storage/log_scrub.h"
 
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,30 +21,17 @@ enum { CRC_SIZE = 4, MEMBERS_FILE_MAX = 64 << 10 };
 
 /* ---- the file ---- */
 
-static bool write_file(const char *path, const uint8_t *data, size_t size)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    if (fd < 0) {
-        return false;
-    }
-    bool written = write(fd, data, size) == (ssize_t)size && fsync(fd) == 0;
-    (void)close(fd);
-    return written;
-}
-
 void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership)
 {
     char path[DIRECTORY_PATH_SIZE];
-    char fresh[DIRECTORY_PATH_SIZE];
     size_t size = zhurnal__peer__v1__membership__get_packed_size(membership);
     uint8_t *data = malloc(CRC_SIZE + size);
     bool written = false;
-    if (data != NULL && directory_join(path, store->path, "members") == STATUS_OK &&
-        directory_join(fresh, store->path, "members.new") == STATUS_OK) {
+    if (data != NULL && directory_join(path, store->path, "members") == STATUS_OK) {
         zhurnal__peer__v1__membership__pack(membership, data + CRC_SIZE);
         put_u32_le(data, crc32c(0, data + CRC_SIZE, size));
-        written = write_file(fresh, data, CRC_SIZE + size) && rename(fresh, path) == 0 &&
-            directory_sync_parent(path) == STATUS_OK;
+        written =
+            file_replace(path, bytes_of(data, CRC_SIZE + size), FILE_PRIVATE, NULL) == STATUS_OK;
     }
     free(data);
     if (!written) { /* Only a node that loses its log later needs it. */
@@ -52,28 +39,30 @@ void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership
     }
 }
 
-static bool read_file(struct store *store)
+static bool take_members(struct store *store, struct bytes file)
 {
-    static uint8_t data[MEMBERS_FILE_MAX];
-    char path[DIRECTORY_PATH_SIZE];
-    int fd = directory_join(path, store->path, "members") == STATUS_OK
-        ? open(path, O_RDONLY | O_CLOEXEC)
-        : -1;
-    if (fd < 0) {
-        return false;
-    }
-    ssize_t n = read(fd, data, sizeof data);
-    (void)close(fd);
-    if (n <= CRC_SIZE || get_u32_le(data) != crc32c(0, data + CRC_SIZE, (size_t)n - CRC_SIZE)) {
+    if (file.size <= CRC_SIZE ||
+        get_u32_le(file.data) != crc32c(0, file.data + CRC_SIZE, file.size - CRC_SIZE)) {
         return false;
     }
     free(store->members.payload);
-    store->members.size = (size_t)n - CRC_SIZE;
+    store->members.size = file.size - CRC_SIZE;
     store->members.payload = malloc(store->members.size);
     if (store->members.payload != NULL) {
-        memcpy(store->members.payload, data + CRC_SIZE, store->members.size);
+        memcpy(store->members.payload, file.data + CRC_SIZE, store->members.size);
     }
     return store->members.payload != NULL;
+}
+
+static bool read_file(struct store *store)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct buffer file = {0};
+    const bool is_read = directory_join(path, store->path, "members") == STATUS_OK &&
+        file_read(path, MEMBERS_FILE_MAX, &file, NULL) == STATUS_OK &&
+        take_members(store, buffer_bytes(&file));
+    buffer_deinit(&file);
+    return is_read;
 }
 
 /* payload is that of a membership record. Sets *epoch to its epoch. */

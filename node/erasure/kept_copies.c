@@ -1,10 +1,10 @@
 #include "node/erasure/kept_copies.h"
 
+#include "base/directory.h"
 #include "proto/codec/guard.h"
 #include "storage/backup.h"
 #include "storage/chain/backup_name.h"
 #include "storage/disk/crc32c.h"
-#include "storage/disk/directory.h"
 #include "storage/files/backup_copies.h"
 #include "storage/log.h"
 

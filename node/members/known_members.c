@@ -1,10 +1,10 @@
 #include "node/members/known_members.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
-#include "storage/disk/directory.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -26,39 +26,32 @@ static bool adopt(struct known_members *known, uint64_t index, struct bytes payl
 
 void known_members_open(struct known_members *known, const char *directory)
 {
-    static uint8_t file[FILE_MAX];
     char path[DIRECTORY_PATH_SIZE];
+    struct buffer file = {0};
     *known = (struct known_members){.directory = directory};
-    if (directory_join(path, directory, KNOWN_MEMBERS_FILE) != STATUS_OK) {
-        return;
+    if (directory_join(path, directory, KNOWN_MEMBERS_FILE) == STATUS_OK &&
+        file_read(path, FILE_MAX, &file, NULL) == STATUS_OK && file.size > HEAD_SIZE) {
+        const uint8_t *head = buffer_bytes(&file).data;
+        const struct bytes payload = bytes_of(head + HEAD_SIZE, file.size - HEAD_SIZE);
+        if (crc32c(0, payload.data, payload.size) == get_u32_le(head + AT_CRC)) {
+            (void)adopt(known, get_u64_le(head), payload);
+        }
     }
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t size = fd >= 0 ? read(fd, file, sizeof file) : 0;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    if (size <= HEAD_SIZE) {
-        return;
-    }
-    const struct bytes payload = bytes_of(file + HEAD_SIZE, (size_t)size - HEAD_SIZE);
-    if (crc32c(0, payload.data, payload.size) == get_u32_le(file + AT_CRC)) {
-        (void)adopt(known, get_u64_le(file), payload);
-    }
+    buffer_deinit(&file);
 }
 
 /* A file that is cut short does not verify, and the members tell it again. */
 static void write_file(const char *path, uint64_t index, struct bytes payload)
 {
     uint8_t head[HEAD_SIZE];
-    FILE *file = fopen(path, "we");
-    if (file == NULL) {
-        return;
-    }
+    struct buffer file = {0};
     put_u64_le(head, index);
     put_u32_le(head + AT_CRC, crc32c(0, payload.data, payload.size));
-    (void)fwrite(head, sizeof head, 1, file);
-    (void)fwrite(payload.data, payload.size, 1, file);
-    (void)fclose(file);
+    if (buffer_append(&file, head, sizeof head) == STATUS_OK &&
+        buffer_append(&file, payload.data, payload.size) == STATUS_OK) {
+        (void)file_write_unflushed(path, buffer_bytes(&file), NULL);
+    }
+    buffer_deinit(&file);
 }
 
 bool known_members_take(struct known_members *known, uint64_t index, struct bytes payload)

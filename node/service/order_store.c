@@ -1,13 +1,12 @@
 #include "node/service/order_store.h"
 
+#include "base/file.h"
 #include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "rpc/orders/orders_file.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 enum {
     RETRY_MS = 10000,
@@ -49,18 +48,11 @@ void order_store_import(struct order_store *order_store, const char *authority)
 static void load_callers(struct order_store *order_store)
 {
     struct buffer text = {0};
-    struct stat file;
-    int fd = open(order_store->callers_path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) {
-        return;
-    }
-    bool fits = fstat(fd, &file) == 0 && file.st_size > 0 && file.st_size <= CALLERS_FILE_MAX;
-    uint8_t *room = fits ? buffer_reserve(&text, (size_t)file.st_size) : NULL;
-    if (room != NULL && read(fd, room, (size_t)file.st_size) == file.st_size) {
-        callers_decode(&order_store->callers, bytes_of(room, (size_t)file.st_size));
+    if (file_read(order_store->callers_path, CALLERS_FILE_MAX, &text, NULL) == STATUS_OK &&
+        text.size > 0) {
+        callers_decode(&order_store->callers, buffer_bytes(&text));
     }
     buffer_deinit(&text);
-    (void)close(fd);
 }
 
 int order_store_open(
@@ -104,12 +96,12 @@ static void save(struct pool_job *job)
     struct order_store *order_store = order_store_of(job);
     order_store->result = (struct error){0};
     if (order_store->orders_text.size > 0) {
-        (void)orders_file_replace(order_store->orders_path, buffer_bytes(&order_store->orders_text),
-            &order_store->result);
+        (void)file_replace(order_store->orders_path, buffer_bytes(&order_store->orders_text),
+            FILE_OF_DIRECTORY_OWNER, &order_store->result);
     }
     if (order_store->callers_text.size > 0) {
-        (void)orders_file_replace(
-            order_store->callers_path, buffer_bytes(&order_store->callers_text), NULL);
+        (void)file_replace(order_store->callers_path, buffer_bytes(&order_store->callers_text),
+            FILE_OF_DIRECTORY_OWNER, NULL);
     }
 }
 

@@ -7,10 +7,10 @@
 #ifndef NODE_SERVICE_ORDER_STORE_H
 #define NODE_SERVICE_ORDER_STORE_H
 
+#include "base/directory.h"
 #include "node/service/callers.h"
 #include "node/threads/pool.h"
 #include "rpc/orders/orders.h"
-#include "storage/disk/directory.h"
 
 /* Waits until the set is saved as it is now, or until that has failed. The memory is the caller's.
  */

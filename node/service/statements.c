@@ -1,5 +1,6 @@
 #include "node/service/statements.h"
 
+#include "base/file.h"
 #include "node/common/logline.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_files.h"
@@ -210,7 +211,9 @@ int statement_save(const char *folder, const struct statement *statement, struct
         return error_set(err, STATUS_IO, "the path of the data directory is too long");
     }
     int status = directory_make(folder, err);
-    return status != STATUS_OK ? status : orders_file_replace(path, bytes_of(encoded, size), err);
+    return status != STATUS_OK
+        ? status
+        : file_replace(path, bytes_of(encoded, size), FILE_OF_DIRECTORY_OWNER, err);
 }
 
 static bool load_note(

@@ -10,9 +10,9 @@
 #ifndef NODE_SERVICE_STATEMENTS_H
 #define NODE_SERVICE_STATEMENTS_H
 
+#include "base/directory.h"
 #include "proto/proof/alarm.h"
 #include "rpc/orders/orders.h"
-#include "storage/disk/directory.h"
 
 #include <sys/queue.h>
 

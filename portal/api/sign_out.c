@@ -1,9 +1,9 @@
 #include "portal/api/sign_out.h"
 
+#include "base/file.h"
 #include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "proto/credentials/credential_entry.h"
-#include "rpc/orders/orders_file.h"
 #include "rpc/status_details.h"
 
 #include <jansson.h>
@@ -66,7 +66,8 @@ static void save(struct sign_outs *sign_outs)
     }
     if (sign_outs->path[0] != '\0' &&
         (status != STATUS_OK ||
-            orders_file_replace(sign_outs->path, buffer_bytes(&text), &err) != STATUS_OK)) {
+            file_replace(sign_outs->path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, &err) !=
+                STATUS_OK)) {
         (void)fprintf(
             stderr, "zhurnal-portal: ended sessions wait in memory alone: %s\n", err.text);
     }

@@ -1,12 +1,12 @@
 #include "portal/http/files.h"
 
+#include "base/file.h"
+
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 enum {
     PATH_SIZE = 512,
@@ -110,22 +110,17 @@ static void answer_embedded(struct http_request *request, const struct files_emb
 static bool answer_read(struct http_request *request, const char *directory, const char *path)
 {
     char name[PATH_SIZE];
-    struct stat stat = {0};
+    struct stat file;
+    struct buffer body = {0};
     int size = snprintf(name, sizeof name, "%s%s", directory, path);
-    int fd = size < PATH_SIZE && strstr(path, "/.") == NULL ? open(name, O_RDONLY | O_CLOEXEC) : -1;
-    bool is_file =
-        fd >= 0 && fstat(fd, &stat) == 0 && S_ISREG(stat.st_mode) && stat.st_size <= FILE_MAX;
-    char *bytes = is_file ? malloc((size_t)stat.st_size + 1) : NULL;
-    ssize_t count = bytes != NULL ? read(fd, bytes, (size_t)stat.st_size) : -1;
-    if (count >= 0) {
-        answer(request, path,
-            &(struct http_answer){.status = HTTP_OK, .body = bytes_of(bytes, (size_t)count)});
+    const bool is_read = size < PATH_SIZE && strstr(path, "/.") == NULL && stat(name, &file) == 0 &&
+        S_ISREG(file.st_mode) && file_read(name, FILE_MAX, &body, NULL) == STATUS_OK;
+    if (is_read) {
+        answer(
+            request, path, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&body)});
     }
-    free(bytes);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return count >= 0;
+    buffer_deinit(&body);
+    return is_read;
 }
 
 void files_take(struct http_request *request, const char *directory)

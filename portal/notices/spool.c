@@ -1,5 +1,7 @@
 #include "portal/notices/spool.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "base/hex.h"
 
 #include <dirent.h>
@@ -19,7 +21,7 @@ enum { LINE_SIZE = COURIER_ID_SIZE + COURIER_PROVIDER_ID_SIZE + 16 };
 
 int spool_open(struct spool *spool, const char *path, struct error *err)
 {
-    (void)mkdir(path, S_IRWXU); /* open() says what is wrong. */
+    (void)directory_make_one(path, NULL); /* open() says what is wrong. */
     spool->directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (spool->directory < 0) {
         return error_set(err, STATUS_INVALID,
@@ -59,7 +61,7 @@ bool spool_create(struct spool *spool, struct spool_batch *batch)
         hex_encode(batch->entry_id, UUID_SIZE, id));
     batch->directory = spool->directory;
     int file = open_file(batch, O_CREAT | O_EXCL);
-    return file >= 0 && close(file) == 0 && fsync(spool->directory) == 0;
+    return file >= 0 && close(file) == 0 && directory_sync_fd(spool->directory) == STATUS_OK;
 }
 
 bool spool_add(const struct spool_batch *batch, const struct spool_line *line)
@@ -68,7 +70,7 @@ bool spool_add(const struct spool_batch *batch, const struct spool_line *line)
     int file = open_file(batch, 0);
     int size = snprintf(text, sizeof text, "%s %c %u %s\n", line->id, line->has_failed ? 'f' : 'd',
         line->code, line->provider_id);
-    bool is_written = file >= 0 && write(file, text, (size_t)size) == size && fdatasync(file) == 0;
+    bool is_written = file >= 0 && file_write_and_flush(file, bytes_of(text, (size_t)size));
     if (file >= 0) {
         (void)close(file);
     }

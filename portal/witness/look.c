@@ -1,3 +1,4 @@
+#include "base/directory.h"
 #include "portal/witness/look_job.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_look.h"
@@ -328,7 +329,7 @@ static json_t *report_of(struct look *look)
 static int lock(const char *directory)
 {
     struct error err;
-    (void)witness_folder_make(directory, &err);
+    (void)directory_make_by_umask(directory, &err);
     int file = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (file >= 0) {
         (void)flock(file, LOCK_EX);

@@ -1,5 +1,6 @@
 #include "portal/witness/proof_reply.h"
 
+#include "base/file.h"
 #include "proto/proof/merkle.h"
 
 #include <limits.h>
@@ -51,18 +52,16 @@ void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct not
 
 void proof_reply_own_keys(const char *authority, struct note_keys *keys)
 {
-    char path[PATH_MAX], text[2 * NOTE_KEYS_MAX * NOTE_KEY_TEXT_SIZE];
+    enum { TEXT_MAX = 2 * NOTE_KEYS_MAX * NOTE_KEY_TEXT_SIZE };
+    char path[PATH_MAX];
+    struct buffer text = {0};
     struct error err;
     const char *slash = strrchr(authority, '/');
     (void)snprintf(path, sizeof path, "%.*slog.pub",
         slash != NULL ? (int)(slash + 1 - authority) : 0, authority);
-    FILE *file = fopen(path, "re");
-    size_t size = 0;
-    if (file != NULL) {
-        size = fread(text, 1, sizeof text, file);
-        (void)fclose(file);
-    }
-    if (size == 0 || note_keys_parse(bytes_of(text, size), keys, &err) != STATUS_OK) {
+    if (file_read_part(path, 0, TEXT_MAX, &text, &err) != STATUS_OK || text.size == 0 ||
+        note_keys_parse(buffer_bytes(&text), keys, &err) != STATUS_OK) {
         keys->count = 0;
     }
+    buffer_deinit(&text);
 }

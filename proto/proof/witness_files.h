@@ -32,7 +32,4 @@ int witness_file_extend(
 /* A file that is not there is no error. */
 int witness_file_remove(const char *folder, const char *name, struct error *err);
 
-/* Makes a folder, and those above it that are missing. */
-int witness_folder_make(const char *folder, struct error *err);
-
 #endif

@@ -1,5 +1,7 @@
 #include "rpc/certs/authority.h"
 
+#include "base/directory.h"
+#include "base/file.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/certs/certificate_writer.h"
 #include "rpc/certs/identity_uri.h"
@@ -174,7 +176,7 @@ int authority_save(const struct authority *authority, const char *dir, struct er
     char key[PATH_MAX];
     int status = paths_in(certificate, key, dir, err);
     if (status == STATUS_OK) {
-        status = pem_file_make_dir(dir, err);
+        status = directory_make_one(dir, err);
     }
     return status == STATUS_OK ? issued_save(&authority->pem, certificate, key, err) : status;
 }
@@ -537,11 +539,11 @@ int issued_save(
         return error_set(
             err, STATUS_EXISTS, "%s is there already and is not overwritten", certificate);
     }
-    int status = pem_file_create(key, buffer_bytes(&issued->key), err);
+    int status = file_create(key, buffer_bytes(&issued->key), FILE_PRIVATE, err);
     if (status != STATUS_OK) {
         return status;
     }
-    status = pem_file_create(certificate, buffer_bytes(&issued->certificate), err);
+    status = file_create(certificate, buffer_bytes(&issued->certificate), FILE_PRIVATE, err);
     if (status != STATUS_OK) {
         unlink(key); /* A key without its certificate is useless. */
     }

@@ -1,5 +1,6 @@
 #include "rpc/certs/log_key.h"
 
+#include "base/file.h"
 #include "proto/proof/checkpoint.h"
 #include "rpc/certs/pem_file.h"
 
@@ -135,7 +136,7 @@ static int write_file(const char *dir, const char *file, struct bytes text, stru
 {
     char path[PATH_MAX];
     int status = path_in(path, dir, file, err);
-    return status == STATUS_OK ? pem_file_replace(path, text, err) : status;
+    return status == STATUS_OK ? file_replace(path, text, FILE_PRIVATE, err) : status;
 }
 
 int log_key_save_public(const char *dir, const struct note_keys *keys, struct error *err)

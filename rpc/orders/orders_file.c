@@ -1,10 +1,10 @@
 #include "rpc/orders/orders_file.h"
 
 #include "base/base64.h"
+#include "base/directory.h"
+#include "base/file.h"
 
-#include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -14,20 +14,11 @@
 enum {
     ORDER_LINE_MAX = BASE64_SIZE(ORDER_ENCODED_MAX),
     FILE_MAX = 128 << 20, /* More than a full set of the largest orders takes. */
-    READ_SIZE = 64 << 10,
     REMARK_SIZE = 128,
 };
 
 static const char HEAD[] =
     "# The orders of a zhurnal cluster: see zhurnalctl cert list. Do not edit.\n";
-
-static int fail(struct error *err, const char *doing, const char *path)
-{
-    char why[64] = "";
-    int status = errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
-    /* The GNU strerror_r() may return text outside of why. */
-    return error_set(err, status, "%s %s: %s", doing, path, strerror_r(errno, why, sizeof why));
-}
 
 /* ---- reading ---- */
 
@@ -85,41 +76,15 @@ int orders_read_text(
     return full;
 }
 
-static int read_all(int fd, const char *path, struct buffer *text, struct error *err)
-{
-    while (text->size <= FILE_MAX) {
-        uint8_t *room = buffer_reserve(text, READ_SIZE);
-        if (room == NULL) {
-            return error_set(err, STATUS_NO_MEMORY, "%s: out of memory", path);
-        }
-        ssize_t n = read(fd, room, READ_SIZE);
-        if (n < 0 && errno != EINTR) {
-            return fail(err, "cannot read", path);
-        }
-        buffer_commit(text, n > 0 ? (size_t)n : 0);
-        if (n == 0) {
-            return STATUS_OK;
-        }
-    }
-    return error_set(err, STATUS_TOO_LARGE, "%s is too large for a file of orders", path);
-}
-
 int orders_load(
     struct orders *orders, const char *path, struct orders_loading *loading, struct error *err)
 {
     struct buffer text = {0};
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0 && errno != ENOENT) {
-        return fail(err, "cannot open", path);
-    }
-    int status = STATUS_OK;
-    if (fd >= 0) {
-        status = read_all(fd, path, &text, err);
-        (void)close(fd);
-    }
-    if (status == STATUS_OK) {
-        status = orders_read_text(orders, buffer_bytes(&text), loading, err);
-    }
+    struct error why; /* A missing file must leave err as it is. */
+    int status = file_read(path, FILE_MAX, &text, &why);
+    status = status == STATUS_OK || status == STATUS_NOT_FOUND
+        ? orders_read_text(orders, buffer_bytes(&text), loading, err)
+        : error_set(err, status, "%s", why.text);
     buffer_deinit(&text);
     return status;
 }
@@ -180,72 +145,13 @@ int orders_text(const struct orders *orders, struct buffer *out)
     return status;
 }
 
-static int open_directory_of(const char *path)
-{
-    char directory[PATH_MAX] = ".";
-    const char *slash = strrchr(path, '/');
-    if (slash != NULL) {
-        (void)snprintf(directory, sizeof directory, "%.*s", (int)(slash - path) + 1, path);
-    }
-    return open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-}
-
-static bool write_all(int fd, struct bytes text)
-{
-    for (size_t done = 0; done < text.size;) {
-        errno = EIO; /* For the case that write() writes nothing and sets no error. */
-        ssize_t n = write(fd, text.data + done, text.size - done);
-        if (n <= 0 && errno != EINTR) {
-            return false;
-        }
-        done += n > 0 ? (size_t)n : 0;
-    }
-    return fsync(fd) == 0;
-}
-
-static int replace_in(int directory, const char *path, struct bytes text, struct error *err)
-{
-    char draft[PATH_MAX];
-    if (snprintf(draft, sizeof draft, "%s.new", path) >= (int)sizeof draft) {
-        return error_set(err, STATUS_TOO_LARGE, "the path is too long: %.60s…", path);
-    }
-    (void)unlink(draft); /* A crash may have left one, even of another user. */
-    int fd = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd < 0) {
-        return fail(err, "cannot write", path);
-    }
-    /* If root saves in the directory of a service, that service must still be able to read. */
-    struct stat owner;
-    if (geteuid() == 0 && fstat(directory, &owner) == 0 &&
-        fchown(fd, owner.st_uid, owner.st_gid) != 0) {
-        errno = 0; /* A memory stick's file system may have no owners. */
-    }
-    bool done = write_all(fd, text) && rename(draft, path) == 0 && fsync(directory) == 0;
-    int status = done ? STATUS_OK : fail(err, "cannot write", path);
-    (void)close(fd);
-    if (!done) {
-        (void)unlink(draft);
-    }
-    return status;
-}
-
-int orders_file_replace(const char *path, struct bytes text, struct error *err)
-{
-    int directory = open_directory_of(path);
-    if (directory < 0) {
-        return fail(err, "cannot write", path);
-    }
-    int status = replace_in(directory, path, text, err);
-    (void)close(directory);
-    return status;
-}
-
 int orders_save(struct orders *orders, const char *path, struct error *err)
 {
     struct buffer text = {0};
-    int directory = open_directory_of(path);
+    char parent[DIRECTORY_PATH_SIZE];
+    int directory = open(directory_parent(path, parent), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (directory < 0) {
-        return fail(err, "cannot write", path);
+        return file_error(err, "write", path);
     }
     /* A memory stick's file system may have no locks. It has no second writer either. */
     (void)flock(directory, LOCK_EX);
@@ -254,7 +160,7 @@ int orders_save(struct orders *orders, const char *path, struct error *err)
         status = error_set(err, STATUS_NO_MEMORY, "%s: out of memory", path);
     }
     if (status == STATUS_OK) {
-        status = replace_in(directory, path, buffer_bytes(&text), err);
+        status = file_replace(path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, err);
     }
     buffer_deinit(&text);
     (void)close(directory);

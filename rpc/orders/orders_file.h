@@ -1,7 +1,7 @@
 /* The file `orders`. It is text with one order in each line, so damage costs only the orders that
  * it hits, and two files can be joined with cat. It holds no secret.
  *
- * Threads: the set's, except for orders_file_replace(), which any thread may call. */
+ * Threads: the set's. */
 #ifndef RPC_ORDERS_ORDERS_FILE_H
 #define RPC_ORDERS_ORDERS_FILE_H
 
@@ -31,11 +31,10 @@ int orders_read_text(
  * flushes it and its directory. */
 int orders_save(struct orders *orders, const char *path, struct error *err);
 
-/* The two halves of saving, for the only writer of a file, whose loop must not wait for the disk.
- * orders_text() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
+/* The contents of the file, for its only writer, whose loop must not wait for the disk.
+ * Appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
 int orders_text(const struct orders *orders, struct buffer *out);
 /* The same for the lines of one order. */
 int orders_append_text(const struct order *order, struct buffer *out);
-int orders_file_replace(const char *path, struct bytes text, struct error *err);
 
 #endif

@@ -1,6 +1,6 @@
 #include "storage/chain/backup_catalogue.h"
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 #include <dirent.h>
 #include <errno.h>

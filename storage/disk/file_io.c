@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <unistd.h>
 
-static int file_read(void *arg, uint64_t offset, void *data, size_t size)
+static int read_file(void *arg, uint64_t offset, void *data, size_t size)
 {
     const int *fd = arg;
     uint8_t *at = data;
@@ -24,7 +24,7 @@ static int file_read(void *arg, uint64_t offset, void *data, size_t size)
     return STATUS_OK;
 }
 
-static int file_write(void *arg, uint64_t offset, const void *data, size_t size)
+static int write_file(void *arg, uint64_t offset, const void *data, size_t size)
 {
     const int *fd = arg;
     const uint8_t *at = data;
@@ -43,7 +43,7 @@ static int file_write(void *arg, uint64_t offset, const void *data, size_t size)
     return STATUS_OK;
 }
 
-static int file_flush(void *arg)
+static int flush_file(void *arg)
 {
     const int *fd = arg;
     return fdatasync(*fd) == 0 ? STATUS_OK : STATUS_IO;
@@ -51,5 +51,5 @@ static int file_flush(void *arg)
 
 struct file_io file_io_of(int *fd)
 {
-    return (struct file_io){.read = file_read, .write = file_write, .flush = file_flush, .arg = fd};
+    return (struct file_io){.read = read_file, .write = write_file, .flush = flush_file, .arg = fd};
 }

@@ -1,6 +1,6 @@
 #include "storage/disk/lock.h"
 
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 
 #include <errno.h>
 #include <fcntl.h>

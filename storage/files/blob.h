@@ -5,7 +5,7 @@
 #define STORAGE_FILES_BLOB_H
 
 #include "base/bytes.h"
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "storage/files/stored_file.h"
 
 /* No file of homework takes the last GiB of a disk. The journal needs it. */

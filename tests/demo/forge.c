@@ -15,10 +15,10 @@
  *     texts  a third of all personal texts are erased so. INDEX is the seed that chooses them
  *
  * It prints the index of the first record that it has changed. */
+#include "base/directory.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/erased.h"
 #include "storage/chain/backup_chain.h"
-#include "storage/disk/directory.h"
 #include "storage/disk/lock.h"
 #include "tests/lib/ledger.h"
 

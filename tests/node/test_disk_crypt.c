@@ -1,6 +1,6 @@
 /* Whether a disk is encrypted, in a made-up sysfs that is laid out as the kernel's is. */
+#include "base/directory.h"
 #include "node/common/disk_crypt.h"
-#include "storage/disk/directory.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,7 +1,7 @@
 /* Which files of a node's machine count as copies of the journal, and with which scrubbed index. */
+#include "base/directory.h"
 #include "node/erasure/kept_copies.h"
 #include "storage/backup.h"
-#include "storage/disk/directory.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

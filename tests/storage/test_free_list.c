@@ -3,8 +3,8 @@
  * start.
  *
  *   ZHURNAL_FREE_STEP=n   flips each n-th bit of a long list; 1: all. A short list gets all. */
+#include "base/directory.h"
 #include "storage/bad_page.h"
-#include "storage/disk/directory.h"
 #include "storage/log.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/test.h"

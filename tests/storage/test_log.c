@@ -1,5 +1,5 @@
 /* The log, on a real LMDB database. */
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "tests/lib/random.h"
 #include "tests/storage/log_fixture.h"
 

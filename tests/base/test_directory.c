@@ -1,5 +1,5 @@
 /* New directories survive a power cut. */
-#include "storage/disk/directory.h"
+#include "base/directory.h"
 #include "tests/lib/flushes.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -81,6 +81,33 @@ static void what_is_no_directory_is_refused(void **state)
     assert_int_equal(directory_make("", &err), STATUS_TOO_LARGE);
 }
 
+static void a_single_directory_is_flushed_made_or_found(void **state)
+{
+    (void)state;
+    struct stat st;
+    assert_int_equal(directory_make_one(tmpdir_path(&dir, "tls/below"), NULL), STATUS_IO);
+    for (int i = 0; i < 2; i++) {
+        flushes_forget();
+        assert_int_equal(directory_make_one(tmpdir_path(&dir, "tls/"), NULL), STATUS_OK);
+        assert_true(flushes_have(dir.path));
+    }
+    assert_int_equal(stat(tmpdir_path(&dir, "tls"), &st), 0);
+    assert_int_equal(st.st_mode & 0777, 0700);
+}
+
+static void the_umask_can_let_others_read(void **state)
+{
+    (void)state;
+    struct stat st;
+    const mode_t before = umask(027);
+    flushes_forget();
+    assert_int_equal(directory_make_by_umask(tmpdir_path(&dir, "one/two"), NULL), STATUS_OK);
+    (void)umask(before);
+    assert_true(flushes_have(dir.path) && flushes_have(tmpdir_path(&dir, "one")));
+    assert_int_equal(stat(tmpdir_path(&dir, "one/two"), &st), 0);
+    assert_int_equal(st.st_mode & 0777, 0750);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -88,6 +115,8 @@ int main(void)
         TEST_WITH_FIXTURE(so_is_what_was_there),
         TEST_WITH_FIXTURE(what_others_made_and_let_nobody_read_does_not_stop_us),
         TEST_WITH_FIXTURE(what_is_no_directory_is_refused),
+        TEST_WITH_FIXTURE(a_single_directory_is_flushed_made_or_found),
+        TEST_WITH_FIXTURE(the_umask_can_let_others_read),
     };
-    return cmocka_run_group_tests_name("storage/disk/directory", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("base/directory", tests, NULL, NULL);
 }

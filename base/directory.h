@@ -2,8 +2,8 @@
  * only when the directory that holds it has been flushed.
  *
  * Threads: any. */
-#ifndef STORAGE_DISK_DIRECTORY_H
-#define STORAGE_DISK_DIRECTORY_H
+#ifndef BASE_DIRECTORY_H
+#define BASE_DIRECTORY_H
 
 #include "base/status.h"
 
@@ -17,11 +17,21 @@ enum { DIRECTORY_PATH_SIZE = 4096 };
  * did. */
 int directory_make(const char *path, struct error *err);
 
-/* Flushes the names in the directory. */
+/* The same for path alone: the directory above it must exist. */
+int directory_make_one(const char *path, struct error *err);
+
+/* Makes and flushes only those that are missing. The umask says who may read them. */
+int directory_make_by_umask(const char *path, struct error *err);
+
+/* Flushes the names in the directory. After a failure errno says why. */
 int directory_sync(const char *path);
+int directory_sync_fd(int fd);
 
 /* Flushes the name of path itself, in the directory that holds it. */
 int directory_sync_parent(const char *path);
+
+/* Writes the directory that holds path to out, and returns out. It is empty if it does not fit. */
+const char *directory_parent(const char *path, char out[DIRECTORY_PATH_SIZE]);
 
 /* Writes path/name to out. STATUS_TOO_LARGE if it does not fit. */
 int directory_join(char out[DIRECTORY_PATH_SIZE], const char *path, const char *name);

@@ -1,0 +1,66 @@
+/* Reads and writes whole files. A file is safe from a power cut only when both its contents and its
+ * directory are flushed. The functions that take a path do both, unless their name says otherwise.
+ *
+ * An error names the file and the reason. STATUS_FULL: the disk or the quota has no room.
+ *
+ * Threads: any, but one writer of a file at a time. All calls wait for the disk. */
+#ifndef BASE_FILE_H
+#define BASE_FILE_H
+
+#include "base/buffer.h"
+#include "base/status.h"
+
+/* Who may read a new file. */
+enum file_access {
+    FILE_PRIVATE, /* 0600. */
+    /* The same, but root gives it to the owner of the directory, such as a service. */
+    FILE_OF_DIRECTORY_OWNER,
+    FILE_PUBLIC, /* 0644, whatever the umask is. */
+    FILE_BY_UMASK,
+};
+
+/* A smaller file is read into one block of memory, so buffer_wipe() leaves no copy of a key. */
+enum { FILE_READ_PIECE = 128 << 10 };
+
+/* Appends the file, which may be a pipe, to out. STATUS_NOT_FOUND: there is no such file.
+ * STATUS_TOO_LARGE: it has more than size_max bytes. After a failure out may hold a part of it. */
+int file_read(const char *path, size_t size_max, struct buffer *out, struct error *err);
+/* Appends at most `most` bytes, from offset on. After a failure errno says why, too. */
+int file_read_part(
+    const char *path, size_t offset, size_t most, struct buffer *out, struct error *err);
+
+/* STATUS_EXISTS: the name is taken. Any other failure leaves no file, so the call can be repeated.
+ */
+int file_create(
+    const char *path, struct bytes contents, enum file_access access, struct error *err);
+
+/* Writes PATH.new and renames it. So a failure or a crash leaves the old file or the new one. */
+int file_replace(
+    const char *path, struct bytes contents, enum file_access access, struct error *err);
+/* The same, with another path in that directory in place of PATH.new. */
+int file_replace_through(const char *path, const char *draft, struct bytes contents,
+    enum file_access access, struct error *err);
+/* Keeps a file that has these contents and this mode. For FILE_PRIVATE and FILE_PUBLIC. */
+int file_replace_if_changed(
+    const char *path, struct bytes contents, enum file_access access, struct error *err);
+
+/* These two write in place, so a crash may leave a part. A missing file is made as FILE_BY_UMASK.
+ * The first keeps `offset` bytes, and puts tail after them. The second also takes a pipe. */
+int file_replace_tail(const char *path, size_t offset, struct bytes tail, struct error *err);
+int file_write_unflushed(const char *path, struct bytes contents, struct error *err);
+
+/* A file that is not there is no error. */
+int file_remove(const char *path, struct error *err);
+
+/* ---- for a file that the caller has opened. False: errno says why ---- */
+
+bool file_write_all(int fd, struct bytes data);
+/* Also flushes the contents, but not the directory. */
+bool file_write_and_flush(int fd, struct bytes data);
+/* Flushes the contents and the directory. */
+bool file_flush_with_name(int fd, const char *path);
+
+/* Sets "cannot VERB PATH: REASON" from errno, and returns STATUS_FULL or STATUS_IO. */
+int file_error(struct error *err, const char *verb, const char *path);
+
+#endif

@@ -1,0 +1,11 @@
+/* Puts a text together, such as that of a file. */
+#ifndef CLI_COMMON_TEXT_BUFFER_H
+#define CLI_COMMON_TEXT_BUFFER_H
+
+#include "base/buffer.h"
+
+/* It ends the program if there is no memory. */
+void text_buffer_add(struct buffer *text, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+#endif
