@@ -1,6 +1,7 @@
 #include "base/civil_day.h"
 
 #include <assert.h>
+#include <stdio.h>
 
 enum { DAY = 100, YEAR = 10000, FEBRUARY = 2, MONTHS = 12, YEAR_MAX = 9999 };
 
@@ -74,4 +75,11 @@ unsigned civil_day_weekday(uint32_t day)
 {
     int64_t since_monday = (civil_day_number(day) + EPOCH_WEEKDAY) % WEEK;
     return (unsigned)((since_monday + WEEK) % WEEK) + 1;
+}
+
+const char *civil_day_text(uint32_t day, char text[CIVIL_DAY_TEXT_SIZE])
+{
+    (void)snprintf(
+        text, CIVIL_DAY_TEXT_SIZE, "%04u-%02u-%02u", day / YEAR, day / DAY % DAY, day % DAY);
+    return text;
 }

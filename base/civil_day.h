@@ -16,4 +16,8 @@ uint32_t civil_day_of_number(int64_t number);
 /* 1 is Monday, 7 is Sunday. The day must exist. */
 unsigned civil_day_weekday(uint32_t day);
 
+/* "2026-11-23". The day need not exist. Returns text. */
+enum { CIVIL_DAY_TEXT_SIZE = 16 };
+const char *civil_day_text(uint32_t day, char text[CIVIL_DAY_TEXT_SIZE]);
+
 #endif

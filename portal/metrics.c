@@ -1,5 +1,6 @@
 #include "portal/metrics.h"
 
+#include "base/time/time_units.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/site_routes.h"
@@ -9,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MS_IN_S = 1000, HTTP_TOO_LARGE = 413 };
+enum { HTTP_TOO_LARGE = 413 };
 
 static void begin(FILE *out, const char *name, const char *type, const char *help)
 {

@@ -1,3 +1,4 @@
+#include "base/time/steady_clock.h"
 #include "rpc/certs/identity.h"
 #include "rpc/client_private.h"
 
@@ -56,7 +57,7 @@ static uint64_t pause_of(struct rpc_channel *channel)
     }
     pause = pause > PAUSE_MAX_MS ? PAUSE_MAX_MS : pause;
     uint64_t fifth = pause / 5;
-    return pause - fifth + uv_hrtime() / 1000 % (2 * fifth + 1);
+    return pause - fifth + steady_clock_us() % (2 * fifth + 1);
 }
 
 static void rest(struct rpc_channel *channel, const char *why)

@@ -1,12 +1,14 @@
 #include "rpc/metadata.h"
 
+#include "base/time/time_units.h"
+
 #include <nghttp2/nghttp2.h>
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { TIMEOUT_DIGITS_MAX = 8, NS_PER_MS = 1000000 };
+enum { TIMEOUT_DIGITS_MAX = 8 };
 
 /* Returns the unit in nanoseconds; 0 if it is unknown. */
 static uint64_t timeout_unit(uint8_t unit)
@@ -19,7 +21,7 @@ static uint64_t timeout_unit(uint8_t unit)
     case 'S':
         return UINT64_C(1000000000);
     case 'm':
-        return NS_PER_MS;
+        return NS_IN_MS;
     case 'u':
         return 1000;
     case 'n':
@@ -58,9 +60,9 @@ bool metadata_timeout_decode(struct bytes text, uint64_t *ms)
         return false;
     }
     /* Eight digits of hours exceed 64 bits in nanoseconds, so check before multiplying. */
-    uint64_t most = (uint64_t)METADATA_TIMEOUT_MAX_MS * NS_PER_MS;
+    uint64_t most = (uint64_t)METADATA_TIMEOUT_MAX_MS * NS_IN_MS;
     uint64_t ns = value > most / unit ? most : value * unit;
-    *ms = (ns + NS_PER_MS - 1) / NS_PER_MS;
+    *ms = (ns + NS_IN_MS - 1) / NS_IN_MS;
     return true;
 }
 

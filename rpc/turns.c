@@ -1,16 +1,16 @@
 #include "rpc/turns.h"
 
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "rpc/call_private.h"
 
 #include <assert.h>
-
-enum { NS_IN_MS = 1000000 };
 
 /* uv_now() stays the same while the loop calls back for what has come in. */
 static bool is_over(struct turns *turns)
 {
     uint64_t loop_ms = uv_now(turns->idle.loop);
-    uint64_t now_ns = uv_hrtime();
+    uint64_t now_ns = steady_clock_ns();
     if (turns->loop_ms != loop_ms) {
         turns->loop_ms = loop_ms;
         turns->deadline_ns = now_ns + (uint64_t)TURNS_MS * NS_IN_MS;

@@ -1,6 +1,7 @@
 /* Checks of the files that a configuration names. */
 #include "base/config/config_file.h"
-#include "base/duration.h"
+#include "base/time/duration.h"
+#include "base/time/time_units.h"
 
 #include <errno.h>
 #include <string.h>
@@ -37,7 +38,7 @@ void config_check_directory(struct config_file *file, int line, const char *path
 
 void config_check_expiry(struct config_file *file, int line, const char *path, int64_t ends_s)
 {
-    enum { MS_IN_S = 1000, SOON_S = CONFIG_EXPIRY_WARN_DAYS * 24 * 3600 };
+    enum { SOON_S = CONFIG_EXPIRY_WARN_DAYS * 24 * 3600 };
     char left[DURATION_SIZE];
     int64_t left_s = ends_s - (int64_t)time(NULL);
     if (left_s <= 0) {

@@ -1,5 +1,6 @@
 #include "cli/audit/against.h"
 
+#include "base/time/time_units.h"
 #include "cli/audit/replay_show.h"
 #include "cli/recovery/new_epoch.h"
 #include "journal/entry/entry.h"
@@ -7,7 +8,7 @@
 
 #include <stdlib.h>
 
-enum { MS_IN_S = 1000, VERDICT_ARENA = 1 << 20 };
+enum { VERDICT_ARENA = 1 << 20 };
 
 struct log_recovery {
     uint64_t epoch, certain_index;

@@ -1,12 +1,13 @@
 #include "cli/audit/against_show.h"
 
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/common/command.h"
-#include "cli/common/moment.h"
 #include "cli/common/text.h"
 
 #include <inttypes.h>
 
-enum { MS_IN_S = 1000, WHAT_SIZE = 128 };
+enum { WHAT_SIZE = 128 };
 
 static const char *const KINDS[] = {[EVIDENCE_REPORT] = "report",
     [EVIDENCE_CHECKPOINT] = "checkpoint",
@@ -61,7 +62,7 @@ static void say_difference(const struct against *against, const struct against_r
     char start[CLI_PATH_SIZE];
     char what[WHAT_SIZE] = "records";
     char kept[WHAT_SIZE];
-    char made[MOMENT_SIZE];
+    char made[TIME_TEXT_SIZE];
     (void)snprintf(start, sizeof start, "%s: %s", piece->file, witness_word_text(result->word));
     (void)snprintf(kept, sizeof kept, "the %s",
         piece->kind == EVIDENCE_LEAVES ? "directory" : KINDS[piece->kind]);
@@ -69,7 +70,7 @@ static void say_difference(const struct against *against, const struct against_r
         (void)snprintf(what, sizeof what, "entries of school %" PRIu64, piece->checkpoint.school);
     } else if (piece->report.made_s != 0) {
         (void)snprintf(kept, sizeof kept, "the report of %s",
-            moment_text(piece->report.made_s * MS_IN_S, made));
+            time_text(piece->report.made_s * MS_IN_S, TIME_AS_SECOND_UTC, made));
     }
     if (result->school_index != 0) {
         say_entry(result, start);

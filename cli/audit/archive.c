@@ -1,9 +1,10 @@
 /* zhurnalctl archive: makes the archive of a school year, and verifies one. */
 #include "base/hex.h"
-#include "base/wall_clock.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/audit/archive_directory.h"
 #include "cli/audit/log_keys.h"
-#include "cli/common/moment.h"
 #include "cli/common/progress.h"
 #include "cli/common/text.h"
 #include "documents/archive/year_archive.h"
@@ -12,8 +13,6 @@
 #include <jansson.h>
 
 #include <inttypes.h>
-
-enum { MS_IN_S = 1000 };
 
 static struct {
     struct cli_session session;
@@ -33,20 +32,20 @@ static void print_text(const struct archive_findings *found)
 {
     char digits[2 * SHA256_SIZE + 1];
     char key[NOTE_KEY_TEXT_SIZE];
-    char moment[MOMENT_SIZE];
+    char moment[TIME_TEXT_SIZE];
     printf("Cluster         %s\nSchool          %" PRIu64 "\nYear            ",
         hex_encode(found->checkpoint.cluster, UUID_SIZE, digits), found->checkpoint.school);
     text_write(found->label, strlen(found->label), stdout);
     printf("\nEntries         %" PRIu64 "; the year begins with entry %" PRIu64 "; %" PRIu64
            " before it are omitted\nLast recorded   %s\n",
         found->checkpoint.size, found->first_of_year, found->omitted,
-        moment_text(found->last_ms, moment));
+        time_text(found->last_ms, TIME_AS_SECOND_UTC, moment));
     for (size_t i = 0; i < found->signer_count; i++) {
         const struct archive_signer *signer = &found->signers[i];
         if (signer->key.type == NOTE_KEY_WITNESS) {
             printf("Witnessed       %" PRIu64 " entries on %s, by\n", signer->size,
-                moment_text(
-                    signer->time_s < INT64_MAX / MS_IN_S ? signer->time_s * MS_IN_S : 0, moment));
+                time_text(signer->time_s < INT64_MAX / MS_IN_S ? signer->time_s * MS_IN_S : 0,
+                    TIME_AS_SECOND_UTC, moment));
         }
         printf("%-16s%s\n", signer->key.type == NOTE_KEY_LOG ? "Signed by" : "",
             note_key_text(&signer->key, key));

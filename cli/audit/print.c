@@ -1,6 +1,6 @@
 /* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
 #include "base/file.h"
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "cli/audit/pdf.h"
 #include "cli/client/names.h"
 #include "cli/client/session.h"

@@ -1,5 +1,6 @@
 /* zhurnalctl reads: who has read a pupil's data, and what a reader has read. */
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "cli/audit/reads_show.h"
 #include "cli/client/session.h"
 #include "cli/common/options.h"
@@ -9,7 +10,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { USUAL_LINES = 100, PAGE_LINES = 1000, NAMESAKES_MAX = 10, DAY_MS = 86400000 };
+enum { USUAL_LINES = 100, PAGE_LINES = 1000, NAMESAKES_MAX = 10 };
 
 static struct {
     uint64_t school, limit;
@@ -105,7 +106,7 @@ static bool check_day(const char *option, uint32_t day)
 
 static int64_t begin_of(uint32_t day, int32_t offset_minutes)
 {
-    int64_t time_ms = civil_day_number(day) * DAY_MS - (int64_t)offset_minutes * READS_MINUTE_MS;
+    int64_t time_ms = civil_day_number(day) * MS_IN_DAY - (int64_t)offset_minutes * MS_IN_MINUTE;
     return time_ms > 2 ? time_ms : 2; /* In a request, 0 is no limit. */
 }
 
@@ -124,7 +125,7 @@ static int set_period(struct cli_session *session, Zhurnal__V1__ListReadsRequest
         const Zhurnal__V1__ListReadsResponse *reply = (const void *)answer.message;
         const int32_t offset = reply->utc_offset_minutes;
         request->from_ms = asked.from_day != 0 ? begin_of(asked.from_day, offset) : 0;
-        request->to_ms = asked.to_day != 0 ? begin_of(asked.to_day, offset) + DAY_MS - 1 : 0;
+        request->to_ms = asked.to_day != 0 ? begin_of(asked.to_day, offset) + MS_IN_DAY - 1 : 0;
     }
     rpc_answer_deinit(&answer);
     return code;

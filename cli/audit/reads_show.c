@@ -1,13 +1,15 @@
 #include "cli/audit/reads_show.h"
 
+#include "base/civil_day.h"
 #include "base/node_name.h"
-#include "cli/common/moment.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/common/text.h"
 
 #include <ctype.h>
 #include <stdlib.h>
 
-enum { MINUTES_IN_HOUR = 60, ROLE_SIZE = 32 };
+enum { ROLE_SIZE = 32 };
 
 typedef Zhurnal__V1__RecordedRead recorded_read;
 
@@ -113,14 +115,15 @@ void reads_show_init(struct reads_shown *shown, const Zhurnal__V1__ListReadsRequ
 static void add_row(struct reads_shown *shown, const Zhurnal__V1__ListReadsResponse *reply,
     const recorded_read *read)
 {
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     char reader[READS_TEXT_SIZE] = "-";
     char role[ROLE_SIZE];
     char call[READS_TEXT_SIZE];
     char object[READS_TEXT_SIZE];
     char rest[READS_TEXT_SIZE] = "";
     char school[ROLE_SIZE] = "";
-    (void)moment_text(read->time_ms + (int64_t)reply->utc_offset_minutes * READS_MINUTE_MS, time);
+    (void)time_text(read->time_ms + (int64_t)reply->utc_offset_minutes * MS_IN_MINUTE,
+        TIME_AS_SECOND_UTC, time);
     if (read->reader != 0) {
         name_person(read->reader_name, read->reader, reader, sizeof reader);
     }
@@ -229,7 +232,8 @@ static int print_table(const struct reads_shown *shown)
             : "A line stands for all such reads at one node in that hour.",
         stdout);
     if (day != 0) {
-        printf(" The record begins on %04u-%02u-%02u.", day / 10000, day / 100 % 100, day % 100);
+        char date[CIVIL_DAY_TEXT_SIZE];
+        printf(" The record begins on %s.", civil_day_text(day, date));
     }
     (void)puts(
         shown->has_more ? "\nThere are older lines: give --all, --to DAY or --summary." : "");

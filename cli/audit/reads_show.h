@@ -6,7 +6,7 @@
 #include "cli/common/table.h"
 #include <zhurnal/v1/reads.pb-c.h>
 
-enum { READS_TEXT_SIZE = 512, READS_MINUTE_MS = 60000 };
+enum { READS_TEXT_SIZE = 512 };
 
 /* Private. */
 struct reads_shown {

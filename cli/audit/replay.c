@@ -1,4 +1,6 @@
 /* zhurnalctl replay: shows the log. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/audit/replay_count.h"
 #include "cli/audit/replay_show.h"
 #include "cli/client/session.h"
@@ -13,7 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { SCHOOLS_MAX = 64, KINDS_MAX = 8, PAUSE_MS = 200, MS_IN_S = 1000, NS_IN_MS = 1000000 };
+enum { SCHOOLS_MAX = 64, KINDS_MAX = 8, PAUSE_MS = 200 };
 /* A node refuses a call sooner than this. A call that lasted longer had reached its node. */
 enum { REACHED_MS = 5000, LOOK_MS = 200 };
 
@@ -154,11 +156,6 @@ static void look_for_reader(uv_timer_t *timer)
     }
 }
 
-static uint64_t now_ms(void)
-{
-    return uv_hrtime() / NS_IN_MS;
-}
-
 /* A node ends a call with RESOURCE_EXHAUSTED if less, or who reads it, takes a while. */
 static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost_ms)
 {
@@ -195,10 +192,10 @@ static bool enter_epoch(struct replay *replay)
  * call that had reached its node. */
 static int replay_all(struct replay *replay)
 {
-    uint64_t reached_at_ms = now_ms();
+    uint64_t reached_at_ms = steady_clock_ms();
     for (;;) {
         uint64_t shown = replay->shown;
-        uint64_t begun_ms = now_ms();
+        uint64_t begun_ms = steady_clock_ms();
         if (!start(replay)) {
             return EXIT_REFUSED;
         }
@@ -206,7 +203,7 @@ static int replay_all(struct replay *replay)
         if (replay->code == GRPC_OK || is_over(replay)) {
             return replay->failed;
         }
-        uint64_t now = now_ms();
+        uint64_t now = steady_clock_ms();
         bool reached = !replay->not_sent && now - begun_ms > REACHED_MS;
         reached_at_ms = reached || replay->shown > shown ? now : reached_at_ms;
         if (replay->changed.epoch != 0 && replay->changed.epoch != replay->epoch) {

@@ -2,6 +2,7 @@
 
 #include "base/hex.h"
 #include "base/integer.h"
+#include "base/time/time_text.h"
 #include "cli/common/text.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
@@ -14,7 +15,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { TIME_SIZE = 32, ID_TEXT_SIZE = 33, MS_IN_S = 1000, ARENA_LIMIT = 64 << 20 };
+enum { ID_TEXT_SIZE = 33, ARENA_LIMIT = 64 << 20 };
 enum { RAW_HEADER_SIZE = 8 + 1 + 4 };
 
 /* A message is NULL if the record has none, or if it does not decode. */
@@ -43,19 +44,6 @@ static void decode(const Zhurnal__V1__ReplayResponse *record, struct decoded *de
         decoded->draft = (const void *)guard_decode(&zhurnal__v1__draft__descriptor,
             bytes_of(decoded->entry->draft.data, decoded->entry->draft.len), &decoded->arena, NULL);
     }
-}
-
-static const char *time_text(int64_t ms, char out[TIME_SIZE])
-{
-    time_t seconds = (time_t)(ms / MS_IN_S);
-    struct tm tm;
-    char text[TIME_SIZE - 8];
-    if (gmtime_r(&seconds, &tm) == NULL ||
-        strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &tm) == 0) {
-        return "?";
-    }
-    snprintf(out, TIME_SIZE, "%s.%03dZ", text, (int)(ms % MS_IN_S));
-    return out;
 }
 
 static const char *outcome_text(const Zhurnal__V1__Verdict *verdict)
@@ -143,10 +131,10 @@ static void show_school(uint64_t school, FILE *out)
 static void show_command(
     const Zhurnal__V1__ReplayResponse *record, const struct decoded *decoded, FILE *out)
 {
-    char time[TIME_SIZE];
+    char time[TIME_TEXT_SIZE];
     if (decoded->draft != NULL) {
         const Zhurnal__V1__Principal *who = decoded->entry->principal;
-        (void)fputs(time_text(decoded->entry->recorded_at_ms, time), out);
+        (void)fputs(time_text(decoded->entry->recorded_at_ms, TIME_AS_ISO, time), out);
         show_school(decoded->draft->school, out);
         show_text("  ", who != NULL ? who->name : "-", out);
         show_outcome(record->verdict, out);

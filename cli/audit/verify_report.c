@@ -1,6 +1,8 @@
 #include "cli/audit/verify_report.h"
 
 #include "base/hex.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/audit/against_show.h"
 #include "cli/common/text.h"
 
@@ -11,17 +13,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { MS_IN_S = 1000, TIME_SIZE = 32, NODES_SIZE = 512 };
-
-static const char *time_text(int64_t s, char text[TIME_SIZE])
-{
-    struct tm tm;
-    time_t time = (time_t)s;
-    return gmtime_r(&time, &tm) != NULL &&
-            strftime(text, TIME_SIZE, "%d.%m.%Y %H:%M:%S UTC", &tm) > 0
-        ? text
-        : "";
-}
+enum { NODES_SIZE = 512 };
 
 /* "a1 до 1500, a2 до 1498, резервная копия узла a1 до 900" */
 static void name_nodes(const struct verify_report *report, char text[NODES_SIZE])
@@ -64,19 +56,20 @@ static void put(FILE *out, const char *label, const char *format, ...)
 static void write_head(const struct verify_report *report, FILE *out)
 {
     const struct verifier_counts *counts = report->counts;
-    char now[TIME_SIZE];
-    char first[TIME_SIZE];
-    char last[TIME_SIZE];
+    char now[TIME_TEXT_SIZE];
+    char first[TIME_TEXT_SIZE];
+    char last[TIME_TEXT_SIZE];
     char nodes[NODES_SIZE];
     char cluster[2 * UUID_SIZE + 1];
     name_nodes(report, nodes);
-    put(out, "Проверено", "%s", time_text(report->now_s, now));
+    put(out, "Проверено", "%s", time_text_of_s(report->now_s, TIME_AS_RUSSIAN, now));
     put(out, "Кем", "%s", report->by != NULL ? report->by : "не указано");
     put(out, "Кластер", "%s", hex_encode(report->cluster, UUID_SIZE, cluster));
     put(out, "Узлы, запись", "%s", nodes);
     put(out, "Записей", "%" PRIu64 ", пропусков нет", counts->records);
-    put(out, "Внесены", "с %s по %s", time_text(counts->first_ms / MS_IN_S, first),
-        time_text(counts->last_ms / MS_IN_S, last));
+    put(out, "Внесены", "с %s по %s",
+        time_text_of_s(counts->first_ms / MS_IN_S, TIME_AS_RUSSIAN, first),
+        time_text_of_s(counts->last_ms / MS_IN_S, TIME_AS_RUSSIAN, last));
 }
 
 static void write_against(const struct verify_report *report, FILE *out)

@@ -1,5 +1,7 @@
 /* zhurnalctl append: records entries. It sends an entry again until it gets an answer. The entry id
  * makes sure that it is recorded once. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/calls/append_report.h"
 #include "cli/calls/append_source.h"
 #include "cli/client/refusal.h"
@@ -14,13 +16,7 @@
 #include <string.h>
 
 enum { IN_FLIGHT_MAX = 1024, RETRY_S = 60, PAUSE_MS = 50, ATTEMPT_MS = 10000 };
-enum {
-    NS_IN_US = 1000,
-    US_IN_MS = 1000,
-    US_IN_S = 1000000,
-    RATE_MAX = 1000000,
-    RETRY_MAX_S = 86400
-};
+enum { RATE_MAX = 1000000, RETRY_MAX_S = 86400 };
 
 struct append;
 
@@ -63,11 +59,6 @@ struct append {
 /* Set by Ctrl-C. The signal handler touches nothing else. */
 static volatile sig_atomic_t interrupted;
 static uv_async_t waker;
-
-static uint64_t now_us(void)
-{
-    return uv_hrtime() / NS_IN_US;
-}
 
 static void fill(struct append *append);
 static void send_again(uv_timer_t *timer);
@@ -145,7 +136,7 @@ static void give_up(struct flight *flight, struct bytes details)
 
 static bool has_time(const struct flight *flight)
 {
-    return !interrupted && now_us() - flight->begun_us < flight->append->retry_s * US_IN_S;
+    return !interrupted && steady_clock_us() - flight->begun_us < flight->append->retry_s * US_IN_S;
 }
 
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
@@ -188,8 +179,8 @@ static void on_message(
 {
     (void)encoded;
     struct flight *flight = rpc_stream_user(stream);
-    append_report_answer(
-        &flight->append->report, &flight->item, (const void *)message, now_us() - flight->begun_us);
+    append_report_answer(&flight->append->report, &flight->item, (const void *)message,
+        steady_clock_us() - flight->begun_us);
 }
 
 static void send_one(struct flight *flight)
@@ -251,7 +242,7 @@ static bool is_due(struct append *append)
         return true;
     }
     uint64_t due_us = append->begun_us + append->taken * US_IN_S / append->rate;
-    uint64_t now = now_us();
+    uint64_t now = steady_clock_us();
     if (now >= due_us) {
         return true;
     }
@@ -279,7 +270,7 @@ static void fill(struct append *append)
             flight->number = ++append->taken;
             flight->busy = true;
             append->busy++;
-            flight->begun_us = now_us();
+            flight->begun_us = steady_clock_us();
             flight->code = GRPC_OK;
             flight->may_be_recorded = false;
             send_one(flight);
@@ -331,7 +322,7 @@ static int append_all(struct append *append)
     uv_timer_init(&append->session.loop, &append->pacer);
     append->pacer.data = append;
     catch_interrupt(append);
-    append->begun_us = now_us();
+    append->begun_us = steady_clock_us();
     fill(append);
     while (append->busy > 0 || !(append->exhausted || interrupted)) {
         uv_run(&append->session.loop, UV_RUN_ONCE);

@@ -1,6 +1,8 @@
 #include "cli/calls/append_report.h"
 
 #include "base/hex.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "proto/codec/json.h"
 #include "rpc/client.h"
 
@@ -10,21 +12,13 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { PROGRESS_US = 200000, ID_TEXT_SIZE = 33, NS_IN_US = 1000, LINES_MAX = 20 };
-
-static const double US_IN_MS = 1000.0;
-static const double US_IN_S = 1000000.0;
-
-static uint64_t now_us(void)
-{
-    return uv_hrtime() / NS_IN_US;
-}
+enum { PROGRESS_US = 200000, ID_TEXT_SIZE = 33, LINES_MAX = 20 };
 
 int append_report_begin(
     struct append_report *report, const char *acknowledged, bool json, struct error *err)
 {
     report->json = json;
-    report->begun_us = report->last_us = report->shown_us = now_us();
+    report->begun_us = report->last_us = report->shown_us = steady_clock_us();
     if (acknowledged == NULL) {
         return STATUS_OK;
     }
@@ -58,7 +52,7 @@ static uint64_t done(const struct append_report *report)
 
 static void show_progress(struct append_report *report, bool last)
 {
-    uint64_t now = now_us();
+    uint64_t now = steady_clock_us();
     bool wanted = report->progress || (done(report) > 1 && isatty(STDERR_FILENO));
     if (!wanted || (!last && now - report->shown_us < PROGRESS_US)) {
         return;
@@ -89,7 +83,7 @@ static void note_latency(struct append_report *report, uint64_t latency_us)
 
 static void note_gap(struct append_report *report)
 {
-    uint64_t now = now_us();
+    uint64_t now = steady_clock_us();
     uint64_t gap = now - report->last_us;
     report->longest_gap_us = gap > report->longest_gap_us ? gap : report->longest_gap_us;
     report->last_us = now;
@@ -198,7 +192,7 @@ static double percentile_ms(const struct append_report *report, unsigned percent
 
 static void show_speed(struct append_report *report, FILE *out)
 {
-    double seconds = (double)(now_us() - report->begun_us) / US_IN_S;
+    double seconds = (double)(steady_clock_us() - report->begun_us) / US_IN_S;
     if (report->latency_count == 0) {
         return;
     }

@@ -1,5 +1,6 @@
 /* zhurnalctl files: the files of homework. */
 #include "base/base64.h"
+#include "base/civil_day.h"
 #include "base/file.h"
 #include "base/hex.h"
 #include "cli/client/method.h"
@@ -96,8 +97,9 @@ static int print_list(void *arg, const ProtobufCMessage *message)
             (void)hex_encode(file->sha256.data, SHA256_SIZE, hex);
         }
         (void)snprintf(person, sizeof person, "person %" PRIu64, file->uploader);
-        table_add(&table, "%s\t%" PRIu64 "\t%" PRIu32 "\t%04u-%02u-%02u\t%s\t%s", hex, file->size,
-            file->homeworks, day / 10000, day / 100 % 100, day % 100,
+        char date[CIVIL_DAY_TEXT_SIZE];
+        table_add(&table, "%s\t%" PRIu64 "\t%" PRIu32 "\t%s\t%s\t%s", hex, file->size,
+            file->homeworks, civil_day_text(day, date),
             file->uploader_name[0] != '\0' ? file->uploader_name : person, file->name);
     }
     int code = write_table(&table);

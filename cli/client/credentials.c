@@ -1,5 +1,6 @@
 #include "cli/client/credentials.h"
 
+#include "base/time/time_text.h"
 #include "cli/common/say.h"
 #include "rpc/orders/orders_file.h"
 
@@ -111,19 +112,16 @@ static bool locate(char out[CLI_PATH_SIZE], const char *given, const char *direc
 static void warn_of_expiry(
     const char *path, const struct certificate *certificate, char warning[CREDENTIALS_WARNING_SIZE])
 {
-    struct tm tm;
-    char date[16];
+    char date[TIME_TEXT_SIZE];
     const time_t now = time(NULL);
     if (certificate->not_after_s - now > WARN_S) {
         return;
     }
     const time_t ends = (time_t)certificate->not_after_s;
-    if (gmtime_r(&ends, &tm) != NULL && strftime(date, sizeof date, "%Y-%m-%d", &tm) > 0) {
-        (void)snprintf(warning, CREDENTIALS_WARNING_SIZE,
-            "your certificate %s %s on %s: issue a new one by zhurnalctl cert issue", path,
-            ends > now ? "expires" : "expired", date);
-        say("%s", warning);
-    }
+    (void)snprintf(warning, CREDENTIALS_WARNING_SIZE,
+        "your certificate %s %s on %s: issue a new one by zhurnalctl cert issue", path,
+        ends > now ? "expires" : "expired", time_text_of_s(ends, TIME_AS_DAY, date));
+    say("%s", warning);
 }
 
 /* Each order costs the check of a signature, so a command takes only those that concern it. */

@@ -1,7 +1,7 @@
 #include "cli/client/event_record.h"
 
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
-#include "base/wall_clock.h"
 
 enum grpc_code event_record(
     struct cli_session *session, Zhurnal__V1__Event *event, struct rpc_answer *answer)

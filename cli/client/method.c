@@ -1,5 +1,6 @@
 #include "cli/client/method.h"
 
+#include "base/time/time_units.h"
 #include "cli/common/object_table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
@@ -20,8 +21,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { MS_IN_S = 1000 };
 
 /* A service that the contract gets is added here. */
 static const ProtobufCServiceDescriptor *const services[] = {

@@ -1,14 +1,15 @@
 #include "cli/client/session.h"
 
-#include "base/duration.h"
 #include "base/endpoint.h"
 #include "base/links.h"
+#include "base/time/duration.h"
+#include "base/time/time_units.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { MS_IN_S = 1000, CONNECT_TIMEOUT_MS = 3000 };
+enum { CONNECT_TIMEOUT_MS = 3000 };
 
 bool session_take_max_age(void *arg, const char *text)
 {

@@ -1,6 +1,7 @@
 /* zhurnalctl cert list: the orders, and which certificates are in use. */
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/cluster/cert.h"
-#include "cli/common/moment.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
@@ -11,12 +12,12 @@
 #include <stdlib.h>
 #include <time.h>
 
-enum { MS_IN_S = 1000, KEY_SHOWN = 4, ROW_SCHOOLS_MAX = 256 };
+enum { KEY_SHOWN = 4, ROW_SCHOOLS_MAX = 256 };
 
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
 {
-    char moment[MOMENT_SIZE];
-    (void)snprintf(date, CERT_DATE_SIZE, "%.10s", moment_text(unix_s * MS_IN_S, moment));
+    char moment[TIME_TEXT_SIZE];
+    (void)snprintf(date, CERT_DATE_SIZE, "%s", time_text_of_s(unix_s, TIME_AS_DAY, moment));
     return date;
 }
 

@@ -1,6 +1,7 @@
 /* zhurnalctl cert renew: signs the authority and the present keys of nodes and portals again. They
  * find their new certificates in the orders, so nothing is copied. */
 #include "base/file.h"
+#include "base/time/time_units.h"
 #include "cli/cluster/cert.h"
 #include "cli/common/table.h"
 #include "rpc/orders/orders_file.h"
@@ -9,10 +10,8 @@
 #include <time.h>
 
 enum {
-    MS_IN_S = 1000,
     /* An authority that is younger is left as it is, so that the command can be repeated. */
     FRESH_DAYS = 365,
-    DAY_S = 24 * 60 * 60,
 };
 
 struct renewal {
@@ -46,7 +45,8 @@ static int renew_authority(struct renewal *renewal, struct error *err)
     struct certificate own;
     char path[CLI_PATH_SIZE];
     int status = certificate_parse(authority_certificate(district->authority), &own, err);
-    bool is_due = own.not_after_s < renewal->now_s + (int64_t)(AUTHORITY_DAYS - FRESH_DAYS) * DAY_S;
+    bool is_due =
+        own.not_after_s < renewal->now_s + (int64_t)(AUTHORITY_DAYS - FRESH_DAYS) * S_IN_DAY;
     if (status == STATUS_OK && is_due) {
         status = authority_renew(district->authority, renewal->now_s, err);
     }

@@ -1,6 +1,7 @@
 /* zhurnalctl clock reset: ends a time that ran ahead. */
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/client/event_record.h"
-#include "cli/common/moment.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -11,13 +12,13 @@
 #include <string.h>
 #include <time.h>
 
-enum { MS_IN_S = 1000, DIFFERENCE_S = 60 };
+enum { DIFFERENCE_S = 60 };
 
 static const char *why;
 
 static int show(const struct context *context, const Zhurnal__V1__AppendResponse *response)
 {
-    char date[MOMENT_SIZE];
+    char date[TIME_TEXT_SIZE];
     if (context->json) {
         json_t *object = json_of(&response->base);
         char *line = json_line(object);
@@ -27,7 +28,7 @@ static int show(const struct context *context, const Zhurnal__V1__AppendResponse
         return shown;
     }
     printf("From entry %" PRIu64 " on, time goes on from %s.\n", response->index,
-        moment_text(response->recorded_at_ms, date));
+        time_text(response->recorded_at_ms, TIME_AS_SECOND_UTC, date));
     if (llabs(response->recorded_at_ms / MS_IN_S - (int64_t)time(NULL)) > DIFFERENCE_S) {
         say("the clock of this machine shows another time. If it is right, set the clocks of the "
             "nodes, and give this command again");

@@ -1,5 +1,6 @@
 /* zhurnalctl erasures: the blocks and acts, which members an act has not reached, and the act for
  * print. */
+#include "base/time/time_units.h"
 #include "cli/client/session.h"
 #include "cli/cluster/erasures_show.h"
 #include "proto/codec/guard.h"
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ARENA_LIMIT = 256 << 20, MS_IN_S = 1000 };
+enum { ARENA_LIMIT = 256 << 20 };
 
 static struct {
     uint64_t school, act;

@@ -1,8 +1,8 @@
 #include "cli/cluster/erasures_show.h"
 
 #include "base/hex.h"
+#include "base/time/time_text.h"
 #include "cli/common/command.h"
-#include "cli/common/moment.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
@@ -54,12 +54,12 @@ struct reasons {
 static const char *own_advice(
     const Zhurnal__V1__KeptCopy *copy, int64_t due_ms, char text[LINE_SIZE])
 {
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     if (copy->goes_ms == 0) {
         return "an unfinished backup of the node. The node finishes or deletes it by itself";
     }
     (void)snprintf(text, LINE_SIZE, "an older backup. The node deletes it about %.10s%s",
-        moment_text(copy->goes_ms, time),
+        time_text(copy->goes_ms, TIME_AS_SECOND_UTC, time),
         copy->goes_ms > due_ms ? ", which is too late: delete it when there is a newer one, or "
                                  "lower keep under [backup]"
                                : "");
@@ -201,14 +201,14 @@ static const char *scope_text(const Zhurnal__V1__TextsBlocked *block, char text[
 static const char *state_text(
     const struct erasures *erasures, const Zhurnal__V1__Erasure *erasure, char text[CELL_SIZE])
 {
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     struct cluster_erasure progress;
     if (erasure->state == ZHURNAL__V1__ERASURE_STATE__ERASURE_STATE_LIFTED) {
         return "lifted";
     }
     if (!is_act(erasure)) {
         (void)snprintf(text, CELL_SIZE, "blocked; may be erased from %.16s UTC",
-            moment_text(erasure->erasable_at_ms, time));
+            time_text(erasure->erasable_at_ms, TIME_AS_SECOND_UTC, time));
         return text;
     }
     judge(erasures, erasure, &progress);
@@ -216,7 +216,7 @@ static const char *state_text(
         return "complete";
     }
     (void)snprintf(text, CELL_SIZE, "not complete; erased %.10s",
-        moment_text(erasure->erased->recorded_at_ms, time));
+        time_text(erasure->erased->recorded_at_ms, TIME_AS_SECOND_UTC, time));
     return text;
 }
 
@@ -226,7 +226,7 @@ static int show_table(const struct erasures *erasures)
     table_init(&table, ">school\t>block\tblocked\ttexts\t>act\tstate");
     for (size_t i = 0; i < erasures->count; i++) {
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
-        char time[MOMENT_SIZE];
+        char time[TIME_TEXT_SIZE];
         char scope[CELL_SIZE];
         char state[CELL_SIZE];
         char act[CELL_SIZE] = "-";
@@ -234,7 +234,8 @@ static int show_table(const struct erasures *erasures)
             (void)snprintf(act, sizeof act, "%" PRIu64, erasure->erased->index);
         }
         table_add(&table, "%" PRIu64 "\t%" PRIu64 "\t%.10s\t%s\t%s\t%s", erasure->school,
-            erasure->blocked->index, moment_text(erasure->blocked->recorded_at_ms, time),
+            erasure->blocked->index,
+            time_text(erasure->blocked->recorded_at_ms, TIME_AS_SECOND_UTC, time),
             scope_text(erasure->block, scope), act, state_text(erasures, erasure, state));
     }
     int status = table_write(&table, stdout);

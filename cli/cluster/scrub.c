@@ -1,7 +1,9 @@
 /* zhurnalctl scrub: restarts the node of this machine if its log is due for a scrub. The scrub
  * itself is a part of the node's start (node/common/store_scrub.c). */
 #include "base/node_name.h"
-#include "base/wall_clock.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/cluster/own_node.h"
 #include "cli/cluster/scrub_turn.h"
 #include "cli/cluster/survey.h"
@@ -12,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { MS_IN_S = 1000, NS_IN_MS = 1000000, PAUSE_MS = 250, TURN_MAX_S = 3600, WAIT_MAX_S = 86400 };
+enum { PAUSE_MS = 250, TURN_MAX_S = 3600, WAIT_MAX_S = 86400 };
 
 static struct {
     const char *config, *restart;
@@ -33,11 +35,6 @@ struct scene {
     struct error why;     /* Its status is that of scrub_turn_check(). */
     int64_t next_turn_ms;
 };
-
-static int64_t steady_ms(void)
-{
-    return (int64_t)(uv_hrtime() / NS_IN_MS);
-}
 
 static void note(struct scene *scene, const struct scrub_look *look)
 {
@@ -88,7 +85,7 @@ static bool is_due(const struct scene *scene)
 /* Returns EXIT_OK if the node may be restarted now, or is not due. */
 static int await_turn(struct scene *scene)
 {
-    const int64_t end_ms = steady_ms() + (int64_t)given.wait_s * MS_IN_S;
+    const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
     struct error said = {0};
     for (;;) {
         int code = look_around(scene);
@@ -104,7 +101,7 @@ static int await_turn(struct scene *scene)
         }
         const int64_t now_ms = wall_clock_ms();
         const int64_t pause_ms = scene->next_turn_ms > now_ms ? scene->next_turn_ms - now_ms : 0;
-        if (steady_ms() + pause_ms > end_ms) {
+        if ((int64_t)steady_clock_ms() + pause_ms > end_ms) {
             say("the node is due for a scrub, but is not restarted: %s. %s", scene->why.text,
                 scene->why.status == STATUS_BUSY ? "Give it more time with --wait"
                                                  : "See zhurnalctl status");
@@ -140,7 +137,7 @@ static bool run_restart(void)
 /* The command may return before the node has even stopped, so the node's uptime tells. */
 static int await_return(struct scene *scene, int64_t restarted_ms)
 {
-    const int64_t end_ms = steady_ms() + (int64_t)given.wait_s * MS_IN_S;
+    const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
     const uint64_t act = scene->act;
     do {
         int code = look_around(scene);
@@ -148,19 +145,19 @@ static int await_return(struct scene *scene, int64_t restarted_ms)
             return code;
         }
         if (scene->answers && scene->failure.text[0] != '\0' &&
-            scene->uptime_ms < steady_ms() - restarted_ms) {
+            scene->uptime_ms < (int64_t)steady_clock_ms() - restarted_ms) {
             say("the node runs again, but its log is not scrubbed: %s", scene->failure.text);
             return EXIT_REFUSED;
         }
         uv_sleep(PAUSE_MS);
-    } while (steady_ms() < end_ms);
+    } while ((int64_t)steady_clock_ms() < end_ms);
     say("the node has not come back with a scrubbed log: see journalctl -u zhurnald");
     return scene->answers ? EXIT_REFUSED : EXIT_UNREACHABLE;
 }
 
 static int restart(struct scene *scene)
 {
-    const int64_t restarted_ms = steady_ms();
+    const int64_t restarted_ms = (int64_t)steady_clock_ms();
     say("the node is restarted, and scrubs its log. journalctl -fu zhurnald shows how far it is");
     if (!run_restart()) {
         say("the node cannot be restarted: '%s' has failed. Run this as root, or name another "

@@ -1,11 +1,13 @@
 #include "cli/cluster/survey.h"
 
 #include "base/links.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/cluster/own_node.h"
 
 #include <time.h>
 
-enum { PAUSE_MS = 100, MS_IN_S = 1000, NS_IN_MS = 1000000 };
+enum { PAUSE_MS = 100 };
 
 static void forget_answers(struct survey *survey)
 {
@@ -59,7 +61,7 @@ static bool is_pending(
 static void ask(struct survey *survey, const struct survey_patience *patience)
 {
     unsigned count = survey->session.context->endpoint_count;
-    uint64_t begun_ms = uv_hrtime() / NS_IN_MS;
+    uint64_t begun_ms = steady_clock_ms();
     uint64_t committed = 0;
     for (bool first = true;; first = false) {
         ask_all(survey);
@@ -68,7 +70,7 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
             &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
         /* The first round may have waited long for a silent node, while the others went on. */
         bool doubts = first && survey->health.behind > 0;
-        if (!doubts && !is_pending(survey, patience, uv_hrtime() / NS_IN_MS - begun_ms)) {
+        if (!doubts && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);
             health_notice(&survey->health, survey->nodes, count);
             return;

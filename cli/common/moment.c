@@ -1,21 +1,10 @@
 #include "cli/common/moment.h"
 
+#include "base/time/time_units.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
-
-enum { MS_IN_S = 1000, S_IN_MINUTE = 60, S_IN_HOUR = 3600, S_IN_DAY = 86400 };
-
-const char *moment_text(int64_t unix_ms, char text[MOMENT_SIZE])
-{
-    struct tm tm;
-    time_t s = (time_t)(unix_ms / MS_IN_S);
-    if (gmtime_r(&s, &tm) == NULL ||
-        strftime(text, MOMENT_SIZE, "%Y-%m-%d %H:%M:%S UTC", &tm) == 0) {
-        text[0] = '\0';
-    }
-    return text;
-}
 
 /* Moves *text behind a number of exactly so many digits. */
 static bool take_number(const char **text, int digits, int *number)

@@ -1,4 +1,4 @@
-/* Moments as an operator types and reads them. Like all times of zhurnalctl they are in UTC.
+/* Moments as an operator types them. Like all times of zhurnalctl they are in UTC.
  *
  * Threads: one. */
 #ifndef CLI_COMMON_MOMENT_H
@@ -6,11 +6,6 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-
-enum { MOMENT_SIZE = 32 };
-
-/* "2026-12-17 14:03:11 UTC". Returns text. */
-const char *moment_text(int64_t unix_ms, char text[MOMENT_SIZE]);
 
 /* Takes 2026-12-17T14:03, also with seconds, with a space instead of the T, and with +03:00 at the
  * end for another time zone. Times as replay prints them are exact. A moment without seconds is the

@@ -1,7 +1,7 @@
 /* zhurnalctl import: loads a school's lists by documents/import/, or takes a load back. */
 #include "cli/import/import.h"
 
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "cli/import/calls.h"
 #include "cli/import/files.h"
 #include "cli/import/show.h"

@@ -1,5 +1,6 @@
 #include "cli/import/show.h"
 
+#include "base/time/time_text.h"
 #include "cli/common/command.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
@@ -9,7 +10,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { FAULTS_SAID = 20, LINE_SIZE = 8192, MS_IN_SECOND = 1000 };
+enum { FAULTS_SAID = 20, LINE_SIZE = 8192 };
 
 static const char *text_of(const json_t *object, const char *key)
 {
@@ -157,12 +158,8 @@ int import_show_loads(const json_t *loads)
     table_init(&table, "LOAD\tBEGUN (UTC)\tBY\t>NEW PERSONS\t>EVENTS\tSTATE");
     for (size_t i = 0; i < json_array_size(loads); i++) {
         const json_t *load = json_array_get(loads, i);
-        const time_t seconds = (time_t)(strtoull(text_of(load, "load"), NULL, 10) / MS_IN_SECOND);
-        char time[sizeof "2026-09-01 08:30"] = "";
-        struct tm parts;
-        if (gmtime_r(&seconds, &parts) != NULL) {
-            (void)strftime(time, sizeof time, "%Y-%m-%d %H:%M", &parts);
-        }
+        char time[TIME_TEXT_SIZE];
+        (void)time_text(strtoll(text_of(load, "load"), NULL, 10), TIME_AS_MINUTE, time);
         table_add(&table, "%s\t%s\t%s\t%lld\t%lld\t%s", text_of(load, "load"), time,
             text_of(load, "author"), number_of(load, "persons"), number_of(load, "events"),
             json_is_true(json_object_get(load, "finished")) ? "finished" : "interrupted");

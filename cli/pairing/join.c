@@ -1,16 +1,16 @@
 /* zhurnalctl join: waits until the administrator makes this machine a node or a portal. */
-#include "base/duration.h"
 #include "base/endpoint.h"
+#include "base/time/duration.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/pairing/join_door.h"
 #include "cli/pairing/join_machine.h"
 
-#include <uv.h>
-
+#include <arpa/inet.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <sys/socket.h>
 #include <unistd.h>
-
-enum { HOUR_MS = 60 * 60 * 1000, DAY_MS = 24 * HOUR_MS, NS_IN_MS = 1000000 };
 
 static struct join {
     const char *dir, *wait;
@@ -202,12 +202,12 @@ static int take(struct join_door *door, struct bytes message, bool json, struct 
 
 static int wait_and_join(int64_t wait_ms, bool json, struct error *err)
 {
-    const int64_t until_ms = (int64_t)(uv_hrtime() / NS_IN_MS) + wait_ms;
+    const int64_t until_ms = (int64_t)steady_clock_ms() + wait_ms;
     struct buffer message = {0};
     int status = STATUS_OK;
     for (bool again = true; again;) {
         struct join_door door;
-        int64_t left_ms = until_ms - (int64_t)(uv_hrtime() / NS_IN_MS);
+        int64_t left_ms = until_ms - (int64_t)steady_clock_ms();
         status = join_door_open(&door, join.listener, join.context, &join.offer, err);
         if (status != STATUS_OK) {
             break;
@@ -231,9 +231,9 @@ static int wait_and_join(int64_t wait_ms, bool json, struct error *err)
 static int run(const struct context *context, int argc, char **argv)
 {
     struct error err;
-    int64_t wait_ms = HOUR_MS;
+    int64_t wait_ms = MS_IN_HOUR;
     (void)argc, (void)argv;
-    if (join.wait != NULL && (!duration_parse(join.wait, &wait_ms) || wait_ms > DAY_MS)) {
+    if (join.wait != NULL && (!duration_parse(join.wait, &wait_ms) || wait_ms > MS_IN_DAY)) {
         say("--wait is a time of up to a day, such as 10min or 3h, not '%s'", join.wait);
         return EXIT_WRONG_USE;
     }

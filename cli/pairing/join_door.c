@@ -1,6 +1,7 @@
 #include "cli/pairing/join_door.h"
 
-#include "base/wall_clock.h"
+#include "base/time/steady_clock.h"
+#include "base/time/wall_clock.h"
 
 #include <uv.h>
 
@@ -13,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { CALLERS_MAX = 32, NOBODY = 65534, TICK_MS = 1000, NS_IN_MS = 1000000 };
+enum { CALLERS_MAX = 32, NOBODY = 65534, TICK_MS = 1000 };
 
 /* ---- listening ---- */
 
@@ -111,7 +112,7 @@ static void admit(struct doorman *doorman)
     }
     place = place != NULL ? place : &doorman->callers[0];
     pairing_wire_close(&place->wire);
-    *place = (struct caller){.until_ms = uv_hrtime() / NS_IN_MS + PAIRING_HANDSHAKE_MS};
+    *place = (struct caller){.until_ms = steady_clock_ms() + PAIRING_HANDSHAKE_MS};
     if (pairing_wire_open(&place->wire, fd, doorman->context, NULL) != STATUS_OK) {
         pairing_wire_close(&place->wire);
     }
@@ -151,7 +152,7 @@ static struct caller *await_assignment(struct doorman *doorman, struct buffer *a
                 return caller;
             }
             if (status != STATUS_NOT_FOUND ||
-                (!caller->has_offer && uv_hrtime() / NS_IN_MS > caller->until_ms)) {
+                (!caller->has_offer && steady_clock_ms() > caller->until_ms)) {
                 pairing_wire_close(&caller->wire);
                 *caller = (struct caller){.wire = caller->wire};
             }

@@ -2,7 +2,7 @@
 #include "cli/recovery/backup.h"
 
 #include "base/hex.h"
-#include "cli/common/moment.h"
+#include "base/time/time_text.h"
 #include "cli/common/scratch.h"
 
 #include <jansson.h>
@@ -223,7 +223,7 @@ int backup_print(const struct context *context, const struct backup_chain *chain
     const struct backup_files *files)
 {
     const struct backup_head *head = &chain->last->head;
-    char newest[MOMENT_SIZE];
+    char newest[TIME_TEXT_SIZE];
     char digest[2 * SHA256_SIZE + 1];
     if (context->json) {
         return print_json(chain, files);
@@ -232,7 +232,8 @@ int backup_print(const struct context *context, const struct backup_chain *chain
            "the newest entry is of %s\n"
            "digest %s\n",
         chain->last->path, head->last_index, head->sealed ? "encrypted" : "not encrypted",
-        head->newest_ms != 0 ? moment_text(head->newest_ms, newest) : "no time: there is none",
+        head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, newest)
+                             : "no time: there is none",
         hex_encode(head->digest, SHA256_SIZE, digest));
     backup_print_links(chain);
     backup_files_print(files);

@@ -1,7 +1,7 @@
 #include "cli/recovery/backup_find.h"
 
+#include "base/time/time_text.h"
 #include "cli/common/command.h"
-#include "cli/common/moment.h"
 #include "storage/chain/backup_name.h"
 #include "storage/files/blob.h"
 
@@ -49,9 +49,9 @@ static bool is_further(const struct backup_link *link, const struct backup_link 
     return other->is_cut && !link->is_cut;
 }
 
-static const char *newest_entry(const struct backup_head *head, char text[MOMENT_SIZE])
+static const char *newest_entry(const struct backup_head *head, char text[TIME_TEXT_SIZE])
 {
-    return head->newest_ms != 0 ? moment_text(head->newest_ms, text) : "no time";
+    return head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, text) : "no time";
 }
 
 /* Why `other` is no link of the chain that ends with `last`. */
@@ -97,7 +97,7 @@ static const struct backup_link *furthest_whole(
 
 static void say_what_is_left(struct backup_chain *chain)
 {
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     const struct backup_head *wanted = &chain->last->head;
     const struct backup_link *left = furthest_whole(&chain->catalogue, wanted);
     if (left == NULL) {
@@ -185,7 +185,7 @@ static const struct backup_link *before_gap(
 
 static void say_missing(struct backup_chain *chain)
 {
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     char name[BACKUP_NAME_SIZE] = "";
     const struct backup_link *after = chain->broken;
     const struct backup_previous *missing = &after->head.previous;
@@ -198,8 +198,8 @@ static void say_missing(struct backup_chain *chain)
     say("link %" PRIu32 " of %" PRIu64 " of the chain is missing: the %s of %s, up to index "
         "%" PRIu64 ", which comes before %s",
         missing->links, (uint64_t)chain->last->head.previous.links + 1,
-        is_full ? "full backup" : "increment", moment_text(missing->made_at_ms, time),
-        missing->last_index, after->path);
+        is_full ? "full backup" : "increment",
+        time_text(missing->made_at_ms, TIME_AS_SECOND_UTC, time), missing->last_index, after->path);
     if (backup_name_time(after->head.node, name_in(after->path)) != 0) {
         say("its name is %s", name);
         say_about_name(after, name);
@@ -208,7 +208,7 @@ static void say_missing(struct backup_chain *chain)
         say("missing links before it: %" PRIu32 ", back to %s", more, before->path);
     } else if (more > 0) {
         say("missing links before it: %" PRIu32 ", with the full backup of %s", more,
-            moment_text(missing->full_made_at_ms, time));
+            time_text(missing->full_made_at_ms, TIME_AS_SECOND_UTC, time));
     }
     say("put it beside the others, or name it too");
     say_what_is_left(chain);

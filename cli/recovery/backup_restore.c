@@ -6,7 +6,8 @@
  */
 #include "base/file.h"
 #include "base/hex.h"
-#include "base/wall_clock.h"
+#include "base/time/time_text.h"
+#include "base/time/wall_clock.h"
 #include "cli/common/moment.h"
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
@@ -61,7 +62,7 @@ static int look_at(void *arg, const struct record *records, size_t count, struct
 static int choose_place(struct error *err)
 {
     const struct backup_until *found = &restore.by_time;
-    char time[MOMENT_SIZE];
+    char time[TIME_TEXT_SIZE];
     if (found->count == 0) {
         return error_set(err, STATUS_NOT_FOUND, "%s has no entry of %s or before",
             restore.chain.last->path, restore.options->until);
@@ -74,7 +75,7 @@ static int choose_place(struct error *err)
         restore.options->until);
     for (unsigned i = 0; i < found->count; i++) {
         say("  --until %-10" PRIu64 "  the newest entry is of %s", found->places[i].index,
-            moment_text(found->places[i].time_ms, time));
+            time_text(found->places[i].time_ms, TIME_AS_SECOND_UTC, time));
     }
     return error_set(err, STATUS_INVALID, "choose one of these indexes");
 }
@@ -216,14 +217,14 @@ static int mark_as_copy(bool is_copy, struct error *err)
 
 static int make_site(const struct backup_head *head, struct error *err)
 {
-    static char why[2 * MOMENT_SIZE + 64];
-    char made[MOMENT_SIZE];
+    static char why[2 * TIME_TEXT_SIZE + 64];
+    char made[TIME_TEXT_SIZE];
     const struct backup_options *options = restore.options;
     struct state_identity identity = {.epoch = new_epoch_number(head->epoch, wall_clock_ms()),
         .node = options->node,
         .group = head->group};
     (void)snprintf(why, sizeof why, "restored from the backup of %s, up to index %" PRIu64,
-        moment_text(head->made_at_ms, made), restore.until);
+        time_text(head->made_at_ms, TIME_AS_SECOND_UTC, made), restore.until);
     restore.alone = (struct new_epoch){.node = identity.node,
         .epoch = identity.epoch,
         .term = head->last_term + 1,

@@ -1,10 +1,10 @@
 /* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
  * the end of its log. */
 #include "base/hex.h"
+#include "base/time/time_text.h"
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
-#include "base/wall_clock.h"
 #include "cli/common/command.h"
-#include "cli/common/moment.h"
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/stopped.h"
 #include "journal/entry/entry.h"
@@ -84,8 +84,8 @@ static int look(struct found *found, struct error *err)
 
 static void explain(const struct found *found)
 {
-    char certain[MOMENT_SIZE];
-    char newest[MOMENT_SIZE];
+    char certain[TIME_TEXT_SIZE];
+    char newest[TIME_TEXT_SIZE];
     const struct log_bounds *bounds = &found->bounds;
     printf("%s is the data of node %" PRIx64 ". ", recover.data, recover.node.state.identity.node);
     if (found->other_voters > 0) {
@@ -94,11 +94,12 @@ static void explain(const struct found *found)
         printf("No other member votes.\n\n");
     }
     printf("Certain:     records 1 to %" PRIu64 ". The last entry is of %s.\n", bounds->committed,
-        moment_text(found->certain_ms, certain));
+        time_text(found->certain_ms, TIME_AS_SECOND_UTC, certain));
     if (bounds->last_index > bounds->committed) {
         printf("Kept too:    records %" PRIu64 " to %" PRIu64 ". The last entry is of %s.\n"
                "             Nobody knows any more if they were confirmed to their writers.\n",
-            bounds->committed + 1, bounds->last_index, moment_text(found->newest_ms, newest));
+            bounds->committed + 1, bounds->last_index,
+            time_text(found->newest_ms, TIME_AS_SECOND_UTC, newest));
     }
     if (stopped_in_doubt(&recover.node)) {
         printf(

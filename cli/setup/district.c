@@ -1,6 +1,8 @@
 #include "cli/setup/district.h"
 
 #include "base/file.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/common/text_buffer.h"
 #include "rpc/cluster_health/health.h"
 
@@ -10,7 +12,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-enum { PAUSE_MS = 100, NS_IN_S = 1000000000 };
+enum { PAUSE_MS = 100 };
 
 const char *district_path(
     const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE])
@@ -143,9 +145,9 @@ int district_begin_at(struct district_directory *district, const char *address)
 
 int district_await_leader(struct district_directory *district)
 {
-    const uint64_t until_ns = uv_hrtime() + district->context.timeout_s * NS_IN_S;
+    const uint64_t until_ns = steady_clock_ns() + district->context.timeout_s * NS_IN_S;
     while (!leader_look(&district->cluster)) {
-        if (uv_hrtime() > until_ns) {
+        if (steady_clock_ns() > until_ns) {
             return leader_say_silence(&district->cluster);
         }
         uv_sleep(PAUSE_MS);

@@ -1,9 +1,11 @@
 /* Sends a change of the membership to the leader. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/setup/member.h"
 
 #include <string.h>
 
-enum { MS_IN_S = 1000, NS_IN_MS = 1000000, PAUSE_MS = 200 };
+enum { PAUSE_MS = 200 };
 
 /* True if the cluster is as the request wants it: an earlier attempt was recorded. */
 static bool is_done(
@@ -36,11 +38,11 @@ static bool is_judged(enum grpc_code code)
 
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request)
 {
-    uint64_t until_ms = uv_hrtime() / NS_IN_MS + cluster->context.timeout_s * MS_IN_S;
+    uint64_t until_ms = steady_clock_ms() + cluster->context.timeout_s * MS_IN_S;
     struct outcome outcome = outcome_of(&request->base);
     for (bool again = false;; again = true) {
         struct rpc_answer answer = {.code = GRPC_UNAVAILABLE};
-        bool late = uv_hrtime() / NS_IN_MS >= until_ms;
+        bool late = steady_clock_ms() >= until_ms;
         if (!leader_look(cluster)) {
             if (late) {
                 int silent = leader_say_silence(cluster);

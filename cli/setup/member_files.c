@@ -1,6 +1,8 @@
 /* Keeps `member remove` and `member replace` from taking away copies of files that the other voters
  * still need. A successor votes before it has the files, so it does not count. */
 #include "base/node_name.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
 #include "storage/members.h"
@@ -8,7 +10,7 @@
 
 #include <inttypes.h>
 
-enum { PAUSE_MS = 500, NS_IN_MS = 1000000, MS_IN_S = 1000 };
+enum { PAUSE_MS = 500 };
 /* A node notices a missing file a moment after it has applied the entry that names it. */
 enum { GOOD_LOOKS = 2 };
 /* A member that misses one question may only be busy. */
@@ -27,11 +29,6 @@ struct census {
     unsigned voters, complete;
     uint64_t missing;
 };
-
-static uint64_t now_ms(void)
-{
-    return uv_hrtime() / NS_IN_MS;
-}
 
 /* A leader that does not know the call has no files. If it cannot answer now, it may have some. */
 static bool may_have_files(const struct leaving *l)
@@ -109,7 +106,7 @@ static bool is_alive(const struct leaving *l, const char *address)
 /* Waits as long as the others make progress, and for --timeout after that. */
 static int await_copies(const struct leaving *l)
 {
-    uint64_t moved_ms = now_ms();
+    uint64_t moved_ms = steady_clock_ms();
     uint64_t fewest = UINT64_MAX;
     bool has_said = false;
     for (unsigned good = 0;; uv_sleep(PAUSE_MS)) {
@@ -120,9 +117,9 @@ static int await_copies(const struct leaving *l)
         }
         if (census.missing < fewest) {
             fewest = census.missing;
-            moved_ms = now_ms();
+            moved_ms = steady_clock_ms();
         }
-        if (good == 0 && now_ms() - moved_ms > l->cluster->context.timeout_s * MS_IN_S) {
+        if (good == 0 && steady_clock_ms() - moved_ms > l->cluster->context.timeout_s * MS_IN_S) {
             break;
         }
         if (good == 0 && !has_said) {
@@ -141,8 +138,8 @@ static int await_files(
     struct leader_search *cluster, uint64_t node, bool is_replaced, uint64_t successor)
 {
     char name[NODE_NAME_SIZE];
-    for (uint64_t begun_ms = now_ms(); !leader_look(cluster); uv_sleep(PAUSE_MS)) {
-        if (now_ms() - begun_ms >= cluster->context.timeout_s * MS_IN_S) {
+    for (uint64_t begun_ms = steady_clock_ms(); !leader_look(cluster); uv_sleep(PAUSE_MS)) {
+        if (steady_clock_ms() - begun_ms >= cluster->context.timeout_s * MS_IN_S) {
             return leader_say_silence(cluster);
         }
     }

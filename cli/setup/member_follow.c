@@ -1,12 +1,14 @@
 /* Shows how a new node copies the log and gets its vote. */
 #include "base/node_name.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
 
 #include <stdio.h>
 #include <unistd.h>
 
-enum { PAUSE_MS = 500, NS_IN_MS = 1000000, MS_IN_S = 1000, HINT_MS = 3000, GOES_ON = -1 };
+enum { PAUSE_MS = 500, HINT_MS = 3000, GOES_ON = -1 };
 enum { SILENT_LOOKS_MAX = 10 };
 enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* Without any progress. */
 
@@ -25,11 +27,6 @@ struct following {
     unsigned silent_looks; /* In a row, since it votes. It may only be busy. */
     uint32_t files_left;   /* So many files of homework it lacked at the last look. */
 };
-
-static uint64_t now_ms(void)
-{
-    return uv_hrtime() / NS_IN_MS;
-}
 
 void member_print_all(const struct leader_search *cluster)
 {
@@ -63,12 +60,12 @@ static void note_copy(struct following *f, const Zhurnal__V1__GroupStatus *its)
     static const double BYTES_IN_MB = 1e6;
     if (!f->seen) {
         f->seen = true;
-        f->seen_ms = now_ms();
+        f->seen_ms = steady_clock_ms();
         f->first_bytes = its->log_bytes;
     }
     if (its->stored_index > f->copied) {
         f->copied = its->stored_index;
-        f->moved_ms = now_ms();
+        f->moved_ms = steady_clock_ms();
         uint64_t took_ms = f->moved_ms - f->seen_ms;
         double grown = (double)(its->log_bytes - f->first_bytes) / BYTES_IN_MB;
         f->rate = took_ms >= PAUSE_MS ? grown * MS_IN_S / (double)took_ms : 0;
@@ -86,7 +83,7 @@ static void look_at_new_node(struct following *f, const Zhurnal__V1__MemberStatu
         note_copy(f, its->groups[0]);
         f->copied = f->copied < f->total ? f->copied : f->total;
         print_progress(f, false);
-    } else if (!f->is_paired && !f->hinted && now_ms() - f->begun_ms >= HINT_MS) {
+    } else if (!f->is_paired && !f->hinted && steady_clock_ms() - f->begun_ms >= HINT_MS) {
         f->hinted = true;
         printf("Waiting for %s at %s. If it is not started yet: zhurnald --join %s --node %s\n"
                "If it shall not come: zhurnalctl member remove %s\n",
@@ -109,7 +106,7 @@ static bool fetches_files(struct following *f, const Zhurnal__V1__MemberStatus *
     f->silent_looks = its != NULL ? 0 : f->silent_looks + 1;
     if (fetches && files->missing != f->files_left) {
         f->files_left = files->missing;
-        f->moved_ms = now_ms();
+        f->moved_ms = steady_clock_ms();
         if (f->terminal) {
             printf("\r%s votes, and fetches the files of homework: %" PRIu32 " left\033[K", f->name,
                 f->files_left);
@@ -197,18 +194,18 @@ static int look(struct following *f)
     }
     if (is_done && !f->is_paired) {
         /* A new node with a short log votes at once, and may be too busy for the first question. */
-        return now_ms() - f->begun_ms < HINT_MS ? GOES_ON : refuse_dead(f, member);
+        return steady_clock_ms() - f->begun_ms < HINT_MS ? GOES_ON : refuse_dead(f, member);
     }
     look_at_new_node(f, member);
-    bool is_late = now_ms() - f->begun_ms > cluster->context.timeout_s * MS_IN_S;
+    bool is_late = steady_clock_ms() - f->begun_ms > cluster->context.timeout_s * MS_IN_S;
     return f->is_paired && !f->seen && is_late ? give_up_paired(f, member) : GOES_ON;
 }
 
 static int follow(struct following *f)
 {
     f->terminal = isatty(STDOUT_FILENO) == 1;
-    f->begun_ms = f->moved_ms = now_ms();
-    while (now_ms() - f->moved_ms < PATIENCE_MS) {
+    f->begun_ms = f->moved_ms = steady_clock_ms();
+    while (steady_clock_ms() - f->moved_ms < PATIENCE_MS) {
         int code = leader_look(f->cluster) ? look(f) : GOES_ON;
         if (code != GOES_ON) {
             return code;

@@ -1,6 +1,7 @@
 /* Shows the members. */
 #include "base/hex.h"
 #include "base/node_name.h"
+#include "base/time/time_text.h"
 #include "cli/common/table.h"
 #include "cli/setup/member.h"
 #include "proto/codec/json.h"
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-enum { DATE_SIZE = 16, TEXT_SIZE = 32, MS_IN_S = 1000 };
+enum { TEXT_SIZE = 32 };
 
 /* What is shown of one member. */
 struct row {
@@ -62,12 +63,9 @@ static void fill(struct leader_search *cluster, struct row *row)
     rpc_answer_deinit(&answer);
 }
 
-static const char *day_of(int64_t ms, char date[DATE_SIZE])
+static const char *day_of(int64_t ms, char date[TIME_TEXT_SIZE])
 {
-    struct tm tm;
-    const time_t at = (time_t)(ms / MS_IN_S);
-    bool known = ms > 0 && gmtime_r(&at, &tm) != NULL;
-    return known && strftime(date, DATE_SIZE, "%Y-%m-%d", &tm) > 0 ? date : "-";
+    return ms > 0 ? time_text(ms, TIME_AS_DAY, date) : "-";
 }
 
 static const char *size_of(uint64_t bytes, char text[TEXT_SIZE])
@@ -80,7 +78,7 @@ static const char *size_of(uint64_t bytes, char text[TEXT_SIZE])
 static void add_row(struct cli_table *table, const struct row *row)
 {
     char name[NODE_NAME_SIZE];
-    char date[DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     char size[TEXT_SIZE];
     if (!row->answers) {
         table_add(table, "%s\t%s\t%s\t-\tno answer", node_name(row->member->node, name),
@@ -96,7 +94,7 @@ static void add_row(struct cli_table *table, const struct row *row)
 static int print_json(const struct row *row)
 {
     char id[HEX_ID_SIZE];
-    char date[DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     (void)snprintf(id, sizeof id, "%" PRIx64, row->member->node);
     json_t *line = json_pack("{ss ss ss sb}", "node", id, "address", row->member->address, "role",
         row->role, "answers", row->answers);

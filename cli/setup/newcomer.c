@@ -1,7 +1,8 @@
 #include "cli/setup/newcomer.h"
 
 #include "base/endpoint.h"
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/common/text_buffer.h"
 #include "proto/codec/guard.h"
 
@@ -18,7 +19,6 @@
 enum {
     CONNECT_S = 5,
     OFFER_MAX = 4096,
-    MS_IN_S = 1000,
     /* The nodes need clocks that agree as node/group/clock.h says. This computer's clock only dates
      * the certificates and the orders. */
     MACHINES_APART_MS = 2 * MS_IN_S,

@@ -1,6 +1,8 @@
 /* The entries that school add records itself. */
 #include "base/integer.h"
-#include "base/wall_clock.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/setup/school.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
@@ -8,7 +10,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { PAUSE_MS = 200, NS_IN_S = 1000000000 };
+enum { PAUSE_MS = 200 };
 
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE])
 {
@@ -25,7 +27,7 @@ static int call_as(const struct district_directory *district, const char *caller
     struct context context = district->cluster.context;
     struct cli_session session;
     struct outcome outcome = outcome_of(request);
-    const uint64_t until_ns = uv_hrtime() + context.timeout_s * NS_IN_S;
+    const uint64_t until_ns = steady_clock_ns() + context.timeout_s * NS_IN_S;
     context.as = caller;
     int code = session_open(&session, &context);
     if (code != EXIT_OK) {
@@ -33,7 +35,7 @@ static int call_as(const struct district_directory *district, const char *caller
     }
     session.current = district->cluster.leader;
     while (session_call_again(&session, call, request, &outcome, answer) == GRPC_UNAVAILABLE &&
-        uv_hrtime() < until_ns) {
+        steady_clock_ns() < until_ns) {
         rpc_answer_deinit(answer);
         uv_sleep(PAUSE_MS);
     }

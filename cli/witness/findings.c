@@ -1,13 +1,14 @@
 #include "cli/witness/findings.h"
 
-#include "cli/common/moment.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "cli/common/text.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
-enum { MS_IN_S = 1000, LINE_SIZE = 2 * WITNESS_PATH_SIZE };
+enum { LINE_SIZE = 2 * WITNESS_PATH_SIZE };
 
 static const char *const WORDS[] = {[FINDING_OK] = "OK",
     [FINDING_WARNING] = "WARNING",
@@ -49,10 +50,11 @@ void findings_add(struct findings *findings, enum finding_level level, const cha
 
 /* ---- a school ---- */
 
-static const char *when(int64_t seconds, char text[MOMENT_SIZE])
+static const char *when(int64_t seconds, char text[TIME_TEXT_SIZE])
 {
-    return seconds > 0 && seconds < INT64_MAX / MS_IN_S ? moment_text(seconds * MS_IN_S, text)
-                                                        : "an unknown time";
+    return seconds > 0 && seconds < INT64_MAX / MS_IN_S
+        ? time_text(seconds * MS_IN_S, TIME_AS_SECOND_UTC, text)
+        : "an unknown time";
 }
 
 static void add_open_case(struct findings *findings, const char *dir,
@@ -60,8 +62,8 @@ static void add_open_case(struct findings *findings, const char *dir,
 {
     const struct witness_alarm *alarm = &one->alarm;
     uint64_t school = alarm->shown.school;
-    char seen[MOMENT_SIZE];
-    char raised[MOMENT_SIZE];
+    char seen[TIME_TEXT_SIZE];
+    char raised[TIME_TEXT_SIZE];
     char what[LINE_SIZE];
     if (alarm->word == WITNESS_CHANGED) {
         (void)snprintf(what, sizeof what,
@@ -118,7 +120,7 @@ static void add_json(struct findings *findings, uint64_t school, const struct wi
 static void add_look(struct findings *findings, const char *dir, uint64_t school,
     const struct witness_school *kept, const struct witness_finding *look)
 {
-    char since[MOMENT_SIZE];
+    char since[TIME_TEXT_SIZE];
     uint64_t held = kept->held.checkpoint.size;
     if (witness_school_alarm(kept) != NULL) {
         findings_add(findings, FINDING_CRITICAL,
@@ -159,7 +161,7 @@ void findings_add_school(struct findings *findings, const char *dir, uint64_t sc
     add_look(findings, dir, school, kept, look);
     for (size_t i = 0; i < kept->case_count; i++) {
         const struct witness_case *one = &kept->cases[i];
-        char accepted[MOMENT_SIZE];
+        char accepted[TIME_TEXT_SIZE];
         if (one->accepted != 0) {
             findings_add(findings, FINDING_OK,
                 "school %" PRIu64 ": case %u (%s, entry %" PRIu64 ") was accepted on %s", school,

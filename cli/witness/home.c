@@ -2,7 +2,8 @@
 
 #include "base/directory.h"
 #include "base/file.h"
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/common/text_buffer.h"
 #include "proto/proof/proof_text.h"
 #include "proto/proof/witness_files.h"
@@ -18,7 +19,6 @@
 #define LOG_KEYS    "log.pub"
 
 enum {
-    MS_IN_S = 1000,
     FILE_MAX = 64 << 10,
     /* A last look that is further ahead had a wrong clock, and no node took its statement. */
     AHEAD_SECONDS = 600,

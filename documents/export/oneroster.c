@@ -6,7 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { YEAR = 10000, MONTH = 100, LAST_DAY = 99991231, PROPERTY_SIZE = 64 };
+enum { LAST_DAY = 99991231, PROPERTY_SIZE = 64 };
 
 #define COMMON "sourcedId,status,dateLastModified,"
 
@@ -85,8 +85,8 @@ static void put_field(const struct oneroster_field *field, FILE *out)
     } else if (field->number != 0) {
         (void)fprintf(out, "%" PRIu64, field->number);
     } else if (field->day != 0) {
-        (void)fprintf(out, "%04" PRIu32 "-%02" PRIu32 "-%02" PRIu32, field->day / YEAR,
-            field->day / MONTH % MONTH, field->day % MONTH);
+        char date[CIVIL_DAY_TEXT_SIZE];
+        (void)fputs(civil_day_text(field->day, date), out);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "base/civil_day.h"
 #include "base/integer.h"
 #include "base/sha256.h"
+#include "base/time/time_units.h"
 #include "documents/import/columns.h"
 #include "documents/import/marks/marks.h"
 #include "documents/import/steps.h"
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MS_IN_DAY = 24 * 3600 * 1000, MOSCOW_MS = 3 * 3600 * 1000 };
+enum { MOSCOW_MS = 3 * 3600 * 1000 };
 
 /* All that exists before the first allocation can fail. */
 struct whole {

@@ -1,11 +1,12 @@
 /* Registers people and corrects their names, a family at a time. At the end it says who is missing
  * from the files, and for whom nothing changes. */
+#include "base/civil_day.h"
 #include "documents/import/steps.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-enum { YEAR = 10000, MONTH = 100 };
+enum { YEAR = 10000 };
 
 /* ---- names ---- */
 
@@ -16,9 +17,8 @@ static void texts_of(
     texts[LIKE_SURNAME] = person->name.surname;
     texts[LIKE_GIVEN] = person->name.given;
     texts[LIKE_PATRONYMIC] = person->name.patronymic;
-    texts[LIKE_BORN] = born == 0 ? ""
-                                 : job_format(l, "%04" PRIu32 "-%02" PRIu32 "-%02" PRIu32,
-                                       born / YEAR, born / MONTH % MONTH, born % MONTH);
+    char date[CIVIL_DAY_TEXT_SIZE];
+    texts[LIKE_BORN] = born == 0 ? "" : job_format(l, "%s", civil_day_text(born, date));
 }
 
 static const char *held_text(const Zhurnal__V1__Person *held, unsigned part)

@@ -4,6 +4,7 @@
  * such a level keeps its short text: the usual days of the week, without numbers, times or changes.
  */
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "documents/paper/job.h"
 #include "proto/words/words.h"
 
@@ -11,7 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LEVEL_OF_HOURS = 10, LAST_WEEKDAY = 7, HOUR_MINUTES = 60, COLUMNS = 5 };
+enum { LEVEL_OF_HOURS = 10, LAST_WEEKDAY = 7, COLUMNS = 5 };
 
 /* Of the short text: a lesson of the timetable, of the journal, or of both. */
 struct line {
@@ -230,8 +231,8 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
         html_format(html, "%" PRIu32 ".", hour->slot);
     }
     if (hour->to_minute != 0 && !hour->cancelled) {
-        html_format(html, " %" PRIu32 ":%02" PRIu32, hour->from_minute / HOUR_MINUTES,
-            hour->from_minute % HOUR_MINUTES);
+        html_format(html, " %" PRIu32 ":%02" PRIu32, hour->from_minute / MINUTES_IN_HOUR,
+            hour->from_minute % MINUTES_IN_HOUR);
     }
     html_end(html, "td");
     html_put(html, "td", "subject", hour->subject_name);

@@ -1,5 +1,6 @@
 /* The school as GetSchool describes it, in the year that the paper is about. */
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "documents/paper/job.h"
 
 #include <inttypes.h>
@@ -47,10 +48,9 @@ static const Zhurnal__V1__SchoolYearOpened *year_of_day(const struct paper *pape
 
 static uint32_t today(const struct paper *paper)
 {
-    enum { DAY_MS = 24 * 3600 * 1000, MINUTE_MS = 60000 };
     int64_t now_ms = paper->options.now_ms;
-    int64_t local_ms = now_ms + (int64_t)paper_school_offset(paper, now_ms) * MINUTE_MS;
-    return civil_day_of_number(local_ms / DAY_MS);
+    int64_t local_ms = now_ms + (int64_t)paper_school_offset(paper, now_ms) * MS_IN_MINUTE;
+    return civil_day_of_number(local_ms / MS_IN_DAY);
 }
 
 static int take_school(struct paper *paper, const ProtobufCMessage *reply, struct error *err)

@@ -1,6 +1,7 @@
 /* A spreadsheet keeps a date as a number of days, and a time as a part of a day. Only the format of
  * the cell tells them from other numbers. */
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "documents/tables/reader.h"
 
 #include <ctype.h>
@@ -9,7 +10,6 @@
 #include <string.h>
 
 enum {
-    MINUTES_IN_DAY = 24 * 60,
     DAYS_TO_1970 = 25569,              /* Excel's number of 1 January 1970. */
     DAYS_TO_1904 = 1462,               /* Between the two systems of dates. */
     FIRST_RIGHT_DAY = 61,              /* Excel believes in 29 February 1900. */
@@ -54,8 +54,8 @@ static const char *write_moment(uint32_t day, unsigned minutes, char out[CELL_NU
 {
     int size = 0;
     if (day != 0) {
-        size = snprintf(
-            out, CELL_NUMBER_SIZE, "%04u-%02u-%02u", day / 10000, day / 100 % 100, day % 100);
+        char date[CIVIL_DAY_TEXT_SIZE];
+        size = snprintf(out, CELL_NUMBER_SIZE, "%s", civil_day_text(day, date));
     }
     if (day == 0 || minutes != 0) {
         (void)snprintf(out + size, CELL_NUMBER_SIZE - (size_t)size, "%s%02u:%02u",

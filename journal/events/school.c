@@ -1,4 +1,5 @@
 /* The school itself, its years and periods, its calendar and its bells. */
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -8,7 +9,6 @@
 #include "journal/rules/references.h"
 
 enum {
-    MINUTES_IN_DAY = 24 * 60,
     OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
     OFFSET_MAX = 14 * 60,
     POLICY_DAYS_MAX = 366,

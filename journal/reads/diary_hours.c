@@ -1,6 +1,7 @@
 #include "journal/reads/diary_hours.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/reads/shared/schedule.h"
@@ -11,8 +12,6 @@
 enum {
     BACK_DAYS = 28,   /* So far the lesson before an hour is sought. */
     AHEAD_DAYS = 120, /* So far the next school day is sought: the summer is shorter. */
-    MINUTE_MS = 60 * 1000,
-    DAY_MINUTES = 24 * 60,
 };
 
 typedef Zhurnal__V1__DiaryHour Hour;
@@ -56,11 +55,12 @@ static void put_times(struct hours *h, const struct fact *opened, Hour *hour)
     if (rung.to_minute == 0) {
         return;
     }
-    int64_t local_ms = (civil_day_number(hour->day) * DAY_MINUTES + rung.from_minute) * MINUTE_MS;
+    int64_t local_ms =
+        (civil_day_number(hour->day) * MINUTES_IN_DAY + rung.from_minute) * MS_IN_MINUTE;
     hour->from_minute = rung.from_minute;
     hour->to_minute = rung.to_minute;
     hour->begins_at_ms =
-        local_ms - (int64_t)deadlines_offset_minutes(&h->source->facts, local_ms) * MINUTE_MS;
+        local_ms - (int64_t)deadlines_offset_minutes(&h->source->facts, local_ms) * MS_IN_MINUTE;
 }
 
 static void put_moves(const struct schedule_lesson *lesson, Hour *hour)

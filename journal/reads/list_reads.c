@@ -1,5 +1,6 @@
 #include "journal/reads/list_reads.h"
 
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -11,8 +12,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-
-enum { HOUR_MS = 60 * 60 * 1000 };
 
 typedef Zhurnal__Peer__V1__ScanReadsRequest scan_filter;
 
@@ -104,7 +103,7 @@ static bool add_id(struct source *source, scan_filter *filter, uint64_t id)
         !add_pages(source, filter, id, NULL)) {
         return false;
     }
-    school->from_ms = person.count > 0 ? person.at[0].recorded_at_ms / HOUR_MS * HOUR_MS : 0;
+    school->from_ms = person.count > 0 ? person.at[0].recorded_at_ms / MS_IN_HOUR * MS_IN_HOUR : 0;
     const struct fact_list moves = stored(source, ROW_PUPIL, id);
     bool ok = true;
     for (size_t i = 0; ok && i < moves.count; i++) {

@@ -1,6 +1,7 @@
 #include "journal/reports/fill.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/journal.h"
@@ -18,8 +19,6 @@
 enum {
     ENTRY_DRAFT = 1,
     DRAFT_SCHOOL = 2,
-    MS_IN_MINUTE = 60 * 1000,
-    S_IN_DAY = 24 * 60 * 60,
 };
 
 /* ---- failures ---- */
@@ -195,16 +194,16 @@ uint64_t fill_next(const struct fill *fill)
 /* 20261123140511 in the school's time; 0 stays 0. */
 static int64_t moment_of(int64_t ms, int64_t offset_minutes)
 {
-    enum { MS_IN_S = 1000, HOUR_S = 3600, MINUTE_S = 60, FIELD = 100 };
+    enum { FIELD = 100 };
     if (ms <= 0) {
         return 0;
     }
     int64_t s = (ms + offset_minutes * MS_IN_MINUTE) / MS_IN_S;
     int64_t of_day = s % S_IN_DAY;
     int64_t moment = civil_day_of_number(s / S_IN_DAY);
-    moment = moment * FIELD + of_day / HOUR_S;
-    moment = moment * FIELD + of_day / MINUTE_S % MINUTE_S;
-    return moment * FIELD + of_day % MINUTE_S;
+    moment = moment * FIELD + of_day / S_IN_HOUR;
+    moment = moment * FIELD + of_day / S_IN_MINUTE % MINUTES_IN_HOUR;
+    return moment * FIELD + of_day % S_IN_MINUTE;
 }
 
 static void bind_text(sqlite3_stmt *statement, int column, const char *text)

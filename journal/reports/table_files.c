@@ -1,5 +1,7 @@
 #include "journal/reports/table_files.h"
 
+#include "base/time/time_units.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +19,7 @@
 #define PREFIX "reports-"
 #define USE    "-use"
 
-enum { MS_IN_S = 1000, DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
+enum { DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
 
 /* ---- one school ---- */
 

@@ -1,12 +1,11 @@
 #include "journal/rules/deadlines.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 
 enum {
-    MS_IN_MINUTE = 60 * 1000,
-    MINUTES_IN_DAY = 24 * 60,
     NOON = 12 * 60,
     DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
     /* The regulation's own, in force where a school says nothing. */
@@ -15,8 +14,6 @@ enum {
     MARKS_MINIMUM = 3,
     FIRST_SENIOR_GRADE = 10,
 };
-
-#define MS_IN_DAY ((int64_t)MINUTES_IN_DAY * MS_IN_MINUTE)
 
 /* ---- the school's time ---- */
 

@@ -1,9 +1,10 @@
 #include "journal/rules/legal_days.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/erasure/blocks.h"
 
-enum { SATURDAY = 6, DAY_MS = 24 * 60 * 60 * 1000, MONTH_AND_DAY = 10000 };
+enum { SATURDAY = 6, MONTH_AND_DAY = 10000 };
 
 /* The holidays are those of the Labour Code, article 112. */
 static bool is_working_day(uint32_t day)
@@ -39,7 +40,7 @@ struct legal_days legal_days_of(
     if (reason != ZHURNAL__V1__ERASURE_REASON__ERASURE_REASON_UNLAWFUL) {
         due = received + LEGAL_ERASURE_DAYS;
     }
-    const int64_t first_possible = received + BLOCKS_WAIT_MS / DAY_MS;
+    const int64_t first_possible = received + BLOCKS_WAIT_MS / MS_IN_DAY;
     const int64_t act_due = due - LEGAL_CLEANING_DAYS;
     return (struct legal_days){.due = civil_day_of_number(due),
         .act_due = civil_day_of_number(act_due > first_possible ? act_due : first_possible)};

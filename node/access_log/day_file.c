@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "base/file.h"
+#include "base/time/time_units.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -17,7 +18,7 @@ enum { PIECE_SIZE = 64 << 10, DAY_DIGITS = 8, DECIMAL = 10, PRIVATE = 0600 };
 
 uint32_t day_file_day(int64_t time_ms)
 {
-    return civil_day_of_number(time_ms / READ_LINE_DAY_MS);
+    return civil_day_of_number(time_ms / MS_IN_DAY);
 }
 
 bool day_file_path(

@@ -1,10 +1,11 @@
 #include "node/access_log/findings.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 
 #include <stdlib.h>
 
-enum { PLACES = 8192, FIRST_ROOM = 64, MINUTE_MS = 60000, OFFSET_MAX_MINUTES = 24 * 60 };
+enum { PLACES = 8192, FIRST_ROOM = 64, OFFSET_MAX_MINUTES = 24 * 60 };
 static_assert(PLACES >= 2 * FOUND_GROUPS_MAX, "the hash table is at most half full");
 
 typedef Zhurnal__Peer__V1__ScanReadsRequest scan_filter;
@@ -178,8 +179,8 @@ static struct found_read *add_to_summary(struct found_reads *found, const struct
         row->line = *line;
         row->hash = read_line_hash(line);
     }
-    int64_t local_ms = line->time_ms + (int64_t)found->filter->utc_offset_minutes * MINUTE_MS;
-    note_day(row, local_ms > 0 ? local_ms / READ_LINE_DAY_MS : 0);
+    int64_t local_ms = line->time_ms + (int64_t)found->filter->utc_offset_minutes * MS_IN_MINUTE;
+    note_day(row, local_ms > 0 ? local_ms / MS_IN_DAY : 0);
     return row;
 }
 

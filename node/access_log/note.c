@@ -1,6 +1,7 @@
 /* Turns an answer into lines. The server tells of every call, so a call is recorded unless it is
  * named here as one that gives out nothing of a school. */
 #include "base/integer.h"
+#include "base/time/time_units.h"
 #include "journal/reports/catalogue.h"
 #include "node/access_log/readers_private.h"
 #include "node/service/read.h"
@@ -92,8 +93,8 @@ static void make_room(struct readers *readers)
 static bool is_first(struct readers *readers, int64_t time_ms, uint64_t hash)
 {
     struct reads_seen *seen = &readers->seen;
-    if (seen->hour != time_ms / READ_LINE_HOUR_MS) {
-        seen->hour = time_ms / READ_LINE_HOUR_MS;
+    if (seen->hour != time_ms / MS_IN_HOUR) {
+        seen->hour = time_ms / MS_IN_HOUR;
         readers_forget(readers);
     }
     if (2 * seen->count >= seen->room) {

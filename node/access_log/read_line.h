@@ -13,8 +13,6 @@
 enum {
     READ_LINE_WORD_SIZE = 80, /* With the NUL. */
     READ_LINE_SIZE = 384,     /* The longest line fits, with its line end and a NUL. */
-    READ_LINE_HOUR_MS = 60 * 60 * 1000,
-    READ_LINE_DAY_MS = 24 * READ_LINE_HOUR_MS,
 };
 
 #define READ_LINE_TIME_MAX INT64_C(253402214399999) /* 30 December 9999. */

@@ -1,6 +1,7 @@
 /* Start and stop, and the round of upkeep that follows each backup and comes each hour. */
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
-#include "base/wall_clock.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
 
@@ -131,7 +132,7 @@ void readers_turn(struct readers *readers)
     readers_turn_listings(readers);
     if (!keeping->is_running && uv_now(service->loop) >= keeping->due_ms) {
         keeping->is_running = true;
-        keeping->due_ms = uv_now(service->loop) + READ_LINE_HOUR_MS;
+        keeping->due_ms = uv_now(service->loop) + MS_IN_HOUR;
         keeping->waiter.flushed = begin_keeping;
         readers_await_flush(readers, &keeping->waiter);
     }

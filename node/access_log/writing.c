@@ -1,5 +1,6 @@
 /* Lines wait in memory, and a job of the pool appends them once a second. No read waits for it.
  * What cannot be written is counted, and the count becomes a line as soon as one can be written. */
+#include "base/time/time_units.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
 
@@ -46,7 +47,7 @@ static struct bytes take_day(struct bytes *lines, struct reads_gap *taken)
     *taken = (struct reads_gap){0};
     while (lines->size > 0) {
         const int64_t time_ms = strtoll((const char *)lines->data, NULL, DECIMAL);
-        if (taken->count > 0 && time_ms / READ_LINE_DAY_MS != taken->first_ms / READ_LINE_DAY_MS) {
+        if (taken->count > 0 && time_ms / MS_IN_DAY != taken->first_ms / MS_IN_DAY) {
             break;
         }
         add_gap(taken, (struct reads_gap){1, time_ms, time_ms});
@@ -71,7 +72,7 @@ static void write_gap(const struct readers *readers, struct reads_gap *gap)
             STATUS_OK) {
             return;
         }
-        gap->first_ms = (gap->first_ms / READ_LINE_DAY_MS + 1) * READ_LINE_DAY_MS;
+        gap->first_ms = (gap->first_ms / MS_IN_DAY + 1) * MS_IN_DAY;
         gap->count = gap->first_ms <= gap->last_ms && days < READS_KEPT_DAYS ? gap->count : 0;
     }
 }

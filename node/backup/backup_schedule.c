@@ -1,6 +1,7 @@
 #include "node/backup/backup_schedule.h"
 
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "node/backup/backup_disk.h"
 #include "node/backup/backup_retention.h"
 #include "node/common/logline.h"
@@ -13,7 +14,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-enum { MS_IN_S = 1000, BEHIND_MAX = 1000, SETTLE_MS = 1000, LOOK_MS = 3600 * 1000 };
+enum { BEHIND_MAX = 1000, SETTLE_MS = 1000, LOOK_MS = 3600 * 1000 };
 
 enum { MIB = 1 << 20, GROWTH_PARTS = 8 /* A full backup may be larger than its chain by one. */ };
 

@@ -1,5 +1,6 @@
 #include "node/backup/own_backups.h"
 
+#include "base/time/time_units.h"
 #include "storage/chain/backup_name.h"
 #include "storage/files/blob.h"
 
@@ -7,8 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-enum { MS_IN_S = 1000 };
 
 int own_backups_path(const struct own_backups *own, const struct own_backup *backup,
     char path[DIRECTORY_PATH_SIZE], struct error *err)

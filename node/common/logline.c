@@ -1,5 +1,9 @@
 #include "node/common/logline.h"
 
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
+
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -20,7 +24,7 @@ static enum logline_level threshold = LOGLINE_INFO;
 
 /* Counts the lines of the present second. */
 static struct {
-    time_t second;
+    int64_t second;
     unsigned written, left_out;
 } burst;
 
@@ -72,19 +76,17 @@ static void defuse(char *line, size_t size)
 }
 
 /* If the line cannot be written, the node goes on without it. */
-static void put_line(enum logline_level level, const struct timespec *now, const char *sentence)
+static void put_line(enum logline_level level, int64_t now_ms, const char *sentence)
 {
     char line[LOGLINE_SIZE + 64];
-    struct tm utc;
-    (void)gmtime_r(&now->tv_sec, &utc);
+    char time[TIME_TEXT_SIZE];
     size_t size = 0;
     if (is_read_by_journald()) {
         size = strlen(priorities[level]);
         memcpy(line, priorities[level], size);
     }
-    size += strftime(line + size, sizeof line - size, "%Y-%m-%dT%H:%M:%S", &utc);
-    int n = snprintf(line + size, sizeof line - size - 1, ".%03ldZ %-5s %s", now->tv_nsec / 1000000,
-        names[level], sentence);
+    int n = snprintf(line + size, sizeof line - size - 1, "%s %-5s %s",
+        time_text(now_ms, TIME_AS_ISO, time), names[level], sentence);
     size_t room = sizeof line - size - 2;
     size += n < 0 ? 0 : (size_t)n > room ? room : (size_t)n;
     defuse(line, size);
@@ -93,15 +95,15 @@ static void put_line(enum logline_level level, const struct timespec *now, const
     (void)written;
 }
 
-static bool may_write(enum logline_level level, const struct timespec *now)
+static bool may_write(enum logline_level level, int64_t now_ms)
 {
-    if (now->tv_sec != burst.second) {
+    if (now_ms / MS_IN_S != burst.second) {
         char sentence[64];
         if (burst.left_out > 0) {
             snprintf(sentence, sizeof sentence, "log lines were skipped: count=%u", burst.left_out);
-            put_line(LOGLINE_WARN, now, sentence);
+            put_line(LOGLINE_WARN, now_ms, sentence);
         }
-        burst.second = now->tv_sec;
+        burst.second = now_ms / MS_IN_S;
         burst.written = burst.left_out = 0;
     }
     if (level < LOGLINE_ERROR && burst.written >= LOGLINE_BURST) {
@@ -114,15 +116,14 @@ static bool may_write(enum logline_level level, const struct timespec *now)
 
 static void say(enum logline_level level, const char *format, va_list arguments)
 {
-    struct timespec now;
     char sentence[LOGLINE_SIZE];
     if (level < threshold) {
         return;
     }
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    if (may_write(level, &now)) {
+    const int64_t now_ms = wall_clock_ms();
+    if (may_write(level, now_ms)) {
         (void)vsnprintf(sentence, sizeof sentence, format, arguments);
-        put_line(level, &now, sentence);
+        put_line(level, now_ms, sentence);
     }
 }
 

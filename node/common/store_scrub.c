@@ -1,5 +1,6 @@
 /* Scrubs the log while the node starts, if an act of erasure is newer than the log's scrubbed
  * index. A scrub that fails keeps no node from starting. */
+#include "base/time/steady_clock.h"
 #include "journal/scrub.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
@@ -11,7 +12,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { NS_IN_MS = 1000 * 1000, TELL_EACH_MS = 2000, PERCENT = 100 };
+enum { TELL_EACH_MS = 2000, PERCENT = 100 };
 
 /* ---- progress ---- */
 
@@ -20,20 +21,15 @@ struct stage {
     uint64_t told_ms; /* 0: not yet. */
 };
 
-static uint64_t now_ms(void)
-{
-    return uv_hrtime() / NS_IN_MS;
-}
-
 /* The packaged unit has no time limit for a start, but an operator may have set one. */
 static void tell(void *arg, uint64_t done, uint64_t total)
 {
     struct stage *stage = arg;
     char state[256];
-    if (stage->told_ms != 0 && now_ms() - stage->told_ms < TELL_EACH_MS) {
+    if (stage->told_ms != 0 && steady_clock_ms() - stage->told_ms < TELL_EACH_MS) {
         return;
     }
-    stage->told_ms = now_ms();
+    stage->told_ms = steady_clock_ms();
     const uint64_t percent = done * PERCENT / total;
     log_info("%s: percent=%" PRIu64 " records=%" PRIu64 " of=%" PRIu64, stage->what, percent, done,
         total);
@@ -96,7 +92,7 @@ static void note_failure(struct store *store, uint64_t act, const struct error *
 /* Fails only if the log does not open again. */
 static int scrub_log(struct store *store, const char *path, uint64_t act, struct error *err)
 {
-    const uint64_t began_ms = now_ms();
+    const uint64_t began_ms = steady_clock_ms();
     struct stage stage = {.what = "the log is being scrubbed"};
     struct scrub scrub = {.log = &store->log,
         .journal = &store->journal,
@@ -119,7 +115,7 @@ static int scrub_log(struct store *store, const char *path, uint64_t act, struct
     if (status == STATUS_OK && log_scrubbed(&store->log) == act) {
         log_info("the log is scrubbed: act=%" PRIu64 " records=%" PRIu64 " parts=%" PRIu64
                  " ms=%" PRIu64,
-            act, scrub.records, scrub.parts, now_ms() - began_ms);
+            act, scrub.records, scrub.parts, steady_clock_ms() - began_ms);
     }
     return status;
 }

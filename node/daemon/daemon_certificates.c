@@ -1,12 +1,11 @@
 /* The node's certificate: reads it at the start and after SIGHUP, and warns before it expires. */
+#include "base/time/time_units.h"
 #include "node/daemon/daemon_private.h"
 #include "rpc/certs/certificate.h"
 
 #include <inttypes.h>
 #include <sys/stat.h>
 #include <time.h>
-
-enum { MS_IN_S = 1000, DAY_S = 86400, DAY_MS = MS_IN_S * DAY_S };
 
 /* Whoever can read the key can pose as this node. A key that belongs to root may be shared with the
  * group of the daemon. */
@@ -130,14 +129,14 @@ void daemon_warn_of_expiry(struct daemon *d, uint64_t now_ms)
     if (now_ms < d->certificates.look_ms) {
         return;
     }
-    d->certificates.look_ms = now_ms + DAY_MS;
+    d->certificates.look_ms = now_ms + MS_IN_DAY;
     int64_t left_s = d->service.certificate.not_after_s - (int64_t)time(NULL);
     if (left_s <= 0) {
         log_error("the node's certificate has expired: no client and no node can connect until it "
                   "is renewed: file=%s",
             path);
-    } else if (left_s < (int64_t)CONFIG_EXPIRY_WARN_DAYS * DAY_S) {
+    } else if (left_s < (int64_t)CONFIG_EXPIRY_WARN_DAYS * S_IN_DAY) {
         log_warn("the node's certificate expires soon, renew it: days=%d file=%s",
-            (int)(left_s / DAY_S), path);
+            (int)(left_s / S_IN_DAY), path);
     }
 }

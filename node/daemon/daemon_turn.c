@@ -1,5 +1,6 @@
 /* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
  * in. Then peers, health and the node's log follow its new state. */
+#include "base/time/steady_clock.h"
 #include "node/daemon/daemon_private.h"
 #include "node/service/read.h"
 
@@ -8,7 +9,6 @@
 
 enum {
     ROUNDS_MAX = 16,
-    NS_IN_MS = 1000000,
     REBUILD_LOGGED = 2000, /* Fewer entries are no rebuild. */
 };
 
@@ -173,7 +173,7 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
 
 static void arm_timer(struct daemon *d, bool reads_wait)
 {
-    uint64_t now = uv_hrtime() / NS_IN_MS;
+    uint64_t now = steady_clock_ms();
     uint64_t deadline = group_deadline(d->group);
     uint64_t wait = d->woken || deadline <= now ? 0 : deadline - now;
     wait = reads_wait && wait > READ_TURN_MS ? READ_TURN_MS : wait;

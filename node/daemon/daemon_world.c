@@ -1,14 +1,13 @@
 /* The surroundings of the group (struct group_world): state file, writer, apply, peers and
  * clocks. */
+#include "base/time/steady_clock.h"
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
 #include "node/daemon/daemon_private.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
-
-enum { US_IN_S = 1000000, US_IN_MS = 1000, NS_IN_US = 1000, NS_IN_MS = 1000000 };
 
 /* Ends the process, which systemd starts again. */
 static _Noreturn void start_again(const char *why)
@@ -70,43 +69,29 @@ void daemon_log_damaged(void *arg, uint64_t index, int status)
 
 /* ---- time and chance ---- */
 
-static int64_t read_clock_us(clockid_t id)
-{
-    struct timespec now;
-    if (clock_gettime(id, &now) != 0) {
-        daemon_fatal(NULL, STATUS_INTERNAL, "the machine has no clock");
-    }
-    return (int64_t)now.tv_sec * US_IN_S + now.tv_nsec / NS_IN_US;
-}
-
-static int64_t read_clock(clockid_t id)
-{
-    return read_clock_us(id) / US_IN_MS;
-}
-
 static struct clock_reading on_clock(void *arg)
 {
     (void)arg;
     return (struct clock_reading){
-        .wall_ms = read_clock(CLOCK_REALTIME), .boot_ms = read_clock(CLOCK_BOOTTIME)};
+        .wall_ms = wall_clock_ms(), .boot_ms = (int64_t)steady_clock_boot_ms()};
 }
 
 static uint64_t on_now(void *arg)
 {
     (void)arg;
-    return uv_hrtime() / NS_IN_MS;
+    return steady_clock_ms();
 }
 
 static int64_t on_wall_clock(void *arg)
 {
     (void)arg;
-    return read_clock(CLOCK_REALTIME);
+    return wall_clock_ms();
 }
 
 static uint64_t on_boot(void *arg)
 {
     (void)arg;
-    return (uint64_t)read_clock_us(CLOCK_BOOTTIME);
+    return steady_clock_boot_us();
 }
 
 static void on_random(void *arg, void *out, size_t size)

@@ -1,6 +1,6 @@
 #include "node/erasure/erasure_progress.h"
 
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "node/backup/backup_disk.h"
 #include "node/backup/backup_retention.h"
 

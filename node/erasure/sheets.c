@@ -1,6 +1,7 @@
 #include "node/erasure/sheets.h"
 
 #include "base/hex.h"
+#include "base/time/time_units.h"
 #include "base/uuid.h"
 #include "proto/words/words.h"
 
@@ -16,7 +17,6 @@ enum {
     LINES_MAX = ERASURE_MEMBERS_MAX,
     SIGNERS = 2,
     DATE_SIZE = sizeof "17.12.2026" - 1,
-    MINUTES_IN_HOUR = 60,
 };
 
 static const char *const CATEGORIES[] = {

@@ -4,6 +4,8 @@
  * Heartbeats and marks use the same line between two nodes, and wait behind whatever is queued on
  * it. So only one piece is on its way from a member at a time, and its size follows the line: it
  * shrinks when it takes much longer than the fastest one did. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "node/files/files_private.h"
 
 #include <inttypes.h>
@@ -16,7 +18,6 @@ enum {
     PIECE_DELAY_US = 50 * 1000, /* A piece may occupy the line for so long. */
     PIECE_TIMEOUT_MS = 20 * 1000,
     LINE_FORGOTTEN_MS = 10 * 1000,
-    NS_IN_US = 1000,
 };
 
 struct fetch {
@@ -188,7 +189,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
         return;
     }
     if (fetch->asked == line->piece) {
-        fetch_pace(line, (uv_hrtime() - fetch->asked_ns) / NS_IN_US);
+        fetch_pace(line, (steady_clock_ns() - fetch->asked_ns) / NS_IN_US);
     }
     fetch->got += fetch->asked;
     if (fetch->got == fetch->file.size) {
@@ -224,7 +225,7 @@ static void ask(struct fetch *fetch, struct fetch_line *line)
     line->is_busy = fetch->is_busy = true;
     fetch->line = line;
     fetch->has_piece = false;
-    fetch->asked_ns = uv_hrtime();
+    fetch->asked_ns = steady_clock_ns();
 }
 
 /* A small file does not wait for a large one, and a caller does not wait for a repair. */

@@ -2,13 +2,12 @@
  * of copy_mib, until each is here or the log says that it is gone. */
 #include "base/hex.h"
 #include "base/integer.h"
+#include "base/time/time_units.h"
 #include "node/files/files_private.h"
 
 #include <inttypes.h>
 #include <stddef.h>
 #include <stdlib.h>
-
-enum { MS_IN_S = 1000 };
 
 struct lacking {
     struct stored_file file;

@@ -9,7 +9,8 @@
  * follow each other until one finds nothing left of them, and only then the node reports the act.
  *
  * No step begins unless this node is up to date. */
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
 #include "node/backup/backup_disk.h"
@@ -20,7 +21,6 @@
 #include <stdlib.h>
 
 enum {
-    MS_IN_S = 1000,
     FOLLOW_MS = 200,
     ROUND_MS = 6 * 3600 * MS_IN_S,
     /* After a round that has found something left of an erasure. The pause doubles each time. */

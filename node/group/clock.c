@@ -1,9 +1,9 @@
 #include "node/group/clock.h"
 
+#include "base/time/time_units.h"
+
 #include <assert.h>
 #include <stdlib.h>
-
-enum { MS_IN_S = 1000 };
 
 /* The end of the year 9999. No clock shows more, and sums of such times stay in an int64_t. */
 static const int64_t latest_ms = 253402300799999;

@@ -1,5 +1,6 @@
 #include "base/integer.h"
 #include "base/links.h"
+#include "base/time/time_units.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>
@@ -12,7 +13,6 @@ enum {
     GATHER_MS = 50,       /* So long a follower gathers entries, */
     GATHER_ENTRIES = 200, /* or until it has so many. */
     LATE_ENTRIES = 2000,  /* A follower that lacks so many is late. */
-    US_IN_MS = 1000,
 };
 
 /* ---- beginning and end ---- */

@@ -2,6 +2,7 @@
 
 #include "base/endpoint.h"
 #include "base/links.h"
+#include "base/time/steady_clock.h"
 #include "node/common/systemd.h"
 #include "node/members/known_members.h"
 #include "node/peers/peers.h"
@@ -11,7 +12,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { NS_IN_MS = 1000000, ASK_TIMEOUT_MS = 5000, SAYING_SIZE = 512 };
+enum { ASK_TIMEOUT_MS = 5000, SAYING_SIZE = 512 };
 
 struct joining {
     const struct node_config *config;
@@ -33,7 +34,7 @@ static unsigned patience_ms(const struct joining *joining)
 /* Logs a sentence at once if it is new, and otherwise every ten minutes. */
 static void tell(struct joining *joining, const struct error *why)
 {
-    uint64_t now_ms = uv_hrtime() / NS_IN_MS;
+    uint64_t now_ms = steady_clock_ms();
     bool same = strcmp(joining->said, why->text) == 0;
     if (same && now_ms - joining->said_ms < JOIN_SAY_AGAIN_MS) {
         return;

@@ -1,5 +1,6 @@
 /* Fetches committed records that this node lacks. It asks one member; if that fails, the next.
  * After each message the stream waits until the records are written. */
+#include "base/time/time_units.h"
 #include "node/peers/peers_private.h"
 
 #include <stdlib.h>
@@ -42,7 +43,6 @@ struct record *pull_records(const Zhurnal__Peer__V1__PullResponse *response)
 /* Notes for how long the bytes that came use up the rate. */
 static void charge(struct peers *peers, size_t bytes)
 {
-    enum { MS_IN_S = 1000 };
     uint64_t now = uv_now(peers->loop);
     struct pull *pull = &peers->pull;
     if (peers->pull_rate > 0) {

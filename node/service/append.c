@@ -1,6 +1,8 @@
 #include "node/service/append.h"
 
 #include "base/integer.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "journal/scan.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"
@@ -14,7 +16,6 @@
 
 enum {
     REPLY_ARENA = 1 << 20, /* Ten times what a verdict of 1,000 events needs. */
-    NS_IN_MS = 1000000,
     REQUEST_DRAFT = 1,
     DRAFT_SCHOOL = 2,
 };
@@ -375,11 +376,11 @@ static void take_place(struct append *append, const Zhurnal__V1__Principal *prin
  * other, and hold up the loop for seconds. */
 bool append_go_on(struct service *service)
 {
-    uint64_t end_ns = uv_hrtime() + (uint64_t)APPEND_TURN_MS * NS_IN_MS;
+    uint64_t end_ns = steady_clock_ns() + (uint64_t)APPEND_TURN_MS * NS_IN_MS;
     struct queued_write *write;
     while ((write = write_queue_next(&service->writes, uv_now(service->loop))) != NULL) {
         submit_when_checked((struct append *)write);
-        if (uv_hrtime() >= end_ns) {
+        if (steady_clock_ns() >= end_ns) {
             return true;
         }
     }

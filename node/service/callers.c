@@ -1,12 +1,11 @@
 #include "node/service/callers.h"
 
+#include "base/time/time_units.h"
 #include "node/service/access.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdlib.h>
-
-enum { MS_IN_S = 1000 };
 
 typedef Zhurnal__V1__CallerStatus caller_status;
 

@@ -1,5 +1,6 @@
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "base/version.h"
-#include "base/wall_clock.h"
 #include "node/service/cluster_orders.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -112,7 +113,6 @@ static void fill_node(const struct service *service, Zhurnal__V1__StatusResponse
 
 static void fill_certificates(const struct service *service, Zhurnal__V1__StatusResponse *out)
 {
-    enum { MS_IN_S = 1000 };
     out->certificate_begins_ms = service->certificate.not_before_s * MS_IN_S;
     out->certificate_ends_ms = service->certificate.not_after_s * MS_IN_S;
     out->authority_begins_ms = service->authority.not_before_s * MS_IN_S;

@@ -1,10 +1,11 @@
 #include "node/service/cluster_orders.h"
 
+#include "base/time/time_units.h"
 #include "storage/members.h"
 
 #include <stdio.h>
 
-enum { NAME_SIZE = IDENTITY_NAME_SIZE + 16, MS_IN_S = 1000 };
+enum { NAME_SIZE = IDENTITY_NAME_SIZE + 16 };
 
 typedef Zhurnal__V1__CallerStatus caller_status;
 

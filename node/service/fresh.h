@@ -5,8 +5,6 @@
 
 #include "node/consensus/driver.h"
 
-enum { FRESH_US_IN_MS = 1000 };
-
 struct fresh_wish {
     uint64_t came;  /* When the read came. */
     uint64_t needs; /* It must show all that was acknowledged before this stamp. 0: anything. */

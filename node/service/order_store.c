@@ -1,7 +1,8 @@
 #include "node/service/order_store.h"
 
 #include "base/file.h"
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "node/common/logline.h"
 #include "rpc/orders/orders_file.h"
 
@@ -12,7 +13,6 @@ enum {
     RETRY_MS = 10000,
     CALLERS_EVERY_MS = 3600 * 1000, /* So old may the times in the file `callers` be. */
     CALLERS_FILE_MAX = 4 << 20,
-    MS_IN_S = 1000,
 };
 
 /* ---- reading ---- */

@@ -1,5 +1,6 @@
 /* How old the data of a read is, and the reads that wait until it is new enough. */
 #include "base/links.h"
+#include "base/time/time_units.h"
 #include "node/service/read.h"
 #include "rpc/status_details.h"
 
@@ -145,7 +146,7 @@ bool read_turn(struct service *service)
     }
     /* One question at a time. It serves all reads that came before it. It is repeated, because it
      * or its answer may be lost, or a new leader may have been elected. */
-    uint64_t again_us = (uint64_t)links_timers(node.slow_links)->heartbeat_ms * FRESH_US_IN_MS;
+    uint64_t again_us = (uint64_t)links_timers(node.slow_links)->heartbeat_ms * US_IN_MS;
     if (asks &&
         (node.fresh.stamp >= service->asked_stamp || node.now >= service->asked_stamp + again_us)) {
         service->asked_stamp = node.now;

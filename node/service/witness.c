@@ -1,5 +1,6 @@
 /* WitnessService: a witness hands in its newest cosignature, or its alarm. */
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/service.h"
 #include <zhurnal/v1/proof.pb-c.h>
@@ -7,7 +8,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { MS_IN_S = 1000, TIME_MAX_MS = 60000, REQUEST_MAX = 4 * STATEMENT_NOTE_MAX };
+enum { TIME_MAX_MS = 60000, REQUEST_MAX = 4 * STATEMENT_NOTE_MAX };
 
 /* It lives until the statement is saved, also if the call ends before. */
 struct putting {

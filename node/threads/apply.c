@@ -1,11 +1,13 @@
 #include "node/threads/apply.h"
 
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "node/threads/worker.h"
 
 #include <assert.h>
 #include <stdlib.h>
 
-enum { RESULTS_ARENA_LIMIT = 64 << 20, PIECES = 2, NS_IN_MS = 1000000 };
+enum { RESULTS_ARENA_LIMIT = 64 << 20, PIECES = 2 };
 
 /* ---- one piece ---- */
 
@@ -84,9 +86,9 @@ int apply_settle(struct apply_judged *judged, bool committed)
     struct apply_piece *piece = judged->piece;
     bool keeps = committed && (piece->status == STATUS_OK || piece->status == STATUS_UNIMPLEMENTED);
     if (keeps) {
-        const uint64_t began_ns = uv_hrtime();
+        const uint64_t began_ns = steady_clock_ns();
         int status = journal_commit(&judged->txn, judged->journal);
-        piece->commit_ms = (uv_hrtime() - began_ns) / NS_IN_MS;
+        piece->commit_ms = (steady_clock_ns() - began_ns) / NS_IN_MS;
         keeps = status == STATUS_OK;
         piece->status = keeps ? piece->status : status;
     } else {

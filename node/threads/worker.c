@@ -1,23 +1,19 @@
 #include "node/threads/worker.h"
 
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+
 #include <assert.h>
 #include <sys/eventfd.h>
 #include <time.h>
 #include <unistd.h>
 
-enum { MS_IN_S = 1000, NS_IN_MS = 1000000, NS_IN_S = 1000000000 };
-
 /* The lock is held before and after, and released during the sleep. */
 static void sleep_for(struct worker *worker, int ms)
 {
-    struct timespec until;
-    clock_gettime(CLOCK_MONOTONIC, &until);
-    until.tv_sec += ms / MS_IN_S;
-    until.tv_nsec += (long)(ms % MS_IN_S) * NS_IN_MS;
-    if (until.tv_nsec >= NS_IN_S) {
-        until.tv_sec++;
-        until.tv_nsec -= NS_IN_S;
-    }
+    const uint64_t until_ns = steady_clock_ns() + (uint64_t)ms * NS_IN_MS;
+    const struct timespec until = {
+        .tv_sec = (time_t)(until_ns / NS_IN_S), .tv_nsec = (long)(until_ns % NS_IN_S)};
     pthread_cond_timedwait(&worker->wake, &worker->mutex, &until);
 }
 

@@ -1,11 +1,11 @@
 #include "node/threads/writer.h"
 
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "journal/entry/entry.h"
 #include "node/threads/worker.h"
 
 #include <stdlib.h>
-
-enum { NS_IN_MS = 1000000, NS_IN_US = 1000 };
 
 /* ---- one batch ---- */
 
@@ -118,19 +118,19 @@ static void set_full(struct writer *w, int status)
 
 static void note_duration(struct writer *w)
 {
-    uint64_t took_ms = w->began_ns == 0 ? 0 : (uv_hrtime() - w->began_ns) / NS_IN_MS;
+    uint64_t took_ms = w->began_ns == 0 ? 0 : (steady_clock_ns() - w->began_ns) / NS_IN_MS;
     w->slowest_ms = took_ms > w->slowest_ms ? took_ms : w->slowest_ms;
 }
 
 /* Releases the lock while it writes. */
 static int write_taken(struct writer *w, struct driver_write **rest)
 {
-    w->began_ns = uv_hrtime();
+    w->began_ns = steady_clock_ns();
     worker_unlock(&w->worker);
     int status = writer_execute(w->log, w->taken, rest);
     worker_lock(&w->worker);
     note_duration(w);
-    histogram_add(&w->durations, (uv_hrtime() - w->began_ns) / NS_IN_US);
+    histogram_add(&w->durations, (steady_clock_ns() - w->began_ns) / NS_IN_US);
     w->began_ns = 0;
     return status;
 }

@@ -1,11 +1,12 @@
 #include "node/upkeep/views_check.h"
 
+#include "base/time/time_units.h"
 #include "node/common/logline.h"
 
 #include <inttypes.h>
 #include <sys/resource.h>
 
-enum { SECOND_MS = 1000, BYTES_A_SECOND = 16 << 20, LOGGED_BYTES = 64 << 20 };
+enum { BYTES_A_SECOND = 16 << 20, LOGGED_BYTES = 64 << 20 };
 
 static long blocks_read(void)
 {
@@ -37,7 +38,7 @@ static void run(struct pool_job *job)
     while (bytes < BYTES_A_SECOND && check->scan.rounds == round) {
         bytes += scan_one(check);
     }
-    check->pause_ms = bytes > BYTES_A_SECOND ? bytes * SECOND_MS / BYTES_A_SECOND : SECOND_MS;
+    check->pause_ms = bytes > BYTES_A_SECOND ? bytes * MS_IN_S / BYTES_A_SECOND : MS_IN_S;
 }
 
 static void done(struct pool_job *job)

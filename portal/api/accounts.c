@@ -1,7 +1,7 @@
 #include "portal/api/accounts.h"
 
 #include "base/arena.h"
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "proto/codec/guard.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>

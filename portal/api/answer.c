@@ -1,6 +1,7 @@
 #include "portal/api/answer.h"
 
 #include "base/arena.h"
+#include "base/time/time_units.h"
 #include "portal/http/gzip.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
@@ -15,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { OWN_HEADERS = 4, NUMBER_SIZE = 24, MS_IN_S = 1000 };
+enum { OWN_HEADERS = 4, NUMBER_SIZE = 24 };
 
 /* ---- codes ---- */
 

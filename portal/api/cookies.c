@@ -1,6 +1,7 @@
 #include "portal/api/cookies.h"
 
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/sign_out.h"
 
 #include <assert.h>
@@ -8,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { NAME_SIZE = 32, AGE_SIZE = 32, LINE_SIZE = TICKET_TEXT_SIZE + 160, MS_IN_S = 1000 };
+enum { NAME_SIZE = 32, AGE_SIZE = 32, LINE_SIZE = TICKET_TEXT_SIZE + 160 };
 
 static_assert((int)SESSION_ISSUER_SIZE == (int)TRUST_ISSUER_SIZE, "a ticket names its issuer");
 static_assert((int)SIGNER_SIGNATURE_MAX <= (int)TICKET_SIGNATURE_MAX, "a signature fits");

@@ -1,6 +1,7 @@
 #include "portal/api/genuine.h"
 
 #include "base/hex.h"
+#include "base/time/time_units.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
 #include "portal/http/body.h"
@@ -19,9 +20,7 @@
 
 enum {
     LOOK_EVERY_MINUTES = 10,
-    MINUTE_MS = 60000,
     FIRST_LOOK_MS = 5000,
-    MS_IN_S = 1000,
     /* A look takes a thread of the pool, which also hashes passwords. So only a person who waits
      * gets a second one. */
     LOOKS_MAX = 2,
@@ -125,7 +124,7 @@ static void take_report(struct genuine *genuine, json_t *report)
     (void)snprintf(genuine->word, WORD_SIZE, "%s", word);
     (void)json_object_set_new(report, "lasting", json_boolean(genuine->is_lasting));
     if (strcmp(word, "unreachable") == 0) {
-        genuine->due_ms = uv_now(genuine->portal->loop) + MINUTE_MS;
+        genuine->due_ms = uv_now(genuine->portal->loop) + MS_IN_MINUTE;
     }
 }
 
@@ -163,7 +162,7 @@ static void begin_look(struct genuine *genuine)
 {
     struct portal *portal = genuine->portal;
     struct error err;
-    genuine->due_ms = uv_now(portal->loop) + (uint64_t)LOOK_EVERY_MINUTES * MINUTE_MS;
+    genuine->due_ms = uv_now(portal->loop) + (uint64_t)LOOK_EVERY_MINUTES * MS_IN_MINUTE;
     genuine->options = (struct look_options){.caller = &genuine->caller,
         .directory = genuine->directory,
         .log_keys = &genuine->read_keys,

@@ -1,6 +1,7 @@
 #include "portal/api/mail_code.h"
 
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
@@ -15,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TEXT_SIZE = 4096, MS_IN_S = 1000, DAY_MS = 24 * 3600 * 1000, BUSY_S = 60 };
+enum { TEXT_SIZE = 4096, BUSY_S = 60 };
 
 /* ---- limits. They count logins that exist and others alike. ---- */
 
@@ -55,14 +56,14 @@ static unsigned take_turn(struct portal *portal, const char *name)
         return until_end_s(now_ms, MAIL_CODE_PAUSE_MS);
     }
     for (unsigned number = 1; number <= MAIL_CODES_A_DAY; number++) {
-        const struct turn turn = turn_of(login, number, now_ms / DAY_MS);
+        const struct turn turn = turn_of(login, number, now_ms / MS_IN_DAY);
         if (!login_limits_remember(limits, &turn, sizeof turn)) {
             login_limits_begin(limits, &turn, sizeof turn, 1, now_ms);
             login_limits_begin(limits, &pause, sizeof pause, 1, now_ms);
             return 0;
         }
     }
-    return until_end_s(now_ms, DAY_MS);
+    return until_end_s(now_ms, MS_IN_DAY);
 }
 
 static unsigned count_request(struct portal *portal, const char *address, const char *login)

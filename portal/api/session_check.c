@@ -1,6 +1,6 @@
 #include "portal/api/session_check.h"
 
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/cookies.h"
 

@@ -1,5 +1,5 @@
 /* A request that waits for the check of its session. */
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
 #include "portal/api/session_check.h"

@@ -1,5 +1,6 @@
 #include "portal/api/settings.h"
 
+#include "base/time/time_units.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
@@ -19,7 +20,6 @@ enum {
     PASSWORD_MIN = 10,
     DECIMAL = 10,
     CODE_DAYS = 30,
-    DAY_MS = 24 * 3600 * 1000,
 };
 
 static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
@@ -245,7 +245,7 @@ void settings_take_code(struct portal *portal, struct http_request *request)
             .login = login,
             .secret = issue->code,
             .one_time = true,
-            .expires_ms = signin_now_ms() + (int64_t)CODE_DAYS * DAY_MS};
+            .expires_ms = signin_now_ms() + (int64_t)CODE_DAYS * MS_IN_DAY};
         accounts_set(portal, &change, on_issued, issue);
     }
     json_decref(body);

@@ -1,7 +1,7 @@
 #include "portal/api/sign_out.h"
 
 #include "base/file.h"
-#include "base/wall_clock.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/answer.h"
 #include "proto/credentials/credential_entry.h"
 #include "rpc/status_details.h"

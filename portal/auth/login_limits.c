@@ -1,11 +1,11 @@
 #include "portal/auth/login_limits.h"
 
 #include "base/sha256.h"
+#include "base/time/time_units.h"
 #include "base/uuid.h"
 
 #include <string.h>
 
-enum { MS_IN_S = 1000 };
 static const uint64_t WAIT_MAX_MS = (uint64_t)LOGIN_LIMITS_WAIT_MAX_S * MS_IN_S;
 
 void login_limits_init(struct login_limits *login_limits)

@@ -1,15 +1,14 @@
 #include "portal/auth/person_limits.h"
 
+#include "base/time/time_units.h"
 #include "portal/auth/sessions.h"
 
 #include <assert.h>
 #include <stdlib.h>
 
-enum { MS = 1000 };
-
 static void regain(struct share *share, uint64_t now_ms)
 {
-    uint64_t regained = (now_ms - share->sent_ms) * SHARE_BYTES_PER_S / MS;
+    uint64_t regained = (now_ms - share->sent_ms) * SHARE_BYTES_PER_S / MS_IN_S;
     share->bytes -= regained < share->bytes ? regained : share->bytes;
     share->sent_ms = now_ms;
 }

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/integer.h"
+#include "base/time/time_units.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/signin.h"
@@ -21,7 +22,6 @@
 enum {
     DAYS_BACK = 14,
     DAYS_AHEAD = 42,
-    DAY_MS = 24 * 3600 * 1000,
     ARENA_LIMIT = 64 << 20,
     NUMBER_DIGITS = 20,
     DECIMAL = 10,
@@ -95,7 +95,7 @@ static void ask_diary(const struct feed *wanted, const struct asking *asking)
 {
     Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    const int64_t today = signin_now_ms() / DAY_MS;
+    const int64_t today = signin_now_ms() / MS_IN_DAY;
     struct feed *feed = malloc(sizeof *feed);
     if (feed == NULL) {
         refuse(wanted->request, GRPC_RESOURCE_EXHAUSTED);

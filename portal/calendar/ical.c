@@ -1,6 +1,8 @@
 #include "portal/calendar/ical.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -9,7 +11,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { LINE_OCTETS = 75, TEXT_SIZE = 160, SECOND_MS = 1000, MINUTE_MS = 60 * SECOND_MS };
+enum { LINE_OCTETS = 75, TEXT_SIZE = 160 };
 
 struct ical {
     FILE *out;
@@ -78,12 +80,8 @@ static void put_line(struct ical *ical, const char *name, const char *text)
 /* Times are in UTC, so a calendar needs no table of the school's time zone. */
 static void put_moment(struct ical *ical, const char *name, int64_t ms)
 {
-    char text[TEXT_SIZE] = "";
-    struct tm utc = {0};
-    const time_t seconds = (time_t)(ms / SECOND_MS);
-    (void)gmtime_r(&seconds, &utc);
-    (void)strftime(text, sizeof text, "%Y%m%dT%H%M%SZ", &utc);
-    put_line(ical, name, text);
+    char text[TIME_TEXT_SIZE];
+    put_line(ical, name, time_text(ms, TIME_AS_ISO_BASIC, text));
 }
 
 static void put_day(struct ical *ical, const char *name, uint32_t day)
@@ -160,7 +158,7 @@ static void put_time(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
     if (hour->begins_at_ms != 0 && hour->to_minute > hour->from_minute) {
         put_moment(ical, "DTSTART", hour->begins_at_ms);
         put_moment(ical, "DTEND",
-            hour->begins_at_ms + (int64_t)(hour->to_minute - hour->from_minute) * MINUTE_MS);
+            hour->begins_at_ms + (int64_t)(hour->to_minute - hour->from_minute) * MS_IN_MINUTE);
     } else {
         put_day(ical, "DTSTART;VALUE=DATE", hour->day);
         put_day(ical, "DTEND;VALUE=DATE", civil_day_of_number(civil_day_number(hour->day) + 1));

@@ -2,29 +2,16 @@
  * nobody reads: a watch does not notice by itself that its node is cut off, and nobody should wait
  * for a machine that is off. */
 #include "base/sha256.h"
-#include "base/wall_clock.h"
+#include "base/time/steady_clock.h"
+#include "base/time/wall_clock.h"
 #include "portal/common/nodes_private.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/account.pb-c.h>
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
-
-enum {
-    MS_IN_S = 1000,
-    NS_IN_MS = 1000000,
-};
 
 /* ---- old data ---- */
-
-/* It also counts while the machine sleeps. */
-static uint64_t boot_ms(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_BOOTTIME, &now);
-    return (uint64_t)now.tv_sec * MS_IN_S + (uint64_t)now.tv_nsec / NS_IN_MS;
-}
 
 /* Other refusals may come before the node has looked at its age. */
 static bool is_fresh(const struct rpc_result *result)
@@ -36,7 +23,7 @@ void nodes_note_read(struct nodes_link *node, const struct rpc_result *result)
 {
     if (is_fresh(result)) {
         nodes_follow_epoch(node);
-        node->cluster->fresh_ms = boot_ms();
+        node->cluster->fresh_ms = steady_clock_boot_ms();
         node->standing = STANDING_FRESH;
         if (node->cluster->is_cut_off) {
             (void)fputs("zhurnal-portal: a node has contact with a majority again\n", stderr);
@@ -74,7 +61,7 @@ bool nodes_may_read(const struct nodes *cluster, const struct old_node *old)
     if (most == 0 || (old->age_ms != RPC_AGE_UNKNOWN && old->age_ms > most)) {
         return false;
     }
-    return cluster->fresh_ms != 0 ? boot_ms() - cluster->fresh_ms <= most
+    return cluster->fresh_ms != 0 ? steady_clock_boot_ms() - cluster->fresh_ms <= most
                                   : wall_clock_ms() - nodes_as_of_ms(old) <= (int64_t)most;
 }
 

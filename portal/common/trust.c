@@ -1,6 +1,7 @@
 #include "portal/common/trust.h"
 
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/orders_tls.h"
@@ -9,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MS_IN_S = 1000, REFUSED_MAX = 64 };
+enum { REFUSED_MAX = 64 };
 
 /* What the files of [cluster] hold. */
 struct own {

@@ -1,11 +1,12 @@
 #include "portal/http/https.h"
 
 #include "base/sha256.h"
+#include "base/time/time_units.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { CHAIN_MAX = 16, MS_IN_S = 1000 };
+enum { CHAIN_MAX = 16 };
 
 struct chain {
     gnutls_pcert_st certificates[CHAIN_MAX];

@@ -1,5 +1,7 @@
 #include "portal/notices/notices.h"
 
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "portal/notices/notice_text.h"
 #include "portal/notices/unsent.h"
 #include "portal/notices/weekly.h"
@@ -26,7 +28,6 @@ enum {
     /* So many in all. A server that takes nothing does not stop the others before that. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
-    MS_IN_S = 1000,
 };
 
 struct notices {
@@ -45,12 +46,6 @@ struct notices {
         unsigned refusals; /* Of new notices in a row, and not for certain for their addresses. */
     } channels[COURIER_CHANNELS];
 };
-
-static uint64_t now_ms(void)
-{
-    enum { NS_IN_MS = 1000000 };
-    return uv_hrtime() / NS_IN_MS;
-}
 
 static bool is_stopped(const struct notices *n)
 {
@@ -119,7 +114,7 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
     if (unsent_read(&n->unsent, batch)) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            item->taken_ms = now_ms();
+            item->taken_ms = steady_clock_ms();
             n->channels[item->notice->ref->channel].open += !item->is_done;
         }
         end_if_finished(n, batch);
@@ -207,7 +202,7 @@ static bool is_due(const struct notices *n, const struct item *item, uint64_t no
 /* First those that were never tried: a server may fail at one message again and again. */
 static struct item *find_due(struct notices *n, struct batch **of)
 {
-    uint64_t now = now_ms();
+    uint64_t now = steady_clock_ms();
     struct item *first = NULL;
     struct batch *batch;
     TAILQ_FOREACH (batch, &n->batches, next) {
@@ -260,7 +255,7 @@ static void note_answer(
             names[channel], answer->code);
     }
     n->channels[channel].pause_ms = pause < PAUSE_MAX_MS ? pause : PAUSE_MAX_MS;
-    n->channels[channel].until_ms = now_ms() + n->channels[channel].pause_ms;
+    n->channels[channel].until_ms = steady_clock_ms() + n->channels[channel].pause_ms;
 }
 
 static void postpone(struct notices *n, struct item *item, bool is_down)
@@ -269,7 +264,7 @@ static void postpone(struct notices *n, struct item *item, bool is_down)
     unsigned doublings = item->attempts < DOUBLINGS_MAX ? item->attempts : DOUBLINGS_MAX;
     item->attempts++;
     item->was_refused |= !is_down;
-    item->due_ms = now_ms() + (pause << doublings);
+    item->due_ms = steady_clock_ms() + (pause << doublings);
 }
 
 /* Between a fact and its notice hours may pass. False: it is not to be sent, or not now. */
@@ -323,7 +318,7 @@ static void hand_over(struct notices *n, struct batch *batch, struct item *item)
     }
     unsent_message_id(batch, item, message.id);
     /* One that waited for a server that the school has given up would hold up the others. */
-    if (courier_has(n->config, message.channel) && !is_late(item, now_ms())) {
+    if (courier_has(n->config, message.channel) && !is_late(item, steady_clock_ms())) {
         send_message(n, item->notice->ref, message, &answer);
         note_answer(n, item, &answer);
     }

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/sha256.h"
+#include "base/time/time_units.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -32,8 +33,7 @@ void unsent_renew(struct unsent *unsent)
 
 uint32_t unsent_today(void)
 {
-    enum { S_IN_A_DAY = 24 * 60 * 60 };
-    return civil_day_of_number((int64_t)time(NULL) / S_IN_A_DAY);
+    return civil_day_of_number((int64_t)time(NULL) / S_IN_DAY);
 }
 
 /* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */

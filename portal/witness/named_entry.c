@@ -1,5 +1,6 @@
 /* An alarm names an entry by its number in the school. Replay knows only the indexes of the whole
  * log, so the entry is found by halving: some twenty calls, and only during an alarm. */
+#include "base/time/time_units.h"
 #include "portal/witness/look_job.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
@@ -10,7 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { MS_IN_S = 1000, EVENTS_SHOWN = 40, ID_SIZE = 24 };
+enum { EVENTS_SHOWN = 40, ID_SIZE = 24 };
 
 /* The school's first entry from this index on. NULL: there is none, or the call has failed. */
 static const Zhurnal__V1__ReplayResponse *entry_from(

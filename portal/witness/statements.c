@@ -1,13 +1,12 @@
 /* What outside witnesses have signed. The nodes only carry it, and a forger can drop or replace it.
  * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
+#include "base/time/time_units.h"
 #include "portal/witness/look_job.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <string.h>
 
 enum {
-    MS_IN_S = 1000,
-    DAY_S = 86400,
     DAYS_KEPT = 31,
     CLOCKS_APART_S = 900,
     BEHIND_S = 3600,
@@ -235,8 +234,8 @@ static void count_cosignature(const struct look *look, json_t *witness, uint64_t
     time = next != 0 && next < time ? next : time;
     look_set(witness, "confirmedAt", time);
     size_t count = json_array_size(days);
-    if (count == 0 || json_integer_value(json_array_get(days, count - 1)) < time / DAY_S) {
-        (void)json_array_append_new(days, json_integer(time / DAY_S));
+    if (count == 0 || json_integer_value(json_array_get(days, count - 1)) < time / S_IN_DAY) {
+        (void)json_array_append_new(days, json_integer(time / S_IN_DAY));
     }
     if (json_array_size(days) > DAYS_KEPT) {
         (void)json_array_remove(days, 0);

@@ -1,6 +1,7 @@
 #include "proto/credentials/credential_entry.h"
 
-#include "base/wall_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 
 #include <sodium/utils.h>
 
@@ -9,7 +10,7 @@
 
 uint32_t credential_entry_day(void)
 {
-    enum { MS_IN_S = 1000, CENTURY = 1900, YEAR = 10000, MONTH = 100 };
+    enum { CENTURY = 1900, YEAR = 10000, MONTH = 100 };
     const time_t now = (time_t)(wall_clock_ms() / MS_IN_S);
     struct tm day;
     (void)localtime_r(&now, &day);

@@ -1,6 +1,7 @@
 #include "proto/proof/witness_dir.h"
 
 #include "base/integer.h"
+#include "base/time/time_text.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/proof_text.h"
 
@@ -544,11 +545,8 @@ static int add_seen(
 static int file_checkpoint(const struct witness_school *kept, int64_t now, struct error *err)
 {
     char folder[WITNESS_PATH_SIZE];
-    char day[LINE_SIZE] = "undated";
-    struct tm parts;
-    if (gmtime_r(&(time_t){now}, &parts) != NULL) {
-        strftime(day, sizeof day, "%Y-%m-%d", &parts);
-    }
+    char day[TIME_TEXT_SIZE];
+    (void)time_text_of_s(now, TIME_AS_DAY, day);
     int status = witness_file_path(folder, kept->path, "checkpoints", err);
     return status != STATUS_OK
         ? status

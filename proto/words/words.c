@@ -1,13 +1,14 @@
 #include "proto/words/words.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { IN_YEAR = 10000, IN_MONTH = 100, MINUTE_MS = 60000, DAY_MINUTES = 1440, HUNDRED = 100 };
+enum { IN_YEAR = 10000, IN_MONTH = 100, HUNDRED = 100 };
 
 /* ---- the table ---- */
 
@@ -80,9 +81,9 @@ const char *words_date(uint32_t day, char out[WORDS_SIZE])
 
 const char *words_moment(int64_t ms, int32_t offset_minutes, char out[WORDS_SIZE])
 {
-    int64_t minutes = ms / MINUTE_MS + offset_minutes;
-    int64_t minute = minutes % DAY_MINUTES;
-    size_t used = strlen(words_date(civil_day_of_number(minutes / DAY_MINUTES), out));
+    int64_t minutes = ms / MS_IN_MINUTE + offset_minutes;
+    int64_t minute = minutes % MINUTES_IN_DAY;
+    size_t used = strlen(words_date(civil_day_of_number(minutes / MINUTES_IN_DAY), out));
     snprintf(out + used, WORDS_SIZE - used, " %02d:%02d", (int)(minute / 60), (int)(minute % 60));
     return out;
 }

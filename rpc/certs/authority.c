@@ -2,6 +2,7 @@
 
 #include "base/directory.h"
 #include "base/file.h"
+#include "base/time/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/certs/certificate_writer.h"
 #include "rpc/certs/identity_uri.h"
@@ -16,7 +17,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { SUBJECT_SIZE = 128, DAY_S = 24 * 60 * 60, EARLY_S = 60 * 60, DAYS_MAX = 36500 };
+enum { SUBJECT_SIZE = 128, EARLY_S = 60 * 60, DAYS_MAX = 36500 };
 
 struct authority {
     uint8_t cluster[UUID_SIZE];
@@ -112,7 +113,7 @@ static int write_self(const uint8_t cluster[UUID_SIZE], mbedtls_pk_context *key,
         .subject_key = key,
         .issuer_key = key,
         .not_before_s = now_s - EARLY_S,
-        .not_after_s = now_s + (int64_t)AUTHORITY_DAYS * DAY_S,
+        .not_after_s = now_s + (int64_t)AUTHORITY_DAYS * S_IN_DAY,
         .names = &names,
         .authority = true,
     };
@@ -398,7 +399,7 @@ static int set_validity(struct certificate_draft *draft, const struct authority 
         return error_set(
             err, STATUS_PRECONDITION, "the authority itself has expired, or the clock is wrong");
     }
-    int64_t wanted = now_s + (int64_t)(days == 0 ? CERTIFICATE_DAYS : days) * DAY_S;
+    int64_t wanted = now_s + (int64_t)(days == 0 ? CERTIFICATE_DAYS : days) * S_IN_DAY;
     draft->not_before_s = now_s - EARLY_S;
     draft->not_after_s = wanted < to ? wanted : to;
     return STATUS_OK;

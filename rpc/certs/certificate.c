@@ -1,5 +1,6 @@
 #include "rpc/certs/certificate.h"
 
+#include "base/time/time_units.h"
 #include "rpc/certs/certificate_writer.h"
 #include "rpc/certs/identity_uri.h"
 #include "rpc/certs/mbed.h"
@@ -118,7 +119,7 @@ bool certificate_can_replace(const struct certificate *a, const struct certifica
 
 int64_t certificate_warning_s(int64_t not_before_s, int64_t not_after_s)
 {
-    enum { DAY_S = 24 * 60 * 60, LEAST_S = 30 * DAY_S, MOST_S = 180 * DAY_S, PARTS = 5 };
+    enum { LEAST_S = 30 * S_IN_DAY, MOST_S = 180 * S_IN_DAY, PARTS = 5 };
     int64_t fifth_s = (not_after_s - not_before_s) / PARTS;
     return fifth_s < LEAST_S ? LEAST_S : fifth_s > MOST_S ? MOST_S : fifth_s;
 }

@@ -1,5 +1,6 @@
 #include "rpc/certs/certificate_writer.h"
 
+#include "base/time/time_text.h"
 #include "base/uuid.h"
 #include "rpc/certs/mbed.h"
 
@@ -125,19 +126,12 @@ static int set_extensions(mbedtls_x509write_cert *crt, const struct certificate_
 
 static int set_validity(mbedtls_x509write_cert *crt, const struct certificate_draft *draft)
 {
-    enum { SIZE = sizeof "YYYYMMDDhhmmss" };
-    char from[SIZE];
-    char to[SIZE];
-    time_t from_s = (time_t)draft->not_before_s;
-    time_t to_s = (time_t)draft->not_after_s;
-    struct tm tm;
-    if (gmtime_r(&from_s, &tm) == NULL || strftime(from, SIZE, "%Y%m%d%H%M%S", &tm) == 0) {
-        return MBEDTLS_ERR_X509_INVALID_DATE;
-    }
-    if (gmtime_r(&to_s, &tm) == NULL || strftime(to, SIZE, "%Y%m%d%H%M%S", &tm) == 0) {
-        return MBEDTLS_ERR_X509_INVALID_DATE;
-    }
-    return mbedtls_x509write_crt_set_validity(crt, from, to);
+    char from[TIME_TEXT_SIZE];
+    char to[TIME_TEXT_SIZE];
+    /* It refuses a text of any other length than that of YYYYMMDDhhmmss. */
+    return mbedtls_x509write_crt_set_validity(crt,
+        time_text_of_s(draft->not_before_s, TIME_AS_DIGITS, from),
+        time_text_of_s(draft->not_after_s, TIME_AS_DIGITS, to));
 }
 
 /* Random, positive and of full length (RFC 5280 §4.1.2.2). */

@@ -1,5 +1,7 @@
 #include "rpc/cluster_health/erasure.h"
 
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "rpc/cluster_health/health_private.h"
 
 #include <assert.h>
@@ -73,13 +75,13 @@ void erasure_judge(
 void health_judge_erasure(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     const Zhurnal__V1__ErasureStatus *erasure = status->erasure;
     if (erasure != NULL && !status->look_only && erasure->open_index > erasure->clean_index &&
-        now_ms - erasure->open_ms >= ERASURE_WARN_DAYS * HEALTH_DAY_MS) {
+        now_ms - erasure->open_ms >= ERASURE_WARN_DAYS * (int64_t)MS_IN_DAY) {
         warning(health,
             "%s may still hold texts that were erased on %.10s, and the law gives %d days: "
             "zhurnalctl erasures says what to do",
-            name, health_time(erasure->open_ms, date), ERASURE_DUE_DAYS);
+            name, time_text(erasure->open_ms, TIME_AS_MINUTE_UTC, date), ERASURE_DUE_DAYS);
     }
 }

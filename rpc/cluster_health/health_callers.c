@@ -1,6 +1,8 @@
 /* The certificates that callers use, and the portals. Each node tells what it has seen, and this
  * file joins that. */
-#include "base/duration.h"
+#include "base/time/duration.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 
@@ -159,7 +161,7 @@ static bool is_in_use(const struct health_view *view, const struct sighting *see
 {
     int64_t heard_ms = later_of(seen->last_ms, seen->expired_ms);
     int64_t days = seen->report != NULL ? FORGOTTEN_DAYS : IN_USE_DAYS;
-    return heard_ms > view->now_ms - days * HEALTH_DAY_MS && !is_refused(view, seen->caller) &&
+    return heard_ms > view->now_ms - days * (int64_t)MS_IN_DAY && !is_refused(view, seen->caller) &&
         !is_replaced(view, seen);
 }
 
@@ -260,17 +262,18 @@ static void judge_school(
 static void judge_report(struct health *health, const char *name,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     for (size_t i = 0; i < report->n_schools; i++) {
         judge_school(health, name, report->schools[i]);
     }
     if (report->https_ends_ms != 0 &&
-        report->https_ends_ms < now_ms + HTTPS_WARNING_DAYS * HEALTH_DAY_MS) {
+        report->https_ends_ms < now_ms + HTTPS_WARNING_DAYS * (int64_t)MS_IN_DAY) {
         bool is_over = report->https_ends_ms <= now_ms;
         health_add(health, is_over ? HEALTH_CRITICAL : HEALTH_PROBLEM,
             "the certificate that the portal %s shows to browsers %s on %.10s: replace the files "
             "of [https], and reload the portal",
-            name, is_over ? "expired" : "expires", health_time(report->https_ends_ms, date));
+            name, is_over ? "expired" : "expires",
+            time_text(report->https_ends_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
 
@@ -289,7 +292,7 @@ static void judge_portal(
     if (silent_ms <= SILENT_MS && (!is_older || portal->last_ms == view->now_ms)) {
         judge_report(health, short_name, portal->report, view->now_ms);
     } else if (!is_older && can_tell_silence(view) &&
-        (silent_ms < FORGOTTEN_DAYS * HEALTH_DAY_MS || is_paired(view, portal->caller))) {
+        (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
         problem(health,
             "the portal %s has been silent for %s: start it, or read its log. If it is gone for "
             "good: zhurnalctl cert revoke frontend %s",
@@ -346,7 +349,7 @@ void health_judge_callers(struct health *health, const struct health_view *view)
 void health_notice_people(struct health_notice *notice, const struct health_view *view)
 {
     char name[WHO_SIZE];
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
         struct sighting seen = walk.at;
         if (!is_frontend(seen.caller) && join(view, &seen) && ends_soon(view, &seen)) {
@@ -354,7 +357,7 @@ void health_notice_people(struct health_notice *notice, const struct health_view
                 "these certificates are in use and end soon, or have ended. Issue new ones by "
                 "zhurnalctl cert issue:",
                 "%s on %.10s", who(view, seen.caller, name),
-                health_time(seen.caller->ends_ms, date));
+                time_text(seen.caller->ends_ms, TIME_AS_MINUTE_UTC, date));
         }
     }
 }

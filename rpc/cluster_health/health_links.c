@@ -1,12 +1,12 @@
 /* Advice on the keys `links` and `prefer`, mostly from the round trips between the members. */
 #include "base/node_name.h"
+#include "base/time/time_units.h"
 #include "rpc/cluster_health/health_private.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 enum {
-    US_IN_MS = 1000,
     /* Within a town a round trip is shorter. A radio link or a mobile modem takes longer. */
     SLOW_TRIP_MS = 30,
 };

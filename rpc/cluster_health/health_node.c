@@ -1,6 +1,8 @@
 /* What one node says of itself, and the leader of the clocks. */
-#include "base/duration.h"
 #include "base/node_name.h"
+#include "base/time/duration.h"
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/tls/tls.h"
@@ -12,7 +14,6 @@
 #include <time.h>
 
 enum {
-    MS_IN_S = 1000,
     SLOW_FLUSH_MS = 500,
     DISK_LEFT_MIN = 1 << 30,
     FILES_UNDER_WAY = 20,
@@ -21,7 +22,6 @@ enum {
     CLOCK_OFF_MS = 2000, /* A clock that is further off does not count. */
 };
 
-static const int64_t HOUR_MS = INT64_C(60) * 60 * 1000;
 static const int64_t EXPIRES_SOON_MS = INT64_C(30) * 24 * 60 * 60 * 1000;
 
 /* The error without the endpoint's address, which the line already names. */
@@ -41,17 +41,6 @@ void health_judge_silent(struct health *health, const struct health_node *node, 
         is_stranger ? ". No member has this address: name those of zhurnalctl member list" : "");
 }
 
-const char *health_time(int64_t at_ms, char date[HEALTH_DATE_SIZE])
-{
-    struct tm tm;
-    const time_t at = (time_t)(at_ms / MS_IN_S);
-    if (gmtime_r(&at, &tm) == NULL ||
-        strftime(date, HEALTH_DATE_SIZE, "%Y-%m-%d %H:%M UTC", &tm) == 0) {
-        return "?";
-    }
-    return date;
-}
-
 bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms)
 {
     int64_t ends_s = ends_ms / MS_IN_S;
@@ -61,7 +50,7 @@ bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms)
 
 void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     bool is_over = ends_ms <= now_ms;
     enum health_level level = is_over         ? HEALTH_CRITICAL
         : ends_ms <= now_ms + EXPIRES_SOON_MS ? HEALTH_PROBLEM
@@ -69,14 +58,14 @@ void health_judge_end(struct health *health, const char *whose, int64_t ends_ms,
     /* Only a certificate that is still shown can be renewed. */
     health_add(health, level,
         "the certificate of %s %s on %.10s: issue a new one by zhurnalctl cert issue%s", whose,
-        is_over ? "expired" : "expires", health_time(ends_ms, date),
+        is_over ? "expired" : "expires", time_text(ends_ms, TIME_AS_MINUTE_UTC, date),
         is_over ? "" : ", or prolong it by cert renew");
 }
 
 static void judge_certificates(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     if (health_ends_soon(status->certificate_begins_ms, status->certificate_ends_ms, now_ms)) {
         health_judge_end(health, name, status->certificate_ends_ms, now_ms);
     }
@@ -85,7 +74,7 @@ static void judge_certificates(
         health_add(health, is_near ? HEALTH_PROBLEM : HEALTH_WARNING,
             "the certificate of the authority expires on %.10s, and then nobody can connect: "
             "zhurnalctl cert renew",
-            health_time(status->authority_ends_ms, date));
+            time_text(status->authority_ends_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
 
@@ -93,20 +82,20 @@ static void judge_certificates(
 static void judge_backup(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     if (status->backup_failure[0] != '\0') {
         warning(health, "%s cannot save a backup: %s", name, status->backup_failure);
     }
     int64_t since_ms = status->backup_ms != 0 ? status->backup_ms : now_ms - status->uptime_ms;
     if (status->backup_every_ms == 0 ||
-        now_ms - since_ms <= 2 * status->backup_every_ms + HOUR_MS) {
+        now_ms - since_ms <= 2 * status->backup_every_ms + MS_IN_HOUR) {
         return;
     }
     if (status->backup_ms == 0) {
         problem(health, "%s has made no backup: its log says why", name);
     } else {
         problem(health, "the newest backup of %s is of %s: its log says why", name,
-            health_time(status->backup_ms, date));
+            time_text(status->backup_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
 
@@ -234,11 +223,11 @@ static void name_all_clocks(struct health *health, const group_status *group)
     for (size_t i = 0; i < group->n_members && used < sizeof shown; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         char name[NODE_NAME_SIZE];
-        char date[HEALTH_DATE_SIZE];
+        char date[TIME_TEXT_SIZE];
         if (member->clock_heard) {
             int n = snprintf(shown + used, sizeof shown - used, ", %s shows %s",
                 node_name(member->node, name),
-                health_time(group->clock_ms + member->clock_ahead_ms, date));
+                time_text(group->clock_ms + member->clock_ahead_ms, TIME_AS_MINUTE_UTC, date));
             used += n > 0 ? (size_t)n : 0;
         }
     }
@@ -248,7 +237,7 @@ static void name_all_clocks(struct health *health, const group_status *group)
 /* Without a majority of clocks the leader counts on from their last agreement. */
 static void judge_agreement(struct health *health, const group_status *group, int64_t now_ms)
 {
-    char date[HEALTH_DATE_SIZE];
+    char date[TIME_TEXT_SIZE];
     if (group->clock_untrusted && group->clock_agreed_ms == 0) {
         name_all_clocks(health, group);
         return;
@@ -258,11 +247,11 @@ static void judge_agreement(struct health *health, const group_status *group, in
         problem(health,
             "the clock has jumped, and entries are marked: time goes on from %s. The node "
             "believes the clock after ten minutes",
-            health_time(group->clock_agreed_ms, date));
+            time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     } else if (group->clock_untrusted) {
         problem(health,
             "no majority of the clocks agrees, and entries are marked: time goes on from %s",
-            health_time(group->clock_agreed_ms, date));
+            time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
 
@@ -270,8 +259,8 @@ static void judge_agreement(struct health *health, const group_status *group, in
  * this field. */
 void health_judge_clocks(struct health *health, const group_status *group, int64_t now_ms)
 {
-    char theirs[HEALTH_DATE_SIZE];
-    char ours[HEALTH_DATE_SIZE];
+    char theirs[TIME_TEXT_SIZE];
+    char ours[TIME_TEXT_SIZE];
     char ahead[DURATION_SIZE];
     int64_t ahead_ms = group->clock_ms != 0 ? group->clock_ms - now_ms : 0;
     judge_agreement(health, group, now_ms);
@@ -279,7 +268,8 @@ void health_judge_clocks(struct health *health, const group_status *group, int64
         problem(health,
             "the clocks of the cluster show %s, that of this machine %s: check the time "
             "synchronisation of both",
-            health_time(group->clock_ms, theirs), health_time(now_ms, ours));
+            time_text(group->clock_ms, TIME_AS_MINUTE_UTC, theirs),
+            time_text(now_ms, TIME_AS_MINUTE_UTC, ours));
     }
     if (group->clock_ms != 0 && group->newest_ms - group->clock_ms > CLOCK_DIFFERENCE_MS) {
         critical(health,

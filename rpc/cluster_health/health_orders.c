@@ -1,6 +1,7 @@
 /* Whether all nodes follow the orders, and where orders and configurations differ. */
 #include "base/hex.h"
 #include "base/node_name.h"
+#include "base/time/time_units.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/orders/order.h"
 
@@ -62,7 +63,7 @@ void health_compare_refusals(
  * decades. */
 static bool is_long(const Zhurnal__V1__CallerStatus *certificate)
 {
-    return certificate->ends_ms > certificate->begins_ms + ISSUED_DAYS_MAX * HEALTH_DAY_MS;
+    return certificate->ends_ms > certificate->begins_ms + ISSUED_DAYS_MAX * (int64_t)MS_IN_DAY;
 }
 
 static void judge_members(

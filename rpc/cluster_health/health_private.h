@@ -5,9 +5,6 @@
 #include "base/bytes.h"
 #include "rpc/cluster_health/health.h"
 
-enum { HEALTH_DATE_SIZE = 32 };
-#define HEALTH_DAY_MS (INT64_C(24) * 60 * 60 * 1000)
-
 typedef Zhurnal__V1__StatusResponse node_status;
 typedef Zhurnal__V1__GroupStatus group_status;
 
@@ -60,8 +57,6 @@ void health_add(struct health *health, enum health_level level, const char *form
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, __VA_ARGS__)
 
 /* health_node.c */
-/* "2026-12-17 14:03 UTC". Its first ten characters are the date. */
-const char *health_time(int64_t at_ms, char date[HEALTH_DATE_SIZE]);
 /* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
 bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
 /* Adds the line for such a certificate. */

@@ -1,3 +1,5 @@
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "rpc/http2/http2_private.h"
 
 #include <assert.h>
@@ -13,7 +15,6 @@ enum {
      * elsewhere. No limit of a certificate counts these frames, so there may be few. */
     UNREAD_FRAMES_MAX = 2000,
     UNREAD_TLS_MAX = 64 << 10,
-    NS_IN_MS = 1000000,
 };
 
 /* libuv reads into this buffer and calls on_read() at once, so one buffer serves all connections.
@@ -343,7 +344,7 @@ static void take(struct http2_connection *c, ssize_t size, const uv_buf_t *buffe
 static void on_read(uv_stream_t *tcp, ssize_t size, const uv_buf_t *buffer)
 {
     struct http2_connection *c = tcp->data;
-    uint64_t began_ns = uv_hrtime();
+    uint64_t began_ns = steady_clock_ns();
     if (size == UV_ENOBUFS) {
         c->paused = true;
         (void)uv_read_stop(tcp);
@@ -352,7 +353,7 @@ static void on_read(uv_stream_t *tcp, ssize_t size, const uv_buf_t *buffer)
     }
     take(c, size, buffer);
     if (c->reading != NULL) {
-        c->reading->spent_ns += uv_hrtime() - began_ns;
+        c->reading->spent_ns += steady_clock_ns() - began_ns;
     }
 }
 

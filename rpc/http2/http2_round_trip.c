@@ -1,10 +1,12 @@
 /* Measures the time of a round trip by pings. Unlike the kernel's own figure, it reaches through a
  * proxy or a tunnel. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
 #include "rpc/http2/http2_private.h"
 
 #include <string.h>
 
-enum { PAUSE_MS = 60000, NS_IN_US = 1000 };
+enum { PAUSE_MS = 60000 };
 
 /* The pings of the keepalive carry other bytes. */
 static const uint8_t MARK[8] = {'m', 'e', 'a', 's', 'u', 'r', 'e', 0};
@@ -15,7 +17,7 @@ void http2_round_trip_tick(struct http2_connection *c)
     bool is_due = c->trips.count < HTTP2_ROUND_TRIPS || now_ms - c->trips.ended_ms >= PAUSE_MS;
     if (c->options.measures_round_trip && c->trips.sent_ns == 0 && is_due &&
         nghttp2_submit_ping(c->session, NGHTTP2_FLAG_NONE, MARK) == 0) {
-        c->trips.sent_ns = uv_hrtime();
+        c->trips.sent_ns = steady_clock_ns();
         http2_wake(c);
     }
 }
@@ -27,7 +29,7 @@ void http2_round_trip_answered(struct http2_connection *c, const nghttp2_ping *p
     }
     /* 0 means "not measured", so the time is rounded up. */
     c->trips.us[c->trips.count++ % HTTP2_ROUND_TRIPS] =
-        (uv_hrtime() - c->trips.sent_ns) / NS_IN_US + 1;
+        (steady_clock_ns() - c->trips.sent_ns) / NS_IN_US + 1;
     c->trips.sent_ns = 0;
     c->trips.ended_ms = uv_now(c->tcp.loop);
     http2_round_trip_tick(c);

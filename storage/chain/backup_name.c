@@ -1,12 +1,12 @@
 #include "storage/chain/backup_name.h"
 
+#include "base/time/time_units.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-
-enum { MS_IN_S = 1000 };
 
 #define PROGRAM     "zhurnal-"
 #define TIME_FORMAT "%Y%m%dT%H%M%SZ"

@@ -1,8 +1,9 @@
 #include "storage/files/blob.h"
 
 #include "base/hex.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
-#include "base/wall_clock.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -17,7 +18,6 @@
 
 enum {
     PIECE_BYTES = 1 << 20,
-    MS_IN_S = 1000,
     UNFINISHED_MS = 3600 * MS_IN_S,
     HEX_DIGITS = 2 * SHA256_SIZE,
     NUMBER_SIZE = 24,

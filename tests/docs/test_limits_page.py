@@ -8,6 +8,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "portal", "cli")
 CONSTANT = r"[\w/]+\.\w+:\w+"
+UNITS = (ROOT / "base/time/time_units.h").read_text(encoding="utf-8")
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
 # A constant that ends so counts time in units of so many milliseconds.
@@ -15,12 +16,12 @@ TIME_SUFFIXES = {"_US": 0.001, "_MS": 1, "_S": 1000}
 
 
 def value_in(source, name):
-    """The value of an enumerator or a macro, or None. It may be made of other constants of the same file."""
+    """The value of an enumerator or a macro, or None. It may use constants of the same file, and units of time."""
     found = re.search(rf"\b{name} = ([^,}}\n]+)|#define {name} (.+)", source)
     if not found:
         return None
     expression = re.sub(r"/\*.*|U?INT64_C", "", found[1] or found[2])
-    expression = re.sub(r"[A-Z][A-Z0-9_]+", lambda other: str(value_in(source, other[0])), expression)
+    expression = re.sub(r"[A-Z][A-Z0-9_]+", lambda other: str(value_in(source + UNITS, other[0])), expression)
     assert re.fullmatch(r"[0-9 ()<*/+-]+", expression), f"{name} is {expression}"
     return eval(expression.replace("/", "//"))
 

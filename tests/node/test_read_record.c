@@ -1,5 +1,6 @@
 /* The record of reads without a node: its lines, its files and their indexes, searches, upkeep. */
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "node/access_log/folders.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -61,7 +62,7 @@ static uint32_t later(uint32_t day, int days)
 
 static struct read_line diary(uint32_t day, int64_t ms, uint64_t reader, uint64_t pupil)
 {
-    return (struct read_line){.time_ms = civil_day_number(day) * READ_LINE_DAY_MS + ms,
+    return (struct read_line){.time_ms = civil_day_number(day) * MS_IN_DAY + ms,
         .certificate = "frontend/portal",
         .school = SCHOOL,
         .person = reader,
@@ -320,7 +321,7 @@ static void a_summary_counts_the_days_of_the_school_once_for_all_members(void **
     f->filter.summary = true;
     f->filter.utc_offset_minutes = 180;
     put(f->folders.own, diary(later(DAY, -1000), 0, 1, PUPIL));
-    put(f->folders.own, diary(DAY, INT64_C(22) * READ_LINE_HOUR_MS, 1, PUPIL));
+    put(f->folders.own, diary(DAY, INT64_C(22) * MS_IN_HOUR, 1, PUPIL));
     put(f->folders.own, diary(later(DAY, 1), 0, 1, PUPIL));
     assert_int_equal(search(f), 1);
     assert_true(found_to_answer(&f->found, &arena, &answer));

@@ -1,6 +1,7 @@
 #include "journal/reads/shared/attachments.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/lesson.h"
@@ -8,8 +9,6 @@
 #include "journal/rules/event_table.h"
 
 #include <inttypes.h>
-
-#define DAY_MS (INT64_C(24) * 60 * 60 * 1000)
 
 /* ---- which homework has the file ---- */
 
@@ -204,12 +203,13 @@ static int64_t needed_until_ms(struct source *source, const struct fact *homewor
 {
     uint32_t last_day = last_day_of(source, homework);
     int64_t until_ms = civil_day_exists(last_day)
-        ? (civil_day_number(last_day) + 1 + ATTACHMENTS_YEAR_DAYS) * DAY_MS
-        : homework->recorded_at_ms + ATTACHMENTS_YEAR_DAYS * DAY_MS;
+        ? (civil_day_number(last_day) + 1 + ATTACHMENTS_YEAR_DAYS) * (int64_t)MS_IN_DAY
+        : homework->recorded_at_ms + ATTACHMENTS_YEAR_DAYS * (int64_t)MS_IN_DAY;
     if (homework->gone_index == 0) {
         return until_ms;
     }
-    int64_t unused_ms = time_of(source, homework->gone_index) + ATTACHMENTS_UNUSED_DAYS * DAY_MS;
+    int64_t unused_ms =
+        time_of(source, homework->gone_index) + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
     return unused_ms < until_ms ? unused_ms : until_ms;
 }
 
@@ -247,7 +247,8 @@ struct attachments_need attachments_need_of(struct source *source, const struct 
     (void)file_rows_each_homework(&source->facts, state->file.sha256, add_need, &n);
     n.need.is_erased = n.has_erased && n.need.until_ms == 0;
     /* The entry that names an upload may still wait in a browser. */
-    const int64_t waits_until_ms = state->uploaded_at_ms + ATTACHMENTS_UNUSED_DAYS * DAY_MS;
+    const int64_t waits_until_ms =
+        state->uploaded_at_ms + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
     if (!n.need.is_erased && waits_until_ms > n.need.until_ms) {
         n.need.until_ms = waits_until_ms;
     }

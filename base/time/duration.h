@@ -1,6 +1,6 @@
 /* A length of time for people: "30 d", "5 h", "3 min" or "40 s". Pure; any thread. */
-#ifndef BASE_DURATION_H
-#define BASE_DURATION_H
+#ifndef BASE_TIME_DURATION_H
+#define BASE_TIME_DURATION_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,7 +1,7 @@
 /* The clock of this machine. Anybody may have set it wrong: for the time of an entry, see
  * node/group/clock.h. Threads: any. */
-#ifndef BASE_WALL_CLOCK_H
-#define BASE_WALL_CLOCK_H
+#ifndef BASE_TIME_WALL_CLOCK_H
+#define BASE_TIME_WALL_CLOCK_H
 
 #include <stdint.h>
 

@@ -1,4 +1,6 @@
-#include "base/duration.h"
+#include "base/time/duration.h"
+
+#include "base/time/time_units.h"
 
 #include <inttypes.h>
 #include <stddef.h>
@@ -9,7 +11,7 @@
 static const struct {
     uint64_t ms;
     const char *name;
-} units[] = {{86400000, "d"}, {3600000, "h"}, {60000, "min"}, {1000, "s"}};
+} units[] = {{MS_IN_DAY, "d"}, {MS_IN_HOUR, "h"}, {MS_IN_MINUTE, "min"}, {MS_IN_S, "s"}};
 
 const char *duration_text(int64_t ms, char text[DURATION_SIZE])
 {
