@@ -1,5 +1,6 @@
 #include "journal/verifier.h"
 
+#include "base/array.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/leaf.h"
@@ -11,7 +12,7 @@
 
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 
-enum { BATCH_RECORDS = 500, FIRST_ROOM = 1024 };
+enum { BATCH_RECORDS = 500 };
 
 int verifier_open(
     struct verifier *verifier, const char *directory, uint32_t group, struct error *err)
@@ -55,15 +56,11 @@ static bool keep_leaf(
     struct verifier *verifier, const struct record *record, const struct verdict *verdict)
 {
     size_t at = (size_t)record->index - 1;
-    if (at == verifier->room) {
-        size_t room = at == 0 ? FIRST_ROOM : 2 * at;
-        void *grown = realloc(verifier->leaves, room * sizeof *verifier->leaves);
-        if (grown == NULL) {
-            return false;
-        }
-        verifier->leaves = grown;
-        verifier->room = room;
+    void *grown = array_grow(verifier->leaves, at + 1, sizeof *verifier->leaves, &verifier->room);
+    if (grown == NULL) {
+        return false;
     }
+    verifier->leaves = grown;
     hash_leaf(verifier, record, verdict, verifier->leaves[at]);
     return record->kind != RECORD_ERASED ||
         buffer_append(&verifier->erased_indexes, &record->index, sizeof record->index) == STATUS_OK;

@@ -1,9 +1,9 @@
 #include "rpc/call_deadlines.h"
 
+#include "base/array.h"
+
 #include <assert.h>
 #include <stdlib.h>
-
-enum { CAPACITY_MIN = 64 };
 
 /* The time is here too, so that a comparison reads only the heap. */
 struct call_deadlines_place {
@@ -91,16 +91,12 @@ void call_deadlines_stop(
 
 static bool make_room(struct call_deadlines *d)
 {
-    if (d->count + 2 <= d->capacity) {
-        return true;
-    }
-    size_t capacity = d->capacity == 0 ? CAPACITY_MIN : d->capacity * 2;
-    struct call_deadlines_place *heap = realloc(d->heap, capacity * sizeof *heap);
-    if (heap == NULL) {
+    struct call_deadlines_place *grown =
+        array_grow(d->heap, d->count + 2, sizeof *grown, &d->capacity);
+    if (grown == NULL) {
         return false;
     }
-    d->heap = heap;
-    d->capacity = capacity;
+    d->heap = grown;
     return true;
 }
 

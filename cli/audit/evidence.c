@@ -1,5 +1,6 @@
 #include "cli/audit/evidence.h"
 
+#include "base/array.h"
 #include "base/file.h"
 #include "cli/common/command.h"
 #include "proto/proof/witness_dir.h"
@@ -21,7 +22,7 @@ int evidence_add(struct evidence_list *list, struct evidence *piece, struct erro
 {
     const bool is_full = list->count == EVIDENCE_PIECES_MAX;
     struct evidence *grown =
-        is_full ? NULL : realloc(list->pieces, (list->count + 1) * sizeof *grown);
+        is_full ? NULL : array_grow(list->pieces, list->count + 1, sizeof *grown, &list->room);
     if (grown == NULL) {
         free_piece(piece);
         return is_full

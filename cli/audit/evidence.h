@@ -43,6 +43,7 @@ struct evidence {
 struct evidence_list {
     struct evidence *pieces;
     size_t count;
+    size_t room;
 };
 
 /* Adds what a file or a directory holds; "-" is the standard input. `path` must outlive the list.

@@ -1,5 +1,6 @@
 #include "cli/audit/replay_count.h"
 
+#include "base/array.h"
 #include "base/bytes.h"
 #include "proto/codec/wire.h"
 
@@ -7,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ENTRY_DRAFT = 1, DRAFT_ENTRY_ID = 1, DRAFT_SCHOOL = 2, FIRST_CAPACITY = 1024 };
+enum { ENTRY_DRAFT = 1, DRAFT_ENTRY_ID = 1, DRAFT_SCHOOL = 2 };
 
 static bool read_effect(struct bytes entry, struct replay_effect *effect)
 {
@@ -25,17 +26,13 @@ static bool read_effect(struct bytes entry, struct replay_effect *effect)
 
 static bool make_room(struct replay_count *count)
 {
-    if (count->effect_count < count->effect_capacity) {
-        return true;
-    }
-    size_t capacity = count->effect_capacity == 0 ? FIRST_CAPACITY : 2 * count->effect_capacity;
-    struct replay_effect *grown = realloc(count->effects, capacity * sizeof *grown);
+    struct replay_effect *grown =
+        array_grow(count->effects, count->effect_count + 1, sizeof *grown, &count->effect_capacity);
     if (grown == NULL) {
         count->status = STATUS_NO_MEMORY;
         return false;
     }
     count->effects = grown;
-    count->effect_capacity = capacity;
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/calls/append_report.h"
 
+#include "base/array.h"
 #include "base/hex.h"
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
@@ -68,15 +69,12 @@ static void show_progress(struct append_report *report, bool last)
 
 static void note_latency(struct append_report *report, uint64_t latency_us)
 {
-    if (report->latency_count == report->latency_capacity) {
-        size_t capacity = report->latency_capacity == 0 ? 1024 : 2 * report->latency_capacity;
-        uint32_t *grown = realloc(report->latencies_us, capacity * sizeof *grown);
-        if (grown == NULL) {
-            return;
-        }
-        report->latencies_us = grown;
-        report->latency_capacity = capacity;
+    uint32_t *grown = array_grow(
+        report->latencies_us, report->latency_count + 1, sizeof *grown, &report->latency_capacity);
+    if (grown == NULL) {
+        return;
     }
+    report->latencies_us = grown;
     report->latencies_us[report->latency_count++] =
         latency_us < UINT32_MAX ? (uint32_t)latency_us : UINT32_MAX;
 }

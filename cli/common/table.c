@@ -1,5 +1,6 @@
 #include "cli/common/table.h"
 
+#include "base/array.h"
 #include "cli/common/text.h"
 
 #include <stdarg.h>
@@ -9,18 +10,11 @@
 
 static void add(struct cli_table *table, char *row)
 {
-    if (row != NULL && table->count == table->capacity) {
-        size_t capacity = table->capacity == 0 ? 16 : 2 * table->capacity;
-        char **rows = realloc((void *)table->rows, capacity * sizeof(char *));
-        if (rows == NULL) {
-            free(row);
-            row = NULL;
-        } else {
-            table->rows = rows;
-            table->capacity = capacity;
-        }
-    }
-    if (row == NULL) {
+    char **rows =
+        array_grow((void *)table->rows, table->count + 1, sizeof(char *), &table->capacity);
+    table->rows = rows != NULL ? rows : table->rows;
+    if (row == NULL || rows == NULL) {
+        free(row);
         table->status = STATUS_NO_MEMORY;
         return;
     }

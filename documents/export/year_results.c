@@ -2,6 +2,7 @@
  *
  * A result belongs to a pupil and a subject, not to a page. So the results of all pages are kept
  * until the year ends, and each is written once, with the page that the pupil was on last. */
+#include "base/array.h"
 #include "documents/export/export_job.h"
 
 #include <inttypes.h>
@@ -9,20 +10,15 @@
 
 #define COMPARE(a, b) (((a) > (b)) - ((a) < (b)))
 
-enum { RESULTS_AT_FIRST = 1024 };
-
 static bool make_room(struct school_export *x, size_t more)
 {
-    if (x->result_count + more <= x->result_room) {
-        return true;
+    struct export_result *grown =
+        array_grow(x->results, x->result_count + more, sizeof *grown, &x->result_room);
+    if (grown == NULL) {
+        return false;
     }
-    const size_t room = 2 * (x->result_count + more) + RESULTS_AT_FIRST;
-    struct export_result *grown = reallocarray(x->results, room, sizeof *grown);
-    if (grown != NULL) {
-        x->results = grown;
-        x->result_room = room;
-    }
-    return grown != NULL;
+    x->results = grown;
+    return true;
 }
 
 bool year_results_take(struct school_export *x, const struct export_page *page,

@@ -1,12 +1,13 @@
 #include "journal/facts/sums.h"
 
+#include "base/array.h"
 #include "base/integer.h"
 #include "storage/bad_page.h"
 
 #include <stdlib.h>
 
 enum { KEY_FIRST = 0x80 }; /* Behind all other rows of `state`, which so stay on one page. */
-enum { PART_SIZE = 8, KEY_SIZE = 1 + PART_SIZE, SUM_SIZE = 8, PARTS_FIRST = 64 };
+enum { PART_SIZE = 8, KEY_SIZE = 1 + PART_SIZE, SUM_SIZE = 8 };
 
 /* CRC-32C is linear, so changes of several rows could cancel in a plain sum. */
 static uint64_t mix(uint32_t checksum)
@@ -173,14 +174,11 @@ uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool read
 
 static bool add_part(struct sums *sums, size_t *capacity, uint64_t part)
 {
-    if (sums->count == *capacity) {
-        *capacity = *capacity > 0 ? 2 * *capacity : PARTS_FIRST;
-        struct sums_part *parts = realloc(sums->parts, *capacity * sizeof *parts);
-        if (parts == NULL) {
-            return false;
-        }
-        sums->parts = parts;
+    struct sums_part *grown = array_grow(sums->parts, sums->count + 1, sizeof *grown, capacity);
+    if (grown == NULL) {
+        return false;
     }
+    sums->parts = grown;
     sums->parts[sums->count].part = part;
     atomic_init(&sums->parts[sums->count++].is_checked, false);
     return true;

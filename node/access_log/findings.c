@@ -1,5 +1,6 @@
 #include "node/access_log/findings.h"
 
+#include "base/array.h"
 #include "base/civil_day.h"
 #include "base/time/time_units.h"
 
@@ -100,16 +101,12 @@ void found_sort(struct found_reads *found)
 
 static struct found_read *new_row(struct found_reads *found, const struct read_line *line)
 {
-    if (found->count == found->room) {
-        size_t room = found->room > 0 ? 2 * found->room : FIRST_ROOM;
-        struct found_read *grown = realloc(found->at, room * sizeof *grown);
-        if (grown == NULL) {
-            found->status = STATUS_NO_MEMORY;
-            return NULL;
-        }
-        found->at = grown;
-        found->room = room;
+    struct found_read *grown = array_grow(found->at, found->count + 1, sizeof *grown, &found->room);
+    if (grown == NULL) {
+        found->status = STATUS_NO_MEMORY;
+        return NULL;
     }
+    found->at = grown;
     found->at[found->count] = (struct found_read){.line = *line, .hash = read_line_hash(line)};
     return &found->at[found->count++];
 }

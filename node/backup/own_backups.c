@@ -1,5 +1,6 @@
 #include "node/backup/own_backups.h"
 
+#include "base/array.h"
 #include "base/time/time_units.h"
 #include "storage/chain/backup_name.h"
 #include "storage/files/blob.h"
@@ -50,7 +51,7 @@ static bool add(void *arg, const char *name)
     if (found.at_ms == 0) {
         return true;
     }
-    struct own_backup *grown = reallocarray(own->at, own->count + 1, sizeof *grown);
+    struct own_backup *grown = array_grow(own->at, own->count + 1, sizeof *grown, &own->room);
     if (grown == NULL) {
         return false;
     }

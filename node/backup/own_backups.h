@@ -26,6 +26,7 @@ struct own_backups {
     const struct state_identity *node; /* The same. */
     struct own_backup *at;             /* Newest first. */
     size_t count;
+    size_t room;
 };
 
 /* Replaces the list by what is in the directory. It reads the head and the end of each file. */

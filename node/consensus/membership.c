@@ -1,5 +1,6 @@
 #include "node/consensus/membership.h"
 
+#include "base/array.h"
 #include "storage/founding.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
@@ -8,8 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { ROOM_FIRST = 4 };
 
 /* ---- indexes ---- */
 
@@ -23,15 +22,11 @@ int memberships_add(struct memberships *m, uint64_t index)
 {
     assert(index > m->marked && (m->count == 0 || index > m->newer[m->count - 1]));
 
-    if (m->count == m->room) {
-        unsigned room = m->room > 0 ? 2 * m->room : ROOM_FIRST;
-        uint64_t *newer = realloc(m->newer, room * sizeof *newer);
-        if (newer == NULL) {
-            return STATUS_NO_MEMORY;
-        }
-        m->newer = newer;
-        m->room = room;
+    uint64_t *grown = array_grow(m->newer, (size_t)m->count + 1, sizeof *grown, &m->room);
+    if (grown == NULL) {
+        return STATUS_NO_MEMORY;
     }
+    m->newer = grown;
     m->newer[m->count++] = index;
     return STATUS_OK;
 }

@@ -17,8 +17,9 @@ struct memberships {
     /* Those above the marker, oldest first. The core allows one that is not committed. But a node
      * that was off may get many at once, which are committed and wait for its next marker. */
     uint64_t *newer;
-    unsigned count, room; /* Of `newer`. */
-    unsigned confirmed;   /* So many of `newer` the core knows to be committed. */
+    size_t room;
+    unsigned count;     /* Of `newer`. */
+    unsigned confirmed; /* So many of `newer` the core knows to be committed. */
 };
 
 /* Forgets all records but this one, and frees `newer`. */

@@ -32,6 +32,7 @@ struct early {
 struct order_log {
     const struct order **recorded; /* Of options.orders, sorted by id. */
     size_t count;
+    size_t room;
     uint64_t taken_index; /* The orders up to this entry are taken. */
     struct identity self;
     size_t seen_count; /* Of options.orders, when they were last looked at. */

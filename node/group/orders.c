@@ -1,5 +1,6 @@
 /* Orders and the log: the group takes those that it applies, and its leader records those that the
  * log lacks. rpc/orders/README.md has the rules. */
+#include "base/array.h"
 #include "base/integer.h"
 #include "journal/facts/order_entries.h"
 #include "node/group/group_private.h"
@@ -42,7 +43,7 @@ static int note_recorded(struct order_log *log, const struct order *order)
         return STATUS_OK;
     }
     const struct order **grown =
-        realloc((void *)log->recorded, (log->count + 1) * sizeof(const struct order *));
+        array_grow((void *)log->recorded, log->count + 1, sizeof(const struct order *), &log->room);
     if (grown == NULL) {
         return STATUS_NO_MEMORY;
     }

@@ -1,3 +1,4 @@
+#include "base/array.h"
 #include "base/base64.h"
 #include "base/control_chars.h"
 #include "proto/codec/field.h"
@@ -9,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ROOM_FIRST = 1 << 10, NUMBER_SIZE = 24 };
+enum { NUMBER_SIZE = 24 };
 
 /* ---- text that grows ---- */
 
@@ -23,15 +24,10 @@ struct text {
 /* Room for so many more characters; NULL: there is none. */
 static char *reserve(struct text *text, size_t size)
 {
-    size_t room = text->room > 0 ? text->room : ROOM_FIRST;
-    while (room - text->size < size) {
-        room *= 2;
-    }
-    if (room > text->room && !text->failed) {
-        char *grown = realloc(text->at, room);
+    if (!text->failed && (text->at == NULL || size > text->room - text->size)) {
+        char *grown = array_grow(text->at, text->size + size, 1, &text->room);
         text->failed = grown == NULL;
         text->at = grown != NULL ? grown : text->at;
-        text->room = grown != NULL ? room : text->room;
     }
     return text->failed ? NULL : text->at + text->size;
 }

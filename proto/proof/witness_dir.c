@@ -1,5 +1,6 @@
 #include "proto/proof/witness_dir.h"
 
+#include "base/array.h"
 #include "base/integer.h"
 #include "base/time/time_text.h"
 #include "proto/proof/merkle.h"
@@ -276,7 +277,8 @@ static int case_folder(const struct witness_school *kept, unsigned number, const
 
 static int add_case(struct witness_school *kept, const struct witness_case *one, struct error *err)
 {
-    struct witness_case *cases = reallocarray(kept->cases, kept->case_count + 1, sizeof *cases);
+    struct witness_case *cases =
+        array_grow(kept->cases, kept->case_count + 1, sizeof *cases, &kept->case_room);
     if (cases == NULL) {
         return no_memory(err);
     }
@@ -393,6 +395,7 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
             dir, strerrordesc_np(errno));
     }
     int status = STATUS_OK;
+    size_t room = 0;
     /* No other thread has this stream. NOLINTNEXTLINE(concurrency-mt-unsafe) */
     for (const struct dirent *item; status == STATUS_OK && (item = readdir(stream)) != NULL;) {
         struct bytes name = bytes_of(item->d_name, strlen(item->d_name) + 1);
@@ -400,7 +403,7 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
         if (!proof_take_number(&name, '\0', &school)) {
             continue;
         }
-        uint64_t *more = reallocarray(*schools, *count + 1, sizeof school);
+        uint64_t *more = array_grow(*schools, *count + 1, sizeof school, &room);
         if (more == NULL) {
             status = no_memory(err);
         } else {

@@ -61,6 +61,7 @@ struct witness_school {
     struct witness_copy held;
     struct witness_case *cases; /* The oldest comes first. */
     size_t case_count;
+    size_t case_room;
     uint64_t turn; /* Chooses the block whose leaves are checked. Each new checkpoint moves it. */
 };
 

@@ -1,5 +1,6 @@
 #include "storage/chain/backup_catalogue.h"
 
+#include "base/array.h"
 #include "base/directory.h"
 
 #include <dirent.h>
@@ -16,7 +17,8 @@ static int no_memory(struct error *err)
 int backup_catalogue_add(
     struct backup_catalogue *catalogue, const struct backup *opened, struct error *err)
 {
-    struct backup_link *grown = reallocarray(catalogue->links, catalogue->count + 1, sizeof *grown);
+    struct backup_link *grown =
+        array_grow(catalogue->links, catalogue->count + 1, sizeof *grown, &catalogue->room);
     if (grown == NULL) {
         return no_memory(err);
     }
@@ -57,8 +59,8 @@ static bool note_directory(struct backup_catalogue *catalogue, const char *path)
             return true;
         }
     }
-    struct stat *grown =
-        reallocarray(catalogue->directories, catalogue->directory_count + 1, sizeof st);
+    struct stat *grown = array_grow(catalogue->directories, catalogue->directory_count + 1,
+        sizeof st, &catalogue->directory_room);
     if (grown != NULL) {
         catalogue->directories = grown;
         grown[catalogue->directory_count++] = st;

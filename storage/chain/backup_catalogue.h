@@ -21,9 +21,11 @@ struct backup_link {
 struct backup_catalogue {
     struct backup_link *links; /* In the order in which they were added. */
     size_t count;
+    size_t room;
     /* Private: the directories that were read. */
     struct stat *directories;
     size_t directory_count;
+    size_t directory_room;
 };
 
 int backup_catalogue_add(

@@ -1,5 +1,6 @@
 #include "storage/files/backup_copies.h"
 
+#include "base/array.h"
 #include "base/hex.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
@@ -253,6 +254,7 @@ struct roots {
     struct stored_files needed;
     char (*lists)[NAMES_SIZE];
     size_t list_count, removed;
+    size_t list_room;
 };
 
 static bool visit_root(void *arg, const char *name)
@@ -299,7 +301,8 @@ static bool ends_with(const char *name, const char *ending)
 
 static bool keep_list(struct roots *roots, const char *name)
 {
-    char(*grown)[NAMES_SIZE] = reallocarray(roots->lists, roots->list_count + 1, sizeof *grown);
+    char(*grown)[NAMES_SIZE] =
+        array_grow(roots->lists, roots->list_count + 1, sizeof *grown, &roots->list_room);
     if (grown == NULL) {
         return false;
     }

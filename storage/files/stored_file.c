@@ -1,5 +1,7 @@
 #include "storage/files/stored_file.h"
 
+#include "base/array.h"
+
 #include <stdlib.h>
 
 int stored_file_compare(const void *left, const void *right)
@@ -19,16 +21,12 @@ bool stored_file_is(const struct stored_file *file, struct bytes data)
 
 bool stored_files_add(struct stored_files *files, const struct stored_file *file)
 {
-    enum { ROOM_FIRST = 64 };
-    if (files->count == files->room) {
-        size_t room = files->room > 0 ? 2 * files->room : ROOM_FIRST;
-        struct stored_file *grown = reallocarray(files->at, room, sizeof *grown);
-        if (grown == NULL) {
-            return false;
-        }
-        files->at = grown;
-        files->room = room;
+    struct stored_file *grown =
+        array_grow(files->at, files->count + 1, sizeof *grown, &files->room);
+    if (grown == NULL) {
+        return false;
     }
+    files->at = grown;
     files->at[files->count++] = *file;
     return true;
 }
