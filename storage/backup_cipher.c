@@ -1,5 +1,6 @@
 #include "storage/backup_cipher.h"
 
+#include "base/file.h"
 #include "base/hex.h"
 
 #include <errno.h>
@@ -30,19 +31,13 @@ int backup_cipher_key_create(
     if (begin(err) != STATUS_OK) {
         return STATUS_INTERNAL;
     }
-    int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
-    if (file < 0) {
-        return error_set(err, errno == EEXIST ? STATUS_EXISTS : STATUS_IO, "cannot create %s: %s",
-            path, strerrordesc_np(errno));
-    }
     (void)crypto_box_keypair(public_key, private_key);
     (void)hex_encode(private_key, sizeof private_key, line);
     line[sizeof line - 1] = '\n';
-    bool written = write(file, line, sizeof line) == (ssize_t)sizeof line && fsync(file) == 0;
-    written = close(file) == 0 && written;
+    int status = file_create(path, bytes_of(line, sizeof line), FILE_PRIVATE, err);
     sodium_memzero(private_key, sizeof private_key);
     sodium_memzero(line, sizeof line);
-    return written ? STATUS_OK : error_set(err, STATUS_IO, "cannot write %s", path);
+    return status;
 }
 
 int backup_cipher_key_read(

@@ -33,6 +33,27 @@ static bool is_new_key;
 
 /* ---- cert init ---- */
 
+static bool has_file(const char *dir, const char *name)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    return directory_join(path, dir, name) == STATUS_OK && access(path, F_OK) == 0;
+}
+
+/* The new authority has signed nothing yet. If it stayed, the command could not be repeated. */
+static int create_log_key_or_undo(
+    const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err)
+{
+    const bool had_key = has_file(dir, LOG_KEY_FILE) || has_file(dir, LOG_KEY_PUBLIC_FILE);
+    int status = log_key_create(dir, cluster, err);
+    if (status != STATUS_OK) {
+        authority_remove(dir);
+        if (!had_key) {
+            log_key_remove(dir);
+        }
+    }
+    return status;
+}
+
 static int init(const struct context *context)
 {
     uint8_t cluster[UUID_SIZE];
@@ -45,7 +66,7 @@ static int init(const struct context *context)
         status = authority_save(authority, context->tls, &err);
     }
     if (status == STATUS_OK) {
-        status = log_key_create(context->tls, cluster, &err);
+        status = create_log_key_or_undo(context->tls, cluster, &err);
     }
     authority_destroy(authority);
     if (status != STATUS_OK) {

@@ -1,6 +1,7 @@
 #include "proto/credentials/keys.h"
 
 #include "base/base64.h"
+#include "base/file.h"
 #include "base/hex.h"
 #include "base/integer.h"
 
@@ -35,17 +36,11 @@ static_assert(BASE64_SIZE(BOX_SIZE) < KEYS_SEALED_SIZE, "a sealed hash fits");
 int keys_write(const char *path, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
     char line[LINE_SIZE];
-    int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
-    if (file < 0) {
-        return error_set(err, errno == EEXIST ? STATUS_EXISTS : STATUS_IO, "cannot create %s: %s",
-            path, strerrordesc_np(errno));
-    }
     (void)hex_encode(key, KEYS_KEY_SIZE, line);
     line[sizeof line - 1] = '\n';
-    bool written = write(file, line, sizeof line) == (ssize_t)sizeof line && fsync(file) == 0;
-    written = close(file) == 0 && written;
+    int status = file_create(path, bytes_of(line, sizeof line), FILE_PRIVATE, err);
     sodium_memzero(line, sizeof line);
-    return written ? STATUS_OK : error_set(err, STATUS_IO, "cannot write %s", path);
+    return status;
 }
 
 int keys_create(const char *path, struct error *err)

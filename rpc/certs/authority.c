@@ -182,6 +182,16 @@ int authority_save(const struct authority *authority, const char *dir, struct er
     return status == STATUS_OK ? issued_save(&authority->pem, certificate, key, err) : status;
 }
 
+void authority_remove(const char *dir)
+{
+    char certificate[PATH_MAX];
+    char key[PATH_MAX];
+    if (paths_in(certificate, key, dir, NULL) == STATUS_OK) {
+        (void)file_remove(certificate, NULL);
+        (void)file_remove(key, NULL);
+    }
+}
+
 int authority_load(struct authority **authority, const char *dir, struct error *err)
 {
     *authority = NULL;

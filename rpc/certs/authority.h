@@ -49,6 +49,8 @@ int authority_create(struct authority **authority, const uint8_t cluster[UUID_SI
 /* The files are <dir>/ca.pem and <dir>/ca.key. authority_save() creates dir with mode 0700 if it
  * does not exist. */
 int authority_save(const struct authority *authority, const char *dir, struct error *err);
+/* Undoes authority_save(), for an authority that has signed nothing. */
+void authority_remove(const char *dir);
 int authority_load(struct authority **authority, const char *dir, struct error *err);
 
 /* NULL is allowed. */
