@@ -14,6 +14,8 @@ echo '#include "portal/portal.h"' >>portal/api/signin.c
 echo '#include "proto/codec/wire.h"' >>base/hex.c
 echo "import '../screens/today.js';" >>portal/web/lib/dates.js
 echo '#include <lmdb.h>' >>cli/main.c
+echo 'fsync(fd);' >>portal/main.c
+echo 'fdatasync(fd);' >>node/main.c
 echo '#include "base/time/wall_clock.h"' >>journal/rules/deadlines.c
 echo '#include "base/time/steady_clock.h"' >>journal/rules/legal_days.c
 printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
@@ -43,6 +45,8 @@ for offence in \
     'base/hex.c:.*walls' \
     'portal/web/lib/dates.js:.*walls' \
     'cli/main.c:.*lmdb' \
+    'portal/main.c:.*flush by' \
+    'node/main.c:.*flush by' \
     'journal/rules/deadlines.c:.*no clock' \
     'journal/rules/legal_days.c:.*no clock' \
     'storage/log.h:.*type arena of base/arena.h' \
