@@ -12,6 +12,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+enum { CODE_LIFE_MS = MS_IN_HOUR };
+
 static struct join {
     const char *dir, *wait;
     bool no_start;
@@ -231,7 +233,7 @@ static int wait_and_join(int64_t wait_ms, bool json, struct error *err)
 static int run(const struct context *context, int argc, char **argv)
 {
     struct error err;
-    int64_t wait_ms = MS_IN_HOUR;
+    int64_t wait_ms = CODE_LIFE_MS;
     (void)argc, (void)argv;
     if (join.wait != NULL && (!duration_parse(join.wait, &wait_ms) || wait_ms > MS_IN_DAY)) {
         say("--wait is a time of up to a day, such as 10min or 3h, not '%s'", join.wait);

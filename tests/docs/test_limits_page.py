@@ -1,6 +1,7 @@
 """Each limit in a document has the value that its constant has in the code.
 
-A row of docs/limits.md names its constants as `file.h:NAME`. Elsewhere <!--file.h:NAME--> follows the number."""
+A row of docs/limits.md names its constants as `file.h:NAME`. Elsewhere <!--file.h:NAME--> follows the number.
+A name in small letters is a key of the configuration, and stands for its default."""
 import pathlib
 import re
 import sys
@@ -10,25 +11,34 @@ PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "p
 CONSTANT = r"[\w/]+\.\w+:\w+"
 UNITS = (ROOT / "base/time/time_units.h").read_text(encoding="utf-8")
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
-MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "hour": 3_600_000, "day": 86_400_000}
+MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "h": 3_600_000, "hour": 3_600_000,
+                "day": 86_400_000}
 # A constant that ends so counts time in units of so many milliseconds.
-TIME_SUFFIXES = {"_US": 0.001, "_MS": 1, "_S": 1000}
+TIME_SUFFIXES = {"_US": 0.001, "_MS": 1, "_S": 1000, "old_data": 1}
 
 
 def value_in(source, name):
     """The value of an enumerator or a macro, or None. It may use constants of the same file, and units of time."""
-    found = re.search(rf"\b{name} = ([^,}}\n]+)|#define {name} (.+)", source)
+    found = re.search(rf"\b{name} = ([^,;}}\n]+)|#define {name} (.+)", source)
     if not found:
         return None
     expression = re.sub(r"/\*.*|U?INT64_C", "", found[1] or found[2])
     expression = re.sub(r"[A-Z][A-Z0-9_]+", lambda other: str(value_in(source + UNITS, other[0])), expression)
-    assert re.fullmatch(r"[0-9 ()<*/+-]+", expression), f"{name} is {expression}"
+    assert re.fullmatch(r"[0-9e. ()<*/+-]+", expression), f"{name} is {expression}"
     return eval(expression.replace("/", "//"))
+
+
+def default_in(source, key):
+    """The default of a key of the configuration, in bytes or milliseconds, or None."""
+    found = re.search(rf'"{key}", CONFIG_[^}}]*\.otherwise = "(\d+) ?(\w*)"', source)
+    if not found:
+        return None
+    return int(found[1]) * (BYTES["MiB"] if key.endswith("_mib") else MILLISECONDS[found[2]])
 
 
 def values_in_code(file, name):
     sources = (path.read_text(encoding="utf-8") for folder in PRODUCT for path in (ROOT / folder).rglob(file))
-    return {value_in(source, name) for source in sources} - {None}
+    return {(default_in if name.islower() else value_in)(source, name) for source in sources} - {None}
 
 
 def values_in_words(words, name):
