@@ -352,17 +352,6 @@ static bool find_columns(struct table *table, struct notes *notes)
     return true;
 }
 
-size_t table_score(const struct sheet *sheet, const struct table_form *form, struct notes *notes)
-{
-    struct table table = {.sheet = sheet, .form = form};
-    size_t score = 0;
-    bool is_found = find_columns(&table, notes);
-    for (size_t field = 0; is_found && field < form->count; field++) {
-        score += table_column(&table, (int)field) != SHEET_WHOLE;
-    }
-    return score;
-}
-
 bool table_find_by(struct table *table, const struct sheet *sheet, const struct table_form *form,
     table_field_of *field_of_heading, const struct table_choices *choices, struct notes *notes)
 {

@@ -65,10 +65,6 @@ struct table {
     enum table_row_kind *kinds; /* For each row. */
 };
 
-/* How many fields of the form the sheet's header names; 0 without a header. It adds no note. Use it
- * to tell which of several forms a sheet has. */
-size_t table_score(const struct sheet *sheet, const struct table_form *form, struct notes *notes);
-
 /* Without a header, only chosen columns have a field, and every row but a total is data. `choices`
  * may be NULL. Returns false if the arena is used up. */
 bool table_find(struct table *table, const struct sheet *sheet, const struct table_form *form,
