@@ -8,7 +8,6 @@
 #include "portal/api/genuine.h"
 #include "portal/api/loads.h"
 #include "portal/api/mail_code.h"
-#include "portal/api/person_download.h"
 #include "portal/api/print.h"
 #include "portal/api/proof/archiving.h"
 #include "portal/api/proof/proofs.h"
@@ -83,7 +82,7 @@ static const struct route {
     {"/api/archive", "GET", .take = archiving_take_progress},
     {"/api/export/school", "POST", .take = download_take_school},
     {"/api/export/report", "POST", .take = download_take_report},
-    {"/api/export/person", "POST", .take = person_download_take, .users = FOR_FAMILIES_TOO},
+    {"/api/export/person", "POST", .take = download_take_person, .users = FOR_FAMILIES_TOO},
     {LOADS_PATH, "POST", .take = loads_take, .type = LOADS_TYPE},
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},

@@ -5,7 +5,7 @@
 #include "base/time/wall_clock.h"
 #include "cli/audit/archive_directory.h"
 #include "cli/audit/log_keys.h"
-#include "cli/common/progress.h"
+#include "cli/client/document_fetch.h"
 #include "cli/common/text.h"
 #include "documents/archive/year_archive.h"
 #include "rpc/certs/log_key.h"
@@ -20,10 +20,6 @@ static struct {
     const char *keys_file, *fingerprint;
     struct note_keys keys;
     struct year_archive *archive;
-    struct progress progress;
-    struct error err; /* Of the stream that runs, as the next two. */
-    enum grpc_code code;
-    char sentence[RPC_SENTENCE_MAX];
 } job;
 
 /* ---- what was found. verify.py prints the same lines ---- */
@@ -121,87 +117,22 @@ static int verify(const struct context *context, const char *directory)
 
 /* ---- making ---- */
 
-static void on_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
-{
-    struct error err;
-    (void)message;
-    if (job.err.status == STATUS_OK && year_archive_take(job.archive, encoded, &err) != STATUS_OK) {
-        job.err = err;
-        rpc_stream_cancel(stream);
-    }
-}
-
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    (void)stream;
-    job.code = result->code;
-    (void)snprintf(job.sentence, sizeof job.sentence, "%s", result->sentence);
-    uv_stop(&job.session.loop);
-}
-
-/* If a node fails, the next one goes on. */
-static void call_stream(const struct year_archive_call *call)
-{
-    const struct rpc_stream_options options = {.path = call->path,
-        .timeout_ms = job.session.context->timeout_s * MS_IN_S,
-        .on_message = on_message,
-        .on_status = on_status};
-    job.code = GRPC_UNAVAILABLE;
-    for (unsigned tries = 0; job.code == GRPC_UNAVAILABLE && job.err.status == STATUS_OK &&
-         tries < job.session.context->endpoint_count;
-         tries++) {
-        if (tries > 0) {
-            session_next(&job.session);
-        }
-        struct rpc_channel *channel = session_channel(&job.session, job.session.current);
-        if (channel != NULL && rpc_unary_start(channel, &options, call->request) != NULL) {
-            (void)uv_run(&job.session.loop, UV_RUN_DEFAULT); /* on_status() stops it. */
-        }
-    }
-    if (job.code == GRPC_OK && job.err.status == STATUS_OK) {
-        (void)year_archive_end_stream(job.archive, &job.err);
-    }
-}
-
-static void call_once(const struct year_archive_call *call)
-{
-    const struct rpc_stream_options options = {.path = call->path};
-    struct rpc_answer answer;
-    struct error err;
-    job.code = session_call(&job.session, &options, call->request, &answer);
-    (void)snprintf(job.sentence, sizeof job.sentence, "%s", answer.sentence);
-    if (job.code == GRPC_OK && year_archive_take(job.archive, answer.encoded, &err) != STATUS_OK) {
-        job.err = err;
-    }
-    rpc_answer_deinit(&answer);
-}
-
-static int read_all(void)
+static void show_progress(const void *archive, struct progress *progress)
 {
     static const char *const steps[][2] = {{"step 1 of 3, tables", "pages"},
         {"step 2 of 3, journals", "papers"}, {"step 3 of 3, entries", "entries"}};
-    const struct year_archive_call *call;
-    progress_begin(&job.progress, steps[0][0], 0);
-    while (job.code == GRPC_OK && job.err.status == STATUS_OK &&
-        (call = year_archive_next(job.archive)) != NULL) {
-        const struct year_archive_progress at = year_archive_progress(job.archive);
-        job.progress.what = steps[at.step][0];
-        job.progress.unit = steps[at.step][1];
-        job.progress.total = at.total;
-        progress_at(&job.progress, at.done);
-        (call->is_stream ? call_stream : call_once)(call);
-    }
-    progress_end(&job.progress);
-    return job.err.status != STATUS_OK ? say_error(&job.err)
-        : job.code != GRPC_OK          ? say_failure(job.code, job.sentence)
-                                       : EXIT_OK;
+    const struct year_archive_progress at = year_archive_progress(archive);
+    progress->what = steps[at.step][0];
+    progress->unit = steps[at.step][1];
+    progress->total = at.total;
+    progress_at(progress, at.done);
 }
 
 static int make_with(const struct context *context, const char *directory)
 {
     struct error err;
-    int code = read_all();
+    int code =
+        document_fetch(&job.session, year_archive_calls(job.archive), show_progress, job.archive);
     if (code != EXIT_OK) {
         return code;
     }

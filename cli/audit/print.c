@@ -2,8 +2,8 @@
 #include "base/file.h"
 #include "base/time/wall_clock.h"
 #include "cli/audit/pdf.h"
+#include "cli/client/document_fetch.h"
 #include "cli/client/names.h"
-#include "cli/client/session.h"
 #include "cli/common/options.h"
 #include "documents/paper/paper.h"
 
@@ -18,24 +18,6 @@ static struct {
     struct paper_options options;
     const char *output;
 } asked;
-
-/* ---- calls ---- */
-
-static enum grpc_code take(struct cli_session *session, struct paper *paper, int *code)
-{
-    const struct paper_call *call = paper_next(paper);
-    const struct rpc_stream_options options = {.path = call->path};
-    struct rpc_answer answer;
-    struct error err;
-    enum grpc_code status = session_call(session, &options, call->request, &answer);
-    if (status == GRPC_OK) {
-        *code = paper_take(paper, answer.encoded, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
-    } else if (!paper_take_refusal(paper, status)) {
-        *code = say_failure(status, answer.sentence);
-    }
-    rpc_answer_deinit(&answer);
-    return status;
-}
 
 /* ---- the file ---- */
 
@@ -133,10 +115,8 @@ static int find_class(struct cli_session *session, const char *name)
 static int print(struct cli_session *session)
 {
     struct paper *paper = paper_create(&asked.options);
-    int code = paper != NULL ? EXIT_OK : EXIT_REFUSED;
-    while (code == EXIT_OK && paper_next(paper) != NULL) {
-        (void)take(session, paper, &code);
-    }
+    int code =
+        paper != NULL ? document_fetch(session, paper_calls(paper), NULL, NULL) : EXIT_REFUSED;
     code = code == EXIT_OK ? write_paper(paper) : code;
     paper_free(paper);
     return code;

@@ -46,7 +46,7 @@ struct year_archive {
     struct year_archive_options options;
     Zhurnal__V1__Actor actor;
     struct arena lasting, reply;
-    struct year_archive_call call; /* request NULL: all is read. */
+    struct document_calls calls;
     archive_take take;
     struct year_archive_progress progress;
     Zhurnal__V1__GetAccessRequest get_access;

@@ -174,7 +174,8 @@ static int begin_paper(struct year_archive *a, struct error *err)
 static int ask_next(struct year_archive *a, struct error *err)
 {
     int status = STATUS_OK;
-    while (status == STATUS_OK && (a->paper == NULL || paper_next(a->paper) == NULL)) {
+    while (
+        status == STATUS_OK && (a->paper == NULL || paper_calls(a->paper)->next.request == NULL)) {
         if (a->paper != NULL) {
             status = write_paper(a, err);
         } else if (a->paper_at < a->paper_count) {
@@ -186,9 +187,8 @@ static int ask_next(struct year_archive *a, struct error *err)
         }
     }
     if (status == STATUS_OK) {
-        const struct paper_call *call = paper_next(a->paper);
-        note_printed(a, call->request);
-        a->call = (struct year_archive_call){.path = call->path, .request = call->request};
+        a->calls.next = paper_calls(a->paper)->next;
+        note_printed(a, a->calls.next.request);
         a->progress.done = a->paper_at;
         a->progress.total = a->paper_count;
     }
@@ -197,7 +197,8 @@ static int ask_next(struct year_archive *a, struct error *err)
 
 static int take(struct year_archive *a, struct bytes message, struct error *err)
 {
-    int status = paper_take(a->paper, message, err);
+    const struct document_calls *calls = paper_calls(a->paper);
+    int status = calls->take(calls->arg, message, err);
     return status == STATUS_OK ? ask_next(a, err) : status;
 }
 

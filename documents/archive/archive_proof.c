@@ -49,7 +49,7 @@ static void ask_entries(struct year_archive *a)
     const uint64_t left = a->checkpoint.size - a->progress.done;
     a->replay.from_index = a->last_index + 1;
     a->replay.limit = left < YEAR_ARCHIVE_STREAM_MAX ? left : YEAR_ARCHIVE_STREAM_MAX;
-    a->call = (struct year_archive_call){.path = "/zhurnal.v1.LogService/Replay",
+    a->calls.next = (struct document_call){.path = "/zhurnal.v1.LogService/Replay",
         .request = left > 0 ? &a->replay.base : NULL,
         .is_stream = true};
 }
@@ -108,9 +108,10 @@ static int take_entry(struct year_archive *a, struct bytes message, struct error
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
-int year_archive_end_stream(struct year_archive *a, struct error *err)
+static int end_stream(void *arg, struct error *err)
 {
-    assert(a->call.is_stream && a->call.request != NULL);
+    struct year_archive *a = arg;
+    assert(a->calls.next.is_stream && a->calls.next.request != NULL);
     if (a->last_index < a->replay.from_index) {
         return error_set(err, STATUS_UNAVAILABLE,
             "the node lacks entry %" PRIu64 " of the school: try again, or use another node",
@@ -135,6 +136,7 @@ static int take_checkpoint(struct year_archive *a, struct bytes message, struct 
     a->replay.epoch = a->checkpoint.epoch;
     a->progress.total = a->checkpoint.size;
     a->take = take_entry;
+    a->calls.end_stream = end_stream;
     ask_entries(a);
     return STATUS_OK;
 }
@@ -144,7 +146,7 @@ int archive_proof_begin(struct year_archive *a)
     a->progress.step = YEAR_ARCHIVE_ENTRIES;
     a->progress.done = a->progress.total = 0;
     a->get_proof.min_index = a->counts.index;
-    a->call = (struct year_archive_call){
+    a->calls.next = (struct document_call){
         .path = "/zhurnal.v1.JournalService/GetProof", .request = &a->get_proof.base};
     a->take = take_checkpoint;
     return STATUS_OK;

@@ -88,23 +88,23 @@ static void note_page(struct year_archive *a, const ProtobufCMessage *request)
 
 static int ask_next(struct year_archive *a, struct error *err)
 {
-    const struct school_export_call *call = school_export_next(a->export);
+    a->calls.next = school_export_calls(a->export)->next;
     a->counts = school_export_counts(a->export);
     a->progress.done = a->counts.pages;
     a->progress.total = a->counts.pages_in_all;
-    if (call == NULL) {
+    if (a->calls.next.request == NULL) {
         school_export_free(a->export);
         a->export = NULL;
         return archive_papers_begin(a, err);
     }
-    note_page(a, call->request);
-    a->call = (struct year_archive_call){.path = call->path, .request = call->request};
+    note_page(a, a->calls.next.request);
     return STATUS_OK;
 }
 
 static int take(struct year_archive *a, struct bytes message, struct error *err)
 {
-    int status = school_export_take(a->export, message, err);
+    const struct document_calls *calls = school_export_calls(a->export);
+    int status = calls->take(calls->arg, message, err);
     return status == STATUS_OK ? ask_next(a, err) : status;
 }
 

@@ -16,7 +16,7 @@ enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100
 static int ask(
     struct year_archive *a, const char *path, const ProtobufCMessage *request, archive_take take)
 {
-    a->call = (struct year_archive_call){.path = path, .request = request};
+    a->calls.next = (struct document_call){.path = path, .request = request};
     a->take = take;
     return STATUS_OK;
 }
@@ -132,6 +132,26 @@ static int take_access(struct year_archive *a, struct bytes message, struct erro
         : error_set(err, STATUS_DENIED, "only the head of the school may make its archive");
 }
 
+static void note_percent(struct year_archive_progress *progress)
+{
+    static const unsigned begins[] = {0, 35, 80, 100};
+    const unsigned from = begins[progress->step];
+    const uint64_t share = begins[progress->step + 1] - from;
+    const unsigned percent = from +
+        (progress->done < progress->total ? (unsigned)(share * progress->done / progress->total)
+                                          : 0);
+    progress->percent = percent > progress->percent ? percent : progress->percent;
+}
+
+static int take_message(void *arg, struct bytes message, struct error *err)
+{
+    struct year_archive *a = arg;
+    assert(a->calls.next.request != NULL);
+    int status = a->take(a, message, err);
+    note_percent(&a->progress);
+    return status == STATUS_OK ? archive_status(a, err) : status;
+}
+
 struct year_archive *year_archive_create(const struct year_archive_options *options)
 {
     struct year_archive *a = calloc(1, sizeof *a);
@@ -141,6 +161,7 @@ struct year_archive *year_archive_create(const struct year_archive_options *opti
     arena_init(&a->lasting, LASTING_MAX);
     arena_init(&a->reply, guard_arena_limit(REPLY_MAX));
     a->members_end = &a->members;
+    a->calls = (struct document_calls){.take = take_message, .arg = a};
     a->options = *options;
     a->options.year = arena_copy(&a->lasting, options->year, strlen(options->year));
     if (options->keys.size > 0) {
@@ -184,28 +205,9 @@ void year_archive_free(struct year_archive *a)
     free(a);
 }
 
-const struct year_archive_call *year_archive_next(const struct year_archive *a)
+struct document_calls *year_archive_calls(struct year_archive *a)
 {
-    return a->call.request != NULL ? &a->call : NULL;
-}
-
-static void note_percent(struct year_archive_progress *progress)
-{
-    static const unsigned begins[] = {0, 35, 80, 100};
-    const unsigned from = begins[progress->step];
-    const uint64_t share = begins[progress->step + 1] - from;
-    const unsigned percent = from +
-        (progress->done < progress->total ? (unsigned)(share * progress->done / progress->total)
-                                          : 0);
-    progress->percent = percent > progress->percent ? percent : progress->percent;
-}
-
-int year_archive_take(struct year_archive *a, struct bytes message, struct error *err)
-{
-    assert(a->call.request != NULL);
-    int status = a->take(a, message, err);
-    note_percent(&a->progress);
-    return status == STATUS_OK ? archive_status(a, err) : status;
+    return &a->calls;
 }
 
 struct year_archive_progress year_archive_progress(const struct year_archive *a)
@@ -217,7 +219,7 @@ struct year_archive_progress year_archive_progress(const struct year_archive *a)
 
 int year_archive_finish(struct year_archive *a, struct error *err)
 {
-    assert(a->call.request == NULL);
+    assert(a->calls.next.request == NULL);
     int status = archive_proof_write(a, err);
     if (status == STATUS_OK) {
         archive_texts_write(a);

@@ -1,14 +1,7 @@
 /* The archive of one school year: journals as HTML, tables as CSV, and the entries with what proves
  * them. docs/audit.md describes its files.
  *
- * It calls no node, so the portal and the command line make the same archive. They make the calls
- * that it asks for, one after the other, and give it the answers:
- *
- *     while ((call = year_archive_next(a)) != NULL) {
- *         for each message of the answer: status = year_archive_take(a, message, &err);
- *         if (call->is_stream) status = year_archive_end_stream(a, &err);
- *     }
- *     status = year_archive_finish(a, &err);
+ * Make its calls (documents/document_calls.h), then call year_archive_finish().
  *
  * The stream is Replay, which gives a front end all entries of its school, whoever the actor is. So
  * the first call asks what the actor may do, and anybody but the head gets STATUS_DENIED. All texts
@@ -20,8 +13,7 @@
 #define DOCUMENTS_ARCHIVE_YEAR_ARCHIVE_H
 
 #include "documents/archive/archive_check.h"
-
-#include <protobuf-c/protobuf-c.h>
+#include "documents/document_calls.h"
 
 #include <stdio.h>
 
@@ -36,12 +28,6 @@ struct year_archive_options {
     const char *year;
     struct bytes keys; /* The text of log.pub. It is copied. Empty: the keys that the node names. */
     int64_t now_ms;    /* Since 1970 UTC. */
-};
-
-struct year_archive_call {
-    const char *path; /* "/zhurnal.v1.JournalService/GetPage" */
-    const ProtobufCMessage *request;
-    bool is_stream;
 };
 
 /* The steps come in this order. */
@@ -59,13 +45,7 @@ struct year_archive;
 struct year_archive *year_archive_create(const struct year_archive_options *options);
 void year_archive_free(struct year_archive *a);
 
-/* Valid until the answer has been taken. NULL: all is read. */
-const struct year_archive_call *year_archive_next(const struct year_archive *a);
-/* message: as received. After an error the archive can only be freed. */
-int year_archive_take(struct year_archive *a, struct bytes message, struct error *err);
-/* The stream has ended with OK. If it broke, make the same call again, at any node: messages that
- * were taken before are skipped. */
-int year_archive_end_stream(struct year_archive *a, struct error *err);
+struct document_calls *year_archive_calls(struct year_archive *a);
 struct year_archive_progress year_archive_progress(const struct year_archive *a);
 
 /* Writes the last files, and checks the archive as archive_check() does. */

@@ -1,7 +1,7 @@
 /* What the files of this folder share while a school is exported.
  *
  * documents/import/ reads the people and the set-up, and says who was where. Its arena holds what
- * lasts, and jumps back to school_export_take() if it is used up. So whatever needs freeing is a
+ * lasts, and jumps back to school_export.c if it is used up. So whatever needs freeing is a
  * member of this struct. Threads: one at a time. */
 #ifndef DOCUMENTS_EXPORT_EXPORT_JOB_H
 #define DOCUMENTS_EXPORT_EXPORT_JOB_H
@@ -54,13 +54,12 @@ struct export_result {
 struct school_export {
     struct school_export_options options;
     struct school_export_counts counts;
-    int64_t old_ms; /* Of school_export_note_old(); 0: all replies were fresh. */
     struct lists *lists;
     struct lookup known;                  /* The persons and pages of export_names.c. */
     const struct export_person **persons; /* counts.persons of them, by name. */
     size_t person_at;                     /* Whose documents are read next. */
 
-    struct school_export_call call; /* request NULL: all is read. */
+    struct document_calls calls;
     Zhurnal__V1__Actor actor;
     Zhurnal__V1__GetRosterRequest get_roster;
     Zhurnal__V1__GetPersonRequest get_person;

@@ -8,9 +8,11 @@
 #include <string.h>
 
 #define CALL(method, message) \
-    ((struct school_export_call){"/zhurnal.v1.JournalService/" method, &(message)->base})
+    ((struct document_call){"/zhurnal.v1.JournalService/" method, &(message)->base, false})
 
 enum { REPLY_MAX = 32 << 20, YEAR = 10000, CENTURY = 100 };
+
+static int take_reply(void *arg, struct bytes reply, struct error *err);
 
 struct school_export *school_export_create(const struct school_export_options *options)
 {
@@ -40,7 +42,8 @@ struct school_export *school_export_create(const struct school_export_options *o
     zhurnal__v1__get_page_request__init(&x->get_page);
     x->get_roster.actor = x->get_person.actor = x->get_page.actor = actor;
     x->get_roster.school = x->get_person.school = x->get_page.school = options->school;
-    x->call = CALL("GetRoster", &x->get_roster);
+    x->calls = (struct document_calls){
+        .next = CALL("GetRoster", &x->get_roster), .take = take_reply, .arg = x};
     return x;
 }
 
@@ -60,14 +63,9 @@ void school_export_free(struct school_export *x)
     free(x);
 }
 
-const struct school_export_call *school_export_next(const struct school_export *x)
+struct document_calls *school_export_calls(struct school_export *x)
 {
-    return x->call.request != NULL ? &x->call : NULL;
-}
-
-void school_export_note_old(struct school_export *x, int64_t as_of_ms)
-{
-    x->old_ms = x->old_ms != 0 && x->old_ms < as_of_ms ? x->old_ms : as_of_ms;
+    return &x->calls;
 }
 
 struct school_export_counts school_export_counts(const struct school_export *x)
@@ -142,8 +140,8 @@ static int end_year(struct school_export *x, struct error *err)
 static int ask_next_page(struct school_export *x, struct error *err)
 {
     int status = STATUS_OK;
-    x->call = (struct school_export_call){0};
-    while (status == STATUS_OK && x->year_at != NULL && x->call.request == NULL) {
+    x->calls.next = (struct document_call){0};
+    while (status == STATUS_OK && x->year_at != NULL && x->calls.next.request == NULL) {
         if (x->book == NULL) {
             status = begin_year(x, err);
         } else if (x->page_at == x->page_count) {
@@ -151,7 +149,7 @@ static int ask_next_page(struct school_export *x, struct error *err)
         } else {
             x->get_page.page = x->pages[x->page_at]->opened->page;
             x->get_page.from_day = 0;
-            x->call = CALL("GetPage", &x->get_page);
+            x->calls.next = CALL("GetPage", &x->get_page);
         }
     }
     return status;
@@ -163,7 +161,7 @@ static int ask_next_pupil(struct school_export *x, struct error *err)
         const struct export_person *known = x->persons[x->person_at++];
         if (known->stays.count > 0) {
             x->get_person.person = known->person->person;
-            x->call = CALL("GetPerson", &x->get_person);
+            x->calls.next = CALL("GetPerson", &x->get_person);
             return STATUS_OK;
         }
     }
@@ -221,8 +219,8 @@ static int take_page(
 
 static int take(struct school_export *x, struct bytes reply, struct error *err)
 {
-    const bool is_roster = x->call.request == &x->get_roster.base;
-    const bool is_page = x->call.request == &x->get_page.base;
+    const bool is_roster = x->calls.next.request == &x->get_roster.base;
+    const bool is_page = x->calls.next.request == &x->get_page.base;
     const ProtobufCMessageDescriptor *type = is_roster
         ? &zhurnal__v1__get_roster_response__descriptor
         : is_page ? &zhurnal__v1__get_page_response__descriptor
@@ -235,9 +233,10 @@ static int take(struct school_export *x, struct bytes reply, struct error *err)
                           : take_person(x, answer, err);
 }
 
-int school_export_take(struct school_export *x, struct bytes reply, struct error *err)
+static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
-    assert(x->call.request != NULL);
+    struct school_export *x = arg;
+    assert(x->calls.next.request != NULL);
     if (setjmp(x->lists->escape) != 0) {
         return error_set(err, STATUS_NO_MEMORY, "the people of the school do not fit into memory");
     }
@@ -259,9 +258,9 @@ static FILE *write_readme(const struct school_export *x)
         held_event(holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0))
             ->school_registered->name,
         words_moment(x->options.now_ms, offset, moment), x->counts.index);
-    if (x->old_ms != 0) {
+    if (x->calls.old_ms != 0) {
         (void)fprintf(out, "Связи с журналом не было. Данные на %s.\r\n",
-            words_moment(x->old_ms, offset, moment));
+            words_moment(x->calls.old_ms, offset, moment));
     }
     (void)fprintf(out,
         "Людей: %zu. Классов: %zu. Уроков: %zu. Отметок: %zu. Пропусков и опозданий: %zu.\r\n\r\n"
@@ -276,7 +275,7 @@ static FILE *write_readme(const struct school_export *x)
 
 int school_export_finish(struct school_export *x, FILE **zip, struct error *err)
 {
-    assert(x->call.request == NULL && x->options.sink == NULL);
+    assert(x->calls.next.request == NULL && x->options.sink == NULL);
     struct zip_member *members = calloc(1 + x->book_count + ONEROSTER_FILES, sizeof *members);
     FILE *readme = write_readme(x);
     size_t count = 0;

@@ -33,7 +33,7 @@ struct paper {
     struct arena lasting; /* Of the whole paper. */
     struct arena replies; /* Of one page, diary or list. */
 
-    struct paper_call call; /* request NULL: there is none. */
+    struct document_calls calls;
     const ProtobufCMessageDescriptor *reply;
     job_take take;
 
@@ -56,7 +56,6 @@ struct paper {
     int64_t recorded_at_ms;
     uint64_t read_index;    /* The newest index of all replies. */
     const char *checkpoint; /* A signed note that covers it, in `replies`. NULL: there is none. */
-    int64_t old_ms;         /* Of paper_note_old(); 0: all replies were fresh. */
     uint32_t revision;      /* Of a summary sheet. */
     bool is_revision_known;
     bool is_again; /* Its entry was recorded before. */

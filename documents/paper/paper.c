@@ -103,7 +103,7 @@ int job_call(struct paper *paper, const char *method, void *request, job_take ta
             *as_of = paper->options.as_of;
         }
     }
-    paper->call = (struct paper_call){.path = path, .request = request};
+    paper->calls.next = (struct document_call){.path = path, .request = request};
     paper->reply = found->output;
     paper->take = take;
     return STATUS_OK;
@@ -134,7 +134,7 @@ static void write_old(const struct paper *paper, FILE *out)
     char moment[WORDS_SIZE];
     char line[WORDS_NAME_SIZE];
     snprintf(line, sizeof line, "Нет связи с журналом. Данные на %s",
-        words_moment(paper->old_ms, paper_school_offset(paper, paper->old_ms), moment));
+        words_moment(paper->calls.old_ms, paper_school_offset(paper, paper->calls.old_ms), moment));
     (void)fprintf(out,
         "article::before { content: \"%s\"; }\n@page { @top-right { content: \"%s\"; } }\n", line,
         line);
@@ -151,10 +151,10 @@ static int write_style(struct paper *paper)
     for (size_t i = 0; i < paper->document_count; i++) {
         write_footer(paper, i, out);
     }
-    if (paper->old_ms != 0) {
+    if (paper->calls.old_ms != 0) {
         write_old(paper, out);
     }
-    paper->call = (struct paper_call){0};
+    paper->calls.next = (struct document_call){0};
     return fclose(out) == 0 && html_close(&paper->html) ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
@@ -476,8 +476,28 @@ static int take_former(struct paper *paper, const ProtobufCMessage *reply, struc
     return paper_school_ask(paper, begin);
 }
 
-bool paper_take_refusal(struct paper *paper, enum grpc_code code)
+static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
+    struct paper *paper = arg;
+    bool is_school = paper->reply == &zhurnal__v1__get_school_response__descriptor;
+    ProtobufCMessage *message =
+        guard_decode(paper->reply, reply, is_school ? &paper->lasting : &paper->replies, err);
+    if (message == NULL) {
+        return err->status;
+    }
+    const uint64_t *index = field_of(message, "index");
+    if (index != NULL && *index > paper->read_index) {
+        paper->read_index = *index;
+    }
+    err->status = STATUS_OK;
+    int status = paper->take(paper, message, err);
+    return status == STATUS_OK || err->status == status ? status
+                                                        : error_set(err, status, "out of memory");
+}
+
+static bool take_refusal(void *arg, enum grpc_code code)
+{
+    struct paper *paper = arg;
     if (paper->take == take_checkpoint) { /* The cluster may have no key to sign with. */
         return write_style(paper) == STATUS_OK;
     }
@@ -502,6 +522,8 @@ struct paper *paper_create(const struct paper_options *options)
         return NULL;
     }
     paper->options = *options;
+    paper->calls =
+        (struct document_calls){.take = take_reply, .take_refusal = take_refusal, .arg = paper};
     paper->revision = 1;
     zhurnal__v1__actor__init(&paper->actor);
     paper->actor.person = options->person;
@@ -528,35 +550,9 @@ void paper_free(struct paper *paper)
     }
 }
 
-const struct paper_call *paper_next(const struct paper *paper)
+struct document_calls *paper_calls(struct paper *paper)
 {
-    return paper->call.request != NULL ? &paper->call : NULL;
-}
-
-int paper_take(struct paper *paper, struct bytes reply, struct error *err)
-{
-    bool is_school = paper->reply == &zhurnal__v1__get_school_response__descriptor;
-    ProtobufCMessage *message =
-        guard_decode(paper->reply, reply, is_school ? &paper->lasting : &paper->replies, err);
-    if (message == NULL) {
-        return err->status;
-    }
-    const uint64_t *index = field_of(message, "index");
-    if (index != NULL && *index > paper->read_index) {
-        paper->read_index = *index;
-    }
-    err->status = STATUS_OK;
-    int status = paper->take(paper, message, err);
-    return status == STATUS_OK || err->status == status ? status
-                                                        : error_set(err, status, "out of memory");
-}
-
-int64_t paper_note_old(struct paper *paper, int64_t as_of_ms)
-{
-    if (paper->old_ms == 0 || as_of_ms < paper->old_ms) {
-        paper->old_ms = as_of_ms;
-    }
-    return paper->old_ms;
+    return &paper->calls;
 }
 
 /* ---- a finished paper ---- */

@@ -1,12 +1,7 @@
 /* The journal on paper: pages, diaries, class lists, summary sheets and whole class journals, as
  * HTML for A4.
  *
- * It does no I/O, so the portal and the command line print the same. They make the calls that it
- * asks for, one after the other, and give it the answers:
- *
- *     while ((call = paper_next(paper)) != NULL) {
- *         status = paper_take(paper, answer of the call, &err);
- *     }
+ * It does no I/O: see documents/document_calls.h.
  *
  * What is to be registered is recorded after all is read. So the number in the footer is that of
  * the entry. The last call asks for the checkpoint of the QR code; if it is refused, the paper has
@@ -14,10 +9,8 @@
 #ifndef PAPER_PAPER_H
 #define PAPER_PAPER_H
 
-#include "base/bytes.h"
-#include "base/grpc_code.h"
-#include "base/status.h"
 #include "base/uuid.h"
+#include "documents/document_calls.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 enum paper_kind {
@@ -61,20 +54,7 @@ struct paper;
 /* NULL: out of memory. */
 struct paper *paper_create(const struct paper_options *options);
 void paper_free(struct paper *paper);
-
-struct paper_call {
-    const char *path; /* "/zhurnal.v1.JournalService/GetPage" */
-    const ProtobufCMessage *request;
-};
-/* Valid until paper_take(). NULL: the paper is finished. */
-const struct paper_call *paper_next(const struct paper *paper);
-/* reply: as received. After an error the paper can only be freed. */
-int paper_take(struct paper *paper, struct bytes reply, struct error *err);
-/* Whether the paper goes on although the last call was refused. */
-bool paper_take_refusal(struct paper *paper, enum grpc_code code);
-/* The reply that is taken next shows the journal at this time since 1970 UTC, and the journal
- * cannot be reached. Each sheet will name the earliest such time, which is returned. */
-int64_t paper_note_old(struct paper *paper, int64_t as_of_ms);
+struct document_calls *paper_calls(struct paper *paper);
 
 /* ---- a finished paper ---- */
 

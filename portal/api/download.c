@@ -1,130 +1,142 @@
 #include "portal/api/download.h"
 
-#include "base/buffer.h"
 #include "documents/export/report_book.h"
 #include "documents/export/school_export.h"
+#include "documents/paper/person_file.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
+#include "portal/api/document_job.h"
 #include "portal/api/signin.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>
 #include <stdlib.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 enum { REQUEST_ARENA_LIMIT = 1 << 20 };
 
 /* The loop and the pool use it in turns. */
 struct download {
-    struct portal *portal;
-    struct http_request *request;
-    uv_work_t work;
-    struct school_export *export; /* NULL: it is a report. */
-    struct buffer reply;          /* Of the last call. */
-    FILE *file;                   /* Once it is finished. */
-    int status;
-    struct error err;
+    struct document_job job;
+    const struct download_kind *kind;
+    FILE *file; /* Once it is finished. */
+
+    /* Only the one of its kind is used. */
+    struct school_export *export;
+    struct report_book report;
+    struct person_file person;
+
+    /* Of a report and a person, whose call is the body of the browser's request. */
+    struct document_calls calls;
+    struct calls_method method;
+    struct arena arena; /* Holds `asked`. */
+    ProtobufCMessage *asked;
 };
 
-static void end(struct download *download)
-{
-    school_export_free(download->export);
-    buffer_deinit(&download->reply);
-    free(download);
-}
-
-static void fail(struct download *download, const struct answer_error *error)
-{
-    answer_error(download->request, error);
-    end(download);
-}
+struct download_kind {
+    const char *media_type;
+    const char *failure; /* For people. */
+    int (*write_file)(void *arg, struct error *err);
+};
 
 /* ---- on the pool ---- */
 
-static int write_report(struct download *download)
+static int write_school(void *arg, struct error *err)
 {
-    struct report_book book = {0};
+    struct download *download = arg;
+    return school_export_finish(download->export, &download->file, err);
+}
+
+static int take_report(void *arg, struct bytes reply, struct error *err)
+{
+    struct download *download = arg;
     struct arena arena;
     arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
-    const Zhurnal__V1__RunReportResponse *report =
-        (const void *)guard_decode(&zhurnal__v1__run_report_response__descriptor,
-            buffer_bytes(&download->reply), &arena, &download->err);
-    int status = report != NULL ? report_book_add(&book, report) : download->err.status;
-    if (status == STATUS_OK) {
-        status = report_book_finish(&book, &download->file, &download->err);
-    }
-    report_book_deinit(&book);
+    const void *report = guard_decode(download->method.descriptor->output, reply, &arena, err);
+    int status = report != NULL ? report_book_add(&download->report, report) : err->status;
+    download->calls.next.request = NULL;
     arena_reset(&arena);
     return status;
 }
 
-static int write_school(struct download *download)
+static int write_report(void *arg, struct error *err)
 {
-    struct school_export *export = download->export;
-    int status = school_export_take(export, buffer_bytes(&download->reply), &download->err);
-    return status == STATUS_OK && school_export_next(export) == NULL
-        ? school_export_finish(export, &download->file, &download->err)
-        : status;
+    struct download *download = arg;
+    return report_book_finish(&download->report, &download->file, err);
 }
 
-static void write_reply(uv_work_t *work)
+static int take_person(void *arg, struct bytes reply, struct error *err)
 {
-    struct download *download = work->data;
-    download->status = download->export != NULL ? write_school(download) : write_report(download);
+    struct download *download = arg;
+    struct arena arena;
+    arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
+    const void *answer = guard_decode(download->method.descriptor->output, reply, &arena, NULL);
+    int status = answer != NULL ? person_file_add(&download->person, answer) : STATUS_MALFORMED;
+    if (status == STATUS_OK && !person_file_ask_on((void *)download->asked, answer)) {
+        download->calls.next.request = NULL;
+    }
+    arena_reset(&arena);
+    return status == STATUS_OK ? status : error_set(err, status, "%s", status_text(status));
+}
+
+static int write_person(void *arg, struct error *err)
+{
+    struct download *download = arg;
+    int descriptor = memfd_create("person", MFD_CLOEXEC);
+    FILE *file = descriptor >= 0 ? fdopen(descriptor, "w+") : NULL;
+    int status = file != NULL ? person_file_write(&download->person, file) : STATUS_NO_MEMORY;
+    if (status == STATUS_OK) {
+        download->file = file;
+    } else if (file != NULL) {
+        (void)fclose(file);
+    } else if (descriptor >= 0) {
+        (void)close(descriptor);
+    }
+    return status == STATUS_OK ? status : error_set(err, status, "%s", status_text(status));
 }
 
 /* ---- on the loop ---- */
 
-static void on_answer(void *arg, const struct nodes_answer *answer);
+static const char NOT_WRITTEN[] =
+    "Файл не удалось записать на сервере. Обратитесь к администратору.";
+static const struct download_kind SCHOOL = {"application/zip", NOT_WRITTEN, write_school};
+static const struct download_kind REPORT = {SPREADSHEET_MEDIA_TYPE, NOT_WRITTEN, write_report};
+static const struct download_kind PERSON = {PERSON_FILE_MEDIA_TYPE,
+    "Выписку не удалось составить. Обратитесь к администратору.", write_person};
 
-static void ask_next(struct download *download)
-{
-    const struct school_export_call *call = school_export_next(download->export);
-    nodes_call(download->portal->cluster, call->path, call->request, on_answer, download);
-}
-
-static void on_written(uv_work_t *work, int status)
-{
-    struct download *download = work->data;
-    assert(status == 0); /* Nobody cancels the work. */
-    if (download->status != STATUS_OK) {
-        fail(download,
-            &(struct answer_error){.code = GRPC_INTERNAL,
-                .message = download->err.text,
-                .russian = "Файл не удалось записать на сервере. Обратитесь к администратору."});
-    } else if (download->file == NULL) {
-        ask_next(download);
-    } else {
-        answer_file(download->request, download->file,
-            download->export != NULL ? "application/zip" : SPREADSHEET_MEDIA_TYPE);
-        end(download);
-    }
-}
-
-static void on_answer(void *arg, const struct nodes_answer *answer)
+static void end_download(void *arg, const struct nodes_answer *refusal)
 {
     struct download *download = arg;
-    if (answer->code != GRPC_OK) {
-        answer_refusal(download->request, answer);
-        end(download);
-        return;
+    struct http_request *request = download->job.request;
+    const Zhurnal__V1__ExportPersonRequest *person =
+        download->kind == &PERSON ? (const void *)download->asked : NULL;
+    if (refusal != NULL && refusal->code == GRPC_FAILED_PRECONDITION && person != NULL &&
+        person->guardian != 0) {
+        answer_error(request,
+            &(struct answer_error){.code = refusal->code,
+                .russian = "Этот человек сейчас не представитель ученика, или доступ ему закрыт. "
+                           "Выписку ему выдать нельзя."});
+    } else if (refusal != NULL) {
+        answer_refusal(request, refusal);
+    } else if (download->job.status != STATUS_OK) {
+        answer_error(request,
+            &(struct answer_error){.code = GRPC_INTERNAL,
+                .message = download->job.err.text,
+                .russian = download->kind->failure});
+    } else {
+        answer_file(request, download->file, download->kind->media_type);
     }
-    if (answer->as_of_ms != 0) {
-        download->request->as_of_ms = answer->as_of_ms;
-        if (download->export != NULL) {
-            school_export_note_old(download->export, answer->as_of_ms);
-        }
-    }
-    buffer_clear(&download->reply);
-    download->work.data = download;
-    if (buffer_append(&download->reply, answer->reply.data, answer->reply.size) != STATUS_OK ||
-        uv_queue_work(download->portal->loop, &download->work, write_reply, on_written) != 0) {
-        fail(download, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
-    }
+    school_export_free(download->export);
+    report_book_deinit(&download->report);
+    person_file_deinit(&download->person);
+    arena_reset(&download->arena);
+    free(download);
 }
 
 /* NULL: the request is answered. */
-static struct download *begin(
-    struct portal *portal, struct http_request *request, const struct portal_session *session)
+static struct download *begin_download(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const struct download_kind *kind)
 {
     struct download *download = NULL;
     enum grpc_code code = GRPC_RESOURCE_EXHAUSTED;
@@ -137,14 +149,43 @@ static struct download *begin(
         answer_error(request, &(struct answer_error){.code = code});
         return NULL;
     }
-    *download = (struct download){.portal = portal, .request = request};
+    download->kind = kind;
+    download->job = (struct document_job){.portal = portal,
+        .request = request,
+        .write_file = kind->write_file,
+        .done = end_download,
+        .arg = download};
+    arena_init(&download->arena, REQUEST_ARENA_LIMIT);
+    person_file_init(&download->person);
     return download;
+}
+
+/* Makes the first call from the body. False: the download has ended. */
+static bool read_call(struct download *download, const struct portal_session *session,
+    const char *method, int (*take)(void *arg, struct bytes reply, struct error *err))
+{
+    struct error err;
+    bool is_found = calls_find(method, &download->method);
+    assert(is_found);
+    if (calls_translate(&download->method, download->job.request->body, session, &download->arena,
+            &download->asked, &err) != STATUS_OK) {
+        end_download(download,
+            &(struct nodes_answer){
+                .code = (enum grpc_code)status_to_grpc(err.status), .sentence = err.text});
+        return false;
+    }
+    download->calls =
+        (struct document_calls){.next = {.path = download->method.path, .request = download->asked},
+            .take = take,
+            .arg = download};
+    download->job.calls = &download->calls;
+    return true;
 }
 
 void download_take_school(struct portal *portal, struct http_request *request)
 {
     const struct portal_session *session = signin_session(portal, request);
-    struct download *download = begin(portal, request, session);
+    struct download *download = begin_download(portal, request, session, &SCHOOL);
     if (download == NULL) {
         return;
     }
@@ -154,32 +195,30 @@ void download_take_school(struct portal *portal, struct http_request *request)
             .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
             .now_ms = signin_now_ms()});
     if (download->export == NULL) {
-        fail(download, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
+        end_download(download, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
     } else {
-        ask_next(download);
+        download->job.calls = school_export_calls(download->export);
+        document_job_run(&download->job);
     }
 }
 
 void download_take_report(struct portal *portal, struct http_request *request)
 {
     const struct portal_session *session = signin_session(portal, request);
-    struct download *download = begin(portal, request, session);
-    struct calls_method method;
-    struct arena arena;
-    ProtobufCMessage *message;
-    struct error err;
-    if (download == NULL) {
-        return;
+    struct download *download = begin_download(portal, request, session, &REPORT);
+    if (download != NULL && read_call(download, session, "ReportService/RunReport", take_report)) {
+        document_job_run(&download->job);
     }
-    bool is_found = calls_find("ReportService/RunReport", &method);
-    assert(is_found);
-    arena_init(&arena, REQUEST_ARENA_LIMIT);
-    if (calls_translate(&method, request->body, session, &arena, &message, &err) == STATUS_OK) {
-        nodes_call(portal->cluster, method.path, message, on_answer, download);
-    } else {
-        fail(download,
-            &(struct answer_error){
-                .code = (enum grpc_code)status_to_grpc(err.status), .message = err.text});
+}
+
+void download_take_person(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    struct download *download = begin_download(portal, request, session, &PERSON);
+    if (download != NULL &&
+        read_call(download, session, "ReportService/ExportPerson", take_person)) {
+        Zhurnal__V1__ExportPersonRequest *asked = (void *)download->asked;
+        asked->after_index = asked->as_of_index = 0; /* A file is always whole. */
+        document_job_run(&download->job);
     }
-    arena_reset(&arena);
 }

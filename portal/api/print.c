@@ -7,6 +7,7 @@
 #include "documents/paper/paper.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
+#include "portal/api/document_job.h"
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
 
@@ -20,8 +21,7 @@ enum { PATH_SIZE = 256, DECIMAL = 10, MARKUP_SIZE = 1024, POLICY_SIZE = 256, SEG
 static const char PREFIX[] = "/paper/";
 
 struct print {
-    struct portal *portal;
-    struct http_request *request;
+    struct document_job job;
     struct paper_options options;
     struct paper *paper;
     char path[PATH_SIZE]; /* Without the entry's id. */
@@ -54,7 +54,7 @@ static bool read_order(struct print *print, const char *rest)
     const char *segments[SEGMENTS];
     uint64_t when;
     struct paper_options *options = &print->options;
-    options->is_registered = strcmp(print->request->method, "POST") == 0;
+    options->is_registered = strcmp(print->job.request->method, "POST") == 0;
     if (snprintf(text, sizeof text, "%s", rest) >= PATH_SIZE ||
         split(text, segments) != (options->is_registered ? SEGMENTS : SEGMENTS - 1) ||
         !paper_find_kind(segments[0], &options->kind) || !read_number(segments[1], &options->id) ||
@@ -71,7 +71,7 @@ static bool read_order(struct print *print, const char *rest)
     }
     options->role = role != NULL ? (Zhurnal__V1__Role)role->value : 0;
     snprintf(print->path, sizeof print->path, "%s%s%s/%" PRIu64 "/%" PRIu64 "/%s",
-        print->portal->prefix, PREFIX, paper_kind_name(options->kind), options->id, when,
+        print->job.portal->prefix, PREFIX, paper_kind_name(options->kind), options->id, when,
         role != NULL ? role->name : "");
     return role != NULL && (options->day == 0 || civil_day_exists(options->day)) &&
         (!options->is_registered || hex_decode(segments[4], options->entry_id, UUID_SIZE));
@@ -101,7 +101,7 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
     char hex[2 * UUID_SIZE + 1];
     snprintf(end, sizeof end,
         "</form></header>\n<script type=\"module\" src=\"%s/print.js\"></script>\n",
-        print->portal->prefix);
+        print->job.portal->prefix);
     uuid7(print->options.now_ms, id);
     (void)hex_encode(id, sizeof id, hex);
     if (paper_index(print->paper) != 0) {
@@ -127,7 +127,7 @@ static void end(struct print *print)
 
 static void refuse(struct print *print, const struct nodes_answer *refusal)
 {
-    answer_sentence(print->request, refusal);
+    answer_sentence(print->job.request, refusal);
     end(print);
 }
 
@@ -142,44 +142,23 @@ static void show(struct print *print)
         refuse(print, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    answer_document(print->request, html, policy);
+    answer_document(print->job.request, html, policy);
     free(html);
     end(print);
 }
 
-/* ---- calls ---- */
-
-static void on_answer(void *arg, const struct nodes_answer *answer);
-
-static void go_on(struct print *print)
+static void on_done(void *arg, const struct nodes_answer *refusal)
 {
-    const struct paper_call *call = paper_next(print->paper);
-    if (call != NULL) {
-        nodes_call(print->portal->cluster, call->path, call->request, on_answer, print);
+    struct print *print = arg;
+    if (refusal != NULL) {
+        refuse(print, refusal);
+    } else if (print->job.status != STATUS_OK) {
+        refuse(print,
+            &(struct nodes_answer){.code = (enum grpc_code)status_to_grpc(print->job.status),
+                .sentence = print->job.err.text});
     } else {
         show(print);
     }
-}
-
-static void on_answer(void *arg, const struct nodes_answer *answer)
-{
-    struct print *print = arg;
-    struct error err;
-    if (answer->as_of_ms != 0) {
-        print->request->as_of_ms = paper_note_old(print->paper, answer->as_of_ms);
-    }
-    if (answer->code != GRPC_OK) {
-        if (!paper_take_refusal(print->paper, answer->code)) {
-            refuse(print, answer);
-            return;
-        }
-    } else if (paper_take(print->paper, answer->reply, &err) != STATUS_OK) {
-        refuse(print,
-            &(struct nodes_answer){
-                .code = (enum grpc_code)status_to_grpc(err.status), .sentence = err.text});
-        return;
-    }
-    go_on(print);
 }
 
 /* Browsers name the site that a request comes from. The cookie does not come from others either. */
@@ -198,7 +177,8 @@ void print_take(struct portal *portal, struct http_request *request)
         answer_sentence(request, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    *print = (struct print){.portal = portal, .request = request};
+    print->job =
+        (struct document_job){.portal = portal, .request = request, .done = on_done, .arg = print};
     if (session == NULL || session->needs_password) {
         refusal.code = GRPC_UNAUTHENTICATED;
     } else if (!calls_admit(portal, request, session, SHARE_OF_PRINT)) {
@@ -219,6 +199,7 @@ void print_take(struct portal *portal, struct http_request *request)
     if (refusal.code != GRPC_OK) {
         refuse(print, &refusal);
     } else {
-        go_on(print);
+        print->job.calls = paper_calls(print->paper);
+        document_job_run(&print->job);
     }
 }

@@ -394,7 +394,7 @@ static void give(struct year_archive *a, const ProtobufCMessage *message)
     struct bytes encoded;
     struct error err;
     assert_true(encode_message(message, &arena, &encoded));
-    if (year_archive_take(a, encoded, &err) != STATUS_OK) {
+    if (year_archive_calls(a)->take(a, encoded, &err) != STATUS_OK) {
         fail_msg("%s", err.text);
     }
 }
@@ -443,10 +443,10 @@ static void answer_replay(struct year_archive *a)
         }
     }
     txn_abort(&txn);
-    assert_int_equal(year_archive_end_stream(a, &err), 0);
+    assert_int_equal(year_archive_calls(a)->end_stream(a, &err), 0);
 }
 
-static void answer_read(struct year_archive *a, const struct year_archive_call *call)
+static void answer_read(struct year_archive *a, const struct document_call *call)
 {
     const char *method = strrchr(call->path, '/') + 1;
     const ProtobufCMessage *reply;
@@ -467,7 +467,8 @@ static struct year_archive *make_archive(void)
     struct error err;
     struct year_archive *a = year_archive_create(&(struct year_archive_options){
         .school = LEDGER_SCHOOL, .year = "2027", .now_ms = f->ledger.clock_ms});
-    for (const struct year_archive_call *call; (call = year_archive_next(a)) != NULL;) {
+    const struct document_call *call = &year_archive_calls(a)->next;
+    while (call->request != NULL) {
         if (call->is_stream) {
             answer_replay(a);
         } else if (strstr(call->path, "GetProof") != NULL) {

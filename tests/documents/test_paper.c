@@ -235,9 +235,9 @@ static bool record(struct nodes *nodes, const Zhurnal__V1__AppendRequest *reques
     return true;
 }
 
-static void take(struct nodes *nodes, struct paper *paper)
+static void take(struct nodes *nodes, const struct document_calls *calls)
 {
-    const struct paper_call *call = paper_next(paper);
+    const struct document_call *call = &calls->next;
     const char *method = strrchr(call->path, '/') + 1;
     const char *json = answer_to(nodes, method);
     struct bytes answer = {0};
@@ -250,25 +250,25 @@ static void take(struct nodes *nodes, struct paper *paper)
         const Zhurnal__V1__EventRef *ref =
             ((const Zhurnal__V1__GetHistoryRequest *)call->request)->ref;
         if (ref->entry_id.data[0] == ENTRY && !quote_recorded(nodes, ref->event, &answer)) {
-            assert_true(paper_take_refusal(paper, GRPC_NOT_FOUND));
+            assert_true(calls->take_refusal(calls->arg, GRPC_NOT_FOUND));
             return;
         }
     } else if (strcmp(method, "GetProof") == 0) {
         nodes->proof_index = ((const Zhurnal__V1__GetProofRequest *)call->request)->min_index;
         if (json == NULL) {
-            assert_true(paper_take_refusal(paper, GRPC_FAILED_PRECONDITION));
+            assert_true(calls->take_refusal(calls->arg, GRPC_FAILED_PRECONDITION));
             return;
         }
     } else if (strcmp(method, "Append") == 0) {
         const Zhurnal__V1__AppendRequest *request = (const void *)call->request;
         if (!record(nodes, request)) {
-            assert_true(paper_take_refusal(paper, GRPC_ALREADY_EXISTS));
+            assert_true(calls->take_refusal(calls->arg, GRPC_ALREADY_EXISTS));
             return;
         }
         json = request->check_only ? "{}" : json;
     }
     answer = answer.size > 0 ? answer : encode(nodes, method, json);
-    if (paper_take(paper, answer, &err) != STATUS_OK) {
+    if (calls->take(calls->arg, answer, &err) != STATUS_OK) {
         fail_msg("%s: %s", method, err.text);
     }
 }
@@ -286,8 +286,8 @@ static struct paper *print_period(
         .is_registered = is_registered,
         .entry_id = {ENTRY}};
     struct paper *paper = paper_create(&options);
-    while (paper_next(paper) != NULL) {
-        take(nodes, paper);
+    while (paper_calls(paper)->next.request != NULL) {
+        take(nodes, paper_calls(paper));
     }
     return paper;
 }

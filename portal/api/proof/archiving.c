@@ -62,24 +62,30 @@ static int ask(struct archiving *job, struct nodes_question question)
 static bool take_message(void *arg, struct bytes message)
 {
     struct archiving *job = arg;
-    job->status = year_archive_take(job->archive, message, &job->err);
+    const struct document_calls *calls = year_archive_calls(job->archive);
+    job->status = calls->take(calls->arg, message, &job->err);
     return job->status == STATUS_OK;
 }
 
+/* portal/api/document_job.h cannot make these calls: an archive needs the newest data, and the
+ * messages of a stream one by one. */
 static void make_on_pool(uv_work_t *work)
 {
     struct archiving *job = work->data;
-    const struct year_archive_call *call;
     job->archive = year_archive_create(&job->options);
-    int status =
-        job->archive != NULL ? STATUS_OK : error_set(&job->err, STATUS_NO_MEMORY, "out of memory");
-    while (status == STATUS_OK && (call = year_archive_next(job->archive)) != NULL) {
-        bool is_stream = call->is_stream;
+    if (job->archive == NULL) {
+        job->status = error_set(&job->err, STATUS_NO_MEMORY, "out of memory");
+        return;
+    }
+    const struct document_calls *calls = year_archive_calls(job->archive);
+    int status = STATUS_OK;
+    while (status == STATUS_OK && calls->next.request != NULL) {
+        const struct document_call call = calls->next;
         status = ask(job,
             (struct nodes_question){
-                .path = call->path, .request = call->request, .take = take_message});
-        if (status == STATUS_OK && is_stream) {
-            status = year_archive_end_stream(job->archive, &job->err);
+                .path = call.path, .request = call.request, .take = take_message});
+        if (status == STATUS_OK && call.is_stream) {
+            status = calls->end_stream(calls->arg, &job->err);
         }
         if (status == STATUS_OK) {
             atomic_store(&job->percent, year_archive_progress(job->archive).percent);

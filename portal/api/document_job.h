@@ -1,0 +1,33 @@
+/* Makes the calls of a document for one request, one after the other. None of them may be a stream.
+ *
+ * A job is never cancelled. If the browser goes away, the request stays valid until done() answers
+ * it (portal/http/http.h). Threads: the loop's. */
+#ifndef PORTAL_API_DOCUMENT_JOB_H
+#define PORTAL_API_DOCUMENT_JOB_H
+
+#include "base/buffer.h"
+#include "documents/document_calls.h"
+#include "portal/api/context.h"
+
+/* The caller sets the first group of fields, and zeroes the others. */
+struct document_job {
+    struct portal *portal;
+    struct http_request *request;
+    struct document_calls *calls;
+    /* Runs after the last answer. It runs on the pool, and the answers are taken there too. NULL:
+     * the document writes no file, so it is made on the loop, and never waits for the pool. */
+    int (*write_file)(void *arg, struct error *err);
+    /* Runs once, maybe inside document_job_run(), and may free the job. refusal NULL: no call has
+     * failed, and `status` says whether the document is made. */
+    void (*done)(void *arg, const struct nodes_answer *refusal);
+    void *arg;
+
+    int status;
+    struct error err;
+    uv_work_t work;
+    struct buffer reply; /* While the pool has it. */
+};
+
+void document_job_run(struct document_job *job);
+
+#endif
