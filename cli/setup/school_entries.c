@@ -60,72 +60,61 @@ static int append(const struct district_directory *district, const char *caller,
     return code;
 }
 
-/* request has the texts, and draft the school and the actor. */
-static int record(const struct district_directory *district, const char *caller,
-    Zhurnal__V1__AppendRequest request, Zhurnal__V1__Draft draft, Zhurnal__V1__Event *event)
+static int record(
+    const struct district_directory *district, const char *caller, struct draft_builder *builder)
 {
-    uint8_t id[UUID_SIZE];
-    uuid7(wall_clock_ms(), id);
-    draft.entry_id = (ProtobufCBinaryData){.data = id, .len = sizeof id};
-    event->day = credential_entry_day();
-    draft.events = &event;
-    draft.n_events = 1;
-    request.draft = &draft;
-    return append(district, caller, &request, GRPC_ALREADY_EXISTS);
+    uuid7(wall_clock_ms(), builder->id);
+    builder->event.day = credential_entry_day();
+    return append(district, caller, &builder->request, GRPC_ALREADY_EXISTS);
 }
 
 int school_register(const struct district_directory *district, const struct added_school *school,
     const struct school_facts *facts)
 {
-    const Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    struct draft_builder builder;
     Zhurnal__V1__SchoolRegistered registered = ZHURNAL__V1__SCHOOL_REGISTERED__INIT;
     Zhurnal__V1__RoleGranted granted = ZHURNAL__V1__ROLE_GRANTED__INIT;
     registered.school = school->id;
     registered.name = (char *)facts->name;
     registered.utc_offset_minutes = facts->utc_offset_minutes;
     registered.country = (char *)"RU";
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED;
-    event.school_registered = &registered;
-    int code = record(district, "founder", request, draft, &event);
+    draft_builder_init(&builder, 0);
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED;
+    builder.event.school_registered = &registered;
+    int code = record(district, "founder", &builder);
     granted.person = school->head;
     granted.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_ROLE_GRANTED;
-    event.role_granted = &granted;
-    draft.school = school->id;
-    return code == EXIT_OK ? record(district, "founder", request, draft, &event) : code;
+    draft_builder_init(&builder, school->id);
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_ROLE_GRANTED;
+    builder.event.role_granted = &granted;
+    return code == EXIT_OK ? record(district, "founder", &builder) : code;
 }
 
 int school_name_head(const struct district_directory *district, const struct added_school *school,
     const struct school_facts *facts)
 {
     char caller[DISTRICT_FILE_NAME_SIZE];
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    struct draft_builder builder;
     Zhurnal__V1__PersonRegistered person = ZHURNAL__V1__PERSON_REGISTERED__INIT;
     Zhurnal__V1__Personal parts[SCHOOL_HEAD_NAMES];
     Zhurnal__V1__Personal *list[SCHOOL_HEAD_NAMES];
     uint32_t *const fields[] = {
         &person.surname_part, &person.given_name_part, &person.patronymic_part};
+    draft_builder_init(&builder, school->id);
+    draft_builder_set_actor(&builder, school->head, ZHURNAL__V1__ROLE__ROLE_HEAD);
     for (uint32_t i = 0; i < SCHOOL_HEAD_NAMES && facts->head[i][0] != '\0'; i++) {
         zhurnal__v1__personal__init(list[i] = &parts[i]);
         parts[i].subject = school->head;
         parts[i].basis = ZHURNAL__V1__BASIS__BASIS_LAW;
         parts[i].text = (char *)facts->head[i];
         *fields[i] = i + 1;
-        request.n_personal++;
+        builder.request.n_personal++;
     }
-    request.personal = list;
-    actor.person = person.person = school->head;
-    actor.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
-    draft.school = school->id;
-    draft.actor = &actor;
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_PERSON_REGISTERED;
-    event.person_registered = &person;
-    return record(district, school_caller(school->id, caller), request, draft, &event);
+    builder.request.personal = list;
+    person.person = school->head;
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_PERSON_REGISTERED;
+    builder.event.person_registered = &person;
+    return record(district, school_caller(school->id, caller), &builder);
 }
 
 /* ---- the head's code ---- */
@@ -179,7 +168,7 @@ int school_set_code(
     }
     explicit_bzero(&keys, sizeof keys);
     return code == EXIT_OK
-        ? append(district, school_caller(school->id, caller), &entry.request, GRPC_OK)
+        ? append(district, school_caller(school->id, caller), &entry.builder.request, GRPC_OK)
         : code;
 }
 

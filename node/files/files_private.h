@@ -6,6 +6,7 @@
 #include "node/common/logline.h"
 #include "node/files/files.h"
 #include "node/service/read.h"
+#include "proto/codec/draft_builder.h"
 #include "storage/files/backup_copies.h"
 #include "storage/files/file_store.h"
 #include <zhurnal/v1/file.pb-c.h>
@@ -199,7 +200,7 @@ bool files_is_up_to_date(const struct files *files);
 typedef void (*files_recorded_cb)(void *arg, uint64_t index, const struct error *err);
 /* Gives the draft an id, and the entry to the leader. `recorded` may run inside this function. */
 void files_record(
-    struct files *files, Zhurnal__V1__Draft *draft, files_recorded_cb recorded, void *arg);
+    struct files *files, struct draft_builder *builder, files_recorded_cb recorded, void *arg);
 
 /* ---- the calls; their context is the service ---- */
 

@@ -70,23 +70,19 @@ static void on_recorded(void *arg, uint64_t index, const struct error *err)
 static void record(struct put *put)
 {
     Zhurnal__V1__FileStored stored = ZHURNAL__V1__FILE_STORED__INIT;
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
-    Zhurnal__V1__Event *events[] = {&event};
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
+    struct draft_builder builder;
     stored.sha256 = (ProtobufCBinaryData){.data = put->file.sha256, .len = SHA256_SIZE};
     stored.size = put->file.size;
     stored.uploader = put->actor.person;
     stored.generation = put->file.generation;
     stored.quota_bytes = put->files->service->config->file_quota;
-    event.day = put->day;
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_FILE_STORED;
-    event.file_stored = &stored;
-    draft.school = put->file.school;
-    draft.n_events = 1;
-    draft.events = events;
+    draft_builder_init(&builder, put->file.school);
+    builder.event.day = put->day;
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_FILE_STORED;
+    builder.event.file_stored = &stored;
     put->is_recording = true;
     read_use(&put->read);
-    files_record(put->files, &draft, on_recorded, put);
+    files_record(put->files, &builder, on_recorded, put);
 }
 
 /* ---- the other members ---- */

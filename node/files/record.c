@@ -74,24 +74,19 @@ static void on_answer(void *arg, const struct group_answer *answer)
 }
 
 void files_record(
-    struct files *files, Zhurnal__V1__Draft *draft, files_recorded_cb recorded, void *arg)
+    struct files *files, struct draft_builder *builder, files_recorded_cb recorded, void *arg)
 {
     static const struct error no_memory = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
     struct service *service = files->service;
-    uint8_t id[UUID_SIZE];
-    Zhurnal__V1__Draft named = *draft;
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
-    uuid7(group_status(service->group).clock_ms, id);
-    named.entry_id = (ProtobufCBinaryData){.data = id, .len = sizeof id};
-    request.draft = &named;
-    size_t size = zhurnal__v1__append_request__get_packed_size(&request);
+    uuid7(group_status(service->group).clock_ms, builder->id);
+    size_t size = zhurnal__v1__append_request__get_packed_size(&builder->request);
     struct recording *recording = malloc(sizeof *recording + size);
     if (recording == NULL) {
         recorded(arg, 0, &no_memory);
         return;
     }
     *recording = (struct recording){.files = files, .recorded = recorded, .arg = arg, .size = size};
-    (void)zhurnal__v1__append_request__pack(&request, recording->raw);
+    (void)zhurnal__v1__append_request__pack(&builder->request, recording->raw);
     const Zhurnal__V1__Principal principal = access_principal(&files->self);
     const struct group_request submitted = {.raw = bytes_of(recording->raw, size),
         .principal = &principal,

@@ -281,7 +281,7 @@ static void record_expiry(struct files *files)
         Zhurnal__V1__FileDeleted deleted[STEP_FILES];
         Zhurnal__V1__Event events[STEP_FILES], *list[STEP_FILES];
     } *room = malloc(sizeof *room);
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
+    struct draft_builder builder;
     if (room == NULL) {
         return;
     }
@@ -298,11 +298,11 @@ static void record_expiry(struct files *files)
         room->list[i]->kind_case = ZHURNAL__V1__EVENT__KIND_FILE_DELETED;
         room->list[i]->file_deleted = &room->deleted[i];
     }
-    draft.school = sweep->expired.at[0].school;
-    draft.n_events = sweep->expired.count;
-    draft.events = room->list;
+    draft_builder_init(&builder, sweep->expired.at[0].school);
+    builder.draft.n_events = sweep->expired.count;
+    builder.draft.events = room->list;
     sweep->is_recording = true;
-    files_record(files, &draft, on_expiry_recorded, sweep);
+    files_record(files, &builder, on_expiry_recorded, sweep);
     free(room);
 }
 

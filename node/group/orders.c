@@ -4,6 +4,7 @@
 #include "base/integer.h"
 #include "journal/facts/order_entries.h"
 #include "node/group/group_private.h"
+#include "proto/codec/draft_builder.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdlib.h>
@@ -216,25 +217,22 @@ static void make_entry_id(struct group *g, uint8_t id[ENTRY_ID_SIZE])
 static void submit(struct group *g, struct recording *recording)
 {
     struct order_log *log = &g->order_log;
-    uint8_t entry_id[ENTRY_ID_SIZE];
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
+    struct draft_builder builder;
     Zhurnal__V1__Principal principal = ZHURNAL__V1__PRINCIPAL__INIT;
-    make_entry_id(g, entry_id);
-    draft.entry_id = (ProtobufCBinaryData){.data = entry_id, .len = sizeof entry_id};
-    draft.n_events = recording->count;
-    draft.events = recording->event_list;
-    request.draft = &draft;
+    draft_builder_init(&builder, 0);
+    make_entry_id(g, builder.id);
+    builder.draft.n_events = recording->count;
+    builder.draft.events = recording->event_list;
     principal.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_NODE;
     principal.name = log->self.name;
     principal.certificate_sha256 =
         (ProtobufCBinaryData){.data = log->self.certificate_sha256, .len = SHA256_SIZE};
-    uint8_t *raw = malloc(zhurnal__v1__append_request__get_packed_size(&request));
+    uint8_t *raw = malloc(zhurnal__v1__append_request__get_packed_size(&builder.request));
     if (raw == NULL) {
         return; /* The next turn tries again. */
     }
     const struct group_request submitted = {
-        .raw = bytes_of(raw, zhurnal__v1__append_request__pack(&request, raw)),
+        .raw = bytes_of(raw, zhurnal__v1__append_request__pack(&builder.request, raw)),
         .principal = &principal,
         .received_by = g->options.driver.node,
         .answer = on_recorded,

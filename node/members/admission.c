@@ -3,6 +3,7 @@
 #include "base/time/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"
+#include "proto/codec/draft_builder.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <inttypes.h>
@@ -169,25 +170,17 @@ static void submit(struct directory_seen *seen, const Zhurnal__V1__AppendRequest
 
 static void record(struct directory_seen *seen)
 {
-    uint8_t entry_id[ENTRY_ID_SIZE];
     Zhurnal__V1__NodeAdded added = ZHURNAL__V1__NODE_ADDED__INIT;
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
-    Zhurnal__V1__Event *events[] = {&event};
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
+    struct draft_builder builder;
     added.node = seen->node;
     added.directory.data = seen->directory;
     added.directory.len = sizeof seen->directory;
-    event.occurred_at_ms = wall_clock_ms();
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_NODE_ADDED;
-    event.node_added = &added;
-    uuid7(event.occurred_at_ms, entry_id);
-    draft.entry_id.data = entry_id;
-    draft.entry_id.len = sizeof entry_id;
-    draft.n_events = 1;
-    draft.events = events;
-    request.draft = &draft;
-    submit(seen, &request);
+    draft_builder_init(&builder, 0);
+    builder.event.occurred_at_ms = wall_clock_ms();
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_NODE_ADDED;
+    builder.event.node_added = &added;
+    uuid7(builder.event.occurred_at_ms, builder.id);
+    submit(seen, &builder.request);
 }
 
 static bool is_due(const struct directory_seen *seen, uint64_t now_ms)

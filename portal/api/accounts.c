@@ -380,7 +380,8 @@ static void on_hashed(uv_work_t *work, int status)
         if (change->hash_out != NULL) {
             sha256_of(bytes_of(sealed, strlen(sealed)), change->hash_out);
         }
-        nodes_append(change->portal->cluster, &change->entry.request.base, on_recorded, change);
+        nodes_append(
+            change->portal->cluster, &change->entry.builder.request.base, on_recorded, change);
     } else {
         fail_change(change, GRPC_RESOURCE_EXHAUSTED, "out of memory");
     }

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/time/wall_clock.h"
 #include "portal/api/answer.h"
+#include "proto/codec/draft_builder.h"
 #include "proto/credentials/credential_entry.h"
 #include "rpc/status_details.h"
 
@@ -148,33 +149,23 @@ static void on_recorded(void *arg, const struct nodes_answer *result)
 /* Each attempt has a new id, because an ending that is recorded twice does no harm. */
 static void record_next(struct sign_outs *sign_outs)
 {
-    uint8_t id[UUID_SIZE];
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    struct draft_builder builder;
     Zhurnal__V1__SessionEnded ended = ZHURNAL__V1__SESSION_ENDED__INIT;
-    Zhurnal__V1__Event *events[] = {&event};
     const struct ending *ending = at(sign_outs, sign_outs->recorded);
     if (sign_outs->recorded == sign_outs->count || sign_outs->is_sending || sign_outs->is_closed) {
         return;
     }
-    uuid7(wall_clock_ms(), id);
-    request.draft = &draft;
-    draft.entry_id = (ProtobufCBinaryData){sizeof id, id};
-    draft.school = sign_outs->portal->config.school;
-    draft.actor = &actor;
-    draft.n_events = 1;
-    draft.events = events;
-    actor.role = ZHURNAL__V1__ROLE__ROLE_SYSTEM;
-    event.day = credential_entry_day();
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_SESSION_ENDED;
-    event.session_ended = &ended;
+    draft_builder_init(&builder, sign_outs->portal->config.school);
+    draft_builder_set_actor(&builder, 0, ZHURNAL__V1__ROLE__ROLE_SYSTEM);
+    uuid7(wall_clock_ms(), builder.id);
+    builder.event.day = credential_entry_day();
+    builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_SESSION_ENDED;
+    builder.event.session_ended = &ended;
     ended.person = ending->person;
     ended.session = ending->session;
     sign_outs->is_sending = true;
-    nodes_call(sign_outs->portal->cluster, "/zhurnal.v1.JournalService/Append", &request.base,
-        on_recorded, sign_outs);
+    nodes_call(sign_outs->portal->cluster, "/zhurnal.v1.JournalService/Append",
+        &builder.request.base, on_recorded, sign_outs);
 }
 
 static void on_tick(uv_timer_t *timer)

@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/sha256.h"
 #include "base/time/time_units.h"
+#include "proto/codec/draft_builder.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -49,17 +50,12 @@ static bool stays_unknown(const struct unsent *unsent, bool was_unknown, enum gr
 static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_SIZE],
     Zhurnal__V1__Event **events, size_t count, bool is_unknown, uint64_t *index)
 {
-    Zhurnal__V1__AppendRequest request = ZHURNAL__V1__APPEND_REQUEST__INIT;
-    Zhurnal__V1__Draft draft = ZHURNAL__V1__DRAFT__INIT;
-    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    actor.role = ZHURNAL__V1__ROLE__ROLE_SYSTEM;
-    draft.entry_id.data = (uint8_t *)(uintptr_t)entry_id; /* Only read. */
-    draft.entry_id.len = UUID_SIZE;
-    draft.school = unsent->config->school;
-    draft.actor = &actor;
-    draft.n_events = count;
-    draft.events = events;
-    request.draft = &draft;
+    struct draft_builder builder;
+    draft_builder_init(&builder, unsent->config->school);
+    draft_builder_set_actor(&builder, 0, ZHURNAL__V1__ROLE__ROLE_SYSTEM);
+    memcpy(builder.id, entry_id, sizeof builder.id);
+    builder.draft.n_events = count;
+    builder.draft.events = events;
     enum grpc_code code;
     bool must_repeat;
     do {
@@ -67,7 +63,7 @@ static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_
         const void *reply;
         arena_init(&arena, UNSENT_ARENA_LIMIT);
         code = nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/Append",
-            &request.base, &zhurnal__v1__append_response__descriptor, &arena, &reply);
+            &builder.request.base, &zhurnal__v1__append_response__descriptor, &arena, &reply);
         if (code == GRPC_OK) {
             *index = ((const Zhurnal__V1__AppendResponse *)reply)->index;
         }

@@ -38,29 +38,19 @@ static bool seal(
 bool credential_entry_make(
     struct credential_entry *entry, const struct keys *keys, const struct new_credential *new)
 {
-    *entry = (struct credential_entry){.request = ZHURNAL__V1__APPEND_REQUEST__INIT,
-        .draft = ZHURNAL__V1__DRAFT__INIT,
-        .actor = ZHURNAL__V1__ACTOR__INIT,
-        .event = ZHURNAL__V1__EVENT__INIT,
-        .events = {&entry->event},
-        .set = ZHURNAL__V1__CREDENTIAL_SET__INIT,
+    struct draft_builder *builder = &entry->builder;
+    *entry = (struct credential_entry){.set = ZHURNAL__V1__CREDENTIAL_SET__INIT,
         .part = ZHURNAL__V1__PERSONAL__INIT,
         .parts = {&entry->part}};
-    uuid7(wall_clock_ms(), entry->id);
+    draft_builder_init(builder, new->school);
+    draft_builder_set_actor(builder, new->actor, new->role);
+    uuid7(wall_clock_ms(), builder->id);
     keys_login(keys, new->school, new->login, entry->login);
-    entry->request.draft = &entry->draft;
-    entry->request.n_personal = 1;
-    entry->request.personal = entry->parts;
-    entry->draft.entry_id = (ProtobufCBinaryData){sizeof entry->id, entry->id};
-    entry->draft.school = new->school;
-    entry->draft.actor = &entry->actor;
-    entry->draft.n_events = 1;
-    entry->draft.events = entry->events;
-    entry->actor.person = new->actor;
-    entry->actor.role = new->role;
-    entry->event.kind_case = ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET;
-    entry->event.credential_set = &entry->set;
-    entry->event.day = credential_entry_day();
+    builder->request.n_personal = 1;
+    builder->request.personal = entry->parts;
+    builder->event.kind_case = ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET;
+    builder->event.credential_set = &entry->set;
+    builder->event.day = credential_entry_day();
     entry->set.person = new->person;
     entry->set.login_hmac = (ProtobufCBinaryData){sizeof entry->login, entry->login};
     entry->set.secret_part = 1;

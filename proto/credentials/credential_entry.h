@@ -4,9 +4,8 @@
 #ifndef PROTO_CREDENTIALS_CREDENTIAL_ENTRY_H
 #define PROTO_CREDENTIALS_CREDENTIAL_ENTRY_H
 
-#include "base/uuid.h"
+#include "proto/codec/draft_builder.h"
 #include "proto/credentials/keys.h"
-#include <zhurnal/v1/journal.pb-c.h>
 
 struct new_credential {
     uint64_t school;
@@ -20,15 +19,12 @@ struct new_credential {
 
 /* Its parts point to each other, so it must not be moved. */
 struct credential_entry {
-    Zhurnal__V1__AppendRequest request; /* A front end of the school sends it. */
-    char sealed[KEYS_SEALED_SIZE];      /* What GetCredential returns as the secret. */
+    struct draft_builder builder;  /* A front end of the school sends its request. */
+    char sealed[KEYS_SEALED_SIZE]; /* What GetCredential returns as the secret. */
 
-    Zhurnal__V1__Draft draft;
-    Zhurnal__V1__Actor actor;
-    Zhurnal__V1__Event event, *events[1];
     Zhurnal__V1__CredentialSet set;
     Zhurnal__V1__Personal part, *parts[1];
-    uint8_t id[UUID_SIZE], login[KEYS_LOGIN_SIZE];
+    uint8_t login[KEYS_LOGIN_SIZE];
 };
 
 /* keys: those of the school. False: out of memory. */
