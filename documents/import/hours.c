@@ -1,9 +1,10 @@
 /* The table `timetable` of a roster: the hours of each page in the week. */
 #include "documents/import/steps.h"
+#include "documents/import/timetable/timetable.h"
 
 #include <string.h>
 
-enum { WEEKDAYS = 7, WEEKS = 2, HOURS_MAX = WEEKDAYS * MODEL_SLOT_MAX * WEEKS, COMPARED_MAX = 16 };
+enum { WEEKDAYS = 7, WEEKS = 2, HOURS_MAX = WEEKDAYS * MODEL_SLOT_MAX * WEEKS };
 
 /* The kinds of keys in the table of hours_plan(). */
 enum { SETS, SET_OF_PAGE, BUSY_TEACHER, BUSY_ROOM, BUSY_CLASS };
@@ -15,69 +16,47 @@ struct page_hours {
     size_t room;
 };
 
-struct busy {
-    const struct roster_row *row;
-    const struct list_class *page;
-    const Zhurnal__V1__TimetableHour *hour;
-};
-
 /* ---- warnings ---- */
 
-static const Zhurnal__V1__Bell *bell_of(const struct lists *l, const struct busy *busy)
+static const Zhurnal__V1__Bell *bell_of(
+    const struct lists *l, const struct list_class *page, const Zhurnal__V1__TimetableHour *hour)
 {
-    const Zhurnal__V1__BellScheduleSet *set =
-        bells_of(l, busy->page->homeroom, busy->hour->weekday);
+    const Zhurnal__V1__BellScheduleSet *set = bells_of(l, page->homeroom, hour->weekday);
     for (size_t i = 0; set != NULL && i < set->n_bells; i++) {
-        if (set->bells[i]->slot == busy->hour->slot) {
+        if (set->bells[i]->slot == hour->slot) {
             return set->bells[i];
         }
     }
     return NULL;
 }
 
-/* The first lesson of one shift is not that of another. */
-static bool is_at_once(const struct lists *l, const struct busy *a, const struct busy *b)
-{
-    const Zhurnal__V1__Bell *of_a = bell_of(l, a);
-    const Zhurnal__V1__Bell *of_b = bell_of(l, b);
-    return (a->hour->week == 0 || b->hour->week == 0 || a->hour->week == b->hour->week) &&
-        (of_a == NULL || of_b == NULL ||
-            (of_a->from_minute < of_b->to_minute && of_b->from_minute < of_a->to_minute));
-}
-
-static void occupy(struct lists *l, struct lookup *table, const struct busy *busy,
+static void occupy(struct lists *l, struct lookup *table, const struct timetable_booking *busy,
     struct lookup_key key, const char *who)
 {
-    unsigned compared = 0;
-    for (const struct lookup_item *at = lookup_all(table, key);
-         at != NULL && compared++ < COMPARED_MAX; at = at->next) {
-        const struct busy *other = at->thing;
-        if (other->row != busy->row && is_at_once(l, busy, other)) {
-            job_warn(l, busy->row->place,
-                SAY(l, "%s has two lessons at once: %s and %s (%s)",
-                    "%s: два урока сразу — «%s» и «%s» (%s)"),
-                who, busy->page->name, other->page->name,
-                notes_place(&l->notes, other->row->place));
-            break;
-        }
+    const struct timetable_booking *other = timetable_find_clash(lookup_all(table, key), busy);
+    if (other != NULL) {
+        job_warn(l, *busy->place,
+            SAY(l, "%s has two lessons at once: %s and %s (%s)",
+                "%s: два урока сразу — «%s» и «%s» (%s)"),
+            who, busy->page_name, other->page_name, notes_place(&l->notes, *other->place));
     }
     lookup_add(l, table, key, busy);
 }
 
-static void check_hour(
-    struct lists *l, struct lookup *table, const struct busy *busy, uint32_t from)
+static void check_hour(struct lists *l, struct lookup *table, const struct roster_row *row,
+    const struct list_class *page, const Zhurnal__V1__TimetableHour *hour, uint32_t from)
 {
-    const struct list_class *page = busy->page;
-    const Zhurnal__V1__TimetableHour *hour = busy->hour;
+    struct timetable_booking *busy = job_array(l, 1, sizeof *busy);
+    *busy = (struct timetable_booking){row, page->name, &row->place, hour, bell_of(l, page, hour)};
     const uint64_t when = (uint64_t)from << 16 | hour->weekday << 8 | hour->slot;
     const struct lookup_key teachers = LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)page, 0);
     if (hour->weekday > page->year->week_days) {
-        job_warn(l, busy->row->place,
+        job_warn(l, row->place,
             SAY(l, "the weekday %u is no school day: the week has %u days",
                 "День %u — не учебный: дней в неделе %u"),
             (unsigned)hour->weekday, page->year->week_days);
-    } else if (l->roster->tables[ROSTER_BELLS].count > 0 && bell_of(l, busy) == NULL) {
-        job_warn(l, busy->row->place, SAY(l, "the slot %u has no bell", "Для урока %u нет звонка"),
+    } else if (l->roster->tables[ROSTER_BELLS].count > 0 && busy->bell == NULL) {
+        job_warn(l, row->place, SAY(l, "the slot %u has no bell", "Для урока %u нет звонка"),
             (unsigned)hour->slot);
     }
     for (const struct lookup_item *at = lookup_all(&l->school->lookup, teachers); at != NULL;
@@ -150,11 +129,9 @@ static void read_hour(struct lists *l, struct lookup *table, const struct roster
                 SAY(l, "the page has more lessons than a week",
                     "У страницы больше уроков, чем бывает в неделе"));
         } else if (!is_empty) {
-            struct busy *busy = job_array(l, 1, sizeof *busy);
-            *busy = (struct busy){row, page, hour};
             set->hours = job_grow(l, set->hours, set->n_hours, sizeof *set->hours, &hours->room);
             set->hours[set->n_hours++] = hour;
-            check_hour(l, table, busy, hours->item->event->day);
+            check_hour(l, table, row, page, hour, hours->item->event->day);
         }
     }
 }

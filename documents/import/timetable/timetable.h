@@ -14,6 +14,20 @@ bool timetable_fits(struct lists *l);
 /* Reads the lessons, compares them with the journal, and plans the events. */
 void timetable_plan(struct lists *l);
 
+/* A lesson that takes a teacher, a room or a class. */
+struct timetable_booking {
+    const void *source; /* Its page, or its row of a roster. It never clashes with itself. */
+    const char *page_name;
+    const struct place *place; /* NULL: the files do not have it. Two such lessons are no clash. */
+    const Zhurnal__V1__TimetableHour *hour;
+    const Zhurnal__V1__Bell *bell; /* NULL: only the slot tells its time. */
+};
+
+/* The first of `booked` that is at the same time as `wanted`, or NULL. All of them are bookings of
+ * one weekday and slot. */
+const struct timetable_booking *timetable_find_clash(
+    const struct lookup_item *booked, const struct timetable_booking *wanted);
+
 /* ---- for the files timetable_*.c ---- */
 
 struct timetable_class {

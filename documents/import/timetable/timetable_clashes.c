@@ -6,11 +6,7 @@
 
 enum { OF_TEACHER, OF_ROOM, OF_CLASS };
 enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, WEEKDAYS = 7 };
-
-struct booking {
-    const struct timetable_page *page;
-    const Zhurnal__V1__TimetableHour *hour;
-};
+enum { COMPARED_MAX = 16 }; /* So the search stays linear, whatever a file holds. */
 
 struct bookings {
     struct lists *l;
@@ -30,54 +26,75 @@ const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHou
         week);
 }
 
-static void warn(struct lists *l, uint32_t kind, const char *who, const struct booking *first,
-    const struct booking *second)
+/* The first lesson of one shift is not that of another. */
+static bool is_at_once(const struct timetable_booking *a, const struct timetable_booking *b)
+{
+    return (a->hour->week == 0 || b->hour->week == 0 || a->hour->week == b->hour->week) &&
+        (a->bell == NULL || b->bell == NULL ||
+            (a->bell->from_minute < b->bell->to_minute &&
+                b->bell->from_minute < a->bell->to_minute));
+}
+
+const struct timetable_booking *timetable_find_clash(
+    const struct lookup_item *booked, const struct timetable_booking *wanted)
+{
+    for (unsigned i = 0; booked != NULL && i < COMPARED_MAX; i++, booked = booked->next) {
+        const struct timetable_booking *other = booked->thing;
+        if (other->source != wanted->source && (other->place != NULL || wanted->place != NULL) &&
+            is_at_once(other, wanted)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
+static void warn(struct lists *l, uint32_t kind, const char *who,
+    const struct timetable_booking *first, const struct timetable_booking *second)
 {
     const char *what = kind == OF_TEACHER
         ? SAY(l, "the teacher is in two places at once", "Учитель в двух местах сразу")
         : kind == OF_ROOM ? SAY(l, "the room has two lessons at once", "В кабинете два урока сразу")
                           : SAY(l, "the class has two lessons at once", "У класса два урока сразу");
-    const struct timetable_page *listed = second->page->listed != NULL ? second->page : first->page;
+    const struct place *place = second->place != NULL ? second->place : first->place;
     struct job_note *note =
-        job_note(l, SECTION_WARNINGS, listed->place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"),
-            what, timetable_time_text(l, second->hour), first->page->name, second->page->name);
+        job_note(l, SECTION_WARNINGS, *place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"), what,
+            timetable_time_text(l, second->hour), first->page_name, second->page_name);
     note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
 
-static void book(
-    struct bookings *bookings, uint32_t kind, uint64_t id, const char *who, struct booking wanted)
+static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const char *who,
+    struct timetable_booking wanted)
 {
     const Zhurnal__V1__TimetableHour *hour = wanted.hour;
-    uint64_t shift =
-        bookings->has_shifts && wanted.page->class != NULL ? wanted.page->class->shift : 1;
+    const struct timetable_page *page = wanted.source;
+    uint64_t shift = bookings->has_shifts && page->class != NULL ? page->class->shift : 1;
     const struct lookup_key key =
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
-    for (const struct lookup_item *at = lookup_all(&bookings->lookup, key); at != NULL;
-         at = at->next) {
-        struct booking *other = at->thing;
-        bool is_same_week =
-            hour->week == 0 || other->hour->week == 0 || hour->week == other->hour->week;
-        if (is_same_week && other->page != wanted.page &&
-            (other->page->listed != NULL || wanted.page->listed != NULL)) {
-            warn(bookings->l, kind, who, other, &wanted);
-            return;
-        }
+    const struct timetable_booking *other =
+        timetable_find_clash(lookup_all(&bookings->lookup, key), &wanted);
+    if (other != NULL) {
+        warn(bookings->l, kind, who, other, &wanted);
+        return;
     }
-    struct booking *booking = job_array(bookings->l, 1, sizeof *booking);
+    struct timetable_booking *booking = job_array(bookings->l, 1, sizeof *booking);
     *booking = wanted;
     lookup_add(bookings->l, &bookings->lookup, key, booking);
 }
 
-static void book_hour(struct bookings *bookings, struct booking wanted)
+static void book_hour(struct bookings *bookings, const struct timetable_page *page,
+    const Zhurnal__V1__TimetableHour *hour)
 {
-    const struct timetable_page *page = wanted.page;
+    const struct timetable_booking wanted = {.source = page,
+        .page_name = page->name,
+        .place = page->listed != NULL ? &page->place : NULL,
+        .hour = hour};
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct timetable_teacher *teacher = page->teachers.at[i];
         book(bookings, OF_TEACHER, (uintptr_t)teacher, teacher->name, wanted);
     }
-    if (wanted.hour->room[0] != '\0') {
-        book(bookings, OF_ROOM, lookup_name(wanted.hour->room), wanted.hour->room, wanted);
+    if (hour->room[0] != '\0') {
+        book(bookings, OF_ROOM, lookup_name(hour->room), hour->room, wanted);
     }
     if (page->group == 0 && page->class != NULL) {
         book(bookings, OF_CLASS, page->class->id, page->class->name, wanted);
@@ -96,7 +113,7 @@ void timetable_warn_of_clashes(struct timetable_load *load)
     }
     for (const struct timetable_page *page = load->pages; page != NULL; page = page->next) {
         for (size_t i = 0; page->result != NULL && i < page->result->n_hours; i++) {
-            book_hour(&bookings, (struct booking){.page = page, .hour = page->result->hours[i]});
+            book_hour(&bookings, page, page->result->hours[i]);
         }
     }
 }
