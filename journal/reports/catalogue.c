@@ -10,7 +10,9 @@
 
 /* All .sql files of this folder, joined by join.sh:
  *
- *     name, NUL, text, NUL, and so on, and an empty name at the end */
+ *     name, NUL, text, NUL, and so on, and an empty name at the end
+ *
+ * The compiler does not list that file as a dependency, so the Makefile does. */
 __asm__(".pushsection .rodata\n"
         ".globl reports_files\n"
         "reports_files: .incbin \"" ZHURNAL_REPORTS "\"\n"

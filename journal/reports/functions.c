@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
 #include "journal/rules/deadlines.h"
@@ -170,6 +171,26 @@ static void on_last_checking_day(sqlite3_context *context, int count, sqlite3_va
     }
 }
 
+/* A year has thousands of works, so their facts must not stay in the query's arena. */
+static void on_checked_day(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct source *of_query = source_of(context);
+    struct arena arena;
+    struct source source;
+    struct work_checking checking;
+    (void)count;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&source, of_query->reader, of_query->facts.school, 0, &arena);
+    if (!work_checking_find(&source, (uint64_t)sqlite3_value_int64(values[0]),
+            (uint64_t)sqlite3_value_int64(values[1]), &checking) ||
+        arena.status != STATUS_OK) {
+        sqlite3_result_error_nomem(context);
+    } else if (checking.finished_day != 0) {
+        sqlite3_result_int64(context, checking.finished_day);
+    }
+    arena_reset(&arena);
+}
+
 static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_value **values)
 {
     const struct deadline_question question = {
@@ -239,7 +260,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"correction_text", 1, on_correction_text}, {"period_text", 2, on_period_text},
         {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
         {"next_day_minutes", 1, on_next_day_minutes},
-        {"last_checking_day", 3, on_last_checking_day},
+        {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"mean", 3, on_mean},
         {"mark_of_mean", 1, on_mark_of_mean}};
     *functions = (struct functions){.source = source};

@@ -17,6 +17,10 @@
  *     lesson_is_overdue(page, day, teacher, at_ms)  whether the lesson's limit has passed by then,
  *                                                   with its extensions
  *
+ * Whether a written work is checked, reads/shared/work_checking.h says:
+ *
+ *     checked_day(lesson, work)  the day on which the checking ended; NULL: it has not
+ *
  * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
  *
  *     retention_due(term, day), retention_text(term)  the first day after the term; its words

@@ -2,6 +2,7 @@
  * substitute may give its marks. */
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
+#include "tests/lib/views_fixture.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
@@ -54,6 +55,71 @@ static void works_that_wait_too_long_are_listed(void **state)
     const char *rows = report_run(f, &call);
     assert_int_equal(report_count(rows, "работа проверена поздно"), 1);
     assert_int_equal(report_count(rows, "работа не проверена"), 1);
+}
+
+enum { WRITTEN = LESSON + 10, TOO_LATE = 20261201 };
+
+static struct school_draft *begin_mark(struct rules_fixture *f, uint64_t pupil, uint32_t number)
+{
+    struct school_draft *draft = begin(f, MONDAY);
+    Zhurnal__V1__MarkSet *mark = rules_add_mark(draft, pupil, number);
+    mark->given_for_case = ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK;
+    mark->work = WRITTEN;
+    return draft;
+}
+
+static void give_mark(struct rules_fixture *f, uint64_t pupil)
+{
+    (void)begin_mark(f, pupil, 4);
+    assert_int_equal(rules_end(f), 0);
+}
+
+/* Anna and Vera write it, and Boris is absent. */
+static void write_test(struct rules_fixture *f)
+{
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    views_call_roll(begin(f, MONDAY), BORIS);
+    assert_int_equal(rules_end(f), 0);
+    set_work(f, WRITTEN, ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST);
+}
+
+static size_t count_gaps(struct rules_fixture *f, const char *text)
+{
+    const struct report_call call = {
+        .name = "gaps", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
+    return report_count(report_run(f, &call), text);
+}
+
+static void a_work_is_checked_with_its_last_mark(void **state)
+{
+    struct rules_fixture *f = *state;
+    write_test(f);
+    give_mark(f, ANNA);
+    rules_wait_until(f, TOO_LATE, AT(8, 0));
+    rules_hold_lesson(f, LESSON + 1, MONDAY, 2);
+    assert_int_equal(count_gaps(f, "работа не проверена"), 1);
+    give_mark(f, VERA);
+    assert_int_equal(count_gaps(f, "работа не проверена"), 0);
+    assert_int_equal(count_gaps(f, "работа проверена поздно"), 1);
+}
+
+static void corrections_and_absent_pupils_do_not_make_the_checking_late(void **state)
+{
+    struct rules_fixture *f = *state;
+    write_test(f);
+    give_mark(f, ANNA);
+    const struct rules_event annas = rules_event(f, 1);
+    give_mark(f, VERA);
+    const struct rules_event veras = rules_event(f, 1);
+    rules_wait_until(f, TOO_LATE, AT(8, 0));
+    give_mark(f, BORIS);
+    rules_replace(
+        begin_mark(f, ANNA, 5), &annas, ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(count_gaps(f, "работа"), 0);
+    rules_void(begin(f, MONDAY), &veras, ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(count_gaps(f, "работа не проверена"), 1);
 }
 
 enum { SENIOR = LESSON + 50 };
@@ -230,6 +296,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(works_that_wait_too_long_are_listed),
+        TEST(a_work_is_checked_with_its_last_mark),
+        TEST(corrections_and_absent_pupils_do_not_make_the_checking_late),
         TEST(compositions_have_more_time_from_the_tenth_grade_on),
         TEST(a_substitute_has_ten_days_for_a_composition_in_grades_10_and_11_only),
         cmocka_unit_test_setup_teardown(at_level_9_a_composition_has_ten_days_in_every_grade,

@@ -366,12 +366,36 @@ static void a_teacher_learns_what_a_lesson_lacks(void **state)
     assert_int_equal(read_gaps(f, TEACHER)->n_gaps, 0);
 }
 
+static void the_end_of_checking_closes_the_gap_of_its_work(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(10, 0));
+    rules_hold_lesson(f, LESSON, MONDAY, 2);
+    const size_t others = read_gaps(f, TEACHER)->n_gaps;
+    struct school_draft *draft = rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY);
+    for (uint64_t id = LESSON + 1; id <= LESSON + 2; id++) {
+        Zhurnal__V1__WorkSet *work = DRAFT_ADD(draft, work_set, WORK_SET);
+        work->work = id;
+        work->lesson = LESSON;
+        work->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
+    }
+    Zhurnal__V1__WrittenWorkChecked *checked =
+        DRAFT_ADD(draft, written_work_checked, WRITTEN_WORK_CHECKED);
+    checked->work = LESSON + 1;
+    checked->finished_day = MONDAY;
+    assert_int_equal(rules_end(f), 0);
+    const Zhurnal__V1__PlannedLesson *lesson = read_gaps(f, TEACHER);
+    assert_int_equal(lesson->n_gaps, others + 1);
+    assert_int_equal(lesson->gaps[others]->work, LESSON + 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_week_is_planned_by_weekday_bell_and_plan),
         TEST(what_was_held_is_named),
         TEST(a_teacher_learns_what_a_lesson_lacks),
+        TEST(the_end_of_checking_closes_the_gap_of_its_work),
         TEST(a_class_has_the_hours_that_hold),
         TEST(changes_are_shown_with_the_events_that_made_them),
         TEST(the_calendar_changes_what_is_planned),

@@ -65,10 +65,19 @@ async function checkMeans() {
 	}
 }
 
+async function checkGaps() {
+	const {withEntries} = await load('gaps.js'),
+		gaps = ['1', '2'].map(work => ({gapKind: 'GAP_KIND_MARKS', work, pupils: 3})),
+		left = state => withEntries([{gaps}], [{state, events: [{writtenWorkChecked: {work: '1'}}]}], [])[0].gaps;
+	check('the end of checking closes the gap of its work while it is on its way', left('waiting'), [gaps[1]]);
+	check('a refused one closes nothing', left('refused'), gaps);
+}
+
 async function main() {
 	globalThis.addEventListener = () => {};
 	await checkLimits();
 	await checkMeans();
+	await checkGaps();
 	console.log(`${passed} passed, ${failed} failed`);
 	// The channel between tabs, which the drafts open, would keep Node running.
 	process.exit(failed > 0 ? 1 : 0);

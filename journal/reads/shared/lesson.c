@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/work_checking.h"
 
 #include <assert.h>
 
@@ -137,18 +138,6 @@ static bool add_attendance(struct viewing *v, const struct fact *fact)
     return true;
 }
 
-static uint32_t checked_day(struct viewing *v, uint64_t work)
-{
-    for (size_t i = 0; i < v->facts.count; i++) {
-        const struct fact *fact = &v->facts.at[i];
-        if (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == work &&
-            source_holds(v->source, fact)) {
-            return fact->work.finished_day;
-        }
-    }
-    return 0;
-}
-
 static bool add_work(struct viewing *v, const struct fact *fact)
 {
     Zhurnal__V1__PageWork *work = arena_alloc(v->source->arena, sizeof *work);
@@ -162,7 +151,7 @@ static bool add_work(struct viewing *v, const struct fact *fact)
     work->work_kind = (Zhurnal__V1__WorkKind)fact->work.work_kind;
     work->weight = fact->work.weight;
     work->marks = fact->work.marks;
-    work->checked_day = checked_day(v, fact->work.work);
+    work->checked_day = work_checking_stated_day(v->source, v->facts, fact->work.work);
     work->title =
         source_copy(v->source, event->kind_case == KIND(WORK_SET) ? event->work_set->title : "");
     work->ref = source_ref(v->source, fact);

@@ -1,8 +1,7 @@
 #include "journal/reads/shared/lesson_gaps.h"
 
 #include "journal/entry/kind.h"
-#include "journal/facts/people.h"
-#include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/work_checking.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
 
@@ -45,35 +44,14 @@ static bool add_duty(struct search *s, Zhurnal__V1__GapKind kind, uint32_t event
 
 /* ---- written works ---- */
 
-/* A pupil who was absent has not written the work. A debt counts as a mark here: it is the
- * teacher's way to say that the work is missing. */
-static bool needs_mark(const struct search *s, uint64_t work, uint64_t pupil)
-{
-    for (size_t i = 0; i < s->facts.count; i++) {
-        const struct fact *fact = &s->facts.at[i];
-        bool is_mark =
-            fact->kind == KIND(MARK_SET) && fact->mark.pupil == pupil && fact->mark.work == work;
-        bool is_absence = fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == pupil &&
-            fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
-        if ((is_mark || is_absence) && source_holds(s->source, fact)) {
-            return false;
-        }
-    }
-    return people_on_page(&s->source->facts, s->holder->page, pupil, s->lesson->day) != NULL;
-}
-
 static bool add_work(struct search *s, const struct fact *work)
 {
     const struct fact *page = s->holder->page;
-    struct pupil_ids pupils;
-    uint32_t count = 0;
-    if (!pages_pupils_ever(s->source, page, &pupils)) {
+    struct work_checking checking;
+    if (!work_checking_find(s->source, s->lesson->lesson, work->work.work, &checking)) {
         return false;
     }
-    for (size_t i = 0; i < pupils.count; i++) {
-        count += needs_mark(s, work->work.work, pupils.at[i]);
-    }
-    if (count == 0) {
+    if (checking.waiting_pupils == 0) {
         return true;
     }
     Zhurnal__V1__LessonGap *gap = add_gap(s, GAP(MARKS));
@@ -82,7 +60,7 @@ static bool add_work(struct search *s, const struct fact *work)
     }
     gap->work = work->work.work;
     gap->work_kind = (Zhurnal__V1__WorkKind)work->work.work_kind;
-    gap->pupils = count;
+    gap->pupils = checking.waiting_pupils;
     gap->last_day = deadlines_last_checking_day(s->rules_facts,
         &(struct deadline_work){.page = page->page.page,
             .day = s->lesson->day,

@@ -19,8 +19,7 @@ to_absent AS ( -- from absences to their marks, because there are more marks
     WHERE a.code = 'ABSENT' AND a.day BETWEEN (SELECT day FROM first) AND :to),
 work AS MATERIALIZED (
     SELECT w.lesson, last_checking_day(l.page, w.day, w.work_kind = 'COMPOSITION') AS last_day,
-           ifnull((SELECT finished_day FROM written_work_checked k WHERE k.work = w.work),
-                  (SELECT min(recorded) / 1000000 FROM mark_set m WHERE m.work = w.work)) AS checked
+           checked_day(w.lesson, w.work) AS checked
     FROM work_set w JOIN lesson_held l USING (lesson)
     WHERE w.day BETWEEN (SELECT day FROM first) AND :to AND w.work_kind <> 'ANSWER'),
 -- Where a class learns a subject in groups, a pupil who is in none of them has no lessons.

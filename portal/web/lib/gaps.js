@@ -32,7 +32,8 @@ export function withEntries(lessons, entries, pages) {
 	const ofWork = new Map(all.flatMap(l => l.gaps.map((/** @type {Json} */ g) => [g.work, l])));
 	/** @type {(entry: Json, event: Json) => Json | undefined} */
 	function lessonOf(entry, {day, lessonHeld: held, ...event}) {
-		const fact = event.attendanceTaken || event.homeworkSet || event.markSet || event.workSet || event.commentAdded;
+		const ofMarks = event.markSet || event.workSet || event.writtenWorkChecked,
+			fact = event.attendanceTaken || event.homeworkSet || event.commentAdded || ofMarks;
 		if (!held) return fact && (fact.lesson ? all.find(l => l.lesson === fact.lesson) : ofWork.get(fact.work));
 		const page = pages.find(p => p.page === entry.page);
 		let lesson = all.find(l => l.page.page === entry.page && l.day === day && l.slot === held.slot);
@@ -57,8 +58,10 @@ export function withEntries(lessons, entries, pages) {
 			if (lessonHeld) Object.assign(l, {lesson: lessonHeld.lesson, topic: lessonHeld.topic});
 			if (workSet) ofWork.set(workSet.work, l);
 			if (markSet && entry.state !== 'recorded') l.marks++;
-			for (const gap of l.gaps)
+			for (const gap of l.gaps) {
 				if (gap.work && gap.work === markSet?.work && markSet.slot === 1 && !event.replaces) gap.pupils--;
+				if (gap.work && gap.work === event.writtenWorkChecked?.work) gap.pupils = 0;
+			}
 			l.gaps = l.gaps.filter((/** @type {Json} */ g) => !closed.includes(g.gapKind) && g.pupils !== 0);
 		}
 	return all.sort((a, b) => a.day - b.day || a.slot - b.slot);

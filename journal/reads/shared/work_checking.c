@@ -1,0 +1,85 @@
+#include "journal/reads/shared/work_checking.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/pages.h"
+#include "journal/rules/deadlines.h"
+
+uint32_t work_checking_stated_day(
+    const struct source *source, struct fact_list facts, uint64_t work)
+{
+    for (size_t i = 0; i < facts.count; i++) {
+        const struct fact *fact = &facts.at[i];
+        if (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == work &&
+            source_holds(source, fact)) {
+            return fact->work.finished_day;
+        }
+    }
+    return 0;
+}
+
+static bool was_absent(const struct source *source, struct fact_list facts, uint64_t pupil)
+{
+    for (size_t i = 0; i < facts.count; i++) {
+        const struct fact *fact = &facts.at[i];
+        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == pupil &&
+            fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT &&
+            source_holds(source, fact)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* It may be out of force, because a correction does not make the checking late. NULL: the pupil has
+ * no mark now. */
+static const struct fact *find_first_mark(
+    const struct source *source, struct fact_list facts, uint64_t work, uint64_t pupil)
+{
+    const struct fact *first = NULL;
+    bool has_mark = false;
+    for (size_t i = 0; i < facts.count; i++) {
+        const struct fact *fact = &facts.at[i];
+        if (fact->kind == KIND(MARK_SET) && fact->mark.pupil == pupil && fact->mark.work == work) {
+            first = first == NULL || fact->index < first->index ? fact : first;
+            has_mark = has_mark || source_holds(source, fact);
+        }
+    }
+    return has_mark ? first : NULL;
+}
+
+bool work_checking_find(
+    struct source *source, uint64_t lesson, uint64_t work, struct work_checking *checking)
+{
+    const struct fact_list facts = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    const struct fact *held = source_find(source, facts, KIND(LESSON_HELD));
+    *checking =
+        (struct work_checking){.finished_day = work_checking_stated_day(source, facts, work)};
+    if (checking->finished_day != 0 || held == NULL) {
+        return true;
+    }
+    const struct fact *page = source_find(
+        source, facts_of(&source->facts, ROW_PAGE, held->lesson.page, 0), KIND(PAGE_OPENED));
+    struct pupil_ids pupils = {0};
+    int64_t last_ms = 0;
+    if (page != NULL && !pages_pupils_ever(source, page, &pupils)) {
+        return false;
+    }
+    for (size_t i = 0; i < pupils.count; i++) {
+        if (was_absent(source, facts, pupils.at[i]) ||
+            people_on_page(&source->facts, page, pupils.at[i], held->day) == NULL) {
+            continue;
+        }
+        const struct fact *mark = find_first_mark(source, facts, work, pupils.at[i]);
+        if (mark == NULL) {
+            checking->waiting_pupils++;
+        } else if (mark->recorded_at_ms > last_ms) {
+            last_ms = mark->recorded_at_ms;
+        }
+    }
+    if (checking->waiting_pupils == 0) {
+        checking->finished_day =
+            last_ms != 0 ? deadlines_day_at(&source->facts, last_ms) : held->day;
+    }
+    return true;
+}
