@@ -10,14 +10,35 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROW(name) &name##_command,
-static const struct command *const commands[] = {COMMANDS(ROW)};
+enum command_group {
+    GROUP_SET_UP,
+    GROUP_WATCH,
+    GROUP_SCHOOL,
+    GROUP_AUDIT,
+    GROUP_REPAIR,
+    GROUP_OTHER,
+    GROUP_COUNT
+};
+
+static const char *const GROUP_TITLES[GROUP_COUNT] = {
+    [GROUP_SET_UP] = "Set up and change a cluster",
+    [GROUP_WATCH] = "Watch a cluster",
+    [GROUP_SCHOOL] = "Work with a school's journal",
+    [GROUP_AUDIT] = "Audit",
+    [GROUP_REPAIR] = "Back up and repair",
+    [GROUP_OTHER] = "Other commands",
+};
+
+#define ROW(name, group) {&name##_command, GROUP_##group},
+static const struct {
+    const struct command *command;
+    enum command_group group;
+} commands[] = {COMMANDS(ROW)};
 enum { COMMAND_COUNT = sizeof commands / sizeof *commands };
 
 static const char HEAD[] = "zhurnalctl, the tool of the school journal's operators and auditors\n"
                            "\n"
-                           "  zhurnalctl [OPTIONS] COMMAND [OPTIONS]\n"
-                           "\n";
+                           "  zhurnalctl [OPTIONS] COMMAND [OPTIONS]\n";
 
 static const char TAIL[] =
     "\n"
@@ -32,7 +53,9 @@ static const char TAIL[] =
     "                         In that of setup, each command finds the one it needs\n"
     "                         (ZHURNAL_TLS, ZHURNAL_AS)\n"
     "  -o, --output table|json\n"
-    "                         the form of the output\n"
+    "                         the form of the output. Some commands have only one,\n"
+    "                         and report and events have more.\n"
+    "                         After print and init, -o names the file to write\n"
     "  --timeout SECONDS      how long to wait for an answer (30)\n"
     "  --help, --version\n"
     "\n"
@@ -42,8 +65,13 @@ static const char TAIL[] =
 static void print_help(void)
 {
     (void)fputs(HEAD, stdout);
-    for (size_t i = 0; i < COMMAND_COUNT; i++) {
-        printf("  %-8s %s\n", commands[i]->name, commands[i]->summary);
+    for (enum command_group group = 0; group < GROUP_COUNT; group++) {
+        printf("\n%s:\n", GROUP_TITLES[group]);
+        for (size_t i = 0; i < COMMAND_COUNT; i++) {
+            if (commands[i].group == group) {
+                printf("  %-8s %s\n", commands[i].command->name, commands[i].command->summary);
+            }
+        }
     }
     (void)fputs(TAIL, stdout);
 }
@@ -52,8 +80,8 @@ static void print_help(void)
 static const struct command *find(const char *name)
 {
     for (size_t i = 0; i < COMMAND_COUNT; i++) {
-        if (strcmp(commands[i]->name, name) == 0) {
-            return commands[i];
+        if (strcmp(commands[i].command->name, name) == 0) {
+            return commands[i].command;
         }
     }
     say("there is no command '%s': see zhurnalctl --help", name);

@@ -35,8 +35,10 @@ _zhurnal() {
     done
 
     if ((i > COMP_CWORD)); then
-        offers=$(grep -oE -m 1 -- "(^|[[ ])$previous(,? --[a-z-]+)? [a-z]+(\|[a-z]+)+" <<<"$help"$'\n'"$top" |
-            sed 's/.* //' | tr '|' '\n')
+        # The command's own help comes first: its "-o FILE" hides the "-o table|json" of every command.
+        [ "$previous" != --output ] || previous=-o
+        offers=$(grep -oE -m 1 -- "(^|[[ ])$previous(,? --[a-z-]+)? ([a-z]+(\|[a-z]+)+|FILE)" <<<"$help"$'\n'"$top" |
+            sed '/FILE$/d; s/.* //' | tr '|' '\n')
     elif [[ $current == -* ]]; then
         offers=$(grep -oE -- '--[a-z][a-z-]*' <<<"$(grep -vE "^ +zhurnal" <<<"$help") $top" | sort -u)
         [ -z "$command" ] || offers=${offers/--version/}

@@ -1,4 +1,4 @@
-/* zhurnalctl clock reset: ends a time that ran ahead. */
+/* zhurnalctl clock reset: allows writes again after the nodes' clocks showed a future time. */
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
 #include "cli/client/event_record.h"
@@ -75,7 +75,7 @@ static const struct option_row options[] = {{"why", .text = &why}, {0}};
 
 const struct command clock_command = {
     .name = "clock",
-    .summary = "ends a time that ran ahead",
+    .summary = "allows writes again after the nodes' clocks showed a future time",
     .help = "zhurnalctl clock reset --why \"…\"\n"
             "    If a majority of the clocks was ahead, the newest entry has a time in the\n"
             "    future, and writes are refused. Set the clocks first. Then this command\n"

@@ -1,4 +1,4 @@
-/* zhurnalctl portal add: makes a portal of a machine on which join waits. */
+/* zhurnalctl portal add: adds a machine that serves the journal to browsers. */
 #include "cli/setup/newcomer.h"
 
 #include <inttypes.h>
@@ -100,7 +100,7 @@ static const struct option_row options[] = {
 
 const struct command portal_command = {
     .name = "portal",
-    .summary = "makes a portal of a machine on which join waits",
+    .summary = "adds a machine that serves the journal to browsers",
     .help = "zhurnalctl portal add HOST=CODE --tls DIR [--name NAME] [--school ID]\n"
             "    The machine serves all schools, also those that are added later. It may be\n"
             "    a node too. CODE is what zhurnalctl join has printed on HOST.\n"

@@ -360,7 +360,7 @@ static const struct option_row options[] = {
 
 const struct command setup_command = {
     .name = "setup",
-    .summary = "makes a cluster of machines on which join waits",
+    .summary = "makes a cluster of the machines on which you have started join",
     .help = "zhurnalctl setup HOST=CODE... --tls DIR [--portal NAME] [--links slow]\n"
             "    First calls all machines and compares their clocks. Then makes DIR with all\n"
             "    keys, founds the cluster, adds the other nodes, and has the backups\n"

@@ -32,10 +32,19 @@ expect 'the options of a command' '--why --with' "$(offers zhurnalctl member rep
 expect 'the options of every command' --endpoint "$(offers zhurnalctl member --end)"
 expect 'the values of an option' 'json markdown table' "$(offers zhurnalctl events -o '')"
 expect 'files for the value of an option' '' "$(offers zhurnalctl --tls '')"
+expect 'the forms of the output' 'json table' "$(offers zhurnalctl status -o '')"
+expect 'files for -o of print' '' "$(offers zhurnalctl print -o '')"
+expect 'files for --output of print' '' "$(offers zhurnalctl print --output '')"
+expect 'files for -o of init' '' "$(offers zhurnalctl init -o '')"
 expect 'files for an operand' '' "$(offers zhurnalctl backup verify '')"
 expect 'the options of the node' '--check --config' "$(offers zhurnald --c)"
 expect 'the commands of the portal' notice "$(offers zhurnal-portal no)"
 expect 'nothing for a program that is missing' '' "$(offers /missing/zhurnalctl '')"
+
+# Each title, and then its commands.
+helped=$(zhurnalctl --help | sed -nE '/^Options/q; s/^([A-Z].*):$/\1/p; s/^  ([a-z]+) +[a-z].*/\1/p')
+expect 'the help and the man page have the same groups' "$helped" \
+    "$(sed -nE '/^\.Ss Commands by task/,/^\.El/{s/ , /\n/g; s/^\.(It|Cm) //p}' "$root/docs/man/zhurnalctl.1")"
 
 for command in $commands; do
     unknown=
