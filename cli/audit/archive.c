@@ -6,6 +6,7 @@
 #include "cli/audit/archive_directory.h"
 #include "cli/audit/log_keys.h"
 #include "cli/client/document_fetch.h"
+#include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "documents/archive/year_archive.h"
 #include "rpc/certs/log_key.h"
@@ -71,10 +72,7 @@ static int print_json(const struct archive_findings *found)
         "omitted", (json_int_t)found->omitted, "last_recorded_ms", (json_int_t)found->last_ms,
         "signers", signers, "files", (json_int_t)found->file_count, "fingerprint",
         hex_encode(found->sums_sha256, SHA256_SIZE, fingerprint));
-    const bool written = object != NULL && json_dumpf(object, stdout, JSON_COMPACT) == 0;
-    (void)putchar('\n');
-    json_decref(object);
-    return written ? EXIT_OK : EXIT_REFUSED;
+    return json_out_print(object);
 }
 
 static int print_findings(const struct context *context, const struct archive_findings *found)

@@ -1,6 +1,7 @@
 /* zhurnalctl receipt: gets the proof that an entry is in the journal, and verifies one. */
 #include "cli/audit/evidence.h"
 #include "cli/audit/log_keys.h"
+#include "cli/common/json_out.h"
 
 #include <jansson.h>
 
@@ -25,15 +26,6 @@ static int get_proof(const Zhurnal__V1__GetProofRequest *request, struct rpc_ans
         : say_failure(answer->code, answer->sentence);
 }
 
-/* Frees the object, which may be NULL. */
-static int print_json(json_t *object)
-{
-    const bool written = object != NULL && json_dumpf(object, stdout, JSON_COMPACT) == 0;
-    (void)putchar('\n');
-    json_decref(object);
-    return written ? EXIT_OK : EXIT_REFUSED;
-}
-
 /* ---- getting one ---- */
 
 static int print_receipt(const struct context *context, const char *text, uint64_t index)
@@ -50,7 +42,7 @@ static int print_receipt(const struct context *context, const char *text, uint64
         return EXIT_REFUSED;
     }
     if (context->json) {
-        return print_json(json_pack("{sI sI sI ss}", "school", (json_int_t)job.school, "index",
+        return json_out_print(json_pack("{sI sI sI ss}", "school", (json_int_t)job.school, "index",
             (json_int_t)index, "school_index", (json_int_t)receipt.school_index, "receipt", text));
     }
     return fputs(text, stdout) != EOF && fflush(stdout) == 0 ? EXIT_OK : EXIT_REFUSED;
@@ -167,7 +159,7 @@ static int verify_piece(const struct context *context, const struct evidence *pi
         return EXIT_REFUSED;
     }
     if (context->json) {
-        code = print_json(json_pack("{sI sI sI ss*}", "school", (json_int_t)checkpoint.school,
+        code = json_out_print(json_pack("{sI sI sI ss*}", "school", (json_int_t)checkpoint.school,
             "index", (json_int_t)receipt_index(piece->leaf_data), "school_index",
             (json_int_t)piece->school_index, "result",
             calls ? witness_word_text(found.word) : NULL));

@@ -4,6 +4,7 @@
 #include "cli/audit/replay_count.h"
 #include "cli/audit/replay_show.h"
 #include "cli/client/session.h"
+#include "cli/common/json_out.h"
 #include "cli/common/options.h"
 #include "rpc/epoch_changed.h"
 
@@ -182,8 +183,9 @@ static bool enter_epoch(struct replay *replay)
         changed->certain_index, changed->epoch, changed->certain_index + 1);
     /* A script that knows nothing of epochs expects a record in each line. */
     if (replay->json && replay->given_epoch != 0) {
-        printf("{\"epochChanged\":{\"epoch\":\"%" PRIu64 "\",\"certainIndex\":\"%" PRIu64 "\"}}\n",
-            changed->epoch, changed->certain_index);
+        (void)json_out_print(
+            json_pack("{s{so so}}", "epochChanged", "epoch", json_out_decimal(changed->epoch),
+                "certainIndex", json_out_decimal(changed->certain_index)));
     }
     return false;
 }

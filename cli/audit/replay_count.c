@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/bytes.h"
+#include "cli/common/json_out.h"
 #include "proto/codec/wire.h"
 
 #include <inttypes.h>
@@ -87,11 +88,6 @@ int replay_count_write(struct replay_count *count, bool json, FILE *out)
                                " barriers, %" PRIu64 " memberships, %" PRIu64 " erased\n"
                                "%" PRIu64 " accepted, %" PRIu64 " refused, %" PRIu64 " duplicates\n"
                                "%zu distinct effects, %zu recorded twice, %" PRIu64 " hidden\n";
-    static const char object[] =
-        "{\"records\":%" PRIu64 ",\"commands\":%" PRIu64 ",\"barriers\":%" PRIu64
-        ",\"memberships\":%" PRIu64 ",\"erased\":%" PRIu64 ",\"accepted\":%" PRIu64
-        ",\"refused\":%" PRIu64 ",\"duplicates\":%" PRIu64
-        ",\"effects\":%zu,\"doubled\":%zu,\"hidden\":%" PRIu64 "}\n";
     uint64_t records = 0;
     if (count->status != STATUS_OK) {
         return count->status;
@@ -100,9 +96,20 @@ int replay_count_write(struct replay_count *count, bool json, FILE *out)
         records += count->kinds[i];
     }
     size_t distinct = count_distinct(count);
-    (void)fprintf(out, json ? object : text, records, count->kinds[1], count->kinds[2],
-        count->kinds[3], count->kinds[4], count->outcomes[1], count->outcomes[2],
-        count->outcomes[3], distinct, count->effect_count - distinct, count->hidden);
+    if (json) {
+        return json_out_write(
+            json_pack("{sI sI sI sI sI sI sI sI sI sI sI}", "records", (json_int_t)records,
+                "commands", (json_int_t)count->kinds[1], "barriers", (json_int_t)count->kinds[2],
+                "memberships", (json_int_t)count->kinds[3], "erased", (json_int_t)count->kinds[4],
+                "accepted", (json_int_t)count->outcomes[1], "refused",
+                (json_int_t)count->outcomes[2], "duplicates", (json_int_t)count->outcomes[3],
+                "effects", (json_int_t)distinct, "doubled",
+                (json_int_t)(count->effect_count - distinct), "hidden", (json_int_t)count->hidden),
+            out);
+    }
+    (void)fprintf(out, text, records, count->kinds[1], count->kinds[2], count->kinds[3],
+        count->kinds[4], count->outcomes[1], count->outcomes[2], count->outcomes[3], distinct,
+        count->effect_count - distinct, count->hidden);
     return ferror(out) ? STATUS_IO : STATUS_OK;
 }
 

@@ -4,6 +4,7 @@
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
 #include "cli/audit/against_show.h"
+#include "cli/common/json_out.h"
 #include "cli/common/text.h"
 
 #include <jansson.h>
@@ -143,20 +144,19 @@ static json_t *log_json(const struct verify_report *report)
     hex_encode(report->digest, SHA256_SIZE, digest);
     json_t *nodes = json_array();
     for (size_t i = 0; i < report->copy_count; i++) {
-        char name[HEX_ID_SIZE];
-        (void)snprintf(name, sizeof name, "%" PRIx64, report->copies[i].node);
-        (void)json_array_append_new(
-            nodes, json_pack("{ss sI}", "node", name, "last", (json_int_t)report->copies[i].last));
+        (void)json_array_append_new(nodes,
+            json_pack("{so sI}", "node", json_out_node(report->copies[i].node), "last",
+                (json_int_t)report->copies[i].last));
     }
-    return json_pack("{ss ss? sI so sI sI sI sI sI sI sI sI sI sI sI ss}", "cluster",
-        hex_encode(report->cluster, UUID_SIZE, cluster), "by", report->by, "verified_at_s",
-        (json_int_t)report->now_s, "nodes", nodes, "records", (json_int_t)counts->records,
-        "accepted", (json_int_t)counts->accepted, "refused", (json_int_t)counts->refused,
-        "duplicates", (json_int_t)counts->duplicates, "events", (json_int_t)counts->events,
-        "corrections", (json_int_t)counts->corrections, "voids", (json_int_t)counts->voids, "late",
-        (json_int_t)counts->late, "extended", (json_int_t)counts->extended, "recoveries",
-        (json_int_t)counts->recoveries, "clock_resets", (json_int_t)counts->clock_resets, "digest",
-        digest);
+    return json_pack("{ss so sI so sI sI sI sI sI sI sI sI sI sI sI ss}", "cluster",
+        hex_encode(report->cluster, UUID_SIZE, cluster), "by", json_out_text(report->by),
+        "verified_at_s", (json_int_t)report->now_s, "nodes", nodes, "records",
+        (json_int_t)counts->records, "accepted", (json_int_t)counts->accepted, "refused",
+        (json_int_t)counts->refused, "duplicates", (json_int_t)counts->duplicates, "events",
+        (json_int_t)counts->events, "corrections", (json_int_t)counts->corrections, "voids",
+        (json_int_t)counts->voids, "late", (json_int_t)counts->late, "extended",
+        (json_int_t)counts->extended, "recoveries", (json_int_t)counts->recoveries, "clock_resets",
+        (json_int_t)counts->clock_resets, "digest", digest);
 }
 
 static json_t *school_json(const struct verify_report *report)
@@ -168,16 +168,16 @@ static json_t *school_json(const struct verify_report *report)
     for (size_t i = 0; i < report->trees->count; i++) {
         const struct evidence *tree = &report->trees->pieces[i];
         (void)json_array_append_new(nodes,
-            json_pack(
-                "{ss sI}", "endpoint", tree->file, "last", (json_int_t)tree->checkpoint.size));
+            json_pack("{so sI}", "endpoint", json_out_text(tree->file), "last",
+                (json_int_t)tree->checkpoint.size));
     }
-    return json_pack("{ss sI ss? sI so sI sI sI sI sI ss%}", "cluster",
+    return json_pack("{ss sI so sI so sI sI sI sI sI ss%}", "cluster",
         hex_encode(report->cluster, UUID_SIZE, cluster), "school",
-        (json_int_t)report->tree->checkpoint.school, "by", report->by, "verified_at_s",
-        (json_int_t)report->now_s, "nodes", nodes, "entries", (json_int_t)counts->records,
-        "accepted", (json_int_t)counts->accepted, "refused", (json_int_t)counts->refused,
-        "duplicates", (json_int_t)counts->duplicates, "recoveries", (json_int_t)counts->recoveries,
-        "checkpoint", note.data, note.size);
+        (json_int_t)report->tree->checkpoint.school, "by", json_out_text(report->by),
+        "verified_at_s", (json_int_t)report->now_s, "nodes", nodes, "entries",
+        (json_int_t)counts->records, "accepted", (json_int_t)counts->accepted, "refused",
+        (json_int_t)counts->refused, "duplicates", (json_int_t)counts->duplicates, "recoveries",
+        (json_int_t)counts->recoveries, "checkpoint", note.data, note.size);
 }
 
 static bool add_erased_json(const struct erased_findings *erased, json_t *object)
@@ -194,12 +194,11 @@ static int write_json(const struct verify_report *report, json_t *object, FILE *
     const bool is_whole = object != NULL && add_erased_json(&report->erased, object) &&
         (report->against->count == 0 ||
             json_object_set_new(object, "against", against_show_json(report->against)) == 0);
-    int status = !is_whole                           ? STATUS_NO_MEMORY
-        : json_dumpf(object, out, JSON_COMPACT) != 0 ? STATUS_IO
-        : fputc('\n', out) == EOF                    ? STATUS_IO
-                                                     : STATUS_OK;
-    json_decref(object);
-    return status;
+    if (!is_whole) {
+        json_decref(object);
+        return STATUS_NO_MEMORY;
+    }
+    return json_out_write(object, out);
 }
 
 int verify_report_write(const struct verify_report *report, bool json, FILE *out)

@@ -1,5 +1,6 @@
 #include "cli/calls/events_table.h"
 
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "journal/rules/event_table.h"
 
@@ -125,13 +126,10 @@ int events_table_write_json(FILE *out)
             event_table_name(row->kind), "level", row->level, "last_level", 0, "gap_until",
             row->gap_until, "recorded_by", names_of(row), "fields", list_fields(row, fields),
             "limit", limits[row->limit], "needs", row->needs, "meaning", row->meaning);
-        char *line = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
-        json_decref(object);
-        if (line == NULL) {
-            return STATUS_NO_MEMORY;
+        const int status = json_out_write(object, out);
+        if (status != STATUS_OK) {
+            return status;
         }
-        (void)fprintf(out, "%s\n", line);
-        free(line);
     }
     return ferror(out) ? STATUS_IO : STATUS_OK;
 }

@@ -1,5 +1,7 @@
 #include "cli/client/order_round.h"
 
+#include "cli/common/json_out.h"
+
 #include <stdio.h>
 
 static void forget_answers(struct order_round *round)
@@ -109,7 +111,8 @@ void order_round_print(const struct order_round *round)
 {
     unsigned reached = round->district.reached;
     if (round->context.json) {
-        printf("{\"nodes\":%u,\"reached\":%u}\n", order_round_count_nodes(round), reached);
+        (void)json_out_print(json_pack(
+            "{si si}", "nodes", (int)order_round_count_nodes(round), "reached", (int)reached));
     } else if (reached > 0) {
         printf("%u of %u nodes have the orders. Copy %s to its spare place again.\n", reached,
             order_round_count_nodes(round), round->context.tls);

@@ -2,9 +2,9 @@
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
 #include "cli/cluster/cert.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "proto/codec/json.h"
 
 #include <jansson.h>
 
@@ -141,13 +141,13 @@ static json_t *order_to_json(const struct order_round *round, const struct order
     case ORDER_AUTHORITY:
         return certificate_to_json(round, order);
     case ORDER_REVOCATION:
-        return json_pack("{ss ss ss sI ss}", "order", "revocation", "kind", kind_of(order), "name",
+        return json_pack("{ss ss ss sI so}", "order", "revocation", "kind", kind_of(order), "name",
             order->certificate.identity.name, "number", (json_int_t)order->number, "why",
-            order->why);
+            json_out_text(order->why));
     case ORDER_RECIPIENT:
-        return json_pack("{ss ss sI ss sb}", "order", "recipient", "key",
+        return json_pack("{ss ss sI so sb}", "order", "recipient", "key",
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key), "number",
-            (json_int_t)order->number, "why", order->why, "holds",
+            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
             order == orders_recipient(round->district.orders));
     case ORDER_UNKNOWN:
         break;
@@ -158,15 +158,9 @@ static json_t *order_to_json(const struct order_round *round, const struct order
 static int print_json(const struct order_round *round, const struct order **sorted, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        json_t *object = order_to_json(round, sorted[i]);
-        char *line = object != NULL ? json_line(object) : NULL;
-        json_decref(object);
-        if (line == NULL) {
-            say("out of memory");
+        if (json_out_print(order_to_json(round, sorted[i])) != EXIT_OK) {
             return EXIT_REFUSED;
         }
-        (void)puts(line);
-        free(line);
     }
     return EXIT_OK;
 }

@@ -2,6 +2,7 @@
  * part of `cert issue` that hands its files on. */
 #include "base/node_name.h"
 #include "cli/cluster/cert.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "rpc/certs/log_key.h"
 
@@ -210,9 +211,7 @@ static void print(struct giving *giving, unsigned nodes)
     if (giving->round.context.json) {
         json_t *line = json_pack("{sssbsisi}", "key", key, "made", giving->is_made, "nodes",
             (int)nodes, "reached", (int)giving->reached);
-        (void)json_dumpf(line, stdout, JSON_COMPACT);
-        (void)putchar('\n');
-        json_decref(line);
+        (void)json_out_print(line);
         return;
     }
     printf("The %skey for checkpoints is %s\n", giving->is_made ? "new " : "", key);

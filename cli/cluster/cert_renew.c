@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/time/time_units.h"
 #include "cli/cluster/cert.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "rpc/orders/orders_file.h"
 
@@ -28,8 +29,9 @@ static void add_row(struct renewal *renewal, const char *kind, const struct iden
     char schools[CERT_SCHOOLS_SIZE];
     char until[CERT_DATE_SIZE];
     if (renewal->round.context.json) {
-        printf("{\"kind\":\"%s\",\"name\":\"%s\",\"ends_ms\":%lld,\"result\":\"%s\"}\n", kind,
-            identity->name, (long long)ends_s * MS_IN_S, result);
+        (void)json_out_print(
+            json_pack("{ss so sI so}", "kind", kind, "name", json_out_text(identity->name),
+                "ends_ms", (json_int_t)ends_s * MS_IN_S, "result", json_out_text(result)));
     } else {
         table_add(&renewal->table, "%s\t%s\t%s\t%s\t%s", kind, identity->name,
             cert_schools(identity->schools, identity->school_count, schools),

@@ -1,5 +1,6 @@
 /* zhurnalctl cert revoke: ends all certificates of a name, for good. */
 #include "cli/cluster/cert.h"
+#include "cli/common/json_out.h"
 
 #include <stdio.h>
 #include <strings.h>
@@ -95,9 +96,13 @@ static void print_revoked(const struct order_round *round, const struct identity
             !is_meant(revoked, named)) {
             continue;
         }
-        printf(round->context.json ? "{\"order\":\"revocation\",\"kind\":\"%s\",\"name\":\"%s\"}\n"
-                                   : "%s %s is revoked.\n",
-            identity_kind_text(revoked->kind), revoked->name);
+        const char *kind = identity_kind_text(revoked->kind);
+        if (round->context.json) {
+            (void)json_out_print(json_pack("{ss ss so}", "order", "revocation", "kind", kind,
+                "name", json_out_text(revoked->name)));
+        } else {
+            printf("%s %s is revoked.\n", kind, revoked->name);
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
 #include "cli/client/event_record.h"
+#include "cli/common/json_out.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -20,12 +21,7 @@ static int show(const struct context *context, const Zhurnal__V1__AppendResponse
 {
     char date[TIME_TEXT_SIZE];
     if (context->json) {
-        json_t *object = json_of(&response->base);
-        char *line = json_line(object);
-        int shown = line != NULL && puts(line) != EOF ? EXIT_OK : EXIT_REFUSED;
-        free(line);
-        json_decref(object);
-        return shown;
+        return json_out_print(json_of(&response->base));
     }
     printf("From entry %" PRIu64 " on, time goes on from %s.\n", response->index,
         time_text(response->recorded_at_ms, TIME_AS_SECOND_UTC, date));

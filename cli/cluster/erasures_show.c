@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "base/time/time_text.h"
 #include "cli/common/command.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
@@ -305,7 +306,7 @@ int erasures_show(const struct erasures *erasures)
 static void append_reason(void *arg, const char *kind, const char *path, const char *text)
 {
     (void)json_array_append_new(
-        arg, json_pack("{ss ss* ss}", "kind", kind, "path", path, "text", text));
+        arg, json_pack("{ss ss* so}", "kind", kind, "path", path, "text", json_out_text(text)));
 }
 
 static json_t *missing_to_json(
@@ -342,14 +343,9 @@ int erasures_show_json(const struct erasures *erasures)
         }
         json_t *line = json_pack("{so sb so}", "erasure", json_of(&erasure->base), "complete",
             progress.is_complete, "missing", missing_to_json(&progress, erasure->erased));
-        char *text = json_line(line);
-        json_decref(line);
-        if (text == NULL) {
-            say("the answer cannot be shown: out of memory");
+        if (json_out_print(line) != EXIT_OK) {
             return EXIT_REFUSED;
         }
-        (void)puts(text);
-        free(text);
     }
     return EXIT_OK;
 }

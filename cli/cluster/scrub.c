@@ -7,6 +7,7 @@
 #include "cli/cluster/own_node.h"
 #include "cli/cluster/scrub_turn.h"
 #include "cli/cluster/survey.h"
+#include "cli/common/json_out.h"
 
 #include <inttypes.h>
 #include <spawn.h>
@@ -172,9 +173,10 @@ static void show(const struct scene *scene, bool is_restarted)
 {
     char name[NODE_NAME_SIZE];
     if (scene->context.json) {
-        printf("{\"node\":\"%" PRIu64 "\",\"actIndex\":\"%" PRIu64 "\",\"logIndex\":\"%" PRIu64
-               "\",\"restarted\":%s}\n",
-            scene->node, scene->act, scene->scrubbed, is_restarted ? "true" : "false");
+        /* Programs count on a decimal "node", although other commands have it in hexadecimal. */
+        (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
+            "actIndex", json_out_decimal(scene->act), "logIndex", json_out_decimal(scene->scrubbed),
+            "restarted", is_restarted, "nodeHex", json_out_node(scene->node)));
     } else if (scene->act == 0) {
         printf("Nothing is due: the journal has no act of erasure.\n");
     } else if (!is_restarted || !given.no_wait) {

@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "cli/cluster/survey.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
@@ -112,16 +113,14 @@ static int show_table(const struct survey *survey)
 /* Adds the ids in hexadecimal, as the other commands take them. In the message they are decimal. */
 static json_t *node_to_json(const struct health_node *node)
 {
-    char name[HEX_ID_SIZE];
-    char leader[HEX_ID_SIZE];
     const Zhurnal__V1__StatusResponse *status = node->status;
+    json_t *endpoint = json_out_text(node->endpoint);
     if (status == NULL) {
-        return json_pack("{ss ss}", "endpoint", node->endpoint, "error", node->error);
+        return json_pack("{so so}", "endpoint", endpoint, "error", json_out_text(node->error));
     }
-    snprintf(name, sizeof name, "%" PRIx64, status->node);
-    snprintf(leader, sizeof leader, "%" PRIx64, leader_of(status));
-    return json_pack("{ss ss ss? so}", "endpoint", node->endpoint, "node", name, "leader",
-        leader_of(status) != 0 ? leader : NULL, "status", json_of(&status->base));
+    return json_pack("{so so so so}", "endpoint", endpoint, "node", json_out_node(status->node),
+        "leader", leader_of(status) != 0 ? json_out_node(leader_of(status)) : json_null(), "status",
+        json_of(&status->base));
 }
 
 /* NULL: out of memory. */
@@ -130,7 +129,8 @@ static json_t *notices_to_json(const struct health *health)
     json_t *notices = json_array();
     for (unsigned i = 0; i < health->notice_count; i++) {
         const struct health_notice *notice = &health->notices[i];
-        json_t *one = json_pack("{ss ss}", "kind", notice->kind, "text", notice->text);
+        json_t *one =
+            json_pack("{ss so}", "kind", notice->kind, "text", json_out_text(notice->text));
         if (json_array_append_new(notices, one) != 0) {
             json_decref(notices);
             return NULL;
@@ -145,15 +145,13 @@ static int show_json(const struct survey *survey)
 {
     for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
         json_t *line = node_to_json(&survey->nodes[i]);
-        bool whole = json_object_set_new(line, "notices", notices_to_json(&survey->health)) == 0;
-        char *text = whole ? json_line(line) : NULL;
-        json_decref(line);
-        if (text == NULL) {
-            say("%s: its answer cannot be shown as JSON", survey->nodes[i].endpoint);
+        if (json_object_set_new(line, "notices", notices_to_json(&survey->health)) != 0) {
+            json_decref(line);
+            line = NULL;
+        }
+        if (json_out_print(line) != EXIT_OK) {
             return EXIT_REFUSED;
         }
-        (void)puts(text);
-        free(text);
     }
     if (exit_code(survey) != EXIT_OK) {
         summarize(survey, stderr);

@@ -2,6 +2,7 @@
 #include "cli/import/import.h"
 
 #include "base/time/wall_clock.h"
+#include "cli/common/json_out.h"
 #include "cli/import/calls.h"
 #include "cli/import/files.h"
 #include "cli/import/show.h"
@@ -110,8 +111,11 @@ static void say_founded(const struct import *import, bool is_new)
         return;
     }
     if (import->context.json) {
-        printf("{\"school\": \"%" PRIu64 "\", \"head\": \"%" PRIu64 "\"}\n", import->request.school,
-            import->head);
+        json_t *founded = json_pack("{so so}", "school", json_out_decimal(import->request.school),
+            "head", json_out_decimal(import->head));
+        (void)json_dumpf(founded, stdout, 0); /* This line is released with spaces. */
+        (void)putchar('\n');
+        json_decref(founded);
     } else if (import->head == 0) {
         printf("the school %" PRIu64 " is in the journal already\n", import->request.school);
     } else {

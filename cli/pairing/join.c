@@ -3,6 +3,7 @@
 #include "base/time/duration.h"
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
+#include "cli/common/json_out.h"
 #include "cli/pairing/join_door.h"
 #include "cli/pairing/join_machine.h"
 
@@ -110,7 +111,7 @@ static int prepare(const struct context *context, struct error *err)
     }
     (void)pairing_code_text(&code, text);
     if (context->json) {
-        printf("{\"port\":%d,\"code\":\"%s\"}\n", port, text);
+        (void)json_out_print(json_pack("{si ss}", "port", port, "code", text));
     } else {
         printf("Waiting on port %d, for %s. Code: %s\n", port,
             join.wait != NULL ? join.wait : "an hour", text);
@@ -149,8 +150,9 @@ static void report(const struct assignment *assignment, bool json)
     const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
     (void)hex_encode(assignment->cluster, UUID_SIZE, cluster);
     if (json) {
-        printf("{\"cluster\":\"%s\",\"node\":\"%" PRIx64 "\",\"portal\":\"%s\"}\n", cluster,
-            assignment->node, portal != NULL ? portal->name : "");
+        (void)json_out_print(
+            json_pack("{ss so so}", "cluster", cluster, "node", json_out_node(assignment->node),
+                "portal", json_out_text(portal != NULL ? portal->name : "")));
     } else if (assignment->node != 0) {
         printf("This machine is node %" PRIx64 " of cluster %.8s.\n", assignment->node, cluster);
     } else if (portal == NULL) {

@@ -3,6 +3,7 @@
 
 #include "base/hex.h"
 #include "base/time/time_text.h"
+#include "cli/common/json_out.h"
 #include "cli/common/scratch.h"
 
 #include <jansson.h>
@@ -187,9 +188,6 @@ static int print_json(const struct backup_chain *chain, const struct backup_file
     uint64_t bytes = 0;
     char cluster[2 * UUID_SIZE + 1];
     char digest[2 * SHA256_SIZE + 1];
-    char node[HEX_ID_SIZE];
-    char counts[BACKUP_FILES_JSON_SIZE];
-    (void)snprintf(node, sizeof node, "%" PRIx64, head->node);
     for (size_t i = 0; i < chain->count; i++) {
         const struct backup_link *link = chain->links[i];
         bytes += link->size;
@@ -199,16 +197,13 @@ static int print_json(const struct backup_chain *chain, const struct backup_file
                 (json_int_t)link->head.made_at_ms, "last_index", (json_int_t)link->head.last_index,
                 "bytes", (json_int_t)link->size));
     }
-    json_t *object = json_pack("{ss ss ss sI sI sI sI ss sb so so}", "file", chain->last->path,
-        "cluster", hex_encode(head->cluster, UUID_SIZE, cluster), "node", node, "made_at_ms",
-        (json_int_t)head->made_at_ms, "records", (json_int_t)head->last_index, "newest_ms",
-        (json_int_t)head->newest_ms, "bytes", (json_int_t)bytes, "digest",
-        hex_encode(head->digest, SHA256_SIZE, digest), "encrypted", (int)head->sealed, "files",
-        json_loads(backup_files_json(files, counts), 0, NULL), "links", links);
-    bool written = object != NULL && json_dumpf(object, stdout, JSON_COMPACT) == 0;
-    (void)putchar('\n');
-    json_decref(object);
-    return written ? EXIT_OK : EXIT_REFUSED;
+    json_t *object = json_pack("{so ss so sI sI sI sI ss sb so so}", "file",
+        json_out_text(chain->last->path), "cluster", hex_encode(head->cluster, UUID_SIZE, cluster),
+        "node", json_out_node(head->node), "made_at_ms", (json_int_t)head->made_at_ms, "records",
+        (json_int_t)head->last_index, "newest_ms", (json_int_t)head->newest_ms, "bytes",
+        (json_int_t)bytes, "digest", hex_encode(head->digest, SHA256_SIZE, digest), "encrypted",
+        (int)head->sealed, "files", backup_files_json(files), "links", links);
+    return json_out_print(object);
 }
 
 void backup_print_links(const struct backup_chain *chain)

@@ -230,12 +230,11 @@ void backup_files_print(const struct backup_files *files)
     (void)putchar('\n');
 }
 
-char *backup_files_json(const struct backup_files *files, char out[BACKUP_FILES_JSON_SIZE])
+json_t *backup_files_json(const struct backup_files *files)
 {
-    (void)snprintf(out, BACKUP_FILES_JSON_SIZE,
-        "{\"count\":%zu,\"written\":%zu,\"missing\":%zu,\"damaged\":%zu,\"deleted\":%zu%s}",
-        files->list.count, files->written, files->counts[COPY_MISSING] + files->unwritten,
-        files->counts[COPY_DAMAGED], files->counts[COPY_DELETED],
-        files->is_unknown ? ",\"unknown\":true" : "");
-    return out;
+    const size_t missing = files->counts[COPY_MISSING] + files->unwritten;
+    return json_pack("{sI sI sI sI sI so*}", "count", (json_int_t)files->list.count, "written",
+        (json_int_t)files->written, "missing", (json_int_t)missing, "damaged",
+        (json_int_t)files->counts[COPY_DAMAGED], "deleted", (json_int_t)files->counts[COPY_DELETED],
+        "unknown", files->is_unknown ? json_true() : NULL);
 }

@@ -8,6 +8,8 @@
 #include "storage/chain/backup_chain.h"
 #include "storage/files/backup_copies.h"
 
+#include <jansson.h>
+
 /* Zeroed at first. The owner frees list.at. */
 struct backup_files {
     uint64_t until; /* backup_judge() lists the files that the log had at this index. */
@@ -42,8 +44,7 @@ void backup_files_count(struct backup_files *files, const struct stored_file *fi
 size_t backup_files_lacking(const struct backup_files *files);
 /* Prints nothing if the backup is known to need no files. */
 void backup_files_print(const struct backup_files *files);
-/* A JSON object. Returns out. */
-enum { BACKUP_FILES_JSON_SIZE = 200 };
-char *backup_files_json(const struct backup_files *files, char out[BACKUP_FILES_JSON_SIZE]);
+/* The caller frees the object. NULL: no memory. */
+json_t *backup_files_json(const struct backup_files *files);
 
 #endif

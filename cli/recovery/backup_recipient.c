@@ -1,5 +1,6 @@
 /* zhurnalctl backup recipient: an order that names the key for which backups are encrypted. */
 #include "cli/client/order_round.h"
+#include "cli/common/json_out.h"
 #include "cli/recovery/backup.h"
 
 #include <assert.h>
@@ -57,15 +58,16 @@ static void print_recipient(const struct order_round *round)
 {
     char text[KEY_TEXT_SIZE];
     const struct order *recipient = orders_recipient(round->district.orders);
-    if (recipient == NULL) {
-        (void)puts(round->context.json ? "{\"order\":\"recipient\",\"key\":null}"
-                                       : "The orders name no recipient of backups.");
-        return;
+    const char *key =
+        recipient != NULL ? hex_encode(recipient->recipient, ORDER_RECIPIENT_SIZE, text) : NULL;
+    if (round->context.json) {
+        (void)json_out_print(json_pack("{ss ss?}", "order", "recipient", "key", key));
+    } else if (key != NULL) {
+        printf("Backups are encrypted for %s.\n", key);
+    } else {
+        (void)puts("The orders name no recipient of backups.");
     }
-    printf(round->context.json ? "{\"order\":\"recipient\",\"key\":\"%s\"}\n"
-                               : "Backups are encrypted for %s.\n",
-        hex_encode(recipient->recipient, ORDER_RECIPIENT_SIZE, text));
-    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
+    for (unsigned i = 0; recipient != NULL && i < ENDPOINTS_MAX; i++) {
         const Zhurnal__V1__StatusResponse *status = round->status[i];
         /* The answer may be older than the order, so it is also compared with the node's orders. */
         if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&

@@ -8,6 +8,7 @@
 #include "base/hex.h"
 #include "base/time/time_text.h"
 #include "base/time/wall_clock.h"
+#include "cli/common/json_out.h"
 #include "cli/common/moment.h"
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
@@ -284,16 +285,13 @@ static int report(const struct backup_head *head)
     uint64_t left_out = head->last_index - restore.until;
     (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
     if (restore.context->json) {
-        printf("{\"node\":\"%s\",\"records\":%" PRIu64 ",\"left_out\":%" PRIu64
-               ",\"epoch\":\"%" PRIu64 "\",\"certain_index\":%" PRIu64 ",\"look_only\":%s,",
-            id, restore.until, left_out, restore.alone.epoch, restore.alone.certain_index,
-            restore.options->look ? "true" : "false");
-        char files[BACKUP_FILES_JSON_SIZE];
-        printf("\"links\":%zu,\"files\":%s,", restore.chain.count,
-            backup_files_json(&restore.files, files));
-        restored_orders_print(&restore.orders, true);
-        puts("}");
-        return EXIT_OK;
+        return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
+            (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
+            json_out_decimal(restore.alone.epoch), "certain_index",
+            (json_int_t)restore.alone.certain_index, "look_only", restore.options->look, "links",
+            (json_int_t)restore.chain.count, "files", backup_files_json(&restore.files), "admits",
+            restored_orders_json(&restore.orders, false), "revoked",
+            restored_orders_json(&restore.orders, true)));
     }
     printf("%s: node %s has %" PRIu64 " records, and is the only member of its cluster.\n", data,
         id, restore.until);
@@ -302,7 +300,7 @@ static int report(const struct backup_head *head)
         printf("%" PRIu64 " later records of the backup are left out.\n", left_out);
     }
     backup_files_print(&restore.files);
-    restored_orders_print(&restore.orders, false);
+    restored_orders_print(&restore.orders);
     if (restore.options->look) {
         printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
                "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "

@@ -5,6 +5,7 @@
 #include "base/time/wall_clock.h"
 #include "base/uuid.h"
 #include "cli/common/command.h"
+#include "cli/common/json_out.h"
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/stopped.h"
 #include "journal/entry/entry.h"
@@ -179,10 +180,10 @@ static int report(
 {
     uint64_t node = alone->node;
     if (context->json) {
-        printf("{\"node\":\"%" PRIx64 "\",\"certain\":%" PRIu64 ",\"kept\":%" PRIu64
-               ",\"epoch\":\"%" PRIu64 "\",\"certain_index\":%" PRIu64 "}\n",
-            node, found->bounds.committed, found->bounds.last_index, alone->epoch,
-            alone->certain_index);
+        (void)json_out_print(json_pack("{so sI sI so sI}", "node", json_out_node(node), "certain",
+            (json_int_t)found->bounds.committed, "kept", (json_int_t)found->bounds.last_index,
+            "epoch", json_out_decimal(alone->epoch), "certain_index",
+            (json_int_t)alone->certain_index));
     } else {
         puts("");
         new_epoch_explain(alone);

@@ -2,6 +2,7 @@
 
 #include "base/directory.h"
 #include "base/file.h"
+#include "cli/common/json_out.h"
 #include "journal/entry/entry.h"
 #include "proto/codec/wire.h"
 #include "rpc/orders/orders_file.h"
@@ -177,32 +178,39 @@ static bool find_next(
     return next[0] != '\0';
 }
 
+json_t *restored_orders_json(const struct restored_orders *restored, bool revoked)
+{
+    char last[CALLER_SIZE] = "";
+    char next[CALLER_SIZE];
+    json_t *names = json_array();
+    while (find_next(restored->district.orders, revoked, last, next)) {
+        if (json_array_append_new(names, json_out_text(next)) != 0) {
+            json_decref(names);
+            return NULL;
+        }
+        memcpy(last, next, sizeof last);
+    }
+    return names;
+}
+
 /* head is printed before the first name. Returns how many there are. */
-static unsigned print_names(const struct orders *orders, bool revoked, bool json, const char *head)
+static unsigned print_names(const struct orders *orders, bool revoked, const char *head)
 {
     char last[CALLER_SIZE] = "";
     char next[CALLER_SIZE];
     unsigned count = 0;
     for (; find_next(orders, revoked, last, next); count++) {
-        printf(json ? "%s\"%s\"" : "%s    %s\n", count == 0 ? head : json ? "," : "", next);
+        printf("%s    %s\n", count == 0 ? head : "", next);
         memcpy(last, next, sizeof last);
     }
     return count;
 }
 
-void restored_orders_print(const struct restored_orders *restored, bool json)
+void restored_orders_print(const struct restored_orders *restored)
 {
     const struct orders *orders = restored->district.orders;
-    if (json) {
-        (void)fputs("\"admits\":[", stdout);
-        (void)print_names(orders, false, true, "");
-        (void)fputs("],\"revoked\":[", stdout);
-        (void)print_names(orders, true, true, "");
-        (void)putchar(']');
-        return;
-    }
-    unsigned admitted = print_names(orders, false, false, "It will admit these callers:\n");
-    if (print_names(orders, true, false, "These are revoked:\n") == 0) {
+    unsigned admitted = print_names(orders, false, "It will admit these callers:\n");
+    if (print_names(orders, true, "These are revoked:\n") == 0) {
         (void)puts("Nobody is revoked.");
     }
     printf("It %s certificate of the authority. If one is stolen: zhurnalctl cert revoke\n",

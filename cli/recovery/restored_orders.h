@@ -9,6 +9,8 @@
 #include "cli/client/district_orders.h"
 #include "storage/backup.h"
 
+#include <jansson.h>
+
 /* Zeroed at first. */
 struct restored_orders {
     /* Without ca.pem of this cluster, district.orders trusts the first authority in the backup, and
@@ -36,7 +38,9 @@ int restored_orders_end(struct restored_orders *restored, uint64_t node, struct 
 int restored_orders_write(
     const struct restored_orders *restored, const char *data, struct error *err);
 
-/* Prints whom the node will admit and refuse: as sentences, or as two members of a JSON object. */
-void restored_orders_print(const struct restored_orders *restored, bool json);
+/* Prints whom the node will admit and refuse. */
+void restored_orders_print(const struct restored_orders *restored);
+/* Those who are admitted, or those who are revoked. The caller frees the list. NULL: no memory. */
+json_t *restored_orders_json(const struct restored_orders *restored, bool revoked);
 
 #endif

@@ -2,9 +2,9 @@
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time/time_text.h"
+#include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/member.h"
-#include "proto/codec/json.h"
 
 #include <jansson.h>
 
@@ -93,26 +93,16 @@ static void add_row(struct cli_table *table, const struct row *row)
 
 static int print_json(const struct row *row)
 {
-    char id[HEX_ID_SIZE];
     char date[TIME_TEXT_SIZE];
-    (void)snprintf(id, sizeof id, "%" PRIx64, row->member->node);
-    json_t *line = json_pack("{ss ss ss sb}", "node", id, "address", row->member->address, "role",
-        row->role, "answers", row->answers);
+    json_t *line = json_pack("{so ss ss sb}", "node", json_out_node(row->member->node), "address",
+        row->member->address, "role", row->role, "answers", row->answers);
     if (row->answers) {
         json_t *more = json_pack("{sI ss sI sI ss}", "behind", (json_int_t)row->behind, "version",
             row->version, "level", (json_int_t)row->level, "diskLeftBytes",
             (json_int_t)row->disk_left, "certificateEnds", day_of(row->certificate_ends_ms, date));
         (void)json_object_update_missing_new(line, more);
     }
-    char *text = json_line(line);
-    json_decref(line);
-    if (text == NULL) {
-        say("out of memory");
-        return EXIT_REFUSED;
-    }
-    (void)puts(text);
-    free(text);
-    return EXIT_OK;
+    return json_out_print(line);
 }
 
 /* Exits with 0 also if a member does not answer: zhurnalctl status judges the cluster. */

@@ -1,6 +1,7 @@
 /* member add and member replace for a machine on which join waits, and what a change of the
  * members means for the district's directory. */
 #include "base/endpoint.h"
+#include "cli/common/json_out.h"
 #include "cli/setup/member.h"
 #include "cli/setup/newcomer.h"
 #include "storage/members.h"
@@ -124,7 +125,8 @@ static void report(const char *replaced)
 {
     const struct paired_machine *record = machine.record;
     if (district.context.json) {
-        printf("{\"node\":\"%" PRIx64 "\",\"address\":\"%s\"}\n", record->node, record->address);
+        (void)json_out_print(json_pack("{so so}", "node", json_out_node(record->node), "address",
+            json_out_text(record->address)));
         return;
     }
     if (replaced != NULL) {

@@ -1,4 +1,5 @@
 /* zhurnalctl portal add: adds a machine that serves the journal to browsers. */
+#include "cli/common/json_out.h"
 #include "cli/setup/newcomer.h"
 
 #include <inttypes.h>
@@ -36,7 +37,8 @@ static int choose_site(void)
 static void report(const struct paired_machine *record)
 {
     if (portal.district.context.json) {
-        printf("{\"portal\":\"%s\",\"address\":\"https://%s/\"}\n", record->portal, record->site);
+        (void)json_out_print(json_pack("{so ss++}", "portal", json_out_text(record->portal),
+            "address", "https://", record->site, "/"));
     } else if (record->school != 0) {
         printf("%s serves school %" PRIu64 ". The portal is https://%s/\n", portal.machine.name,
             record->school, record->site);

@@ -1,6 +1,7 @@
 /* zhurnalctl school add: brings a school into the journal and into the portals. */
 #include "cli/setup/school.h"
 
+#include "cli/common/json_out.h"
 #include "cli/common/options.h"
 #include "cli/common/text.h"
 #include "cli/import/import.h"
@@ -385,9 +386,7 @@ static void report(bool has_code)
         json_t *all = json_pack("{soss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id),
             "address", portal != NULL ? address : NULL, "login", has_code ? adding.login : NULL,
             "code", has_code ? school->code : NULL);
-        (void)json_dumpf(all, stdout, JSON_COMPACT);
-        (void)putchar('\n');
-        json_decref(all);
+        (void)json_out_print(all);
         return;
     }
     printf("School %" PRIu64 ": %s%s", school->id, address, portal != NULL ? "  " : "");

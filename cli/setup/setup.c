@@ -1,5 +1,6 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
 #include "base/links.h"
+#include "cli/common/json_out.h"
 #include "cli/setup/newcomer.h"
 
 #include <jansson.h>
@@ -258,9 +259,7 @@ static void report_json(unsigned voters, bool is_encrypted, const char *site)
         hex_encode(authority_cluster(setup.district.orders.authority), UUID_SIZE, cluster), "nodes",
         nodes, "voters", (int)voters, "encrypted", is_encrypted, "portal",
         site != NULL ? json_sprintf("https://%s/", site) : NULL);
-    (void)json_dumpf(all, stdout, JSON_COMPACT);
-    (void)putchar('\n');
-    json_decref(all);
+    (void)json_out_print(all);
 }
 
 static void report(void)

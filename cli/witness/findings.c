@@ -2,6 +2,7 @@
 
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
+#include "cli/common/json_out.h"
 #include "cli/common/text.h"
 
 #include <inttypes.h>
@@ -24,18 +25,6 @@ void findings_init(struct findings *findings)
     *findings = (struct findings){.lines = json_array(), .schools = json_array()};
 }
 
-/* A path or the sentence of a node may be no UTF-8, which JSON cannot hold. */
-static json_t *string_of(char *text)
-{
-    json_t *string = json_string(text);
-    for (char *at = text; string == NULL && *at != '\0'; at++) {
-        if ((*at & 0x80) != 0) {
-            *at = '?';
-        }
-    }
-    return string != NULL ? string : json_string(text);
-}
-
 void findings_add(struct findings *findings, enum finding_level level, const char *format, ...)
 {
     char text[LINE_SIZE];
@@ -45,7 +34,7 @@ void findings_add(struct findings *findings, enum finding_level level, const cha
     va_end(arguments);
     findings->counts[level]++;
     (void)json_array_append_new(
-        findings->lines, json_pack("{ss so}", "level", WORDS[level], "text", string_of(text)));
+        findings->lines, json_pack("{ss so}", "level", WORDS[level], "text", json_out_text(text)));
 }
 
 /* ---- a school ---- */
@@ -211,8 +200,7 @@ int findings_end(struct findings *findings, bool json, const char *key)
     json_t *whole = json_pack("{ss ss* so so}", "level", WORDS[worst], "key", key, "schools",
         findings->schools, "messages", sorted);
     if (json) {
-        (void)json_dumpf(whole, stdout, JSON_COMPACT);
-        (void)fputc('\n', stdout);
+        (void)json_out_print(json_incref(whole));
     }
     json_decref(whole);
     json_decref(findings->lines);

@@ -87,7 +87,9 @@ def saved_by_hand(here, node, key):
     code, found_files, _ = verify(directory / "one.backup", key)
     count.expect("and takes what the head has deleted from the older backup",
                  (code, found_files["deleted"]) == (0, 1) and beside(directory, DELETED)[0].read_bytes() == b"")
-    (directory / "one.backup").unlink()
+    renamed = (directory / "one.backup").rename(directory / "one\udcff.backup")
+    count.expect("a name that is not UTF-8 gives JSON too", verify(renamed, key)[:2] == (0, found_files))
+    renamed.unlink()
     ctl(node, "operator", "backup", "save", directory / "three.backup")
     count.expect("what no backup needs goes",
                  [len(beside(directory, data)) for data in (FIRST, SECOND, DELETED)] == [1, 1, 0])

@@ -84,7 +84,7 @@ def takes_turns(count, here):
     count.expect("the cluster takes writes meanwhile", writes(second, head, 5) > act)
     scrubs.start(first)
     told = json.loads(command.communicate(timeout=ROUNDS_S)[0])
-    wanted = {"node": str(0xA1), "actIndex": str(act), "logIndex": str(act), "restarted": True}
+    wanted = {"node": str(0xA1), "actIndex": str(act), "logIndex": str(act), "restarted": True, "nodeHex": "a1"}
     count.expect("the command ends when its node is scrubbed", command.returncode == 0 and told == wanted, told)
     scrubs.start(takes_turn([second]))
     said = waiting.communicate(timeout=ROUNDS_S)[0]
