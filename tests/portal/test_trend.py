@@ -2,12 +2,13 @@
 import json
 import pathlib
 import random
+import re
 import shutil
 import subprocess
 import sys
 from fractions import Fraction
 
-SOURCE = pathlib.Path(__file__).resolve().parents[2] / "portal" / "web" / "diary" / "trend.js"
+WEB = pathlib.Path(__file__).resolve().parents[2] / "portal" / "web"
 PROGRAM = """
 const scale = {highest: 5, fair: 250, good: 350, top: 450};
 const cases = JSON.parse((await import('node:fs')).readFileSync(0, 'utf8'));
@@ -47,8 +48,9 @@ def main():
     chance = random.Random(1)
     drawn = [[(chance.randint(2, 5), chance.randint(1, 5)) for _ in range(chance.randint(3, 40))] for _ in range(500)]
     cases = WORKED_OUT + [(marks, by_trying(marks)) for marks in drawn]
+    source = "".join((WEB / name).read_text(encoding="utf-8") for name in ("lib/mean.js", "diary/trend.js"))
     said = subprocess.run(
-        ["node", "--input-type=module", "-e", SOURCE.read_text(encoding="utf-8") + PROGRAM],
+        ["node", "--input-type=module", "-e", re.sub(r"(?m)^import .*", "", source) + PROGRAM],
         input=json.dumps([marks for marks, _ in cases]),
         stdout=subprocess.PIPE,
         text=True,

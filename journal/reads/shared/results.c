@@ -277,7 +277,7 @@ static bool add_result(struct source *source, const struct fact *period,
     if (!sum_finals(source, period, &sum, &parts, &wanted)) {
         return false;
     }
-    /* portal/web/lib/book.js rounds alike; tests/portal/browser_rules.json tests both. */
+    /* portal/web/lib/mean.js rounds alike; tests/portal/browser_rules.json tests both. */
     wanted.mean =
         mean->weight != 0 ? (HUNDREDTHS * mean->sum + mean->weight / 2) / mean->weight : 0;
     wanted.marks = sum.marks;

@@ -1,7 +1,8 @@
 // The running mean as SVG. The charts have no colours of their own, and their numbers also stand beside them as text.
 import {svg} from '../lib/svg.js';
 import {hundredths} from '../lib/ui.js';
-import {meanOf, runningMeans} from './trend.js';
+import {meanOf} from '../lib/mean.js';
+import {runningMeans} from './trend.js';
 
 /** @typedef {import('./trend.js').Counted} Counted */
 

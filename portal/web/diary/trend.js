@@ -1,24 +1,13 @@
 // The running mean of a subject, and what the next mark needs. README.md has the formula. Means are in hundredths.
+import {meanOf, sumsOf} from '../lib/mean.js';
 
 /**
- * @typedef {{number: number, weight: number}} Counted
+ * @typedef {import('../lib/mean.js').Counted} Counted
  * @typedef {{highest: number, fair: number, good: number, top: number}} Borders
  */
 
 // Fewer marks say too little for a chart or for advice.
 export const ENOUGH = 3;
-
-/** @param {Counted[]} marks */
-export const sumsOf = marks => ({
-	sum: marks.reduce((sum, m) => sum + m.number * m.weight, 0),
-	weight: marks.reduce((sum, m) => sum + m.weight, 0)
-});
-
-/** Rounded as the journal rounds it. 0: there are no marks. @param {Counted[]} marks */
-export function meanOf(marks) {
-	const {sum, weight} = sumsOf(marks);
-	return weight ? Math.floor((200 * sum + weight) / (2 * weight)) : 0;
-}
 
 /** The mean after each mark. @param {Counted[]} marks */
 export const runningMeans = marks => marks.map((_, i) => meanOf(marks.slice(0, i + 1)));

@@ -3,6 +3,7 @@ import {addDays, dayText, today} from './dates.js';
 import {marksMinimum} from './limits.js';
 import {holds} from './me.js';
 import {ATT, markText, markWord} from './marks.js';
+import {meanOf} from './mean.js';
 import {WORK_KIND} from './words.js';
 
 // What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
@@ -133,13 +134,7 @@ const numbers = (b, i) => marksOf(b, i).filter(m => +m.text);
 export function mean(b, i, j = b.end) {
 	const known = b.cells[i][j].mean;
 	if (j !== b.end || (known !== undefined && !given(b, i).some(c => c.by))) return known || 0;
-	let sum = 0,
-		weight = 0;
-	for (const m of numbers(b, i)) {
-		sum += m.text * (m.weight || 1);
-		weight += m.weight || 1;
-	}
-	return weight ? Math.floor((200 * sum + weight) / (2 * weight)) : 0;
+	return meanOf(numbers(b, i).map(m => ({number: +m.text, weight: m.weight || 1})));
 }
 export const isShort = (b, i) => !b.isYear && marksOf(b, i).length < b.minimum;
 

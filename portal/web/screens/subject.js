@@ -3,6 +3,7 @@ import {addDays, dayText, today} from '../lib/dates.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {markWord, scaleOf, WORDS} from '../lib/marks.js';
 import {me, periodAt} from '../lib/me.js';
+import {meanOf, sumsOf} from '../lib/mean.js';
 import {richText} from '../lib/text.js';
 import {empty, h, heads, hundredths, many} from '../lib/ui.js';
 import {call} from '../lib/api.js';
@@ -11,7 +12,7 @@ import {subjectById} from '../diary/hours.js';
 import {shortName} from '../diary/kids.js';
 import {isParentOf} from '../diary/lesson.js';
 import {counted, lessonsLeft, readPeriod} from '../diary/period.js';
-import {ENOUGH, meanOf, nextGoal, sumsOf} from '../diary/trend.js';
+import {ENOUGH, nextGoal} from '../diary/trend.js';
 
 /**
  * @typedef {import('../diary/period.js').Given} Given
