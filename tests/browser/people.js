@@ -78,31 +78,18 @@ async function readsHelp(p, heading) {
 			}
 		],
 		[
-			'the class overview groups pupils by the thresholds of the scale',
+			'the class overview groups pupils as the report does',
 			async () => {
-				const p = await visit('class-teacher'),
-					means = [
-						[249, 500],
-						[250, 500],
-						[349, 350],
-						[349, 349],
-						[350, 500],
-						[449, 450],
-						[450, 450],
-						[450, 0]
-					];
-				await p.route('**/GetClass', async route => {
-					const json = await (await route.fetch()).json(),
-						subjects = [...new Set(json.pages.map(page => page.subject))],
-						pupils = json.pupils.filter(pupil => !pupil.toDay);
-					json.results = means.flatMap((own, i) =>
-						own.map((mean, k) => ({pupil: pupils[i].person, subject: subjects[k], mean}))
-					);
-					await route.fulfill({json});
-				});
+				const p = await visit('class-teacher');
+				await go(p, 'absences');
+				const asked = p.waitForResponse(r => r.request().postData()?.includes('results_class'));
 				await go(p, 'class');
-				assert.deepEqual(await p.locator('.chips b').allTextContents(), ['1', '2', '2', '2', '0']);
-				assert.deepEqual(await p.locator('td.fail, td.one').allTextContents(), ['2,49', '2,50', '3,49']);
+				const {rows} = await (await asked).json(),
+					standings = [...new Map(rows.map(({values}) => [values[0].number, values[2].text])).values()],
+					counts = ['не успевает', 'одна тройка', 'на «4» и «5»', 'на «5»'].map(s => standings.filter(x => x === s).length);
+				await p.waitForSelector('.chips:not(:has-text("…"))');
+				assert.deepEqual((await p.locator('.chips b').allTextContents()).slice(0, 4).map(Number), counts);
+				assert.equal(await p.locator('td.one').count(), counts[1]);
 				await p.context().close();
 			}
 		],

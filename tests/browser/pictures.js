@@ -53,6 +53,7 @@ async function teacher(school) {
 async function classTeacher(school) {
 	const p = await school.visit('class-teacher', desk(1100, 472));
 	await school.go(p, 'class');
+	await p.waitForSelector('.chips:not(:has-text("…"))');
 	await p.click('.over tbody tr >> nth=2 >> button >> nth=0');
 	await save(p, 'class');
 	await p.setViewportSize({width: 900, height: 600});

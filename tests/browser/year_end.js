@@ -73,6 +73,40 @@ const TODAY = 20270524;
 			}
 		],
 		[
+			'the class overview counts final marks, and shows the class also if the report fails',
+			async () => {
+				needs('the tab «Год»');
+				await go(head, 'class/91');
+				await head.waitForSelector('.chips:not(:has-text("…"))');
+				assert.deepEqual(await head.locator('.chips b').allTextContents(), ['0', '1', '1', '0', '0']);
+				assert.equal(await row(head, 1).locator('td.one').count(), 1);
+				await head.click('.chips >> text=Одна тройка');
+				assert.deepEqual(await head.locator('tbody .no').allTextContents(), ['2']);
+				await head.route('**/RunReport', route => route.fulfill({body: 'cut'}), {times: 1});
+				await school.reload(head);
+				await head.waitForSelector('text=Не удалось узнать');
+				assert.deepEqual(await head.locator('tbody .no').allTextContents(), ['1', '2']);
+			}
+		],
+		[
+			'an own device has the same groups without a network',
+			async () => {
+				needs('the tab «Год»');
+				const p = await school.windows.open({});
+				await p.goto(school.address);
+				await p.check('.own input');
+				await school.signIn(p, 'head');
+				for (const isOffline of [false, true]) {
+					await p.context().setOffline(isOffline);
+					await go(p, 'class/91');
+					await p.waitForSelector('.chips:not(:has-text("…"))');
+					assert.deepEqual(await p.locator('.chips b').allTextContents(), ['0', '1', '1', '0', '0']);
+				}
+				await p.context().close();
+			},
+			'requests fail'
+		],
+		[
 			'a year mark is written by keyboard, and one that is far from the mean wants a reason',
 			async () => {
 				needs('the tab «Год»');

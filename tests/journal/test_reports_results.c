@@ -1,5 +1,6 @@
 /* The reports of results, on a small school. All figures were worked out apart from the code, from
  * the two tables below and the formulas of docs/ru/results.md. */
+#include "journal/reports/functions.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
@@ -254,6 +255,24 @@ static void stages_have_rows_and_grade_1_has_none(void **state)
     assert_null(strstr(rows, "1В"));
 }
 
+static void a_mean_leads_to_a_mark_by_the_thresholds_of_the_scale(void **state)
+{
+    static const char sql[] = "SELECT group_concat(ifnull(mark_of_mean(column1), '-'), '') "
+                              "FROM (VALUES (NULL), (249), (250), (349), (350), (449), (450))";
+    static struct functions functions;
+    sqlite3 *db;
+    sqlite3_stmt *query;
+    (void)state;
+    assert_int_equal(sqlite3_open(":memory:", &db), SQLITE_OK);
+    assert_int_equal(functions_add(db, &functions, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_prepare_v2(db, sql, -1, &query, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_step(query), SQLITE_ROW);
+    assert_string_equal((const char *)sqlite3_column_text(query, 0), "-233445");
+    assert_int_equal(sqlite3_finalize(query), SQLITE_OK);
+    assert_int_equal(sqlite3_close(db), SQLITE_OK);
+    functions_deinit(&functions);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
 int main(void)
@@ -263,6 +282,7 @@ int main(void)
         TEST(marks_count_for_the_last_teacher_of_the_period),
         TEST(failing_pupils_and_single_threes_are_named),
         TEST(a_pupil_who_moved_brings_his_marks_along),
+        cmocka_unit_test(a_mean_leads_to_a_mark_by_the_thresholds_of_the_scale),
         TEST(stages_have_rows_and_grade_1_has_none)};
     return cmocka_run_group_tests_name("journal/reports/results", tests, NULL, NULL);
 }

@@ -73,11 +73,28 @@ async function checkGaps() {
 	check('a refused one closes nothing', left('refused'), gaps);
 }
 
+async function checkStandings() {
+	const {standingsByIds} = await load('standings.js'),
+		LARGE = String(2n ** 63n),
+		pupils = [{person: '8', toDay: 20261201}, {person: '9'}, {person: LARGE}].map(pupil => ({...pupil, name: 'Исаев'})),
+		answer = {pupils, pages: [{subject: '7', subjectName: 'Химия'}]},
+		rows = [
+			{'№': 1, Ученик: 'Исаев', Итог: 'есть н/а', Предмет: 'Химия', Отметка: 'н/а'},
+			{'№': 2, Ученик: 'Исаев', Итог: 'на «5»', Предмет: 'Химия', Отметка: 5}
+		];
+	check('pupils of the same name get their own standings', standingsByIds(rows, answer), {
+		[LARGE]: {standing: 'есть н/а', looks: {7: 'fail'}},
+		9: {standing: 'на «5»', looks: {}}
+	});
+	check('or none, if the report lacks one of them', standingsByIds(rows.slice(1), answer), {});
+}
+
 async function main() {
 	globalThis.addEventListener = () => {};
 	await checkLimits();
 	await checkMeans();
 	await checkGaps();
+	await checkStandings();
 	console.log(`${passed} passed, ${failed} failed`);
 	// The channel between tabs, which the drafts open, would keep Node running.
 	process.exit(failed > 0 ? 1 : 0);

@@ -3,16 +3,12 @@ import {byText, fill, h, initials, join, region} from '../lib/ui.js';
 import {call} from '../lib/api.js';
 import {classOf, periodText} from '../lib/me.js';
 import {classTabs} from '../lib/class_tabs.js';
+import {lookOf} from '../lib/standings.js';
 import {FIGURES, before, completeness, valueOf} from './figures.js';
 import {decimal, desk, grouped, printButton, rowsOf, twoColumns, twoNames} from './parts.js';
 
 /** @typedef {import('./parts.js').Row} Row */
 
-/** @param {Row} cell */
-function lookOf({Отметка: mark, Итог: standing}) {
-	if (standing === 'одна тройка') return mark === 3 ? 'one' : '';
-	return mark === 2 || ['н/а', 'незач'].includes(mark) ? 'fail' : '';
-}
 /** @param {Row} cell */
 function arrow({Отметка: now, 'Отметка: было': was}) {
 	return typeof now === 'number' && typeof was === 'number' && now !== was && h('i.shift', now > was ? '▲' : '▼');

@@ -6,14 +6,15 @@ import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt, periodsOf
 import {letter} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
-import {DEBT, FAILING, FAIR, GOOD, TOP, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
+import {DEBT, FAIR, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
+import {readStandings} from '../lib/standings.js';
 
 const rank = result => rankOf(result.mean, scaleOf(subjectOf(result.subject)));
 const GROUPS = [
-	['Не успевают', o => o.ranks.includes(FAILING)],
-	['Одна тройка', o => o.ranks.filter(r => r < GOOD).length === 1 && !o.ranks.includes(FAILING)],
-	['На «4» и «5»', o => Math.min(...o.ranks) === GOOD],
-	['Отличники', o => Math.min(...o.ranks) === TOP],
+	['Не успевают', o => o.standing === 'не успевает'],
+	['Одна тройка', o => o.standing === 'одна тройка'],
+	['На «4» и «5»', o => o.standing === 'на «4» и «5»'],
+	['Отличники', o => o.standing === 'на «5»'],
 	['Есть долги', o => o.debts > 0]
 ];
 
@@ -37,7 +38,6 @@ export default async function overview(root, id, when) {
 				...p,
 				n: n + 1,
 				results,
-				ranks: list.filter(r => r.mean).map(rank),
 				debts: sum('debts'),
 				absences: sum('absences')
 			};
@@ -78,8 +78,7 @@ export default async function overview(root, id, when) {
 	}
 	const cell = (o, s) => {
 		const r = o.results.get(s[0]) || {},
-			m = r.mean || 0,
-			single = o.ranks.filter(x => x < GOOD).length === 1;
+			m = r.mean || 0;
 		const pick = e => {
 			body.querySelectorAll('.here').forEach(x => x.classList.remove('here'));
 			e.target.parentNode.classList.add('here');
@@ -87,7 +86,7 @@ export default async function overview(root, id, when) {
 		};
 		return h(
 			'td',
-			{class: !m ? null : rank(r) === FAILING ? 'fail' : rank(r) === FAIR ? (single ? 'one' : 'three') : null},
+			{class: o.looks?.[s[0]] || (m && rank(r) <= FAIR ? 'three' : null)},
 			h('button', {'aria-label': `${o.name}, ${s[1]}: ${hundredths(m)}`, onclick: pick}, hundredths(m)),
 			r.debts > 0 && h('i.debt', {title: 'Долг'}, '•')
 		);
@@ -119,10 +118,24 @@ export default async function overview(root, id, when) {
 			},
 			g[0],
 			' ',
-			h('b', all.filter(g[1]).length)
+			h('b', g === GROUPS.at(-1) ? all.filter(g[1]).length : '…')
 		)
 	);
 	draw();
+	// The first report after a node's start is slow, so the means do not wait for it.
+	readStandings(classId, answer).then(
+		standings => {
+			for (const o of all) Object.assign(o, standings[o.person]);
+			GROUPS.forEach((g, i) => {
+				chips[i].disabled = !all.some(g[1]);
+				chips[i].lastChild.textContent = all.filter(g[1]).length;
+			});
+			// The cells stay, because one of them may have the focus.
+			for (const [i, o] of all.filter(x => !chosen || chosen[1](x)).entries())
+				subjects.forEach(([s], k) => o.looks?.[s] && body.rows[i].cells[k + 1].classList.add(o.looks[s]));
+		},
+		error => add(hint, [h('p.bad', `Не удалось узнать, кто не успевает. ${error.message}`)])
+	);
 	root.append(
 		h(
 			'header.pagehead',

@@ -1,0 +1,56 @@
+// How the pupils of a class stand. The report results_class decides, so that all screens agree.
+import {runReport} from './api.js';
+import * as device from './device.js';
+
+/** @typedef {Record<string, any>} Json An answer, a part of it, or a row of the report. */
+/** @typedef {Record<string, {standing: ?string, looks: Record<string, string>}>} Standings By pupil; looks are by subject. */
+
+/** The style of a mark that is the cause of its pupil's standing. @param {Json} cell */
+export function lookOf({Отметка: mark, Итог: standing}) {
+	if (standing === 'одна тройка') return mark === 3 ? 'one' : '';
+	return mark === 2 || ['н/а', 'незач'].includes(mark) ? 'fail' : '';
+}
+
+/**
+ * The report has no ids. It lists those who are in the class on the period's last day, and numbers pupils of the same name in
+ * the order of their ids, which have a sign in SQLite.
+ * @param {Json[]} rows
+ * @param {Json} answer of GetClass
+ * @returns {Standings}
+ */
+export function standingsByIds(rows, {pupils = [], pages = []}) {
+	const idOf = (/** @type {Json} */ pupil) => BigInt.asIntN(64, BigInt(pupil.person)),
+		listed = [...pupils].filter(pupil => !pupil.toDay).sort((a, b) => Number(idOf(a) - idOf(b))),
+		/** @type {Standings} */
+		standings = {};
+	for (const pupil of listed) {
+		const namesakes = listed.filter(other => other.name === pupil.name),
+			numbers = [...new Set(rows.filter(row => row.Ученик === pupil.name).map(row => row['№']))];
+		// No standing is better than that of another pupil.
+		if (numbers.length !== namesakes.length) continue;
+		const cells = rows.filter(row => row['№'] === numbers[namesakes.indexOf(pupil)]),
+			looks = cells
+				.filter(lookOf)
+				.flatMap(cell => [...pages].filter(page => page.subjectName === cell.Предмет).map(page => [page.subject, lookOf(cell)]));
+		standings[pupil.person] = {standing: cells[0].Итог, looks: Object.fromEntries(looks)};
+	}
+	return standings;
+}
+
+/**
+ * An own device stores them beside the class, because no report runs without a network.
+ * @param {string} classId
+ * @param {Json} answer of GetClass, for one period
+ * @returns {Promise<Standings>}
+ */
+export async function readStandings(classId, answer) {
+	const args = {class: classId, period: answer.results?.[0]?.period};
+	if (!args.period) return {};
+	const copy = answer.storedAtMs && (await device.findAnswer('standings', args));
+	if (copy) return copy.standings;
+	// As for GetClass, any role of the person may give the right.
+	const {rows} = await runReport(undefined, 'results_class', args),
+		standings = standingsByIds(rows, answer);
+	if (device.stores('GetClass')) await device.keepAnswer('standings', args, {index: answer.index, standings});
+	return standings;
+}
