@@ -42,10 +42,10 @@ int fsync(int fd)
     static long flushes;
     const char *at = getenv("FULL_AT"); // NOLINT(concurrency-mt-unsafe): nothing sets it
     char link[64];
-    char path[PATH_MAX] = "";
+    char flushed[PATH_MAX] = "";
     (void)snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    if (at != NULL && readlink(link, path, sizeof path - 1) > 0) {
-        (void)fprintf(stderr, "flush %s\n", path);
+    if (at != NULL && readlink(link, flushed, sizeof flushed - 1) > 0) {
+        (void)fprintf(stderr, "flush %s\n", flushed);
         if (++flushes == strtol(at, NULL, 10)) {
             errno = ENOSPC;
             return -1;
