@@ -83,8 +83,14 @@ const TODAY = 20270524;
 				await head.click('.chips >> text=Одна тройка');
 				assert.deepEqual(await head.locator('tbody .no').allTextContents(), ['2']);
 				await head.route('**/RunReport', route => route.fulfill({body: 'cut'}), {times: 1});
+				await head.route('**/GetClass', async route => {
+					const json = await (await route.fetch()).json();
+					await route.fulfill({json: {...json, results: [{...json.results[0], mean: 249}]}});
+				});
 				await school.reload(head);
 				await head.waitForSelector('text=Не удалось узнать');
+				await head.unroute('**/GetClass');
+				assert.deepEqual(await head.locator('td.fail').allTextContents(), ['2,49']);
 				assert.deepEqual(await head.locator('tbody .no').allTextContents(), ['1', '2']);
 			}
 		],

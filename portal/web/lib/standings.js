@@ -47,10 +47,12 @@ export async function readStandings(classId, answer) {
 	const args = {class: classId, period: answer.results?.[0]?.period};
 	if (!args.period) return {};
 	const copy = answer.storedAtMs && (await device.findAnswer('standings', args));
-	if (copy) return copy.standings;
+	// Other screens store a newer class, to which these standings may not fit.
+	const results = JSON.stringify(answer.results);
+	if (copy && copy.results === results) return copy.standings;
 	// As for GetClass, any role of the person may give the right.
 	const {rows} = await runReport(undefined, 'results_class', args),
 		standings = standingsByIds(rows, answer);
-	if (device.stores('GetClass')) await device.keepAnswer('standings', args, {index: answer.index, standings});
+	if (device.stores('GetClass')) await device.keepAnswer('standings', args, {index: answer.index, results, standings});
 	return standings;
 }

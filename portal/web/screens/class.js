@@ -6,7 +6,7 @@ import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt, periodsOf
 import {letter} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
-import {DEBT, FAIR, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
+import {DEBT, FAILING, FAIR, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
 import {readStandings} from '../lib/standings.js';
 
 const rank = result => rankOf(result.mean, scaleOf(subjectOf(result.subject)));
@@ -76,6 +76,10 @@ export default async function overview(root, id, when) {
 			letter('Написать семье', {pupils: [o.person]})
 		]);
 	}
+	const look = (o, [subject]) => {
+		const r = o.results.get(subject);
+		return o.looks?.[subject] || (!r?.mean || rank(r) > FAIR ? '' : !o.looks && rank(r) === FAILING ? 'fail' : 'three');
+	};
 	const cell = (o, s) => {
 		const r = o.results.get(s[0]) || {},
 			m = r.mean || 0;
@@ -86,7 +90,7 @@ export default async function overview(root, id, when) {
 		};
 		return h(
 			'td',
-			{class: o.looks?.[s[0]] || (m && rank(r) <= FAIR ? 'three' : null)},
+			{class: look(o, s) || null},
 			h('button', {'aria-label': `${o.name}, ${s[1]}: ${hundredths(m)}`, onclick: pick}, hundredths(m)),
 			r.debts > 0 && h('i.debt', {title: 'Долг'}, '•')
 		);
@@ -132,9 +136,10 @@ export default async function overview(root, id, when) {
 			});
 			// The cells stay, because one of them may have the focus.
 			for (const [i, o] of all.filter(x => !chosen || chosen[1](x)).entries())
-				subjects.forEach(([s], k) => o.looks?.[s] && body.rows[i].cells[k + 1].classList.add(o.looks[s]));
+				for (const name of ['fail', 'one', 'three'])
+					subjects.forEach((s, k) => body.rows[i].cells[k + 1].classList.toggle(name, look(o, s) === name));
 		},
-		error => add(hint, [h('p.bad', `Не удалось узнать, кто не успевает. ${error.message}`)])
+		error => chips[0].closest('header').after(h('p.bad', `Не удалось узнать, кто не успевает. ${error.message}`))
 	);
 	root.append(
 		h(
@@ -158,7 +163,7 @@ export default async function overview(root, id, when) {
 		h(
 			'p.legend',
 			h('span.fail', '2,41'),
-			' не успевает ',
+			' не успевает или н/а ',
 			h('span.one', '3,38'),
 			' единственная тройка ',
 			h('i.debt', '•'),
