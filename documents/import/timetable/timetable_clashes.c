@@ -6,7 +6,8 @@
 
 enum { OF_TEACHER, OF_ROOM, OF_CLASS };
 enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, WEEKDAYS = 7 };
-enum { COMPARED_MAX = 16 }; /* So the search stays linear, whatever a file holds. */
+/* More lessons than a school has at one time. So the search stays linear, whatever a file holds. */
+enum { COMPARED_MAX = 256 };
 
 struct bookings {
     struct lists *l;
