@@ -68,7 +68,7 @@ def start_without_backup_disk(node, act):
 
 def main():
     if not clocks.PRELOAD:
-        print("the package faketime is missing")
+        print("the package faketime is missing, or does not go with a sanitizer")
         return 77
     with tempfile.TemporaryDirectory() as directory:
         nodes = found(pathlib.Path(directory))

@@ -7,6 +7,7 @@ from runner.job import Job
 from runner.schedule import read_list
 
 SKIPPED = 77
+FAILED_CASE = re.compile(r"^(?:FAIL(?:ED)?:?|\[ +FAILED +\]) +(.{1,100})", re.M)
 
 
 @dataclasses.dataclass
@@ -27,7 +28,7 @@ def count_cases(job: Job) -> Outcome:
 
     last = job.output.rstrip("\n").rpartition("\n")[2]
     skips = list(dict.fromkeys(re.findall(r"^(?:skipped: |\[ +SKIPPED +\] (?=\w+$))(.+)", job.output, re.M)))
-    if job.code == SKIPPED:
+    if job.code == SKIPPED and not FAILED_CASE.search(job.output):
         return Outcome(0, 0, [last.removeprefix("skipped: ")])
     if counts := re.fullmatch(r"(\d+) passed, (\d+) failed", last):
         return Outcome(int(counts[1]), int(counts[2]), skips)
@@ -45,12 +46,12 @@ def is_skip_listed(job: Job, skip: str) -> bool:
 def judge_job(job: Job, is_ci: bool) -> Outcome:
     outcome = count_cases(job)
     unlisted = [skip for skip in outcome.skips if is_ci and not is_skip_listed(job, skip)]
+    case = FAILED_CASE.search(job.output)
     if job.wall_s >= job.limit_s:
         outcome.cause = f"stopped after {job.limit_s} s"
     elif job.code < 0:
         outcome.cause = f"ended by signal {-job.code}"
-    elif outcome.failed or job.code not in (0, SKIPPED):
-        case = re.search(r"^(?:FAIL(?:ED)?:?|\[ +FAILED +\]) +(.{1,100})", job.output, re.M)
+    elif outcome.failed or (job.code != 0 and (job.code != SKIPPED or case)):
         outcome.cause = case[1] if case else f"exit code {job.code}"
     elif unlisted:
         outcome.cause = f"tests/runner/skips.txt does not allow this skip: {unlisted[0]}"
