@@ -15,7 +15,7 @@ import scrubs  # noqa: E402
 from alone import WAIT_S, Count, append_surely, school_pb2  # noqa: E402
 from cluster import IDS, agree, wait_for  # noqa: E402
 
-TURN_S = 2
+TURN_S = 4  # A look at all nodes must fit into a third of it.
 ROUNDS_S = 4 * WAIT_S  # On a busy machine a look may miss many turns.
 
 

@@ -3,6 +3,7 @@ import os
 import pathlib
 import signal
 import sys
+import zlib
 from collections.abc import Callable
 
 from runner.job import PORT_RANGES, Job, reserve_ports
@@ -22,7 +23,8 @@ def choose_job(waiting: list[Job], running: list[Job], slots: int) -> Job:
 
 def run_jobs(jobs: list[Job], slots: int, on_end: Callable[[Job], None]) -> None:
     ranks = {name: rank for rank, name in enumerate(read_list("slow.txt"))}
-    waiting = sorted(jobs, key=lambda job: ranks.get(job.name, len(ranks)))
+    # The checksum mixes the folders. Otherwise all tests of storage would wait for the disk at the same time.
+    waiting = sorted(jobs, key=lambda job: (ranks.get(job.name, len(ranks)), zlib.crc32(job.name.encode())))
     running: dict[int, Job] = {}
     try:
         while waiting or running:

@@ -90,7 +90,8 @@ def check_queue():
 def check_stops():
     start({"a/leaves.sh": "sleep 600 & echo $! >left"}).communicate()
     count.expect("what a test leaves running is ended", wait_for(lambda: has_ended("left")))
-    process = start({"a/waits.sh": "sleep 600 & echo $! >new; mv new waits; wait", "a/next.sh": ">next"}, JOBS="1")
+    process = start({"node/test_simulation": "sleep 600 & echo $! >new; mv new waits; wait", "a/next": ">next"},
+                    JOBS="1")
     wait_for((here / "waits").exists)
     process.send_signal(signal.SIGINT)
     count.expect("Ctrl-C ends the tests, and starts no other",
