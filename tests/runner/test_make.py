@@ -27,5 +27,5 @@ for goal in "demo", "run":
 cores = len(os.sched_getaffinity(0))
 for words, jobs in ([], cores), (["-j1"], 1), (["clean"], 1):
     flags = run_make("--dry-run", "--eval=flags: ; echo $(filter -j%,$(MAKEFLAGS))", *words, "flags")
-    count.expect(f"make {words} runs {jobs} at a time", int([1, *re.findall(r"echo -j(\d+)", flags)][-1]) == jobs, flags)
+    count.expect(f"make {words} runs {jobs} at a time", (re.findall(r"echo -j(\d+)", flags) or ["1"]) == [str(jobs)])
 sys.exit(count.end())
