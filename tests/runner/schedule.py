@@ -45,3 +45,4 @@ def run_jobs(jobs: list[Job], slots: int, on_end: Callable[[Job], None]) -> None
             os.kill(process, signal.SIGTERM)
         for job in running.values():
             job.finish()
+            print(f"interrupted after {job.wall_s:.0f} s: {job.name}", *job.output.splitlines()[-5:], sep="\n    ")

@@ -54,6 +54,8 @@ def check_counts():
          1, "FAILED a/hangs.sh: stopped after 1 s", "0 passed, 1 failed")
     ends("a wrong number is named", start({"a/one.sh": ""}, JOBS="0"),
          1, "tests/run: JOBS must be a whole number above 0, not '0'")
+    forgotten = subprocess.run([TESTS / "run", "a/bad.sh", "a/one.sh"], cwd=here, capture_output=True)
+    count.expect("a test is not taken for the build directory", b"no directory" in forgotten.stderr, forgotten)
 
 
 def check_skips():
@@ -96,6 +98,7 @@ def check_stops():
     process.send_signal(signal.SIGINT)
     count.expect("Ctrl-C ends the tests, and starts no other",
                  process.wait() == 130 and wait_for(lambda: has_ended("waits")) and not (here / "next").exists())
+    count.expect("it names the tests that ran", " s: node/test_simulation" in process.stdout.read())
 
 
 def check_lists():
