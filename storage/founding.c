@@ -155,8 +155,9 @@ static int refuse_founded(const char *dir, struct error *err)
             dir, status_text(status));
     }
     return error_set(err, STATUS_EXISTS,
-        "%s is the data of node %s of cluster %s: start it with zhurnald --config FILE", dir,
-        hex_id(own.node, node), hex_encode(own.cluster, UUID_SIZE, cluster));
+        "%s is the data of node %s of cluster %s, and stays as it is. Give an empty directory, or "
+        "start that node with zhurnald --config FILE",
+        dir, hex_id(own.node, node), hex_encode(own.cluster, UUID_SIZE, cluster));
 }
 
 static int check_vacant(const char *dir, struct error *err)

@@ -290,7 +290,8 @@ int backup_make_key(const char *path)
         return say_error(&err);
     }
     printf("%s is the private key. Keep it offline, in two places:\n"
-           "without it nobody can read a backup. To use it: zhurnalctl backup recipient %s\n"
+           "without it nobody can read a backup. To use it:\n"
+           "    zhurnalctl --tls DIR backup recipient %s\n"
            "Or set in the configuration of every node:\n"
            "\n"
            "[backup]\n"

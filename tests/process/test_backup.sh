@@ -99,6 +99,7 @@ stop_cluster
 expect 0 "backup restore" as_printed zhurnalctl --tls ca backup restore journal.backup --data restored --node a1
 shows "node a1 has $records records, and is the only member"
 expect 1 "backup restore over a journal" zhurnalctl backup restore journal.backup --data restored --node a1
+shows 'stays as it is. Give an empty directory'
 sed "s|^data = .*|data = $home/restored|" a1/zhurnald.conf >restored.conf
 setsid zhurnald --config restored.conf >>restored.output 2>&1 &
 pid[a1]=$!
