@@ -2,6 +2,7 @@
 #include "proto/codec/guard.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"
+#include "rpc/tls/tls.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -371,7 +372,7 @@ static void on_closed(void *user, uint32_t error)
     if (stream->has_status) {
         conclude(stream);
     } else if (error == HTTP2_CONNECTION_LOST && is_untrusted(stream->channel)) {
-        stream_end(stream, GRPC_UNAVAILABLE, "the node refuses this certificate", not_sent);
+        stream_end(stream, GRPC_UNAVAILABLE, TLS_REFUSED_TEXT, not_sent);
     } else if (error == HTTP2_CONNECTION_LOST) {
         stream_end(stream, GRPC_UNAVAILABLE,
             not_sent ? "the connection was lost before the call was sent"

@@ -100,6 +100,8 @@ void tls_close(struct tls_connection *connection);
 
 /* Tells the peer that its certificate is revoked. Only tls_close() may follow. */
 void tls_refuse(struct tls_connection *connection);
+/* What that peer reports, whether the refusal reaches it with the handshake or during a call. */
+#define TLS_REFUSED_TEXT "the node refuses this certificate: it is revoked"
 
 /* Ciphertext to send. The caller consumes what it has sent. */
 struct buffer *tls_output(struct tls_connection *connection);

@@ -311,6 +311,22 @@ static void an_expired_client_is_refused_and_told_so(void **state)
     expect_server_refuses(f, "expired", "our certificate: it has expired");
 }
 
+/* A busy client reads the end of the handshake and the refusal at once. */
+static void a_refusal_that_comes_with_the_handshake_has_the_manuals_words(void **state)
+{
+    struct fixture *f = *state;
+    connect_to(f, NODE);
+    while (!tls_established(f->server)) {
+        (void)carry(f->server, f->client, WHOLE, &f->to_client, &f->client_error);
+        assert_true(carry(f->client, f->server, WHOLE, &f->to_server, &f->server_error));
+    }
+    assert_false(tls_established(f->client));
+    tls_refuse(f->server);
+    converse(f, WHOLE);
+    assert_int_equal(f->client_error.status, STATUS_UNAUTHENTICATED);
+    expect_text_in(&f->client_error, "the node refuses this certificate");
+}
+
 static void a_certificate_of_tomorrow_is_refused(void **state)
 {
     struct fixture *f = *state;
@@ -618,6 +634,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_client_says_which_node_it_expects),
         TEST_WITH_FIXTURE(an_expired_server_is_refused),
         TEST_WITH_FIXTURE(an_expired_client_is_refused_and_told_so),
+        TEST_WITH_FIXTURE(a_refusal_that_comes_with_the_handshake_has_the_manuals_words),
         TEST_WITH_FIXTURE(a_certificate_of_tomorrow_is_refused),
         TEST_WITH_FIXTURE(another_clusters_client_is_refused_though_its_authority_is_known),
         TEST_WITH_FIXTURE(our_authoritys_certificate_may_follow_the_peers_own),
