@@ -11,7 +11,7 @@ import signal
 import struct
 import subprocess
 
-from ports import free_port
+from ports import free_port, is_port_free
 from waits import wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -85,6 +85,7 @@ class Machine:
              f"127.0.0.1:{self.portal_port}", *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
             **more)
         self.greeting = self.process.stdout.readline()
+        assert "Code: " in self.greeting, self.greeting
         self.code = self.greeting.split()[-1]
         return str(self)
 
@@ -120,6 +121,8 @@ class Machine:
             self.process.wait()
         self.kill("zhurnald")
         self.kill("zhurnal-portal")
+        # The child of join listens until it notices that its parent is gone.
+        wait_for(lambda: is_port_free(self.port) and is_port_free(self.portal_port))
 
 
 class Browser:
