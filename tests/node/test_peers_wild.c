@@ -18,6 +18,7 @@ static void a_refusal_is_logged_once_and_the_node_asks_less_often(void **state)
     struct fixture *f = *state;
     f->refusal = "another directory";
     introduce(f);
+    run_until_reached(f, &f->heard, 1);
     run_for(f, 2200); /* More than four times the first waiting time. */
     assert_in_range(f->heard, 2, 3);
     assert_int_equal(f->notes, 1);

@@ -111,7 +111,8 @@ static void an_earlier_one_does_not_wait_for_a_later(void **state)
     assert_true(call_deadlines_add(&f->deadlines, &f->all[0], now + 1000000));
     assert_true(call_deadlines_add(&f->deadlines, &f->all[1], now + 2));
     while (f->passed == 0) {
-        uv_run(&f->loop, UV_RUN_ONCE);
+        /* If the earlier one is due already, UV_RUN_ONCE would then sleep until the later one. */
+        uv_run(&f->loop, UV_RUN_NOWAIT);
     }
     assert_int_equal(f->all[1].place, 0);
     assert_int_equal(f->all[0].place, 1);
