@@ -8,6 +8,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from health import is_status_well  # noqa: E402
 from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, run  # noqa: E402
 from waits import wait_for  # noqa: E402
 
@@ -25,7 +26,8 @@ def set_up(district, machines):
     members = district.members()
     count.says("setup can be repeated", district(*command), 0, *lines)
     count.expect("  and changes no member", district.members() == members and len(members) == 3, members)
-    count.says("all is well", district("status", "--wait", "60"), 0, "All is well")
+    status = district("status", "--wait", "60")
+    count.expect("all is well", is_status_well(status.code, status.out), status)
     count.expect("  and the nodes have measured their round trips", wait_for(
         lambda: district("status", "-o", "json").out.count("roundTripUs") == 6))
     count.says("--links knows two values", district(*command, "--links", "thin"), 2, "slow or fast")
@@ -135,7 +137,7 @@ def replace(here, district, a, b):
     b.power_off()
     b.join("--no-start")
     count.says("a node that never starts is named",
-               district("member", "replace", b.address, "--with", b, "--timeout", "2"), 3, "does not answer")
+               district("member", "replace", b.address, "--with", b, "--timeout", "10"), 3, "does not answer")
     b.join()
     count.says("the machine replaces itself, and keeps its portal",
                district("member", "replace", b.address, "--with", b), 0, "votes.", "It runs the portal now")

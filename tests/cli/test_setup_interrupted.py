@@ -8,6 +8,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from health import is_status_well  # noqa: E402
 from paired import SCHOOL_FILE, Browser, Count, District, Machine, run  # noqa: E402
 
 count = Count()
@@ -58,7 +59,8 @@ def main(here):
                  sorted(district.members()) == sorted(each.address for each in (b, c, d)))
     count.expect("the codes that were printed hold", Browser(d.portal_port, "/s/77").sign_in("director", with_file) and
                  Browser(e.portal_port, "/s/1").sign_in("director", without))
-    count.says("all is well", district("status", "--wait", "60"), 0, "All is well")
+    status = district("status", "--wait", "60")
+    count.expect("all is well", is_status_well(status.code, status.out), status)
     for machine in machines:
         machine.power_off()
     return count.end()

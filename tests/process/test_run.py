@@ -10,6 +10,9 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from health import is_check_well, is_status_well
+
 SCRIPT = pathlib.Path(__file__).resolve().parents[1] / "demo" / "run.sh"
 WAIT_S = 120
 passed = failed = 0
@@ -74,9 +77,9 @@ def its_timetable_has_no_clashes(run):
 def its_commands_work(run):
     its_timetable_has_no_clashes(run)
     code, said = run.type("zhurnalctl status")
-    check("status: all is well", code == 0 and "All is well" in said, said)
+    check("status: all is well", is_status_well(code, said), said)
     code, said = run.type("zhurnalctl check")
-    check("check says OK, so the head is not told that the journal needs attention", code == 0, said)
+    check("check says OK, so the head is not told that the journal needs attention", is_check_well(code, said), said)
     code, said = run.type(run.find(" page "))
     check("the page has lessons and marks", code == 0 and "Учитель: " in said and "урок " in said, said)
     code, said = run.type(run.find("replay --follow").replace("zhurnalctl", "timeout 5 zhurnalctl") + " | head -n 20")
@@ -105,9 +108,9 @@ def a_node_is_killed(run):
     check("a node can be killed", code == 0, said)
     code, said = run.type("zhurnalctl status")
     check("status reports the killed node", code == 1 and "2 of 3 nodes answer." in said, said)
-    code, said = run.type(f"{run.find('zhurnald --config').split(' #')[0]} &\nzhurnalctl status --wait 60\ncode=$?\n"
-                          "kill $!\nwait $!\nexit $code")
-    check("after a new start of the node, status reports that all is well", code == 0 and "All is well" in said, said)
+    code, said = run.type(f"{run.find('zhurnald --config').split(' #')[0]} &>>{run.home}/again &\n"
+                          "zhurnalctl status --wait 60\ncode=$?\nkill $!\nwait $!\nexit $code")
+    check("after a new start of the node, status reports that all is well", is_status_well(code, said), said)
 
 
 with tempfile.TemporaryDirectory() as temporary:

@@ -1,0 +1,15 @@
+"""Judges what `zhurnalctl status` and `zhurnalctl check` say about real nodes.
+
+Other tests keep the disk busy, and a node warns of one slow flush for up to ten minutes. A test that failed on this
+warning would assert a wall time. Every other warning counts."""
+import re
+
+SLOW_DISK = r"the disk of \S+ is slow: a write took \d+ ms\n"
+
+
+def is_status_well(code, said):
+    return code == 0 and bool(re.search(rf"All is well|The journal works, but:\n({SLOW_DISK})+(Notice: |\Z)", said))
+
+
+def is_check_well(code, said):
+    return code == 0 or code == 1 and bool(re.fullmatch(f"(WARNING: {SLOW_DISK})+", said))
