@@ -6,7 +6,7 @@ import time
 
 import grpc
 
-from alone import append
+from alone import append, append_surely
 from cluster import agree, await_leader, wait_for
 
 START_AGAIN = 3
@@ -82,4 +82,4 @@ def restart(nodes, node, between=lambda: None):
     between()
     node.start()
     wait_for(lambda: node.group().leader and agree(nodes))
-    append(node.channel("frontend"), node.mark(5))
+    append_surely(node.channel("frontend"), node.mark(5))

@@ -18,7 +18,7 @@ import sys
 import time
 
 import clocks
-from alone import FIRST_DAY, PUPIL, SECRETARY, WAIT_S, append, call, cluster_pb2, entry_pb2, school_pb2
+from alone import FIRST_DAY, PUPIL, SECRETARY, WAIT_S, append_surely, call, cluster_pb2, entry_pb2, school_pb2
 from cluster import ctl, free_ports, wait_for
 from zhurnal.v1 import order_pb2
 
@@ -62,7 +62,7 @@ class District:
         view.found_school()
         request = view.request(SECRETARY, school_pb2.ROLE_SECRETARY)
         request.draft.events.add(day=FIRST_DAY).person_registered.person = GUARDIAN
-        append(view.channel("frontend"), request)
+        append_surely(view.channel("frontend"), request)
         link_parent(view, GUARDIAN)
         return view
 
@@ -127,7 +127,7 @@ def link_parent(school, person):
     request = school.request(SECRETARY, school_pb2.ROLE_SECRETARY)
     linked = request.draft.events.add(day=FIRST_DAY).guardian_linked
     linked.guardian, linked.pupil, linked.guardian_kind = person, PUPIL, school_pb2.GUARDIAN_KIND_PARENT
-    append(school.channel("frontend"), request)
+    append_surely(school.channel("frontend"), request)
 
 
 class Site:

@@ -12,7 +12,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks
-from alone import Count, append, append_surely, refused
+from alone import Count, append_surely, refused
 from cluster import await_leader, found, leader_of, wait_for
 
 MONTH_S = 30 * 86400
@@ -91,7 +91,7 @@ def two_are_wrong(count, here, library, nodes):
     for node in nodes[:2]:
         set_clock(node, 0)
     answer = []
-    wait_for(lambda: answer.append(refused(append, nodes[2].channel("frontend"), nodes[2].mark(5)))
+    wait_for(lambda: answer.append(refused(append_surely, nodes[2].channel("frontend"), nodes[2].mark(5)))
              or answer[-1][0] != grpc.StatusCode.OK)
     count.expect_refused("they are set right, and writes are refused", grpc.StatusCode.FAILED_PRECONDITION,
                          "zhurnalctl clock reset", answer[-1])
