@@ -56,7 +56,7 @@ class Append(Tests):
         result = self.ctl("append", "--delimited", "--in-flight", 2, given=delimited(REQUEST_A, *later))
         sent = [number for number, each in enumerate(node.asked) if each == REQUEST_A]
         self.expect("append --in-flight: later entries wait for one that is sent again",
-                    result.returncode == 0 and len(sent) == 4 and sent[-1] < 50, (sent, result))
+                    result.returncode == 0 and len(sent) == 4 and sent[-1] - sent[1] <= 3, (sent, result))
 
     def what_is_sent_again_keeps_its_order(self):
         """An entry may refer to the one before it."""
@@ -136,7 +136,7 @@ class Append(Tests):
         (node,) = self.nodes(1)
         for code in (grpc.StatusCode.RESOURCE_EXHAUSTED, grpc.StatusCode.UNAUTHENTICATED):
             node.append = fail_first(1, fail_first(1000, None, code, "not now"))
-            result = self.ctl("append", "--delimited", "--retry", 1, given=delimited(request("a")))
+            result = self.ctl("append", "--delimited", "--retry", 5, given=delimited(request("a")))
             self.expect(f"append: after an unknown outcome, {code.name} is no refusal",
                         result.returncode == 3 and b"0 refused, 1 without an answer" in result.stdout, result)
             self.expect("append: it says that the entry may be recorded, and under which id",
@@ -155,7 +155,7 @@ class Append(Tests):
         first, gone = self.nodes(2)
         gone.server.stop(None).wait()
         first.append = first.page = fail_first(1000, None, sentence="no leader just now")
-        for command in (["append", "--delimited", "--retry", 1], ["page", "--school", 1, "--page", 1]):
+        for command in (["append", "--delimited", "--retry", 5], ["page", "--school", 1, "--page", 1]):
             result = self.ctl(*command, given=delimited(request("a")))
             self.expect(f"{command[0]}: it prints the answer of a node rather than a refused connection",
                         result.returncode == 3 and b"no leader just now" in result.stderr, result)

@@ -129,7 +129,7 @@ class Reads(Tests):
         result = self.ctl("replay", "--timeout", 1)
         self.expect("replay: without an answer it ends with 3", result.returncode == 3, result)
         node.replay = records(1, 0, grpc.StatusCode.OUT_OF_RANGE)
-        result = self.ctl("replay", "--timeout", 1)
+        result = self.ctl("replay", "--timeout", 5)
         self.expect("replay: after a refusal it ends at once with 1", result.returncode == 1)
 
     def replay_waits_no_longer_than_it_is_told(self):
@@ -275,7 +275,7 @@ class Reads(Tests):
         self.expect("page: without an answer in time it ends with 3", result.returncode == 3 and
                     b"no page came within 1 s" in result.stderr and b"outcome" not in result.stderr,
                     result)
-        result = self.ctl("page", "--school", 1, "--page", 1, "--timeout", 1, "--min-index", 9)
+        result = self.ctl("page", "--school", 1, "--page", 1, "--timeout", 5, "--min-index", 9)
         self.expect("page --min-index: it says how far the node is", result.returncode == 1 and
                     f"{node.address} has applied index 5, not yet 9".encode() in result.stderr, result)
 

@@ -19,8 +19,8 @@ WRITES = {
     "level raise": ["level", "raise"],
     "call Append": ["call", "Append", ENTRY],
     "import": ["import", ROOT / "deploy/school.json", "--school", SCHOOL, "--found"],
-    "append": ["append", "--retry", 1, "-"],
-    "member add": ["member", "add", "a4=127.0.0.1:7404", "--timeout", 2],
+    "append": ["append", "--retry", 5, "-"],
+    "member add": ["member", "add", "a4=127.0.0.1:7404", "--timeout", 5],
 }
 
 

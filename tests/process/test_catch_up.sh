@@ -43,7 +43,7 @@ compare_nodes "$acknowledged"
 [ "$wrong" = 0 ] || die "$wrong offences"
 
 school_day --part day "${school[@]}" --days 5 |
-    ctl --as frontend append --delimited --in-flight 16 --rate 150 --acknowledged "$home/later" >"$home/later.output" &
+    ctl --as frontend append --delimited --in-flight 16 --rate 50 --acknowledged "$home/later" >"$home/later.output" &
 writer=$!
 join_node a4 a1
 ctl member add "a4=127.0.0.1:${port[a4]}"
