@@ -17,6 +17,8 @@ import uuid
 
 import grpc
 
+from waits import wait_for
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WAIT_S = 60
 
@@ -50,6 +52,7 @@ YEAR, CLASS, SUBJECT, PAGE_ID = 20, 21, 22, 3
 LESSONS_A_DAY = 8
 FIRST_DAY = 20200901
 lessons = itertools.count()
+BEGAN = datetime.datetime.now(datetime.timezone.utc)  # Read once: at midnight two lessons would get one place.
 
 
 class Node:
@@ -163,7 +166,7 @@ class Node:
         yesterday, because no two may have the same place in the timetable."""
         count = next(lessons)
         days_ago = datetime.timedelta(days=1 + count // LESSONS_A_DAY)
-        day = int((datetime.datetime.now(datetime.timezone.utc) - days_ago).strftime("%Y%m%d"))
+        day = int((BEGAN - days_ago).strftime("%Y%m%d"))
         request = self.request(TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, entry_id)
         lesson = request.draft.events.add(day=day).lesson_held
         lesson.lesson, lesson.page, lesson.slot = 1000 + count, PAGE_ID, 1 + count % LESSONS_A_DAY
@@ -179,6 +182,10 @@ class Node:
 
     def last_index(self):
         return self.status().groups[0].last_index
+
+    def await_applied(self):
+        """A node greets before it has applied its log, and refuses reads until then."""
+        wait_for(lambda: (group := self.status().groups[0]).applied_index == group.last_index and not group.rebuilding)
 
     def replay(self, who="auditor", **fields):
         stream = self.channel(who).unary_stream(

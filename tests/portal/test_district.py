@@ -160,9 +160,10 @@ def members(district, portal, parent):
         count.expect("and uses them", parent.status() == 200)
         portal.restart()
         count.expect("also after a restart, when all configured nodes are gone", parent.status() == 200)
+        logged = len(portal.said())
     count.expect("a cluster that is off is logged once, and /health says so",
                  wait_for(lambda: portal.health() == (503, "no node of the cluster answers\n")) and
-                 portal.said().count("no node of the cluster answers") == 1, portal.health())
+                 portal.said()[logged:].count("no node of the cluster answers") == 1, portal.health())
 
 
 def a_revoked_node(here):

@@ -61,8 +61,8 @@ def forgeries(district, portal, second, own):
     used = used.at(portal)
     portal.move_clock(HOUR)  # A cookie of its own would be replaced by now.
     assert used.status() == 200
-    district.give(district.revocation(entry_pb2.PRINCIPAL_KIND_FRONTEND, second.name))
     orders = (portal.directory / "orders").read_text()
+    district.give(district.revocation(entry_pb2.PRINCIPAL_KIND_FRONTEND, second.name))
     portal.reload()
     wait_for(lambda: (portal.directory / "orders").read_text() != orders)
     count.expect("ISSUER: the cookie of a revoked portal is refused", unused.at(portal).status() == 401)
@@ -148,6 +148,7 @@ def time_passes(school, portal):
 
 def a_restore(district):
     with district.portal("third", [77], has_clock=True) as portal:
+        portal.await_health("/s/77")
         leaver, worker = portal.sign_in(77, "teacher"), portal.sign_in(77, "teacher")
         stolen = leaver.at(portal)
         backup = save(district.node, district.here / "backup")

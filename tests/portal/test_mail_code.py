@@ -40,6 +40,12 @@ def ask(portal, login, address="192.0.2.1"):
     return answer, sorted(name for name in browser.headers if name != "Date")
 
 
+def pass_day(portal):
+    """The jump may end the portal's connection, which /health does not show at once."""
+    portal.move_clock(DAY)
+    wait_for(lambda: Browser(portal, 77).sign_in("teacher")[0] == 200)
+
+
 def new_code(portal, mail):
     portal.move_clock(10 * MINUTE)
     portal.await_health()
@@ -107,8 +113,7 @@ def limits(portal, mail):
 
 
 def found_session(portal, mail):
-    portal.move_clock(DAY)
-    portal.await_health()
+    pass_day(portal)
     phone = portal.sign_in(77, "parent", password=PASSWORD + "!", stay=True)
     there = {"channel": EMAIL, "address": "finder@example.org"}
     statuses = [phone.api("POST", "notices", {**there, **more})[0] for more in ({}, {"password": "a guess"})]
@@ -152,7 +157,7 @@ def code_of_office(portal, mail):
 
 
 def promotion_to_staff(school, portal, mail):
-    portal.move_clock(DAY)
+    pass_day(portal)
     code = new_code(portal, mail)
     promotion = school.request(HEAD, school_pb2.ROLE_HEAD)
     school.grant(promotion, GUARDIAN, school_pb2.ROLE_SECRETARY)

@@ -121,6 +121,7 @@ shows 'May be lost: what a1, a3 recorded later'
 shows 'nothing was changed'
 expect 1 "recover with another cluster's name" zhurnalctl recover --data a2/data --yes 0000000000000000
 start_node a2
+await 'the start of a2' is_listening "${port[a2]}"
 holds "a2 does not lead alone" "$(zhurnalctl --endpoint "127.0.0.1:${port[a2]}" status --wait-leader 3 | grep -c 'a2 leads')" = 0
 expect 1 "recover a node that runs" zhurnalctl recover --data a2/data --yes "$cluster"
 stop_cluster
@@ -152,6 +153,7 @@ shows 'only one member votes'
 school_day --part day --date 20261124 "${school[@]}" | zhurnalctl --as frontend append --delimited >out 2>&1
 holds "it takes writes" $? = 0
 start_node a3
+await 'a3 to learn of the recovery' grep -q 'recovered or restored without this node' a3/output
 expect 1 "an old node starts" zhurnalctl --endpoint "127.0.0.1:${port[a3]}" status --wait-leader 2
 shows 'the cluster was recovered without a3'
 start_node a1
@@ -183,6 +185,7 @@ cp a2/data/state interrupted/state
 rm -r a2/data
 mv interrupted a2/data
 start_node a2
+await 'the start of a2' is_listening "${port[a2]}"
 expect 1 "after an interrupted recover, the node does not lead" zhurnalctl status --wait-leader 3
 stop_cluster
 expect 0 "recover again" zhurnalctl recover --data a2/data --yes "$cluster" -o json

@@ -146,6 +146,7 @@ def flipped_mark(count, data):
                      node.process.wait(WAIT_S) == 3, node.process.returncode)
     count.expect("it says why", "a row of the views is damaged" in open(f"{data}.log").read())
     with Node(data) as node:
+        node.await_applied()
         count.expect("the next start computes the mark from the log again", read_mark(node) == 3)
 
 
@@ -158,6 +159,7 @@ def unreadable_views(count, data):
         count.expect("a page of the views cannot be read: the node ends by the exit code that starts it again",
                      node.process.wait(WAIT_S) == 3, node.process.returncode)
     with Node(data) as node:
+        node.await_applied()
         count.expect("the next start rebuilds the views", read_mark(node) == 3)
 
 

@@ -84,6 +84,7 @@ def run(count, data):
         node.__exit__()
         hung[part].release()
         with Node(node.data) as again:
+            again.await_applied()
             kept = {record.index for record in again.replay()}
             count.expect("the acknowledged entry is there", indexes[part] in kept)
             count.expect("the next stop ends with exit code 0", again.stop() == 0)
