@@ -19,6 +19,7 @@ WRITES_MAX = 600
 TOPIC = "x" * 200000
 EVENTS, PLACES = 250, 1 << 19
 SCATTERED = 0x9E3779B97F4A7C15
+SPARE_MIB = 30  # The reserve of the views can grow by one step, and not by two.
 WAIT_S = 60
 
 
@@ -115,6 +116,19 @@ def applied(node, index):
     return node.process.poll() is None
 
 
+def applied_with_room(node, disk, reached, index):
+    """While the scan of the views reads, no page is used again, and how long it reads is up to the scheduler. So a
+    node that has got beyond `reached` gets the same room again. One that needs more for one transaction does not."""
+    def is_applied():
+        nonlocal reached
+        status = node.status()
+        if status.disk_full and status.groups[0].applied_index > reached:
+            reached = status.groups[0].applied_index
+            disk.leave(SPARE_MIB)
+        return status.groups[0].applied_index >= index
+    return wait_for(is_applied, 20 * WAIT_S)
+
+
 def scattered_rows(count):
     """One MiB of the log changes most pages of the views. In one transaction, this would need more disk space
     than the node reserves."""
@@ -127,13 +141,14 @@ def scattered_rows(count):
         long_log = ["long_log", data / "log", str(school)]
         subprocess.run(long_log + [str(crowded), str(EVENTS), "1", str(PLACES)], check=True)
         with Node(data) as node:
-            count.expect("events about neighbours are applied", applied(node, crowded))
+            last = node.last_index()
+            count.expect("events about neighbours are applied", last > crowded and applied(node, last))
             node.stop()
         subprocess.run(long_log + ["400", str(EVENTS), str(SCATTERED), str(PLACES)], check=True)
-        disk.leave(70)
+        disk.leave(SPARE_MIB)
         with Node(data) as node:
             count.expect("events about distant persons are applied with little disk space",
-                         applied(node, crowded + 400), node.process.poll())
+                         applied_with_room(node, disk, last, last + 400))
 
 
 def room_that_is_taken_away(count):
