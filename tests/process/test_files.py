@@ -189,8 +189,10 @@ def replacement(here, nodes):
         nodes.append(new)
         new.start()
         code, said = member(nodes[:-1], "replace", old.id, "--with", f"{id}=127.0.0.1:{new.port}", "--why", "test")
+        if "could not fetch" in said:  # One attempt has failed. The operator is told to wait for the next.
+            wait_for(lambda: holds(new, LARGEST) and holds(new, SMALL))
         count.expect(f"{id} has the files when {old.id} is replaced",
-                     code == 0 and holds(new, LARGEST) and holds(new, SMALL), said if code else "")
+                     code == 0 and holds(new, LARGEST) and holds(new, SMALL), said)
         old.__exit__()
         nodes.remove(old)
     count.expect("the files survive", all(get(node, LARGEST) == LARGEST for node in nodes))
