@@ -17,6 +17,7 @@ machines_begin() {
     mount -t tmpfs none /run # For `ip netns`.
     rm -rf /etc/zhurnal
     export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+    unset PREFIX DESTDIR SYSTEMD # Other paths have no overlay.
     make -C "$project" install install-files MAKE=true DEPS=none O="$home/build" >/dev/null # The programs are built already.
     install -m 0755 "$project/tests/lib/systemctl" /usr/local/sbin
     ip link add wire type bridge

@@ -16,6 +16,12 @@ SANITIZERS = {
     # A node that must end at once does not wait for the thread of a handshake.
     "TSAN_OPTIONS": "second_deadlock_stack=1:report_thread_leaks=0",
 }
+NOT_INHERITED = (
+    "MAKEFLAGS", "MAKELEVEL",  # A test calls make as a user does.
+    "PREFIX", "DESTDIR", "SYSTEMD",  # `make install` would write outside the test's own directories.
+    "ZHURNAL_ENDPOINTS", "ZHURNAL_TLS", "ZHURNAL_AS",  # They may name a real cluster.
+    "JOURNAL_STREAM", "NOTIFY_SOCKET", "STATE_DIRECTORY",  # They belong to the service that runs the tests.
+)
 # Above the ports that browsers refuse, and below those that the kernel gives away.
 PORT_RANGES = range(12000, 32000, 500)
 ranges_in_turn = itertools.cycle(PORT_RANGES)
@@ -46,7 +52,7 @@ class Job:
         environment = {**SANITIZERS, **os.environ, "LC_ALL": "C.UTF-8", "TMPDIR": self.directory,
                        "PATH": f"{self.build}:{os.environ['PATH']}", "ZHURNAL_BUILD": str(self.build),
                        "ZHURNAL_PORTS": f"{first + 1}-{first + PORT_RANGES.step - 1}"}
-        for variable in "MAKEFLAGS", "MAKELEVEL":  # A test calls make as a user does.
+        for variable in NOT_INHERITED:
             environment.pop(variable, None)
         self.began = time.monotonic()
         self.process = subprocess.Popen(

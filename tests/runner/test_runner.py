@@ -101,12 +101,18 @@ def check_stops():
     count.expect("it names the tests that ran", " s: node/test_simulation" in process.stdout.read())
 
 
+def check_environment():
+    for variable in "PREFIX", "DESTDIR", "SYSTEMD", "ZHURNAL_ENDPOINTS", "ZHURNAL_TLS", "ZHURNAL_AS", "STATE_DIRECTORY":
+        ends(f"{variable} reaches no test", start({"a/asks.sh": f"! printenv {variable}"}, **{variable: "x"}),
+             0, "1 passed, 0 failed")
+
+
 def check_lists():
     names = read_list("slow.txt") + [line.split()[0].partition("/")[2] for line in read_list("skips.txt")]
     lost = [name for name in names if not [*TESTS.glob(name), *TESTS.glob(name + ".c")]]
     count.expect("the lists name tests that are there", not lost, lost)
 
 
-for check in check_counts, check_skips, check_queue, check_stops, check_lists:
+for check in check_counts, check_skips, check_queue, check_stops, check_environment, check_lists:
     check()
 sys.exit(count.end())
