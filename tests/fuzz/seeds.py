@@ -361,7 +361,7 @@ def write_lists():
 
 
 def write_tables():
-    for path in (TESTS / "lists" / "saved").iterdir():
+    for path in (TESTS / "documents" / "saved").iterdir():
         write("tables", path.read_bytes())
     for text in ("Список 5А\nУченик;;Мать;Д.р.;Класс\nФамилия;Имя;;;\nКим;Ян;Ким Ада и Ли Ян, тел. 123;7.3.15;5 а\nИтого 1",
                  'Предмет: Труд\nФИО\tСентябрь\t\t1 четв.\n\t2\t9\n"Г1азиев И."\tн\t5/4\t5\n',
