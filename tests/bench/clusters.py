@@ -13,32 +13,22 @@ import socket
 import statistics
 import struct
 import subprocess
+import sys
 import time
 import urllib.error
 import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from ports import free_port
 
 IDS = ("a1", "a2", "a3")
 NEW = "a4"  # May take the place of one of them.
 WAIT_S = 60
 ANSWER_S = 600  # Of a program that measures.
-# Below the ports that the kernel gives to callers, so that none is taken while a node is down.
-PORTS = iter(range(21000 + os.getpid() % 5000, 32000))
 
 
 class Failure(Exception):
     """Something did not work. The message says what."""
-
-
-def free_port():
-    for port in PORTS:
-        with socket.socket() as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                probe.bind(("127.0.0.1", port))
-                return port
-            except OSError:
-                continue
-    raise Failure("there is no free port")
 
 
 def run(*command, **options):
