@@ -95,7 +95,7 @@ const TODAY = 20270524;
 			}
 		],
 		[
-			'an own device has the same groups without a network',
+			'an own device has the same groups without a network, but not for newer results',
 			async () => {
 				needs('the tab «Год»');
 				const p = await school.windows.open({});
@@ -108,6 +108,15 @@ const TODAY = 20270524;
 					await p.waitForSelector('.chips:not(:has-text("…"))');
 					assert.deepEqual(await p.locator('.chips b').allTextContents(), ['0', '1', '1', '0', '0']);
 				}
+				// Another screen stores newer results of the class. The stored groups do not fit them.
+				await p.evaluate(async () => {
+					const device = await import(new URL('lib/device.js', document.querySelector('script[type=module]').src).href),
+						answer = await device.findAnswer('GetClass', {classId: '91'});
+					answer.results[0].mean = 200;
+					await device.keepAnswer('GetClass', {classId: '91'}, answer);
+				});
+				await go(p, 'class/91');
+				await p.waitForSelector('text=Не удалось узнать');
 				await p.context().close();
 			},
 			'requests fail'
