@@ -489,6 +489,18 @@ static uint64_t next_of_set_up(struct sim_group *g, const struct sim_node *node)
     return next;
 }
 
+/* Apply gives a repetition no effect, so no answer shows that it has taken a place in the log. */
+static void check_not_queued_again(const struct sim_call *call)
+{
+    uint64_t effect_at = call->groups->entries[call->number].effect_at;
+    if (call->answers == 0 && effect_at != 0 &&
+        effect_at <= group_status(member_of(call->node)->group).applied.index) {
+        sim_violation(call->node->sim,
+            "entry %" PRIu64 " is applied at %" PRIu64 ", and queued again", call->number,
+            effect_at);
+    }
+}
+
 static bool on_write(void *arg, struct sim_node *node)
 {
     struct sim_group *g = arg;
@@ -529,6 +541,7 @@ static bool on_write(void *arg, struct sim_node *node)
     }
     node->pending_count++;
     group_submit(member_of(node)->group, &request);
+    check_not_queued_again(call);
     if (call->answers > 0 && call->status != STATUS_OK) {
         g->writer = (struct sim_school_writer){0}; /* The next one would come without this one. */
     }
