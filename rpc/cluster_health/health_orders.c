@@ -88,10 +88,11 @@ void health_judge_orders(struct health *health, const char *name, const struct h
 {
     const node_status *status = node->status;
     const Zhurnal__V1__OrdersStatus *orders = orders_of(node);
-    if (orders == NULL) {
+    const group_status *group = group_of(node);
+    if (orders == NULL || group == NULL) {
         return;
     }
-    judge_members(health, status, group_of(node));
+    judge_members(health, status, group);
     for (size_t i = 0; i < orders->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
         if (removed != NULL && is_long(orders->removed[i])) {
