@@ -555,6 +555,20 @@ bool journal_next_school(struct txn *txn, struct journal *journal, uint64_t *sch
     return is_found;
 }
 
+bool journal_has_school(struct txn *txn, struct journal *journal)
+{
+    struct arena arena;
+    struct facts facts;
+    bool is_found = false;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    for (uint64_t id = 0; !is_found && journal_next_school(txn, journal, &id);) {
+        facts_init(&facts, txn, journal->facts, &arena, id);
+        is_found = facts_of(&facts, ROW_SCHOOL, 0, 0).count > 0;
+        arena_reset(&arena);
+    }
+    return is_found;
+}
+
 static int check(struct txn *txn, struct journal *journal, const struct entry *entry,
     uint32_t level, struct arena *arena, struct verdict *verdict)
 {

@@ -119,6 +119,8 @@ bool journal_node(
 
 /* Sets *school to the next higher id that has facts. Begin with 0. False: there is none. */
 bool journal_next_school(struct txn *txn, struct journal *journal, uint64_t *school);
+/* Whether any school was registered. Entries that were refused under an id make none. */
+bool journal_has_school(struct txn *txn, struct journal *journal);
 
 /* As whom, and at what time, a submission is checked. */
 struct journal_check {

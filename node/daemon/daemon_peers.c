@@ -91,11 +91,11 @@ static void on_removed(void *arg)
 
 /* An emptied data directory has lost what this node had confirmed. Were most nodes emptied and
  * founded again, they could elect a leader and begin the journal anew, although another node still
- * has it. Once the log names this directory, the other node may be the one that is wrong. */
+ * has it. Once this journal has a school too, the other node may be the one that is wrong. */
 static void on_replaced(void *arg, uint64_t node)
 {
     struct daemon *d = arg;
-    if (d->stage == DAEMON_RUNNING && !admission_knows_own(&d->admission)) {
+    if (d->stage == DAEMON_RUNNING && admission_is_journal_new(&d->admission)) {
         log_error(
             "%" PRIx64 " knows another data directory of this node. What this node had "
             "recorded is lost here, so it must not begin again: replace it (zhurnalctl member "

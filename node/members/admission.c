@@ -91,10 +91,15 @@ int admission_hello(struct admission *admission, uint64_t node, const uint8_t di
     return STATUS_OK;
 }
 
-bool admission_knows_own(const struct admission *admission)
+bool admission_is_journal_new(const struct admission *admission)
 {
     const struct directory_seen *own = &admission->seen[0];
-    return own->node == admission->self->node && own->settled;
+    struct journal *journal = group_journal(admission->group);
+    struct txn txn;
+    txn_begin_read(&txn, &journal->views.env);
+    bool is_empty = !journal_has_school(&txn, journal) && txn.status == STATUS_OK;
+    txn_abort(&txn);
+    return is_empty || own->node != admission->self->node || !own->settled;
 }
 
 /* ---- looking ---- */

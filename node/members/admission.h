@@ -54,8 +54,8 @@ void admission_init(struct admission *admission, const struct state_identity *ow
 int admission_check(struct journal *journal, uint64_t epoch, uint64_t node,
     const uint8_t directory[UUID_SIZE], struct error *err);
 
-/* True if the log names this node's own directory, as far as it is applied. */
-bool admission_knows_own(const struct admission *admission);
+/* True until the log names this node's own directory and a school, as far as it is applied. */
+bool admission_is_journal_new(const struct admission *admission);
 
 /* Checks the directory of a node that has sent a hello, and remembers it. */
 int admission_hello(struct admission *admission, uint64_t node, const uint8_t directory[UUID_SIZE],

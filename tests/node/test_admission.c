@@ -1,6 +1,7 @@
 /* The binding of a node's id to its data directory. */
 #include "node/members/admission.h"
 #include "node/threads/writer.h"
+#include "tests/lib/ledger.h"
 #include "tests/lib/solo.h"
 #include "tests/lib/test.h"
 
@@ -208,6 +209,28 @@ static void only_a_leader_records(void **state)
     assert_false(admission.seen[0].asked);
 }
 
+static void a_journal_is_new_until_it_has_a_school(void **state)
+{
+    struct solo *solo = *state;
+    static struct admission admission;
+    struct school_entry entry = {0};
+    start(&admission, solo);
+    turn(&admission, solo);
+    assert_int_equal(check_own(solo), STATUS_OK);
+    assert_int_equal(solo_append(solo, solo_mark(solo, 1, 5)).status, STATUS_OK);
+    assert_true(admission_is_journal_new(&admission));
+
+    draft_begin(solo->draft, 0, solo->clock.wall_ms, 1);
+    Zhurnal__V1__SchoolRegistered *school =
+        DRAFT_ADD(solo->draft, school_registered, SCHOOL_REGISTERED);
+    school->school = SOLO_SCHOOL + 1;
+    school->name = draft_text(solo->draft, "Школа № 2");
+    draft_end(solo->draft, &entry);
+    solo->caller = &ledger_founder;
+    assert_int_equal(solo_append(solo, entry.request).verdict.outcome, VERDICT_ACCEPTED);
+    assert_false(admission_is_journal_new(&admission));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -218,6 +241,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_wrong_directory_accepted_during_a_rebuild_is_refused_after_it),
         TEST_WITH_FIXTURE(a_node_that_is_no_member_is_not_recorded),
         TEST_WITH_FIXTURE(nodes_that_have_gone_make_room_for_new_ones),
+        TEST_WITH_FIXTURE(a_journal_is_new_until_it_has_a_school),
         cmocka_unit_test_setup_teardown(only_a_leader_records, set_up_without_a_leader, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -137,18 +137,24 @@ def wiped_node_stays_out(count, here, nodes):
     count.expect("the others continue without the refused node", wait_for(lambda: agree(nodes[1:])), index)
 
 
-def emptied_majority_does_not_begin_anew(count, here, nodes):
+def emptied_majority_does_not_begin_anew(count, here, nodes, elects_first):
     emptied, last = nodes[:2], nodes[2]
     index = last.group().applied_index
     for node in emptied:
         node.stop()
         shutil.rmtree(node.data)
         node.found(here)
-        # The third stops them only if it refuses them before they have elected a leader. This puts that election off.
-        node.config.write_text(node.config.read_text(encoding="utf-8") + "links = slow\n", encoding="utf-8")
     wait_for(lambda: not last.group().leader)
+    if elects_first:
+        last.process.send_signal(signal.SIGSTOP)
     for node in emptied:
         node.start()
+    if elects_first:
+        wait_for(lambda: min(node.group().applied_index for node in emptied) >= 3)  # Both directories are recorded.
+        # A portal goes on writing for its school, which the empty journal does not know.
+        wait_for(lambda: refused(append, emptied[0].channel("frontend"), last.mark(5))[0] ==
+                 grpc.StatusCode.FAILED_PRECONDITION)
+        last.process.send_signal(signal.SIGCONT)
     codes = [node.process.wait(WAIT_S) for node in emptied]
     count.expect("two nodes with emptied directories end, because the third still has the journal",
                  codes == [1, 1] and emptied[0].said("a3 knows another data directory of this node"), codes)
@@ -175,7 +181,8 @@ def main():
             wiped_node_stays_out(count, here, nodes)
             # The first was refused. It ends by itself.
             nodes[0].process.wait(WAIT_S)
-            emptied_majority_does_not_begin_anew(count, here, nodes)
+            for elects_first in False, True:
+                emptied_majority_does_not_begin_anew(count, here, nodes, elects_first)
             count.expect("the last node stops with exit code 0", nodes[2].stop() == 0)
     return count.end()
 
