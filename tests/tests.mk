@@ -78,8 +78,8 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
-# A browser computes more than it waits, so fewer of these tests run at a time.
-test-browser: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
+# A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.
+test-browser asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
 
 # T names tests by their files, as journal/test_rules_finals. The folder and the ending may be left out, and tests/ may
 # stand before it. Without T all tests run but those in a browser, which take minutes: make test-browser.

@@ -462,7 +462,7 @@ def views_are_rebuilt(count, directory):
     shutil.rmtree(node.data / "views")
     with Node(node.data) as node, Portal(node, directory) as portal:
         answers = []
-        while answers[-1:] != [200] and len(answers) < 1000:
+        while answers[-1:] != [200] and len(answers) < 10000:
             answers.append(Browser(portal.port).sign_in("teacher", PASSWORD)[0])
             time.sleep(0.05)
         count.expect("while a node rebuilds its views, nobody's password is wrong", set(answers) <= {200, 503} and

@@ -42,8 +42,10 @@ printf '%s fetched what it missed: %s\n' "$behind" "$(grep -o 'from=.*' "$home/$
 compare_nodes "$acknowledged"
 [ "$wrong" = 0 ] || die "$wrong offences"
 
+rate=50
+[[ ${ZHURNAL_BUILD:-} != */tsan ]] || rate=15 # The writer must outlast the copy.
 school_day --part day "${school[@]}" --days 5 |
-    ctl --as frontend append --delimited --in-flight 16 --rate 50 --acknowledged "$home/later" >"$home/later.output" &
+    ctl --as frontend append --delimited --in-flight 16 --rate $rate --acknowledged "$home/later" >"$home/later.output" &
 writer=$!
 join_node a4 a1
 ctl member add "a4=127.0.0.1:${port[a4]}"

@@ -15,12 +15,12 @@ from waits import wait_for
 # A program with a sanitizer uses ten times the memory and the time. There only what the node does is checked.
 SANITIZED = pathlib.Path(os.environ.get("ZHURNAL_BUILD", "")).name in ("asan", "tsan")
 ENTRIES = 50_000 if SANITIZED else 1_000_000
-CROWDED, EVENTS = 2000, 250
+CROWDED, EVENTS = 200 if SANITIZED else 2000, 250
 FACTS_MAX_KIB = 6 << 10  # What the judge of entries keeps about classes, pages and persons.
 TAIL_MAX_KIB = 4 << 10  # The newest entries stay in memory for followers that are a little behind.
 WRITES_MAX_KIB, READER_MAX_KIB = 8 << 10, 12 << 10
 GROWTH_MAX_KIB = (24 << 10) + FACTS_MAX_KIB
-DENSE = 1000
+DENSE = 100 if SANITIZED else 1000
 WAIT_S = 600
 
 

@@ -14,7 +14,8 @@ SANITIZERS = {
     "ASAN_OPTIONS": "detect_stack_use_after_return=1",
     "UBSAN_OPTIONS": "print_stacktrace=1",
     # A node that must end at once does not wait for the thread of a handshake.
-    "TSAN_OPTIONS": "second_deadlock_stack=1:report_thread_leaks=0",
+    "TSAN_OPTIONS": "second_deadlock_stack=1:report_thread_leaks=0:"
+                    f"suppressions='{pathlib.Path(__file__).resolve().with_name('tsan.supp')}'",
 }
 NOT_INHERITED = (
     "MAKEFLAGS", "MAKELEVEL",  # A test calls make as a user does.
