@@ -176,6 +176,7 @@ def one_node(here):
             second.restart()
             forgeries(district, portal, second, own)
             a_refused_portal(district, portal)
+            own.restart()  # It may not have reached the restarted node yet.
             endings(portal, own)
             time_passes(school, portal)
         a_restore(district)

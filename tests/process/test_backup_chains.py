@@ -160,7 +160,9 @@ class Story:
         self.recipient = f"recipient = {made.stdout.split()[-1]}\n"
         self.configure(f"full_every = 30 d\nkeep = 2\n{self.recipient}")
         self.expect("another recipient begins a chain at once", "FF", days=0, reason="not encrypted in the same way")
+        self.await_files(2)
         self.expect("an encrypted chain goes on without the private key", "FFi")
+        self.await_files(2)
 
     def the_journal_is_restored(self):
         before, self.node.environment = self.made(), {**os.environ, **clocks.moved(f"+{self.ahead}")}

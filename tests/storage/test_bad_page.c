@@ -224,9 +224,14 @@ static int sent;
 static void get_killed(void)
 {
     pid_t victim = getpid();
+    int ends[2];
+    char byte = 0;
+    assert_int_equal(pipe(ends), 0);
+    /* The signal must come after fork() has returned: in there a sanitizer holds its locks. */
     if (fork() == 0) {
-        _exit(kill(victim, sent));
+        _exit(read(ends[0], &byte, 1) != 1 || kill(victim, sent) != 0);
     }
+    assert_int_equal(write(ends[1], &byte, 1), 1);
     for (;;) {
         (void)pause();
     }
