@@ -7,6 +7,8 @@ SCHOOL   := $(patsubst %.c,$(B)/%.o,$(wildcard tests/lib/school/*.c))
 LEDGER   := $(patsubst %,$(B)/tests/lib/%.o,ledger tmpdir)
 TEST_DIRS := $(sort $(patsubst tests/%/,%,$(dir $(wildcard tests/*/test_*))))
 TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
+# A script that make starts finds the build as under tests/run.
+WITH_BUILD = PATH="$(abspath $(B)):$$PATH" ZHURNAL_BUILD="$(abspath $(B))"
 
 $(B)/libtests.a: $(TEST_LIB)
 	$(call say,AR,$@)
@@ -134,7 +136,7 @@ campaign: campaign-honest campaign-edits campaign-scrub campaign-views $(B)/test
 	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
 	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
 	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
-	$(Q)PATH="$(abspath $(B)):$$PATH" ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
+	$(Q)$(WITH_BUILD) ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
 	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
 	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_READS=$(READS) ZHURNAL_SEED=$(or $(SEED),$$$$) tests/run $(B) tests/process/test_partitions.py
 
@@ -193,7 +195,7 @@ fuzz: deps-test deps-fuzz $(O)/fuzz/corpus
 	$(Q)$(MAKE) --no-print-directory VARIANT=fuzz CC=clang W=-w DEPS=none fuzzers
 	$(Q)tests/fuzz/run $(O)/fuzz $(SECONDS) $(FUZZERS:$(B)/%=$(O)/fuzz/%)
 $(O)/fuzz/corpus: tests/fuzz/seeds.py | all $(TOOLS) deps-test
-	$(Q)PATH="$(abspath $(B)):$$PATH" /usr/bin/python3 $< $@
+	$(Q)$(WITH_BUILD) /usr/bin/python3 $< $@
 	@touch $@
 
 # ---- npm packages: buf for lint, grpc-js for tests/interop; installed into $(O) in the locked versions ----
@@ -212,12 +214,12 @@ try-npm: | deps
 # ---- demo and benchmarks ----
 demo: $(B)/forge
 demo run: all $(B)/school_day
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec tests/demo/$@.sh
+	$(Q)$(WITH_BUILD) exec tests/demo/$@.sh
 
 # pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
 .PHONY: pictures first-pages
 pictures first-pages: all $(TOOLS) $(PRELOADS) try-npm
-	$(Q)PATH="$(abspath $(B)):$$PATH" NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@
+	$(Q)$(WITH_BUILD) NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@
 
 # Measures the release build, and etcd and PostgreSQL beside it, in ROUNDS rounds. ONLY="PART..." measures parts of the
 # report, which is in $(O)/bench/report.md.
@@ -228,7 +230,7 @@ bench:
 .PHONY: bench-programs
 bench-programs: all $(TOOLS) $(BENCH) $(B)/bench_insert $(B)/zhurnald-without-tree $(B)/zhurnald-without-record
 bench-here: bench-programs
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
+	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
 
 # Measures writes and a rebuild beside the last release, which is built from the git history.
 LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))
@@ -237,5 +239,5 @@ bench-release:
 	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-release-here
 bench-release-here: all $(TOOLS)
 	$(Q)tests/releases/build.sh $(O)/releases release $(LAST_FORMAT)
-	$(Q)PATH="$(abspath $(B)):$$PATH" exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
+	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
 	    $(O)/releases/$$(cat tests/releases/format-$(LAST_FORMAT)/commit)/build/release
