@@ -19,8 +19,12 @@ static const char *const NEWS[] = {
     [7] = "a correction counts from where the corrected event stood",
     [8] = "the journal goes on where a teacher or a pupil has left",
     [9] = "teachers who are away, and pupils who move or leave",
-    [10] = ("EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse;\n"
+    [10] = ("files in homework, erasure of personal data, and witnesses;\n"
+            "      sessions that outlive a restart, and revocations that are in the backups;\n"
+            "      merging of persons, and old marks from a former journal;\n"
+            "      EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse;\n"
             "      the longer time to mark a composition is for grades 10 and 11 only"),
+    [11] = "the rules of release 0.3.0",
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
 static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");

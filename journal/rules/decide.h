@@ -12,7 +12,7 @@
 #include "journal/rules/verdict.h"
 
 /* The highest feature level this software knows. */
-enum { JOURNAL_LEVEL_MAX = 10 };
+enum { JOURNAL_LEVEL_MAX = 11 };
 
 /* What decide() needs to know beside the entry itself. */
 struct decide_state {

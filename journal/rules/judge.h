@@ -45,6 +45,8 @@ enum { LEVEL_OF_PRESENCE = 9 };
  * grades 10 and 11 only. A pupil who has left and returned stays in a group that he joins anew. A
  * guardian writes first to the subject teachers of his child too. */
 enum { LEVEL_OF_PROMISES = 10 };
+/* The level of release 0.3.0. docs/operating/upgrade.md lists what the levels below it lack. */
+enum { LEVEL_OF_SECOND_YEAR = 11 };
 
 struct judgement {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */
