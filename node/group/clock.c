@@ -195,6 +195,28 @@ struct clock_time clock_now(struct clock *clock, const struct clock_question *qu
     return time;
 }
 
+/* One voter is a majority by itself, also where it has standbys. */
+static bool is_shown_twice(const struct clock *clock, struct clock_reading now, int64_t ms)
+{
+    unsigned near = is_near(now.wall_ms, ms);
+    for (unsigned i = 0; i < CLOCK_VOTERS_MAX; i++) {
+        const uint64_t node = clock->peers[i].node;
+        int64_t ahead_ms;
+        near += node != 0 && clock_ahead(clock, node, now, ms, &ahead_ms) && is_near(ahead_ms, 0);
+    }
+    return near > 1;
+}
+
+bool clock_agreed(struct clock *clock, const struct clock_question *question, int64_t *ms)
+{
+    const struct clock_time time = clock_now(clock, question);
+    const bool has_others = question->voter_count + question->standby_count > 1;
+    *ms = time.ms;
+    return time.source == CLOCK_AGREED &&
+        (!has_others || is_shown_twice(clock, question->now, time.ms)) &&
+        *ms >= question->newest_ms - CLOCK_BEHIND_MS;
+}
+
 bool clock_reset(struct clock *clock, const struct clock_question *question, int64_t *ms)
 {
     struct shown shown = look(clock, question);

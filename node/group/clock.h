@@ -61,8 +61,9 @@ struct clock_question {
     struct clock_reading now;
     uint64_t voters[CLOCK_VOTERS_MAX]; /* This node among them, if it votes. */
     unsigned voter_count;
-    int64_t newest_ms; /* The time of the newest entry. */
-    int64_t leads_ms;  /* For so long this node has been the leader. */
+    unsigned standby_count; /* Members that do not vote. */
+    int64_t newest_ms;      /* The time of the newest entry. */
+    int64_t leads_ms;       /* For so long this node has been the leader. */
 };
 
 enum clock_source {
@@ -83,6 +84,10 @@ void clock_start(struct clock *clock, uint64_t self);
 void clock_heard(struct clock *clock, uint64_t node, int64_t wall_ms, int64_t boot_ms);
 
 struct clock_time clock_now(struct clock *clock, const struct clock_question *question);
+
+/* A time that no single machine has chosen, unless the cluster has only one. False: there is none
+ * at the moment, or it is a minute behind the newest entry. */
+bool clock_agreed(struct clock *clock, const struct clock_question *question, int64_t *ms);
 
 /* The time for a ClockReset: the operator's word is that the clocks are right now. So a voter that
  * is alone need not wait until a jump has settled. False: no majority of clocks agrees. */

@@ -191,6 +191,9 @@ struct group_status group_status(struct group *group);
 /* The index at which most voters have computed something else than this node; 0: there is none.
  * Then the memory or the processor of this machine is at fault, or its disk. */
 uint64_t group_differs(struct group *group);
+/* The time on which the members agree, since 1970 UTC, on a follower too. 0: there is none now, as
+ * just after a start. Whatever a node deletes by age, it deletes by this time, or not at all. */
+int64_t group_agreed_ms(struct group *group);
 /* By how much the clock of a member is ahead of the time for a stamp. False: it was not heard. */
 bool group_clock_ahead(struct group *group, uint64_t node, int64_t *ahead_ms);
 

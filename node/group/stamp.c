@@ -28,6 +28,7 @@ static struct clock_question question(struct group *g)
             question.voters[question.voter_count++] = members[i].node;
         }
     }
+    question.standby_count = count - question.voter_count;
     question.leads_ms = question.now.boot_ms - g->led_boot_ms;
     return question;
 }
@@ -36,6 +37,13 @@ struct clock_time group_now(struct group *g)
 {
     const struct clock_question now = question(g);
     return clock_now(&g->clock, &now);
+}
+
+int64_t group_agreed_ms(struct group *g)
+{
+    const struct clock_question now = question(g);
+    int64_t ms;
+    return clock_agreed(&g->clock, &now, &ms) ? ms : 0;
 }
 
 int64_t group_clock_lag(struct group *g, struct clock_time now)

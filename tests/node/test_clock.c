@@ -254,6 +254,37 @@ static void members_that_come_and_go_leave_room(void **state)
     assert_time(f, run(f, S), 0, CLOCK_AGREED);
 }
 
+static bool is_agreed(struct fixture *f)
+{
+    int64_t ms;
+    (void)ask(f);
+    const bool is_so = clock_agreed(&f->clock, &f->question, &ms);
+    assert_true(!is_so || (ms <= f->now_ms && ms > f->now_ms - S));
+    return is_so;
+}
+
+static void one_clock_is_no_agreed_time_where_there_are_other_members(void **state)
+{
+    struct fixture *f = *state;
+    f->off_ms[A] = month_ms;
+    assert_false(is_agreed(f));
+    hear(f, B, 1);
+    assert_false(is_agreed(f));
+    hear(f, C, 1);
+    assert_true(is_agreed(f));
+    pass(f, MINUTE);
+    assert_false(is_agreed(f));
+
+    open_with(f, 1);
+    assert_true(is_agreed(f));
+    f->question.standby_count = 1;
+    assert_false(is_agreed(f));
+    hear(f, B, 1);
+    assert_true(is_agreed(f));
+    f->question.newest_ms = f->now_ms + HOUR;
+    assert_false(is_agreed(f));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -273,6 +304,7 @@ int main(void)
         cmocka_unit_test_setup(a_reset_needs_a_majority_of_clocks, set_up),
         cmocka_unit_test_setup(a_member_is_named_with_the_distance_of_its_clock, set_up),
         cmocka_unit_test_setup(a_time_that_no_clock_shows_is_ignored, set_up),
+        cmocka_unit_test_setup(one_clock_is_no_agreed_time_where_there_are_other_members, set_up),
         cmocka_unit_test_setup(members_that_come_and_go_leave_room, set_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
