@@ -54,6 +54,10 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot read a record of its log: zhurnalctl check says what to do"}
+      - alert: ZhurnalLogDiffers
+        expr: zhurnal_log_differs == 1
+        labels: {severity: critical}
+        annotations: {summary: "The log of {{ $labels.instance }} differs from its hashes: zhurnalctl check says what to do"}
       - alert: ZhurnalDiskFailing
         expr: increase(zhurnal_log_mended_total[1d]) > 0
         labels: {severity: warning}

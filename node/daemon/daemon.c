@@ -234,6 +234,7 @@ static int create_server(struct daemon *d, struct error *err)
     d->service = (struct service){.loop = &d->loop,
         .pool = &d->pool,
         .store = &d->store,
+        .log_differs = &d->log_differs,
         .peers = d->peers,
         .config = d->config,
         .backup_failure = d->backups.failure.text,
@@ -333,7 +334,8 @@ static int create_group(struct daemon *d, struct error *err)
     if (status != STATUS_OK) {
         return error_set(err, status, "the system gives no thread");
     }
-    d->log_check = (struct log_check){.log = &store->log, .damaged = daemon_log_damaged, .arg = d};
+    d->log_check = (struct log_check){
+        .store = store, .differs = &d->log_differs, .damaged = daemon_log_damaged, .arg = d};
     d->views_check = (struct views_check){.journal = &store->journal};
     d->views_flush = (struct views_flush){.journal = &store->journal};
     admission_init(&d->admission, &store->state.identity,
@@ -394,6 +396,7 @@ static int open_certificates(struct daemon *d, struct error *err)
 static int start(struct daemon *d, struct error *err)
 {
     char id[HEX_ID_SIZE];
+    log_differs_open(&d->log_differs, d->store.path);
     int status = open_certificates(d, err);
     if (status == STATUS_OK) {
         status = open_loop(d, err);

@@ -109,6 +109,7 @@ struct daemon {
     struct daemon_logged logged;
     struct slow_flush flushes;
     struct log_check log_check;
+    struct log_differs log_differs;
     struct views_check views_check;
     struct views_flush views_flush;
     bool serving;

@@ -151,7 +151,7 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
     }
     group_set_unwell(d->group,
         status->applied.index < d->store.rebuild_to || logged->disk_low ||
-            d->service.damaged_index != 0);
+            d->service.damaged_index != 0 || log_differs_index(&d->log_differs) != 0);
     bool hands_over = status->driver.successor == prefer;
     if (hands_over && !logged->hands_to_preferred) {
         log_info("the lead is handed to the preferred node %" PRIx64, prefer);

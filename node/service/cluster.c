@@ -70,6 +70,7 @@ static void fill_group(
     out->membership_index = status->driver.membership_index;
     out->log_bytes = log_size(group_log(service->group));
     out->damaged_index = service->damaged_index;
+    out->differs_index = log_differs_index(service->log_differs);
     out->mended_records = service->mended_records;
     if (status->parked != STATUS_OK) {
         out->parked = (char *)status_text(status->parked);

@@ -130,6 +130,8 @@ static void write_machine(FILE *out, const struct metrics *metrics, bool full)
     gauge(out, "disk_full", "1 if the log or the views cannot grow", full);
     gauge(
         out, "log_damaged", "1 if a record of the log cannot be read", service->damaged_index != 0);
+    gauge(out, "log_differs", "1 if the log differs from its hashes",
+        log_differs_index(service->log_differs) != 0);
     counter(out, "log_mended_total",
         "how often damaged records of the log were copied from another member", service->mended);
     gauge(out, "certificate_expiry_timestamp_seconds", "when the node's certificate expires",

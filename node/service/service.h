@@ -23,6 +23,7 @@
 #include "node/common/config.h"
 #include "node/common/disk_crypt.h"
 #include "node/common/disk_space.h"
+#include "node/common/log_differs.h"
 #include "node/common/store.h"
 #include "node/consensus/outbox.h"
 #include "node/group/group.h"
@@ -92,6 +93,7 @@ struct service {
     uv_loop_t *loop;
     struct pool *pool;
     const struct store *store;
+    struct log_differs *log_differs;
     struct group *group;
     struct peers *peers; /* NULL when the node stops. */
     const struct node_config *config;

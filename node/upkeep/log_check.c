@@ -1,6 +1,15 @@
 #include "node/upkeep/log_check.h"
 
+#include "base/file.h"
+#include "base/integer.h"
+#include "node/common/logline.h"
+#include "storage/bad_page.h"
+#include "storage/disk/crc32c.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum { TRIES = 10 }; /* Another member mostly has the record, and it is copied at once. */
 enum { PAUSE_MS = 1000, PIECE_BYTES = 1 << 20, PIECE_RECORDS = 4000 };
@@ -14,31 +23,117 @@ static int read_one(const struct log *log, uint64_t index)
     return status;
 }
 
-/* Where a record is damaged, log_read_from() gives those before it one by one. */
-static void run(struct pool_job *job)
+/* ---- the place ---- */
+
+enum { INDEX_AT = 8, LEAVES_AT = 16, DIGEST_AT = 24, CRC_AT = 56, PLACE_SIZE = 60 };
+
+static int open_place(const struct log_check *check, int flags)
 {
-    struct log_check *check = (struct log_check *)job;
+    char path[DIRECTORY_PATH_SIZE];
+    return directory_join(path, check->store->path, "log/checked") == STATUS_OK
+        ? open(path, flags | O_CLOEXEC, 0600)
+        : -1;
+}
+
+static void load_place(struct log_check *check)
+{
+    uint8_t place[PLACE_SIZE];
+    const int fd = open_place(check, O_RDONLY);
+    check->next = 1;
+    if (fd < 0) {
+        return;
+    }
+    if (read(fd, place, sizeof place) == PLACE_SIZE &&
+        get_u32_le(place + CRC_AT) == crc32c(0, place, CRC_AT) && get_u64_le(place) > 1) {
+        check->next = get_u64_le(place);
+        check->hashes.index = get_u64_le(place + INDEX_AT);
+        check->hashes.leaves = get_u64_le(place + LEAVES_AT);
+        memcpy(check->hashes.digest, place + DIGEST_AT, SHA256_SIZE);
+        log_info("the check of the log goes on: index=%" PRIu64, check->next);
+    }
+    (void)close(fd);
+}
+
+/* The file is not flushed. An older place, or none, only makes the node read some records again. */
+static void save_place(const struct log_check *check)
+{
+    uint8_t place[PLACE_SIZE];
+    put_u64_le(place, check->next);
+    put_u64_le(place + INDEX_AT, check->hashes.index);
+    put_u64_le(place + LEAVES_AT, check->hashes.leaves);
+    memcpy(place + DIGEST_AT, check->hashes.digest, SHA256_SIZE);
+    put_u32_le(place + CRC_AT, crc32c(0, place, CRC_AT));
+    const int fd = open_place(check, O_WRONLY | O_CREAT);
+    if (fd >= 0) {
+        (void)file_write_all(fd, bytes_of(place, sizeof place));
+        (void)close(fd);
+    }
+}
+
+/* ---- one piece ---- */
+
+/* Returns the first index that differs, or 0. Where a record is damaged, log_read_from() gives
+ * those before it one by one. The views are read first, so that what they have applied is in the
+ * log for good. */
+static uint64_t read_piece(struct log_check *check, struct txn *views)
+{
+    struct journal *journal = &check->store->journal;
+    const uint64_t applied = check->compares ? journal_progress(views, journal).index : 0;
+    uint64_t differs_at = 0;
     size_t bytes = 0;
     size_t found = 1;
-    check->status = STATUS_OK;
-    check->mended_now = log_mended(check->log);
-    check->status_again =
-        check->damaged_index > 0 ? read_one(check->log, check->damaged_index) : STATUS_OK;
     for (size_t n = 0; n < PIECE_RECORDS && bytes < PIECE_BYTES && found > 0; n += found) {
         struct record *records = NULL;
-        check->status = log_read_from(
-            check->log, check->next, PIECE_RECORDS - n, PIECE_BYTES - bytes, &records, &found);
+        check->status = log_read_from(&check->store->log, check->next, PIECE_RECORDS - n,
+            PIECE_BYTES - bytes, &records, &found);
         if (check->status != STATUS_OK) {
-            return;
+            return differs_at;
         }
         for (size_t i = 0; i < found; i++) {
-            bytes += records[i].payload.size;
+            const struct record *record = &records[i];
+            bytes += record->payload.size;
+            if (differs_at == 0 && record->index <= applied &&
+                !hash_check_record(&check->hashes, views, journal, record)) {
+                differs_at = record->index;
+            }
         }
         check->next += found;
         free(records);
     }
-    if (found == 0) {
-        check->next = 1; /* This was the end of the log. */
+    if (differs_at == 0 && !hash_check_end(&check->hashes, views, journal)) {
+        differs_at = applied;
+    }
+    if (found == 0) { /* This was the end of the log. */
+        check->next = 1;
+        check->hashes = (struct hash_check){0};
+    }
+    return differs_at;
+}
+
+static void run(struct pool_job *job)
+{
+    struct log_check *check = (struct log_check *)job;
+    struct store *store = check->store;
+    struct txn views;
+    if (check->next == 0) {
+        load_place(check);
+    }
+    const uint64_t first = check->next;
+    check->mended_now = log_mended(&store->log);
+    check->status_again =
+        check->damaged_index > 0 ? read_one(&store->log, check->damaged_index) : STATUS_OK;
+    const char *blamed = bad_page_blame(store->journal.views.path);
+    txn_begin_read(&views, &store->journal.views.env);
+    const uint64_t differs_at = read_piece(check, &views);
+    const bool differs = differs_at > 0 && views.status == STATUS_OK;
+    txn_abort(&views);
+    (void)bad_page_blame(blamed);
+    if (differs) {
+        log_differs_note(check->differs, differs_at);
+    }
+    log_differs_save(check->differs);
+    if (check->next != first) {
+        save_place(check);
     }
 }
 
@@ -69,7 +164,8 @@ void log_check_look(struct log_check *check, struct pool *pool, uint64_t now_ms)
     }
     check->reads = true;
     check->next_ms = now_ms + PAUSE_MS;
-    check->next = check->next > 0 ? check->next : 1;
+    /* A log that is being copied may still have entries that were never committed. */
+    check->compares = check->store->state.loss == STATE_WHOLE;
     check->job = (struct pool_job){.run = run, .done = done};
     pool_give(pool, &check->job);
 }

@@ -1,17 +1,25 @@
 /* Reads the whole log over and over, slowly, so that damage on the disk is found while the other
  * members still have the entries. A thread of the pool reads about a megabyte each second.
  *
+ * It also compares what it reads with the hashes that the node serves (journal/hash_check.h). A
+ * round takes hours, so its place is kept in the file log/checked, little-endian:
+ *
+ *     next index u64 ‖ struct hash_check: index u64, leaves u64, digest ‖ CRC-32C u32
+ *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_LOG_CHECK_H
 #define NODE_UPKEEP_LOG_CHECK_H
 
+#include "journal/hash_check.h"
+#include "node/common/log_differs.h"
+#include "node/common/store.h"
 #include "node/threads/pool.h"
-#include "storage/log.h"
 
-/* Set log, damaged and arg at first, and the rest to zeros. */
+/* Set store, differs, damaged and arg at first, and the rest to zeros. */
 struct log_check {
     struct pool_job job; /* Private. */
-    struct log *log;
+    struct store *store;
+    struct log_differs *differs;
     /* The record at index cannot be read. status is that of log_read_from(). */
     void (*damaged)(void *arg, uint64_t index, int status);
     void *arg;
@@ -19,10 +27,11 @@ struct log_check {
     uint64_t mended;        /* So many records were damaged, and were stored once more. */
     uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
     unsigned tries;
-    uint64_t next;
     uint64_t next_ms;
-    bool reads;
+    bool reads, compares;
     /* The thread writes them. */
+    uint64_t next; /* 0: the place is not loaded yet. */
+    struct hash_check hashes;
     int status, status_again;
     uint64_t mended_now;
 };

@@ -153,6 +153,12 @@ static void judge_log(struct health *health, const char *name, const group_statu
             "from an older one, with zhurnalctl backup mend",
             name, group->damaged_index);
     }
+    if (group->differs_index != 0) {
+        critical(health,
+            "the log of %s differs from its hashes, at index %" PRIu64
+            " or before: keep its data and all backups, and see docs/operating/repair.md",
+            name, group->differs_index);
+    }
     if (is_in_doubt(group)) {
         problem(health, "%s %s", name, group->doubt);
     }

@@ -174,6 +174,7 @@ struct fixture {
     struct peers *peers;
     struct pool pool;
     struct store store;
+    struct log_differs log_differs;
     struct order_store order_store;
     struct service service;
     int port;
@@ -242,6 +243,7 @@ static void open_server(struct fixture *f)
     f->service = (struct service){.loop = &f->loop,
         .pool = &f->pool,
         .store = &f->store,
+        .log_differs = &f->log_differs,
         .group = f->solo.group,
         .peers = f->peers,
         .config = &config,
