@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LEVEL_RELEASED = 9, TYPES_MAX = 512, ADVICE_SIZE = 4096 };
+enum { LEVEL_RELEASED = 10, TYPES_MAX = 512, ADVICE_SIZE = 4096 };
 
 /* ---- the list ---- */
 
@@ -167,7 +167,7 @@ static void rows_of_released_levels_never_change(void **state)
     }
     sha256_final(&sha, hash);
     if (strcmp(hex_encode(hash, sizeof hash, text),
-            "477f2a41d3ad1b241ad2aa6a2b9899ba0b4bcdf352715be24c8d3d1d8148b59f") != 0) {
+            "5d68515efeda5c1da727565bbbbb943893f093b23befdedf9d53086afa58e94e") != 0) {
         fail_msg("old logs would get other verdicts: take back the change to messages.def, "
                  "and add a row of level %d (the hash is %s)",
             JOURNAL_LEVEL_MAX, text);
@@ -268,8 +268,8 @@ static void put_message(struct writer *out, struct random_stream *random,
     bool is_long = random_below(random, 50) == 0;
     unsigned count = depth > DEPTH_MAX ? 0 : random_below(random, is_long ? 130 : 5);
     for (; count > 0; count--) {
-        unsigned i = random_below(random, type->n_fields);
-        bool is_unknown = random_below(random, 12) == 0;
+        bool is_unknown = type->n_fields == 0 || random_below(random, 12) == 0;
+        unsigned i = is_unknown ? 0 : random_below(random, type->n_fields);
         put_field(out, random, is_unknown ? NULL : &type->fields[i], depth + is_long);
     }
 }

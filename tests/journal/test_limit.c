@@ -10,8 +10,6 @@
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-enum { LEVEL_RELEASED = 9 };
-
 struct judged {
     uint64_t count; /* Of all records together. */
     uint32_t rule;  /* Of the last one. */
@@ -69,7 +67,8 @@ static void a_school_year_counts_as_it_did(void **state)
 {
     (void)state;
     assert_int_equal(count_year(1), 15121736);
-    assert_int_equal(count_year(LEVEL_RELEASED), 43198696);
+    assert_int_equal(count_year(LEVEL_OF_PRESENCE), 43198696);
+    assert_int_equal(count_year(LEVEL_OF_PROMISES), 45237664);
 }
 
 /* ---- entries at the limit ---- */
@@ -91,7 +90,7 @@ static const uint32_t days[DAYS] = {20261005, 20261015, 20261025, 20261105};
 static int set_up(void **state)
 {
     int status = rules_set_up_at_level_4(state);
-    rules_raise_level(*state, LEVEL_RELEASED);
+    rules_raise_level(*state, LEVEL_OF_PRESENCE);
     return status;
 }
 
@@ -225,7 +224,7 @@ static void open_later(struct rules_fixture *f, struct journal *later, struct ar
     size_t count = levels_messages.count;
     struct frozen_row *rows = arena_alloc(arena, (count + 1) * sizeof *rows);
     memcpy(rows, levels_messages.rows, count * sizeof *rows);
-    rows[count] = (struct frozen_row){"AttendanceException", LEVEL_RELEASED + 1, GROWTH, added};
+    rows[count] = (struct frozen_row){"AttendanceException", LEVEL_OF_PROMISES, GROWTH, added};
     (void)ledger_open_journal(&f->ledger, later, "later");
     levels_deinit(&later->levels);
     assert_int_equal(
@@ -269,7 +268,7 @@ static void a_field_is_read_and_counts_from_its_level_on(void **state)
     rules_hold_lesson(f, LESSON, MONDAY, 1);
     call_roll(f, PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED);
     assert_int_equal(judge(&f->ledger, &later, ledger_end(&f->ledger)).rule, 0);
-    rules_raise_level(f, LEVEL_RELEASED + 1);
+    rules_raise_level(f, LEVEL_OF_PROMISES);
     call_roll(f, PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED);
     assert_int_equal(judge(&f->ledger, &later, ledger_end(&f->ledger)).rule, RULE_UNDECODABLE);
 
@@ -295,7 +294,7 @@ static void reads_count_from_level_10_on(void **state)
     }
     assert_int_equal(rules_end(f), 0);
     for (uint32_t i = 0; i < 2; i++) {
-        rules_raise_level(f, LEVEL_RELEASED + i);
+        rules_raise_level(f, LEVEL_OF_PRESENCE + i);
         rules_add_final(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), ANNA + i, 4);
         const struct judged judged = judge(&f->ledger, &f->journal, ledger_end(&f->ledger));
         assert_int_equal(judged.rule, 0);

@@ -20,7 +20,7 @@ MOMENT = datetime.datetime(2023, 12, 22, 14, tzinfo=datetime.timezone.utc).times
 SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
 IDS = ("a1", "a2", "a3")
 BATCH = 20  # So many entries are sent during each step, and as many after it.
-SAME_FORMAT = 3  # Releases from this one on know today's newest level, and read all that today's nodes store.
+SAME_FORMAT = 4  # Releases from this one on know today's newest level, and read all that today's nodes store.
 
 
 def framed(message):
