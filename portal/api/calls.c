@@ -105,6 +105,13 @@ int calls_translate(const struct calls_method *method, struct bytes json,
         if (draft == NULL) {
             return error_set(err, STATUS_INVALID, "draft is missing");
         }
+        for (size_t i = 0; i < draft->n_events; i++) {
+            /* Its own routes ask for the old password, which an open session does not prove. */
+            if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET) {
+                return error_set(err, STATUS_DENIED,
+                    "set a password by /api/session/password, and give a code by /api/codes");
+            }
+        }
         acts = &draft->base;
     }
     return put_actor(acts, session, arena, err);

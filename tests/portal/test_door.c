@@ -63,6 +63,16 @@ static void an_entry_keeps_its_role_and_gets_its_author(void **state)
     assert_string_equal(request->draft->actor->session, "");
 }
 
+/* Whoever finds an open session could end the password without knowing it. */
+static void a_browser_records_no_credential(void **state)
+{
+    void *request;
+    (void)state;
+    assert_int_equal(translate("JournalService/Append",
+                         "{\"draft\": {\"events\": [{}, {\"credentialSet\": {}}]}}", &request),
+        STATUS_DENIED);
+}
+
 static void a_forged_actor_is_refused(void **state)
 {
     static const char *const reads[] = {
@@ -136,6 +146,7 @@ int main(void)
         TEST(a_read_is_made_for_who_has_signed_in),
         TEST(an_entry_keeps_its_role_and_gets_its_author),
         TEST(a_forged_actor_is_refused),
+        TEST(a_browser_records_no_credential),
         TEST(every_open_call_is_made_for_somebody),
         TEST(all_other_services_are_closed),
     };
