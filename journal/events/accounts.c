@@ -33,17 +33,26 @@ static bool may_as_head(struct judgement *j, uint64_t person)
         is_granted_head(j, j->entry->draft->actor->person);
 }
 
-/* The giver of a code can sign in with it. So the secretary gives no code to the office, which has
- * more rights, and nobody sets a lasting password for another person. */
+/* The older levels look only at the roles of today. */
+static bool may_give_code(struct judgement *j, uint64_t holder)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    if (j->level >= LEVEL_OF_SECOND_YEAR) {
+        const struct accounts_giver giver = {actor->person, (uint32_t)actor->role, j->today};
+        return accounts_may_give_code(j->facts, &giver, holder, j->today);
+    }
+    return ((int)actor->role == ROLE(HEAD) && may_as_head(j, holder)) ||
+        ((int)actor->role == ROLE(SECRETARY) && !is_of_office(j, holder));
+}
+
+/* Nobody sets a lasting password for another person. */
 static bool check_giver(struct judgement *j, const Zhurnal__V1__CredentialSet *set)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (actor->person == set->person) {
         return true; /* Also before the person is registered: so a new school's head begins. */
     }
-    bool may_give = ((int)actor->role == ROLE(HEAD) && may_as_head(j, set->person)) ||
-        ((int)actor->role == ROLE(SECRETARY) && !is_of_office(j, set->person));
-    if (!may_give || !set->one_time) {
+    if (!may_give_code(j, set->person) || !set->one_time) {
         return judge_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);
     }
     return known_person(j, set->person) != NULL;

@@ -16,6 +16,11 @@ static uint64_t actor(const struct judgement *j)
     return j->entry->draft->actor->person;
 }
 
+static bool is_of_staff(uint32_t role)
+{
+    return role != ROLE(GUARDIAN) && role != ROLE(PUPIL);
+}
+
 static uint64_t class_on(struct judgement *j, uint64_t pupil, uint32_t day)
 {
     const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
@@ -184,12 +189,19 @@ static bool has_own_child(struct judgement *j, uint64_t person)
 
 /* ---- who received a message ---- */
 
+/* Whoever has left the staff no longer has the letters of his work, not even as a parent. */
+static bool has_left_work(struct judgement *j)
+{
+    return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
+}
+
 static bool stands_with(struct judgement *j, uint64_t of)
 {
     const struct fact_row row = {
         .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
-    return of != 0 &&
-        facts_find_in(facts_row(j->facts, &row), j->named->index, j->named->event) != NULL;
+    const struct fact *sent =
+        of != 0 ? facts_find_in(facts_row(j->facts, &row), j->named->index, j->named->event) : NULL;
+    return sent != NULL && !(sent->message.is_of_work && has_left_work(j));
 }
 
 /* By himself, through his class, or through a child. */
@@ -246,6 +258,9 @@ static bool rule_message_sent(struct judgement *j)
     if (sent->text_part == 0) {
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
+    if (is_of_staff((uint32_t)role) && has_left_work(j)) {
+        return judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor(j));
+    }
     if (sent->reply_to != NULL) {
         return named == 0 ? check_received(j) : judge_refuse(j, RULE_NO_RECIPIENT);
     }
@@ -260,8 +275,9 @@ static const Zhurnal__V1__EventRef *answered_message(const Zhurnal__V1__Event *e
     return event->message_sent->reply_to;
 }
 
-static void add_for_each(struct derivation *d, const uint64_t *ids, size_t count)
+static void add_for_each(struct derivation *d, const uint64_t *ids, size_t count, bool is_of_work)
 {
+    d->fact.message.is_of_work = is_of_work;
     for (size_t i = 0; i < count; i++) {
         d->fact.message.of = ids[i];
         derive_add(d);
@@ -275,12 +291,15 @@ static void derive_message_sent(struct derivation *d)
     const Zhurnal__V1__MessageSent *e = d->event->message_sent;
     d->fact.message.message = d->target.index;
     d->fact.message.message_event = (uint16_t)d->target.event;
-    add_for_each(d, &d->fact.author, 1);
-    add_for_each(d, &d->target.author, d->target.author != d->fact.author);
-    add_for_each(d, &e->class_id, 1);
-    add_for_each(d, e->pupils, e->n_pupils);
-    add_for_each(d, e->guardians, e->n_guardians);
-    add_for_each(d, e->staff, e->n_staff);
+    const struct fact *answered = d->target.fact;
+    const bool answers_staff =
+        answered != NULL && answered->kind == KIND(MESSAGE_SENT) && answered->message.is_of_work;
+    add_for_each(d, &d->fact.author, 1, is_of_staff(d->target.role));
+    add_for_each(d, &d->target.author, d->target.author != d->fact.author, answers_staff);
+    add_for_each(d, &e->class_id, 1, false);
+    add_for_each(d, e->pupils, e->n_pupils, false);
+    add_for_each(d, e->guardians, e->n_guardians, false);
+    add_for_each(d, e->staff, e->n_staff, true);
 }
 
 static void rows_of_message(struct fact_rows *rows, const struct fact *fact)

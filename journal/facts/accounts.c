@@ -1,5 +1,8 @@
 #include "journal/facts/accounts.h"
 
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+
 #include <string.h>
 
 void accounts_login(struct bytes hmac, uint64_t login[2])
@@ -38,6 +41,17 @@ bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t inde
         }
     }
     return false;
+}
+
+bool accounts_may_give_code(
+    struct facts *facts, const struct accounts_giver *giver, uint64_t holder, uint32_t today)
+{
+    const enum people_rank rank = people_rank_from(facts, holder, today);
+    if (giver->role != ZHURNAL__V1__ROLE__ROLE_HEAD) {
+        return giver->role == ZHURNAL__V1__ROLE__ROLE_SECRETARY && rank == RANK_OF_OTHERS;
+    }
+    const struct fact *head = people_role(facts, giver->person, giver->role, giver->day);
+    return rank != RANK_OF_HEAD || (head != NULL && head->kind == KIND(ROLE_GRANTED));
 }
 
 uint64_t accounts_period(int64_t ms)

@@ -21,6 +21,16 @@ const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2
  * password. The code's own index is not enough: a portal honours older sessions for a moment. */
 bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index);
 
+/* Who has given a code, in which zhurnal.v1.Role, and on which day. */
+struct accounts_giver {
+    uint64_t person;
+    uint32_t role, day;
+};
+/* The giver of a code can sign in with it. So his role must suffice for all roles that the holder
+ * has today, or is to get. */
+bool accounts_may_give_code(
+    struct facts *facts, const struct accounts_giver *giver, uint64_t holder, uint32_t today);
+
 /* Ended sessions stand together for 30 days each, so that no row grows without end. Never 0. */
 uint64_t accounts_period(int64_t ms);
 

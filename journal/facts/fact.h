@@ -258,6 +258,7 @@ struct fact {
             uint64_t of;            /* The class or person in whose row it stands. */
             uint64_t message;       /* Of a MessageRead or an answer: the message's index */
             uint16_t message_event; /* and its event. */
+            bool is_of_work; /* `of` has written or got the message as a member of the staff. */
         } message;
         struct {
             uint64_t node;

@@ -162,20 +162,85 @@ static bool is_revoked(
     return false;
 }
 
+static bool grants_role_on(
+    const struct facts *facts, struct fact_list list, const struct fact *fact, uint32_t day)
+{
+    return (fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED)) &&
+        holds(facts, fact) && covers(fact->role.from_day, fact->role.to_day, day) &&
+        !is_revoked(facts, list, fact, day);
+}
+
 const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day)
 {
     const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
-        bool is_grant =
-            fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED);
-        if (is_grant && holds(facts, fact) && fact->role.role == role &&
-            covers(fact->role.from_day, fact->role.to_day, day) &&
-            !is_revoked(facts, list, fact, day)) {
+        if (grants_role_on(facts, list, fact, day) && fact->role.role == role) {
             return fact;
         }
     }
     return NULL;
+}
+
+/* At level 1 any role could be granted. */
+static enum people_rank rank_of_grant(const struct fact *grant)
+{
+    switch (grant->role.role) {
+    case ZHURNAL__V1__ROLE__ROLE_HEAD:
+        return grant->kind == KIND(ROLE_GRANTED) ? RANK_OF_HEAD : RANK_OF_OFFICE;
+    case ZHURNAL__V1__ROLE__ROLE_DEPUTY:
+    case ZHURNAL__V1__ROLE__ROLE_SECRETARY:
+    case ZHURNAL__V1__ROLE__ROLE_TECH:
+        return RANK_OF_OFFICE;
+    default:
+        return RANK_OF_OTHERS;
+    }
+}
+
+enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    enum people_rank highest = RANK_OF_OTHERS;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
+        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest) {
+            highest = rank_of_grant(fact);
+        }
+    }
+    return highest;
+}
+
+/* ---- who is at work ---- */
+
+/* A post gives rights so long before it begins, to prepare lessons, and so long after it has ended,
+ * because the time limits of the last lessons run on. Verdicts depend on it. */
+enum { MARGIN_DAYS = 14 };
+
+bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
+{
+    return from_day <= civil_day_of_number(civil_day_number(today) + MARGIN_DAYS) &&
+        (to_day == 0 || to_day >= civil_day_of_number(civil_day_number(today) - MARGIN_DAYS));
+}
+
+bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    bool found = false;
+    for (size_t i = 0; i < list.count && !found; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
+            found = holds(facts, fact) &&
+                people_post_is_near(fact->post.from_day, people_post_end(facts, list, fact), today);
+        } else if (fact->kind == KIND(SUBSTITUTION_SET)) {
+            found = holds(facts, fact) && fact->substitution.substitute == person &&
+                people_post_is_near(fact->substitution.from_day, fact->substitution.to_day, today);
+        } else {
+            found =
+                grants_role_on(facts, list, fact, today) && rank_of_grant(fact) != RANK_OF_OTHERS;
+        }
+    }
+    return found;
 }
 
 /* ---- pupils ---- */

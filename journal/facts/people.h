@@ -31,9 +31,18 @@ const struct fact *people_substitution(
 /* The grant of HEAD, DEPUTY, SECRETARY or TECH; NULL: the person does not have the role on that
  * day. */
 const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day);
+enum people_rank { RANK_OF_OTHERS, RANK_OF_OFFICE, RANK_OF_HEAD };
+/* The highest rank that the person has on that day, or is to get later. An acting head is of the
+ * office. */
+enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day);
 /* Whether a later RoleRevoked of the same person ends this grant. It leaves those that begin after
  * its last day. */
 bool people_revokes(const struct fact *revoked, const struct fact *granted);
+
+/* Whether a post with these days gives rights today. to_day 0: it has no end. */
+bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
+/* Whether the person has a role of the office today, or a post or substitution that is near. */
+bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
 /* Whether the pupil has left before the day for which this was recorded: a move to the class of the
  * next school year, for example. list: the pupil's row, with the move. */

@@ -2,8 +2,9 @@
 #include "journal/facts/accounts.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/contacts.h"
+#include "journal/rules/deadlines.h"
 
-enum { SAMPLES = 8 };
+enum { SAMPLES = 8, LONG_AGO_MS = 1 };
 
 /* A day more than the longest life of a portal's cookie. */
 static const int64_t ENDED_FOR_MS = INT64_C(181) * 24 * 3600 * 1000;
@@ -14,6 +15,23 @@ static char *secret_of(struct reading *reading, const struct fact *credential)
     bool is_there = event->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET;
     return source_open_part(
         &reading->source, credential, is_there ? event->credential_set->secret_part : 0);
+}
+
+/* A code has expired if its holder has got a role for which the giver may give none. So front ends
+ * of every release refuse it. The administrator's codes are recorded in the holder's own name. */
+static int64_t expiry_of(struct reading *reading, const struct fact *credential)
+{
+    struct facts *facts = &reading->source.facts;
+    const uint64_t holder = credential->credential.person;
+    if (credential->author == holder) {
+        return credential->credential.expires_ms;
+    }
+    const struct accounts_giver giver = {.person = credential->author,
+        .role = (uint32_t)source_role(&reading->source, credential->index),
+        .day = deadlines_day_at(facts, credential->recorded_at_ms)};
+    return accounts_may_give_code(facts, &giver, holder, reading->access.today)
+        ? credential->credential.expires_ms
+        : LONG_AGO_MS;
 }
 
 static bool add_ended(struct source *source, struct fact_list list, uint64_t since_index,
@@ -73,7 +91,7 @@ int reads_get_credential(struct reading *reading, const void *request, void *rep
     credential->person = fact->credential.person;
     credential->secret = secret_of(reading, fact);
     credential->one_time = fact->credential.one_time;
-    credential->expires_ms = fact->credential.expires_ms;
+    credential->expires_ms = expiry_of(reading, fact);
     credential->epoch = progress.epoch;
     credential->level = progress.level;
     return list_ended(&reading->source, fact, credential) ? STATUS_OK : reading_no_memory(reading);

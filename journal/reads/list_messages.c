@@ -36,37 +36,6 @@ static bool is_for_guardians(struct reading *reading, const struct fact *fact)
             KIND(PUPIL_ENROLLED)) != NULL;
 }
 
-static bool is_of_family(uint64_t role)
-{
-    return role == ROLE(GUARDIAN) || role == ROLE(PUPIL);
-}
-
-/* A member of the staff who reads as a parent does not get the letters of his work: those that he
- * wrote as staff, the answers to them, and those that were sent to him as staff. */
-static bool is_of_other_role(struct reading *reading, const struct fact *fact)
-{
-    const struct read_rights *access = &reading->access;
-    bool is_staff = false;
-    for (size_t i = 0; i < access->count; i++) {
-        is_staff |= !is_of_family((uint64_t)access->grants[i]->role);
-    }
-    if (!is_staff || !is_of_family(access->role)) {
-        return false;
-    }
-    if (fact->author == access->person || fact->message.message != 0) {
-        uint64_t own = fact->author == access->person ? fact->index : fact->message.message;
-        return !is_of_family(source_role(&reading->source, own));
-    }
-    const Zhurnal__V1__Event *event = source_event(&reading->source, fact);
-    size_t count = event->kind_case == KIND(MESSAGE_SENT) ? event->message_sent->n_staff : 0;
-    for (size_t i = 0; i < count; i++) {
-        if (event->message_sent->staff[i] == access->person) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* What a person or a class received on one of the days. */
 static bool add_row(struct reading *reading, uint64_t of, struct day_span days,
     struct message_list *list, bool is_own)
@@ -75,6 +44,7 @@ static bool add_row(struct reading *reading, uint64_t of, struct day_span days,
     struct fact_row row;
     struct fact_list facts;
     bool ok = true;
+    const bool reads_work = !is_own || read_rights_to_work_letters(&reading->access);
     facts_walk_open(&walk, &reading->source.facts, ROW_MESSAGES, of, fact_month(days.from));
     while (ok && facts_walk_next(&walk, &row, &facts) && row.b <= fact_month(days.to)) {
         for (size_t i = 0; ok && i < facts.count; i++) {
@@ -84,7 +54,8 @@ static bool add_row(struct reading *reading, uint64_t of, struct day_span days,
                 continue;
             }
             if (fact->kind == KIND(MESSAGE_SENT) && !has_message(list, fact) &&
-                !(is_own && (is_for_guardians(reading, fact) || is_of_other_role(reading, fact)))) {
+                !(is_own && is_for_guardians(reading, fact)) &&
+                (reads_work || !fact->message.is_of_work)) {
                 ok = SOURCE_ADD(&reading->source, list, at, fact);
             } else if (fact->kind == KIND(MESSAGE_READ) && is_own) {
                 ok = SOURCE_ADD(&reading->source, list, reads, fact);

@@ -133,6 +133,55 @@ static void answer_last(
     assert_int_equal(rules_end(f), 0);
 }
 
+static enum rule answer_as_class_teacher(
+    struct rules_fixture *f, Zhurnal__V1__Role role, const struct rules_event *letter)
+{
+    Zhurnal__V1__MessageSent *sent = begin_message(f, CLASS_TEACHER, role, "Ответ");
+    sent->reply_to = rules_ref(f->ledger.draft, letter);
+    return rules_end(f);
+}
+
+static void letters_of_work_end_two_weeks_after_the_last_post(void **state)
+{
+    enum { LAST_OPEN_DAY = 20261207 };
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_PROMISES);
+    struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), SET_UP_DAY);
+    Zhurnal__V1__GuardianLinked *linked = DRAFT_ADD(draft, guardian_linked, GUARDIAN_LINKED);
+    linked->guardian = CLASS_TEACHER;
+    linked->pupil = BORIS;
+    linked->guardian_kind = ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_PARENT;
+    assert_int_equal(rules_end(f), 0);
+    write_to_class_teacher(f, GUARDIAN, "Анна больна");
+    const struct rules_event letter = rules_event(f, 1);
+    Zhurnal__V1__ClassTeacherEnded *ended = DRAFT_ADD(
+        rules_begin(f, HEAD, ROLE(HEAD), MONDAY), class_teacher_ended, CLASS_TEACHER_ENDED);
+    ended->teacher = CLASS_TEACHER;
+    ended->class_id = CLASS;
+    ended->last_day = MONDAY;
+    assert_int_equal(rules_end(f), 0);
+    begin_message(f, DEPUTY, ROLE(DEPUTY), "Собрание")->class_id = CLASS;
+    assert_int_equal(rules_end_at(f, LAST_OPEN_DAY, AT(9, 0)), 0);
+    const struct rules_event to_parents = rules_event(f, 1);
+    assert_int_equal(read_messages(f, CLASS_TEACHER)->n_messages, 2);
+
+    rules_wait_until(f, LAST_OPEN_DAY + 1, AT(9, 0));
+    assert_int_equal(answer_as_class_teacher(f, ROLE(CLASS_TEACHER), &letter), 0);
+    const struct rules_event answer = rules_event(f, 1);
+    assert_int_equal(read_messages(f, CLASS_TEACHER)->n_messages, 1);
+    assert_string_equal(read_messages(f, CLASS_TEACHER)->messages[0]->text, "Собрание");
+    Zhurnal__V1__GetHistoryRequest history = ZHURNAL__V1__GET_HISTORY_REQUEST__INIT;
+    history.ref = rules_ref(f->ledger.draft, &answer);
+    assert_int_equal(
+        views_try_as(f, CLASS_TEACHER, 0, VIEWS_CALL(get_history, reads_get_history), &history),
+        STATUS_DENIED);
+
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    assert_int_equal(answer_as_class_teacher(f, ROLE(CLASS_TEACHER), &letter), RULE_ROLE_NOT_HELD);
+    assert_int_equal(answer_as_class_teacher(f, ROLE(GUARDIAN), &letter), RULE_NO_RECIPIENT);
+    assert_int_equal(answer_as_class_teacher(f, ROLE(GUARDIAN), &to_parents), 0);
+}
+
 /* A phone that stays signed in has only this role, and may be lost. */
 static void a_teacher_who_reads_as_a_parent_gets_no_letters_of_her_work(void **state)
 {
@@ -328,6 +377,8 @@ int main(void)
             a_restricted_guardian_hears_nothing_of_the_child, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_guardian_answers_and_the_author_reads_it, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(letters_of_work_end_two_weeks_after_the_last_post,
+            rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(messages_come_in_portions, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_change_is_told_to_those_who_may_read_it, rules_set_up, rules_tear_down),

@@ -183,6 +183,92 @@ static void an_ending_is_listed_for_as_long_as_a_cookie_lasts(void **state)
     assert_int_equal(credential_of(f, 1)->ended_sessions[0], 6);
 }
 
+/* ---- a code opens no more than its giver may give ---- */
+
+static void appoint_acting_head(struct rules_fixture *f, uint64_t person, uint32_t day)
+{
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), day);
+    Zhurnal__V1__ActingHeadAppointed *appointed =
+        DRAFT_ADD(draft, acting_head_appointed, ACTING_HEAD_APPOINTED);
+    appointed->person = person;
+    appointed->from_day = appointed->to_day = day;
+    assert_int_equal(rules_end(f), 0);
+}
+
+static void grant_from(
+    struct rules_fixture *f, uint64_t person, Zhurnal__V1__Role role, uint32_t day)
+{
+    bool is_head = role == ROLE(HEAD);
+    struct school_draft *draft =
+        is_head ? ledger_begin(&f->ledger, day) : rules_begin(f, HEAD, ROLE(HEAD), day);
+    Zhurnal__V1__RoleGranted *granted = DRAFT_ADD(draft, role_granted, ROLE_GRANTED);
+    granted->person = person;
+    granted->role = role;
+    granted->from_day = day;
+    assert_int_equal(is_head ? rules_end_as(f, &ledger_founder) : rules_end(f), 0);
+}
+
+/* The codes of these tests have no end of their own. */
+static bool has_expired(struct rules_fixture *f, uint8_t login)
+{
+    return credential_of(f, login)->expires_ms != 0;
+}
+
+static void the_secretary_gives_no_code_to_the_office_of_tomorrow(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct set code = {SECRETARY, ROLE(SECRETARY), TEACHER, 1, true};
+    rules_raise_level(f, LEVEL_OF_PROMISES);
+    appoint_acting_head(f, TEACHER, TUESDAY);
+    assert_int_equal(record(f, &code), 0);
+    assert_true(has_expired(f, 1));
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    assert_int_equal(record(f, &code), RULE_ROLE_MAY_NOT);
+    rules_wait_until(f, WEDNESDAY, 0);
+    assert_int_equal(record(f, &code), 0);
+    assert_false(has_expired(f, 1));
+}
+
+static void a_code_ends_when_its_holder_gets_a_higher_role(void **state)
+{
+    struct rules_fixture *f = *state;
+    appoint_acting_head(f, DEPUTY, SET_UP_DAY);
+    assert_int_equal(record(f, &(struct set){SECRETARY, ROLE(SECRETARY), TEACHER, 1, true}), 0);
+    assert_int_equal(record(f, &(struct set){DEPUTY, ROLE(HEAD), OTHER_TEACHER, 2, true}), 0);
+    assert_int_equal(record(f, &(struct set){HEAD, ROLE(HEAD), CLASS_TEACHER, 3, true}), 0);
+    assert_int_equal(record(f, &(struct set){GUARDIAN, ROLE(GUARDIAN), GUARDIAN, 4, true}), 0);
+    rules_wait_until(f, MONDAY, 0);
+    static const uint64_t holders[] = {TEACHER, OTHER_TEACHER, CLASS_TEACHER, GUARDIAN};
+    for (uint8_t login = 1; login <= 4; login++) {
+        assert_false(has_expired(f, login));
+        grant_from(f, holders[login - 1], ROLE(DEPUTY), TUESDAY);
+        assert_int_equal(has_expired(f, login), login == 1);
+        grant_from(f, holders[login - 1], ROLE(HEAD), WEDNESDAY);
+        assert_int_equal(has_expired(f, login), login <= 2);
+    }
+}
+
+static void an_acting_head_gives_no_code_to_the_next_head(void **state)
+{
+    struct rules_fixture *f = *state;
+    appoint_acting_head(f, DEPUTY, SET_UP_DAY);
+    grant_from(f, TEACHER, ROLE(HEAD), MONDAY);
+    assert_int_equal(
+        record(f, &(struct set){DEPUTY, ROLE(HEAD), TEACHER, 1, true}), RULE_ROLE_MAY_NOT);
+}
+
+static void a_merge_brings_no_code_into_the_office(void **state)
+{
+    struct rules_fixture *f = *state;
+    assert_int_equal(record(f, &(struct set){SECRETARY, ROLE(SECRETARY), GUARDIAN, 1, true}), 0);
+    Zhurnal__V1__PersonsMerged *merged =
+        DRAFT_ADD(rules_begin(f, HEAD, ROLE(HEAD), SET_UP_DAY), persons_merged, PERSONS_MERGED);
+    merged->person = DEPUTY;
+    merged->dropped = GUARDIAN;
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(person_of(f, 1), 0);
+}
+
 /* ---- what a portal asks before anybody signs in ---- */
 
 static void the_sample_has_the_newest_credential_of_each_person(void **state)
@@ -212,6 +298,11 @@ int main(void)
         TEST(what_is_incomplete_is_refused),
         TEST(a_credential_lists_the_sessions_that_have_ended_under_it),
         TEST(an_ending_is_listed_for_as_long_as_a_cookie_lasts),
+        cmocka_unit_test_setup_teardown(the_secretary_gives_no_code_to_the_office_of_tomorrow,
+            rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_code_ends_when_its_holder_gets_a_higher_role),
+        TEST(an_acting_head_gives_no_code_to_the_next_head),
+        TEST(a_merge_brings_no_code_into_the_office),
         TEST(the_sample_has_the_newest_credential_of_each_person),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -80,7 +80,10 @@ bool event_scope_may_read(
         return true;
     }
     if (scope->is_message || scope->is_for_head) {
-        return access->reads_all || (fact->author != 0 && fact->author == access->person);
+        bool is_of_work = fact->kind == KIND(MESSAGE_SENT) && fact->message.is_of_work;
+        return access->reads_all ||
+            (fact->author != 0 && fact->author == access->person &&
+                (!is_of_work || read_rights_to_work_letters(access)));
     }
     if (scope->page != 0 &&
         read_rights_to_page(access, pages_find(&reading->source, scope->page))) {

@@ -1,6 +1,5 @@
 #include "journal/reads/shared/read_rights.h"
 
-#include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
@@ -8,12 +7,7 @@
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-enum {
-    /* A post opens its page so long before it begins, to prepare lessons, and so long after it has
-     * ended, because the time limits of the last lessons run on. */
-    MARGIN_DAYS = 14,
-    GRANTS_FIRST = 8,
-};
+enum { GRANTS_FIRST = 8 };
 
 enum {
     NONE = READ_RIGHTS_NONE,
@@ -62,17 +56,6 @@ static Zhurnal__V1__Grant *add_grant(
     return grant;
 }
 
-static uint32_t days_later(uint32_t day, int days)
-{
-    return civil_day_of_number(civil_day_number(day) + days);
-}
-
-static bool is_near(const struct read_rights *access, uint32_t from_day, uint32_t to_day)
-{
-    return from_day <= days_later(access->today, MARGIN_DAYS) &&
-        (to_day == 0 || to_day >= days_later(access->today, -MARGIN_DAYS));
-}
-
 static void grant_roles(struct read_rights *access)
 {
     static const uint32_t roles[] = {ROLE(HEAD), ROLE(DEPUTY), ROLE(SECRETARY), ROLE(TECH)};
@@ -92,7 +75,7 @@ static void grant_roles(struct read_rights *access)
 static void grant_page(
     struct read_rights *access, uint32_t role, uint64_t page, uint32_t from_day, uint32_t to_day)
 {
-    if (is_near(access, from_day, to_day)) {
+    if (people_post_is_near(from_day, to_day, access->today)) {
         Zhurnal__V1__Grant *grant = add_grant(access, role, from_day, to_day);
         if (grant != NULL) {
             grant->page = page;
@@ -106,7 +89,7 @@ static void grant_post(struct read_rights *access, struct fact_list list, size_t
     uint32_t to_day = people_post_end(access->facts, list, fact);
     if (fact->kind == KIND(TEACHING_ASSIGNED)) {
         grant_page(access, ROLE(SUBJECT_TEACHER), fact->post.of, fact->post.from_day, to_day);
-    } else if (is_near(access, fact->post.from_day, to_day)) {
+    } else if (people_post_is_near(fact->post.from_day, to_day, access->today)) {
         Zhurnal__V1__Grant *grant =
             add_grant(access, ROLE(CLASS_TEACHER), fact->post.from_day, to_day);
         if (grant != NULL) {
@@ -345,6 +328,12 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person)
 {
     return read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person ||
         read_rights_to_person(access, READ_RIGHTS_DIARY, person);
+}
+
+bool read_rights_to_work_letters(const struct read_rights *access)
+{
+    return access->role != ROLE(GUARDIAN) && access->role != ROLE(PUPIL) &&
+        (access->reads_all || people_is_at_work(access->facts, access->person, access->today));
 }
 
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id)

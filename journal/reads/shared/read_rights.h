@@ -69,5 +69,7 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person);
 /* Whether the actor holds one of these roles (1 << role) for the whole school, or for this class;
  * class_id 0: the report is about more than a class. */
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id);
+/* Whether the actor reads what he has written or got as a member of the staff. */
+bool read_rights_to_work_letters(const struct read_rights *access);
 
 #endif
