@@ -4,6 +4,7 @@
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/leaf.h"
+#include "proto/proof/checkpoint.h"
 #include "proto/proof/tree_leaf.h"
 
 #include <assert.h>
@@ -265,6 +266,33 @@ int verifier_end(struct verifier *verifier, struct error *err)
     status = status == STATUS_OK ? txn.status : status;
     txn_abort(&txn);
     memcpy(verifier->digest, state.digest, SHA256_SIZE);
+    return error_set(err, status, "%s", status_text(status));
+}
+
+int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err)
+{
+    static const uint8_t first[sizeof(uint64_t)];
+    struct journal *journal = &verifier->journal;
+    struct txn txn;
+    struct checked_walk walk;
+    struct bytes key;
+    struct bytes value;
+    int status = STATUS_OK;
+    txn_begin_read(&txn, &journal->views.env);
+    const uint64_t epoch = journal_progress(&txn, journal).epoch;
+    checked_walk_open(&walk, &txn, journal->schools.table, bytes_of(first, sizeof first), 0);
+    while (status == STATUS_OK && checked_walk_next(&walk, &key, &value)) {
+        struct school_row row = {.school = get_u64_be(key.data)};
+        schools_read(&txn, journal->schools.table, &row);
+        struct tree tree = {&txn, journal->tree, row.school, &row.tree};
+        const struct merkle_tree merkle = tree_merkle(&tree);
+        struct checkpoint made = {.school = row.school, .epoch = epoch, .size = row.tree.size};
+        status = merkle_root(&merkle, made.root);
+        status = status == STATUS_OK ? buffer_append(list, &made, sizeof made) : status;
+    }
+    checked_walk_close(&walk);
+    status = status == STATUS_OK ? txn.status : status;
+    txn_abort(&txn);
     return error_set(err, status, "%s", status_text(status));
 }
 

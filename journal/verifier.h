@@ -69,6 +69,9 @@ int verifier_list_files(struct verifier *verifier, struct stored_files *files, s
 /* Ends the first copy. Fails as verifier_take() does. */
 int verifier_end(struct verifier *verifier, struct error *err);
 
+/* Appends a struct checkpoint for each school, without its cluster. Only after verifier_end(). */
+int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err);
+
 /* Compares a record of another copy, up to the last index that was taken. said as above. */
 int verifier_compare(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);

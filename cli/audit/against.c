@@ -25,19 +25,34 @@ static struct against_school *find_school(const struct against *against, uint64_
     return NULL;
 }
 
+static void follow_school(struct against *against, uint64_t school)
+{
+    if (find_school(against, school) == NULL) {
+        against->schools[against->school_count++].school = school;
+    }
+}
+
 int against_open(struct against *against, const struct evidence_list *evidence, uint32_t group)
 {
+    size_t most = evidence->count;
+    for (size_t i = 0; i < evidence->count; i++) {
+        most += evidence_checkpoints(&evidence->pieces[i].report.checkpoints).count;
+    }
     *against = (struct against){.group = group,
         .results = calloc(evidence->count + 1, sizeof *against->results),
-        .schools = calloc(evidence->count + 1, sizeof *against->schools)};
+        .schools = calloc(most + 1, sizeof *against->schools)};
     if (against->results == NULL || against->schools == NULL) {
         return STATUS_NO_MEMORY;
     }
     for (size_t i = 0; i < evidence->count; i++) {
         const struct evidence *piece = &evidence->pieces[i];
         against->results[against->count++].evidence = piece;
-        if (piece->kind != EVIDENCE_REPORT && !find_school(against, piece->checkpoint.school)) {
-            against->schools[against->school_count++].school = piece->checkpoint.school;
+        if (piece->kind != EVIDENCE_REPORT) {
+            follow_school(against, piece->checkpoint.school);
+        }
+        const struct evidence_checkpoints trees = evidence_checkpoints(&piece->report.checkpoints);
+        for (size_t k = 0; k < trees.count; k++) {
+            follow_school(against, trees.at[k].school);
         }
     }
     return STATUS_OK;
@@ -104,8 +119,35 @@ static void note_time(struct against *against, const struct record *record)
     }
 }
 
-static void extend_digest(
-    struct against *against, const struct record *record, const uint8_t of_verdict[SHA256_SIZE])
+static bool has_tree_of(const struct evidence_report *report, const struct against_school *school)
+{
+    const struct evidence_checkpoints trees = evidence_checkpoints(&report->checkpoints);
+    bool found = false;
+    for (size_t i = 0; school != NULL && i < trees.count && !found; i++) {
+        found = trees.at[i].school == school->school;
+    }
+    return found;
+}
+
+/* The log has just been read up to the report's last record. */
+static void compare_report(const struct against *against, struct against_result *result)
+{
+    const struct evidence_report *report = &result->evidence->report;
+    const struct evidence_checkpoints trees = evidence_checkpoints(&report->checkpoints);
+    result->differs = memcmp(report->digest, against->digest, SHA256_SIZE) != 0;
+    for (size_t i = 0; i < trees.count && !result->differs; i++) {
+        const struct against_school *school = find_school(against, trees.at[i].school);
+        uint8_t root[SHA256_SIZE];
+        assert(school != NULL);
+        merkle_stream_root(&school->tree, root);
+        result->differs = memcmp(root, trees.at[i].root, SHA256_SIZE) != 0;
+        result->other_tree = result->differs ? &trees.at[i] : NULL;
+    }
+}
+
+/* `school` has the record in its tree already. It is NULL if no evidence is about it. */
+static void extend_digest(struct against *against, const struct record *record,
+    const uint8_t of_verdict[SHA256_SIZE], const struct against_school *school)
 {
     uint8_t leaf[SHA256_SIZE];
     leaf_hash(against->group, record, of_verdict, leaf);
@@ -115,9 +157,9 @@ static void extend_digest(
         struct against_result *result = &against->results[i];
         const struct evidence *piece = result->evidence;
         result->unvouched += piece->kind == EVIDENCE_REPORT && record->kind == RECORD_ERASED &&
-            record->index <= piece->report.records;
+            record->index <= piece->report.records && !has_tree_of(&piece->report, school);
         if (piece->kind == EVIDENCE_REPORT && piece->report.records == record->index) {
-            result->differs = memcmp(piece->report.digest, against->digest, SHA256_SIZE) != 0;
+            compare_report(against, result);
         }
     }
 }
@@ -202,16 +244,18 @@ int against_take(
     uint8_t of_verdict[SHA256_SIZE];
     if (!record_is_entry(record->kind)) {
         sha256_of(bytes_of("", 0), of_verdict);
-        extend_digest(against, record, of_verdict);
+        extend_digest(against, record, of_verdict, NULL);
         return record->kind == RECORD_MEMBERSHIP ? take_membership(against, record) : STATUS_OK;
     }
     verdict_hash(verdict, of_verdict);
-    extend_digest(against, record, of_verdict);
     note_time(against, record);
     /* An entry that does not decode is in no tree. */
     struct against_school *school =
         verdict->school_index != 0 ? find_school(against, verdict->school) : NULL;
-    return school != NULL ? take_entry(against, school, record, verdict, of_verdict) : STATUS_OK;
+    const int status =
+        school != NULL ? take_entry(against, school, record, verdict, of_verdict) : STATUS_OK;
+    extend_digest(against, record, of_verdict, school);
+    return status;
 }
 
 int against_know_recoveries(
@@ -263,7 +307,9 @@ static void judge(const struct against *against, struct against_result *result)
         const struct proof_history shown = evidence_history(&school->recoveries);
         result->limit = evidence_limit(piece, &shown, against->first_epoch);
     }
-    if (result->differs) {
+    if (result->other_tree != NULL) {
+        result->word = WITNESS_CHANGED; /* After a recovery the digest would differ too. */
+    } else if (result->differs) {
         /* Without leaves the difference may be anywhere, also in the last entry. */
         const uint64_t at = result->school_index != 0 ? result->school_index : covered;
         result->word = at <= result->limit ? WITNESS_CHANGED : WITNESS_LOST;

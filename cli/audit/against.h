@@ -20,8 +20,11 @@ struct against_result {
     uint64_t size;  /* Of a report the records of the log, otherwise the entries of the school. */
     uint64_t limit; /* So many of them no later recovery has touched, or COMPARISON_NO_LIMIT. */
     bool differs;   /* Otherwise the log is the same as far as it goes. */
-    /* So many records of a report have erased parts. Its digest says nothing about them. */
+    /* So many records of a report have erased parts, and it has no checkpoint of their school. Its
+     * digest says nothing about them. */
     uint64_t unvouched;
+    /* A report's digest fits, but this one of its checkpoints does not. NULL: there is none. */
+    const struct checkpoint *other_tree;
     /* The first entry that differs, if the evidence has leaves. Otherwise they are 0. */
     uint64_t school_index, index;
     bool is_entry_intact; /* The entry of a receipt has its bytes, but another past. */

@@ -74,6 +74,10 @@ static void say_difference(const struct against *against, const struct against_r
     }
     if (result->school_index != 0) {
         say_entry(result, start);
+    } else if (result->other_tree != NULL) {
+        say("%s: the first %" PRIu64 " entries of school %" PRIu64 " are not those of %s", start,
+            result->other_tree->size, result->other_tree->school, kept);
+        return;
     } else if (!result->differs) {
         say("%s: the log has %" PRIu64 " %s, and %s has %" PRIu64, start, result->size, what, kept,
             covered_by(piece));

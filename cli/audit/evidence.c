@@ -14,6 +14,7 @@
 static void free_piece(struct evidence *piece)
 {
     buffer_deinit(&piece->note);
+    buffer_deinit(&piece->report.checkpoints);
     buffer_deinit(&piece->leaves);
     buffer_deinit(&piece->recoveries);
 }

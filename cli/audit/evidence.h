@@ -22,7 +22,23 @@ struct evidence_report {
     uint64_t recoveries;
     int64_t made_s; /* Since 1970 UTC. 0: the report does not say it, nor its recoveries. */
     uint8_t digest[SHA256_SIZE];
+    /* The schools' trees at its last record, which also vouch for entries with erased texts.
+     * Reports up to release 0.2.0 have none. */
+    struct buffer checkpoints;
 };
+
+/* In the text of a report this word and their number stand before the checkpoints. */
+#define EVIDENCE_CHECKPOINTS_WORD "(checkpoints:"
+
+struct evidence_checkpoints {
+    const struct checkpoint *at;
+    size_t count;
+};
+static inline struct evidence_checkpoints evidence_checkpoints(const struct buffer *list)
+{
+    return (struct evidence_checkpoints){
+        (const void *)list->bytes, list->size / sizeof(struct checkpoint)};
+}
 
 struct evidence {
     enum evidence_kind kind;

@@ -284,6 +284,40 @@ static int take_report_word(
     return STATUS_OK;
 }
 
+/* Adds it to the report that was read last. */
+static int add_to_report(const struct parser *p, const struct checkpoint *checkpoint)
+{
+    struct evidence *last = &p->list->pieces[p->list->count - 1];
+    return buffer_append(&last->report.checkpoints, checkpoint, sizeof *checkpoint) == STATUS_OK
+        ? STATUS_OK
+        : no_memory(p);
+}
+
+/* `at` stands before their number. If other text interrupts them, such as the heading of a page,
+ * the later ones become pieces of their own. */
+static int take_report_checkpoints(const struct parser *p, const char **at)
+{
+    char word[WORD_SIZE];
+    uint64_t left = 0;
+    const struct evidence *last = p->list->count > 0 ? &p->list->pieces[p->list->count - 1] : NULL;
+    if (!take_word(at, word) || !number_of(word, &left) || last == NULL ||
+        last->kind != EVIDENCE_REPORT || last->file != p->name ||
+        last->report.checkpoints.size > 0) {
+        return STATUS_OK;
+    }
+    int status = STATUS_OK;
+    for (const char *after = *at;
+         status == STATUS_OK && left > 0 && take_word(&after, word) && origin_in(word) == word;
+         left--) {
+        struct evidence piece = {0};
+        status = take_note(p, &after, word, &piece);
+        status = status == STATUS_OK ? add_to_report(p, &piece.checkpoint) : status;
+        buffer_deinit(&piece.note);
+        *at = after;
+    }
+    return status;
+}
+
 static int parse_words(const struct parser *p, const char *text)
 {
     char word[WORD_SIZE];
@@ -293,6 +327,9 @@ static int parse_words(const struct parser *p, const char *text)
         const char *origin = origin_in(word);
         if (strstr(word, RECEIPT_FIRST_LINE) != NULL) {
             status = take_receipt(p, &at);
+        } else if (strcmp(word, EVIDENCE_CHECKPOINTS_WORD) == 0) {
+            status = check_report_ended(p, &report);
+            status = status == STATUS_OK ? take_report_checkpoints(p, &at) : status;
         } else if (origin != NULL) {
             report = (struct report_reader){0}; /* The report of one school ends so. */
             status = take_checkpoint(p, &at, origin);
@@ -322,7 +359,16 @@ static int take_json_report(const struct parser *p, json_t *object)
     piece.report.records = (uint64_t)records;
     piece.report.recoveries = (uint64_t)recoveries;
     piece.report.made_s = made_s;
-    return evidence_add(p->list, &piece, p->err);
+    int status = evidence_add(p->list, &piece, p->err);
+    const json_t *checkpoints = json_object_get(object, "checkpoints");
+    for (size_t i = 0; status == STATUS_OK && i < json_array_size(checkpoints); i++) {
+        const char *text = json_string_value(json_array_get(checkpoints, i));
+        struct checkpoint checkpoint;
+        status = text != NULL && checkpoint_parse_text(bytes_of(text, strlen(text)), &checkpoint)
+            ? add_to_report(p, &checkpoint)
+            : damaged_report(p, "one of its \"checkpoints\" is none");
+    }
+    return status;
 }
 
 static int take_json(const struct parser *p, json_t *object)

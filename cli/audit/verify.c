@@ -236,8 +236,15 @@ static int report(const struct context *context)
     memcpy(made.cluster, verify.copies[0].cluster, UUID_SIZE);
     const bool is_same = against_end(&verify.against) == WITNESS_SAME;
     against_show_differences(&verify.against, &verify.keys);
-    int status = is_same ? verify_report_write(&made, context->json, stdout)
+    struct error err;
+    int status = verifier_list_checkpoints(&verify.verifier, &made.checkpoints, &err);
+    if (status != STATUS_OK) {
+        say("%s", err.text);
+    } else {
+        status = is_same ? verify_report_write(&made, context->json, stdout)
                          : verify_report_write_failure(&made, context->json, stdout);
+    }
+    buffer_deinit(&made.checkpoints);
     return is_same && status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 

@@ -94,6 +94,24 @@ static void write_erased(const struct verify_report *report, FILE *out)
     }
 }
 
+static char *text_of_checkpoint(
+    const struct verify_report *report, size_t i, char text[CHECKPOINT_TEXT_SIZE])
+{
+    struct checkpoint checkpoint = evidence_checkpoints(&report->checkpoints).at[i];
+    memcpy(checkpoint.cluster, report->cluster, UUID_SIZE);
+    return checkpoint_text(&checkpoint, text);
+}
+
+static void write_checkpoints(const struct verify_report *report, FILE *out)
+{
+    char text[CHECKPOINT_TEXT_SIZE];
+    const size_t count = evidence_checkpoints(&report->checkpoints).count;
+    (void)fprintf(out, "\nКонтрольные точки школ " EVIDENCE_CHECKPOINTS_WORD " %zu)\n\n", count);
+    for (size_t i = 0; i < count; i++) {
+        (void)fputs(text_of_checkpoint(report, i, text), out);
+    }
+}
+
 static void write_log_text(const struct verify_report *report, FILE *out)
 {
     const struct verifier_counts *counts = report->counts;
@@ -115,6 +133,7 @@ static void write_log_text(const struct verify_report *report, FILE *out)
     write_erased(report, out);
     write_against(report, out);
     put(out, "Расхождений", "нет");
+    write_checkpoints(report, out);
 }
 
 static void write_school_text(const struct verify_report *report, FILE *out)
@@ -136,6 +155,19 @@ static void write_school_text(const struct verify_report *report, FILE *out)
 
 /* ---- JSON ---- */
 
+static json_t *checkpoints_json(const struct verify_report *report)
+{
+    char text[CHECKPOINT_TEXT_SIZE];
+    json_t *all = json_array();
+    for (size_t i = 0; i < evidence_checkpoints(&report->checkpoints).count; i++) {
+        if (json_array_append_new(all, json_string(text_of_checkpoint(report, i, text))) != 0) {
+            json_decref(all);
+            return NULL;
+        }
+    }
+    return all;
+}
+
 static json_t *log_json(const struct verify_report *report)
 {
     const struct verifier_counts *counts = report->counts;
@@ -148,7 +180,7 @@ static json_t *log_json(const struct verify_report *report)
             json_pack("{so sI}", "node", json_out_node(report->copies[i].node), "last",
                 (json_int_t)report->copies[i].last));
     }
-    return json_pack("{ss so sI so sI sI sI sI sI sI sI sI sI sI sI ss}", "cluster",
+    return json_pack("{ss so sI so sI sI sI sI sI sI sI sI sI sI sI ss so}", "cluster",
         hex_encode(report->cluster, UUID_SIZE, cluster), "by", json_out_text(report->by),
         "verified_at_s", (json_int_t)report->now_s, "nodes", nodes, "records",
         (json_int_t)counts->records, "accepted", (json_int_t)counts->accepted, "refused",
@@ -156,7 +188,8 @@ static json_t *log_json(const struct verify_report *report)
         (json_int_t)counts->events, "corrections", (json_int_t)counts->corrections, "voids",
         (json_int_t)counts->voids, "late", (json_int_t)counts->late, "extended",
         (json_int_t)counts->extended, "recoveries", (json_int_t)counts->recoveries, "clock_resets",
-        (json_int_t)counts->clock_resets, "digest", digest);
+        (json_int_t)counts->clock_resets, "digest", digest, "checkpoints",
+        checkpoints_json(report));
 }
 
 static json_t *school_json(const struct verify_report *report)

@@ -15,8 +15,9 @@
 
 struct verify_report {
     const struct verifier_counts *counts;
-    /* A report of the whole log has these three. All copies are equal. */
+    /* A report of the whole log has these four. All copies are equal. */
     const uint8_t *digest;
+    struct buffer checkpoints; /* Of verifier_list_checkpoints(). */
     const struct verify_copy *copies;
     size_t copy_count;
     /* A report of one school has these two: what each node has signed, and the largest of them. */

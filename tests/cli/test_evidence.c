@@ -283,6 +283,26 @@ static void expect_refusal(struct file file, const char *words)
     evidence_free(&list);
 }
 
+static void a_report_takes_only_its_own_checkpoints(void **state)
+{
+    static const char heading[] = "\nКонтрольные точки школ (checkpoints: 2)\n\n";
+    struct file file = file_of(REPORT);
+    struct evidence_list list = {0};
+    struct error err = {0};
+    (void)state;
+    add(&file, heading, strlen(heading));
+    for (int i = 0; i < 3; i++) {
+        add(&file, checkpoint, (size_t)(strstr(checkpoint, "\n\n") + 1 - checkpoint));
+    }
+    assert_int_equal(evidence_parse(&list, "kept", bytes_of(file.bytes, file.size), &err), 0);
+    assert_int_equal(list.count, 2);
+    assert_int_equal(evidence_checkpoints(&list.pieces[0].report.checkpoints).count, 2);
+    assert_int_equal(list.pieces[1].kind, EVIDENCE_CHECKPOINT);
+    evidence_free(&list);
+    expect_refusal(replaced(file.bytes, "6e54", "6e5"), "must have 64");
+    expect_refusal(replaced(JSON, "\"late\":77", "\"checkpoints\":[7]"), "is none");
+}
+
 static void a_wrong_file_gets_its_cause(void **state)
 {
     struct file second_is_cut = file_of(REPORT);
@@ -335,6 +355,7 @@ int main(void)
         cmocka_unit_test(each_kind_is_read_in_each_form),
         cmocka_unit_test(one_file_may_hold_several),
         cmocka_unit_test(three_typed_lines_are_enough),
+        cmocka_unit_test(a_report_takes_only_its_own_checkpoints),
         cmocka_unit_test(a_wrong_file_gets_its_cause),
         cmocka_unit_test(any_bytes_are_safe),
     };

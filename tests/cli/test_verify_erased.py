@@ -125,9 +125,13 @@ def erase(story, blocked):
     story.count.expect(
         "an erased record comes as a command, unless its kind is named", kinds == [COMMAND, ERASED, COMMAND], kinds
     )
-    story.expect_honest(
-        "one node has scrubbed", "Уничтожено текстов  1 (записей 1)", "кроме записей без части текстов (1)"
-    )
+    story.expect_honest("one node has scrubbed", "Уничтожено текстов  1 (записей 1)")
+    short = story.here / "short.txt"
+    short.write_text(story.report.read_text(encoding="utf-8").split("zhurnal/")[0], encoding="utf-8")
+    story.expect("a report without checkpoints does not vouch for that entry", story.ctl("verify", "--against", short),
+                 0, "кроме записей без части текстов (1)")
+    story.count.expect("one with them does", "кроме" not in output(story.ctl("verify", "--against", story.report)))
+    (story.here / "report.json").write_text(output(story.ctl("-o", "json", "verify")), encoding="utf-8")
     again = story.here / "again.txt"
     again.write_text(output(story.ctl("verify", "--against", story.report)), encoding="utf-8")
     story.expect("the report of that is evidence too", story.ctl("verify", "--against", again), 0)
@@ -166,6 +170,9 @@ def forgeries(story, backup):
         f"index {story.gone}: the copies of the log differ",
     )
     story.expect("and from its receipt", run("verify", "--data", changed, "--against", story.receipt), 1, ": changed")
+    for report in (story.report, story.here / "report.json"):
+        story.expect(f"and from {report.name}", run("verify", "--data", changed, "--against", report), 1, ": changed",
+                     f"entries of school {SCHOOL} are not those")
 
     assert forge("text", story.stays, "--data", last.data) == story.stays
     story.expect("a text that was removed from a stopped node is named", run("verify", "--data", last.data), 1, named)
