@@ -1,10 +1,11 @@
 /* The school years: those of the file, those of the journal, or one that the file implies. */
 #include "documents/import/steps.h"
+#include "proto/words/school_year.h"
 
 #include <inttypes.h>
 
 enum { DAYS_OF_YEAR = 10000, JULY = 701, JUNE = 601, FIRST_DAY = 901, LAST_DAY = 531 };
-enum { WEEK_SHORT = 5, WEEK_LONG = 6, YEAR_DAYS_MAX = 732 };
+enum { WEEK_SHORT = 5, WEEK_LONG = 6 };
 
 static const char *described(struct lists *l, const Zhurnal__V1__SchoolYearOpened *year)
 {
@@ -103,6 +104,14 @@ static const held_fact *held_of_row(
     return held;
 }
 
+/* An older feature level took longer years, and the export of such a school must load again. */
+static bool is_held(struct lists *l, const Zhurnal__V1__SchoolYearOpened *opened)
+{
+    const held_fact *held = held_with_days(l, opened->first_day, opened->last_day, 0);
+    return held != NULL && held_event(held)->school_year_opened->first_day == opened->first_day &&
+        held_event(held)->school_year_opened->last_day == opened->last_day;
+}
+
 static bool read_days(
     struct lists *l, const struct roster_row *row, Zhurnal__V1__SchoolYearOpened *opened)
 {
@@ -116,8 +125,8 @@ static bool read_days(
     }
     const char *fault = opened->last_day < opened->first_day
         ? SAY(l, "endDate is before startDate", "Конец раньше начала")
-        : opened->last_day > holdings_day_after(opened->first_day, YEAR_DAYS_MAX)
-        ? SAY(l, "a school year is not longer than two years", "Учебный год длиннее двух лет")
+        : !school_year_fits(opened->first_day, opened->last_day) && !is_held(l, opened)
+        ? SAY(l, "a school year has at most 500 days", "Учебный год длиннее 500 дней")
         : opened->week_days < WEEK_SHORT
         ? SAY(l, "weekDays is 5 or 6", "В неделе 5 или 6 учебных дней")
         : NULL;
@@ -201,7 +210,7 @@ static bool days_of_period(
         return false;
     }
     *last = l->roster->is_oneroster ? holdings_day_after(*last, -1) : *last;
-    return *first <= *last && *last <= holdings_day_after(*first, YEAR_DAYS_MAX);
+    return *first <= *last && school_year_fits(*first, *last);
 }
 
 /* The year reaches over all periods that begin between one July and the next. */

@@ -7,6 +7,7 @@
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
+#include "proto/words/school_year.h"
 
 enum {
     OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
@@ -192,6 +193,10 @@ static bool rule_school_year_opened(struct judgement *j)
                 (opened->week_days == 5 || opened->week_days == 6)) ||
         !known_days(j, opened->first_day, opened->last_day)) {
         return false;
+    }
+    if (j->level >= LEVEL_OF_SECOND_YEAR &&
+        !school_year_fits(opened->first_day, opened->last_day)) {
+        return judge_refuse(j, RULE_YEAR_TOO_LONG);
     }
     const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {

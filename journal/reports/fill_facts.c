@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 enum { NO_END = 99991231 }; /* How the tables write a last day that is open. */
+enum { MONTH_AND_DAY = 10000, NEW_YEAR = 101 };
 
 /* One table while it is filled. Functions that return bool return false where there is no memory;
  * the failures of SQLite stay in the fill. */
@@ -151,6 +152,24 @@ static bool add_other_days(struct filling *f, struct schedule *schedule, struct 
     return ok;
 }
 
+/* Older feature levels took school years of centuries. Beyond its first three calendar years, one
+ * is planned only for those in which the school has entries, and for their neighbours. replan.sql
+ * adds the next one in time. Returns the first day to plan from `day` on, or UINT32_MAX. */
+static uint32_t skip_unused_years(struct filling *f, uint32_t first_day, uint32_t day)
+{
+    char sql[160];
+    const uint32_t year = day / MONTH_AND_DAY;
+    if (year <= first_day / MONTH_AND_DAY + 2 ||
+        (day % MONTH_AND_DAY != NEW_YEAR && day != f->from_day)) {
+        return day;
+    }
+    snprintf(sql, sizeof sql,
+        "SELECT min(recorded) / 10000000000 FROM entry WHERE recorded >= %" PRIu32 " * 10000000000",
+        year - 1);
+    const uint32_t used = (uint32_t)fill_ask_once(f->fill, sql);
+    return used == 0 ? UINT32_MAX : used - 1 > year ? (used - 1) * MONTH_AND_DAY + NEW_YEAR : day;
+}
+
 static bool add_planned(struct filling *f, uint64_t page)
 {
     struct schedule schedule = {
@@ -162,7 +181,11 @@ static bool add_planned(struct filling *f, uint64_t page)
     bool ok = true;
     for (uint32_t day = days.from > f->from_day ? days.from : f->from_day; ok && day <= days.to;
          day = pages_day_beside(day, 1)) {
-        ok = add_day(f, &schedule, day);
+        day = skip_unused_years(f, days.from, day);
+        ok = day > days.to || add_day(f, &schedule, day);
+        if (day >= days.to || f->fill->status != STATUS_OK) {
+            break;
+        }
     }
     return ok && add_other_days(f, &schedule, days);
 }

@@ -37,6 +37,14 @@ const {open, flaws, run, needs, PASSWORD, PHONE} = require('./lib.js');
 			}
 		],
 		[
+			'a year with a mistyped century is not sent',
+			async () => {
+				await head.locator('.now .dayfield').last().fill('31.05.2327');
+				await head.click('text=Открыть год');
+				await head.waitForSelector('.now [role=alert] >> text=Проверьте год в датах');
+			}
+		],
+		[
 			'the year is opened, with trimesters and the public holidays',
 			async () => {
 				await head.selectOption('.now select >> nth=0', {label: 'триместры'});

@@ -33,19 +33,20 @@ async function look(p, name) {
 	assert.deepEqual(await flaws(p), [], name);
 	if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}-${p.viewportSize()?.width}.png`});
 }
+const LAST_MONTH = +new Date(Date.now() - 30 * 86400e3).toISOString().slice(0, 10).replaceAll('-', '');
 let lessons = 0;
 /** The teacher records a lesson through the page's own queue. @param {Page} p */
 const recordLesson = p =>
-	p.evaluate(async number => {
+	p.evaluate(async ([number, day]) => {
 		const app = /** @type {HTMLScriptElement} */ (document.querySelector('script[type=module]'));
 		const store = await import(new URL('lib/store.js', app.src).href);
 		const lessonHeld = {lesson: String(900 + number), page: '3', slot: number, topic: 'Дроби'};
-		store.append({role: 'ROLE_SUBJECT_TEACHER', what: 'Урок', events: [{day: 20200902, lessonHeld}]});
+		store.append({role: 'ROLE_SUBJECT_TEACHER', what: 'Урок', events: [{day, lessonHeld}]});
 		await store.entries().at(-1).kept;
-	}, ++lessons);
+	}, [++lessons, LAST_MONTH]);
 /** @param {Page} p */
 async function recordedLessons(p) {
-	const data = {page: '3', fromDay: 20200902, toDay: 20200902};
+	const data = {page: '3', fromDay: LAST_MONTH, toDay: LAST_MONTH};
 	return (await (await p.request.post(`${address}s/77/api/JournalService/GetPage`, {data})).json()).lessons.length;
 }
 /** @param {Page} p */

@@ -6,7 +6,7 @@ import sys
 import tempfile
 
 from little_school import SKIPPED, has_browser, here
-from alone import FIRST_DAY, PUPIL, append
+from alone import YEAR_BEGINS, PUPIL, append
 from cluster import await_leader, found
 from restores import restore, save
 from test_portal import GUARDIAN, Portal, register_guardian
@@ -15,7 +15,7 @@ from test_portal import GUARDIAN, Portal, register_guardian
 def mark(node, number):
     request = node.mark(number)
     for event in request.draft.events:
-        event.day = FIRST_DAY
+        event.day = YEAR_BEGINS
     append(node.channel("frontend"), request)
 
 
@@ -26,7 +26,7 @@ def browse(node, portal, directory):
              "restore": lambda: restore(node, directory / "backup")}
     output = directory / "output"
     output.write_text(f"http://127.0.0.1:{portal.port}/\n  parent  {portal.code(GUARDIAN, 'parent')}\n", encoding="utf-8")
-    with subprocess.Popen(["node", here / "restore.js", output, str(PUPIL), str(FIRST_DAY)], stdin=subprocess.PIPE,
+    with subprocess.Popen(["node", here / "restore.js", output, str(PUPIL), str(YEAR_BEGINS)], stdin=subprocess.PIPE,
                           stdout=subprocess.PIPE, text=True) as browser:
         for line in browser.stdout:
             if line.startswith("do "):

@@ -12,7 +12,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, YEAR  # noqa: E402
-from alone import Count, Node, append, entry_pb2, lesson_pb2, school_pb2  # noqa: E402
+from alone import YEAR_BEGINS, YEAR_ENDS, Count, Node, append, entry_pb2, lesson_pb2, school_pb2  # noqa: E402
 
 TODAY = datetime.date.today()
 MONDAY = int((TODAY + datetime.timedelta(days=14 - TODAY.weekday())).strftime("%Y%m%d"))  # Only days to come can be cancelled.
@@ -22,7 +22,7 @@ def define_year(node):
     request = node.request(HEAD, school_pb2.ROLE_HEAD)
     period = request.draft.events.add(day=FIRST_DAY).period_defined
     period.period, period.year, period.period_kind, period.number = 7, YEAR, school_pb2.PERIOD_KIND_YEAR, 1
-    period.first_day, period.last_day = FIRST_DAY, 20991231
+    period.first_day, period.last_day = YEAR_BEGINS, YEAR_ENDS
     append(node.channel("frontend"), request)
 
 

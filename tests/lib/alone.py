@@ -50,9 +50,17 @@ STATUS = "/zhurnal.v1.ClusterService/Status"
 HEAD, DEPUTY, SECRETARY, TEACHER, PUPIL, SECOND_PUPIL = 5, 6, 8, 7, 9, 10
 YEAR, CLASS, SUBJECT, PAGE_ID = 20, 21, 22, 3
 LESSONS_A_DAY = 8
-FIRST_DAY = 20200901
+DAYS_BACK = 365
+FIRST_DAY = 20200901  # Of roles and enrolments. The school year lies around today.
 lessons = itertools.count()
 BEGAN = datetime.datetime.now(datetime.timezone.utc)  # Read once: at midnight two lessons would get one place.
+
+
+def day_in(days):
+    return int((BEGAN + datetime.timedelta(days=days)).strftime("%Y%m%d"))
+
+
+YEAR_BEGINS, YEAR_ENDS = day_in(-DAYS_BACK - 10), day_in(120)
 
 
 class Node:
@@ -145,7 +153,7 @@ class Node:
     def classes(self):
         request = self.request(DEPUTY, school_pb2.ROLE_DEPUTY)
         year = request.draft.events.add(day=FIRST_DAY).school_year_opened
-        year.year, year.first_day, year.last_day, year.week_days = YEAR, FIRST_DAY, 20991231, 6
+        year.year, year.first_day, year.last_day, year.week_days = YEAR, YEAR_BEGINS, YEAR_ENDS, 6
         formed = request.draft.events.add(day=FIRST_DAY).class_formed
         formed.class_id, formed.year, formed.grade, formed.letter = CLASS, YEAR, 5, "А"
         subject = request.draft.events.add(day=FIRST_DAY).subject_defined
@@ -163,13 +171,13 @@ class Node:
 
     def mark(self, number, entry_id=None, topic=""):
         """Returns an AppendRequest with a new lesson of this topic and one mark. Lessons go back in time from
-        yesterday, because no two may have the same place in the timetable."""
+        yesterday, because no two may have the same place in the timetable. After a year they take later bells."""
         count = next(lessons)
-        days_ago = datetime.timedelta(days=1 + count // LESSONS_A_DAY)
-        day = int((BEGAN - days_ago).strftime("%Y%m%d"))
+        rounds, days_ago = divmod(count // LESSONS_A_DAY, DAYS_BACK)
+        day, slot = day_in(-1 - days_ago), 1 + rounds * LESSONS_A_DAY + count % LESSONS_A_DAY
         request = self.request(TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, entry_id)
         lesson = request.draft.events.add(day=day).lesson_held
-        lesson.lesson, lesson.page, lesson.slot = 1000 + count, PAGE_ID, 1 + count % LESSONS_A_DAY
+        lesson.lesson, lesson.page, lesson.slot = 1000 + count, PAGE_ID, slot
         lesson.topic = topic
         mark = request.draft.events.add(day=day).mark_set
         mark.pupil, mark.lesson, mark.slot = PUPIL, lesson.lesson, 1

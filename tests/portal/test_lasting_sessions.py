@@ -7,7 +7,7 @@ import tempfile
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, Count, entry_pb2  # noqa: E402
+from alone import YEAR_BEGINS, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, Count, entry_pb2  # noqa: E402
 from cluster import agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from partition import Wires  # noqa: E402
 from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, link_parent, signed_again  # noqa: E402
@@ -22,7 +22,7 @@ def restarts(portal):
     before = teacher.api("GET", "session")[1]
     portal.restart()
     lesson = {"draft": {"entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_SUBJECT_TEACHER"}, "events": [
-        {"day": FIRST_DAY + 1, "lessonHeld": {"lesson": "900", "page": str(PAGE_ID), "slot": 1, "topic": "Дроби"}}]}}
+        {"day": YEAR_BEGINS, "lessonHeld": {"lesson": "900", "page": str(PAGE_ID), "slot": 1, "topic": "Дроби"}}]}}
     status, answer = teacher.api("POST", "JournalService/Append", lesson)
     count.expect("after kill -9 the first request is served", status == 200, answer)
     count.expect("it is the same session, with the key for the marks that wait",

@@ -10,7 +10,7 @@ import tempfile
 from google.protobuf import json_format
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, WAIT_S  # noqa: E402
+from alone import YEAR_BEGINS, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, WAIT_S  # noqa: E402
 from alone import Count, Node, append, entry_pb2, school_pb2  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
@@ -38,7 +38,7 @@ def record(node, person, role, *events, personal=()):
     """Returns the reference to the first event."""
     request = node.request(person, getattr(school_pb2, f"ROLE_{role}"))
     for event in events:
-        json_format.ParseDict({"day": FIRST_DAY, **event}, request.draft.events.add())
+        json_format.ParseDict({"day": YEAR_BEGINS, **event}, request.draft.events.add())
     for subject, text in personal:
         request.personal.add(subject=subject, basis=entry_pb2.BASIS_LAW, text=text)
     append(node.channel("frontend"), request)

@@ -11,7 +11,7 @@ import uuid
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import APPEND, FIRST_DAY, TEACHER, WAIT_S, Count, append, call  # noqa: E402
+from alone import APPEND, YEAR_BEGINS, TEACHER, WAIT_S, Count, append, call  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
@@ -134,7 +134,7 @@ def unknown_outcomes(node, mail, here):
         unsure.fail(Code.INTERNAL, Code.PERMISSION_DENIED)
         status, answer = teacher.call("JournalService/Append", draft={
             "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_SUBJECT_TEACHER"},
-            "events": [{"day": FIRST_DAY, "lessonHeld": {"lesson": "99", "page": "3", "slot": 1}}]})
+            "events": [{"day": YEAR_BEGINS, "lessonHeld": {"lesson": "99", "page": "3", "slot": 1}}]})
         count.expect("an entry that one node may have recorded is not refused by the next",
                      (status, answer["code"]) == (503, 14) and "Неизвестно" in answer["ru"], answer)
     with Portal(unsure, here, settings(here / "spool", mail)):

@@ -15,9 +15,14 @@ touched (page) AS MATERIALIZED (
     UNION SELECT o.page FROM group_joined_all j CROSS JOIN opened o USING ("group") WHERE j.id >= :first OR j.gone >= :first
     UNION SELECT o.page FROM moved m CROSS JOIN group_joined_all j USING (pupil) CROSS JOIN opened o USING ("group")
           WHERE max(j.day, o.first_day) >= m.day
-    UNION SELECT o.page FROM moved m CROSS JOIN opened o USING (pupil) WHERE max(o.day, o.first_day) >= m.day)
+    UNION SELECT o.page FROM moved m CROSS JOIN opened o USING (pupil) WHERE max(o.day, o.first_day) >= m.day),
+begun AS (                      -- calendar years that have their first entry: see skip_unused_years() of fill_facts.c
+    SELECT year FROM (SELECT DISTINCT recorded / 10000000000 AS year FROM entry WHERE entry >= :first >> 10)
+    WHERE NOT EXISTS (SELECT 1 FROM entry
+        WHERE recorded BETWEEN year * 10000000000 AND (year + 1) * 10000000000 AND +entry < :first >> 10))
 SELECT min(day) FROM (
     SELECT first_day AS day FROM opened WHERE page IN touched
+    UNION ALL SELECT (year - 1) * 10000 + 101 FROM begun
     UNION ALL SELECT to_day FROM lesson_moved_all WHERE page IN touched -- a lesson may be moved out of its year
     UNION ALL SELECT min(day, to_day) FROM lesson_moved_all WHERE id >= :first OR gone >= :first
     UNION ALL SELECT day FROM lesson_cancelled_all WHERE id >= :first OR gone >= :first

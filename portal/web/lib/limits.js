@@ -5,6 +5,8 @@ import {school} from './me.js';
 
 const DAY = 1440,
 	DAYS_OFF_MAX = 30;
+// As proto/words/school_year.h says. A year of an older feature level may be longer.
+export const YEAR_DAYS_MAX = 500;
 
 // The node has filled in the defaults, and its first policy has no first day.
 const policyOn = day => school.policies.findLast(p => (p.fromDay || 0) <= day)?.policy || {};

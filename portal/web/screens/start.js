@@ -6,6 +6,7 @@ import {call, persons} from '../lib/api.js';
 import {newNumber, record} from '../lib/store.js';
 import {classes as classNames, me, periodsOf, prepare, prepared, refresh, school, schoolDays} from '../lib/me.js';
 import {form as makeForm, press} from '../lib/form.js';
+import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {schoolDay} from './away.js';
 import {bells, hasBells} from './bells.js';
 import {publicHolidays} from './holidays.js';
@@ -271,6 +272,11 @@ export default async function start(root) {
 	}
 	const form = (why, kids, build, go, then = draw) => makeForm({kids: [h('p', why), kids], build, go, then});
 
+	/** @param {number} from @param {number} to */
+	function checkLength(from, to) {
+		if (daysBetween(from, to) >= YEAR_DAYS_MAX)
+			throw Error(`Учебный год не может быть длиннее ${YEAR_DAYS_MAX} дней. Проверьте год в датах.`);
+	}
 	// The one after the last, unless that one has no quarters yet.
 	function year(newest) {
 		const open = !school.periods.length && newest?.lastDay >= today(),
@@ -305,6 +311,7 @@ export default async function start(root) {
 				[first, last] = [at[0][0], at.at(-1)[1]],
 				day = Math.min(first, today()),
 				weekDays = open ? newest.weekDays : +week.value;
+			checkLength(first, last);
 			const period = (periodKind, number, firstDay, lastDay, firstGrade = 0, lastGrade = 0) => ({
 				day,
 				periodDefined: {period: newNumber(), year: id, periodKind, number, firstDay, lastDay, firstGrade, lastGrade}
@@ -350,6 +357,7 @@ export default async function start(root) {
 	}
 	// Holidays, a quarantine of some classes, days of frost: a day each, where there would be lessons.
 	function noLessons(from, to, weekDays, whose = {}) {
+		checkLength(from, to);
 		const days = Array.from({length: daysBetween(from, to) + 1}, (x, i) => addDays(from, i));
 		return days.filter(d => (weekday(d) || 7) <= weekDays).map(day => ({day, calendarDaySet: {noLessons: true, ...whose}}));
 	}

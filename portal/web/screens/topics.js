@@ -2,6 +2,7 @@
 import {button, column, go, h, join, many} from '../lib/ui.js';
 import {addDays, dayInput, dayText, today} from '../lib/dates.js';
 import {call, timetable, whole} from '../lib/api.js';
+import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {gradeOf, me, school} from '../lib/me.js';
 import {record} from '../lib/store.js';
 import {table} from '../lib/table.js';
@@ -38,8 +39,10 @@ const asText = topics =>
 // The lessons that were held, and how many the timetable has until the end of the year.
 async function lessonsOf(page) {
 	const starts = [],
-		{firstDay = 0, lastDay = 0} = school.year || {};
-	for (let day = Math.max(today(), firstDay); day <= lastDay; day = addDays(day, DAYS_AT_ONCE)) starts.push(day);
+		{firstDay = 0, lastDay = 0} = school.year || {},
+		from = Math.max(today(), firstDay),
+		to = Math.min(lastDay, addDays(from, YEAR_DAYS_MAX));
+	for (let day = from; day <= to; day = addDays(day, DAYS_AT_ONCE)) starts.push(day);
 	const [{lessons: held = []}, ...ahead] = await Promise.all([
 		whole('GetPage', {page}),
 		...starts.map(fromDay => timetable({fromDay, toDay: addDays(fromDay, DAYS_AT_ONCE - 1)}))

@@ -6,7 +6,7 @@
 #include <assert.h>
 
 enum { HEAD = 11, SECRETARY, TEACHER, PUPIL, YEAR, CLASS, SUBJECT, PAGE, FIRST_LESSON = 1000 };
-enum { FIRST_DAY = 20000901, LAST_DAY = 20260831, LESSONS_A_DAY = 8 };
+enum { FIRST_DAY = 20250901, LAST_DAY = 20260831, DAYS = 365 };
 
 const int64_t sim_school_begun_ms = 1790000000000; /* In September 2026. */
 
@@ -91,14 +91,13 @@ static void enrol(struct school_draft *draft)
 static void hold_lesson(struct school_draft *draft, uint64_t number, uint32_t mark)
 {
     uint64_t lesson = number - SIM_SCHOOL_SET_UP;
-    draft->day =
-        civil_day_of_number(civil_day_number(LAST_DAY) - (int64_t)(lesson / LESSONS_A_DAY));
-    assert(draft->day >= FIRST_DAY);
+    draft->day = civil_day_of_number(civil_day_number(LAST_DAY) - (int64_t)(lesson % DAYS));
+    assert(lesson / DAYS < UINT8_MAX);
     draft_set_actor(draft, TEACHER, ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER);
     Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
     held->lesson = FIRST_LESSON + lesson;
     held->page = PAGE;
-    held->slot = (uint32_t)(lesson % LESSONS_A_DAY) + 1;
+    held->slot = (uint32_t)(lesson / DAYS) + 1;
     Zhurnal__V1__MarkSet *set = DRAFT_ADD(draft, mark_set, MARK_SET);
     set->pupil = PUPIL;
     set->given_for_case = ZHURNAL__V1__MARK_SET__GIVEN_FOR_LESSON;
