@@ -319,6 +319,54 @@ static void an_index_that_is_not_applied_yet_is_out_of_range(void **state)
         STATUS_OUT_OF_RANGE);
 }
 
+/* Its mark shares the place of `text_part`, and is no number of a part. */
+static void a_correction_of_level_1_has_its_history(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__EventRef ref;
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    rules_add_mark(begin(f), ANNA, 3);
+    struct rules_event first = record(f);
+    struct school_draft *draft = begin(f);
+    Zhurnal__V1__EntryCorrected *corrected = DRAFT_ADD(draft, entry_corrected, ENTRY_CORRECTED);
+    corrected->ref = rules_ref(draft, &first);
+    corrected->value_case = ZHURNAL__V1__ENTRY_CORRECTED__VALUE_MARK;
+    corrected->mark = rules_number(draft, 4);
+    (void)record(f);
+    Zhurnal__V1__GetHistoryRequest request = request_for(&first, &ref);
+    const Zhurnal__V1__GetHistoryResponse *history = views_read_as(f, HEAD, 0, HISTORY, &request);
+    assert_int_equal(history->n_versions, 2);
+    assert_int_equal(history->versions[1]->fact->n_parts, 0);
+}
+
+static void a_large_inspection_has_all_its_texts(void **state)
+{
+    enum { REMARKS = 100 };
+    static uint64_t pages[] = {PAGE};
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__EventRef ref;
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__InspectionRecorded *inspection =
+        DRAFT_ADD(draft, inspection_recorded, INSPECTION_RECORDED);
+    inspection->n_pages = 1;
+    inspection->pages = pages;
+    inspection->remarks = draft_alloc(draft, REMARKS * sizeof(void *));
+    while (inspection->n_remarks < REMARKS) {
+        Zhurnal__V1__Remark *remark = draft_message(draft, &zhurnal__v1__remark__descriptor);
+        remark->remark = LESSON + inspection->n_remarks;
+        remark->page = PAGE;
+        remark->due_day = TUESDAY;
+        remark->text_part = draft_part(draft, TEACHER, ZHURNAL__V1__BASIS__BASIS_LAW, "Нет темы");
+        inspection->remarks[inspection->n_remarks++] = remark;
+    }
+    assert_int_equal(rules_end_at(f, MONDAY, AT(9, 0)), 0);
+    struct rules_event event = rules_event(f, 1);
+    Zhurnal__V1__GetHistoryRequest request = request_for(&event, &ref);
+    const Zhurnal__V1__GetHistoryResponse *history = views_read_as(f, HEAD, 0, HISTORY, &request);
+    assert_int_equal(history->versions[0]->fact->n_parts, REMARKS);
+    assert_string_equal(history->versions[0]->fact->parts[REMARKS - 1], "Нет темы");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -334,6 +382,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_address_is_in_no_history, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_page_is_shown_as_it_stood_at_an_index, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(a_correction_of_level_1_has_its_history,
+            rules_set_up_whole_at_level_1, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_large_inspection_has_all_its_texts, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(the_past_opens_no_page, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_family_reads_no_history_of_other_children, rules_set_up, rules_tear_down),

@@ -1,33 +1,42 @@
 #include "journal/reads/shared/quote.h"
 
+#include "journal/entry/form.h"
 #include "journal/rules/event_table.h"
 #include "proto/codec/wire.h"
 
 #include <string.h>
 
-enum { FIELDS_MAX = 64 }; /* No event has as many fields with parts. */
-
 struct numbers {
-    uint32_t at[FIELDS_MAX];
-    size_t count;
+    struct arena *arena;
+    uint32_t *at;
+    size_t count, room;
     uint32_t largest;
+    bool has_failed;
 };
 
+/* An entry of the first release may name a part that it cannot have. */
 static void add_number(struct numbers *numbers, uint32_t number)
 {
-    if (number != 0 && numbers->count < FIELDS_MAX) {
+    if (number == 0 || number > SUBMISSION_PARTS_MAX || numbers->has_failed) {
+        return;
+    }
+    numbers->at =
+        arena_grow(numbers->arena, numbers->at, numbers->count, sizeof number, &numbers->room);
+    numbers->has_failed = numbers->at == NULL;
+    if (numbers->at != NULL) {
         numbers->at[numbers->count++] = number;
         numbers->largest = number > numbers->largest ? number : numbers->largest;
     }
 }
 
-/* Fields of this name hold the number of a part: the convention of entry.proto. */
-static bool is_part(const ProtobufCFieldDescriptor *field)
+/* The alternatives of a oneof share one place, so only the chosen one may be read. */
+static bool is_part(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
 {
-    static const char suffix[] = "_part";
-    size_t size = strlen(field->name);
-    return field->type == PROTOBUF_C_TYPE_UINT32 && size > sizeof suffix - 1 &&
-        strcmp(field->name + size - (sizeof suffix - 1), suffix) == 0;
+    uint32_t chosen = field->id;
+    if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
+        memcpy(&chosen, (const char *)message + field->quantifier_offset, sizeof chosen);
+    }
+    return chosen == field->id && field->type == PROTOBUF_C_TYPE_UINT32 && form_names_a_part(field);
 }
 
 /* The parts that the message names, and those in its lists, such as the remarks of an inspection.
@@ -37,7 +46,7 @@ static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
         const char *place = (const char *)message + field->offset;
-        if (is_part(field)) {
+        if (is_part(message, field)) {
             uint32_t number;
             memcpy(&number, place, sizeof number);
             add_number(numbers, number);
@@ -54,9 +63,9 @@ static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
     }
 }
 
-static struct numbers numbers_of(const Zhurnal__V1__Event *event)
+static struct numbers numbers_of(const Zhurnal__V1__Event *event, struct arena *arena)
 {
-    struct numbers numbers = {0};
+    struct numbers numbers = {.arena = arena};
     find_in(&event->base, &numbers);
     if (event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET) {
         find_in(&event->school_registered->base, &numbers); /* Whatever kind it is: a union. */
@@ -67,9 +76,9 @@ static struct numbers numbers_of(const Zhurnal__V1__Event *event)
 /* Parts stand at their numbers, so those of other events are empty. */
 static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
 {
-    const struct numbers numbers = numbers_of(quote->event);
+    const struct numbers numbers = numbers_of(quote->event, source->arena);
     quote->parts = arena_alloc(source->arena, (numbers.largest + 1) * sizeof *quote->parts);
-    if (quote->parts == NULL) {
+    if (quote->parts == NULL || numbers.has_failed) {
         return false;
     }
     quote->n_parts = numbers.largest;
