@@ -201,13 +201,25 @@ static const struct wording_field FIELDS[] = {
     FIELD_OF("NoticeRef", "event", LEFT_OUT, TECHNICAL),
 };
 
+/* Fields of one name may have different types, and a refused entry can hold any event. */
+static bool fits_type(enum wording_form form, ProtobufCType type)
+{
+    const bool is_message =
+        form == WORDING_MARK || form == WORDING_NESTED || form == WORDING_REFERENCE;
+    return form == WORDING_LEFT_OUT ||
+        (type != PROTOBUF_C_TYPE_BYTES && is_message == (type == PROTOBUF_C_TYPE_MESSAGE) &&
+            (form == WORDING_STRING) == (type == PROTOBUF_C_TYPE_STRING) &&
+            (form == WORDING_ENUM) == (type == PROTOBUF_C_TYPE_ENUM));
+}
+
 const struct wording_field *wording_of_field(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field)
 {
     for (size_t i = 0; i < COUNT(FIELDS); i++) {
         const struct wording_field *row = &FIELDS[i];
         if (row->name[0] == field->name[0] && strcmp(row->name, field->name) == 0 &&
-            (row->message == NULL || strcmp(row->message, type->short_name) == 0)) {
+            (row->message == NULL || strcmp(row->message, type->short_name) == 0) &&
+            fits_type(row->form, field->type)) {
             return row;
         }
     }

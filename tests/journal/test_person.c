@@ -292,6 +292,17 @@ static void a_guardian_who_teaches_the_child_is_not_named(void **state)
     PERSON_HAS(about(f, ANNA, TEACHER), "MarkSet Математика: 5 (Магомадов, учитель)");
 }
 
+/* A refused entry may hold any event. This one's `reason` is a text, and that of others a number.
+ */
+static void a_refused_event_of_the_cluster_does_no_harm(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct person_entry entry = {
+        GUARDIAN, ZHURNAL__V1__ROLE__ROLE_GUARDIAN, MONDAY, "31:Текст"};
+    assert_int_not_equal(person_try(f, entry, "{'clock_reset': {'time_ms': 5, 'reason': 'x'}}"), 0);
+    PERSON_HAS(about(f, GUARDIAN, 0), "ClockReset");
+}
+
 static void a_guardians_own_export_has_his_contacts_and_no_secret(void **state)
 {
     struct rules_fixture *f = *state;
@@ -455,6 +466,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_is_a_guardians_own_is_not_in_the_childs_export),
         TEST_WITH_FIXTURE(a_guardian_who_teaches_the_child_is_not_named),
         TEST_WITH_FIXTURE(a_guardians_own_export_has_his_contacts_and_no_secret),
+        TEST_WITH_FIXTURE(a_refused_event_of_the_cluster_does_no_harm),
         TEST_WITH_FIXTURE(messages_to_many_come_without_the_others),
         TEST_WITH_FIXTURE(a_letter_that_may_be_about_a_sibling_is_left_out),
         TEST_WITH_FIXTURE(a_teachers_export_counts_what_he_recorded_about_pupils),
