@@ -252,7 +252,8 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
         return;
     }
     head->day = event->day;
-    head->replaces = event->replaces != NULL ? fill_find_row(fill, event->replaces) : 0;
+    head->replaces =
+        event->replaces != NULL && !fill->is_of_level_1 ? fill_find_row(fill, event->replaces) : 0;
     head->correction_reason = event->correction_reason != 0
         ? schema_enum_name(
               &zhurnal__v1__correction_reason__descriptor, (int)event->correction_reason)

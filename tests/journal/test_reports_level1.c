@@ -95,6 +95,23 @@ static void a_correction_becomes_a_row_with_the_new_value(void **state)
     expect(path, "SELECT count(*) FROM attendance_taken", "1");
 }
 
+/* Level 1 accepts Event.replaces, and pages ignore it. */
+static void nothing_is_replaced_at_level_1(void **state)
+{
+    enum { MARK_EVENT = 3 };
+    struct class_fixture *f = *state;
+    uint8_t id[ENTRY_ID_SIZE];
+    const char *path = tmpdir_path(&f->ledger.dir, "reports");
+    record_lesson(f, id);
+    struct school_draft *draft = class_begin(f);
+    Zhurnal__V1__MarkSet *mark = DRAFT_ADD(draft, mark_set, MARK_SET);
+    mark->pupil = EGOROV;
+    draft_replace(draft, id, MARK_EVENT, ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP, 0);
+    (void)class_end(f);
+    fill_tables(f, path);
+    expect(path, "SELECT count(*) FROM mark_set", "2");
+}
+
 /* Level 1 accepts both, and the later one holds. */
 static void of_two_that_say_the_same_the_later_one_counts(void **state)
 {
@@ -124,6 +141,8 @@ int main(void)
             a_correction_becomes_a_row_with_the_new_value, class_set_up, class_tear_down),
         cmocka_unit_test_setup_teardown(
             of_two_that_say_the_same_the_later_one_counts, class_set_up, class_tear_down),
+        cmocka_unit_test_setup_teardown(
+            nothing_is_replaced_at_level_1, class_set_up, class_tear_down),
     };
     return cmocka_run_group_tests_name("journal/reports/level1", tests, NULL, NULL);
 }
