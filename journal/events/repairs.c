@@ -158,6 +158,14 @@ static bool refuse_locked(void *arg, const struct fact *opened, const struct fac
     return judge_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
 }
 
+/* The first levels let a person have the id of a class. Its pages and messages would be merged too.
+ */
+static bool check_own_id(struct judgement *j, uint64_t person)
+{
+    return j->level < LEVEL_OF_SECOND_YEAR || !known_as_class_or_group(j, person) ||
+        judge_refuse_about(j, RULE_ID_TAKEN, person);
+}
+
 static bool rule_persons_merged(struct judgement *j)
 {
     uint64_t person = j->event->persons_merged->person;
@@ -168,8 +176,8 @@ static bool rule_persons_merged(struct judgement *j)
     if (person == dropped || are_linked(j, person, dropped)) {
         return judge_refuse(j, RULE_NOT_ONE_PERSON);
     }
-    return check_no_records_before(j) && check_no_posts(j, dropped) &&
-        check_size(j, person, dropped) &&
+    return check_own_id(j, person) && check_own_id(j, dropped) && check_no_records_before(j) &&
+        check_no_posts(j, dropped) && check_size(j, person, dropped) &&
         records_clashing(j->facts, person, dropped, refuse_final_mark, j) &&
         records_locked(j, person, dropped, refuse_locked, j);
 }

@@ -94,6 +94,12 @@ const struct fact *known_page(struct judgement *j, uint64_t page)
     return find(j, ROW_PAGE, page, KIND(PAGE_OPENED), RULE_PAGE_UNKNOWN);
 }
 
+bool known_as_class_or_group(struct judgement *j, uint64_t id)
+{
+    return people_in_force(facts_of(j->facts, ROW_CLASS, id, 0), KIND(CLASS_FORMED)) != NULL ||
+        people_in_force(facts_of(j->facts, ROW_GROUP, id, 0), KIND(GROUP_FORMED)) != NULL;
+}
+
 bool known_as_free(struct judgement *j, uint64_t id)
 {
     if (j->level < LEVEL_OF_PRESENCE || j->replaced != NULL) {
@@ -101,8 +107,7 @@ bool known_as_free(struct judgement *j, uint64_t id)
     }
     bool is_taken =
         people_in_force(facts_of(j->facts, ROW_PERSON, id, 0), KIND(PERSON_REGISTERED)) != NULL ||
-        people_in_force(facts_of(j->facts, ROW_CLASS, id, 0), KIND(CLASS_FORMED)) != NULL ||
-        people_in_force(facts_of(j->facts, ROW_GROUP, id, 0), KIND(GROUP_FORMED)) != NULL;
+        known_as_class_or_group(j, id);
     return !is_taken || judge_refuse_about(j, RULE_ID_TAKEN, id);
 }
 

@@ -18,6 +18,8 @@ const struct fact *known_page(struct judgement *j, uint64_t page);
 
 /* False, with the entry refused: a person, class or group has this id already. */
 bool known_as_free(struct judgement *j, uint64_t id);
+/* This one refuses nothing. */
+bool known_as_class_or_group(struct judgement *j, uint64_t id);
 
 /* False, with the entry refused: Event.day is missing. */
 bool known_day(struct judgement *j);

@@ -472,6 +472,31 @@ static void a_signed_page_needs_an_unlock_for_the_merge_and_for_its_void(void **
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
+static void a_read_of_the_past_leaves_the_merged_pages_of_today(void **state)
+{
+    struct rules_fixture *f = *state;
+    enrol_twin(f);
+    STORY(f, DEPUTY, MONDAY,
+        "{'page_opened': {'page': %d, 'pupil': %d, 'subject': 120, 'year': 100}}", PAGE_OF_B, TWIN);
+    Zhurnal__V1__GetDiaryRequest past = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
+    past.pupil = ANNA;
+    past.from_day = past.to_day = MONDAY;
+    past.as_of_index = f->ledger.last;
+    (void)merge(f);
+    (void)views_read_as(f, HEAD, 0, VIEWS_CALL(get_diary, reads_get_diary), &past);
+    report_check_export(f);
+}
+
+/* Pages and messages are found by the id alone, so those of the class would go to the person. */
+static void a_person_with_the_id_of_a_class_is_not_merged(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, SECRETARY, SET_UP_DAY, STORY_PERSON, CLASS);
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    assert_int_equal(story_try(f, SECRETARY, SET_UP_DAY, STORY_MERGE, ANNA, CLASS), RULE_ID_TAKEN);
+    assert_int_equal(story_try(f, SECRETARY, SET_UP_DAY, STORY_MERGE, CLASS, ANNA), RULE_ID_TAKEN);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -491,6 +516,9 @@ int main(void)
         TEST(the_preview_names_who_gains_and_a_restriction_wins),
         TEST(a_link_that_was_ended_for_the_double_does_not_end_the_other),
         TEST(a_guardian_who_was_registered_twice_has_one_login_and_both_children),
+        TEST(a_read_of_the_past_leaves_the_merged_pages_of_today),
+        cmocka_unit_test_setup_teardown(a_person_with_the_id_of_a_class_is_not_merged,
+            rules_set_up_at_level_4, rules_tear_down),
         TEST(messages_and_printouts_come_along),
         TEST(a_signed_page_needs_an_unlock_for_the_merge_and_for_its_void),
     };
