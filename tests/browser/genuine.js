@@ -75,8 +75,9 @@ async function look(...options) {
 				await head.fill('dialog textarea', `Добрый день!\n> Ключ: ${key.slice(0, 50)}\n> ${key.slice(50)}.\nАнна`);
 				await head.click('dialog .go');
 				await head.waitForSelector('dialog', {state: 'detached'});
-				assert.match(await textOf(head, '.verdict:not(.wait) h2'), /^✓ Журнал не переписывали\. Это подтверждено на /);
+				assert.match(await textOf(head, '.verdict:not(.wait) h2'), /^✓ Отпечатки записей не менялись\. Это подтверждено на /);
 				assert.match(await textOf(head, '.verdict'), /Свидетель «Колледж <b>№ 1<\/b>».*ждут сверки: 1 запись/);
+				assert.match(await textOf(head, '.meaning'), /Страницы, дневники и отчёты с записями никто не сверяет/);
 				await checkScreen(head, 'confirmed');
 			}
 		],
