@@ -130,7 +130,7 @@ READS ?= 100000
 CUTS ?= 1000
 FAULTS ?= 10000
 .PHONY: campaign campaign-honest campaign-edits campaign-scrub campaign-views
-campaign: campaign-honest campaign-edits campaign-scrub campaign-views $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
+campaign: campaign-events campaign-honest campaign-edits campaign-scrub campaign-views $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
 	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
@@ -163,6 +163,13 @@ campaign-views: $(B)/tests/storage/test_views_power all $(TOOLS) $(PRELOADS)
 	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_LIVES=$$(($(VIEW_CUTS) / 5 + 20)) $< && \
 	    V=1 SECONDS_EACH=$$((600 + 5 * $(VIEW_CUTS))) ZHURNAL_SEED=$$seed ZHURNAL_CUTS=$(VIEW_CUTS) \
 	    tests/run $(B) tests/process/test_views_power.py
+
+# Schools that record random events of all kinds, with absurd values.
+SCHOOLS ?= 1000
+.PHONY: campaign-events
+campaign-events: $(B)/tests/journal/test_random_events
+	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
+	    echo "make campaign-events SEED=$$seed SCHOOLS=$(SCHOOLS)"; ZHURNAL_SEED=$$seed ZHURNAL_SCHOOLS=$(SCHOOLS) $<
 
 # Random edits of a log, a backup and an archive: each must be found, or be harmless.
 EDITS ?= 100000

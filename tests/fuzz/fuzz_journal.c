@@ -5,54 +5,12 @@
  * follows. Otherwise it names a call, and its request follows. */
 #include "journal/entry/entry.h"
 #include "journal/entry/submission.h"
-#include "journal/person/export_person.h"
 #include "proto/codec/guard.h"
 #include "tests/fuzz/input.h"
+#include "tests/lib/read_calls.h"
 #include "tests/lib/rules_fixture.h"
-#include <zhurnal/v1/account.pb-c.h>
-#include <zhurnal/v1/file.pb-c.h>
-#include <zhurnal/v1/notice.pb-c.h>
-#include <zhurnal/v1/report.pb-c.h>
 
 enum { PARTS_MAX = 200, AHEAD = 4 << 20, READ = 0x80, AUDITOR = 0x40, QUERY_MAX = 64 << 10 };
-
-#define CALL(reading, message)                                    \
-    {                                                             \
-        (reading), &zhurnal__v1__##message##_request__descriptor, \
-            &zhurnal__v1__##message##_response__descriptor        \
-    }
-
-/* tests/fuzz/seeds.py knows the order. */
-static const struct {
-    reading_cb reading;
-    const ProtobufCMessageDescriptor *request, *reply;
-} calls[] = {
-    CALL(reads_get_class, get_class),
-    CALL(reads_get_control, get_control),
-    CALL(reads_get_credential, get_credential),
-    CALL(reads_get_diary, get_diary),
-    CALL(reads_get_access, get_access),
-    CALL(reads_get_history, get_history),
-    CALL(reads_list_messages, list_messages),
-    CALL(reads_list_notices, list_notices),
-    CALL(reads_get_page, get_page),
-    CALL(reads_list_pages, list_pages),
-    CALL(reads_get_person, get_person),
-    CALL(reads_list_persons, list_persons),
-    CALL(reads_get_school, get_school),
-    CALL(reads_get_subscriptions, list_subscriptions),
-    CALL(reads_get_timetable, get_timetable),
-    CALL(reads_get_roster, get_roster),
-    CALL(reads_sample_credentials, sample_credentials),
-    CALL(reads_preview_merge, preview_merge),
-    CALL(reads_list_witnesses, list_witnesses),
-    CALL(reads_list_files, list_files),
-    CALL(reads_list_requests, list_requests),
-    CALL(reads_list_erasures, list_erasures),
-    CALL(reads_count_texts, count_texts),
-    CALL(reads_export_person, export_person),
-};
-enum { CALLS = sizeof calls / sizeof *calls };
 
 static void append(
     struct ledger *ledger, struct journal *journal, uint8_t who, struct bytes request)
@@ -85,18 +43,18 @@ static void answer(
     struct arena asked;
     struct arena arena;
     const ProtobufCMessage *reply = NULL;
-    unsigned number = (what & 0x3fU) % CALLS;
+    unsigned number = (what & 0x3fU) % READ_CALLS;
     arena_init(&asked, guard_arena_limit(QUERY_MAX));
     arena_init(&arena, READING_ARENA_LIMIT);
     const struct ledger_call call = {
         .caller = (what & AUDITOR) != 0 ? &ledger_auditor : &ledger_front_end,
-        .reading = calls[number].reading,
-        .request = guard_decode(calls[number].request, encoded, &asked, NULL),
-        .reply = calls[number].reply};
+        .reading = read_calls[number].reading,
+        .request = guard_decode(read_calls[number].request, encoded, &asked, NULL),
+        .reply = read_calls[number].reply};
     if (call.request != NULL) {
         int status = ledger_read(ledger, journal, &call, &arena, &reply, NULL);
         expect(status == STATUS_OK || status == STATUS_NOT_FOUND || status == STATUS_INVALID ||
-            status == STATUS_TOO_LARGE || status == STATUS_DENIED);
+            status == STATUS_TOO_LARGE || status == STATUS_DENIED || status == STATUS_PRECONDITION);
         if (status == STATUS_OK) {
             expect_whole(reply);
         }

@@ -82,7 +82,8 @@ static void add_part(const Zhurnal__V1__RunReportResponse *part)
 
 /* ---- running ---- */
 
-static int run(struct rules_fixture *f, const struct report_call *call, struct error *err)
+static int run(
+    struct rules_fixture *f, const struct report_call *call, bool keeps_text, struct error *err)
 {
     Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
@@ -113,7 +114,7 @@ static int run(struct rules_fixture *f, const struct report_call *call, struct e
         status = reports_run(&o.reader, &request, &query, &arena, &answer, err);
     }
     text[0] = '\0';
-    for (size_t i = 0; status == STATUS_OK && i < answer.count; i++) {
+    for (size_t i = 0; keeps_text && status == STATUS_OK && i < answer.count; i++) {
         add_part(&answer.parts[i]);
     }
     close_reader(&o);
@@ -124,16 +125,21 @@ static int run(struct rules_fixture *f, const struct report_call *call, struct e
 const char *report_run(struct rules_fixture *f, const struct report_call *call)
 {
     struct error err = {0};
-    if (run(f, call, &err) != STATUS_OK) {
+    if (run(f, call, true, &err) != STATUS_OK) {
         fail_msg("report %s: %s", call->name, err.text);
     }
     return text;
 }
 
+int report_try(struct rules_fixture *f, const struct report_call *call, struct error *err)
+{
+    return run(f, call, false, err);
+}
+
 int report_refusal(struct rules_fixture *f, const struct report_call *call)
 {
     struct error err = {0};
-    int status = run(f, call, &err);
+    int status = report_try(f, call, &err);
     assert_int_not_equal(status, STATUS_OK);
     return status;
 }

@@ -23,6 +23,8 @@ struct report_call {
 const char *report_run(struct rules_fixture *f, const struct report_call *call);
 /* The same for a report that fails. Returns the status. */
 int report_refusal(struct rules_fixture *f, const struct report_call *call);
+/* The same for one that may fail or not, and may have any length. */
+int report_try(struct rules_fixture *f, const struct report_call *call, struct error *err);
 
 /* Exports the school as zhurnalctl does, from its records alone. The tables that are filled from
  * facts must be the same as the node's. */
