@@ -1,5 +1,6 @@
 /* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
  * the end of its log. */
+#include "base/directory.h"
 #include "base/hex.h"
 #include "base/time/time_text.h"
 #include "base/time/wall_clock.h"
@@ -9,6 +10,7 @@
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/stopped.h"
 #include "journal/entry/entry.h"
+#include "rpc/orders/orders_file.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <inttypes.h>
@@ -81,7 +83,42 @@ static int look(struct found *found, struct error *err)
     return status == STATUS_OK ? STATUS_OK : log_explain(&recover.node.log, 0, status, err);
 }
 
+static bool note_revocation(void *arg, const struct order *order)
+{
+    const struct identity *revoked = &order->certificate.identity;
+    *(bool *)arg |= order->kind == ORDER_REVOCATION && revoked->kind == IDENTITY_NODE &&
+        revoked->node == recover.node.state.identity.node;
+    return false;
+}
+
+/* It only leads to a warning, so the signatures are not checked. directory may be NULL. */
+static bool is_revoked_in(const char *directory)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    bool is_revoked = false;
+    struct orders_loading loading = {.wants = note_revocation, .arg = &is_revoked};
+    if (directory != NULL && directory_join(path, directory, ORDERS_FILE) == STATUS_OK) {
+        (void)orders_load(NULL, path, &loading, NULL);
+    }
+    return is_revoked;
+}
+
 /* ---- the question ---- */
+
+/* A node that was off when it was replaced has never heard of that. */
+static void warn_of_revocation(const struct context *context, const struct found *found)
+{
+    const bool is_revoked = is_revoked_in(recover.data) || is_revoked_in(context->tls);
+    if (is_revoked || (found->other_voters > 0 && !context->json)) {
+        (void)fprintf(context->json ? stderr : stdout,
+            "\n%s, and zhurnalctl and portals\n"
+            "will refuse it. Take a later member or a backup then. If this data is the best that\n"
+            "is left: go on, and start the node with a directory under [backup]. Restore the\n"
+            "backup that it saves, with a new id: zhurnalctl backup restore FILE --node NEW\n",
+            is_revoked ? "Warning: this node is revoked"
+                       : "If this node was replaced or removed, it is revoked");
+    }
+}
 
 static void explain(const struct found *found)
 {
@@ -210,6 +247,7 @@ static int recover_data(const struct context *context)
     if (!context->json) {
         explain(&found);
     }
+    warn_of_revocation(context, &found);
     if (!is_confirmed()) {
         say("nothing was changed");
         return EXIT_REFUSED;

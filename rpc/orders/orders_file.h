@@ -11,7 +11,8 @@
 
 struct orders_loading {
     /* Optional. Only the orders that it accepts are checked and added. It saves time for a program
-     * that needs few of them, and that never saves this set. */
+     * that needs few of them, and that never saves this set. If it accepts none, the set may be
+     * NULL. */
     bool (*wants)(void *arg, const struct order *unchecked);
     void *arg;
     /* The result: so many lines were left out, because they are damaged or not by this authority.
