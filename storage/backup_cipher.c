@@ -52,17 +52,13 @@ int backup_cipher_key_read(
         return error_set(err, STATUS_NOT_FOUND, "cannot open the private key %s: %s", path,
             strerrordesc_np(errno));
     }
-    struct stat st;
-    bool is_private = fstat(file, &st) == 0 && (st.st_mode & (S_IRWXG | S_IRWXO)) == 0;
     bool read_all = read(file, line, sizeof line) == LINE_SIZE && line[LINE_SIZE - 1] == '\n';
     (void)close(file);
     line[LINE_SIZE - 1] = '\0';
     bool good = read_all && hex_decode(line, private_key, BACKUP_CIPHER_KEY_SIZE);
     sodium_memzero(line, sizeof line);
-    return good && is_private ? STATUS_OK
-                              : error_set(err, STATUS_INVALID, "%s: %s", path,
-                                    good ? "others than its owner may read this key: chmod 600"
-                                         : "this is no private key of backups");
+    return good ? STATUS_OK
+                : error_set(err, STATUS_INVALID, "%s: this is no private key of backups", path);
 }
 
 int backup_cipher_key_public(

@@ -21,6 +21,9 @@ static int load_authority(struct district_orders *district, const char *director
     char path[CLI_PATH_SIZE];
     struct error err;
     if (directory != NULL && is_there(directory, "ca.key", path)) {
+        if (must_sign) {
+            say_if_key_is_open(path);
+        }
         int status = authority_load(&district->authority, directory, &err);
         return status == STATUS_OK || !must_sign ? EXIT_OK : say_error(&err);
     }

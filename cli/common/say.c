@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { SENTENCE_SIZE = 2048, WORD_MAX = 32 };
@@ -63,6 +64,16 @@ int say_failure(enum grpc_code code, const char *sentence)
         grpc_code_name((int)code));
     return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED ? EXIT_UNREACHABLE
                                                                       : EXIT_REFUSED;
+}
+
+void say_if_key_is_open(const char *path)
+{
+    struct stat st;
+    if (stat(path, &st) == 0 && (st.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
+        say("warning: other users may read the key %s. Run chmod 600 on it, or if it lies on FAT "
+            "or NTFS, mount that with umask=077",
+            path);
+    }
 }
 
 int say_error(const struct error *err)

@@ -14,6 +14,9 @@ void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
  * that of its last attempt does not tell whether it was refused. */
 int say_failure(enum grpc_code code, const char *sentence);
 int say_error(const struct error *err);
+/* Warns if other users may read this private key. That is no reason to refuse it: the keys of a
+ * district often lie on a stick, whose file system knows no modes. */
+void say_if_key_is_open(const char *path);
 
 /* True after a write to standard output failed because its reader has closed the pipe, as head(1)
  * does. That is no error. */

@@ -37,6 +37,7 @@ static int use_key(
     if (backup_chain_is_readable(chain) || !find_key(context, key, key_path)) {
         return STATUS_OK;
     }
+    say_if_key_is_open(key_path);
     int status = backup_cipher_key_read(key_path, private_key, err);
     if (status == STATUS_OK) {
         status = backup_chain_unseal(chain, private_key, err);
@@ -104,6 +105,7 @@ struct judging {
     struct backup_chain *chain;
     struct verifier verifier;
     const struct backup_pass *also; /* NULL: nobody. */
+    uint64_t compare_at;
 };
 
 /* All records of the present link are judged. */
@@ -120,6 +122,14 @@ static int check_digest(struct judging *judging, struct error *err)
     return status;
 }
 
+static int compare_histories(struct judging *judging, struct error *err)
+{
+    const int status = verifier_end(&judging->verifier, err);
+    return status == STATUS_OK
+        ? backup_find_compare(judging->chain, &judging->compare_at, judging->verifier.digest, err)
+        : status;
+}
+
 static int judge_records(void *arg, const struct record *records, size_t count, struct error *err)
 {
     struct judging *judging = arg;
@@ -130,6 +140,9 @@ static int judge_records(void *arg, const struct record *records, size_t count, 
         status = verifier_take(&judging->verifier, &records[i], NULL, err);
         if (status == STATUS_OK && files != NULL && records[i].index == files->until) {
             status = verifier_list_files(&judging->verifier, &files->list, err);
+        }
+        if (status == STATUS_OK && records[i].index == judging->compare_at) {
+            status = compare_histories(judging, err);
         }
     }
     if (status == STATUS_OK && records[count - 1].index == chain->file.head.last_index) {
@@ -153,7 +166,8 @@ static int judge_all(struct judging *judging, struct error *err)
 static int judge_in(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     bool keep, struct error *err)
 {
-    struct judging judging = {.chain = chain, .also = also};
+    struct judging judging = {
+        .chain = chain, .also = also, .compare_at = also != NULL ? also->compare_at : 0};
     int status = verifier_open(&judging.verifier, views, chain->last->head.group, err);
     if (status == STATUS_OK) {
         judging.verifier.digest_only = true;

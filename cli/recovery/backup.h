@@ -45,6 +45,7 @@ struct backup_pass {
     int (*take)(void *arg, const struct record *records, size_t count, struct error *err);
     void *arg;
     struct backup_files *files; /* For backup_judge(), which fills its list. May be NULL. */
+    uint64_t compare_at;        /* For backup_judge(): the first index for backup_find_compare(). */
 };
 /* Reads a backup from its first record to its end. It must be readable if there is a taker. */
 int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);

@@ -225,6 +225,69 @@ static int explain(struct backup_chain *chain, const struct error *err)
     return EXIT_REFUSED;
 }
 
+/* ---- two histories ---- */
+
+static bool is_taken(const struct backup_chain *chain, const struct backup_link *link)
+{
+    const size_t place = link->head.previous.links;
+    return place < chain->count && is_same_link(link, chain->links[place]);
+}
+
+/* Of the links that were named and left out, and end after this index. With `like`, only of those
+ * that go on in its history. */
+static const struct backup_link *furthest_after(
+    const struct backup_chain *chain, uint64_t index, const struct backup_head *like)
+{
+    const struct backup_link *found = NULL;
+    for (size_t i = 0; i < chain->chosen_from; i++) {
+        const struct backup_link *link = &chain->catalogue.links[i];
+        if (link->head.last_index > index && !is_taken(chain, link) &&
+            (like == NULL || is_same_chain(&link->head, like) ||
+                (link->head.epoch == like->epoch && like->epoch != chain->last->head.epoch))) {
+            found = link;
+            index = link->head.last_index;
+        }
+    }
+    return found;
+}
+
+static int ask_for_file(
+    const struct backup_link *taken, const struct backup_link *other, struct error *err)
+{
+    const struct backup_link *ends[] = {taken, other};
+    char time[TIME_TEXT_SIZE];
+    say("these backups hold two histories, and each has records that the other lacks:");
+    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+        say("  %s: epoch %" PRIu64 ", up to index %" PRIu64 ", the newest entry is of %s",
+            ends[i]->path, ends[i]->head.epoch, ends[i]->head.last_index,
+            newest_entry(&ends[i]->head, time));
+    }
+    return error_set(err, STATUS_PRECONDITION,
+        "nothing was restored. Name only the file of the history that you mean");
+}
+
+int backup_find_compare(
+    const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err)
+{
+    const uint64_t index = *next;
+    const struct backup_link *longer = furthest_after(chain, chain->last->head.last_index, NULL);
+    *next = 0;
+    for (size_t i = 0; i < chain->chosen_from && longer == NULL; i++) {
+        const struct backup_link *link = &chain->catalogue.links[i];
+        const uint64_t last = link->head.last_index;
+        if (is_taken(chain, link)) {
+            continue;
+        }
+        if (last == index && digest != NULL &&
+            memcmp(digest, link->head.digest, SHA256_SIZE) != 0) {
+            const struct backup_link *end = furthest_after(chain, index, &link->head);
+            return ask_for_file(chain->last, end != NULL ? end : link, err);
+        }
+        *next = last > index && (*next == 0 || last < *next) ? last : *next;
+    }
+    return longer == NULL ? STATUS_OK : ask_for_file(chain->last, longer, err);
+}
+
 /* ---- one file ---- */
 
 static void hint_at_later(const struct backup_chain *chain)
@@ -357,12 +420,6 @@ static int choose_last(const struct backup_catalogue *catalogue, size_t named,
     return EXIT_OK;
 }
 
-static bool is_taken(const struct backup_chain *chain, const struct backup_link *link)
-{
-    const size_t place = link->head.previous.links;
-    return place < chain->count && is_same_link(link, chain->links[place]);
-}
-
 /* One line for each chain, because a node keeps dozens of links. */
 static void say_left_out(const struct backup_chain *chain, size_t named)
 {
@@ -376,7 +433,10 @@ static void say_left_out(const struct backup_chain *chain, size_t named)
             continue;
         }
         if (lines == 0) {
-            say("the backup that reaches furthest is %s", chain->last->path);
+            say(furthest_after(chain, chain->last->head.last_index, NULL) == NULL
+                    ? "the backup that reaches furthest is %s"
+                    : "the last backup of the newest epoch is %s",
+                chain->last->path);
         }
         if (lines++ == NAMED_MAX) {
             say("and more are left out");
@@ -409,6 +469,7 @@ static int find_furthest(struct backup_chain *chain, struct backup_paths paths)
     if (backup_chain_take(chain, last, &err) != STATUS_OK) {
         return explain(chain, &err);
     }
+    chain->chosen_from = named;
     if (!paths.is_quiet) {
         say_left_out(chain, named);
     }

@@ -18,6 +18,12 @@ struct backup_paths {
  * `chain` is zeroed, and must be closed in any case. */
 int backup_find(struct backup_chain *chain, struct backup_paths paths);
 
+/* Whether the chain has all records of the other backups that were named. Call it with the running
+ * digest at each index that *next gives, beginning with 0 and NULL. *next 0: there is no further
+ * one. STATUS_PRECONDITION: there are two histories, and it has shown the ends of both. */
+int backup_find_compare(
+    const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err);
+
 /* After a chain could not be read and the reason was said: says what can be had without the link
  * that is damaged. The chain cannot be read afterwards. */
 void backup_find_advise(struct backup_chain *chain);

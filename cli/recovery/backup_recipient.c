@@ -46,6 +46,7 @@ static int read_key(
             text);
         return EXIT_WRONG_USE;
     }
+    say_if_key_is_open(text);
     return backup_cipher_key_public(text, key, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 

@@ -34,6 +34,7 @@ static struct {
     const struct backup_options *options;
     struct backup_chain chain;
     uint64_t until; /* The last record to restore. */
+    uint64_t compare_at;
     bool is_by_time;
     struct backup_until by_time;
     struct restored_orders orders;
@@ -181,7 +182,8 @@ static void remove_views(void)
 
 static int judge_and_write(const struct backup_head *head, struct error *err)
 {
-    const struct backup_pass pass = {.take = write_records, .files = &restore.files};
+    const struct backup_pass pass = {
+        .take = write_records, .files = &restore.files, .compare_at = restore.compare_at};
     restore.files.until = restore.until;
     int status = directory_make(restore.views, err);
     if (status == STATUS_OK) {
@@ -278,6 +280,29 @@ static int make_directory(const struct backup_head *head, struct error *err)
 
 /* ---- the command ---- */
 
+/* No backup knows what was erased after it, but the head of a later one beside it may tell. */
+static void warn_of_erasures(const struct backup_head *head)
+{
+    const struct backup_catalogue *catalogue = &restore.chain.catalogue;
+    char time[TIME_TEXT_SIZE];
+    uint64_t act = 0;
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct backup_head *other = &catalogue->links[i].head;
+        if (memcmp(other->cluster, head->cluster, UUID_SIZE) == 0 && other->scrubbed_index > act) {
+            act = other->scrubbed_index;
+        }
+    }
+    FILE *out = restore.context->json ? stderr : stdout;
+    (void)fprintf(out,
+        "This undoes all blocks and erasures after %s.\n"
+        "Names, texts and passwords that they had taken may be back. Ask the heads to\n"
+        "repeat them, by their printed acts.\n",
+        time_text(restore.bounds.last_stamp_ms, TIME_AS_SECOND_UTC, time));
+    if (act > restore.until) {
+        (void)fprintf(out, "There was such an act of erasure, at index %" PRIu64 ".\n", act);
+    }
+}
+
 static int report(const struct backup_head *head)
 {
     char id[HEX_ID_SIZE];
@@ -285,6 +310,7 @@ static int report(const struct backup_head *head)
     uint64_t left_out = head->last_index - restore.until;
     (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
     if (restore.context->json) {
+        warn_of_erasures(head);
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
             (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
             json_out_decimal(restore.alone.epoch), "certain_index",
@@ -301,6 +327,7 @@ static int report(const struct backup_head *head)
     }
     backup_files_print(&restore.files);
     restored_orders_print(&restore.orders);
+    warn_of_erasures(head);
     if (restore.options->look) {
         printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
                "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "
@@ -322,6 +349,9 @@ static int restore_chain(void)
     struct error err;
     const struct backup_head *head = &restore.chain.last->head;
     int status = backup_make_readable(&restore.chain, restore.context, restore.options->key, &err);
+    if (status == STATUS_OK) {
+        status = backup_find_compare(&restore.chain, &restore.compare_at, NULL, &err);
+    }
     status = status == STATUS_OK ? find_end(head, &err) : status;
     status = status == STATUS_OK ? make_directory(head, &err) : status;
     int code = status == STATUS_OK ? report(head) : backup_say_failure(&restore.chain, &err);

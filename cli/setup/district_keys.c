@@ -285,8 +285,8 @@ int district_vault_key(
             district->context.tls);
         return EXIT_REFUSED;
     }
-    int status =
-        keys_read(district_path(district, is_older ? name : "portal.key", path), read, &err);
+    say_if_key_is_open(district_path(district, is_older ? name : "portal.key", path));
+    int status = keys_read_any_mode(path, read, &err);
     if (status == STATUS_OK && school != 0 && !is_older) {
         keys_of_school(read, school, key);
     } else if (status == STATUS_OK) {

@@ -67,9 +67,8 @@ static bool read_key(int file, uint8_t key[KEYS_KEY_SIZE])
     return good;
 }
 
-int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err)
+int keys_read_any_mode(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
-    struct stat stat;
     if (sodium_init() < 0) {
         return error_set(err, STATUS_INTERNAL, "the cryptography of this machine does not start");
     }
@@ -80,13 +79,21 @@ int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err)
             "all portals of a school need the same one",
             path, strerrordesc_np(errno));
     }
-    bool is_private = fstat(file, &stat) == 0 && (stat.st_mode & (S_IRWXG | S_IRWXO)) == 0;
     bool read = read_key(file, key);
     (void)close(file);
-    if (!is_private || !read) {
-        return error_set(err, STATUS_INVALID, "%s: %s", path,
-            read ? "others than its owner may read this key: chmod 600"
-                 : "this is no portals' key");
+    return read ? STATUS_OK : error_set(err, STATUS_INVALID, "%s: this is no portals' key", path);
+}
+
+int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err)
+{
+    struct stat st;
+    const int status = keys_read_any_mode(path, key, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    if (stat(path, &st) != 0 || (st.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
+        return error_set(
+            err, STATUS_INVALID, "%s: others than its owner may read this key: chmod 600", path);
     }
     return STATUS_OK;
 }

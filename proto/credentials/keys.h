@@ -46,6 +46,8 @@ int keys_open(struct keys *keys, const char *path, struct error *err);
 int keys_write(const char *path, const uint8_t key[KEYS_KEY_SIZE], struct error *err);
 /* STATUS_INVALID: the file is missing, holds no key, or others may read it. */
 int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
+/* The same for a caller that only warns of the mode. */
+int keys_read_any_mode(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
 /* The key of one school, from the key of a portal that serves all schools. A school's own portal
  * gets this one alone: it tells nothing about the keys of the others. */
 void keys_of_school(

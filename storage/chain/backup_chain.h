@@ -13,7 +13,8 @@
 /* Zeroed at first. Close it also after a failure. */
 struct backup_chain {
     struct backup_catalogue catalogue; /* Where the links were found. */
-    const struct backup_link **links;  /* The full backup comes first. */
+    size_t chosen_from; /* For the owner: `last` was chosen from so many of its first links. */
+    const struct backup_link **links; /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */
     const struct backup_link *broken; /* After a failure: the link that caused it, or NULL. */

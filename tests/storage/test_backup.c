@@ -178,8 +178,7 @@ static void only_the_right_key_opens_an_encrypted_backup(void **state)
     assert_int_equal(read_all(path, other, &records, &err), STATUS_DENIED);
     assert_non_null(strstr(err.text, "another private key"));
     assert_int_equal(chmod(key, 0640), 0);
-    assert_int_equal(backup_cipher_key_read(key, unused, &err), STATUS_INVALID);
-    assert_non_null(strstr(err.text, "chmod 600"));
+    assert_int_equal(backup_cipher_key_read(key, unused, &err), STATUS_OK);
     /* Without a key anybody sees that it is whole, and nobody what is in it. */
     assert_int_equal(read_all(path, NULL, &records, &err), STATUS_OK);
     assert_int_equal(records, 0);
