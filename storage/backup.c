@@ -157,6 +157,9 @@ static int make_head(struct backup_writer *writer, uint8_t **data, size_t *size,
     message.digest = binary(head->digest, SHA256_SIZE);
     message.newest_ms = head->newest_ms;
     message.scrubbed_index = head->scrubbed_index;
+    message.has_list = head->has_list;
+    message.number = head->number;
+    message.agreed_ms = head->agreed_ms;
     if (head->sealed) {
         int status =
             backup_cipher_begin(&writer->seal, head->recipient, sealed_key, stream_header, err);
@@ -367,6 +370,9 @@ static bool take_head(struct backup *backup, const Zhurnal__V1__BackupHead *mess
     head->last_term = message->last_term;
     head->newest_ms = message->newest_ms;
     head->scrubbed_index = message->scrubbed_index;
+    head->has_list = message->has_list;
+    head->number = message->number;
+    head->agreed_ms = message->agreed_ms;
     head->sealed = message->recipient.len > 0;
     return take_binary(&message->cluster, head->cluster, UUID_SIZE) &&
         take_binary(&message->digest, head->digest, SHA256_SIZE) &&

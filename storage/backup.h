@@ -64,7 +64,18 @@ struct backup_head {
     bool sealed;             /* Encrypted for this recipient. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
     struct backup_previous previous;
+    bool has_list; /* A list of files belongs beside it, even if that is empty. */
+    /* Of a backup that a node has made by itself. Older releases wrote neither. */
+    uint64_t number;   /* The order of making in its directory. */
+    int64_t agreed_ms; /* made_at_ms by the clocks of the members. 0: they did not agree. */
 };
+
+static inline bool backup_is_of_epoch(
+    const struct backup_head *head, const struct state_identity *node)
+{
+    return head->epoch == node->epoch && head->group == node->group &&
+        memcmp(head->cluster, node->cluster, UUID_SIZE) == 0;
+}
 
 static inline bool backup_is_increment(const struct backup_head *head)
 {

@@ -129,13 +129,13 @@ KILLS ?= 100
 READS ?= 100000
 CUTS ?= 1000
 FAULTS ?= 10000
-.PHONY: campaign campaign-honest campaign-edits campaign-scrub campaign-views
-campaign: campaign-events campaign-honest campaign-edits campaign-scrub campaign-views $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
+.PHONY: campaign campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views
+campaign: campaign-events campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
 	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
 	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_FAULTS=$(FAULTS) $(B)/tests/journal/test_scan && \
-	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $<
+	    ZHURNAL_SIM_FIRST=$$seed ZHURNAL_SIM_LIVES=$(LIVES) $(B)/tests/node/test_simulation
 	$(Q)$(WITH_BUILD) ZHURNAL_KILLS=$(KILLS) tests/process/test_kills.sh
 	$(Q)V=1 SECONDS_EACH=$$((600 + 10 * $(CUTS))) ZHURNAL_CUTS=$(CUTS) tests/run $(B) tests/process/test_power_cut.py
 	$(Q)V=1 SECONDS_EACH=3600 ZHURNAL_READS=$(READS) ZHURNAL_SEED=$(or $(SEED),$$$$) tests/run $(B) tests/process/test_partitions.py
@@ -145,6 +145,12 @@ campaign-honest: $(B)/tests/cli/test_honest_lives
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign-honest SEED=$$seed LIVES=$(LIVES)"; \
 	    ZHURNAL_HONEST_FIRST=$$seed ZHURNAL_HONEST_LIVES=$(LIVES) $<
+
+# Random lives of the backups of one machine.
+campaign-backups: $(B)/tests/node/test_backup_lives
+	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
+	    echo "make campaign-backups SEED=$$seed LIVES=$(LIVES)"; \
+	    ZHURNAL_BACKUP_FIRST=$$seed ZHURNAL_BACKUP_LIVES=$$(($(LIVES) / 10 + 1)) $<
 
 # Lives with acts of erasure, and SCRUBS kills and power cuts of a real node while it scrubs its log.
 SCRUBS ?= 200

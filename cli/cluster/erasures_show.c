@@ -84,7 +84,8 @@ static void explain_copy(const Zhurnal__V1__KeptCopy *copy, const struct reasons
         break;
     case ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_EPOCH:
         kind = "other-epoch";
-        advice = "a backup from before a recovery or restore, or of another cluster. Delete it";
+        advice = "a backup from before a recovery or restore, or of another cluster. It may have "
+                 "entries that the journal lacks. Delete it when nobody needs them";
         break;
     case ZHURNAL__V1__COPY_KIND__COPY_KIND_ASIDE:
         kind = "aside";

@@ -67,23 +67,8 @@ static enum backup_copy_state read_copy(
     return state;
 }
 
-static void drop_repeats(struct stored_files *list)
-{
-    size_t kept = 0;
-    if (list->count > 1) {
-        qsort(list->at, list->count, sizeof *list->at, stored_file_compare);
-    }
-    for (size_t i = 0; i < list->count; i++) {
-        if (kept == 0 || stored_file_compare(&list->at[kept - 1], &list->at[i]) != 0) {
-            list->at[kept++] = list->at[i];
-        }
-    }
-    list->count = kept;
-}
-
-/* The list of an increment names only what the earlier lists lack, and is absent if that is
- * nothing.
- */
+/* The list of an increment names only what the earlier lists lack. If that is nothing, a link of an
+ * older release has no list. */
 static int read_lists(struct backup_files *files, const struct backup_chain *chain)
 {
     struct backup_copies copies;
@@ -95,14 +80,18 @@ static int read_lists(struct backup_files *files, const struct backup_chain *cha
         }
         int status = backup_copies_read_list(&copies, &files->list);
         if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
-            files->is_unknown = false;
+            files->is_unknown = !backup_files_are_beside(chain);
             say("%s cannot be read: %s. With the private key, the files are verified without it",
-                copies.list, status_text(status));
+                copies.list,
+                access(copies.list, F_OK) == 0
+                    ? status_text(status)
+                    : "it is missing. Copy the folder " BACKUP_COPIES_NAME
+                      " together with a backup");
             return EXIT_REFUSED;
         }
         files->is_unknown = files->is_unknown && status == STATUS_NOT_FOUND;
     }
-    drop_repeats(&files->list);
+    stored_files_sort_once(&files->list);
     return EXIT_OK;
 }
 

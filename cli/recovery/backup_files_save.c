@@ -120,7 +120,7 @@ static int write_list(const struct pulling *p, struct error *err)
             status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
         }
     }
-    if (status == STATUS_OK && fresh.count > 0) {
+    if (status == STATUS_OK && (fresh.count > 0 || p->head->has_list)) {
         status = backup_copies_write_list(&p->copies, &fresh, err);
     }
     free(before.at);

@@ -112,6 +112,7 @@ static int receive(struct saving *saving, bool clear)
         .on_status = on_status,
         .user = saving};
     request.clear = clear;
+    request.writes_list = true;
     request.after = (ProtobufCBinaryData){.data = saving->beginning, .len = saving->beginning_size};
     progress_begin(&saving->progress, "saving", records);
     if (channel == NULL || rpc_unary_start(channel, &options, &request.base) == NULL) {

@@ -1,66 +1,76 @@
 #include "node/backup/backup_retention.h"
 
-static bool is_pushed_out(const struct backup_retention *retention, int64_t chain_ms)
+static bool is_continued(const struct own_chain *chain)
 {
-    uint64_t kept = 1;
-    for (size_t i = 0; i < retention->own->count; i++) {
-        const struct own_backup *other = &retention->own->at[i];
-        kept += !other->is_increment && other->at_ms > chain_ms &&
-            other->at_ms != retention->present_ms;
+    return chain->is_ours && chain->history == HISTORY_CONTINUED;
+}
+
+static bool may_count(const struct own_chain *chain)
+{
+    return is_continued(chain) && !chain->is_damaged;
+}
+
+static bool may_go(const struct backup_retention *retention, const struct own_chain *chain)
+{
+    return chain > retention->present && is_continued(chain) && may_count(retention->present);
+}
+
+/* With `if_whole`, the newer chains that were not read yet count too. */
+static bool is_pushed_out(
+    const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
+{
+    uint64_t kept = 0;
+    for (const struct own_chain *newer = retention->chains->at; newer < chain; newer++) {
+        kept += may_count(newer) && (newer->is_read || if_whole);
     }
     return kept >= retention->config->keep;
 }
 
-/* When the chain of this link goes because of what the link may hold. */
-static int64_t outdated_ms(const struct backup_retention *retention, const struct own_backup *link)
+/* When the chain goes because of what it may hold. */
+static int64_t outdated_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
-    int64_t first_ms = INT64_MAX;
-    if (retention->config->full_every_ms == 0 || link->chain_ms == retention->present_ms) {
-        return first_ms;
-    }
-    for (size_t i = 0; i < retention->own->count; i++) {
-        const struct own_backup *clean = &retention->own->at[i];
-        /* A chain from the future was begun under a wrong clock, and may be the older one. */
-        if (!clean->is_increment && clean->scrubbed > link->scrubbed &&
-            clean->at_ms <= retention->now_ms &&
-            (clean->at_ms > link->chain_ms || link->chain_ms > retention->now_ms)) {
-            first_ms = clean->at_ms + BACKUP_AFTER_SCRUB_MS; /* The oldest comes last. */
+    int64_t first_ms = INT64_MAX - BACKUP_AFTER_SCRUB_MS;
+    for (const struct own_chain *clean = retention->chains->at; clean < chain; clean++) {
+        if (is_continued(clean) && clean->last->scrubbed > chain->last->scrubbed &&
+            clean->agreed_ms != 0 && clean->agreed_ms < first_ms) {
+            first_ms = clean->agreed_ms;
         }
     }
-    return first_ms;
+    return retention->config->full_every_ms != 0 ? first_ms + BACKUP_AFTER_SCRUB_MS : INT64_MAX;
 }
 
-bool backup_retention_goes(
-    const struct backup_retention *retention, const struct own_backup *backup)
+const char *backup_retention_goes(
+    const struct backup_retention *retention, const struct own_chain *chain)
 {
-    if (backup->chain_ms == retention->present_ms) {
-        return false;
+    if (!may_go(retention, chain) || !retention->present->is_read) {
+        return NULL;
     }
-    const struct own_backup *least = backup;
-    for (size_t i = 0; i < retention->own->count; i++) {
-        const struct own_backup *link = &retention->own->at[i];
-        least =
-            link->chain_ms == backup->chain_ms && link->scrubbed < least->scrubbed ? link : least;
-    }
-    return is_pushed_out(retention, backup->chain_ms) ||
-        outdated_ms(retention, least) <= retention->now_ms;
+    return is_pushed_out(retention, chain, false)               ? "enough newer chains are whole"
+        : outdated_ms(retention, chain) <= retention->agreed_ms ? "it may hold erased texts"
+                                                                : NULL;
 }
 
-bool backup_retention_any_goes(const struct backup_retention *retention)
+struct own_chain *backup_retention_to_read(const struct backup_retention *retention)
 {
-    for (size_t i = 0; i < retention->own->count; i++) {
-        if (backup_retention_goes(retention, &retention->own->at[i])) {
-            return true;
+    struct own_chain *unread = retention->present->is_read ? NULL : retention->present;
+    for (size_t i = 0; i < retention->chains->count; i++) {
+        struct own_chain *chain = &retention->chains->at[i];
+        if (may_go(retention, chain) && backup_retention_goes(retention, chain) == NULL &&
+            (is_pushed_out(retention, chain, true) ||
+                outdated_ms(retention, chain) <= retention->agreed_ms)) {
+            return unread;
         }
+        unread = unread == NULL && may_count(chain) && !chain->is_read ? chain : unread;
     }
-    return false;
+    return NULL;
 }
 
 int64_t backup_retention_next_ms(const struct backup_retention *retention)
 {
     int64_t next_ms = INT64_MAX;
-    for (size_t i = 0; i < retention->own->count; i++) {
-        int64_t at_ms = outdated_ms(retention, &retention->own->at[i]);
+    for (size_t i = 0; i < retention->chains->count; i++) {
+        const struct own_chain *chain = &retention->chains->at[i];
+        const int64_t at_ms = may_go(retention, chain) ? outdated_ms(retention, chain) : INT64_MAX;
         next_ms = at_ms < next_ms ? at_ms : next_ms;
     }
     return next_ms;

@@ -1,16 +1,15 @@
-/* Which of a node's own backups go, and when. They go by whole chains. A full backup without
- * increments is a chain too.
+/* Which chains of backups go, and when. A chain can go only if it is ours, the log continues its
+ * history, and the present chain is newer and was just read back whole. Then it goes
  *
- * - The present chain stays, even if a clock was wrong and others seem newer.
- * - Of the others the newest stay, until there are `keep` full backups in all.
- * - Where the node makes chains, one that may hold erased texts goes seven days after the first
- *   full backup that does not.
+ * - when `keep` newer ones of that kind were just read back whole, or
+ * - if it may hold erased texts and the node makes chains: seven days after the first chain that
+ *   does not.
  *
  * Pure. */
 #ifndef NODE_BACKUP_BACKUP_RETENTION_H
 #define NODE_BACKUP_BACKUP_RETENTION_H
 
-#include "node/backup/own_backups.h"
+#include "node/backup/own_chains.h"
 #include "node/common/config.h"
 
 enum { BACKUP_AFTER_SCRUB_DAYS = 7 };
@@ -18,14 +17,16 @@ enum { BACKUP_AFTER_SCRUB_DAYS = 7 };
 
 struct backup_retention {
     const struct config_backup *config;
-    const struct own_backups *own;
-    int64_t present_ms; /* The chain_ms of the chain that the node adds to. */
-    int64_t now_ms;
+    const struct own_chains *chains;
+    struct own_chain *present; /* The one that the node has just added to. */
+    int64_t agreed_ms;         /* The time on which the members agree. */
 };
 
-bool backup_retention_goes(
-    const struct backup_retention *retention, const struct own_backup *backup);
-bool backup_retention_any_goes(const struct backup_retention *retention);
+/* The next chain that must be read back before another one can go. NULL: there is none. */
+struct own_chain *backup_retention_to_read(const struct backup_retention *retention);
+/* Why the chain goes, for the node's log. NULL: it stays. */
+const char *backup_retention_goes(
+    const struct backup_retention *retention, const struct own_chain *chain);
 /* The first time at which a chain goes because of a scrub. It may be past. INT64_MAX: never. */
 int64_t backup_retention_next_ms(const struct backup_retention *retention);
 

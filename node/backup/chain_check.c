@@ -3,7 +3,7 @@
 #include <string.h>
 
 void chain_check_begin(struct chain_check *check, const struct own_backups *own,
-    const struct own_backup *last, const struct backup_head *head, uint64_t bytes_max)
+    struct own_backup *last, const struct backup_head *head, uint64_t bytes_max)
 {
     check->link = last;
     check->own = own;
@@ -45,7 +45,7 @@ static bool is_full(const struct own_backup *link)
 
 static int open_link(struct chain_check *check, struct error *err)
 {
-    int status = own_backups_path(check->own, check->link, check->path, err);
+    int status = own_backups_path(check->own, check->link->name, check->path, err);
     status = status == STATUS_OK ? backup_open(&check->file, check->path, err) : status;
     check->is_open = status == STATUS_OK;
     if (!check->is_open || !is_full(check->link)) {
@@ -71,7 +71,7 @@ static void leave_link(struct chain_check *check)
     backup_close(&check->file);
     check->is_open = false;
     do {
-        check->link = own_backups_previous(check->own, check->link);
+        check->link = check->link->previous;
     } while (check->link != NULL && !is_full(check->link) && check->bytes >= check->bytes_max);
 }
 
@@ -81,6 +81,7 @@ static int read_block(struct chain_check *check, struct error *err)
     const uint64_t from = check->file.at;
     status = status == STATUS_OK ? backup_next(&check->file, err) : status;
     if (status != STATUS_OK) {
+        check->link->is_damaged = status != STATUS_NO_MEMORY;
         return status;
     }
     check->bytes += check->file.at - from;

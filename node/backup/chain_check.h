@@ -16,7 +16,7 @@ enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Of the increments, and as many of the 
 
 /* Zeroed at first. */
 struct chain_check {
-    const struct own_backup *link; /* The one to read next. NULL: the check has ended. */
+    struct own_backup *link; /* The one to read next. NULL: the check has ended. */
     /* Private. */
     const struct own_backups *own;
     const struct backup_head *head;
@@ -32,10 +32,12 @@ struct chain_check {
 };
 
 /* `head` is that of the increment to `last`. All three are borrowed. bytes_max is
- * CHAIN_CHECK_BYTES, or UINT64_MAX to read all files from their beginnings. */
+ * CHAIN_CHECK_BYTES, or UINT64_MAX to read all files from their beginnings. With the head of `last`
+ * itself only the files are checked, and a step needs no journal and no log. */
 void chain_check_begin(struct chain_check *check, const struct own_backups *own,
-    const struct own_backup *last, const struct backup_head *head, uint64_t bytes_max);
-/* Does some milliseconds of the work. After a failure, err says why the chain must not go on. */
+    struct own_backup *last, const struct backup_head *head, uint64_t bytes_max);
+/* Does some milliseconds of the work. After a failure, err says why the chain must not go on,
+ * and a link that could not be read is marked as damaged. */
 int chain_check_step(
     struct chain_check *check, struct journal *journal, const struct log *log, struct error *err);
 /* May be called at any time. */

@@ -237,6 +237,7 @@ static int create_server(struct daemon *d, struct error *err)
         .log_differs = &d->log_differs,
         .peers = d->peers,
         .config = d->config,
+        .backup_findings = &d->backups.findings,
         .backup_failure = d->backups.failure.text,
         .started_ms = uv_now(&d->loop),
         .backup_every_ms = makes_backups(d) ? d->config->backup.every_ms : 0,

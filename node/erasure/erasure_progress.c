@@ -45,7 +45,8 @@ static void search_disks(struct erasure_progress *progress)
         .data = service->store->path,
         .backups = service->backup_every_ms != 0 ? service->config->backup.directory : NULL,
         .act_index = progress->found.act_index,
-        .now_ms = wall_clock_ms()};
+        .now_ms = wall_clock_ms(),
+        .findings = &progress->findings};
     search_backups(progress, &search);
     progress->found.copies = progress->in_backups;
     kept_copies_find_aside(&progress->found.copies, &search);
@@ -180,6 +181,10 @@ void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms)
         progress->running = progress->has_looked = true;
         progress->looked_ms = now_ms;
         progress->looked_applied = applied;
+        if (service->backup_findings->version != progress->findings.version) {
+            progress->findings = *service->backup_findings;
+            progress->backups_act = 0;
+        }
         /* Otherwise `check` would warn of old acts after each start. */
         progress->own_index =
             least(out->log_index, service->file_counts.compared ? out->files_index : UINT64_MAX);

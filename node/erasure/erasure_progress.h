@@ -29,6 +29,7 @@ struct erasure_progress_found {
 struct erasure_progress {
     struct service *service;
     Zhurnal__V1__ErasureStatus status;
+    struct backup_findings findings; /* A copy for the thread. */
     struct pool_job job;
     bool running, has_looked;
     uint64_t looked_ms, looked_applied;

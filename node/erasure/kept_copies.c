@@ -1,7 +1,7 @@
 #include "node/erasure/kept_copies.h"
 
 #include "base/directory.h"
-#include "proto/codec/guard.h"
+#include "node/common/name_text.h"
 #include "storage/backup.h"
 #include "storage/chain/backup_name.h"
 #include "storage/disk/crc32c.h"
@@ -17,7 +17,7 @@
 #include <sys/stat.h>
 
 /* Somebody may have named a directory with a whole file system below it. */
-enum { ENTRIES_MAX = 20000, ASCII_MAX = 0x7f };
+enum { ENTRIES_MAX = 20000 };
 
 /* ---- the list ---- */
 
@@ -68,22 +68,10 @@ void kept_copies_add(struct kept_copies *copies, uint64_t act_index, const struc
     copies->listed[at] = *copy;
 }
 
-/* The name of a file may have any bytes, but a string of the API must be UTF-8. */
-static void put_text(char *out, size_t size, const char *text)
-{
-    (void)snprintf(out, size, "%s", text);
-    bool is_valid = guard_is_text(bytes_of(out, strlen(out)));
-    for (char *at = out; !is_valid && *at != '\0'; at++) {
-        if ((unsigned char)*at > ASCII_MAX) {
-            *at = '?';
-        }
-    }
-}
-
 static struct kept_copy copy_at(const char *path, Zhurnal__V1__CopyKind kind)
 {
     struct kept_copy copy = {.kind = kind};
-    put_text(copy.path, sizeof copy.path, path);
+    name_text(copy.path, sizeof copy.path, path);
     return copy;
 }
 
@@ -91,7 +79,7 @@ void kept_copies_add_unseen(
     struct kept_copies *copies, uint64_t act_index, const char *path, const char *why)
 {
     struct kept_copy copy = copy_at(path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNSEEN);
-    put_text(copy.failure, sizeof copy.failure, why);
+    name_text(copy.failure, sizeof copy.failure, why);
     kept_copies_add(copies, act_index, &copy);
 }
 
@@ -243,60 +231,83 @@ static bool is_one_of(const char *name, const char *const *names)
 
 /* ---- one backup ---- */
 
-/* The head is in clear also in an encrypted backup, and it is written first. So it tells the
- * scrubbed index of one that is unfinished too. False: the file is gone. */
-static bool read_scrubbed_index(
-    const struct kept_search *search, const char *path, struct kept_copy *copy, int64_t *full_ms)
+/* NULL: nothing special is known of its chain. A file without a head is a chain of its own. */
+static const struct backup_finding *finding_of(
+    const struct kept_search *search, const char *name, const struct backup_head *head)
 {
-    struct backup backup;
-    struct error err;
-    int status = backup_open(&backup, path, &err);
-    if (status != STATUS_OK) {
-        *copy = copy_at(path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNKNOWN_FILE);
-        return status != STATUS_NOT_FOUND;
+    for (unsigned i = 0; search->findings != NULL && i < search->findings->count; i++) {
+        const struct backup_finding *found = &search->findings->at[i];
+        if (head != NULL ? memcmp(found->full_id, backup_full_id(head), SHA256_SIZE) == 0
+                         : strcmp(found->name, name) == 0) {
+            return found;
+        }
     }
-    bool is_of_this_log = backup.head.epoch == search->node->epoch &&
-        backup.head.group == search->node->group &&
-        memcmp(backup.head.cluster, search->node->cluster, UUID_SIZE) == 0;
-    *copy = copy_at(path,
-        is_of_this_log ? ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_BACKUP
-                       : ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_EPOCH);
-    copy->scrubbed = is_of_this_log ? backup.head.scrubbed_index : 0;
-    *full_ms = backup_full_made_at_ms(&backup.head);
-    backup_close(&backup);
-    return true;
+    return NULL;
 }
 
-/* Whether this node's full backup of that time lies beside the entry. */
-static bool has_full(const struct walk *walk, const FTSENT *entry, int64_t full_ms)
+static bool goes_by_itself(
+    const struct kept_search *search, const char *name, const struct backup_head *head)
+{
+    const uint64_t node = search->node->node;
+    const struct backup_finding *found = finding_of(search, name, head);
+    if (head != NULL && !backup_name_is_automatic(name, head)) {
+        return false;
+    }
+    return found == NULL ? backup_name_time(node, name) != 0
+                         : found->reason == ZHURNAL__V1__LEFT_REASON__LEFT_REASON_UNSPECIFIED ||
+            found->reason == ZHURNAL__V1__LEFT_REASON__LEFT_REASON_DAMAGED;
+}
+
+/* Whether the full backup of this increment lies beside it. */
+static bool has_full(const FTSENT *entry, const struct backup_head *head)
 {
     char name[BACKUP_NAME_SIZE];
     char path[DIRECTORY_PATH_SIZE];
     struct stat st;
     const int folder = entry->fts_pathlen - entry->fts_namelen;
-    return backup_name_make(walk->search->node->node, full_ms, name) &&
+    return backup_name_make(head->node, backup_full_made_at_ms(head), name) &&
         snprintf(path, sizeof path, "%.*s%s", folder, entry->fts_path, name) < (int)sizeof path &&
         stat(path, &st) == 0 && st.st_size > 0;
 }
 
-/* A name from the future was given under a wrong clock. The schedule takes that backup for the
- * newest and keeps it, so it does not count as one that goes by itself. */
+/* An old copy of a node goes on in the same epoch, so the epoch alone does not tell. */
+static bool is_of_this_log(const struct kept_search *search, const struct backup_head *head)
+{
+    const struct backup_finding *found = finding_of(search, "", head);
+    return backup_is_of_epoch(head, search->node) &&
+        (found == NULL || found->reason != ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY);
+}
+
+/* The head is in clear also in an encrypted backup, and it is written first. So it tells the
+ * scrubbed index of one that is unfinished too. */
 static void add_backup(struct walk *walk, const FTSENT *entry, bool may_be_own)
 {
     const struct kept_search *search = walk->search;
-    struct kept_copy copy;
-    int64_t full_ms = 0;
-    if (walk->copies == NULL || !read_scrubbed_index(search, entry->fts_path, &copy, &full_ms)) {
+    const char *name = entry->fts_name;
+    struct backup backup;
+    struct error err;
+    const int status =
+        walk->copies != NULL ? backup_open(&backup, entry->fts_path, &err) : STATUS_NOT_FOUND;
+    if (status == STATUS_NOT_FOUND) {
         return;
     }
-    int64_t made_ms = backup_name_time(search->node->node, entry->fts_name);
+    backup_close(&backup);
+    const struct backup_head *head = status == STATUS_OK ? &backup.head : NULL;
+    struct kept_copy copy = copy_at(entry->fts_path,
+        head != NULL ? ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_EPOCH
+                     : ZHURNAL__V1__COPY_KIND__COPY_KIND_UNKNOWN_FILE);
+    if (head != NULL && is_of_this_log(search, head)) {
+        copy.kind = ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_BACKUP;
+        copy.scrubbed = head->scrubbed_index;
+    }
     if (may_be_own &&
-        ((made_ms != 0 && made_ms <= search->now_ms) ||
-            backup_name_is_unfinished(search->node->node, entry->fts_name))) {
+        (backup_name_is_unfinished(search->node->node, name) ||
+            goes_by_itself(search, name, head))) {
+        const int64_t made_ms = backup_name_time(backup_name_node(name), name);
         copy.kind = ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
-        copy.made_ms = made_ms;
-        copy.is_increment = backup_name_is_increment(entry->fts_name);
-        copy.has_full = copy.is_increment && has_full(walk, entry, full_ms);
+        copy.made_ms = made_ms < search->now_ms ? made_ms : search->now_ms;
+        copy.is_increment = backup_name_is_increment(name);
+        copy.has_full = copy.is_increment && head != NULL && has_full(entry, head);
     }
     add(walk, &copy);
 }

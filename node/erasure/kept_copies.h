@@ -9,6 +9,7 @@
 #ifndef NODE_ERASURE_KEPT_COPIES_H
 #define NODE_ERASURE_KEPT_COPIES_H
 
+#include "node/common/backup_findings.h"
 #include "storage/state.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -44,6 +45,7 @@ struct kept_search {
     const char *backups; /* The backup directory. NULL: there is none. */
     uint64_t act_index;  /* The newest act. */
     int64_t now_ms;
+    const struct backup_findings *findings; /* May be NULL. */
 };
 
 void kept_copies_init(struct kept_copies *copies);

@@ -140,7 +140,7 @@ struct beside {
     struct backup_head head;
     struct backup_copies copies;
     struct stored_files files, lacking;
-    size_t next, stride, written, missing;
+    size_t next, stride, written, missing, removed;
     uint64_t leaves;
     bool has_ended;
     struct error failure;

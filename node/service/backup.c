@@ -6,6 +6,7 @@
 
 #include "base/version.h"
 #include "journal/entry/leaf.h"
+#include "journal/files/file_rows.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
 #include <zhurnal/v1/backup.pb-c.h>
@@ -21,6 +22,7 @@ struct backup_read {
     struct backup_recipient recipient;
     struct backup_head head;
     struct backup_digest digest;
+    struct hash_check hashes;
     bool is_comparing; /* The head is that of an increment, but the digest is not through yet. */
     struct backup_writer writer; /* log NULL: not begun. */
     uint8_t *block;              /* NULL: none waits to be sent. */
@@ -91,20 +93,68 @@ int backup_digest_compare(
         : error_set(err, STATUS_PRECONDITION, "the last chain has other records than the log");
 }
 
+/* ---- the hashes of a full backup ---- */
+
+int backup_compare_hashes(struct hash_check *check, const struct backup_writer *writer,
+    const struct journal_reader *reader, struct log_differs *differs, struct error *err)
+{
+    uint64_t index = check->index;
+    bool is_same = true;
+    while (is_same && !backup_is_increment(&writer->head) && index + 1 < writer->next) {
+        struct record record;
+        if (!log_read(reader->log, ++index, &record)) {
+            return error_set(
+                err, STATUS_CORRUPT, "the log cannot be read at index %" PRIu64, index);
+        }
+        is_same = hash_check_record(check, reader->views, reader->journal, &record);
+        if (is_same && index == writer->head.last_index) {
+            is_same = hash_check_end(check, reader->views, reader->journal) &&
+                memcmp(check->digest, writer->head.digest, SHA256_SIZE) == 0;
+        }
+    }
+    const int status = reader->views->status;
+    if (is_same || status != STATUS_OK) {
+        return error_set(err, status, "%s", status_text(status));
+    }
+    log_differs_note(differs, index);
+    return error_set(err, STATUS_CORRUPT,
+        "the log differs from its hashes at index %" PRIu64 " or before, so no full backup is made "
+        "of it. Keep the older backups, and save one from another member",
+        index);
+}
+
 /* ---- reading, on the pool ---- */
 
-int backup_describe(const struct service *service, const struct journal_reader *reader,
-    const struct backup_recipient *recipient, struct backup_head *head)
+static bool stop_walk(void *arg, uint64_t index, const struct stored_file *file)
 {
-    const struct state_identity *own = &service->store->state.identity;
+    (void)arg, (void)index, (void)file;
+    return false;
+}
+
+/* Until the first upload, a backup is whole as one file. */
+static bool has_had_files(const struct journal_reader *reader)
+{
+    struct facts facts;
+    struct arena arena;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    facts_init(&facts, reader->views, reader->journal->facts, &arena, 0);
+    const bool is_found = !file_rows_each_change(&facts, 0, stop_walk, NULL);
+    arena_reset(&arena);
+    return is_found;
+}
+
+int backup_describe(const struct state_identity *own, const struct log *log,
+    const struct journal_reader *reader, const struct backup_recipient *recipient,
+    struct backup_head *head)
+{
     const struct journal_progress state = journal_progress(reader->views, reader->journal);
+    *head = (struct backup_head){.has_list = has_had_files(reader)};
     int status = reader->views->status;
-    *head = (struct backup_head){0};
     memcpy(head->digest, state.digest, SHA256_SIZE);
     head->last_index = state.index;
     head->last_term = log_term(reader->log, state.index);
     head->newest_ms = state.last_stamp_ms;
-    head->scrubbed_index = log_scrubbed(group_log(service->group));
+    head->scrubbed_index = log_scrubbed(log);
     head->made_at_ms = reader->now_ms;
     head->epoch = own->epoch;
     head->group = own->group;
@@ -121,8 +171,10 @@ static int make_head(struct backup_read *backup, const struct journal_reader *re
     struct read *read = &backup->read;
     const Zhurnal__V1__SaveBackupRequest *request = (const void *)read->request;
     struct backup_head last;
-    int status = backup_describe(read->service, reader, &backup->recipient, &backup->head);
+    int status = backup_describe(&read->service->store->state.identity,
+        group_log(read->service->group), reader, &backup->recipient, &backup->head);
     backup->head.sealed = !request->clear;
+    backup->head.has_list &= request->writes_list != 0;
     if (status != STATUS_OK || request->after.len == 0) {
         return status;
     }
@@ -164,7 +216,10 @@ static int run_block(struct read *read, const struct journal_reader *reader)
         }
         backup_begin(&backup->writer, &backup->head, group_log(read->service->group));
     }
-    return backup_make(&backup->writer, &backup->block, &backup->size, &read->err);
+    const int status = backup_make(&backup->writer, &backup->block, &backup->size, &read->err);
+    return status == STATUS_OK ? backup_compare_hashes(&backup->hashes, &backup->writer, reader,
+                                     read->service->log_differs, &read->err)
+                               : status;
 }
 
 /* ---- sending, on the loop ---- */

@@ -2,6 +2,7 @@
 #ifndef NODE_SERVICE_BACKUP_H
 #define NODE_SERVICE_BACKUP_H
 
+#include "journal/hash_check.h"
 #include "journal/reads/shared/source.h"
 #include "node/service/service.h"
 #include "storage/backup.h"
@@ -20,8 +21,14 @@ int backup_check_caller(
     const struct service *service, const struct identity *identity, bool clear, struct error *err);
 
 /* Begins a backup of the journal as the reader sees it. Any thread. */
-int backup_describe(const struct service *service, const struct journal_reader *reader,
-    const struct backup_recipient *recipient, struct backup_head *head);
+int backup_describe(const struct state_identity *own, const struct log *log,
+    const struct journal_reader *reader, const struct backup_recipient *recipient,
+    struct backup_head *head);
+
+/* After each block of a full backup: compares its records with the digest and with the trees of the
+ * schools. `check` begins as zeros. A difference is noted in `differs`. Any thread. */
+int backup_compare_hashes(struct hash_check *check, const struct backup_writer *writer,
+    const struct journal_reader *reader, struct log_differs *differs, struct error *err);
 
 /* The digest at the end of a chain, on its way through the records of the next increment. It shows
  * whether the chain is of this journal. Terms alone do not, because an old copy of a node may have

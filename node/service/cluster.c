@@ -1,6 +1,7 @@
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "base/version.h"
+#include "node/common/backup_findings.h"
 #include "node/service/cluster_orders.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -133,6 +134,7 @@ struct answer {
     Zhurnal__V1__DigestAt digests[DIGESTS_MAX], *digest_list[DIGESTS_MAX];
     Zhurnal__V1__GroupStatus group, *groups[1];
     Zhurnal__V1__FilesStatus files;
+    Zhurnal__V1__LeftBackup left[BACKUP_FINDINGS_MAX], *left_list[BACKUP_FINDINGS_MAX];
     Zhurnal__V1__ErasureStatus erasure;
     char refused[CONFIG_REFUSED_MAX][IDENTITY_NAME_SIZE + 16], *refuses[CONFIG_REFUSED_MAX];
 };
@@ -233,6 +235,22 @@ static void fill_erasure(
     }
 }
 
+static void fill_left_backups(
+    const struct backup_findings *findings, struct answer *answer, Zhurnal__V1__StatusResponse *out)
+{
+    out->left_backups = answer->left_list;
+    for (unsigned i = 0; findings != NULL && i < findings->count; i++) {
+        Zhurnal__V1__LeftBackup *left = &answer->left[i];
+        zhurnal__v1__left_backup__init(left);
+        left->name = (char *)findings->at[i].name;
+        left->reason = findings->at[i].reason;
+        left->last_index = findings->at[i].last_index;
+        if (left->reason != ZHURNAL__V1__LEFT_REASON__LEFT_REASON_UNSPECIFIED) {
+            answer->left_list[out->n_left_backups++] = left;
+        }
+    }
+}
+
 static void fill_refused(
     const struct node_config *config, struct answer *answer, Zhurnal__V1__StatusResponse *out)
 {
@@ -264,6 +282,7 @@ static int encode_status(
         response.reads_lost = service->read_counts.lost;
     }
     if (whole) {
+        fill_left_backups(service->backup_findings, &answer, &response);
         name_failed_files(&service->file_counts, &answer.files);
         const struct read_counts *reads = &service->read_counts;
         response.reads_failure =

@@ -83,6 +83,7 @@ struct unchecked_writes {
     struct append *first; /* In the order in which they came. */
 };
 
+struct backup_findings;
 struct files;
 struct read;
 struct readers;
@@ -115,8 +116,9 @@ struct service {
     /* Backups are encrypted for this key. NULL: for nobody. It may change, so other threads need a
      * copy. */
     const uint8_t *backup_recipient;
-    unsigned clear_backups; /* So many in the directory are not encrypted. */
-    size_t forwards;        /* Writes that were passed to the leader and have no answer yet. */
+    const struct backup_findings *backup_findings; /* May be NULL. */
+    unsigned clear_backups;                        /* So many in the directory are not encrypted. */
+    size_t forwards; /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
     LIST_HEAD(, report_fill) report_fills; /* Tables that are filled for nobody (report_fill.h). */
     struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */

@@ -86,6 +86,16 @@ static void judge_backup(
     if (status->backup_failure[0] != '\0') {
         warning(health, "%s cannot save a backup: %s", name, status->backup_failure);
     }
+    for (size_t i = 0; i < status->n_left_backups; i++) {
+        const Zhurnal__V1__LeftBackup *left = status->left_backups[i];
+        if (left->reason == ZHURNAL__V1__LEFT_REASON__LEFT_REASON_DAMAGED) {
+            warning(health,
+                "%s has a damaged chain of backups, up to %s: check its disk, and delete that "
+                "chain when a newer one is whole",
+                name, left->name);
+            break;
+        }
+    }
     int64_t since_ms = status->backup_ms != 0 ? status->backup_ms : now_ms - status->uptime_ms;
     if (status->backup_every_ms == 0 ||
         now_ms - since_ms <= 2 * status->backup_every_ms + MS_IN_HOUR) {

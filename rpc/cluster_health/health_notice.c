@@ -149,6 +149,28 @@ static void no_recipient(struct health_notice *notice, const struct health_view 
     }
 }
 
+static void left_backups(struct health_notice *notice, const struct health_view *view)
+{
+    static const char *const reasons[] = {
+        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY] = "has entries that the log lacks",
+        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_UNREADABLE] = "cannot be read",
+        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_BY_HAND] = "saved by hand"};
+    for (unsigned i = 0; i < view->count; i++) {
+        char name[NODE_NAME_SIZE];
+        const node_status *status = view->nodes[i].status;
+        for (size_t k = 0; group_of(&view->nodes[i]) != NULL && k < status->n_left_backups; k++) {
+            const size_t reason = (size_t)status->left_backups[k]->reason;
+            if (reason < sizeof reasons / sizeof *reasons && reasons[reason] != NULL) {
+                health_notice_list(notice,
+                    "these backups stay, with their chains, until you delete them (-o json lists "
+                    "all):",
+                    "%s on %s (%s)", status->left_backups[k]->name, node_name(status->node, name),
+                    reasons[reason]);
+            }
+        }
+    }
+}
+
 static void clear_disk(struct health_notice *notice, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
@@ -196,6 +218,7 @@ static const struct {
     {"removed-node", .find = health_notice_removed},
     {"mixed-recipients", .find = health_notice_recipients},
     {"clear-backups", .find = health_notice_clear_backups},
+    {"left-backups", .find = left_backups},
     {"ending-certificates", .find = health_notice_people},
     {"no-log-key", .find = no_log_key},
     {"mixed-log-keys", .find = mixed_log_keys},

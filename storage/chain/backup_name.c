@@ -60,6 +60,13 @@ uint64_t backup_name_node(const char *name)
         : 0;
 }
 
+/* Without a number, only the time tells it from a backup that somebody has named in this way. */
+bool backup_name_is_automatic(const char *name, const struct backup_head *head)
+{
+    const int64_t at_ms = backup_name_time(head->node, name);
+    return at_ms != 0 && (head->number != 0 || at_ms / MS_IN_S == head->made_at_ms / MS_IN_S);
+}
+
 static bool ends_with(const char *name, const char *ending)
 {
     size_t size = strlen(name);

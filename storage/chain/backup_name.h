@@ -8,8 +8,7 @@
 #ifndef STORAGE_CHAIN_BACKUP_NAME_H
 #define STORAGE_CHAIN_BACKUP_NAME_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "storage/backup.h"
 
 enum { BACKUP_NAME_SIZE = 64 };
 
@@ -21,6 +20,8 @@ bool backup_name_make_increment(uint64_t node, int64_t at_ms, char name[BACKUP_N
 int64_t backup_name_time(uint64_t node, const char *name);
 /* The node that a name claims. 0: none. */
 uint64_t backup_name_node(const char *name);
+/* Whether a node has made this backup by itself, and it still has a name of that node. */
+bool backup_name_is_automatic(const char *name, const struct backup_head *head);
 bool backup_name_is_increment(const char *name);
 /* Whether this node writes a backup of either kind under this name until it is whole. */
 bool backup_name_is_unfinished(uint64_t node, const char *name);

@@ -43,6 +43,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
         slash != NULL && slash != backup_path ? (int)(slash - backup_path) : 1,
         slash != NULL ? backup_path : ".");
     copies->sealed = head->sealed;
+    copies->has_list = head->has_list;
     if (head->sealed) {
         (void)hex_encode(head->recipient, RECIPIENT_DIGITS / 2, recipient);
     }
@@ -236,7 +237,8 @@ static int read_list(const char *path, struct stored_files *files)
 
 int backup_copies_read_list(const struct backup_copies *copies, struct stored_files *files)
 {
-    return read_list(copies->list, files);
+    const int status = read_list(copies->list, files);
+    return status == STATUS_NOT_FOUND && copies->has_list ? STATUS_CORRUPT : status;
 }
 
 /* ---- removing ---- */
@@ -317,7 +319,7 @@ static bool add_list(struct roots *roots, const struct backup_copies *copies)
     if (strcmp(strrchr(copies->root, '/'), strrchr(roots->root, '/')) != 0) {
         return true;
     }
-    int status = read_list(copies->list, &roots->needed);
+    int status = backup_copies_read_list(copies, &roots->needed);
     return (status == STATUS_OK || status == STATUS_NOT_FOUND) &&
         keep_list(roots, strrchr(copies->list, '/') + 1);
 }
@@ -335,6 +337,7 @@ static bool add_needs(void *arg, const char *name)
         !S_ISREG(st.st_mode) || backup_open(&backup, path, &err) != STATUS_OK) {
         return !ends_with(name, ".backup");
     }
+    backup.head.has_list &= !ends_with(name, ".new"); /* Its list is not written yet. */
     int status = backup_copies_init(&copies, path, &backup.head, NULL);
     backup_close(&backup);
     return status == STATUS_OK && add_list(roots, &copies);

@@ -20,7 +20,7 @@ struct backup_copies {
     char directory[DIRECTORY_PATH_SIZE]; /* Of the backup. */
     char root[DIRECTORY_PATH_SIZE];      /* Of the recipient. */
     char list[DIRECTORY_PATH_SIZE];
-    bool sealed;
+    bool sealed, has_list; /* As in its head. */
 };
 
 /* It touches no disk. STATUS_TOO_LARGE: the path is too long. */
@@ -54,7 +54,8 @@ int backup_copies_write(const struct backup_copies *copies, const struct stored_
 
 int backup_copies_write_list(
     const struct backup_copies *copies, const struct stored_files *files, struct error *err);
-/* Adds the files of the list. STATUS_NOT_FOUND, STATUS_CORRUPT, STATUS_IO or STATUS_NO_MEMORY. */
+/* Adds the files of the list. STATUS_NOT_FOUND: there is none, and the head declares none.
+ * STATUS_CORRUPT: it is lost or damaged. Or STATUS_IO or STATUS_NO_MEMORY. */
 int backup_copies_read_list(const struct backup_copies *copies, struct stored_files *files);
 
 /* A head has deleted the file, or an erasure takes it: empties its copies in this directory of

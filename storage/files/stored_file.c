@@ -30,3 +30,17 @@ bool stored_files_add(struct stored_files *files, const struct stored_file *file
     files->at[files->count++] = *file;
     return true;
 }
+
+void stored_files_sort_once(struct stored_files *files)
+{
+    size_t count = 0;
+    if (files->count > 1) {
+        qsort(files->at, files->count, sizeof *files->at, stored_file_compare);
+    }
+    for (size_t i = 0; i < files->count; i++) {
+        if (count == 0 || stored_file_compare(&files->at[count - 1], &files->at[i]) != 0) {
+            files->at[count++] = files->at[i];
+        }
+    }
+    files->count = count;
+}

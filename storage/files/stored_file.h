@@ -31,5 +31,7 @@ struct stored_files {
 
 /* False: there is no memory. */
 bool stored_files_add(struct stored_files *files, const struct stored_file *file);
+/* Sorts them by stored_file_compare(), and keeps one of each. */
+void stored_files_sort_once(struct stored_files *files);
 
 #endif

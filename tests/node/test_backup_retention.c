@@ -9,7 +9,8 @@ enum { DAYS_MAX = 64, ACT = 100 };
 static const int64_t DAY_MS = 24 * INT64_C(60) * 60 * 1000;
 
 static struct own_backup list[DAYS_MAX];
-static struct own_backups own;
+static struct own_chain chain_list[DAYS_MAX];
+static struct own_chains chains;
 static struct config_backup config;
 
 static int64_t day(size_t number)
@@ -18,30 +19,27 @@ static int64_t day(size_t number)
 }
 
 /* A letter is a day: F has a full backup, and i an increment. S has a full one after a scrub, and M
- * one after a mend, which has no scrubbed index. x has a full one that is gone, and a dot has
- * nothing. */
+ * one after a mend, which has no scrubbed index. D has a full one whose damage shows when it is
+ * read, and O one of another history. A dot has nothing. */
 static struct backup_retention given(const char *days, uint64_t keep, size_t today)
 {
-    int64_t chain_ms = 0;
     uint64_t scrubbed = 0;
     uint64_t scrubs = 0;
     size_t first = DAYS_MAX;
     for (size_t i = 0; days[i] != '\0'; i++) {
         scrubbed = days[i] == 'S' ? ++scrubs * ACT : days[i] == 'M' ? 0 : scrubbed;
-        chain_ms = strchr("FSMx", days[i]) != NULL ? day(i) : chain_ms;
-        if (strchr(".x", days[i]) == NULL) {
-            list[--first] = (struct own_backup){.at_ms = day(i),
-                .is_increment = days[i] == 'i',
-                .chain_ms = chain_ms,
-                .scrubbed = scrubbed};
+        if (strchr(".i", days[i]) == NULL) {
+            list[i].scrubbed = scrubbed;
+            chain_list[--first] = (struct own_chain){.last = &list[i],
+                .is_ours = true,
+                .history = days[i] == 'O' ? HISTORY_OTHER : HISTORY_CONTINUED,
+                .agreed_ms = day(i)};
         }
     }
-    own = (struct own_backups){.at = list + first, .count = DAYS_MAX - first};
+    chains = (struct own_chains){.at = chain_list + first, .count = DAYS_MAX - first};
     config = (struct config_backup){.every_ms = DAY_MS, .full_every_ms = 30 * DAY_MS, .keep = keep};
-    return (struct backup_retention){.config = &config,
-        .own = &own,
-        .present_ms = own_backups_newest(&own, day(today))->chain_ms,
-        .now_ms = day(today)};
+    return (struct backup_retention){
+        .config = &config, .chains = &chains, .present = chains.at, .agreed_ms = day(today)};
 }
 
 /* `staying` has a dot in place of each backup that goes. */
@@ -50,13 +48,17 @@ static void assert_stay(
 {
     char found[DAYS_MAX + 1] = "";
     memcpy(found, days, strlen(days) + 1);
-    for (size_t i = 0; i < own.count; i++) {
-        if (backup_retention_goes(retention, &own.at[i])) {
-            found[own.at[i].at_ms / DAY_MS - 1] = '.';
+    for (struct own_chain *chain; (chain = backup_retention_to_read(retention)) != NULL;) {
+        chain->is_damaged = days[chain->last - list] == 'D';
+        chain->is_read = !chain->is_damaged;
+    }
+    for (size_t i = 0; i < chains.count; i++) {
+        char *full = &found[chains.at[i].last - list];
+        if (backup_retention_goes(retention, &chains.at[i]) != NULL) {
+            memset(full, '.', 1 + strspn(full + 1, "i"));
         }
     }
     assert_string_equal(found, staying);
-    assert_int_equal(backup_retention_any_goes(retention), strcmp(days, staying) != 0);
 }
 
 /* Today is the last day. */
@@ -76,11 +78,13 @@ static void keep_counts_full_backups_and_a_chain_goes_whole(void **state)
     expect("Fiiiiiiiiiiiiiiiiiiii", 1, "Fiiiiiiiiiiiiiiiiiiii");
 }
 
-static void increments_without_their_full_backup_push_no_chain_out(void **state)
+static void a_damaged_chain_pushes_no_chain_out(void **state)
 {
     (void)state;
-    expect("FixiF", 2, "FixiF");
-    expect("FixiFF", 2, "..x.FF");
+    expect("FiDiF", 2, "FiDiF");
+    expect("FiDiFF", 2, "....FF");
+    expect("FFFDi", 2, "FFFDi");
+    expect("FSDiiiiiiii", 5, "FSDiiiiiiii");
 }
 
 static void older_chains_go_seven_days_after_a_scrub(void **state)
@@ -121,25 +125,24 @@ static void without_chains_a_scrub_shortens_nothing(void **state)
     assert_int_equal(backup_retention_next_ms(&retention), INT64_MAX);
 }
 
-static void the_present_chain_stays_beside_those_from_the_future(void **state)
+static void a_chain_of_another_history_neither_goes_nor_counts(void **state)
 {
     (void)state;
-    struct backup_retention retention = given("FiFi..FiF", 2, 3);
-    assert_stay(&retention, "FiFi..FiF", "..Fi....F");
-    retention = given("Siiiiiii..Mi", 2, BACKUP_AFTER_SCRUB_DAYS);
-    assert_stay(&retention, "Siiiiiii..Mi", "Siiiiiii....");
+    expect("OiFFF", 2, "Oi.FF");
+    expect("FOF", 2, "FOF");
+    expect("OFSiiiiiii", 2, "O.Siiiiiii");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keep_counts_full_backups_and_a_chain_goes_whole),
-        cmocka_unit_test(increments_without_their_full_backup_push_no_chain_out),
+        cmocka_unit_test(a_damaged_chain_pushes_no_chain_out),
         cmocka_unit_test(older_chains_go_seven_days_after_a_scrub),
         cmocka_unit_test(a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one),
         cmocka_unit_test(a_chain_from_after_a_mend_waits_for_the_next_scrub),
         cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
-        cmocka_unit_test(the_present_chain_stays_beside_those_from_the_future),
+        cmocka_unit_test(a_chain_of_another_history_neither_goes_nor_counts),
     };
     return cmocka_run_group_tests_name("node/backup/backup_retention", tests, NULL, NULL);
 }

@@ -1,5 +1,7 @@
 /* How much of a chain is read before an increment is added, and that damage is found in turn. */
 #include "node/backup/chain_check.h"
+#include "node/backup/own_chains.h"
+#include "storage/chain/backup_name.h"
 #include "tests/storage/log_fixture.h"
 
 #include <fcntl.h>
@@ -21,9 +23,12 @@ static void save(struct fixture *f, int64_t at_ms)
     struct backup_writer writer;
     uint8_t *data;
     size_t size = 1;
-    const struct own_backup named = {.at_ms = at_ms, .is_increment = backup_is_increment(&head)};
+    char name[BACKUP_NAME_SIZE];
+    assert_true((backup_is_increment(&head) ? backup_name_make_increment : backup_name_make)(
+        node.node, at_ms, name));
+    head.node = node.node;
     head.made_at_ms = at_ms;
-    assert_int_equal(own_backups_path(&own, &named, path, NULL), STATUS_OK);
+    assert_int_equal(own_backups_path(&own, name, path, NULL), STATUS_OK);
     FILE *file = fopen(path, "we");
     assert_non_null(file);
     backup_begin(&writer, &head, &f->log);
@@ -56,14 +61,14 @@ static void save_chain(struct fixture *f)
     }
     assert_int_equal(own_backups_read(&own, NULL), STATUS_OK);
     assert_int_equal(own.count, LINKS);
-    assert_true(own_backups_is_unbroken(&own, own.at));
+    assert_null(own_backups_break(own.at));
 }
 
 static void flip(const struct own_backup *link, uint64_t at)
 {
     char path[DIRECTORY_PATH_SIZE];
     uint8_t byte;
-    assert_int_equal(own_backups_path(&own, link, path, NULL), STATUS_OK);
+    assert_int_equal(own_backups_path(&own, link->name, path, NULL), STATUS_OK);
     int fd = open(path, O_RDWR | O_CLOEXEC);
     assert_int_equal(pread(fd, &byte, 1, (off_t)at), 1);
     byte ^= 1;
@@ -110,17 +115,19 @@ static void an_older_increment_is_read_unless_the_limit_is_used_up(void **state)
     assert_int_equal(run_check(1), STATUS_OK);
     assert_int_equal(run_check(CHAIN_CHECK_BYTES), STATUS_CORRUPT);
     assert_int_equal(own_backups_read(&own, NULL), STATUS_OK);
-    assert_false(own_backups_is_unbroken(&own, own.at));
+    assert_non_null(own_backups_break(own.at));
     own_backups_free(&own);
 }
 
-static void an_increment_without_a_head_goes_with_the_chain_before_it(void **state)
+static void an_increment_without_a_head_belongs_to_the_chain_that_names_it(void **state)
 {
     save_chain(*state);
     flip(&own.at[1], 0);
     assert_int_equal(own_backups_read(&own, NULL), STATUS_OK);
-    assert_false(own.at[1].has_head || own_backups_is_unbroken(&own, own.at));
-    assert_true(own.at[0].chain_ms == own.at[2].at_ms && own.at[1].chain_ms == own.at[2].at_ms);
+    struct own_chains chains = {0};
+    assert_true(own_chains_begin(&chains, &own, &(struct other_members){0}, NULL));
+    assert_true(chains.count == 1 && chains.at[0].is_damaged);
+    own_chains_free(&chains);
     own_backups_free(&own);
 }
 
@@ -129,7 +136,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(each_check_reads_the_next_piece_of_the_full_backup),
         TEST_WITH_FIXTURE(an_older_increment_is_read_unless_the_limit_is_used_up),
-        TEST_WITH_FIXTURE(an_increment_without_a_head_goes_with_the_chain_before_it),
+        TEST_WITH_FIXTURE(an_increment_without_a_head_belongs_to_the_chain_that_names_it),
     };
     return cmocka_run_group_tests_name("node/backup/chain_check", tests, NULL, NULL);
 }

@@ -46,8 +46,12 @@ static void put_file(const char *name)
 
 static struct backup_head head_with(uint64_t scrubbed)
 {
-    return (struct backup_head){
-        .cluster = {1}, .epoch = EPOCH, .group = 1, .node = 0xa1, .scrubbed_index = scrubbed};
+    return (struct backup_head){.cluster = {1},
+        .epoch = EPOCH,
+        .group = 1,
+        .node = 0xa1,
+        .scrubbed_index = scrubbed,
+        .number = 1};
 }
 
 /* Only the head is written, as if the writer had been killed after it. */
@@ -125,8 +129,7 @@ static void a_backup_counts_whatever_its_name_is(void **state)
 {
     static const char *const names[] = {"backups/zhurnal-b7-20261216T030000Z.backup",
         "backups/zhurnal-b7-20261216T030000Z.backup.new", "backups/.до обновления",
-        "backups/old/zhurnal-a1-20261216T030000Z.backup", "data/by-hand.backup",
-        "backups/zhurnal-a1-20991216T030000Z.backup"};
+        "backups/old/zhurnal-a1-20261216T030000Z.backup", "data/by-hand.backup"};
     (void)state;
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         put_backup(names[i], head_with(OLD_ACT));
@@ -185,6 +188,27 @@ static void the_scrubbed_index_of_another_log_counts_as_0(void **state)
     head.cluster[0]++;
     put_backup("backups/trial", head);
     assert_only("backups/trial", KIND(OTHER_EPOCH), 0);
+}
+
+static void a_backup_is_promised_to_go_only_if_the_node_will_delete_it(void **state)
+{
+    static const char former[] = "backups/zhurnal-b7-20991216T030000Z.increment.backup";
+    static struct backup_findings findings = {.count = 1, .at = {{.full_id = {7}}}};
+    struct backup_head head = head_with(OLD_ACT);
+    (void)state;
+    search.findings = &findings;
+    head.previous = (struct backup_previous){.links = 1, .full_id = {7}};
+    head.node = 0xb7;
+    put_backup(former, head);
+    assert_only(former, KIND(OWN_BACKUP), OLD_ACT);
+    findings.at[0].reason = ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY;
+    head.node = node.node;
+    put_backup(OWN, head);
+    assert_only(OWN, KIND(OTHER_EPOCH), 0);
+    head = head_with(OLD_ACT);
+    head.number = 0; /* It was saved by hand. */
+    put_backup(OWN, head);
+    assert_only(OWN, KIND(OTHER_BACKUP), OLD_ACT);
 }
 
 static void what_cannot_be_read_may_hold_any_text(void **state)
@@ -299,6 +323,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_backup_from_after_the_scrub_holds_nothing_back),
         TEST_WITH_FIXTURE(a_full_backup_is_listed_for_its_whole_chain),
         TEST_WITH_FIXTURE(the_scrubbed_index_of_another_log_counts_as_0),
+        TEST_WITH_FIXTURE(a_backup_is_promised_to_go_only_if_the_node_will_delete_it),
         TEST_WITH_FIXTURE(what_cannot_be_read_may_hold_any_text),
         TEST_WITH_FIXTURE(a_log_that_was_put_aside_counts),
         TEST_WITH_FIXTURE(a_copy_inside_the_folder_of_the_log_counts),

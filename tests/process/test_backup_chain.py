@@ -249,8 +249,8 @@ def encrypted_with_files(here):
         files.give(node, NEW)
         save(folder / "2")
         save(folder / "3")
-        sizes = [path.stat().st_size for path in folder.glob("zhurnal-files/*/*.list")]
-        count.expect("a link lists only the files that are new", len(sizes) == 2 and sizes[0] == sizes[1])
+        sizes = sorted(path.stat().st_size for path in folder.glob("zhurnal-files/*/*.list"))
+        count.expect("a link lists only the files that are new", len(sizes) == 3 and sizes[0] < sizes[1] == sizes[2])
         expect("without the key the chain is whole, with all files", backup("verify", folder), 0, "3 links", "2 of 2")
         expect("restore asks for the key", backup("restore", folder, "--data", here / "no", "--node", "d1"), 1,
                "--backup-key")

@@ -92,8 +92,8 @@ class Story:
         count.expect("its list names only the new file of homework", self.lists() == [1, 1, 1], self.lists())
         self.expect("a day without news has its increment too", "FFii")
         self.await_files(2)
-        count.expect("which is small, and has no list", self.backups()[-1].stat().st_size < 1000
-                     and self.lists() == [1, 1, 1])
+        count.expect("which is small, and has an empty list", self.backups()[-1].stat().st_size < 1000
+                     and self.lists() == [1, 1, 1, 0])
         said = verify(self.backups()[-1])
         count.expect("the chain has the whole journal and both files",
                      (said["digest"], said["files"]["count"]) == (self.node.group().digest.hex(), 2), said)
@@ -125,9 +125,11 @@ class Story:
         self.expect("after 30 days a chain begins, and the oldest goes", chain + "F", days=29, reason="full_every")
         self.expect("the next day has an increment", chain + "Fi")
         files.damage(self.backups()[-2])
-        self.expect("a damaged link begins a chain, and the oldest goes whole", "FiF", reason="does not verify")
+        self.expect("a damaged link begins a chain, and nothing goes", chain + "FiF", reason="does not verify")
+        self.expect("the next day has an increment", chain + "FiFi")
+        self.expect("two whole chains push the others out", "FiF", days=29)
         self.await_files(2)
-        count.expect("its lists go with it", self.lists() == [2, 2], self.lists())
+        count.expect("their lists go with them", self.lists() == [2, 0, 2], self.lists())
         self.expect("the next day has an increment", "FiFi")
         self.node.stop()
         missing = self.backups()[-2]
@@ -152,7 +154,9 @@ class Story:
         self.start(0)
         self.write(2, "Вторая")
         self.configure()
-        self.expect("a chain with other records than the log is not continued", "FiF", reason="other records")
+        self.expect("a chain with other records than the log stays as it is", "FiiFiF", reason="other records")
+        for link in self.backups()[3:5]:
+            link.unlink()
 
     def the_recipient_changes(self):
         made = subprocess.run(["zhurnalctl", "backup", "key", self.here / "key"], capture_output=True, text=True,

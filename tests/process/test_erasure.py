@@ -452,14 +452,13 @@ class Story:
             district.pass_time(days * DAY)
             district.await_backups(before)
         district.expect_missing(
-            "the nodes have deleted their own older backups",
-            lambda missing: missing == {"a1": {p.name for p in self.strays}, "a4": {p.name for p in self.left}},
+            "the nodes have deleted their older backups, and those of the former member",
+            lambda missing: missing == {"a1": {p.name for p in self.strays}},
         )
-        self.strays += self.left
         self.count.expect("and nothing else", all(path.exists() for path in self.strays))
         self.count.expect(
-            "after 20 days check warns of these two nodes",
-            wait_for(lambda: list(map(self.check_warns, district.nodes)) == [True, False, True]),
+            "after 20 days check warns of that node",
+            wait_for(lambda: list(map(self.check_warns, district.nodes)) == [True, False, False]),
         )
         for path in self.strays:
             shutil.rmtree(path) if path.is_dir() else path.unlink()

@@ -151,7 +151,7 @@ def restores(here, node, key, backups, until):
     count.expect("verify knows the files without the key", "unknown" not in verify(backup)[1])
     shutil.rmtree(backup.parent / "zhurnal-files")
     said = subprocess.run(["zhurnalctl", "backup", "verify", backup], capture_output=True, text=True, check=False)
-    count.expect("without the key it says that the folder may be missing", said.returncode == 0
+    count.expect("without the key it says that the folder is missing", said.returncode == 1
                  and "zhurnal-files is missing" in said.stdout and verify(backup)[1]["unknown"], "\n" + said.stdout)
     code, found_files, errors = verify(backup, key)
     count.expect("verify misses the folder", (code, found_files["missing"]) == (1, 2) and "zhurnal-files" in errors)

@@ -197,6 +197,7 @@ def old_tree(story):
     index, entry = story.write_seen()
     auditor = caller([node])
     report.write_text(output(auditor("verify")), encoding="utf-8")
+    save(node, story.here / "unchanged.backup")
     story.stop()
     forge("mark", index, "--log", node.data)
     story.start()
@@ -204,13 +205,14 @@ def old_tree(story):
     count.expect("a changed mark under the old tree: a witness sees nothing", (code, school["word"]) == (0, "same"))
     for words, sentence in ((("verify", "--against", report), f"index {index}: the entry was changed"),
                             (("verify", *OURS), f"entry {entry} of school {SCHOOL}, at index {index}, is not the one"),
-                            (("archive", *OURS, "--year", 2020, story.here / "archive"), "not those that the node")):
+                            (("archive", *OURS, "--year", 20, story.here / "archive"), "not those that the node")):
         code, _, errors = auditor(*words)
         count.expect(f"  {words[0]} {words[1]} finds it", code == 1 and sentence in errors, errors)
 
 
 def time_beyond_the_calendar(story):
     node, forged = story.nodes[0], story.here / "endless.backup"
+    restore(node, story.here / "unchanged.backup")  # A changed log gives no backup.
     index, _ = story.write(3, 4)
     forge("time", index, "--backup", save(node, story.here / "timely.backup"), forged)
     story.stop()

@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import DEPUTY, PUPIL, SECOND_PUPIL, Count  # noqa: E402
@@ -73,7 +74,9 @@ def a_restore(node, backups):
 
 def a_backup_disk_that_hangs(node, backups):
     """Whoever opens a named pipe waits for a writer."""
-    pipe = backups / "reads/a0-00000000/20200101"
+    # The restored node saves a backup at once, and then copies the record and deletes its old days.
+    wait_for(lambda: sum("SaveBackup" in {line.call for line in lines(each)} for each in backups.glob("reads/*")) == 2)
+    pipe = backups / "reads/a0-00000000" / time.strftime("%Y%m%d", time.gmtime())
     pipe.parent.mkdir()
     os.mkfifo(pipe)
     # The node answers when three quarters of this time are over.

@@ -1,0 +1,155 @@
+#include "node/backup/own_chains.h"
+
+#include "base/time/time_units.h"
+#include "node/backup/backup_lists.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- which link belongs to which chain ---- */
+
+static bool is_member(const struct other_members *others, uint64_t node)
+{
+    bool is_found = false;
+    for (size_t i = 0; i < DRIVER_MEMBERS_MAX; i++) {
+        is_found = is_found || others->nodes[i] == node;
+    }
+    return is_found;
+}
+
+/* Whether a later link says that the file without a head comes before it. */
+static bool names(const struct own_backup *later, const struct own_backup *headless)
+{
+    const struct backup_previous *previous = &later->head.previous;
+    return later->maker == headless->maker && backup_is_increment(&later->head) &&
+        later->previous == NULL &&
+        (previous->made_at_ms / MS_IN_S == headless->at_ms / MS_IN_S ||
+            previous->full_made_at_ms / MS_IN_S == headless->at_ms / MS_IN_S);
+}
+
+/* chains->count: the link belongs to no chain so far. */
+static size_t find_chain(const struct own_chains *chains, const struct own_backup *link)
+{
+    for (size_t i = 0; !link->has_head && i < chains->own->count; i++) {
+        if (names(&chains->own->at[i], link)) {
+            return chains->of_link[i];
+        }
+    }
+    for (size_t i = 0; link->has_head && i < chains->count; i++) {
+        const struct backup_head *last = &chains->at[i].last->head;
+        if (memcmp(backup_full_id(last), backup_full_id(&link->head), SHA256_SIZE) == 0) {
+            return i;
+        }
+    }
+    return chains->count;
+}
+
+static void add_link(struct own_chains *chains, size_t place, const struct other_members *others)
+{
+    struct own_backup *link = &chains->own->at[place];
+    chains->of_link[place] = find_chain(chains, link);
+    struct own_chain *chain = &chains->at[chains->of_link[place]];
+    if (chains->of_link[place] == chains->count) {
+        chains->count++;
+        chain->last = link;
+        chain->is_ours = link->maker != 0 && !is_member(others, link->maker);
+        chain->history = chain->is_ours && link->has_head && chains->proven != NULL
+            ? HISTORY_CONTINUED
+            : HISTORY_UNKNOWN;
+        chain->is_damaged = chain->is_ours &&
+            (own_backups_break(link) != NULL ||
+                backup_lists_check(chains->own, link, NULL) != STATUS_OK);
+    }
+    const int64_t agreed_ms = link->head.agreed_ms;
+    if (agreed_ms > 0 && (chain->agreed_ms == 0 || agreed_ms < chain->agreed_ms)) {
+        chain->agreed_ms = agreed_ms;
+    }
+}
+
+static bool may_end_chain(const struct own_backup *link)
+{
+    return link->maker != 0 && link->has_head;
+}
+
+bool own_chains_begin(struct own_chains *chains, const struct own_backups *own,
+    const struct other_members *others, const struct backup_head *present)
+{
+    own_chains_free(chains);
+    chains->own = own;
+    chains->proven = present;
+    chains->at = calloc(own->count + 1, sizeof *chains->at);
+    chains->of_link = calloc(own->count + 1, sizeof *chains->of_link);
+    if (chains->at == NULL || chains->of_link == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < own->count; i++) {
+        if (may_end_chain(&own->at[i])) {
+            add_link(chains, i, others);
+        }
+    }
+    for (size_t i = 0; i < own->count; i++) {
+        if (!may_end_chain(&own->at[i])) {
+            add_link(chains, i, others);
+        }
+    }
+    return true;
+}
+
+void own_chains_free(struct own_chains *chains)
+{
+    free(chains->at);
+    free(chains->of_link);
+    *chains = (struct own_chains){0};
+}
+
+/* ---- the histories ---- */
+
+/* Each link is compared with the next newer one that is proven, so no record is hashed twice.
+ * False: it needs another step. */
+static bool compare_link(struct own_chains *chains, const struct backup_head *head,
+    const struct journal_reader *reader, enum chain_history *history)
+{
+    const struct backup_head *proven = chains->proven;
+    if (memcmp(head->cluster, proven->cluster, UUID_SIZE) != 0 || head->group != proven->group ||
+        log_term(reader->log, head->last_index) != head->last_term) {
+        *history = log_reader_status(reader->log) == STATUS_OK ? HISTORY_OTHER : HISTORY_UNKNOWN;
+        return true;
+    }
+    if (chains->digest.index == 0) {
+        chains->digest = backup_digest_of(head);
+    }
+    const bool is_early = head->last_index > proven->last_index;
+    chains->is_early |= is_early;
+    if (is_early || backup_digest_extend(&chains->digest, proven, reader, NULL) != STATUS_OK) {
+        *history = HISTORY_UNKNOWN;
+    } else if (chains->digest.index < proven->last_index) {
+        return false;
+    } else if (backup_digest_compare(&chains->digest, proven, NULL) != STATUS_OK) {
+        *history = HISTORY_OTHER;
+    }
+    return true;
+}
+
+/* A link that was added by hand counts too: it needs the earlier links of its chain. */
+bool own_chains_compare(struct own_chains *chains, const struct journal_reader *reader)
+{
+    bool has_worked = false;
+    for (; chains->next < chains->own->count && !has_worked; chains->next++) {
+        const struct own_backup *link = &chains->own->at[chains->next];
+        struct own_chain *chain = &chains->at[chains->of_link[chains->next]];
+        if (chain->history != HISTORY_CONTINUED || !link->has_head) {
+            continue;
+        }
+        /* An increment was compared with the link before it when it was made. */
+        has_worked = chains->newer == NULL || chains->newer->previous != link;
+        if (has_worked && !compare_link(chains, &link->head, reader, &chain->history)) {
+            return true;
+        }
+        chains->digest.index = 0;
+        if (chain->history == HISTORY_CONTINUED) {
+            chains->newer = link;
+            chains->proven = &link->head;
+        }
+    }
+    return chains->next < chains->own->count;
+}

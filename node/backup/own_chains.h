@@ -1,0 +1,52 @@
+/* Sorts the backups of the directory into chains, and finds out whether the log continues the
+ * history of each. A full backup without increments is a chain too.
+ *
+ * The log continues a backup if the digest in its head, extended by the later records of the log,
+ * gives the digest of the journal. That needs no key, and trusts no name, date or epoch.
+ *
+ * Threads: one at a time. It waits for disks, so not the loop. */
+#ifndef NODE_BACKUP_OWN_CHAINS_H
+#define NODE_BACKUP_OWN_CHAINS_H
+
+#include "node/backup/own_backups.h"
+#include "node/service/backup.h"
+
+enum chain_history { HISTORY_CONTINUED, HISTORY_UNKNOWN, HISTORY_OTHER };
+
+struct own_chain {
+    struct own_backup *last; /* Links that were added by hand do not count here. */
+    bool is_ours;            /* This node has made it by itself, or a node that is no member. */
+    enum chain_history history;
+    bool is_damaged;
+    bool is_read;      /* It was just read back whole. */
+    int64_t agreed_ms; /* The earliest of its heads. 0: none has one. */
+};
+
+/* The other members. They answer for their own backups. The rest is zeros. */
+struct other_members {
+    uint64_t nodes[DRIVER_MEMBERS_MAX];
+};
+
+/* Zeroed at first. */
+struct own_chains {
+    struct own_chain *at; /* Those that nodes have made come first, and the newest first. */
+    size_t count;
+    size_t *of_link; /* For each backup of the list: the place of its chain. */
+    bool is_early;   /* A backup has records that the node has not applied yet. */
+    /* Private. */
+    const struct own_backups *own;
+    size_t next;                      /* The link that is compared. */
+    const struct backup_head *proven; /* The oldest one that the log is known to continue. */
+    const struct own_backup *newer;   /* Its link. */
+    struct backup_digest digest;
+};
+
+/* `present` describes the journal as it is. NULL: the log is no measure now, and all histories stay
+ * unknown. It and `own` are borrowed. False: there is no memory. */
+bool own_chains_begin(struct own_chains *chains, const struct own_backups *own,
+    const struct other_members *others, const struct backup_head *present);
+/* Does some milliseconds of the work. Only when it has returned false are the histories valid. */
+bool own_chains_compare(struct own_chains *chains, const struct journal_reader *reader);
+void own_chains_free(struct own_chains *chains);
+
+#endif

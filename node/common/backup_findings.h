@@ -1,0 +1,27 @@
+/* What a node has found in the directory of its backups, for Status and for erasures. Plain data,
+ * which each thread copies. */
+#ifndef NODE_COMMON_BACKUP_FINDINGS_H
+#define NODE_COMMON_BACKUP_FINDINGS_H
+
+#include "base/sha256.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+#include <limits.h>
+
+enum { BACKUP_FINDINGS_MAX = 64 };
+
+/* Any chain but a sound one of this node, or one of another member. */
+struct backup_finding {
+    char name[NAME_MAX + 1]; /* Of its last link. UTF-8. */
+    uint8_t full_id[SHA256_SIZE];
+    uint64_t last_index;
+    Zhurnal__V1__LeftReason reason; /* UNSPECIFIED: it is a sound one of a removed member. */
+};
+
+struct backup_findings {
+    uint64_t version; /* It grows with each look at the backups. */
+    unsigned count;
+    struct backup_finding at[BACKUP_FINDINGS_MAX];
+};
+
+#endif
