@@ -1,11 +1,15 @@
 #include "journal/reports/checked_pages.h"
 
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
+#include "storage/files/blob.h"
 
+#include <inttypes.h>
 #include <stdalign.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 #define VFS_NAME "zhurnal-checked"
@@ -15,13 +19,20 @@ enum {
     SUM_AT = CHECKED_PAGE_SIZE - SUM_SIZE,
     HEADER_SIZE = 100,       /* SQLite reads these bytes alone, and then the whole first page. */
     HEADER_RESERVED_AT = 20, /* This byte says how many bytes of each page are reserved. */
+    GROWTH_STEP = 256 << 10, /* The disk is asked for room once for so many bytes. */
 };
 
 /* It stands behind the file of the system's VFS, which does all other work. */
 struct overlay {
     sqlite3_io_methods methods; /* First: the file points here. */
     const sqlite3_io_methods *system;
+    bool is_wal;
+    sqlite3_int64 room_to;               /* The file may grow up to this size. */
+    char temporary[DIRECTORY_PATH_SIZE]; /* The system's VFS borrows this name. */
 };
+
+/* SQLite does not say for which database it opens a temporary file. */
+static _Thread_local char directory[DIRECTORY_PATH_SIZE];
 
 static sqlite3_vfs *system_vfs;
 
@@ -52,7 +63,34 @@ static int on_read(sqlite3_file *file, void *bytes, int size, sqlite3_int64 offs
     return result != SQLITE_OK || is_whole ? result : SQLITE_CORRUPT;
 }
 
-static int on_write(sqlite3_file *file, const void *bytes, int size, sqlite3_int64 offset)
+static size_t overlay_offset(void)
+{
+    const size_t unit = alignof(struct overlay);
+    return ((size_t)system_vfs->szOsFile + unit - 1) / unit * unit;
+}
+
+static struct overlay *overlay_of(sqlite3_file *file)
+{
+    return (void *)((char *)file + overlay_offset());
+}
+
+/* A WAL file also needs room for its copy into the database. SQLite would keep it otherwise, and
+ * report no failure. */
+static int write_if_room(sqlite3_file *file, const void *bytes, int size, sqlite3_int64 offset)
+{
+    struct overlay *overlay = overlay_of(file);
+    if (offset + size > overlay->room_to) {
+        const sqlite3_int64 end = offset + size + GROWTH_STEP;
+        const sqlite3_int64 needed = end - overlay->room_to + (overlay->is_wal ? end : 0);
+        if (blob_check_room(directory, (uint64_t)needed, BLOB_LEAVES, NULL) != STATUS_OK) {
+            return SQLITE_FULL;
+        }
+        overlay->room_to = end;
+    }
+    return overlay->system->xWrite(file, bytes, size, offset);
+}
+
+static int write_page(sqlite3_file *file, const void *bytes, int size, sqlite3_int64 offset)
 {
     uint8_t page[CHECKED_PAGE_SIZE];
     if (size != CHECKED_PAGE_SIZE ||
@@ -61,28 +99,37 @@ static int on_write(sqlite3_file *file, const void *bytes, int size, sqlite3_int
     }
     memcpy(page, bytes, SUM_AT);
     put_u32_le(page + SUM_AT, sum_of(page, offset));
-    return system_of(file)->xWrite(file, page, size, offset);
-}
-
-static size_t overlay_offset(void)
-{
-    const size_t unit = alignof(struct overlay);
-    return ((size_t)system_vfs->szOsFile + unit - 1) / unit * unit;
+    return write_if_room(file, page, size, offset);
 }
 
 static int on_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int flags, int *opened)
 {
+    struct overlay *overlay = overlay_of(file);
     (void)vfs;
-    int result = system_vfs->xOpen(system_vfs, name, file, flags, opened);
-    if (result == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0) {
-        struct overlay *overlay = (void *)((char *)file + overlay_offset());
-        *overlay = (struct overlay){.methods = *file->pMethods, .system = file->pMethods};
-        overlay->methods.iVersion = 2; /* Version 3 could map pages, and so read them unchecked. */
-        overlay->methods.xRead = on_read;
-        overlay->methods.xWrite = on_write;
-        file->pMethods = &overlay->methods;
+    *overlay = (struct overlay){.is_wal = (flags & SQLITE_OPEN_WAL) != 0};
+    if (name == NULL) { /* The system's VFS removes the name as soon as the file is open. */
+        char own[sizeof "sort-0123456789abcdef"];
+        uint64_t number;
+        sqlite3_randomness(sizeof number, &number);
+        snprintf(own, sizeof own, "sort-%016" PRIx64, number);
+        name = directory_join(overlay->temporary, directory, own) == STATUS_OK ? overlay->temporary
+                                                                               : NULL;
     }
-    return result;
+    int result = system_vfs->xOpen(system_vfs, name, file, flags, opened);
+    if (result != SQLITE_OK) {
+        return result;
+    }
+    overlay->system = file->pMethods;
+    overlay->methods = *file->pMethods;
+    overlay->methods.iVersion = 2; /* Version 3 could map pages, and so use them unchecked. */
+    overlay->methods.xWrite = write_if_room;
+    if ((flags & SQLITE_OPEN_MAIN_DB) != 0) {
+        overlay->methods.xRead = on_read;
+        overlay->methods.xWrite = write_page;
+    }
+    (void)overlay->system->xFileSize(file, &overlay->room_to);
+    file->pMethods = &overlay->methods;
+    return SQLITE_OK;
 }
 
 static int register_once(void)
@@ -109,6 +156,8 @@ static int register_once(void)
 int checked_pages_open(const char *path, int flags, sqlite3 **db)
 {
     int reserved = SUM_SIZE;
+    char parent[DIRECTORY_PATH_SIZE];
+    snprintf(directory, sizeof directory, "%s", directory_parent(path, parent));
     *db = NULL;
     int result = register_once();
     result = result == SQLITE_OK ? sqlite3_open_v2(path, db, flags, VFS_NAME) : result;

@@ -5,7 +5,11 @@
  * its other bytes, little-endian. Any program can read such a file. What another program has
  * written counts as damage. The frames of the WAL file have SQLite's own checksums.
  *
- * Threads: any. */
+ * No file of such a connection grows into the last GiB of its disk: the statement fails with
+ * SQLITE_FULL. Temporary files lie beside the database and have no name, because a sort may hold
+ * the names of people, and that disk is the one that the district protects.
+ *
+ * Threads: any. A connection stays on the thread that has opened it. */
 #ifndef JOURNAL_REPORTS_CHECKED_PAGES_H
 #define JOURNAL_REPORTS_CHECKED_PAGES_H
 

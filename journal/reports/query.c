@@ -42,6 +42,8 @@ static int fail(struct run *run, int result)
     switch (result & 0xff) {
     case SQLITE_NOMEM:
         return error_set(run->err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    case SQLITE_FULL:
+        return error_set(run->err, STATUS_FULL, "%s", status_text(STATUS_FULL));
     case SQLITE_BUSY:
         return error_set(run->err, STATUS_BUSY, "%s", status_text(STATUS_BUSY));
     case SQLITE_INTERRUPT:

@@ -37,10 +37,10 @@ struct query_answer {
 };
 
 /* Runs the query on the database at `path`, which fill.h has filled. Returns STATUS_OK,
- * STATUS_TOO_LARGE, STATUS_CANCELLED, STATUS_NO_MEMORY, STATUS_IO, STATUS_CORRUPT (the file is
- * damaged) or STATUS_BUSY. STATUS_BUSY means that another thread is closing the file: try again.
- * The caller also checks source_status(), because a failed read of the log or the views is not
- * returned here. */
+ * STATUS_TOO_LARGE, STATUS_CANCELLED, STATUS_NO_MEMORY, STATUS_FULL, STATUS_IO, STATUS_CORRUPT (the
+ * file is damaged) or STATUS_BUSY. STATUS_BUSY means that another thread is closing the file: try
+ * again. The caller also checks source_status(), because a failed read of the log or the views is
+ * not returned here. */
 int query_run(const char *path, const struct query *query, struct source *source,
     struct query_answer *answer, struct error *err);
 

@@ -123,6 +123,9 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
         status = query_run(file->path, query, source, answer, reading->err);
         result = status == STATUS_CORRUPT ? REFRESH_UNUSABLE : result;
     }
+    if (status == STATUS_FULL && result != REFRESH_COMPLETE && !table_file_discard(file)) {
+        return STATUS_OK; /* The room is given back when the other calls have ended. */
+    }
     if (result == REFRESH_UNUSABLE && !query->has_discarded) {
         query->has_discarded = query->is_filling = table_file_discard(file);
         return STATUS_OK;
@@ -156,7 +159,12 @@ static int run_query(struct reading *reading, const struct journal_reader *reade
         status = use_tables(reading, &file, query, answer);
         table_file_release(&file);
     }
-    return status;
+    /* With this status a portal asks the next node. */
+    return status != STATUS_FULL
+        ? status
+        : error_set(reading->err, STATUS_UNAVAILABLE,
+              "this node's disk is nearly full, and reports leave its last GiB to the journal: use "
+              "another node, or free some space");
 }
 
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
@@ -187,6 +195,9 @@ bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, ui
     }
     table_files_evict(directory, disk_budget, reader->now_ms);
     int status = refresh_piece(reader, file.path, school, &result, NULL);
+    if (status == STATUS_FULL) {
+        (void)table_file_discard(&file);
+    }
     table_file_release(&file);
     return status == STATUS_OK && result == REFRESH_PARTIAL;
 }

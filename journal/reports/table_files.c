@@ -1,6 +1,7 @@
 #include "journal/reports/table_files.h"
 
 #include "base/time/time_units.h"
+#include "storage/files/blob.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -153,7 +154,7 @@ static bool fits(DIR *directory, uint64_t bytes, uint64_t budget)
     struct statvfs disk;
     return (budget == 0 || bytes <= budget) &&
         (fstatvfs(dirfd(directory), &disk) != 0 ||
-            bytes <= (uint64_t)disk.f_bavail * disk.f_frsize);
+            bytes + BLOB_LEAVES <= (uint64_t)disk.f_bavail * disk.f_frsize);
 }
 
 void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)

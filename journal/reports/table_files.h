@@ -34,7 +34,7 @@ void table_file_release(struct table_file *file);
 bool table_file_discard(struct table_file *file);
 
 /* Deletes idle tables, the longest unused first, until all together take at most `budget` bytes and
- * no more than is left free on their disk. budget 0: only the latter counts. */
+ * no more than is left free on their disk beside its last GiB. budget 0: only the latter counts. */
 void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms);
 
 /* Deletes the files of all schools. Nobody may use them. */
