@@ -239,7 +239,6 @@ const struct command report_command = {
             "                  [--max-age TIME] [--person ID --role ROLE]\n"
             "    Without NAME it lists the reports with their arguments. Days are written\n"
             "    20261123, classes 7Б, and periods quarter-2, half-year-1 or year.\n"
-            "    The first report after a start of the node takes longer.\n"
             "    zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
             "    zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
             "    `report person` gives all that the journal holds about one person. With\n"

@@ -67,14 +67,24 @@ static void write_csv(struct report_writer *writer, const Zhurnal__V1__RunReport
 
 /* ---- JSON: an object for each row ---- */
 
-static bool copy_columns(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
+static bool copy_keys(json_t **keys, char *const *texts, size_t count)
 {
     bool ok = true;
-    writer->columns = json_array();
-    for (size_t i = 0; i < part->n_columns && ok; i++) {
-        ok = json_array_append_new(writer->columns, json_string(part->columns[i])) == 0;
+    *keys = json_array();
+    for (size_t i = 0; i < count && ok; i++) {
+        ok = json_array_append_new(*keys, json_string(texts[i])) == 0;
     }
     return ok;
+}
+
+/* Where headings are data, programs go through all keys, and would take a name for a subject. */
+static bool copy_columns(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
+{
+    const size_t count = part->n_column_names;
+    const bool are_all_named = count > 0 && part->column_names[count - 1][0] != '\0';
+    return copy_keys(&writer->columns, part->columns, part->n_columns) &&
+        copy_keys(&writer->former, part->former_columns, part->n_former_columns) &&
+        copy_keys(&writer->names, part->column_names, are_all_named ? count : 0);
 }
 
 static json_t *json_value(const Zhurnal__V1__Value *value)
@@ -91,6 +101,17 @@ static json_t *json_value(const Zhurnal__V1__Value *value)
     }
 }
 
+static bool set_values(
+    json_t *object, const json_t *keys, Zhurnal__V1__Value *const *values, size_t count)
+{
+    bool ok = true;
+    for (size_t i = 0; i < count && ok; i++) {
+        const char *key = json_string_value(json_array_get(keys, i));
+        ok = key != NULL && json_object_set_new(object, key, json_value(values[i])) == 0;
+    }
+    return ok;
+}
+
 static bool write_json(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
 {
     enum { DIGITS = 15 };
@@ -98,11 +119,10 @@ static bool write_json(struct report_writer *writer, const Zhurnal__V1__RunRepor
     for (size_t r = 0; r < part->n_rows && ok; r++) {
         const Zhurnal__V1__Row *row = part->rows[r];
         json_t *object = json_object();
-        for (size_t i = 0; i < row->n_values && ok; i++) {
-            const char *name = json_string_value(json_array_get(writer->columns, i));
-            ok = name != NULL && json_object_set_new(object, name, json_value(row->values[i])) == 0;
-        }
-        ok = ok &&
+        ok = set_values(object, writer->columns, row->values, row->n_values) &&
+            set_values(object, writer->former, row->former_values, row->n_former_values) &&
+            (json_array_size(writer->names) == 0 ||
+                set_values(object, writer->names, row->values, row->n_values)) &&
             json_dumpf(object, writer->out, JSON_COMPACT | JSON_REAL_PRECISION(DIGITS)) == 0 &&
             fputc('\n', writer->out) != EOF;
         json_decref(object);
@@ -226,5 +246,7 @@ int report_writer_end(struct report_writer *writer)
     report_book_deinit(&writer->book);
     table_deinit(&writer->table);
     json_decref(writer->columns);
+    json_decref(writer->former);
+    json_decref(writer->names);
     return writer->status == STATUS_OK && ferror(writer->out) ? STATUS_IO : writer->status;
 }

@@ -19,7 +19,7 @@ struct report_writer {
     enum report_format format;
     FILE *out;
     /* The first message has the names of the columns. */
-    struct json_t *columns; /* For JSON. */
+    struct json_t *columns, *former, *names; /* The keys of JSON. */
     bool has_begun;
     struct cli_table table;
     struct report_book book;

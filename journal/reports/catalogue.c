@@ -89,6 +89,14 @@ static void read_totals(const char *at, struct report *report)
     }
 }
 
+static void read_column_names(const char *at, struct report *report)
+{
+    while (*at != '\n') {
+        assert(report->column_count < REPORT_COLUMNS_MAX);
+        take_word(&at, report->columns[report->column_count++]);
+    }
+}
+
 static void read_line(const char *line, struct report *report)
 {
     const char *value;
@@ -100,6 +108,10 @@ static void read_line(const char *line, struct report *report)
         read_roles(value, report);
     } else if ((value = value_of(line, "totals")) != NULL) {
         read_totals(value, report);
+    } else if ((value = value_of(line, "columns")) != NULL) {
+        read_column_names(value, report);
+    } else if (value_of(line, "former") != NULL) {
+        report->has_former = true;
     } else if (value_of(line, "across") != NULL) {
         report->across = true;
     }

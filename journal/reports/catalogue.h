@@ -3,6 +3,8 @@
  *     -- title: Своевременность записей по учителям
  *     -- parameters: from day, to day
  *     -- roles: head, deputy
+ *     -- columns: teacher, entries   (may go on in further such lines)
+ *     -- former                      (optional)
  *     -- totals: 2, 3                (optional)
  *     -- across                      (optional)
  *
@@ -11,6 +13,9 @@
  * for each heading. A column's name that begins with = is an expression, whose value becomes the
  * heading: AS "='Меньше ' || marks_minimum(:to)". totals: the columns that a screen may add up,
  * counted from 1. A line "-- include: cells" stands for the file parts/cells.sql (join.sh).
+ *
+ * columns: a name for each column, which never changes. former: the query has one more column, the
+ * last one. Release 0.1.0 had its heading, and only programs get it.
  *
  * Threads: any. */
 #ifndef JOURNAL_REPORTS_CATALOGUE_H
@@ -24,6 +29,7 @@
 enum {
     REPORT_PARAMETERS_MAX = 4,
     REPORT_TOTALS_MAX = 16,
+    REPORT_COLUMNS_MAX = 32,
     REPORT_TITLE_SIZE = 160,
     REPORT_WORD_SIZE = 24
 };
@@ -42,7 +48,9 @@ struct report {
     uint32_t roles; /* 1 << role for each that may run it; 0: it is no report, but base.sql. */
     uint32_t totals[REPORT_TOTALS_MAX];
     size_t total_count;
-    bool across;
+    char columns[REPORT_COLUMNS_MAX][REPORT_WORD_SIZE];
+    size_t column_count;
+    bool across, has_former;
 };
 
 /* The next file by name. *at begins as NULL. False: there is none left. */

@@ -95,7 +95,7 @@ static const char text_tables[] =
     "CREATE VIEW person AS SELECT p.person, " NEWEST("surname") ", " NEWEST(
         "given_name") ", " NEWEST("patronymic") " FROM person_registered p;";
 
-static void create(struct fill *fill)
+static void create(struct fill *fill, bool is_export)
 {
     char insert[96];
     char *sql = schema_sql(&fill->schema);
@@ -106,6 +106,7 @@ static void create(struct fill *fill)
     snprintf(insert, sizeof insert, "INSERT INTO filled VALUES (%lld, 0, 0, NULL)",
         (long long)fill->school);
     (void)(fill_run(fill, sql) && fill_run(fill, catalogue_sql("base")) && fill_run(fill, insert) &&
+        (!is_export || fill_run(fill, catalogue_sql("export"))) &&
         (!fill->with_texts || fill_run(fill, text_tables)));
     free(sql);
 }
@@ -173,7 +174,7 @@ int fill_open(
     fill->rows = (struct rows){.db = fill->db, .find = fill_find_row, .arg = fill};
     if (fill->status == STATUS_OK &&
         fill_ask_once(fill, "SELECT count(*) FROM sqlite_schema WHERE name = 'filled'") == 0) {
-        create(fill);
+        create(fill, options->is_export);
     }
     if (fill->status == STATUS_OK) {
         read_progress(fill);

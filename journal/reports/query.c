@@ -181,6 +181,35 @@ static int read_rows(struct run *run)
 
 /* ---- answering ---- */
 
+static void set_former_apart(struct report_table *table, Zhurnal__V1__RunReportResponse *first)
+{
+    first->former_columns = &table->columns[--table->column_count];
+    first->n_former_columns = 1;
+    for (size_t i = 0; i < table->n_rows; i++) {
+        Zhurnal__V1__Row *row = table->rows[i];
+        row->former_values = &row->values[--row->n_values];
+        row->n_former_values = 1;
+    }
+}
+
+static bool name_columns(struct run *run, Zhurnal__V1__RunReportResponse *first)
+{
+    const struct report *report = run->query->report;
+    if (report->has_former) {
+        set_former_apart(&run->table, first);
+    }
+    first->columns = run->table.columns;
+    first->n_columns = first->n_column_names = run->table.column_count;
+    first->column_names = arena_alloc(run->source->arena, first->n_columns * sizeof(char *));
+    bool ok = first->column_names != NULL;
+    for (size_t i = 0; ok && i < first->n_columns; i++) {
+        first->column_names[i] =
+            source_copy(run->source, i < report->column_count ? report->columns[i] : "");
+        ok = first->column_names[i] != NULL;
+    }
+    return ok;
+}
+
 static int cut(struct run *run, struct query_answer *answer)
 {
     const struct report_table *table = &run->table;
@@ -198,9 +227,7 @@ static int cut(struct run *run, struct query_answer *answer)
         part->rows = table->rows + i * QUERY_PART_ROWS;
         part->n_rows = left < QUERY_PART_ROWS ? left : QUERY_PART_ROWS;
     }
-    answer->parts[0].columns = table->columns;
-    answer->parts[0].n_columns = table->column_count;
-    return STATUS_OK;
+    return name_columns(run, &answer->parts[0]) ? STATUS_OK : fail(run, SQLITE_NOMEM);
 }
 
 int query_run(const char *path, const struct query *query, struct source *source,

@@ -1,6 +1,7 @@
 -- title: Пропуски класса
 -- parameters: class class, from day, to day
 -- roles: head, deputy, class_teacher
+-- columns: pupil, days_missed, lessons_missed, ill, excused, unexcused, no_reason, late, in_class_from, in_class_to
 -- totals: 3, 4, 5, 6, 7, 8
 -- An absence counts for the class of that day. A diary also has those in the class before.
 WITH m AS MATERIALIZED (

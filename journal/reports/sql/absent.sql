@@ -1,6 +1,7 @@
 -- title: Кого из учеников нет
 -- parameters: day day
 -- roles: head, deputy
+-- columns: class, pupil, reason, days_in_a_row, from_slot
 -- Days in a row are days with a roll call, of the last two weeks. «С урока» is filled if the pupil was there before.
 WITH span (from_day, to_day) AS (
     SELECT CAST(strftime('%Y%m%d', printf('%d-%02d-%02d', :day / 10000, :day / 100 % 100, :day % 100), '-13 days') AS INTEGER), :day),

@@ -1,6 +1,7 @@
 -- title: Посещаемость по дням и классам
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: day, class, pupils, with_roll_call, absent, absent_percent, ill, excused, unexcused, no_reason
 -- A day has rows if it has lessons. The last row of a day is that of the school. Where no roll call is recorded, the
 -- numbers are empty, and the pupils are outside the share.
 WITH span (from_day, to_day) AS (SELECT :from, :to),

@@ -1,6 +1,7 @@
 -- title: Что осталось закрыть в периоде
 -- parameters: period period
 -- roles: head, deputy
+-- columns: class, subject, teacher, without_mark, state
 -- totals: 4
 -- Pages that are not signed off, or whose pupils lack a final mark. An unlock opens a page until it is signed off anew.
 -- Grade 1 has no marks: the journal refuses them, as it does where the period is not for the pupil's grade.

@@ -1,6 +1,7 @@
 -- title: Реестр исправлений
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: corrected_at, what, lesson_day, pupil, before, after, author, reason, remark
 WITH
 ids AS MATERIALIZED (           -- between these stand all events that were recorded on those days
     SELECT min(entry) << 10 AS low, ((max(entry) + 1) << 10) - 1 AS high

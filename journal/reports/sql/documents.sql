@@ -1,6 +1,7 @@
 -- title: Реестр документов
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: document, number, date, about, period, author, sha256, index
 -- Numbers count through a calendar year, for each kind of document.
 WITH document (id, day, recorded, actor, kind, page, of, period, sha256) AS (
     SELECT id, day, recorded, actor, 'Подпись страницы', page, NULL, period, NULL FROM page_signed_off_all

@@ -1,6 +1,7 @@
 -- title: Пробелы и расхождения
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: day, slot, class, subject, teacher, gap, pupil
 WITH last AS MATERIALIZED (SELECT max(recorded) / 1000000 AS day FROM entry), -- later lessons are still to come
 first AS MATERIALIZED (SELECT max(day, :from) AS day FROM kept_from), -- earlier days count against nobody
 -- Today a lesson is missing once somebody has recorded a later one.

@@ -1,6 +1,7 @@
 -- title: Проведённые уроки и замены
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: teacher, subject, own_lessons, as_substitute, substituted
 -- totals: 3, 4, 5
 WITH by_page AS (
     SELECT l.teacher, l.page, t.page IS NULL AS is_other

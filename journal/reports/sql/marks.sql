@@ -1,6 +1,8 @@
 -- title: Накопляемость отметок и долги
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: class, subject, teacher, pupils, marks, marks_per_pupil, without_marks, below_minimum, debts
+-- former
 -- totals: 5, 7, 8, 9
 -- Grade 1 has no marks, and is left out. A pupil brings his marks along from his former class or group and from another
 -- school: they count on his page in the subject, and of two such pages on one.
@@ -35,7 +37,7 @@ SELECT ifnull(p.owner, name(p.pupil)) AS "Класс", p.subject_name AS "Пре
        count(*) AS "Учеников", sum(o.marks) AS "Отметок", 1.0 * sum(o.marks) / count(*) AS "На ученика",
        sum(o.marks = 0) AS "Без отметок",
        sum(o.marks < marks_minimum(:to)) AS "='Меньше ' || iif(marks_minimum(:to) = 3, 'трёх', marks_minimum(:to))",
-       sum(o.debts) AS "Долгов"
+       sum(o.debts) AS "Долгов", sum(o.marks < 3) AS "Меньше трёх"
 FROM own o JOIN page p USING (page)
 GROUP BY p.page
 ORDER BY 1 COLLATE ru, 2 COLLATE ru;

@@ -1,6 +1,7 @@
 -- title: Движение учеников
 -- parameters: from day, to day
 -- roles: head, deputy, secretary
+-- columns: day, pupil, movement, from_class, to_class, order
 WITH movement (id, day, pupil, what, from_class, to_class, order_number) AS (
     SELECT id, day, pupil, 'зачислен', NULL, class_id, order_number FROM pupil_enrolled
     UNION ALL SELECT id, day, pupil, 'переведён', from_class, to_class, order_number FROM pupil_moved

@@ -1,6 +1,7 @@
 -- title: Уведомления, которые не дошли
 -- parameters: from day, to day
 -- roles: head, deputy, secretary
+-- columns: recipient, pupil, channel, undelivered, last_at, server_answer
 -- totals: 4
 -- With max(), SQLite takes f.code from the row that has the maximum.
 SELECT name(f.person) AS "Кому", ifnull(name(f.pupil), '') AS "О ком",

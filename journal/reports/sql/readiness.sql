@@ -1,6 +1,7 @@
 -- title: Готовность журнала к учебному году (на 5 сентября)
 -- parameters: day day
 -- roles: head, deputy
+-- columns: section, total, missing, filled_at, state
 -- As of the end of that day. What was corrected later counts from when it was first recorded.
 WITH y AS (SELECT * FROM school_year_opened WHERE first_day / 10000 = (:day - 600) / 10000 ORDER BY id DESC LIMIT 1),
 section (n, name) AS (VALUES (1, 'Учебный год'), (2, 'Учебные периоды'), (3, 'Классы'), (4, 'Списки классов'),

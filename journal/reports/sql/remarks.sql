@@ -1,6 +1,7 @@
 -- title: Замечания проверок, которые не сняты
 -- parameters: day day
 -- roles: head, deputy
+-- columns: inspection_day, class, subject, remark, inspector, due_day, answer, days, state
 SELECT date_text(i.day) AS "Проверка от", ifnull(p.owner, name(p.pupil)) AS "Класс", p.subject_name AS "Предмет",
        text(r.id, r.text_part) AS "Замечание", name(i.actor) AS "Кто проверил", date_text(r.due_day) AS "Срок",
        (SELECT date_text(max(a.recorded)) FROM remark_answered a

@@ -1,6 +1,9 @@
 -- title: Успеваемость по классам
 -- parameters: period period
 -- roles: head, deputy
+-- columns: class, pupils, excellent, good, with_threes, with_one_three, failing, not_assessed, without_marks, success
+-- columns: success_before, success_change, quality, quality_before, quality_change, learning, learning_before
+-- columns: learning_change, mean, mean_before, mean_change, estimated, empty_cells
 -- Success and quality count pupils. A pupil without any mark is in neither. The other two figures pool all marks.
 WITH wanted AS (SELECT class_id FROM class),
 -- include: cells

@@ -1,6 +1,7 @@
 -- title: Итоги класса по ученикам и предметам
 -- parameters: class class, period period
 -- roles: head, deputy, class_teacher
+-- columns: number, pupil, standing, subject, mark, estimated, teacher, mean, mark_before
 -- A row for each pupil and subject. The number keeps pupils of the same name apart.
 WITH wanted AS (                -- a pupil may have got his marks of the period before in another class
     SELECT class_id FROM member WHERE pupil IN (SELECT pupil FROM member WHERE class_id = :class)),

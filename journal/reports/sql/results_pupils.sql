@@ -1,6 +1,7 @@
 -- title: Неуспевающие и ученики с одной тройкой
 -- parameters: period period
 -- roles: head, deputy
+-- columns: number, class, pupil, standing, standing_before, subject, mark, estimated, teacher
 -- A row for each mark that is the cause. The number keeps pupils of the same name apart.
 WITH wanted AS (SELECT class_id FROM class),
 -- include: cells

@@ -1,6 +1,9 @@
 -- title: Успеваемость по предметам
 -- parameters: period period
 -- roles: head, deputy
+-- columns: subject, class, fives, fours, threes, twos, not_assessed, exempt, passed, failed, success, success_before
+-- columns: success_change, quality, quality_before, quality_change, learning, learning_before, learning_change, mean
+-- columns: mean_before, mean_change, estimated, empty_cells
 -- The row of a subject has no class. The rows of its classes follow. Subjects of the same name count as one.
 WITH wanted AS (SELECT class_id FROM class),
 -- include: cells

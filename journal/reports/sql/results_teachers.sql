@@ -1,6 +1,9 @@
 -- title: Успеваемость по учителям
 -- parameters: period period
 -- roles: head, deputy
+-- columns: teacher, class, subject, fives, fours, threes, twos, not_assessed, exempt, passed, failed, success
+-- columns: success_before, success_change, quality, quality_before, quality_change, learning, learning_before
+-- columns: learning_change, mean, mean_before, mean_change, estimated, empty_cells
 -- The row of a teacher has no class. The rows of his classes follow. Marks from another school, and those of a page that
 -- nobody held, stand under no name.
 WITH wanted AS (SELECT class_id FROM class),

@@ -1,6 +1,7 @@
 -- title: Что пора удалить по срокам хранения
 -- parameters: day day
 -- roles: head
+-- columns: name, who, what, texts, due_since, reason, person, category, up_to_index, entry
 -- The last four columns are the fields of a TextsBlocked that covers the row's texts.
 WITH candidate (entry) AS ( -- only these entries can have a text that is due
     SELECT entry FROM entry WHERE outcome <> 'ACCEPTED' OR retention_due('NOTE', recorded / 1000000) <= :day

@@ -1,6 +1,7 @@
 -- title: Сводная ведомость класса за период
 -- parameters: class class, period period
 -- roles: head, deputy, class_teacher
+-- columns: number, pupil
 -- across
 -- A pupil's mark in a subject counts whatever the page, so a pupil with an individual plan is complete. The number
 -- keeps pupils of the same name apart. Subjects of the same name have one column, with the marks of both.

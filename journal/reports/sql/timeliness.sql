@@ -1,6 +1,9 @@
 -- title: Своевременность записей по учителям
 -- parameters: from day, to day
 -- roles: head, deputy
+-- columns: teacher, entries, on_time, next_day, extended, not_possible_earlier, late, late_percent, lessons_missing
+-- columns: wrong_clock
+-- former
 -- totals: 2, 3, 4, 5, 6, 7, 9, 10
 -- An extension that was recorded afterwards changed no verdict: what it covers is counted as extended here.
 WITH
@@ -67,7 +70,8 @@ SELECT name(t.actor) AS "Учитель", ifnull(c.entries, 0) AS "Записе�
        ifnull(c.late, 0) - ifnull(x.late, 0) AS "Поздно",
        100.0 * (c.late - ifnull(x.late, 0)) / c.entries AS "Поздно, %",
        ifnull(m.lessons, 0) AS "Уроков не записано",
-       (SELECT count(*) FROM ahead a WHERE a.actor = t.actor) AS "Неверное время сервера"
+       (SELECT count(*) FROM ahead a WHERE a.actor = t.actor) AS "Неверное время сервера",
+       ifnull(c.grace, 0) - ifnull(x.grace, 0) AS "До 12:00 следующего дня"
 FROM (SELECT actor FROM counted UNION SELECT actor FROM missing) t
 LEFT JOIN counted c USING (actor) LEFT JOIN extended x USING (actor) LEFT JOIN missing m USING (actor)
 ORDER BY "Поздно" + "Уроков не записано" DESC, 1 COLLATE ru;
