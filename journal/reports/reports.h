@@ -1,6 +1,6 @@
 /* The reports of a node: one file of tables for each school, beside the group's views. It is filled
- * from the log when somebody asks, and goes on from where it stands. So a write pays nothing for
- * it.
+ * from the log when somebody asks or rounds.h comes to it, and goes on from where it stands. So a
+ * write pays nothing for it.
  *
  * The files outlive the process, and are disposable: one that is damaged or of another origin is
  * filled anew (refresh.h), and idle ones go when the disk is needed (table_files.h).

@@ -1,5 +1,7 @@
 #include "journal/reports/table_files.h"
 
+#include "base/file.h"
+#include "base/integer.h"
 #include "base/time/time_units.h"
 #include "storage/files/blob.h"
 
@@ -19,6 +21,7 @@
 /* Older releases delete all files with this prefix at their start. */
 #define PREFIX "reports-"
 #define USE    "-use"
+#define MADE   "-made"
 
 enum { DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
 
@@ -29,25 +32,75 @@ static bool join(char out[DIRECTORY_PATH_SIZE], const char *path, const char *su
     return snprintf(out, DIRECTORY_PATH_SIZE, "%s%s", path, suffix) < DIRECTORY_PATH_SIZE;
 }
 
+static bool path_of(
+    char out[DIRECTORY_PATH_SIZE], const char *directory, uint64_t school, const char *suffix)
+{
+    return snprintf(out, DIRECTORY_PATH_SIZE, "%s/" PREFIX "%" PRIu64 "%s", directory, school,
+               suffix) < DIRECTORY_PATH_SIZE;
+}
+
+/* As open(2). */
+static int open_beside(const char *directory, uint64_t school, const char *suffix, int flags)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    errno = ENAMETOOLONG;
+    return path_of(path, directory, school, suffix)
+        ? open(path, flags | O_CLOEXEC, S_IRUSR | S_IWUSR)
+        : -1;
+}
+
+static void note_use(const struct table_file *file, int64_t at_ms)
+{
+    const struct timespec at = {.tv_sec = at_ms / MS_IN_S};
+    (void)futimens(file->lock, (const struct timespec[]){at, at});
+}
+
 /* Sets errno if it returns false. */
 static bool open_lock(struct table_file *file, const char *directory, uint64_t school)
 {
-    char use[DIRECTORY_PATH_SIZE];
-    char name[sizeof PREFIX "18446744073709551615"];
-    snprintf(name, sizeof name, PREFIX "%" PRIu64, school);
-    errno = ENAMETOOLONG;
-    file->lock =
-        directory_join(file->path, directory, name) == STATUS_OK && join(use, file->path, USE)
-        ? open(use, O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR)
-        : -1;
+    (void)path_of(file->path, directory, school, "");
+    file->lock = open_beside(directory, school, USE, O_RDWR | O_CREAT | O_EXCL);
+    if (file->lock >= 0) {
+        note_use(file, 0); /* Nobody has asked yet. */
+    } else if (errno == EEXIST) {
+        file->lock = open_beside(directory, school, USE, O_RDWR);
+    }
     return file->lock >= 0;
 }
 
-int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
-    struct error *err)
+bool table_file_exists(const char *directory, uint64_t school)
 {
-    const struct timespec now = {.tv_sec = now_ms / MS_IN_S};
-    const struct timespec times[] = {now, now};
+    char path[DIRECTORY_PATH_SIZE];
+    return path_of(path, directory, school, "") && access(path, F_OK) == 0;
+}
+
+int64_t table_file_made_ms(const char *directory, uint64_t school)
+{
+    uint8_t bytes[sizeof(uint64_t)];
+    const int fd = open_beside(directory, school, MADE, O_RDONLY);
+    if (fd < 0) {
+        return 0;
+    }
+    const bool is_read = read(fd, bytes, sizeof bytes) == sizeof bytes;
+    (void)close(fd);
+    return is_read ? (int64_t)get_u64_le(bytes) : 0;
+}
+
+/* It needs no flush: tables whose time is lost are only filled anew sooner. */
+static void note_made(const char *directory, uint64_t school, int64_t now_ms)
+{
+    uint8_t bytes[sizeof(uint64_t)];
+    const int fd = open_beside(directory, school, MADE, O_WRONLY | O_CREAT);
+    if (fd >= 0) {
+        put_u64_le(bytes, (uint64_t)now_ms);
+        (void)file_write_all(fd, bytes_of(bytes, sizeof bytes));
+        (void)close(fd);
+    }
+}
+
+int table_file_hold_unasked(struct table_file *file, const char *directory, uint64_t school,
+    int64_t now_ms, struct error *err)
+{
     if (!open_lock(file, directory, school) ||
         TEMP_FAILURE_RETRY(flock(file->lock, LOCK_SH)) != 0) {
         int status = error_set(err, errno == ENOSPC ? STATUS_FULL : STATUS_IO,
@@ -55,8 +108,20 @@ int table_file_hold(struct table_file *file, const char *directory, uint64_t sch
         table_file_release(file);
         return status;
     }
-    (void)futimens(file->lock, times);
+    if (access(file->path, F_OK) != 0) {
+        note_made(directory, school, now_ms);
+    }
     return STATUS_OK;
+}
+
+int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
+    struct error *err)
+{
+    int status = table_file_hold_unasked(file, directory, school, now_ms, err);
+    if (status == STATUS_OK) {
+        note_use(file, now_ms);
+    }
+    return status;
 }
 
 void table_file_release(struct table_file *file)
@@ -176,6 +241,18 @@ void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)
         before = survey.bytes;
     }
     (void)closedir(files);
+}
+
+bool table_files_have_room(const char *directory, uint64_t budget)
+{
+    DIR *files = opendir(directory);
+    if (files == NULL) {
+        return false;
+    }
+    const uint64_t bytes = look_at(files, 0).bytes;
+    const bool has_room = fits(files, bytes + bytes / 4, budget);
+    (void)closedir(files);
+    return has_room;
 }
 
 void table_files_clear(const char *directory)

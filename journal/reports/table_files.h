@@ -2,6 +2,7 @@
  *
  *     reports-<school>        the tables, with SQLite's companions -wal, -shm and -journal
  *     reports-<school>-use    empty. Its time says when the tables were last asked for
+ *     reports-<school>-made   when they were begun: milliseconds since 1970, u64 little-endian
  *
  * Whoever uses the tables holds a shared lock on the second file, and whoever deletes them an
  * exclusive one. So a query never finds other tables than those that its caller has filled.
@@ -27,7 +28,14 @@ struct table_file {
 /* Notes the use. Call table_file_release() if it returns STATUS_OK. */
 int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
     struct error *err);
+/* The same for work that nobody has asked for, which is no use. */
+int table_file_hold_unasked(struct table_file *file, const char *directory, uint64_t school,
+    int64_t now_ms, struct error *err);
 void table_file_release(struct table_file *file);
+
+bool table_file_exists(const char *directory, uint64_t school);
+/* When the tables were last begun, even if they have gone since. 0: it is not known. */
+int64_t table_file_made_ms(const char *directory, uint64_t school);
 
 /* Deletes the tables. The caller has closed them, and may only release the file afterwards.
  * False: others still use them. */
@@ -36,6 +44,10 @@ bool table_file_discard(struct table_file *file);
 /* Deletes idle tables, the longest unused first, until all together take at most `budget` bytes and
  * no more than is left free on their disk beside its last GiB. budget 0: only the latter counts. */
 void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms);
+
+/* Whether tables that nobody has asked for may be added. They leave a fifth of the room, so that
+ * they are not made and deleted in turns. */
+bool table_files_have_room(const char *directory, uint64_t budget);
 
 /* Deletes the files of all schools. Nobody may use them. */
 void table_files_clear(const char *directory);

@@ -17,6 +17,7 @@
 #include "node/upkeep/memory.h"
 #include "node/upkeep/metrics_http.h"
 #include "node/upkeep/patrol.h"
+#include "node/upkeep/reports_upkeep.h"
 #include "node/upkeep/slow_flush.h"
 #include "node/upkeep/views_check.h"
 #include "node/upkeep/views_flush.h"
@@ -111,6 +112,7 @@ struct daemon {
     struct log_check log_check;
     struct log_differs log_differs;
     struct views_check views_check;
+    struct reports_upkeep reports_upkeep;
     struct views_flush views_flush;
     bool serving;
     enum daemon_stage stage;

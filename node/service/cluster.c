@@ -1,6 +1,7 @@
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "base/version.h"
+#include "journal/reads/shared/night.h"
 #include "node/common/backup_findings.h"
 #include "node/service/cluster_orders.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -91,6 +92,7 @@ static void fill_node(const struct service *service, Zhurnal__V1__StatusResponse
     out->uptime_ms = (int64_t)(uv_now(service->loop) - service->started_ms);
     out->level_max = JOURNAL_LEVEL_MAX;
     out->machine_clock_ms = wall_clock_ms();
+    out->is_night = service->has_zone && night_is_at(out->machine_clock_ms, service->zone_minutes);
     out->slow_links = service->config->slow_links;
     out->prefer = service->config->prefer;
     out->look_only = service->is_look_only;

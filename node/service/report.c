@@ -95,6 +95,8 @@ static void on_run(struct rpc_call *call, const ProtobufCMessage *message, struc
         report->query = (struct query){.is_wanted = is_wanted,
             .arg = report,
             .disk_budget = report->read.service->config->reports_disk};
+        /* All reports and fills share two threads, so that no diary waits behind them. */
+        read_count_as(&report->read, &report->read.service->report_fills);
         read_start(&report->read, read_at_min_index);
     }
 }

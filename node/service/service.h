@@ -121,6 +121,8 @@ struct service {
     size_t forwards; /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
     LIST_HEAD(, report_fill) report_fills; /* Tables that are filled for nobody (report_fill.h). */
+    int32_t zone_minutes;                  /* Of the schools (night.h), if has_zone. */
+    bool has_zone;
     struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */
     uint64_t started_stamp;   /* Of driver_stamp(): the first turn of the loop. */
     uint64_t asked_stamp;     /* The last question for these reads. */

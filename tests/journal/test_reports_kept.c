@@ -1,7 +1,9 @@
 /* The tables of reports stay on the disk: when they are used again, and when they are not. */
 #include "base/buffer.h"
+#include "journal/reads/shared/night.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/refresh.h"
+#include "journal/reports/rounds.h"
 #include "journal/reports/table_files.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
@@ -365,6 +367,90 @@ static void the_longest_unused_tables_go_first(void **state)
     assert_int_equal(access(files[COUNT - 1].path, F_OK), 0);
 }
 
+/* ---- in the background ---- */
+
+/* Works at that time of the school until nothing is left, but so many steps at most. Returns the
+ * steps. */
+static unsigned go_round(
+    struct rules_fixture *f, struct report_rounds *rounds, uint32_t day, int64_t ms, unsigned most)
+{
+    struct txn views;
+    struct log_reader log;
+    unsigned steps = 0;
+    rules_wait_until(f, day, ms);
+    const struct journal_reader reader = {
+        .views = &views, .journal = &f->journal, .log = &log, .now_ms = f->ledger.clock_ms};
+    txn_begin_read(&views, &f->journal.views.env);
+    log_reader_open(&log, &f->ledger.log);
+    const bool is_night = night_is_at(reader.now_ms, night_zone_minutes(&reader));
+    while (steps < most && rounds_step(rounds, &reader, is_night)) {
+        steps++;
+    }
+    assert_int_equal(log_reader_close(&log), STATUS_OK);
+    txn_abort(&views);
+    return steps;
+}
+
+static void register_school(struct rules_fixture *f, uint64_t school, int32_t offset_minutes)
+{
+    struct school_draft *draft = ledger_begin(&f->ledger, MONDAY);
+    Zhurnal__V1__SchoolRegistered *e = DRAFT_ADD(draft, school_registered, SCHOOL_REGISTERED);
+    draft->draft.school = 0;
+    e->school = school;
+    e->name = draft_text(draft, "Школа");
+    e->utc_offset_minutes = offset_minutes;
+    assert_int_equal(rules_end_as(f, &ledger_founder), 0);
+    draft = ledger_begin(&f->ledger, MONDAY);
+    draft->draft.school = school;
+    (void)DRAFT_ADD(draft, lesson_held, LESSON_HELD);
+    (void)rules_end(f);
+}
+
+static void the_first_round_replaces_only_the_tables_of_another_build(void **state)
+{
+    struct rules_fixture *f = *state;
+    fill_and_sign(f);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    (void)go_round(f, &(struct report_rounds){0}, MONDAY, AT(10, 0), 9);
+    assert_true(are_kept(f));
+    assert_int_equal(ask(f, "UPDATE filled SET origin = zeroblob(32)"), 0);
+    (void)go_round(f, &(struct report_rounds){0}, MONDAY, AT(11, 0), 9);
+    assert_false(are_kept(f));
+    assert_int_equal(ask(f, "SELECT derived FROM filled"), f->ledger.last);
+}
+
+static void rounds_add_no_tables_beyond_the_budget(void **state)
+{
+    struct rules_fixture *f = *state;
+    register_school(f, LEDGER_SCHOOL + 1, 180);
+    rules_wait_until(f, TUESDAY, AT(2, 0));
+    fill_and_sign(f);
+    assert_int_equal(
+        go_round(f, &(struct report_rounds){.disk_budget = 1}, TUESDAY, AT(2, 1), 9), 1);
+    assert_false(table_file_exists(f->journal.views.path, LEDGER_SCHOOL + 1));
+}
+
+static void each_night_goes_on_with_the_oldest_tables(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    register_school(f, LEDGER_SCHOOL - 1, -600); /* The other two decide when it is night. */
+    register_school(f, LEDGER_SCHOOL + 1, 180);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    rules_hold_lesson(f, LESSON + 1, MONDAY, 2);
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(10, 0), 9), 3);
+    /* As after a lost write, all checksums are right. */
+    assert_int_equal(ask(f, "DELETE FROM lesson_held_all WHERE slot = 2"), 0);
+    assert_int_equal(go_round(f, &rounds, TUESDAY, AT(0, 59), 9), 0);
+    assert_int_equal(go_round(f, &rounds, TUESDAY, AT(5, 59), 1), 1);
+    assert_int_equal(go_round(f, &rounds, TUESDAY, AT(6, 1), 9), 0);
+    expect_lessons(f, 1);
+    assert_int_equal(go_round(f, &rounds, WEDNESDAY, AT(1, 1), 1), 1);
+    expect_lessons(f, 2);
+    assert_int_equal(go_round(f, &rounds, WEDNESDAY, AT(5, 59), 9), 2);
+    assert_int_equal(rounds_pause_ms(&rounds, 100), 900);
+}
+
 /* ---- planned lessons ---- */
 
 static void record_as_deputy(struct rules_fixture *f)
@@ -449,6 +535,9 @@ int main(void)
         TEST(tables_are_not_deleted_under_another_call),
         TEST(tables_outlive_a_power_cut_during_a_fill),
         TEST(the_longest_unused_tables_go_first),
+        TEST(the_first_round_replaces_only_the_tables_of_another_build),
+        TEST(rounds_add_no_tables_beyond_the_budget),
+        TEST(each_night_goes_on_with_the_oldest_tables),
         TEST(a_change_of_one_day_leaves_the_days_before_alone),
         TEST(planned_lessons_of_a_group_follow_its_pupils),
     };

@@ -1,0 +1,97 @@
+#include "journal/reports/rounds.h"
+
+#include "journal/reads/shared/night.h"
+#include "journal/reports/refresh.h"
+#include "journal/reports/table_files.h"
+
+/* Passes ids under which entries were only refused. */
+static bool next_school(const struct journal_reader *reader, bool has_room, uint64_t *school)
+{
+    struct arena arena;
+    bool is_found = false;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    while (!is_found && journal_next_school(reader->views, reader->journal, school)) {
+        struct source source;
+        source_init(&source, reader, *school, 0, &arena);
+        is_found = table_file_exists(reader->journal->views.path, *school) ||
+            (has_room && facts_of(&source.facts, ROW_SCHOOL, 0, 0).count > 0);
+        arena_reset(&arena);
+    }
+    return is_found;
+}
+
+/* 0: all were begun in this night, or just before. A time far ahead is that of a wrong clock. */
+static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
+{
+    uint64_t oldest = 0;
+    int64_t oldest_ms = reader->now_ms - NIGHT_MS;
+    for (uint64_t school = 0; next_school(reader, has_room, &school);) {
+        int64_t made_ms = table_file_made_ms(reader->journal->views.path, school);
+        made_ms = made_ms > reader->now_ms + NIGHT_MS ? 0 : made_ms;
+        if (made_ms < oldest_ms) {
+            oldest = school;
+            oldest_ms = made_ms;
+        }
+    }
+    return oldest;
+}
+
+static bool hold(const struct report_rounds *rounds, const struct journal_reader *reader,
+    struct table_file *file)
+{
+    return table_file_hold_unasked(file, reader->journal->views.path, rounds->school,
+               reader->now_ms, NULL) == STATUS_OK;
+}
+
+static bool take_next(
+    struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
+{
+    const char *directory = reader->journal->views.path;
+    struct table_file file;
+    table_files_evict(directory, rounds->disk_budget, reader->now_ms);
+    const bool has_room = table_files_have_room(directory, rounds->disk_budget);
+    rounds->has_discarded = false;
+    if (!rounds->is_first_done && next_school(reader, has_room, &rounds->school)) {
+        return true;
+    }
+    rounds->is_first_done = true;
+    rounds->school = is_night ? find_oldest(reader, has_room) : 0;
+    if (rounds->school != 0 && hold(rounds, reader, &file)) {
+        rounds->has_discarded = table_file_discard(&file);
+        table_file_release(&file);
+    }
+    return rounds->has_discarded;
+}
+
+/* True: more is left. */
+static bool fill_piece(struct report_rounds *rounds, const struct journal_reader *reader)
+{
+    struct table_file file;
+    enum refresh_result result;
+    if (!hold(rounds, reader, &file)) {
+        return false;
+    }
+    const int status = refresh_piece(reader, file.path, rounds->school, &result, NULL);
+    bool has_more = status == STATUS_OK && result == REFRESH_PARTIAL;
+    if (status == STATUS_FULL || result == REFRESH_UNUSABLE) {
+        has_more = table_file_discard(&file) && status != STATUS_FULL && !rounds->has_discarded;
+        rounds->has_discarded = true;
+    }
+    table_file_release(&file);
+    return has_more;
+}
+
+bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
+{
+    if (!rounds->is_filling && !take_next(rounds, reader, is_night)) {
+        return false;
+    }
+    rounds->is_filling = fill_piece(rounds, reader);
+    return true;
+}
+
+uint64_t rounds_pause_ms(const struct report_rounds *rounds, uint64_t took_ms)
+{
+    const uint64_t percent = rounds->is_first_done ? ROUNDS_NIGHT_PERCENT : ROUNDS_FIRST_PERCENT;
+    return took_ms * (100 - percent) / percent;
+}

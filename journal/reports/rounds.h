@@ -1,0 +1,31 @@
+/* Fills the tables that nobody has asked for, one school after another.
+ *
+ * The first round after a start brings all up to date, so that no deputy waits after an upgrade.
+ * At night the oldest tables are deleted and filled anew. A page whose newest write the disk has
+ * lost has a valid checksum, so only that ends its wrong answers.
+ *
+ * Threads: one at a time, over read transactions. */
+#ifndef JOURNAL_REPORTS_ROUNDS_H
+#define JOURNAL_REPORTS_ROUNDS_H
+
+#include "journal/reads/shared/source.h"
+
+/* At night the work takes this share of the time of one thread. */
+enum { ROUNDS_NIGHT_PERCENT = 10, ROUNDS_FIRST_PERCENT = 50 };
+
+/* Set disk_budget at first, and the rest to zeros. */
+struct report_rounds {
+    uint64_t disk_budget;
+    bool is_first_done;
+    uint64_t school; /* The last one that was taken. */
+    bool is_filling, has_discarded;
+};
+
+/* Does one piece. False: nothing is to be done now. A school that fails is left to the next night,
+ * or to its next report, which tells the reason. */
+bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night);
+
+/* How long to rest after a step that took so long. */
+uint64_t rounds_pause_ms(const struct report_rounds *rounds, uint64_t took_ms);
+
+#endif

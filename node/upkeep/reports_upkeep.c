@@ -1,0 +1,59 @@
+#include "node/upkeep/reports_upkeep.h"
+
+#include "base/time/steady_clock.h"
+#include "journal/reads/shared/night.h"
+#include "journal/scan.h"
+#include "node/service/read.h"
+
+/* A node that has just started first catches up, and checks its views. */
+enum { START_PAUSE_MS = 10 * MS_IN_S, IDLE_PAUSE_MS = MS_IN_MINUTE };
+
+static void run(struct pool_job *job)
+{
+    struct reports_upkeep *upkeep = (struct reports_upkeep *)job;
+    struct group *group = upkeep->service->group;
+    const uint64_t began_ms = steady_clock_ms();
+    struct txn views;
+    struct log_reader log;
+    txn_begin_read(&views, &group_journal(group)->views.env);
+    log_reader_open(&log, group_log(group));
+    const struct journal_reader reader = {
+        .views = &views, .journal = group_journal(group), .log = &log, .now_ms = upkeep->clock_ms};
+    upkeep->zone_minutes = night_zone_minutes(&reader);
+    upkeep->has_zone = views.status == STATUS_OK;
+    if (!upkeep->may_fill || !upkeep->has_zone || !scan_has_checked_all(reader.journal)) {
+        upkeep->pause_ms = START_PAUSE_MS;
+    } else if (rounds_step(
+                   &upkeep->rounds, &reader, night_is_at(reader.now_ms, upkeep->zone_minutes))) {
+        upkeep->pause_ms = rounds_pause_ms(&upkeep->rounds, steady_clock_ms() - began_ms + 1);
+    } else {
+        upkeep->pause_ms = IDLE_PAUSE_MS;
+    }
+    (void)log_reader_close(&log);
+    txn_abort(&views);
+}
+
+static void done(struct pool_job *job)
+{
+    struct reports_upkeep *upkeep = (struct reports_upkeep *)job;
+    struct service *service = upkeep->service;
+    service->has_zone = upkeep->has_zone;
+    service->zone_minutes = upkeep->zone_minutes;
+    upkeep->works = false;
+    upkeep->may_fill = !service->is_look_only;
+    upkeep->next_ms = uv_now(service->loop) + upkeep->pause_ms;
+}
+
+void reports_upkeep_look(struct reports_upkeep *upkeep, struct service *service)
+{
+    if (upkeep->works || uv_now(service->loop) < upkeep->next_ms ||
+        read_check_views(service, NULL) != STATUS_OK) {
+        return;
+    }
+    upkeep->works = true;
+    upkeep->service = service;
+    upkeep->clock_ms = group_status(service->group).clock_ms;
+    upkeep->rounds.disk_budget = service->config->reports_disk;
+    upkeep->job = (struct pool_job){.run = run, .done = done, .caller = &service->report_fills};
+    pool_give(service->pool, &upkeep->job);
+}

@@ -1,0 +1,29 @@
+/* Runs the rounds of journal/reports/rounds.h on the pool, and tells the service the schools' time
+ * zone, which they need.
+ *
+ * Threads: the loop's. */
+#ifndef NODE_UPKEEP_REPORTS_UPKEEP_H
+#define NODE_UPKEEP_REPORTS_UPKEEP_H
+
+#include "journal/reports/rounds.h"
+#include "node/service/service.h"
+
+/* Zeroed at first. */
+struct reports_upkeep {
+    struct pool_job job; /* Private, like all fields but the next. */
+    bool works;
+    struct service *service;
+    uint64_t next_ms;
+    int64_t clock_ms;
+    bool may_fill;
+    /* The thread writes them. */
+    struct report_rounds rounds;
+    int32_t zone_minutes;
+    bool has_zone;
+    uint64_t pause_ms;
+};
+
+/* Call it often: it works on when that is due. */
+void reports_upkeep_look(struct reports_upkeep *upkeep, struct service *service);
+
+#endif
