@@ -8,6 +8,7 @@
 #include "cli/cluster/scrub_turn.h"
 #include "cli/cluster/survey.h"
 #include "cli/common/json_out.h"
+#include "journal/reads/shared/night.h"
 
 #include <inttypes.h>
 #include <spawn.h>
@@ -20,7 +21,7 @@ enum { PAUSE_MS = 250, TURN_MAX_S = 3600, WAIT_MAX_S = 86400 };
 static struct {
     const char *config, *restart;
     uint64_t turn_s, wait_s;
-    bool no_wait;
+    bool no_wait, at_night;
 } given = {.config = OWN_NODE_CONFIG,
     .restart = "systemctl try-restart zhurnald.service",
     .turn_s = 60,
@@ -32,6 +33,7 @@ struct scene {
     bool answers; /* The own node does. Otherwise only `why` is new. */
     uint64_t node, act, scrubbed;
     int64_t uptime_ms;
+    bool is_night;
     struct error failure; /* Of the node's last scrub. */
     struct error why;     /* Its status is that of scrub_turn_check(). */
     int64_t next_turn_ms;
@@ -43,6 +45,7 @@ static void note(struct scene *scene, const struct scrub_look *look)
     const Zhurnal__V1__StatusResponse *own = look->nodes[0].status;
     scene->node = own->node;
     scene->uptime_ms = own->uptime_ms;
+    scene->is_night = own->is_night;
     scene->act = scrub_turn_act(look);
     scene->scrubbed = own->erasure != NULL ? own->erasure->log_index : 0;
     (void)error_set(
@@ -78,9 +81,16 @@ static int look_around(struct scene *scene)
     return EXIT_OK;
 }
 
+/* The timer comes each hour. A scrub that fails must cost only one restart in a night. */
+static bool waits_for_night(const struct scene *scene)
+{
+    return given.at_night && scene->act > scene->scrubbed &&
+        (!scene->is_night || (scene->failure.text[0] != '\0' && scene->uptime_ms < NIGHT_MS));
+}
+
 static bool is_due(const struct scene *scene)
 {
-    return scene->act > scene->scrubbed;
+    return scene->act > scene->scrubbed && !waits_for_night(scene);
 }
 
 /* Returns EXIT_OK if the node may be restarted now, or is not due. */
@@ -177,6 +187,8 @@ static void show(const struct scene *scene, bool is_restarted)
         (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
             "actIndex", json_out_decimal(scene->act), "logIndex", json_out_decimal(scene->scrubbed),
             "restarted", is_restarted, "nodeHex", json_out_node(scene->node)));
+    } else if (waits_for_night(scene)) {
+        printf("A scrub is due, and waits for the schools' next night.\n");
     } else if (scene->act == 0) {
         printf("Nothing is due: the journal has no act of erasure.\n");
     } else if (!is_restarted || !given.no_wait) {
@@ -209,7 +221,7 @@ static int run(const struct context *context, int argc, char **argv)
 
 static const struct option_row options[] = {{"config", .text = &given.config},
     {"restart", .text = &given.restart}, {"no-wait", .flag = &given.no_wait},
-    {"wait", .number = &given.wait_s, .high = WAIT_MAX_S},
+    {"at-night", .flag = &given.at_night}, {"wait", .number = &given.wait_s, .high = WAIT_MAX_S},
     {"turn", .number = &given.turn_s, .low = 1, .high = TURN_MAX_S}, {0}};
 
 const struct command scrub_command = {
@@ -225,6 +237,7 @@ const struct command scrub_command = {
             "                     (default: " OWN_NODE_CONFIG ")\n"
             "  --restart COMMAND  the shell command that restarts the node\n"
             "                     (default: systemctl try-restart zhurnald.service)\n"
+            "  --at-night         does nothing unless the schools have 01:00 to 06:00\n"
             "  --no-wait          ends after that command, and does not wait for the node\n"
             "  --wait SECONDS     how long to wait for the turn, and again for the node\n"
             "                     (default: 1800)\n"

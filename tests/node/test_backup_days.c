@@ -15,7 +15,7 @@ enum { TEXT_SIZE = 4096 };
 static const int64_t HOUR_MS = INT64_C(60) * 60 * 1000;
 static const int64_t DAY_MS = 24 * INT64_C(60) * 60 * 1000;
 
-/* A time without a day means each day. */
+/* It comes each hour, and so in the night of any time zone. */
 static void assert_nightly_timer(void)
 {
     char text[TEXT_SIZE] = "";
@@ -26,7 +26,7 @@ static void assert_nightly_timer(void)
     const char *line = strstr(text, "\nOnCalendar=");
     assert_non_null(line);
     line += strlen("\nOnCalendar=");
-    assert_int_equal(line[strspn(line, "0123456789:")], '\n');
+    assert_memory_equal(line, "*:", 2);
 }
 
 static void the_steps_add_up_to_less_than_the_law_gives(void **state)
