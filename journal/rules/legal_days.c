@@ -6,17 +6,40 @@
 
 enum { SATURDAY = 6, MONTH_AND_DAY = 10000 };
 
-/* The holidays are those of the Labour Code, article 112. */
-static bool is_working_day(uint32_t day)
+/* Those of the Labour Code, article 112. */
+static bool is_holiday(uint32_t day)
 {
     static const uint32_t holidays[] = {
         101, 102, 103, 104, 105, 106, 107, 108, 223, 308, 501, 509, 612, 1104};
     for (size_t i = 0; i < sizeof holidays / sizeof *holidays; i++) {
         if (day % MONTH_AND_DAY == holidays[i]) {
-            return false;
+            return true;
         }
     }
-    return civil_day_weekday(day) < SATURDAY;
+    return false;
+}
+
+/* A decree for each year may make a Saturday a working day, to join a holiday with a weekend. Where
+ * the decrees are not listed here, each Saturday shortly before a holiday counts. */
+static bool may_be_working_saturday(uint32_t day)
+{
+    enum { LISTED_FROM = 20230101, LISTED_TO = 20261231, DAYS_BEFORE = 4 };
+    static const uint32_t listed[] = {20240427, 20241102, 20241228, 20251101};
+    bool may = false;
+    for (size_t i = 0; i < sizeof listed / sizeof *listed; i++) {
+        may |= day == listed[i];
+    }
+    for (int i = 1; i <= DAYS_BEFORE && (day < LISTED_FROM || day > LISTED_TO); i++) {
+        may |= is_holiday(civil_day_of_number(civil_day_number(day) + i));
+    }
+    return may;
+}
+
+static bool is_working_day(uint32_t day)
+{
+    const unsigned weekday = civil_day_weekday(day);
+    return !is_holiday(day) &&
+        (weekday < SATURDAY || (weekday == SATURDAY && may_be_working_saturday(day)));
 }
 
 /* A limit begins on the day after the one that it counts from. */

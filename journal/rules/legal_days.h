@@ -18,9 +18,9 @@ struct legal_days {
 
 /* The limits of a request that came on this day, which must exist.
  *
- * Working days are Monday to Friday, without the federal holidays. The government moves further
- * days off each year, and regions have their own. They are not known here, so a limit may be
- * earlier than the law's. */
+ * Working days are Monday to Friday, without the federal holidays, and the Saturdays that the
+ * government may make working days. It moves further days off each year, and regions have their
+ * own. They are not known here, so a limit may be earlier than the law's. */
 struct legal_days legal_days_of(
     uint32_t received_day, Zhurnal__V1__RequestKind kind, Zhurnal__V1__ErasureReason reason);
 

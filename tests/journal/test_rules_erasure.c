@@ -378,6 +378,8 @@ static void the_law_counts_working_days(void **state)
         {20261214, SEE, 0, 20261228, 0},
         {20261212, SEE, 0, 20261225, 0}, /* A Saturday. */
         {20261225, SEE, 0, 20270118, 0}, /* The days from 1 to 8 January are holidays. */
+        {20270208, SEE, 0, 20270220, 0}, /* Decrees have made these two Saturdays working days. */
+        {20251020, SEE, 0, 20251101, 0},
         {20261026, SEE, 0, 20261110, 0},
         {20261210, TO_ERASE, WITHDRAWN, 20270109, 20261222},
         {20261214, TO_ERASE, UNLAWFUL, 20261228, 20261217},
