@@ -51,8 +51,11 @@ static bool take_next(
     table_files_evict(directory, rounds->disk_budget, reader->now_ms);
     const bool has_room = table_files_have_room(directory, rounds->disk_budget);
     rounds->has_discarded = false;
-    if (!rounds->is_first_done && next_school(reader, has_room, &rounds->school)) {
-        return true;
+    /* A fill that has crashed the node waits for the night. It would end each start otherwise. */
+    while (!rounds->is_first_done && next_school(reader, has_room, &rounds->school)) {
+        if (!table_file_is_busy(directory, rounds->school)) {
+            return true;
+        }
     }
     rounds->is_first_done = true;
     rounds->school = is_night ? find_oldest(reader, has_room) : 0;
@@ -86,7 +89,9 @@ bool rounds_step(struct report_rounds *rounds, const struct journal_reader *read
     if (!rounds->is_filling && !take_next(rounds, reader, is_night)) {
         return false;
     }
+    table_file_set_busy(reader->journal->views.path, rounds->school, true);
     rounds->is_filling = fill_piece(rounds, reader);
+    table_file_set_busy(reader->journal->views.path, rounds->school, false);
     return true;
 }
 

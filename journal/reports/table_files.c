@@ -22,6 +22,7 @@
 #define PREFIX "reports-"
 #define USE    "-use"
 #define MADE   "-made"
+#define BUSY   "-busy"
 
 enum { DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
 
@@ -66,6 +67,23 @@ static bool open_lock(struct table_file *file, const char *directory, uint64_t s
         file->lock = open_beside(directory, school, USE, O_RDWR);
     }
     return file->lock >= 0;
+}
+
+void table_file_set_busy(const char *directory, uint64_t school, bool is_busy)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    if (is_busy) {
+        const int fd = open_beside(directory, school, BUSY, O_WRONLY | O_CREAT);
+        (void)(fd >= 0 && close(fd) == 0);
+    } else if (path_of(path, directory, school, BUSY)) {
+        (void)unlink(path);
+    }
+}
+
+bool table_file_is_busy(const char *directory, uint64_t school)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    return path_of(path, directory, school, BUSY) && access(path, F_OK) == 0;
 }
 
 bool table_file_exists(const char *directory, uint64_t school)

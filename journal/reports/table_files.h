@@ -3,6 +3,7 @@
  *     reports-<school>        the tables, with SQLite's companions -wal, -shm and -journal
  *     reports-<school>-use    empty. Its time says when the tables were last asked for
  *     reports-<school>-made   when they were begun: milliseconds since 1970, u64 little-endian
+ *     reports-<school>-busy   empty. Work that nobody has asked for has begun, and not ended
  *
  * Whoever uses the tables holds a shared lock on the second file, and whoever deletes them an
  * exclusive one. So a query never finds other tables than those that its caller has filled.
@@ -32,6 +33,9 @@ int table_file_hold(struct table_file *file, const char *directory, uint64_t sch
 int table_file_hold_unasked(struct table_file *file, const char *directory, uint64_t school,
     int64_t now_ms, struct error *err);
 void table_file_release(struct table_file *file);
+
+void table_file_set_busy(const char *directory, uint64_t school, bool is_busy);
+bool table_file_is_busy(const char *directory, uint64_t school);
 
 bool table_file_exists(const char *directory, uint64_t school);
 /* When the tables were last begun, even if they have gone since. 0: it is not known. */

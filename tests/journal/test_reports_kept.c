@@ -419,6 +419,16 @@ static void the_first_round_replaces_only_the_tables_of_another_build(void **sta
     assert_int_equal(ask(f, "SELECT derived FROM filled"), f->ledger.last);
 }
 
+static void a_start_does_not_repeat_a_fill_that_has_crashed(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    table_file_set_busy(f->journal.views.path, LEDGER_SCHOOL, true);
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(10, 0), 9), 0);
+    assert_int_equal(go_round(f, &rounds, TUESDAY, AT(2, 0), 9), 1);
+    assert_false(table_file_is_busy(f->journal.views.path, LEDGER_SCHOOL));
+}
+
 static void rounds_add_no_tables_beyond_the_budget(void **state)
 {
     struct rules_fixture *f = *state;
@@ -536,6 +546,7 @@ int main(void)
         TEST(tables_outlive_a_power_cut_during_a_fill),
         TEST(the_longest_unused_tables_go_first),
         TEST(the_first_round_replaces_only_the_tables_of_another_build),
+        TEST(a_start_does_not_repeat_a_fill_that_has_crashed),
         TEST(rounds_add_no_tables_beyond_the_budget),
         TEST(each_night_goes_on_with_the_oldest_tables),
         TEST(a_change_of_one_day_leaves_the_days_before_alone),
