@@ -208,6 +208,8 @@ void driver_tell_unwell(struct driver *driver, bool unwell);
 void driver_tell_digest(struct driver *driver, uint64_t index, uint64_t digest);
 /* The same for how far this node has applied the log. */
 void driver_tell_applied(struct driver *driver, uint64_t index);
+/* The same for the time on which the clocks agree; 0: there is none. */
+void driver_tell_agreed(struct driver *driver, int64_t ms);
 /* Tells one member that it has computed something else than most; 0: it has not. */
 void driver_tell_difference(struct driver *driver, uint64_t node, uint64_t index);
 

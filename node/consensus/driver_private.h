@@ -140,6 +140,7 @@ struct driver {
     uint64_t spent_term;           /* The vote is spent in the terms up to this one. */
     uint64_t digest_index, digest; /* From driver_tell_digest(). */
     uint64_t applied_index;        /* From driver_tell_applied(). */
+    int64_t agreed_ms;             /* From driver_tell_agreed(). */
     unsigned loss;                 /* What is to be got back before the core starts. */
     uint64_t refill_members;       /* The index of the membership by which it is got back. */
     uint64_t refill_committed;     /* Of the log that is being copied, so much is committed. */

@@ -50,6 +50,7 @@ Zhurnal__Peer__V1__Frame driver_new_frame(const struct driver *d)
     Zhurnal__Peer__V1__Frame frame = ZHURNAL__PEER__V1__FRAME__INIT;
     frame.group = d->options.group;
     frame.clock_ms = d->hooks->wall_clock_ms(d->arg);
+    frame.agreed_ms = d->agreed_ms;
     frame.digest_index = d->digest_index;
     frame.digest = d->digest;
     frame.applied_index = d->applied_index;
@@ -242,6 +243,11 @@ void driver_send_message(
         send_timeout_now(d, peer, &message->timeout_now);
         break;
     }
+}
+
+void driver_tell_agreed(struct driver *d, int64_t ms)
+{
+    d->agreed_ms = ms;
 }
 
 void driver_tell_digest(struct driver *d, uint64_t index, uint64_t digest)

@@ -61,6 +61,14 @@ void clock_heard(struct clock *clock, uint64_t node, int64_t wall_ms, int64_t bo
     peer->heard_s = second;
 }
 
+void clock_told(struct clock *clock, int64_t agreed_ms, int64_t boot_ms)
+{
+    if (agreed_ms > 0 && agreed_ms <= latest_ms) {
+        clock->told_ms = agreed_ms;
+        clock->told_boot_ms = boot_ms;
+    }
+}
+
 /* The clock of a voter less CLOCK_BOOTTIME. False: it has not been heard. */
 static bool offset_of(
     const struct clock *clock, uint64_t node, struct clock_reading now, int64_t *offset_ms)
@@ -211,10 +219,12 @@ bool clock_agreed(struct clock *clock, const struct clock_question *question, in
 {
     const struct clock_time time = clock_now(clock, question);
     const bool has_others = question->voter_count + question->standby_count > 1;
-    *ms = time.ms;
-    return time.source == CLOCK_AGREED &&
-        (!has_others || is_shown_twice(clock, question->now, time.ms)) &&
-        *ms >= question->newest_ms - CLOCK_BEHIND_MS;
+    const bool is_seen = time.source == CLOCK_AGREED &&
+        (!has_others || is_shown_twice(clock, question->now, time.ms));
+    const int64_t told_ago_ms = question->now.boot_ms - clock->told_boot_ms;
+    const bool is_told = clock->told_ms != 0 && told_ago_ms / MS_IN_S < CLOCK_WINDOW_S;
+    *ms = is_seen ? time.ms : clock->told_ms + told_ago_ms;
+    return (is_seen || is_told) && *ms >= question->newest_ms - CLOCK_BEHIND_MS;
 }
 
 bool clock_reset(struct clock *clock, const struct clock_question *question, int64_t *ms)

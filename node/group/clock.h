@@ -51,6 +51,9 @@ struct clock {
     bool has_agreed;
     int64_t offset_ms;
     int64_t agreed_boot_ms;
+    /* The agreed time that a leader has told last, and when. 0: none has. */
+    int64_t told_ms;
+    int64_t told_boot_ms;
     /* For a voter that is alone: where its clock has jumped to, and when. */
     bool has_jumped;
     int64_t jump_offset_ms;
@@ -82,6 +85,10 @@ void clock_start(struct clock *clock, uint64_t self);
 
 /* A member's message has arrived. A time that no clock shows is ignored. */
 void clock_heard(struct clock *clock, uint64_t node, int64_t wall_ms, int64_t boot_ms);
+
+/* A follower hears only the leader's clock, so the leader tells it the agreed time. That holds for
+ * ten seconds. 0 is ignored. */
+void clock_told(struct clock *clock, int64_t agreed_ms, int64_t boot_ms);
 
 struct clock_time clock_now(struct clock *clock, const struct clock_question *question);
 

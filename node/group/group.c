@@ -117,7 +117,9 @@ int group_receive(
     int status = driver_receive(g->driver, from, frame, err);
     if (status == STATUS_OK) {
         group_compare(g, from, frame);
-        clock_heard(&g->clock, from, frame->clock_ms, g->world.clock(g->world.arg).boot_ms);
+        const int64_t boot_ms = g->world.clock(g->world.arg).boot_ms;
+        clock_heard(&g->clock, from, frame->clock_ms, boot_ms);
+        clock_told(&g->clock, frame->agreed_ms, boot_ms);
     }
     return status;
 }
@@ -382,6 +384,7 @@ void group_turn(struct group *g)
 {
     tell_unwell(g);
     follow_leadership(g);
+    driver_tell_agreed(g->driver, g->led_term != 0 ? group_agreed_ms(g) : 0);
     group_release(g);
     group_record_orders(g);
     group_send_queued(g);

@@ -274,6 +274,11 @@ static void one_clock_is_no_agreed_time_where_there_are_other_members(void **sta
     assert_true(is_agreed(f));
     pass(f, MINUTE);
     assert_false(is_agreed(f));
+    clock_told(&f->clock, f->now_ms, f->boot_ms);
+    pass(f, 5 * S);
+    assert_true(is_agreed(f));
+    pass(f, 5 * S);
+    assert_false(is_agreed(f));
 
     open_with(f, 1);
     assert_true(is_agreed(f));
