@@ -161,7 +161,8 @@ static void add_warning(struct reads_shown *shown, const Zhurnal__V1__ReadsOfMem
     if (member->failure[0] != '\0') {
         shown->has_silent = true;
         (void)snprintf(shown->warnings[at].text, READS_TEXT_SIZE,
-            "the reads at member %s (%s) are missing: %s", name, member->address, member->failure);
+            "%s reads at member %s (%s) are missing: %s", member->damaged_days > 0 ? "some" : "the",
+            name, member->address, member->failure);
     } else {
         (void)snprintf(shown->warnings[at].text, READS_TEXT_SIZE,
             "member %s (%s) could not record up to %" PRIu64 " reads of this period", name,
@@ -223,10 +224,13 @@ void reads_show_add(struct reads_shown *shown, const Zhurnal__V1__ListReadsRespo
 static int print_table(const struct reads_shown *shown)
 {
     const uint32_t day = shown->first_day;
+    const char *none = shown->has_silent
+        ? "No such read was found, but a part of the record is missing."
+        : "No such read is recorded.";
     text_write(shown->title, strlen(shown->title), stdout);
     (void)putchar('\n');
     int status = shown->count > 0 ? table_write(&shown->table, stdout) : STATUS_OK;
-    (void)fputs(shown->count == 0 ? "No such read is recorded."
+    (void)fputs(shown->count == 0 ? none
             : shown->request->summary
             ? "The newest come first."
             : "A line stands for all such reads at one node in that hour.",

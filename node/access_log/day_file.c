@@ -28,6 +28,13 @@ bool day_file_path(
     return size > 0 && size < DIRECTORY_PATH_SIZE;
 }
 
+int64_t day_file_size(const char *folder, uint32_t day)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct stat found;
+    return day_file_path(path, folder, day, "") && stat(path, &found) == 0 ? found.st_size : -1;
+}
+
 /* ---- the folder ---- */
 
 static uint32_t day_of_name(const char *name)
@@ -133,6 +140,12 @@ int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct 
 
 /* ---- reading ---- */
 
+static bool is_unfinished(struct bytes last)
+{
+    struct read_line line;
+    return read_line_is_torn(last) || read_line_parse(last, &line);
+}
+
 int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *end)
 {
     uint8_t *piece = malloc(PIECE_SIZE);
@@ -146,10 +159,15 @@ int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *
             struct read_line line;
             if (!is_inside && read_line_parse(text, &line)) {
                 each(arg, &line, from + at);
+            } else if (!read_line_is_torn(text)) {
+                each(arg, NULL, from + at);
             }
             is_inside = false;
             at += text.size + 1;
             *end = from + at;
+        }
+        if (at == 0 && !is_unfinished(bytes_of(piece, (size_t)got))) {
+            each(arg, NULL, from);
         }
         if (at == 0 && got < PIECE_SIZE) {
             break; /* The last line is torn, or is being written. */

@@ -1,5 +1,6 @@
 /* The files of the record of reads: one for each day in UTC, named YYYYMMDD, and beside a large one
- * its index. Lines are only ever appended. What is no whole, valid line is skipped.
+ * its index. Lines are only ever appended. A torn line is skipped, and any other wrong one is
+ * damage.
  *
  * Threads: any, but only one appends. All of it waits for the disk, so not the loop. */
 #ifndef NODE_ACCESS_LOG_DAY_FILE_H
@@ -26,6 +27,9 @@ uint32_t day_file_day(int64_t time_ms);
 bool day_file_path(
     char path[DIRECTORY_PATH_SIZE], const char *folder, uint32_t day, const char *suffix);
 
+/* -1: there is no such file. */
+int64_t day_file_size(const char *folder, uint32_t day);
+
 /* The days that have a file, in ascending order. A missing folder has none. Free `at`. */
 struct day_files {
     uint32_t *at;
@@ -41,7 +45,7 @@ int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct
 /* The same for a copy: it takes any bytes, puts nothing before them, and makes no folder. */
 int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err);
 
-/* offset is where the line begins in its file. */
+/* offset is where the line begins in its file. line is NULL for damage. */
 typedef void (*day_line_cb)(void *arg, const struct read_line *line, uint64_t offset);
 
 /* Gives each line that begins at `from` or later. *end: where the last whole line ends. */

@@ -22,7 +22,7 @@ enum {
     COVERED_MAX = 512 << 20, /* A larger file gets no index, because that is made in memory. */
 };
 
-#define MAGIC UINT64_C(0x7A68726561640001)
+#define MAGIC UINT64_C(0x7A68726561640002)
 
 struct head {
     uint64_t magic;
@@ -139,6 +139,10 @@ static void add_entry(struct making *making, uint32_t key, uint64_t offset)
 
 static void add_line(void *arg, const struct read_line *line, uint64_t offset)
 {
+    if (line == NULL) { /* Each search asks for gaps, and so comes upon the damage. */
+        add_entry(arg, day_key_of_gaps(), offset);
+        return;
+    }
     add_entry(arg, day_key_of_certificate(line->certificate), offset);
     if (line->person != 0) {
         add_entry(arg, day_key_of_person(line->person), offset);
@@ -262,15 +266,17 @@ static int read_lines(int file, struct buffer *offsets, const struct day_search 
     for (size_t i = 0; i < count; i++) {
         uint8_t text[READ_LINE_SIZE];
         struct read_line line;
-        ssize_t got =
-            i > 0 && at[i] == at[i - 1] ? 0 : pread(file, text, sizeof text, (off_t)at[i]);
+        if (i > 0 && at[i] == at[i - 1]) {
+            continue;
+        }
+        ssize_t got = pread(file, text, sizeof text, (off_t)at[i]);
         if (got < 0) {
             return STATUS_IO;
         }
         const uint8_t *stop = memchr(text, '\n', (size_t)got);
-        if (stop != NULL && read_line_parse(bytes_of(text, (size_t)(stop - text)), &line)) {
-            search->each(search->arg, &line, at[i]);
-        }
+        const bool is_line =
+            stop != NULL && read_line_parse(bytes_of(text, (size_t)(stop - text)), &line);
+        search->each(search->arg, is_line ? &line : NULL, at[i]);
     }
     return STATUS_OK;
 }

@@ -239,6 +239,8 @@ bool found_to_answer(const struct found_reads *found, struct arena *arena,
 {
     zhurnal__peer__v1__scan_reads_response__init(answer);
     answer->lost = found->lost;
+    answer->damaged_days = found->damaged_days;
+    answer->damaged_day = found->damaged_day;
     answer->first_day = found->first_day;
     answer->reads = arena_alloc(arena, (found->count + 1) * sizeof *answer->reads);
     for (size_t i = 0; answer->reads != NULL && i < found->count; i++) {

@@ -28,10 +28,11 @@ struct found_reads {
     const Zhurnal__Peer__V1__ScanReadsRequest *filter; /* Borrowed. */
     struct found_read *at;
     size_t count;
-    uint64_t lost;      /* Reads of the period that were not recorded. */
-    uint32_t first_day; /* Of the record. */
-    int status;         /* STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
-    size_t room;        /* Private, like the next field. */
+    uint64_t lost;                      /* Reads of the period that were not recorded. */
+    uint32_t first_day;                 /* Of the record. */
+    uint32_t damaged_days, damaged_day; /* How many in the period, and the newest. */
+    int status;                         /* STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
+    size_t room;                        /* Private, like the next field. */
     uint16_t *places;
 };
 

@@ -1,6 +1,8 @@
 #include "node/access_log/folders.h"
 
 #include "base/civil_day.h"
+#include "node/access_log/day_sizes.h"
+#include "node/common/logline.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -56,7 +58,7 @@ static int each_below(
     return status;
 }
 
-/* The node's own copy is left out. */
+/* The node's own copy is left out: it goes with the node's own folder. */
 static int each_folder(
     const struct reads_folders *folders, folder_cb each, void *arg, struct error *err)
 {
@@ -73,15 +75,22 @@ static int each_folder(
 /* ---- searching ---- */
 
 struct search {
+    const struct reads_folders *folders;
     struct found_reads *found;
     struct reads_wish wish;
     struct day_search day;
+    bool is_damaged; /* The file that is being read. */
 };
 
 static void take_line(void *arg, const struct read_line *line, uint64_t offset)
 {
+    struct search *search = arg;
     (void)offset;
-    found_add(arg, line);
+    if (line != NULL) {
+        found_add(search->found, line);
+    } else {
+        search->is_damaged = true;
+    }
 }
 
 /* Each line that the filter asks for has one of these keys. The first one is that of gaps. */
@@ -123,26 +132,58 @@ static bool is_off_page(struct found_reads *found, uint32_t day)
             day < day_file_day(found->at[found->count - 1].line.time_ms));
 }
 
+/* Takes the lines of the file and of its copy, which may be NULL. Lines have no checksums, so a
+ * changed digit in one of them shows only by the other. */
+static void search_day(
+    struct search *search, const char *folder, const char *copy, struct day_size wanted)
+{
+    struct found_reads *found = search->found;
+    const char *const places[] = {folder, copy};
+    const uint64_t lost_before = found->lost;
+    uint64_t lost = lost_before;
+    bool is_whole = false;
+    struct day_search asked = search->day;
+    /* Each page names the gaps of the whole period. */
+    asked.key_count = is_off_page(found, wanted.day) ? 1 : asked.key_count;
+    for (size_t i = 0; i < 2 && places[i] != NULL; i++) {
+        found->lost = lost_before; /* Both have the same gaps. */
+        search->is_damaged = day_file_size(places[i], wanted.day) < wanted.size;
+        const int status = day_file_search(places[i], wanted.day, &asked, NULL);
+        found->status = status == STATUS_NO_MEMORY ? status : found->status;
+        is_whole = is_whole || (status == STATUS_OK && !search->is_damaged);
+        lost = found->lost > lost ? found->lost : lost;
+    }
+    found->lost = lost;
+    if (!is_whole) {
+        found->damaged_days++;
+        found->damaged_day = wanted.day > found->damaged_day ? wanted.day : found->damaged_day;
+    }
+}
+
 static int search_folder(void *arg, const char *folder, struct error *err)
 {
-    const struct search *search = arg;
+    struct search *search = arg;
+    const struct reads_folders *folders = search->folders;
     struct found_reads *found = search->found;
+    const char *copy = folder == folders->own && folders->copy[0] != '\0' ? folders->copy : NULL;
     const uint32_t first = day_file_day(found->filter->from_ms);
     const uint32_t last = day_file_day(found->filter->to_ms);
-    struct day_files days;
-    int status = day_files_list(folder, &days, err);
-    if (days.count > 0 && (found->first_day == 0 || days.at[0] < found->first_day)) {
-        found->first_day = days.at[0];
+    struct day_sizes days = {0};
+    int status = day_sizes_add(&days, folder, err);
+    if (copy != NULL) {
+        (void)day_sizes_add(&days, copy, NULL); /* The node's own files may be whole without it. */
+    }
+    if (days.count > 0 && (found->first_day == 0 || days.at[0].day < found->first_day)) {
+        found->first_day = days.at[0].day;
     }
     for (size_t i = days.count; i > 0 && status == STATUS_OK && found->status == STATUS_OK; i--) {
-        const uint32_t day = days.at[i - 1];
-        struct day_search asked = search->day;
+        struct day_size wanted = days.at[i - 1];
+        /* A file is made for its first line, so only the newest one may still be empty. */
+        wanted.size += wanted.size == 0 && i < days.count;
         if (!goes_on(search->wish)) {
             status = error_set(err, STATUS_CANCELLED, "nobody waits for the answer");
-        } else if (day >= first && day <= last) {
-            /* Each page names the gaps of the whole period. */
-            asked.key_count = is_off_page(found, day) ? 1 : asked.key_count;
-            status = day_file_search(folder, day, &asked, err);
+        } else if (wanted.day >= first && wanted.day <= last) {
+            search_day(search, folder, copy, wanted);
         }
     }
     free(days.at);
@@ -152,7 +193,10 @@ static int search_folder(void *arg, const char *folder, struct error *err)
 int reads_folders_search(const struct reads_folders *folders, struct found_reads *found,
     struct reads_wish wish, struct error *err)
 {
-    struct search search = {.found = found, .wish = wish, .day = {.each = take_line, .arg = found}};
+    struct search search = {.folders = folders,
+        .found = found,
+        .wish = wish,
+        .day = {.each = take_line, .arg = &search}};
     uint32_t *keys = keys_of(found->filter, &search.day.key_count);
     if (keys == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
@@ -174,19 +218,37 @@ static bool is_too_old(const struct reads_round *round, uint32_t day)
         civil_day_number(round->today) - civil_day_number(day) > READS_KEPT_DAYS;
 }
 
+/* The note of sizes goes first, so that no search takes these days for lost. */
 static void remove_old(const struct reads_round *round, const char *folder)
 {
-    struct day_files days;
-    (void)day_files_list(folder, &days, NULL);
-    for (size_t i = 0; i < days.count && i < READS_REMOVED_MAX && is_too_old(round, days.at[i]);
-         i++) {
+    struct day_sizes days = {0};
+    size_t old = 0;
+    const bool is_listed = day_sizes_add(&days, folder, NULL) == STATUS_OK;
+    while (is_listed && old < days.count && old < READS_REMOVED_MAX &&
+        is_too_old(round, days.at[old].day)) {
+        old++;
+    }
+    if (old > 0) {
+        (void)day_sizes_save(&days, old, folder, NULL); /* On a full disk the next round does it. */
+    }
+    for (size_t i = 0; i < old; i++) {
         char path[DIRECTORY_PATH_SIZE];
-        if (day_file_path(path, folder, days.at[i], DAY_INDEX_SUFFIX)) {
+        if (day_file_path(path, folder, days.at[i].day, DAY_INDEX_SUFFIX)) {
             (void)unlink(path);
         }
-        if (day_file_path(path, folder, days.at[i], "")) {
-            (void)unlink(path);
+        if (day_file_path(path, folder, days.at[i].day, "") && unlink(path) == 0) {
+            log_info("an old day of the record of reads was deleted: file=%s", path);
         }
+    }
+    free(days.at);
+}
+
+/* A disk that refuses the note refuses lines and copies too, and those report it. */
+static void note_sizes(const char *folder)
+{
+    struct day_sizes days = {0};
+    if (day_sizes_add(&days, folder, NULL) == STATUS_OK && days.count > 0) {
+        (void)day_sizes_save(&days, 0, folder, NULL);
     }
     free(days.at);
 }
@@ -211,9 +273,9 @@ static int keep_folder(void *arg, const char *folder, struct error *err)
  * somebody cuts the node's own file. */
 static int copy_piece(const char *copy, uint32_t day, int source, size_t *done, struct error *err)
 {
-    char path[DIRECTORY_PATH_SIZE];
     struct stat found;
-    off_t from = day_file_path(path, copy, day, "") && stat(path, &found) == 0 ? found.st_size : 0;
+    const int64_t copied = day_file_size(copy, day);
+    const off_t from = copied > 0 ? copied : 0;
     *done = 0;
     if (fstat(source, &found) != 0 || found.st_size <= from) {
         return STATUS_OK;
@@ -301,9 +363,12 @@ int reads_folders_keep(
 {
     int status = STATUS_OK;
     if (round->copies && folders->copy[0] != '\0' && has_backups(folders)) {
-        remove_old(round, folders->copy);
         status = copy_days(folders, round, err);
+        note_sizes(folders->copy);
+        int kept = keep_folder((void *)round, folders->copy, status == STATUS_OK ? err : NULL);
+        status = status == STATUS_OK ? kept : status;
     }
+    note_sizes(folders->own);
     int kept = each_folder(folders, keep_folder, (void *)round, status == STATUS_OK ? err : NULL);
     return status == STATUS_OK ? kept : status;
 }

@@ -32,13 +32,14 @@ struct reads_wish {
     void *arg;
 };
 
-/* Adds all that the filter of `found` asks for, and sorts it. */
+/* Adds all that the filter of `found` asks for, and sorts it. It counts a day as damaged unless the
+ * file or its copy is whole. */
 int reads_folders_search(const struct reads_folders *folders, struct found_reads *found,
     struct reads_wish wish, struct error *err);
 
 struct reads_round {
     uint32_t today; /* In UTC. */
-    bool removes;   /* The clock can be trusted. */
+    bool removes;   /* The members agree on that day. */
     bool copies;    /* The disk of the backups is there. */
     struct reads_wish wish;
 };

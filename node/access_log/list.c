@@ -157,7 +157,17 @@ static void take_answer(struct member *member, const Zhurnal__Peer__V1__ScanRead
     found_add_answer(found, answer);
     member->shown.lost = found->lost;
     member->shown.first_day = answer->first_day;
+    member->shown.damaged_days = answer->damaged_days;
     member->has_answered = true;
+    if (answer->damaged_days > 0) { /* Older programs look only at `failure`. */
+        char why[FAILURE_SIZE];
+        (void)snprintf(why, sizeof why,
+            "the file of day %u is damaged or lost (such files in the period: %u). Put a whole "
+            "copy "
+            "into its folder `reads`, or ask for another period",
+            answer->damaged_day, answer->damaged_days);
+        member->shown.failure = keep_text(member->listing, why, "its record is damaged");
+    }
 }
 
 static void end_member(struct member *member, const char *why)

@@ -201,3 +201,28 @@ bool read_line_is_gap(const struct read_line *line)
 {
     return strcmp(line->call, READ_LINE_GAP) == 0;
 }
+
+bool read_line_is_torn(struct bytes text)
+{
+    enum { TABS = 9 };
+    size_t tabs = 0;
+    size_t last = 0; /* Where the last field begins. */
+    bool is_so = text.size < READ_LINE_SIZE;
+    for (size_t i = 0; is_so && i < text.size; i++) {
+        const uint8_t c = text.data[i];
+        tabs += c == '\t';
+        last = c == '\t' ? i + 1 : last;
+        is_so = c == '\t' || (tabs == 0 ? c >= '0' && c <= '9' : c >= ' ' && c <= '~');
+    }
+    if (!is_so || tabs != TABS) {
+        return is_so && tabs < TABS;
+    }
+    const size_t size = text.size - last;
+    for (int code = GRPC_OK; code <= GRPC_UNAUTHENTICATED; code++) {
+        const char *name = grpc_code_name(code);
+        if (size < strlen(name) && memcmp(name, text.data + last, size) == 0) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -40,6 +40,8 @@ size_t read_line_format(const struct read_line *line, char text[READ_LINE_SIZE])
 
 /* text has no line end. False: it is not what read_line_format() writes. */
 bool read_line_parse(struct bytes text, struct read_line *line);
+/* Whether the text may be the beginning of a line, as a write leaves it that was cut off. */
+bool read_line_is_torn(struct bytes text);
 
 /* Equal lines have equal hashes on every node. It orders lines of the same millisecond. */
 uint64_t read_line_hash(const struct read_line *line);

@@ -87,7 +87,8 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
 {
     struct readers *readers = (void *)((char *)waiter - offsetof(struct readers, keeping.waiter));
     struct reads_keeping *keeping = &readers->keeping;
-    const struct group_status status = group_status(readers->service->group);
+    const int64_t agreed_ms = group_agreed_ms(readers->service->group);
+    keeping->lacks_time = agreed_ms == 0;
     if (is_stalled || readers->stops) {
         keeping->is_running = false;
         return;
@@ -95,8 +96,9 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
     /* While backups fail, their disk may be missing, and a copy would fill the disk below it. */
     const char *failure = readers->service->backup_failure;
     const bool has_backups = keeping->backup_ms != 0 && (failure == NULL || failure[0] == '\0');
-    keeping->round = (struct reads_round){.today = day_file_day(readers_now_ms(readers)),
-        .removes = !status.clock_untrusted && !status.clock_behind,
+    keeping->round = (struct reads_round){
+        .today = day_file_day(agreed_ms != 0 ? agreed_ms : readers_now_ms(readers)),
+        .removes = agreed_ms != 0,
         .copies = has_backups,
         .wish = {goes_on, readers}};
     keeping->job = (struct pool_job){.run = keep, .done = kept, .caller = keeping};
@@ -130,7 +132,9 @@ void readers_turn(struct readers *readers)
     }
     readers_turn_writing(readers);
     readers_turn_listings(readers);
-    if (!keeping->is_running && uv_now(service->loop) >= keeping->due_ms) {
+    if (!keeping->is_running &&
+        (uv_now(service->loop) >= keeping->due_ms ||
+            (keeping->lacks_time && group_agreed_ms(service->group) != 0))) {
         keeping->is_running = true;
         keeping->due_ms = uv_now(service->loop) + MS_IN_HOUR;
         keeping->waiter.flushed = begin_keeping;

@@ -48,6 +48,7 @@ struct reads_keeping {
     struct pool_job job;
     struct flush_waiter waiter;
     bool is_running; /* Also while it waits. */
+    bool lacks_time; /* The last round had no agreed time, as after a start. */
     uint64_t due_ms;
     int64_t backup_ms; /* The newest backup that was noticed. */
     struct reads_round round;

@@ -110,7 +110,8 @@ struct sweep {
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
     uint64_t again_ms;    /* The last pause after a round that had left something. */
-    int64_t clock_ms;
+    int64_t agreed_ms;    /* Of the step: group_agreed_ms(). */
+    bool has_lacked_time; /* A step of the last round had no agreed time. */
     /* The thread writes the rest. */
     int status;
     uint64_t followed; /* All changes up to this index were acted on. 0: no round has begun. */

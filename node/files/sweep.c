@@ -133,13 +133,22 @@ static void follow(struct step *step)
 
 /* ---- a round ---- */
 
+/* A copy has its time from this machine's clock, so it must be old by that clock too. */
+static int64_t unnamed_before_ms(const struct sweep *sweep)
+{
+    const int64_t own_ms = wall_clock_ms();
+    return sweep->agreed_ms == 0
+        ? INT64_MIN
+        : (own_ms < sweep->agreed_ms ? own_ms : sweep->agreed_ms) - UNNAMED_MS;
+}
+
 static void judge_copy(struct step *step, const struct stored_file *copy)
 {
     const struct file_state state = files_view_state(&step->view, copy);
     if (is_good(step) && (state.stored_index == 0 || copy->generation != state.file.generation)) {
         bool is_deleted = copy->generation < state.file.generation;
         bool is_removed = file_store_remove(
-            &step->files->store, copy, is_deleted ? INT64_MAX : wall_clock_ms() - UNNAMED_MS);
+            &step->files->store, copy, is_deleted ? INT64_MAX : unnamed_before_ms(step->sweep));
         step->sweep->removed += is_removed;
         step->sweep->has_left = step->sweep->has_left || (is_deleted && !is_removed);
     }
@@ -174,7 +183,7 @@ static void look_at_need(struct step *step, const struct file_state *state)
     struct sweep *sweep = step->sweep;
     struct source *source = files_view_school(&step->view, state->file.school);
     int64_t now_ms = step->progress.last_stamp_ms;
-    now_ms = now_ms < sweep->clock_ms ? now_ms : sweep->clock_ms;
+    now_ms = now_ms < sweep->agreed_ms ? now_ms : sweep->agreed_ms;
     const struct attachments_need need = attachments_need_of(source, state);
     if (need.until_ms <= now_ms && stored_files_add(&sweep->expired, &state->file)) {
         sweep->is_for_erasure[sweep->expired.count - 1] = need.is_erased;
@@ -369,11 +378,13 @@ static void on_done(struct pool_job *job)
     plan_next(files, now_ms);
 }
 
-/* Also after an act, when this node has become the leader, and when the log's time has leapt. */
+/* Also after an act, when this node has become the leader, when the log's time has leapt, and when
+ * the clocks agree again. */
 static void begin_round_if_due(
     struct sweep *sweep, const struct group_status *status, uint64_t now_ms)
 {
     bool is_due = now_ms >= sweep->round_ms || sweep->act_index > sweep->round_index ||
+        (sweep->has_lacked_time && sweep->agreed_ms != 0) ||
         (sweep->may_expire &&
             (status->driver.term != sweep->round_term ||
                 status->applied.last_stamp_ms - sweep->round_stamp_ms >= ROUND_MS));
@@ -381,7 +392,7 @@ static void begin_round_if_due(
         sweep->round = SWEEP_COPIES;
         sweep->round_ms = now_ms;
         sweep->round_index = status->applied.index;
-        sweep->has_left = false;
+        sweep->has_left = sweep->has_lacked_time = false;
         sweep->round_term = sweep->may_expire ? status->driver.term : 0;
         sweep->round_stamp_ms = status->applied.last_stamp_ms;
     }
@@ -398,9 +409,10 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     if (status.applied.level < LEVEL_OF_FILES || !files_is_up_to_date(files)) {
         return;
     }
-    sweep->may_expire = status.driver.role == DRIVER_LEADER && !status.clock_untrusted;
-    sweep->clock_ms = status.clock_ms;
+    sweep->agreed_ms = group_agreed_ms(files->service->group);
+    sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->agreed_ms != 0;
     begin_round_if_due(sweep, &status, now_ms);
+    sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->agreed_ms == 0;
     bool has_news = sweep->followed != 0 && status.applied.index > sweep->followed;
     sweep->step = has_news && now_ms >= sweep->follow_ms          ? SWEEP_FOLLOW
         : sweep->round != SWEEP_NONE && now_ms >= sweep->round_ms ? sweep->round

@@ -178,7 +178,8 @@ static void a_cut_line_is_refused_and_a_changed_one_has_one_form(void **state)
         char text[READ_LINE_SIZE];
         char again[READ_LINE_SIZE];
         const unsigned size = (unsigned)read_line_format(&line, text) - 1;
-        assert_false(read_line_parse(bytes_of(text, random_below(&random, size)), &line));
+        const struct bytes cut = bytes_of(text, random_below(&random, size));
+        assert_true(!read_line_parse(cut, &line) && read_line_is_torn(cut));
         const unsigned place = random_below(&random, size);
         text[place] = (char)random_below(&random, 256);
         if (read_line_parse(bytes_of(text, size), &line)) {
@@ -225,6 +226,7 @@ static void a_torn_line_or_a_run_of_zeros_harms_no_other_line(void **state)
     assert_int_equal(truncate(path_of(own, DAY, ""), size_of(path_of(own, DAY, "")) - 9), 0);
     assert_int_equal(search(f), 1);
     put(own, diary(DAY, 3, 3, PUPIL));
+    assert_true(search(f) == 2 && f->found.damaged_days == 0);
     assert_int_equal(truncate(path_of(own, DAY, ""), 200000), 0);
     assert_int_equal(search(f), 2);
     put(own, diary(DAY, 4, 4, PUPIL));
@@ -370,6 +372,47 @@ static void a_gap_counts_in_each_period_that_it_touches(void **state)
     assert_int_equal(f->found.lost, 0);
 }
 
+enum harm { ZEROED, EMPTIED, REMOVED, CUT, BAD_SECTOR, HARMS };
+
+static void do_harm(const char *folder, enum harm harm)
+{
+    static const uint8_t zeros[4096];
+    const char *path = path_of(folder, DAY, "");
+    const off_t size = size_of(path);
+    const int fd = open(path, O_WRONLY);
+    assert_true(fd >= 0);
+    if (harm == BAD_SECTOR) {
+        assert_int_equal(pwrite(fd, zeros, sizeof zeros, sizeof zeros), sizeof zeros);
+    } else {
+        assert_int_equal(
+            harm == REMOVED ? unlink(path) : ftruncate(fd, harm == CUT ? size / 2 : 0), 0);
+        assert_true(harm != ZEROED || ftruncate(fd, size) == 0);
+    }
+    assert_int_equal(close(fd), 0);
+}
+
+/* Each harm comes once before the day has an index, and once after. */
+static void a_damaged_day_is_read_from_its_copy_or_is_named(void **state)
+{
+    for (int i = 0; i < 2 * HARMS; i++) {
+        (void)tear_down(state);
+        (void)set_up(state);
+        struct fixture *f = *state;
+        put_many(f->folders.own, DAY);
+        keep(f, later(DAY, i % 2), true);
+        do_harm(f->folders.own, (enum harm)(i / 2));
+        assert_true(search(f) == MANY / PUPILS && f->found.damaged_days == 0);
+        do_harm(f->folders.copy, (enum harm)(i / 2));
+        for (int round = 0; round < 2; round++) {
+            assert_true(search(f) < MANY / PUPILS);
+            assert_true(f->found.damaged_days == 1 && f->found.damaged_day == DAY);
+            keep(f, later(DAY, 1), true);
+        }
+        keep(f, later(DAY, READS_KEPT_DAYS + 1), true);
+        assert_true(search(f) == 0 && f->found.damaged_days == 0);
+    }
+}
+
 /* ---- upkeep ---- */
 
 static void a_copy_grows_with_its_day_and_never_shrinks(void **state)
@@ -381,7 +424,7 @@ static void a_copy_grows_with_its_day_and_never_shrinks(void **state)
     keep(f, DAY, true);
     assert_int_equal(truncate(path_of(f->folders.own, DAY, ""), 0), 0);
     keep(f, DAY, true);
-    assert_int_equal(search(f), 0);
+    assert_int_equal(search(f), 2);
     f->folders.copy[0] = '\0'; /* As for a node with a new data directory. */
     assert_int_equal(search(f), 2);
 }
@@ -430,6 +473,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_summary_counts_the_days_of_the_school_once_for_all_members),
         TEST_WITH_FIXTURE(a_summary_of_too_many_readers_is_refused),
         TEST_WITH_FIXTURE(a_gap_counts_in_each_period_that_it_touches),
+        TEST_WITH_FIXTURE(a_damaged_day_is_read_from_its_copy_or_is_named),
         TEST_WITH_FIXTURE(a_copy_grows_with_its_day_and_never_shrinks),
         TEST_WITH_FIXTURE(nothing_is_copied_where_the_disk_of_the_backups_is_gone),
         TEST_WITH_FIXTURE(days_go_after_three_years_and_only_a_few_at_a_time),

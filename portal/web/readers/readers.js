@@ -7,7 +7,7 @@ import {isTeacher, rowsOf} from './rows.js';
 
 /**
  * @typedef {import('./rows.js').Row} Row
- * @typedef {{failure?: string, lost?: string, firstDay?: number}} Member
+ * @typedef {{failure?: string, lost?: string, damagedDays?: number, firstDay?: number}} Member
  */
 
 // So many teachers are shown as one row, until the head asks for their names.
@@ -75,9 +75,10 @@ function table(rows) {
 
 /** @param {Member[]} members */
 function missing(members) {
-	const silent = members.filter(member => member.failure).length,
+	const silent = members.filter(member => member.failure && !member.damagedDays).length,
 		reasons = [
 			silent > 0 && `${many(silent, 'сервер не ответил', 'сервера не ответили', 'серверов не ответили')} (всего их ${members.length})`,
+			members.some(member => member.damagedDays) && 'записи о чтениях за некоторые дни повреждены',
 			members.some(member => member.lost) && 'часть чтений не записана: диск сервера был полон или не отвечал'
 		].filter(Boolean);
 	return reasons.length > 0 && h('p.missing', h('b', 'Список может быть неполным:'), ` ${reasons.join('; ')}.`);
