@@ -1,6 +1,7 @@
 #include "journal/coverage.h"
 
 #include "journal/entry/kind.h"
+#include "journal/entry/lesson_texts.h"
 #include "journal/erasure/blocks.h"
 #include "journal/text_uses.h"
 #include "proto/codec/guard.h"
@@ -203,7 +204,8 @@ enum coverage coverage_of_text(
     if (!has_block_after(facts, text->index) || text->offset >= text->payload.size) {
         return COVERAGE_OPEN;
     }
-    struct text_event of = {.journal = journal, .facts = facts, .index = text->index};
+    struct text_event of = {
+        .journal = journal, .facts = facts, .index = text->index, .payload = text->payload};
     struct one_text t = {.question = {.schools = facts, .school_count = 1, .index = text->index},
         .part = text->part,
         .subject = subject_of(text->sealed),
@@ -281,7 +283,7 @@ struct one_record {
     struct arena *arena;
     struct question question;
     struct facts own; /* Of the entry's school. */
-    struct bytes draft;
+    struct bytes payload, draft;
     struct bytes *sealed;
     size_t count;
     struct cover *covers;
@@ -333,6 +335,7 @@ static bool open_record(struct one_record *r, const struct record *record)
         return false;
     }
     q->index = record->index;
+    r->payload = record->payload;
     (void)wire_first(r->draft, DRAFT_ENTRY_ID, &q->entry_id);
     facts_init(
         &r->own, r->txn, r->journal->facts, r->arena, wire_scalar(r->draft, DRAFT_SCHOOL, 0));
@@ -373,8 +376,11 @@ static void note_part(void *arg, const struct text_use *use)
 
 static void cover_parts(struct one_record *r)
 {
-    struct text_event of = {
-        .journal = r->journal, .facts = &r->own, .index = r->question.index, .draft = r->draft};
+    struct text_event of = {.journal = r->journal,
+        .facts = &r->own,
+        .index = r->question.index,
+        .payload = r->payload,
+        .draft = r->draft};
     struct wire_reader reader = wire_reader_of(r->draft);
     struct wire_field field;
     for (size_t k = 0; k < r->count; k++) {
@@ -438,4 +444,76 @@ size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
     }
     *parts = r.tried;
     return txn->status == STATUS_OK ? r.count : 0;
+}
+
+/* ---- texts in drafts ---- */
+
+static void note_draft(void *arg, const struct text_use *use)
+{
+    struct one_text *t = arg;
+    t->cover = for_use(&t->question, use, 0);
+    t->is_named = true;
+}
+
+static struct one_text ask_draft(const struct text_event *of, const struct coverage_trial *trial)
+{
+    struct one_text t = {
+        .question = {.schools = of->facts, .school_count = 1, .trial = trial, .index = of->index}};
+    (void)wire_first(of->draft, DRAFT_ENTRY_ID, &t.question.entry_id);
+    text_uses_in_draft(of, note_draft, &t);
+    return t;
+}
+
+enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, uint64_t index,
+    struct bytes payload, const Zhurnal__V1__Event *event)
+{
+    struct text_event of = {.journal = journal, .facts = facts, .index = index, .event = event};
+    return has_block_after(facts, index) && wire_first(payload, ENTRY_DRAFT, &of.draft)
+        ? ask_draft(&of, NULL).cover.recorded
+        : COVERAGE_OPEN;
+}
+
+/* Most events are marks, and this spares their decoding. */
+static bool may_have_lesson_texts(struct bytes event)
+{
+    struct wire_reader reader = wire_reader_of(event);
+    struct wire_field field;
+    while (wire_next(&reader, &field)) {
+        if (lesson_texts_are_in(field.number)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void coverage_each_draft(struct txn *txn, const struct coverage_trial *trial,
+    const struct record *record, struct arena *arena, coverage_draft_cb each, void *arg)
+{
+    struct facts facts;
+    struct text_event of = {.journal = trial->journal, .facts = &facts, .index = record->index};
+    struct wire_field field;
+    if (!record_is_entry(record->kind) || !wire_first(record->payload, ENTRY_DRAFT, &of.draft)) {
+        return;
+    }
+    facts_init(&facts, txn, trial->journal->facts, arena, wire_scalar(of.draft, DRAFT_SCHOOL, 0));
+    struct wire_reader reader = wire_reader_of(of.draft);
+    for (uint32_t number = 0; wire_next(&reader, &field);) {
+        number += field.number == DRAFT_EVENTS;
+        if (field.number != DRAFT_EVENTS || field.type != WIRE_BYTES ||
+            !may_have_lesson_texts(field.bytes)) {
+            continue;
+        }
+        of.event =
+            (const void *)guard_decode(&zhurnal__v1__event__descriptor, field.bytes, arena, NULL);
+        const uint32_t texts = of.event != NULL ? lesson_texts_count(of.event).in_draft : 0;
+        const struct one_text t = texts > 0 ? ask_draft(&of, trial) : (struct one_text){0};
+        if (t.is_named) {
+            const struct coverage_draft found = {.event = number,
+                .texts = texts,
+                .is_covered = t.cover.by_trial != COVERAGE_OPEN,
+                .is_hidden = t.cover.with_trial != COVERAGE_OPEN};
+            each(arg, &found);
+        }
+    }
+    txn_fail(txn, arena->status);
 }

@@ -44,7 +44,7 @@ struct coverage_text {
 enum coverage coverage_of_text(
     struct journal *journal, struct facts *facts, const struct coverage_text *text);
 
-/* The same for what is no part, such as a file of homework for one pupil: it counts as a note about
+/* The same for a part that no event names: it counts as a note about
  * this person in the entry at `index`. entry_id has ENTRY_ID_SIZE bytes. */
 enum coverage coverage_of_note(
     struct facts *facts, uint64_t person, uint64_t index, struct bytes entry_id);
@@ -104,5 +104,26 @@ struct coverage_tried {
  * *parts is in the arena. */
 size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
     const struct record *record, struct arena *arena, const struct coverage_tried **parts);
+
+/* ---- for what an event has for single pupils outside parts: files, and texts in the draft ----
+ *
+ * These count as notes about those pupils. A block hides them, but no act changes a draft. */
+
+/* The event is one of the entry at `index`, with its ids as they were recorded. */
+enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, uint64_t index,
+    struct bytes payload, const Zhurnal__V1__Event *event);
+
+struct coverage_draft {
+    uint32_t event; /* Its number, from 1. */
+    uint32_t texts;
+    bool is_covered; /* The trial covers them for at least one of their pupils. */
+    bool is_hidden;  /* Blocks cover them for all. The trial counts as one. */
+};
+typedef void (*coverage_draft_cb)(void *arg, const struct coverage_draft *found);
+
+/* Gives each event of the record that has such texts, covered or not. The trial's block may be
+ * empty. The arena needs JOURNAL_ARENA_LIMIT. */
+void coverage_each_draft(struct txn *txn, const struct coverage_trial *trial,
+    const struct record *record, struct arena *arena, coverage_draft_cb each, void *arg);
 
 #endif

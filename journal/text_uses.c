@@ -3,7 +3,9 @@
 #include "journal/entry/form.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/entries.h"
+#include "journal/facts/homework.h"
 #include "journal/rules/event_table.h"
+#include "journal/rules/judge.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
 
@@ -104,12 +106,37 @@ static uint64_t pupil_of_page(const struct text_event *of, uint64_t page)
         : 0;
 }
 
-static uint64_t person_of_homework(const struct text_event *of)
+static uint64_t pupil_of_lesson(const struct text_event *of, uint64_t lesson)
 {
-    const Zhurnal__V1__HomeworkSet *set = of->event->homework_set;
-    const struct fact *held =
-        set->n_pupils == 0 ? find_then(of, ROW_LESSON, set->lesson, KIND(LESSON_HELD)) : NULL;
+    const struct fact *held = find_then(of, ROW_LESSON, lesson, KIND(LESSON_HELD));
     return held != NULL ? pupil_of_page(of, held->lesson.page) : 0;
+}
+
+/* What a correction or a void names. NULL: the event is neither, or names nothing. */
+static const struct fact *find_changed(const struct text_event *of)
+{
+    const Zhurnal__V1__Event *event = of->event;
+    if (event->kind_case == KIND(ENTRY_CORRECTED)) {
+        return find_named(of, event->entry_corrected->ref);
+    }
+    return event->kind_case == KIND(ENTRY_VOIDED) ? find_named(of, event->entry_voided->ref) : NULL;
+}
+
+/* On whose own page the event stands, or what it changes. 0: on nobody's. */
+static uint64_t owner_of_place(const struct text_event *of)
+{
+    const ProtobufCMessage *kind = kind_of(of->event);
+    const struct fact *changed = find_changed(of);
+    struct event_scope place = {0};
+    if (changed != NULL) {
+        place = event_table_find(changed->kind)->scope(changed);
+    } else if (kind != NULL) {
+        place = (struct event_scope){.page = id_in(kind, "page"), .lesson = id_in(kind, "lesson")};
+    }
+    if (place.page != 0) {
+        return pupil_of_page(of, place.page);
+    }
+    return place.lesson != 0 ? pupil_of_lesson(of, place.lesson) : 0;
 }
 
 static uint64_t person_of_named(const struct text_event *of, const Zhurnal__V1__EventRef *ref)
@@ -144,8 +171,6 @@ static uint64_t only_person(const struct text_event *of)
         return of_actor(of, ACTOR_PERSON);
     case KIND(MESSAGE_SENT):
         return person_of_reply(of);
-    case KIND(HOMEWORK_SET):
-        return person_of_homework(of);
     case KIND(ENTRY_CORRECTED):
         return event->entry_corrected->value_case == ZHURNAL__V1__ENTRY_CORRECTED__VALUE_ATTENDANCE
             ? event->entry_corrected->attendance->pupil
@@ -159,6 +184,22 @@ static uint64_t only_person(const struct text_event *of)
     }
 }
 
+/* The pupils of the homework that the event gives or changes, or else the owner of its page. */
+static void find_pupils(struct search *s)
+{
+    const Zhurnal__V1__Event *event = s->of->event;
+    const struct fact *changed = find_changed(s->of);
+    Zhurnal__V1__HomeworkSet set = ZHURNAL__V1__HOMEWORK_SET__INIT;
+    if (event->kind_case == KIND(HOMEWORK_SET)) {
+        set = *event->homework_set;
+    } else if (changed != NULL && changed->kind == KIND(HOMEWORK_SET)) {
+        homework_get_pupils(s->of->facts, changed, &set);
+    }
+    s->person = set.n_pupils == 0 ? owner_of_place(s->of) : 0;
+    s->use.persons[0].at = s->person != 0 ? &s->person : set.pupils;
+    s->use.persons[0].count = s->person != 0 ? 1 : set.n_pupils;
+}
+
 static void find_persons(struct search *s)
 {
     const Zhurnal__V1__Event *event = s->of->event;
@@ -169,14 +210,14 @@ static void find_persons(struct search *s)
     if (s->person != 0) {
         s->use.persons[0].at = &s->person;
         s->use.persons[0].count = 1;
-    } else if (event->kind_case == KIND(HOMEWORK_SET)) {
-        s->use.persons[0].at = event->homework_set->pupils;
-        s->use.persons[0].count = event->homework_set->n_pupils;
     } else if (sent != NULL && sent->class_id == 0 && sent->n_staff == 0) {
         s->use.persons[0].at = sent->pupils;
         s->use.persons[0].count = sent->n_pupils;
         s->use.persons[1].at = sent->guardians;
         s->use.persons[1].count = sent->n_guardians;
+    } else if (event->kind_case == KIND(HOMEWORK_SET) ||
+        entry_stamped_level(s->of->payload) >= LEVEL_OF_SECOND_YEAR) {
+        find_pupils(s); /* Older entries stay as they were: their acts are carried out. */
     }
 }
 
@@ -246,5 +287,17 @@ void text_uses_each(const struct text_event *event, text_use_cb each, void *arg)
     add_use(&s, event->event->correction_reason_part);
     if (kind != NULL) {
         search_in(&s, kind);
+    }
+}
+
+/* ---- texts in the draft ---- */
+
+void text_uses_in_draft(const struct text_event *event, text_use_cb each, void *arg)
+{
+    struct search s = {.of = event,
+        .use = {.kind = (uint32_t)event->event->kind_case, .category = CATEGORY(NOTE)}};
+    find_pupils(&s);
+    if (s.use.persons[0].count > 0) {
+        each(arg, &s.use);
     }
 }

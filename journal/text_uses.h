@@ -12,6 +12,7 @@ struct text_event {
     struct journal *journal;
     struct facts *facts; /* Of the entry's school. */
     uint64_t index;
+    struct bytes payload; /* Of the entry. Only text_uses_each() needs it. */
     struct bytes draft;
     const Zhurnal__V1__Event *event;
 };
@@ -34,5 +35,9 @@ struct text_use {
 typedef void (*text_use_cb)(void *arg, const struct text_use *use);
 
 void text_uses_each(const struct text_event *event, text_use_cb each, void *arg);
+
+/* Calls `each` once, with part 0, if the event's texts of entry/lesson_texts.h are for single
+ * pupils: it stands on a pupil's own page, or is about homework that names pupils. */
+void text_uses_in_draft(const struct text_event *event, text_use_cb each, void *arg);
 
 #endif

@@ -31,6 +31,13 @@ static struct {
     bool with_texts;
 } export;
 
+static void note_hidden(void *arg, const Zhurnal__V1__ReplayResponse *response)
+{
+    (void)arg;
+    export.fill.hidden = response->hidden_events;
+    export.fill.hidden_count = response->n_hidden_events;
+}
+
 static int take(
     void *arg, const struct record *record, const struct verdict *said, struct error *err)
 {
@@ -99,7 +106,8 @@ static int read_school(struct error *err)
 {
     uint64_t schools[] = {export.school, 0};
     Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
-    const struct records_taker taker = {.take = take};
+    const struct records_taker taker = {.take = take, .note = note_hidden};
+    request.with_hidden_events = true;
     request.schools = schools;
     const bool audits_some = identity_audits_some(tls_context_identity(export.session.tls));
     request.n_schools = audits_some ? 1 : sizeof schools / sizeof *schools;

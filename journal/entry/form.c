@@ -1,5 +1,6 @@
 #include "journal/entry/form.h"
 
+#include "journal/entry/lesson_texts.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
@@ -368,7 +369,8 @@ static int check_event(struct form *form, size_t k)
     const Zhurnal__V1__Event *event = draft->events[k - 1];
     enter(form, "events", k);
     form->person_count = 0;
-    form->refers = false;
+    /* Its page may be a pupil's own, and only the journal knows whose. */
+    form->refers = lesson_texts_count(event).in_parts > 0;
     if (event->day == 0 && draft->school != 0) {
         enter(form, "day", 0);
         return refuse(form, "is missing: write the 23rd of November 2026 as 20261123");

@@ -4,7 +4,8 @@
  * - An id is not 0, except where the contract gives 0 a meaning (a table in form.c).
  * - A message that an event needs is there, and one alternative of a oneof. A mark has a value.
  * - An event names each part that travels beside the draft. The part is about a person whom the
- *   event names, or about the actor where the event names nobody or several.
+ *   event names, or about the actor where the event names nobody or several. The texts of a lesson
+ * may also be about the pupil whose page it is.
  *
  * The checks read the descriptors of the contract, so they hold for events that are added later.
  * Entries that are recorded already are not checked: their verdicts do not change. Any thread. */

@@ -326,7 +326,8 @@ static bool rule_plan_set(struct judgement *j)
     }
     uint32_t number = 0;
     for (size_t i = 0; i < set->n_topics; i++) {
-        if (set->topics[i]->number <= number || !known_is_text(set->topics[i]->topic)) {
+        if (set->topics[i]->number <= number ||
+            (set->topics[i]->topic_part == 0 && !known_is_text(set->topics[i]->topic))) {
             return judge_refuse(j, RULE_VALUE_MISSING);
         }
         number = set->topics[i]->number;

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
+#include "journal/entry/lesson_texts.h"
 #include "journal/person/concern.h"
 #include "journal/person/wording.h"
 #include "journal/reads/shared/pages.h"
@@ -454,7 +455,7 @@ Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struc
     }
     uint32_t kind = (uint32_t)said->event->kind_case;
     const struct fact *fact = said->fact;
-    if (kind == KIND(HOMEWORK_SET)) { /* The source leaves out the files that a block hides. */
+    if (lesson_texts_at(said->event, 0, &(struct lesson_text){0})) { /* A block may hide them. */
         message = said_message(source_event(m.brief, fact != NULL ? fact : &m.at));
     }
     m.ok = true;

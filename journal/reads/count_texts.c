@@ -128,6 +128,31 @@ static bool add_to_list(struct counting *c, const struct record *record,
 
 /* ---- the log ---- */
 
+static void count_draft(void *arg, const struct coverage_draft *found)
+{
+    Zhurnal__V1__CountTextsResponse *out = arg;
+    if (found->is_covered) {
+        *(found->is_hidden ? &out->in_drafts : &out->shared) += found->texts;
+    }
+}
+
+static void note_draft(void *is_found, const struct coverage_draft *found)
+{
+    (void)found;
+    *(bool *)is_found = true;
+}
+
+static bool has_texts(struct counting *c, const struct record *record)
+{
+    bool is_found = entry_has_parts(record->payload);
+    if (!is_found) {
+        coverage_each_draft(
+            c->source->facts.txn, &c->trial, record, &c->arena, note_draft, &is_found);
+        arena_reuse(&c->arena);
+    }
+    return is_found;
+}
+
 static bool count_record(struct counting *c, const struct record *record)
 {
     const struct coverage_tried *parts = NULL;
@@ -147,15 +172,17 @@ static bool count_record(struct counting *c, const struct record *record)
         }
     }
     c->out->entries += c->out->texts > before;
+    coverage_each_draft(c->source->facts.txn, &c->trial, record, &c->arena, count_draft, c->out);
     return ok;
 }
 
-/* The indexes of the entries with parts, in the stretch from this position on. Few entries have
- * any, and one screen counts for many blocks. An entry never gains or loses a part, so the list
+/* The indexes of the entries with personal texts, in the stretch from this position on. Few entries
+ * have any, and one screen counts for many blocks. An entry never gains or loses one, so the list
  * depends on no row. */
 static bool find_texts(
-    struct source *source, struct school_entries *entries, uint64_t first, struct bytes *indexes)
+    struct counting *c, struct school_entries *entries, uint64_t first, struct bytes *indexes)
 {
+    struct source *source = c->source;
     const uint64_t left = entries->row.tree.size - first;
     const struct cache_key key = {.kind = CACHE_TEXTS,
         .school = entries->row.school,
@@ -173,7 +200,7 @@ static bool find_texts(
             !log_read(source->reader->log, entries->next, &record)) {
             return false;
         }
-        if (entry_has_parts(record.payload)) {
+        if (has_texts(c, &record)) {
             found[count++] = record.index;
         }
     }
@@ -195,7 +222,7 @@ static bool count_school(struct counting *c, uint64_t school)
     for (uint64_t n = (entries.position + STRETCH - 1) / STRETCH; ok && n > 0; n--) {
         struct bytes indexes = {0};
         uint64_t index;
-        ok = find_texts(c->source, &entries, (n - 1) * STRETCH, &indexes);
+        ok = find_texts(c, &entries, (n - 1) * STRETCH, &indexes);
         for (size_t at = indexes.size; ok && at > 0; at -= sizeof index) {
             memcpy(&index, indexes.data + at - sizeof index, sizeof index);
             ok =

@@ -66,6 +66,7 @@ static void list_texts(struct listing *l, const struct entry *entry)
     struct text_event of = {.journal = l->source.reader->journal,
         .facts = &l->source.facts,
         .index = l->text.index,
+        .payload = entry->payload,
         .draft = entry->slice};
     struct wire_reader reader = wire_reader_of(entry->slice);
     struct wire_field field;

@@ -4,12 +4,14 @@
 #include "base/time/time_units.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
+#include "journal/entry/lesson_texts.h"
 #include "journal/journal.h"
 #include "journal/reports/catalogue.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/fill_private.h"
 #include "journal/rules/event_table.h"
 #include "proto/codec/wire.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -314,6 +316,11 @@ static void add_events(struct fill *fill, const struct record *record, const str
     struct row_head head = {.recorded = moment_of(entry->recorded_at_ms, offset_minutes),
         .actor = draft->actor != NULL ? draft->actor->person : 0,
         .acted_as = role_of(draft->actor)};
+    for (size_t i = 0; i < fill->hidden_count; i++) {
+        if (fill->hidden[i] >= 1 && fill->hidden[i] <= draft->n_events) {
+            lesson_texts_hide(draft->events[fill->hidden[i] - 1], words_hidden_text(false));
+        }
+    }
     for (size_t k = 0; k < draft->n_events && fill->status == STATUS_OK; k++) {
         if (!is_own(fill, draft, k)) {
             continue;

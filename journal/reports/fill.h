@@ -36,6 +36,9 @@ struct fill {
     uint64_t derived;   /* The last index that the computed tables know. */
     /* As it was stored. What the caller puts here is stored with upto. */
     uint8_t origin[SHA256_SIZE];
+    /* An export sets these before fill_add(): the record's ReplayResponse.hidden_events. */
+    const uint32_t *hidden;
+    size_t hidden_count;
     struct schema schema;
     struct rows rows;
     sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_moved, *find_offset;

@@ -211,7 +211,10 @@ static const char *sql_for_value(
         return table->kind == KIND(MARK_SET) ? FROM_CORRECTION("mark_set", "mark_kind, number")
                                              : NULL;
     case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_TOPIC:
-        return table->kind == KIND(LESSON_HELD) ? FROM_CORRECTION("lesson_held", "topic") : NULL;
+        return table->kind == KIND(LESSON_HELD)
+            ? "UPDATE lesson_held_all SET topic_part = 0, topic = (SELECT topic FROM "
+              "entry_corrected_all WHERE id = ?2) WHERE id = ?1"
+            : NULL;
     case ZHURNAL__V1__ENTRY_CORRECTED__VALUE_HOMEWORK:
         return table->kind == KIND(HOMEWORK_SET)
             ? "UPDATE homework_set_all SET text_part = 0, text = (SELECT homework FROM "

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/entry/lesson_texts.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
@@ -39,17 +40,44 @@ static void on_name(sqlite3_context *context, int count, sqlite3_value **values)
     give(context, functions->names[slot].name);
 }
 
+static bool find_event(struct source *source, sqlite3_value *row, struct fact *at)
+{
+    const uint64_t id = (uint64_t)sqlite3_value_int64(row);
+    const uint32_t event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1));
+    return id != 0 && source_find_event(source, id >> SCHEMA_EVENT_BITS, event, at);
+}
+
 static void on_text(sqlite3_context *context, int count, sqlite3_value **values)
 {
     struct functions *functions = sqlite3_user_data(context);
-    const uint64_t id = (uint64_t)sqlite3_value_int64(values[0]);
-    const uint32_t event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1));
     struct fact at;
     uint32_t part = (uint32_t)sqlite3_value_int64(values[1]);
     (void)count;
-    if (part != 0 && source_find_event(functions->source, id >> SCHEMA_EVENT_BITS, event, &at)) {
+    if (part != 0 && find_event(functions->source, values[0], &at)) {
         give(context, source_part(functions->source, &at, part));
     }
+}
+
+/* A report may ask about thousands of lessons, so each call has an arena of its own. */
+static void on_lesson_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct functions *functions = sqlite3_user_data(context);
+    struct source own;
+    struct arena arena;
+    struct lesson_text text;
+    struct fact at;
+    (void)count;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&own, functions->source->reader, functions->source->facts.school, 0, &arena);
+    if (find_event(&own, values[0], &at) && lesson_texts_at(source_event(&own, &at), 0, &text)) {
+        const uint32_t part = text.part != NULL ? *text.part : 0;
+        sqlite3_result_text(context, part != 0 ? source_part(&own, &at, part) : *text.in_draft, -1,
+            SQLITE_TRANSIENT);
+    }
+    if (arena.status != STATUS_OK) {
+        sqlite3_result_error_nomem(context);
+    }
+    arena_reset(&arena);
 }
 
 static void on_date_text(sqlite3_context *context, int count, sqlite3_value **values)
@@ -255,11 +283,11 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         const char *name;
         int arguments;
         void (*function)(sqlite3_context *, int, sqlite3_value **);
-    } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"date_text", 1, on_date_text},
-        {"mark_text", 2, on_mark_text}, {"attendance_text", 1, on_attendance_text},
-        {"correction_text", 1, on_correction_text}, {"period_text", 2, on_period_text},
-        {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
-        {"next_day_minutes", 1, on_next_day_minutes},
+    } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"lesson_text", 1, on_lesson_text},
+        {"date_text", 1, on_date_text}, {"mark_text", 2, on_mark_text},
+        {"attendance_text", 1, on_attendance_text}, {"correction_text", 1, on_correction_text},
+        {"period_text", 2, on_period_text}, {"days_between", 2, on_days_between},
+        {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"mean", 3, on_mean},
         {"mark_of_mean", 1, on_mark_of_mean}};

@@ -2,8 +2,8 @@
  *
  *     name(person)       «Абдулаев Ислам Русланович», read from the log
  *     text(id, part)     the text of a part that the event of row id names, read from the log
- *     mark_text(mark_kind, number)  5, «зач», «.», «н/а» …
- *     attendance_text(code)         «Н», «ОП»
+ *     lesson_text(id)    its topic, homework or note. Never show their columns: a block may hide
+ * them mark_text(mark_kind, number)  5, «зач», «.», «н/а» … attendance_text(code)         «Н», «ОП»
  *     correction_text(reason)       «описка» …
  *     period_text(period_kind, number)  «2 четверть», «год» …
  *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»

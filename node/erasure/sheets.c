@@ -176,12 +176,24 @@ static void add_categories(struct writer *writer)
             text_of(writer, "%s (текстов: %" PRIu64 ")", WORD(CATEGORIES, block->categories[i]),
                 texts));
     }
+    if (counts->shared > 0 || counts->in_drafts > 0) {
+        begin_row(writer, "Не уничтожено");
+    }
     if (counts->shared > 0) {
-        add_row(writer, "Не уничтожено",
+        add_line(writer,
             text_of(writer,
-                "текстов: %" PRIu32 "; они относятся также к другим лицам и в отношении субъекта "
-                "заблокированы",
+                "текстов: %" PRIu32 "; они относятся также к другим лицам, остаются в журнале и "
+                "могут быть видны его пользователям",
                 counts->shared));
+    }
+    if (counts->in_drafts > 0) {
+        add_line(writer,
+            text_of(writer,
+                "заданий, тем, заметок, названий работ и имён файлов: %" PRIu32 "; они внесены в "
+                "неизменяемую часть записей. На страницах, в отчётах и распечатках они скрыты, но "
+                "остаются на серверах, в резервных копиях и в исходных записях, которые входят в "
+                "архивы и доступны аудитору",
+                counts->in_drafts));
     }
 }
 

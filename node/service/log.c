@@ -140,6 +140,30 @@ static int withhold(const struct record *record, struct coverage_parts *covered,
     return status;
 }
 
+struct hidden_list {
+    struct txn *txn;
+    struct arena *arena;
+    Zhurnal__V1__ReplayResponse *response;
+    size_t room;
+};
+
+static void list_hidden(void *arg, const struct coverage_draft *found)
+{
+    struct hidden_list *list = arg;
+    Zhurnal__V1__ReplayResponse *response = list->response;
+    if (!found->is_hidden) {
+        return;
+    }
+    uint32_t *events = arena_grow(list->arena, response->hidden_events, response->n_hidden_events,
+        sizeof *events, &list->room);
+    if (events == NULL) {
+        txn_fail(list->txn, STATUS_NO_MEMORY);
+        return;
+    }
+    events[response->n_hidden_events++] = found->event;
+    response->hidden_events = events;
+}
+
 static int tell_parts(struct replay *replay, const struct journal_reader *reader,
     const struct record *record, Zhurnal__V1__ReplayResponse *response)
 {
@@ -147,6 +171,12 @@ static int tell_parts(struct replay *replay, const struct journal_reader *reader
     struct arena_start start;
     struct coverage_parts covered;
     arena_init_in(&scratch, JOURNAL_ARENA_LIMIT, &start);
+    if (replay->request->with_hidden_events) {
+        const struct coverage_trial recorded = {.journal = reader->journal};
+        struct hidden_list list = {
+            .txn = reader->views, .arena = &replay->read.arena, .response = response};
+        coverage_each_draft(reader->views, &recorded, record, &scratch, list_hidden, &list);
+    }
     int status = coverage_of_record(reader->views, reader->journal, record, &scratch, &covered);
     if (status == STATUS_OK) {
         status = list_parts(record->payload, &covered, &scratch, &replay->read.arena, response);
@@ -193,7 +223,8 @@ static int read_record(
         }
     }
     replay->count++;
-    return is_command && !replay->hides_schools && entry_has_parts(record->payload)
+    return is_command && !replay->hides_schools &&
+            (replay->request->with_hidden_events || entry_has_parts(record->payload))
         ? tell_parts(replay, reader, record, response)
         : STATUS_OK;
 }

@@ -1,6 +1,7 @@
 /* What a block or an act covers is in no answer and in no report, and an answer is the same before
  * and after the scrub. Two pupils, a mother and a teacher have left the school. */
 #include "journal/coverage.h"
+#include "journal/person/export_person.h"
 #include "journal/reads/shared/attachments.h"
 #include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
@@ -521,16 +522,19 @@ static void a_later_merge_takes_no_file(void **state)
     (void)rules_tear_down(state);
 }
 
+/* ---- a pupil's own page ---- */
+
+static const char OPEN_OWN_PAGE[] =
+    "{'subject_defined': {'subject': 122, 'name': 'ОРКСЭ', 'scale': 1, 'homework': true}},"
+    "{'individual_plan_set': {'pupil': 41, 'subject': 122, 'from_day': 20260901}},"
+    "{'page_opened': {'page': 132, 'pupil': 41, 'subject': 122, 'year': 100}},"
+    "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}}";
+
 /* Such homework names no pupil, so diaries take it from the cache. */
 static void homework_on_a_pupils_own_page_is_for_that_pupil(void **state)
 {
     static const struct question diary = HEAD_ASKS(get_diary, "'pupil': 41, " WEEK ",");
-    (void)set_up_with(state,
-        "{'subject_defined': {'subject': 122, 'name': 'ОРКСЭ', 'scale': 1, 'homework': true}},"
-        "{'individual_plan_set': {'pupil': 41, 'subject': 122, 'from_day': 20260901}},"
-        "{'page_opened': {'page': 132, 'pupil': 41, 'subject': 122, 'year': 100}},"
-        "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}}",
-        "");
+    (void)set_up_with(state, OPEN_OWN_PAGE, "");
     struct rules_fixture *f = *state;
     struct rules_event notes;
     for (unsigned is_blocked = 0; is_blocked < 2; is_blocked++) {
@@ -552,6 +556,86 @@ static void homework_on_a_pupils_own_page_is_for_that_pupil(void **state)
     (void)rules_tear_down(state);
 }
 
+/* Each text of a page: what stands before it in its event, its field, and what follows. */
+static const char *const OWN_TEXTS[][3] = {
+    {"'lesson_held': {'lesson': 1002, 'page': 132, 'slot': 3,", "topic", "}"},
+    {"'homework_set': {'lesson': 1002, 'due_day': 20261125,", "text", "}"},
+    {"'homework_set': {'lesson': 1000, 'pupils': [41], 'attachments': [{" HASH ",", "name", "}]}"},
+    {"'work_set': {'work': 7, 'lesson': 1002, 'work_kind': 1, 'weight': 1, 'marks': 1,", "title",
+        "}"},
+    {"'note_added': {'lesson': 1002,", "text", "}"},
+    {"'plan_set': {'page': 132, 'topics': [{'number': 1,", "topic", "}]}"},
+    {"'plan_set': {'page': 132, 'topics': [{'number': 1, 'topic': 'Сила',", "homework", "}]}"},
+};
+enum { OWN_CORRECTED = 3 }; /* The first ones are corrected too. */
+
+static void tell_own_texts(struct rules_fixture *f, bool in_parts)
+{
+    for (size_t i = 0; i < COUNT(OWN_TEXTS); i++) {
+        const char *const *of = OWN_TEXTS[i];
+        char text[TEXT_SIZE];
+        (void)snprintf(text, sizeof text, "личное-%zu", i);
+        /* The subject is the teacher: the page alone makes it a text about the pupil. */
+        const struct saying s =
+            BY(TEACHER, SUBJECT_TEACHER, i == 2 ? ANNA : TEACHER, in_parts ? text : NULL);
+        const struct rules_event said = in_parts
+            ? say(f, s, "{%s '%s_part': 1 %s}", of[0], of[1], of[2])
+            : say(f, s, "{%s '%s': '%s' %s}", of[0], of[1], text, of[2]);
+        if (i < OWN_CORRECTED) {
+            say(f, BY(TEACHER, SUBJECT_TEACHER, 0, NULL),
+                "{'entry_corrected': {'ref': %s, 'reason': 1, '%s': 'личное-%zu'}}",
+                story_ref(said), i == 0 ? "topic" : "homework", COUNT(OWN_TEXTS) + i);
+        }
+    }
+}
+
+static void expect_own_texts(struct rules_fixture *f, bool are_there)
+{
+    static const struct question own[] = {HEAD_ASKS(get_page, "'page': 132,"),
+        HEAD_ASKS(get_diary, "'pupil': 41, " WEEK ","), HEAD_ASKS(export_person, "'person': 41,")};
+    char *text = read_all(f);
+    size_t size;
+    expect_in(text, "личное", are_there);
+    expect_in(text, "для класса", true);
+    for (size_t k = 0; k < COUNT(own); k++) {
+        free(text);
+        FILE *out = open_memstream(&text, &size);
+        assert_non_null(out);
+        ask(f, &own[k], "", out);
+        assert_int_equal(fclose(out), 0);
+        expect_in(text, are_there ? "личное-2" : "личное", are_there && k > 0);
+        expect_in(text, "личное-3", are_there);
+    }
+    for (size_t i = 0; i < COUNT(OWN_TEXTS) + OWN_CORRECTED; i++) { /* The export has them all. */
+        char wanted[TEXT_SIZE];
+        (void)snprintf(wanted, sizeof wanted, "личное-%zu", i);
+        expect_in(text, wanted, are_there);
+    }
+    free(text);
+}
+
+static void texts_for_one_pupil_are_hidden_in_drafts_and_in_parts(void **state)
+{
+    for (unsigned in_parts = 0; in_parts < 2; in_parts++) {
+        (void)set_up_with(state, OPEN_OWN_PAGE, "");
+        struct rules_fixture *f = *state;
+        tell_own_texts(f, in_parts);
+        const struct rules_event note =
+            STORY(f, TEACHER, MONDAY, "{'note_added': {'lesson': 1002, 'text': 'нет'}}");
+        say(f, BY(TEACHER, SUBJECT_TEACHER, TEACHER, "личное: причина"),
+            "{'entry_voided': {'ref': %s, 'reason': 1, 'reason_part': 1}}", story_ref(note));
+        STORY(f, TEACHER, MONDAY, "{'homework_set': {'lesson': 1000, 'text': 'для класса'}}");
+        told.before = f->ledger.last;
+        (void)block(f, BORIS, "3");
+        expect_own_texts(f, true);
+        const struct rules_event notes = block(f, ANNA, "3");
+        expect_own_texts(f, false);
+        assert_int_equal(story_void(f, HEAD, THURSDAY, notes), 0);
+        expect_own_texts(f, true);
+        (void)rules_tear_down(state);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
@@ -563,6 +647,7 @@ int main(void)
         TEST(answers_are_the_same_before_and_after_the_scrub),
         TEST(a_block_of_notes_hides_the_pupils_file_and_the_act_takes_it),
         cmocka_unit_test(a_file_stays_while_other_homework_needs_it),
+        cmocka_unit_test(texts_for_one_pupil_are_hidden_in_drafts_and_in_parts),
         cmocka_unit_test(a_later_merge_takes_no_file),
         cmocka_unit_test(homework_on_a_pupils_own_page_is_for_that_pupil),
     };

@@ -45,6 +45,7 @@ Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct 
         return homework->ref != NULL ? homework : NULL;
     }
     const Zhurnal__V1__HomeworkSet *set = event->homework_set;
+    homework->text_state = source_draft_state(set->text);
     homework->text = set->text_part != 0
         ? source_stated_part(source, fact, set->text_part, &homework->text_state)
         : source_copy(source, set->text);

@@ -580,6 +580,8 @@ Zhurnal__V1__PageSummary *pages_summary(
         : 0;
     page->group =
         opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP ? opened->page.owner : 0;
+    page->pupil =
+        opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ? opened->page.owner : 0;
     page->subject = opened->page.subject;
     page->grade = pages_grade(source, opened);
     page->class_name = pages_owner_name(source, opened);

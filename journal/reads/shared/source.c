@@ -3,6 +3,7 @@
 #include "journal/coverage.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
+#include "journal/entry/lesson_texts.h"
 #include "journal/erasure/blocks.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/merges.h"
@@ -188,6 +189,45 @@ static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index,
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
 }
 
+/* A cached part notes the row of the newest block here, so each block makes it anew. */
+static enum coverage coverage_at(
+    struct source *source, uint64_t index, const Zhurnal__V1__Event *event)
+{
+    return coverage_has_blocks(&source->facts) && open_entry(source, index)
+        ? coverage_of_draft(
+              source->reader->journal, &source->facts, index, source->entry->payload, event)
+        : COVERAGE_OPEN;
+}
+
+/* Puts the texts of a lesson where readers have always found them, or hides them. Only the text of
+ * homework stays a part, because answers tell its state. */
+static const Zhurnal__V1__Event *with_texts(struct source *source, uint64_t index, uint32_t offset)
+{
+    const Zhurnal__V1__Event *event = event_at(source, index, offset);
+    struct lesson_text text;
+    if (lesson_texts_count(event).in_draft > 0 &&
+        coverage_at(source, index, event) != COVERAGE_OPEN) {
+        lesson_texts_hide(event, words_hidden_text(false));
+    }
+    for (size_t i = event->kind_case == KIND(HOMEWORK_SET); lesson_texts_at(event, i, &text); i++) {
+        if (text.part != NULL && *text.part != 0) {
+            const struct fact at = {.index = index, .offset = offset};
+            *text.in_draft = source_part(source, &at, *text.part);
+            *text.part = 0;
+        }
+        if (*text.in_draft == NULL) {
+            txn_fail(source->reader->views, source->arena->status);
+            return &empty;
+        }
+    }
+    return event;
+}
+
+Zhurnal__V1__TextState source_draft_state(const char *text)
+{
+    return text == words_hidden_text(false) ? STATE(BLOCKED) : STATE(UNSPECIFIED);
+}
+
 /* The fact of source_find_event() has no kind, and says nothing that the event could take over. */
 static const Zhurnal__V1__Event *make_whole(
     struct source *source, const struct fact *fact, const Zhurnal__V1__Event *event)
@@ -200,7 +240,7 @@ static const Zhurnal__V1__Event *make_whole(
         return whole != NULL ? whole : &empty;
     }
     const Zhurnal__V1__Event *first =
-        event_at(source, fact->text.whole_index, fact->text.whole_offset);
+        with_texts(source, fact->text.whole_index, fact->text.whole_offset);
     if (first->kind_case != KIND(HOMEWORK_SET)) {
         return &empty; /* Nobody knows whom it was for. */
     }
@@ -238,25 +278,9 @@ static Zhurnal__V1__TextState state_of(enum coverage coverage)
                                        : STATE(UNSPECIFIED);
 }
 
-/* The pupil for whom the homework's page was opened; 0: it is of a class or a group. */
-static uint64_t owner_of_page(struct source *source, const struct fact *homework)
-{
-    const struct fact_list page = facts_of(&source->facts, ROW_PAGE, homework->text.page, 0);
-    for (size_t i = 0; i < page.count; i++) {
-        const struct fact *opened = &page.at[i];
-        if (opened->kind == KIND(PAGE_OPENED) &&
-            opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-            const Zhurnal__V1__Event *event = event_at(source, opened->index, opened->offset);
-            return event->kind_case == KIND(PAGE_OPENED) ? event->page_opened->pupil : 0;
-        }
-    }
-    return 0;
-}
-
 /* It takes the ids as they were recorded, because a later merge must not widen a block. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework)
 {
-    /* A cached part notes the row of the newest block here, so each block makes it anew. */
     if (!coverage_has_blocks(&source->facts)) {
         return STATE(UNSPECIFIED);
     }
@@ -264,20 +288,7 @@ Zhurnal__V1__TextState source_files_state(struct source *source, const struct fa
     const uint64_t index = is_corrected ? homework->text.whole_index : homework->index;
     const Zhurnal__V1__Event *event =
         event_at(source, index, is_corrected ? homework->text.whole_offset : homework->offset);
-    if (event->kind_case != KIND(HOMEWORK_SET)) {
-        return STATE(UNSPECIFIED);
-    }
-    const Zhurnal__V1__HomeworkSet *set = event->homework_set;
-    const uint64_t owner = set->n_pupils == 0 ? owner_of_page(source, homework) : 0;
-    const uint64_t *pupils = owner != 0 ? &owner : set->pupils;
-    const size_t count = owner != 0 ? 1 : set->n_pupils;
-    const struct bytes id = entry_id(source, index);
-    enum coverage least = count > 0 ? COVERAGE_ERASED : COVERAGE_OPEN;
-    for (size_t i = 0; i < count && least != COVERAGE_OPEN; i++) {
-        const enum coverage own = coverage_of_note(&source->facts, pupils[i], index, id);
-        least = own < least ? own : least;
-    }
-    return state_of(least);
+    return state_of(coverage_at(source, index, event));
 }
 
 /* The event as answers have it. Each call decodes it anew, so it may be changed. */
@@ -294,12 +305,12 @@ static const Zhurnal__V1__Event *as_answered(
 
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact)
 {
-    return as_answered(source, fact, event_at(source, fact->index, fact->offset));
+    return as_answered(source, fact, with_texts(source, fact->index, fact->offset));
 }
 
 const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact)
 {
-    const Zhurnal__V1__Event *event = event_at(source, fact->index, fact->offset);
+    const Zhurnal__V1__Event *event = with_texts(source, fact->index, fact->offset);
     return event->kind_case == KIND(ENTRY_CORRECTED) && entry_is_of_level_1(source->entry->payload)
         ? event
         : as_answered(source, fact, event);

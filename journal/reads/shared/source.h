@@ -96,7 +96,9 @@ const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day);
 
 /* The event of the fact. Never NULL: an event that cannot be read is empty. An EntryCorrected is
- * given as the whole event (facts/restate.h). Homework lacks the files that are hidden. */
+ * given as the whole event (facts/restate.h). Homework lacks the files that are hidden. The texts
+ * of entry/lesson_texts.h stand in their strings, or a placeholder does; only HomeworkSet.text_part
+ * stays a part. */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
 /* The same, for answers that show the event itself. An EntryCorrected of level 1 was judged by no
  * rule, so it is given as it was recorded. */
@@ -119,6 +121,8 @@ Zhurnal__V1__TextState source_part_state(
     struct source *source, const struct fact *fact, uint32_t number);
 /* The same text for programs: a hidden one is "". */
 char *source_open_part(struct source *source, const struct fact *fact, uint32_t number);
+/* Of a string of source_event() itself, not of a copy. A text in a draft is never erased. */
+Zhurnal__V1__TextState source_draft_state(const char *text);
 /* Files are hidden like notes, if each pupil whom their homework is for has his notes hidden. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework);
 

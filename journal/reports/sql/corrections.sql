@@ -23,13 +23,13 @@ changed (gone, what, pupil, actor, day, value, new, why, why_part) AS (
            mark_text(n.mark_kind, n.number), n.correction_reason, n.correction_reason_part
     FROM final_mark_set_all o LEFT JOIN final_mark_set_all n ON n.id = o.gone
     WHERE o.gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
-    UNION ALL SELECT o.gone, 'тема урока', NULL, o.actor, o.day, o.topic, n.topic,
+    UNION ALL SELECT o.gone, 'тема урока', NULL, o.actor, o.day, lesson_text(o.id), lesson_text(n.id),
            n.correction_reason, n.correction_reason_part
     FROM lesson_held_all o LEFT JOIN lesson_held_all n ON n.id = o.gone
     WHERE o.gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
     UNION ALL SELECT o.gone, 'домашнее задание', NULL, o.actor, o.day,
-           ifnull(text(o.id, o.text_part), o.text) || ifnull(', к ' || date_text(o.due_day), ''),
-           ifnull(text(n.id, n.text_part), n.text) || ifnull(', к ' || date_text(n.due_day), ''),
+           lesson_text(o.id) || ifnull(', к ' || date_text(o.due_day), ''),
+           lesson_text(n.id) || ifnull(', к ' || date_text(n.due_day), ''),
            n.correction_reason, n.correction_reason_part
     FROM homework_set_all o LEFT JOIN homework_set_all n ON n.id = o.gone
     WHERE o.gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
@@ -37,7 +37,7 @@ changed (gone, what, pupil, actor, day, value, new, why, why_part) AS (
            n.correction_reason, n.correction_reason_part
     FROM comment_added_all o LEFT JOIN comment_added_all n ON n.id = o.gone
     WHERE o.gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
-    UNION ALL SELECT o.gone, 'заметка к уроку', NULL, o.actor, o.day, o.text, n.text,
+    UNION ALL SELECT o.gone, 'заметка к уроку', NULL, o.actor, o.day, lesson_text(o.id), lesson_text(n.id),
            n.correction_reason, n.correction_reason_part
     FROM note_added_all o LEFT JOIN note_added_all n ON n.id = o.gone
     WHERE o.gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)

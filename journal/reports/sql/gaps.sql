@@ -7,7 +7,7 @@ first AS MATERIALIZED (SELECT max(day, :from) AS day FROM kept_from), -- earlier
 -- Today a lesson is missing once somebody has recorded a later one.
 reached AS MATERIALIZED (SELECT day, ifnull((SELECT max(slot) FROM lesson_held l WHERE l.day = last.day), 0) FROM last),
 wrong AS MATERIALIZED (
-    SELECT l.day, l.slot, l.page, l.teacher, l.topic = '' AS no_topic,
+    SELECT l.day, l.slot, l.page, l.teacher, l.topic = '' AND l.topic_part = 0 AS no_topic,
            NOT EXISTS (SELECT 1 FROM attendance_taken a WHERE a.lesson = l.lesson) AS no_roll_call,
            NOT EXISTS (SELECT 1 FROM planned p WHERE p.day = l.day AND p.slot = l.slot AND p.page = l.page)
                AND l.page IN (SELECT page FROM timetable_set) AS not_planned
