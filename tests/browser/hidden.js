@@ -107,6 +107,34 @@ const stored = p =>
 					await look(head, name);
 				}
 			}
+		],
+		[
+			"the texts of a pupil's own page go as parts",
+			async () => {
+				const tutor = await school.visit('tutor');
+				/** Presses the button, and gives the parts of its entry. @param {string} button */
+				async function partsAfter(button) {
+					const [answer] = await Promise.all([tutor.waitForResponse('**/Append'), tutor.click(`text=${button}`)]),
+						{draft, personal} = answer.request().postDataJSON();
+					assert.equal(answer.status(), 200);
+					assert.doesNotMatch(JSON.stringify(draft), /дома/);
+					return personal.map((/** @type {{subject: string, text: string}} */ p) => `${p.subject} ${p.text}`);
+				}
+				await school.go(tutor, 'page/514/20261112/3');
+				await tutor.fill('.topic', 'Урок дома');
+				await tutor.fill('.hw', 'Читать дома');
+				await tutor.setInputFiles('input[type=file] >> nth=-1', {name: 'дома.txt', mimeType: 'text/plain', buffer: Buffer.from('1')});
+				await tutor.waitForSelector('text=дома.txt');
+				assert.deepEqual(await partsAfter('Записать урок'), ['104 Урок дома', '104 Читать дома', '104 дома.txt']);
+				await school.reload(tutor);
+				await tutor.waitForSelector('text=дома.txt');
+				await school.go(tutor, 'topics/514');
+				await tutor.click('text=Загрузить КТП');
+				await tutor.fill('textarea', '№\tТема урока\tЧасы\n1\tПлан дома\t2');
+				await tutor.click('text=Прочитать таблицу');
+				await tutor.click('text=Сравнить с журналом');
+				assert.deepEqual(await partsAfter('Записать план'), ['104 План дома']);
+			}
 		]
 	];
 	const good = await run(tests, school.windows, setUp);

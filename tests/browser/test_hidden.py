@@ -8,7 +8,7 @@ from alone import Node
 from test_import import year_of
 from test_portal import Portal
 
-TEACHER, PARENT = 201, 301
+TEACHER, TUTOR, PARENT = 201, 202, 301
 
 
 def with_leavers():
@@ -30,7 +30,8 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         bring_in(node, directory, with_leavers())
         with Portal(node, directory) as portal:
-            return run("hidden.js", directory, portal, teacher=TEACHER, parent=PARENT, **office(node, "head"))
+            return run("hidden.js", directory, portal, teacher=TEACHER, tutor=TUTOR, parent=PARENT,
+                       **office(node, "head"))
 
 
 if __name__ == "__main__":

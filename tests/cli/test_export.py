@@ -375,6 +375,12 @@ def two_years(count, here):
         importer.run(first, "--found", who="founder")
         importer.run(first)
         test_import.teach(old_node, 511, 101, 20250902, 20251)
+        own = old_node.request(202, school_pb2.ROLE_SUBJECT_TEACHER)
+        held = own.draft.events.add(day=20250904).lesson_held
+        held.lesson, held.page, held.slot, held.topic = 1, 514, 3, "на дому"
+        homework = own.draft.events.add(day=20250904).homework_set
+        homework.lesson, homework.due_day, homework.text = 1, 20250911, "на дому"
+        append(old_node.channel("frontend"), own)
         test_import.move(old_node, 102, 20251110, 52, 51)
         importer.run(second)
         test_import.teach(old_node, 611, 101, 20260902, 20261)
@@ -388,6 +394,9 @@ def two_years(count, here):
         before = view(old)
         count.expect("both years have marks", {day // 10000 for _, day, *_ in before["marks"]} == {2025, 2026})
         compare(count, "two years", before, view(new))
+        entries = [record.entry for record in new_node.replay() if "на дому".encode() in record.entry]
+        count.expect("the texts of a pupil's own page are imported as parts",
+                     entries and all("на дому".encode() not in entry_pb2.Entry.FromString(one).draft for one in entries))
 
 
 def main():

@@ -214,7 +214,21 @@ static bool add_once(struct old_marks *m, struct planned *item, struct standing 
     return true;
 }
 
-static void record_work(struct old_marks *m, const struct old_lesson *lesson, struct old_work *work)
+/* A text on a pupil's own page becomes a part, so that it can be erased. Returns what stays for the
+ * draft. */
+static char *put_text(struct lists *l, struct planned *item, const Zhurnal__V1__PageOpened *page,
+    const char *text, uint32_t *part)
+{
+    enum { LEVEL_OF_OWN_TEXTS = 11 };
+    if (page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
+        (l->options.founds || l->holdings->level >= LEVEL_OF_OWN_TEXTS)) {
+        *part = plan_part(l, item, page->pupil, text);
+    }
+    return plan_text(*part != 0 ? "" : text);
+}
+
+static void record_work(struct old_marks *m, const struct old_lesson *lesson,
+    const Zhurnal__V1__PageOpened *page, struct old_work *work)
 {
     struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, work_set, WORK_SET);
     Zhurnal__V1__WorkSet *set = item->event->work_set;
@@ -223,7 +237,7 @@ static void record_work(struct old_marks *m, const struct old_lesson *lesson, st
     set->lesson = lesson->id;
     set->work_kind = work->kind;
     set->weight = work->weight;
-    set->title = plan_text(work->title);
+    set->title = put_text(m->l, item, page, work->title, &set->title_part);
     set->marks = work->marks;
     const Zhurnal__V1__WorkSet *held =
         standing.fact != NULL ? held_event(standing.fact)->work_set : NULL;
@@ -292,7 +306,7 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
     if (old->pupil_count > 0) {
         set->text_part = plan_part(m->l, item, old->pupils[0], old->text);
     } else {
-        set->text = plan_text(old->text);
+        set->text = put_text(m->l, item, cell.page, old->text, &set->text_part);
     }
     /* A lesson may have several. So that all are recorded or none, they stand in one entry. */
     (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(HOMEWORK_SET)));
@@ -420,7 +434,7 @@ static void record_items(
     for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
         const struct cell cell = {old->place, old->pupil, page, lesson->day, false};
         if (old->kind == OLD_WORK) {
-            record_work(m, lesson, old->work);
+            record_work(m, lesson, page, old->work);
         } else if (old->kind == OLD_MARK) {
             record_mark(m, lesson, old, cell);
         } else if (old->kind == OLD_HOMEWORK) {
@@ -459,7 +473,8 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
     item->event->lesson_held->lesson = lesson->id;
     item->event->lesson_held->page = lesson->page;
     item->event->lesson_held->slot = lesson->slot;
-    item->event->lesson_held->topic = plan_text(lesson->topic);
+    item->event->lesson_held->topic =
+        put_text(l, item, page, lesson->topic, &item->event->lesson_held->topic_part);
     plan_join(l, true);
     if (add_once(m, item, standing)) {
         record_items(m, lesson, page);

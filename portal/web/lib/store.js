@@ -57,15 +57,34 @@ export const about = (subject, text, basis = 'BASIS_LAW') => (text.trim() ? new 
 // An empty text, which clears a patronymic or a date of birth.
 export const nothingAbout = subject => new About(subject, '', 'BASIS_LAW');
 
+const LESSON_TEXTS = ['topic', 'text', 'title', 'homework', 'name'];
+/**
+ * On a pupil's own page, topics, homework and the names of files are texts about that pupil. Parts have them from level 11 on.
+ * @param {string | undefined} pupil whose page it is, if it is no class's or group's
+ * @param {any} said events of that page, or a piece of one
+ * @returns {any} a copy, in which these texts stand apart
+ */
+export function onPageOf(pupil, said) {
+	if (!pupil || !(me.level >= 11) || !said || typeof said !== 'object') return said;
+	if (Array.isArray(said)) return said.map(one => onPageOf(pupil, one));
+	return Object.fromEntries(
+		Object.entries(said).map(([key, value]) =>
+			LESSON_TEXTS.includes(key) ? [`${key}Part`, about(pupil, value ?? '')] : [key, onPageOf(pupil, value)]
+		)
+	);
+}
+
 // Puts events into the journal as one entry: all or none. They are of today unless they say another day.
 // what, due: for the list of what waits. page: whose table shows it. files: [{blob}], which the events name by their hashes.
-export function append({role, events: said, what, due = 0, page = '', files = []}) {
-	const personal = [],
-		number = (key, value) => (value instanceof About ? personal.push({...value}) : value),
-		events = JSON.parse(JSON.stringify(said, number)).map(e => ({day: today(), ...e}));
+// pupil: as for onPageOf(). Only the request has these texts apart, so tables draw the entry as on any page.
+export function append({role, events: said, what, due = 0, page = '', pupil = '', files = []}) {
+	const parts = [],
+		number = (key, value) => (value instanceof About ? parts.push({...value}) : value),
+		events = JSON.parse(JSON.stringify(said, number)).map(e => ({day: today(), ...e})),
+		personal = [...parts];
 	const id = btoa(String.fromCharCode(...newId())); // As JSON carries bytes.
-	const request = {draft: {entryId: id, actor: {role}, events}};
-	if (personal.length) request.personal = personal;
+	const request = {draft: {entryId: id, actor: {role}, events: JSON.parse(JSON.stringify(onPageOf(pupil, events), number))}};
+	if (parts.length) request.personal = parts;
 	const entry = {
 		id,
 		n: (list.at(-1)?.n || 0) + 1,

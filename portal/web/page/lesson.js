@@ -174,6 +174,7 @@ export function makeLessons(page) {
 			what: `${page.title}: ${what}`,
 			due,
 			page: page.id,
+			pupil: page.here.pupil,
 			files: /** @type {any} */ (files)
 		});
 		// Its topic has gone with it, and is no draft any more.

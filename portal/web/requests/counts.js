@@ -6,7 +6,7 @@ import {join, many} from '../lib/ui.js';
 /**
  * @typedef {{category: string, kind?: string, texts: number, erasedBefore?: number}} Count
  * @typedef {{entryId: string, recordedAtMs: string, category: string, kind?: string, authorName?: string, text?: string}} Text
- * @typedef {{counts: Count[], shared: number, newest: Text[]}} Counted
+ * @typedef {{counts: Count[], shared: number, inDrafts: number, newest: Text[]}} Counted
  */
 
 export const NAME = 'TEXT_CATEGORY_NAME',
@@ -25,10 +25,14 @@ export const REASON = {
 	ERASURE_REASON_UNLAWFUL: 'Записано незаконно'
 };
 
+/** @type {[string, string, string]} */
+const OF_LESSON = ['запись об уроке', 'записи об уроках', 'записей об уроках'];
 /** @type {Record<string, [string, string, string]>} by the event that names the texts, or else by their category */
 const NOUNS = {
 	CommentAdded: ['комментарий', 'комментария', 'комментариев'],
 	MessageSent: ['сообщение', 'сообщения', 'сообщений'],
+	HomeworkSet: ['задание или имя файла', 'задания или имени файла', 'заданий или имён файлов'],
+	...Object.fromEntries(['LessonHeld', 'WorkSet', 'NoteAdded', 'PlanSet'].map(kind => [kind, OF_LESSON])),
 	SubscriptionSet: ['адрес для уведомлений', 'адреса для уведомлений', 'адресов для уведомлений'],
 	[CONTACT]: ['пароль или код', 'пароля или кода', 'паролей или кодов'],
 	[NOTE]: ['справка или пояснение', 'справки или пояснения', 'справок или пояснений']
@@ -41,11 +45,12 @@ const NOUNS = {
  */
 export async function count(blocks) {
 	/** @type {Counted} */
-	const all = {counts: [], shared: 0, newest: []};
+	const all = {counts: [], shared: 0, inDrafts: 0, newest: []};
 	for (const block of blocks) {
-		const {counts = [], shared = 0, newest = []} = await call('CountTexts', {...block, actor: {role: me.role}});
+		const {counts = [], shared = 0, inDrafts = 0, newest = []} = await call('CountTexts', {...block, actor: {role: me.role}});
 		all.counts.push(...counts.map((/** @type {Count} */ c) => ({...c, texts: c.texts - (c.erasedBefore || 0)})));
 		all.shared += shared;
+		all.inDrafts += inDrafts;
 		all.newest.push(...newest);
 	}
 	return all;
@@ -59,7 +64,7 @@ export const total = counts => counts.reduce((sum, c) => sum + c.texts, 0);
 
 /** «14 комментариев, 9 сообщений» @param {Count[]} counts */
 export function countsText(counts) {
-	const phrases = Object.values(NOUNS).map(noun => {
+	const phrases = [...new Set(Object.values(NOUNS))].map(noun => {
 		const sum = total(counts.filter(c => nounOf(c) === noun));
 		return sum > 0 && many(sum, ...noun);
 	});
@@ -68,9 +73,14 @@ export function countsText(counts) {
 	return join([...phrases, name]) || 'таких текстов нет';
 }
 
-/** @param {number} shared */
-export const sharedText = shared =>
-	shared > 0 && ` Ещё ${many(shared, 'текст', 'текста', 'текстов')} уничтожить не получится: они записаны и о другом человеке.`;
+/** What no act can take. @param {Counted} counted */
+export function keptText({shared, inDrafts}) {
+	const more = (/** @type {number} */ n, /** @type {string} */ why) => (n > 0 ? ` Ещё ${many(n, 'текст', 'текста', 'текстов')} ${why}.` : '');
+	return (
+		more(shared, 'уничтожить не получится: они записаны и о другом человеке') +
+		more(inDrafts, 'можно только скрыть: эти темы, задания и имена файлов внесены в неизменяемую часть записей')
+	);
+}
 
 /**
  * What no block of these takes.
@@ -83,4 +93,4 @@ export function whatStays(blocks, isPupil) {
 		? `${kept[0].toUpperCase()}${kept.slice(1)}, но уже без имени.`
 		: `Имя${isPupil ? ',' : ' и'} ${kept}: школа обязана хранить журнал.`;
 }
-export const NOT_REACHED = 'Распечатки, выгрузки, уже отправленные письма, имена в темах уроков и заданиях.';
+export const NOT_REACHED = 'Распечатки, выгрузки, уже отправленные письма, имена в темах и заданиях для класса.';

@@ -4,7 +4,7 @@ import {when} from '../lib/dates.js';
 import {hideLink} from '../lib/hide_link.js';
 import {richText} from '../lib/text.js';
 import {choice, fullName, go, h, join} from '../lib/ui.js';
-import {CATEGORY, CONTACT, NAME, NOTE, NOT_REACHED, REASON, count, countsText, nounOf, sharedText, total} from './counts.js';
+import {CATEGORY, CONTACT, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, nounOf, total} from './counts.js';
 import {readWaiting} from './lists.js';
 import {ask, card, facts, later} from './parts.js';
 
@@ -43,10 +43,11 @@ function noteList(person, {counts, newest}) {
 async function ticksOf({person, name, chosen = []}, waiting) {
 	const categories = Object.keys(CATEGORY),
 		counted = await count([{proposed: {person, categories}}]),
-		{counts, shared} = counted,
+		{counts, inDrafts} = counted,
+		kept = keptText(counted),
 		boxes = categories.map(category => {
 			const own = counts.filter(c => c.category === category),
-				isEmpty = total(own) === 0,
+				isEmpty = total(own) === 0 && !(category === NOTE && inDrafts > 0),
 				input = h('input', {
 					type: 'checkbox',
 					value: category,
@@ -59,13 +60,13 @@ async function ticksOf({person, name, chosen = []}, waiting) {
 				h(
 					'span',
 					CATEGORY[category],
-					(isEmpty || category !== NAME) && `: ${countsText(own)}`,
+					(isEmpty || (category !== NAME && total(own) > 0)) && `: ${countsText(own)}`,
 					!isEmpty && CAUTION[category] && h('small', CAUTION[category]),
 					!isEmpty && category === NAME && waiting.has(person) && h('small', h('b.warn', UNANSWERED))
 				)
 			);
 		}),
-		el = h('fieldset', h('legend', name), boxes, shared > 0 && h('small', sharedText(shared)), noteList(person, counted));
+		el = h('fieldset', h('legend', name), boxes, kept && h('small', kept), noteList(person, counted));
 	return {el, block: () => ({person, categories: [...el.querySelectorAll(':checked')].map(input => input.value)})};
 }
 
@@ -102,7 +103,8 @@ export const hideForm = (subjects, {request, then, back}) =>
  */
 export async function oneText(id, person) {
 	const block = {entryId: decodeURIComponent(id), person: person || undefined, categories: [NOTE]},
-		{counts, shared, newest} = await count([{proposed: block}]);
+		counted = await count([{proposed: block}]),
+		{counts, newest} = counted;
 	if (total(counts) === 0) throw Error('В этой записи нет текста, который можно скрыть.');
 	return card(
 		join(['Скрыть один текст', person && fullName((await call('GetPerson', {person})).person)], ': '),
@@ -110,7 +112,7 @@ export async function oneText(id, person) {
 		h(
 			'div.inset',
 			newest.map(one => quote(one)),
-			facts({Скрываем: [`${countsText(counts)}.`, sharedText(shared)], 'Не затронет': NOT_REACHED}),
+			facts({Скрываем: [`${countsText(counts)}.`, keptText(counted)], 'Не затронет': NOT_REACHED}),
 			ask({
 				fields: {Основание: choice(Object.entries(REASON))},
 				kids: h('p.dim', WHAT_FOLLOWS),

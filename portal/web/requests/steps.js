@@ -3,7 +3,7 @@ import {send} from '../lib/api.js';
 import {now, when} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {button, fill, h, join, words} from '../lib/ui.js';
-import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, sharedText, whatStays} from './counts.js';
+import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, whatStays} from './counts.js';
 import {takingBack} from './lists.js';
 import {ask, card, facts, later, opener, whose} from './parts.js';
 
@@ -43,10 +43,11 @@ function covered(one) {
 	const categories = Object.keys(CATEGORY).filter(c => one.some(x => x.block.categories.includes(c))),
 		counted = () =>
 			later('Считаем тексты…', async () => {
-				const {counts, shared} = await count(one.map(x => ({blocked: x.blocked.ref})));
+				const counted = await count(one.map(x => ({blocked: x.blocked.ref}))),
+					{counts} = counted;
 				// Each block is counted by itself. Only an act gives a text to the first block that covers it.
 				const mayRepeat = !one[0].erased && one.filter(x => x.block.categories.includes(NOTE)).length > 1;
-				return [`${countsText(counts)}.`, sharedText(shared), mayRepeat && ' Текст о двух людях сосчитан здесь дважды.'];
+				return [`${countsText(counts)}.`, keptText(counted), mayRepeat && ' Текст о двух людях сосчитан здесь дважды.'];
 			});
 	if (one.length <= COUNTED_AT_ONCE) return counted();
 	const box = h('div', `${categories.map(c => CATEGORY[c]).join('. ')}. `);

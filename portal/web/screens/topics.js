@@ -4,7 +4,7 @@ import {addDays, dayInput, dayText, today} from '../lib/dates.js';
 import {call, timetable, whole} from '../lib/api.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {gradeOf, me, school} from '../lib/me.js';
-import {record} from '../lib/store.js';
+import {onPageOf, record} from '../lib/store.js';
 import {table} from '../lib/table.js';
 import {ask} from '../load/send.js';
 import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from '../load/steps.js';
@@ -91,7 +91,7 @@ function compare(plan, topics, {held, left}) {
 	return notes;
 }
 
-function loadPlan(root, page, {title, plan, twins}, pasted) {
+function loadPlan(root, page, {title, plan, twins, pages}, pasted) {
 	const frame = makeFrame(root, 'Загрузить КТП'),
 		leave = () => go('topics', page),
 		unfolded = new Set(),
@@ -187,10 +187,11 @@ function loadPlan(root, page, {title, plan, twins}, pasted) {
 			[drawFile, drawColumns]
 		);
 	}
+	const planOf = id => onPageOf(pages.find(p => p.page === id)?.pupil, {planSet: {page: id, topics: topics()}});
 	const confirm = () =>
 		frame.wait(
 			'Записываем…',
-			() => record('Тематический план', ...[page, ...also].map(id => ({planSet: {page: id, topics: topics()}}))),
+			() => record('Тематический план', ...[page, ...also].map(planOf)),
 			() =>
 				frame.show(
 					DONE,
@@ -220,7 +221,7 @@ export default async function topics(root, page, how) {
 		title = `${className}, ${subjectName}`,
 		twins = pages.filter(p => p.page !== page && p.subject === answer.subject && gradeOf(p) === gradeOf(answer));
 	if (how) {
-		loadPlan(root, page, {title, plan, twins}, how === 'edit' ? asText(plan) : '');
+		loadPlan(root, page, {title, plan, twins, pages}, how === 'edit' ? asText(plan) : '');
 		return;
 	}
 	column(
