@@ -125,7 +125,8 @@ const stored = p =>
 				await tutor.fill('.hw', 'Читать дома');
 				await tutor.setInputFiles('input[type=file] >> nth=-1', {name: 'дома.txt', mimeType: 'text/plain', buffer: Buffer.from('1')});
 				await tutor.waitForSelector('text=дома.txt');
-				assert.deepEqual(await partsAfter('Записать урок'), ['104 Урок дома', '104 Читать дома', '104 дома.txt']);
+				await tutor.click('text=Записать урок');
+				assert.deepEqual(await partsAfter('Отмечу позже'), ['104 Урок дома', '104 Читать дома', '104 дома.txt']);
 				await school.reload(tutor);
 				await tutor.waitForSelector('text=дома.txt');
 				await school.go(tutor, 'topics/514');
