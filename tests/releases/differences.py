@@ -47,3 +47,10 @@ NEW_CLUSTER = RECORDED_ANEW + [
     # From level 7 on a correction stands in the place of the mark that it corrects.
     Difference([2, 3], ORDER, PAGE + r"\.lessons\.marks"),
 ]
+
+# Corrected results that may differ in one way only: the path, and what must hold of the old and the new value.
+# The erased pupil of format 3 has an own page, whose plan stands in a draft. It is hidden now, and the act says that it stays.
+ONLY_SO = {
+    "GetPage.messages.plan.topic": lambda _, new: new == "Текст скрыт",
+    "GetAct.messages.sheets.rows": lambda old, new: old == [row for row in new if row["label"] != "Не уничтожено"],
+}

@@ -12,7 +12,7 @@ import sys
 import tarfile
 import tempfile
 
-from differences import ALWAYS, NEW_CLUSTER, ORDER, RAISED, RECORDED_ANEW, RESTORED, TIME, VALUE
+from differences import ALWAYS, NEW_CLUSTER, ONLY_SO, ORDER, RAISED, RECORDED_ANEW, RESTORED, TIME, VALUE
 from release import HERE, WAIT_S, Contract, Node, Programs, clocks, folders, found, number_of
 from release import portal_configuration, start_portal
 
@@ -40,7 +40,7 @@ def differences(then, now, path, may_gain):
     elif isinstance(then, list) and isinstance(now, list) and len(then) == len(now):
         for pair in zip(then, now):
             yield from differences(*pair, path, may_gain)
-    elif then != now:
+    elif then != now and not (path in ONLY_SO and ONLY_SO[path](then, now)):
         yield path, then, now
 
 
