@@ -44,6 +44,15 @@ static size_t find_chain(const struct own_chains *chains, const struct own_backu
     return chains->count;
 }
 
+/* An older release noted only its own clock. The members had agreed on the newest entry's time. */
+static int64_t agreed_ms_of(const struct backup_head *head)
+{
+    if (head->number != 0) {
+        return head->agreed_ms;
+    }
+    return head->made_at_ms > head->newest_ms ? head->made_at_ms : head->newest_ms;
+}
+
 static void add_link(struct own_chains *chains, size_t place, const struct other_members *others)
 {
     struct own_backup *link = &chains->own->at[place];
@@ -60,7 +69,7 @@ static void add_link(struct own_chains *chains, size_t place, const struct other
             (own_backups_break(link) != NULL ||
                 backup_lists_check(chains->own, link, NULL) != STATUS_OK);
     }
-    const int64_t agreed_ms = link->head.agreed_ms;
+    const int64_t agreed_ms = agreed_ms_of(&link->head);
     if (agreed_ms > 0 && (chain->agreed_ms == 0 || agreed_ms < chain->agreed_ms)) {
         chain->agreed_ms = agreed_ms;
     }

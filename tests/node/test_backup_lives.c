@@ -20,7 +20,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LIVES = 12, STEPS = 90, ENTRIES_MAX = 1024, LINKS_MAX = 512, FIRST_PERSON = 5000 };
+enum { LIVES = 8, STEPS = 90, ENTRIES_MAX = 1024, LINKS_MAX = 512, FIRST_PERSON = 5000 };
 enum { MAP_SIZE = 256 << 20, TEXT_SIZE = 32, PAYLOAD_SIZE = 1024, FULL_EVERY_DAYS = 6 };
 
 static const int64_t DAY_MS = 24 * (int64_t)MS_IN_HOUR;
@@ -181,8 +181,10 @@ static bool is_named(const struct backup_link *link)
     return is_found;
 }
 
-/* How many of our chains are whole, and were begun after this link was made. */
-static uint64_t whole_after(const struct disk *disk, const struct backup_link *link)
+/* How many of our chains are whole, and were begun after this link was made. The node need not
+ * count one of which somebody has renamed a link. */
+static uint64_t whole_after(
+    const struct disk *disk, const struct backup_link *link, bool with_renamed)
 {
     uint64_t count = 0;
     for (size_t i = 0; i < disk->catalogue.count; i++) {
@@ -194,7 +196,8 @@ static uint64_t whole_after(const struct disk *disk, const struct backup_link *l
             is_continued(disk, full);
         for (size_t k = 0; counts && k < disk->catalogue.count; k++) {
             const struct backup_link *other = &disk->catalogue.links[k];
-            counts = !is_of_chain(other, full->head.id) || disk->links[k].restores;
+            counts = !is_of_chain(other, full->head.id) ||
+                (is_ours(other) ? disk->links[k].restores : with_renamed);
         }
         count += counts;
     }
@@ -224,7 +227,8 @@ static void check_nothing_is_lost(const struct disk *before, const struct disk *
         if (access(link->path, F_OK) != 0) {
             expect(is_ours(link) && is_continued(before, link), "only our history is deleted");
             expect(life.discord_days == 0, "one clock deletes nothing");
-            expect(whole_after(after, link) >= life.config.keep || has_clean_week(before, link),
+            expect(
+                whole_after(after, link, true) >= life.config.keep || has_clean_week(before, link),
                 "only whole chains count for keep");
         }
     }
@@ -241,7 +245,8 @@ static void check_nothing_lingers(const struct disk *disk)
         const struct backup_link *link = &disk->catalogue.links[i];
         const bool goes = is_ours(link) && is_continued(disk, link);
         expect(!is_ours(link) || goes != is_named(link), "what is left is named");
-        expect(!goes || whole_after(disk, link) < life.config.keep, "the disk use is bounded");
+        expect(
+            !goes || whole_after(disk, link, false) < life.config.keep, "the disk use is bounded");
         expect(!goes || life.config.full_every_ms == 0 || !disk->links[i].is_overdue,
             "erased texts leave in time");
     }

@@ -127,6 +127,7 @@ static void an_increment_without_a_head_belongs_to_the_chain_that_names_it(void 
     struct own_chains chains = {0};
     assert_true(own_chains_begin(&chains, &own, &(struct other_members){0}, NULL));
     assert_true(chains.count == 1 && chains.at[0].is_damaged);
+    assert_int_equal(chains.at[0].agreed_ms, 1000); /* Its heads are those of an older release. */
     own_chains_free(&chains);
     own_backups_free(&own);
 }
