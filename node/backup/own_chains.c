@@ -3,6 +3,7 @@
 #include "base/time/time_units.h"
 #include "node/backup/backup_lists.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -36,6 +37,7 @@ static size_t find_chain(const struct own_chains *chains, const struct own_backu
         }
     }
     for (size_t i = 0; link->has_head && i < chains->count; i++) {
+        assert(chains->at[i].last != NULL);
         const struct backup_head *last = &chains->at[i].last->head;
         if (memcmp(backup_full_id(last), backup_full_id(&link->head), SHA256_SIZE) == 0) {
             return i;

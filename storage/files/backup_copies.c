@@ -36,6 +36,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
     char recipient[RECIPIENT_DIGITS + 1] = "clear";
     char name[NAMES_SIZE];
     const char *slash = strrchr(backup_path, '/');
+    copies->has_list = head->has_list;
     if (strlen(backup_path) + NAMES_SIZE >= DIRECTORY_PATH_SIZE) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", backup_path);
     }
@@ -43,7 +44,6 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
         slash != NULL && slash != backup_path ? (int)(slash - backup_path) : 1,
         slash != NULL ? backup_path : ".");
     copies->sealed = head->sealed;
-    copies->has_list = head->has_list;
     if (head->sealed) {
         (void)hex_encode(head->recipient, RECIPIENT_DIGITS / 2, recipient);
     }

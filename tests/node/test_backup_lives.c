@@ -597,7 +597,7 @@ static void live(uint64_t seed)
     life.now_ms = INT64_C(1797465600000);
     life.node = (struct state_identity){.node = 0xa1, .group = LEDGER_GROUP};
     life.config.keep = 1 + below(3);
-    life.config.full_every_ms = below(4) * FULL_EVERY_DAYS * DAY_MS;
+    life.config.full_every_ms = DAY_MS * FULL_EVERY_DAYS * below(4);
     tmpdir_make(&life.disk);
     (void)snprintf(life.config.directory, sizeof life.config.directory, "%s", life.disk.path);
     found_cluster();
