@@ -254,7 +254,8 @@ def nightly_scrub(trial):
     trial.check(a, "after an act, the name is still in the node's files", search)
     own = "/run/systemd/system/zhurnal-scrub.service.d"
     trial.check(a, "the administrator allows a scrub at any hour",
-                f"mkdir -p {own} && (echo '[Service]'; echo Environment=WHEN=) >{own}/when.conf && systemctl daemon-reload")
+                f"mkdir -p {own} && (echo '[Service]'; echo Environment=WHEN=) >{own}/when.conf"
+                " && systemctl daemon-reload")
     trial.check(a, "the timer's service takes it out", f"systemctl start zhurnal-scrub && ! {search}")
 
 
