@@ -9,7 +9,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import PUPIL, Count, append_surely  # noqa: E402
+from alone import PUPIL, YEAR, Count, append_surely  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, found, kill_all  # noqa: E402
 from restores import restore, save  # noqa: E402
@@ -35,7 +35,7 @@ class Kept:
         for file, text in self.files.items():
             (self.dir / file).write_text(text, encoding="utf-8")
         self.backup = save(nodes[0], self.dir / "backup")
-        output(ctl("archive", "--school", SCHOOL, "--year", 2020, self.dir / "archive"))
+        output(ctl("archive", "--school", SCHOOL, "--year", YEAR, self.dir / "archive"))
         witness = Witness(self.dir, name, nodes)
         witness.run()
         witness.dir.rename(self.dir / "witness")

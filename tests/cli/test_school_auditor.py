@@ -13,7 +13,7 @@ import tempfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import ROOT, WAIT_S, Count, Node, append  # noqa: E402
+from alone import ROOT, WAIT_S, YEAR, Count, Node, append  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from witnesses import Witness  # noqa: E402
 
@@ -141,7 +141,7 @@ def check_commands(count, node, here):
         [(each["school"], each["entries"]) for each in reports]
         == [(school, len(list(node.replay(schools=[school])))) for school in (OURS, ALSO_OURS)],
     )
-    count.expect("the archive is made", ctl("archive", "--school", OURS, "--year", 2020, here / "archive")[0] == 0)
+    count.expect("the archive is made", ctl("archive", "--school", OURS, "--year", YEAR, here / "archive")[0] == 0)
     count.expect("and the zip", ctl("export", "--school", OURS, "--zip", here / "school.zip")[0] == 0)
     tables = []
     for command, file in ((ctl, here / "own.db"), (caller([node]), here / "all.db")):
@@ -157,7 +157,7 @@ def check_commands(count, node, here):
         ["verify", "--school", THEIRS],
         ["replay"],
         ["backup", "save", here / "no", "--clear"],
-        ["archive", "--school", THEIRS, "--year", 2020, here / "no"],
+        ["archive", "--school", THEIRS, "--year", YEAR, here / "no"],
         ["receipt", "--school", THEIRS, 9],
     ):
         code, said, errors = ctl(*words)
