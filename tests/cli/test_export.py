@@ -396,7 +396,7 @@ def two_years(count, here):
         compare(count, "two years", before, view(new))
         entries = [record.entry for record in new_node.replay() if "на дому".encode() in record.entry]
         count.expect("the texts of a pupil's own page are imported as parts",
-                     entries and all("на дому".encode() not in entry_pb2.Entry.FromString(one).draft for one in entries))
+                     entries and all("на дому".encode() not in entry_pb2.Entry.FromString(e).draft for e in entries))
 
 
 def main():
