@@ -424,7 +424,7 @@ static bool is_known(const struct journal_progress *state, const struct record *
 
 void journal_begin(struct txn *txn, struct journal *journal)
 {
-    txn_begin_write(txn, &journal->views.env);
+    views_begin_write(txn, &journal->views);
     journal->now = journal_progress(txn, journal);
     check_rows(journal, journal->now.index); /* It may be committed without any record. */
 }

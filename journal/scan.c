@@ -1,7 +1,6 @@
 #include "journal/scan.h"
 
 #include "base/integer.h"
-#include "storage/bad_page.h"
 
 static unsigned first_unchecked(const struct journal *journal)
 {
@@ -47,32 +46,27 @@ bool scan_has_checked_school(const struct journal *journal, uint64_t school)
 
 void scan_school(struct journal *journal, uint64_t school)
 {
-    struct txn txn;
+    struct views_scan reading;
     uint8_t key[sizeof school];
     put_u64_be(key, school);
-    const char *blamed = bad_page_blame(journal->views.path);
-    txn_begin_read(&txn, &journal->views.env);
+    views_begin_scan(&reading, &journal->views);
     for (unsigned table = 0; table < JOURNAL_SUMMED; table++) {
         if (is_by_school(&journal->sums[table])) {
-            sums_check_first(&txn, &journal->sums[table], bytes_of(key, sizeof key));
+            sums_check_first(&reading.txn, &journal->sums[table], bytes_of(key, sizeof key));
         }
     }
-    txn_abort(&txn);
-    (void)bad_page_blame(blamed);
+    views_end_scan(&reading, &journal->views);
 }
 
-/* scan NULL: the first part that is unchecked. A transaction reads a page when it begins, so that
- * is a step of the scan too. */
+/* scan NULL: the first part that is unchecked. */
 static uint64_t scan_part(struct journal *journal, unsigned table, struct scan *scan)
 {
-    struct txn txn;
+    struct views_scan reading;
     struct sums *sums = &journal->sums[table];
-    const char *blamed = bad_page_blame(journal->views.path);
-    txn_begin_read(&txn, &journal->views.env);
-    uint64_t bytes = scan != NULL ? sums_scan(&txn, sums, &scan->part, scan->reads_ahead)
-                                  : sums_scan_unchecked(&txn, sums);
-    txn_abort(&txn);
-    (void)bad_page_blame(blamed);
+    views_begin_scan(&reading, &journal->views);
+    uint64_t bytes = scan != NULL ? sums_scan(&reading.txn, sums, &scan->part, scan->reads_ahead)
+                                  : sums_scan_unchecked(&reading.txn, sums);
+    views_end_scan(&reading, &journal->views);
     return bytes;
 }
 

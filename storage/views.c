@@ -1,6 +1,7 @@
 #include "storage/views.h"
 
 #include "base/integer.h"
+#include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
 
 #include <assert.h>
@@ -9,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum {
@@ -333,7 +335,11 @@ static int open_anew(
 int views_open(struct views *views, const char *path, const struct views_options *options,
     uint64_t *index, struct error *err)
 {
-    *views = (struct views){.schema = options->schema, .lock = PTHREAD_MUTEX_INITIALIZER};
+    *views = (struct views){.schema = options->schema,
+        .lock = PTHREAD_MUTEX_INITIALIZER,
+        .scans_lock = PTHREAD_MUTEX_INITIALIZER,
+        .scan_ended = PTHREAD_COND_INITIALIZER};
+    TAILQ_INIT(&views->scans);
     set_boot_id(views, options->boot_id);
     int status = set_path(views, path, err);
     if (status != STATUS_OK) {
@@ -427,6 +433,7 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index)
     assert(txn->status != STATUS_OK || views->flushes == views->may_be_clean);
     int status = txn_commit(txn);
     pthread_mutex_unlock(&views->lock);
+    atomic_fetch_add(&views->taken, txn->takes);
     return status;
 }
 
@@ -482,4 +489,48 @@ void views_close(struct views *views, bool broken)
     }
     pthread_mutex_unlock(&views->lock);
     env_close(&views->env);
+}
+
+/* ---- scans ---- */
+
+void views_begin_scan(struct views_scan *scan, struct views *views)
+{
+    pthread_mutex_lock(&views->scans_lock);
+    scan->taken = atomic_load(&views->taken);
+    TAILQ_INSERT_TAIL(&views->scans, scan, link);
+    pthread_mutex_unlock(&views->scans_lock);
+    scan->blamed = bad_page_blame(views->path); /* A transaction reads a page when it begins. */
+    txn_begin_read(&scan->txn, &views->env);
+}
+
+void views_end_scan(struct views_scan *scan, struct views *views)
+{
+    txn_abort(&scan->txn);
+    (void)bad_page_blame(scan->blamed);
+    pthread_mutex_lock(&views->scans_lock);
+    TAILQ_REMOVE(&views->scans, scan, link);
+    pthread_cond_broadcast(&views->scan_ended);
+    pthread_mutex_unlock(&views->scans_lock);
+}
+
+static bool has_little_room(struct views *views)
+{
+    struct statvfs disk;
+    return env_used(&views->env) + VIEWS_LITTLE_ROOM > views->env.options.map_size ||
+        (fstatvfs(views->env.reserve.fd, &disk) == 0 &&
+            (uint64_t)disk.f_bavail * disk.f_frsize < VIEWS_LITTLE_ROOM);
+}
+
+void views_begin_write(struct txn *txn, struct views *views)
+{
+    const uint64_t taken = atomic_load(&views->taken);
+    pthread_mutex_lock(&views->scans_lock);
+    while (!TAILQ_EMPTY(&views->scans) &&
+        TAILQ_FIRST(&views->scans)->taken + VIEWS_SCAN_ROOM < taken && has_little_room(views)) {
+        atomic_store(&views->awaits_scan, true);
+        pthread_cond_wait(&views->scan_ended, &views->scans_lock);
+        atomic_store(&views->awaits_scan, false);
+    }
+    pthread_mutex_unlock(&views->scans_lock);
+    txn_begin_write(txn, &views->env);
 }

@@ -40,10 +40,21 @@
 #include "storage/env.h"
 
 #include <pthread.h>
+#include <sys/queue.h>
 
 enum {
     VIEWS_BOOT_ID_SIZE = 40,
     VIEWS_AHEAD = 32 << 20, /* Disk space kept ahead of the database. */
+    VIEWS_LITTLE_ROOM = 1 << 30,
+    VIEWS_SCAN_ROOM = 4 << 20, /* Of txn.takes: some forty usual entries. */
+};
+
+/* A read transaction of a check that nobody waits for. */
+struct views_scan {
+    struct txn txn;
+    uint64_t taken; /* Private, like the next fields: views.taken when it began. */
+    const char *blamed;
+    TAILQ_ENTRY(views_scan) link;
 };
 
 struct views {
@@ -60,6 +71,11 @@ struct views {
     atomic_bool is_calm;     /* The clean flag is certain. */
     atomic_bool hurries;     /* views_hurry() was called after the last views_calm() began. */
     const char *why_dropped; /* By views_open(), for the log. Static text. NULL: none were. */
+    _Atomic uint64_t taken;  /* The sum of txn.takes of all commits. */
+    atomic_bool awaits_scan; /* views_begin_write() does. */
+    pthread_mutex_t scans_lock;
+    pthread_cond_t scan_ended;
+    TAILQ_HEAD(, views_scan) scans; /* The oldest first. */
 };
 
 struct views_options {
@@ -74,6 +90,13 @@ struct views_options {
  * *index: the last index that they have applied; 0 for an empty database. */
 int views_open(struct views *views, const char *path, const struct views_options *options,
     uint64_t *index, struct error *err);
+
+/* While a scan is open, LMDB uses no page again: the file grows with each write, and never shrinks.
+ * So if the disk or the map has less than VIEWS_LITTLE_ROOM left, a write waits for each scan
+ * during which VIEWS_SCAN_ROOM was written. A crash inside a scan counts as damage (bad_page.h). */
+void views_begin_scan(struct views_scan *scan, struct views *views);
+void views_end_scan(struct views_scan *scan, struct views *views);
+void views_begin_write(struct txn *txn, struct views *views);
 
 /* Ends each write transaction, as txn_commit() does. index is the last one that it applies. Unless
  * the views are calm, it first removes the clean flag. */

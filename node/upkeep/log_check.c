@@ -3,7 +3,6 @@
 #include "base/file.h"
 #include "base/integer.h"
 #include "node/common/logline.h"
-#include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
 
 #include <fcntl.h>
@@ -114,7 +113,7 @@ static void run(struct pool_job *job)
 {
     struct log_check *check = (struct log_check *)job;
     struct store *store = check->store;
-    struct txn views;
+    struct views_scan scan;
     if (check->next == 0) {
         load_place(check);
     }
@@ -122,12 +121,10 @@ static void run(struct pool_job *job)
     check->mended_now = log_mended(&store->log);
     check->status_again =
         check->damaged_index > 0 ? read_one(&store->log, check->damaged_index) : STATUS_OK;
-    const char *blamed = bad_page_blame(store->journal.views.path);
-    txn_begin_read(&views, &store->journal.views.env);
-    const uint64_t differs_at = read_piece(check, &views);
-    const bool differs = differs_at > 0 && views.status == STATUS_OK;
-    txn_abort(&views);
-    (void)bad_page_blame(blamed);
+    views_begin_scan(&scan, &store->journal.views);
+    const uint64_t differs_at = read_piece(check, &scan.txn);
+    const bool differs = differs_at > 0 && scan.txn.status == STATUS_OK;
+    views_end_scan(&scan, &store->journal.views);
     if (differs) {
         log_differs_note(check->differs, differs_at);
     }

@@ -110,23 +110,11 @@ def writes(count):
 
 
 def applied(node, index):
-    """Waits until the node has applied the index. Returns false if it ends."""
-    wait_for(lambda: node.process.poll() is not None or node.status().groups[0].applied_index >= index,
+    """Waits until the node has applied the index. Returns false if it ends, or has no room."""
+    wait_for(lambda: node.process.poll() is not None or (status := node.status()).disk_full or
+             status.groups[0].applied_index >= index,
              20 * WAIT_S)  # Under ThreadSanitizer these events take minutes.
-    return node.process.poll() is None
-
-
-def applied_with_room(node, disk, reached, index):
-    """While the scan of the views reads, no page is used again, and how long it reads is up to the scheduler. So a
-    node that has got beyond `reached` gets the same room again. One that needs more for one transaction does not."""
-    def is_applied():
-        nonlocal reached
-        status = node.status()
-        if status.disk_full and status.groups[0].applied_index > reached:
-            reached = status.groups[0].applied_index
-            disk.leave(SPARE_MIB)
-        return status.groups[0].applied_index >= index
-    return wait_for(is_applied, 20 * WAIT_S)
+    return node.process.poll() is None and not node.status().disk_full
 
 
 def scattered_rows(count):
@@ -147,8 +135,7 @@ def scattered_rows(count):
         subprocess.run(long_log + ["400", str(EVENTS), str(SCATTERED), str(PLACES)], check=True)
         disk.leave(SPARE_MIB)
         with Node(data) as node:
-            count.expect("events about distant persons are applied with little disk space",
-                         applied_with_room(node, disk, last, last + 400))
+            count.expect("events about distant persons are applied with little disk space", applied(node, last + 400))
 
 
 def room_that_is_taken_away(count):

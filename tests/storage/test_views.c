@@ -5,6 +5,7 @@
 #include "tests/lib/tmpdir.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -434,6 +435,47 @@ static void views_without_an_index_begin_empty(void **state)
     tmpdir_remove(&dir);
 }
 
+enum { REWRITTEN = 1 << 20, REWRITES = 40, SMALL_MAP = 16 << 20 };
+
+static atomic_int rewrites, failed_rewrites;
+
+static void *rewrite(void *arg)
+{
+    static uint8_t row[REWRITTEN];
+    struct fixture *f = arg;
+    for (; rewrites < REWRITES; rewrites++) {
+        struct txn txn;
+        views_begin_write(&txn, &f->views);
+        txn_put(&txn, f->table, bytes_of("key", 3), bytes_of(row, sizeof row));
+        failed_rewrites += views_commit(&txn, &f->views, 1) != STATUS_OK;
+    }
+    return NULL;
+}
+
+static void slow_scans_do_not_take_the_last_room(void **state)
+{
+    struct fixture *f = *state;
+    const struct views_options options = {.map_size = SMALL_MAP, .schema = 1, .tables_max = 1};
+    struct views_scan scan;
+    pthread_t writer;
+    uint64_t index;
+    const char *path = tmpdir_path(&f->dir, "views/1");
+    assert_int_equal(views_open(&f->views, path, &options, &index, NULL), STATUS_OK);
+    assert_int_equal(env_table(&f->views.env, "table", &f->table, NULL), STATUS_OK);
+    views_begin_scan(&scan, &f->views);
+    assert_int_equal(pthread_create(&writer, NULL, rewrite, f), 0);
+    while (rewrites < REWRITES) {
+        if (f->views.awaits_scan) {
+            views_end_scan(&scan, &f->views);
+            views_begin_scan(&scan, &f->views);
+        }
+        (void)sched_yield();
+    }
+    views_end_scan(&scan, &f->views);
+    assert_int_equal(pthread_join(writer, NULL), 0);
+    assert_int_equal(failed_rewrites, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -450,6 +492,7 @@ int main(void)
         TEST_WITH_FIXTURE(views_are_written_although_the_stamp_cannot_change),
         TEST_WITH_FIXTURE(a_copied_file_is_dropped),
         TEST_WITH_FIXTURE(another_schema_is_dropped),
+        TEST_WITH_FIXTURE(slow_scans_do_not_take_the_last_room),
         TEST_WITH_FIXTURE(broken_views_are_dropped),
         TEST_WITH_FIXTURE(views_that_are_distrusted_are_read_on_and_dropped_by_the_next),
         TEST_WITH_FIXTURE(views_that_kill_who_opens_them_do_so_once),
