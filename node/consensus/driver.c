@@ -523,6 +523,7 @@ unsigned driver_members(const struct driver *d, struct driver_member *members)
             .replaces = driver_replaces(d, c->servers[i].id),
             .loss = peer != NULL ? peer->loss : d->loss,
             .applied_index = peer != NULL ? peer->applied_index : d->applied_index,
+            .answers = peer != NULL && driver_answers(d, peer, d->hooks->now_ms(d->arg)),
             .awaited = driver_awaits(d, c->servers[i].id),
             .match_index = match};
     }

@@ -260,6 +260,7 @@ struct driver_member {
     uint64_t replaces;      /* It joins in place of this node; 0: of none. */
     unsigned loss;          /* What it says that it has lost. */
     uint64_t applied_index; /* How far it says that it has applied the log; 0: nothing yet. */
+    bool answers;           /* It has answered this leader within an election time-out. */
     bool awaited;           /* This node cannot get its log back before it has heard this member. */
     /* What it has acknowledged to this leader; 0 if this node does not lead. */
     uint64_t match_index;

@@ -149,17 +149,27 @@ static void follow_leadership(struct group *g)
     }
 }
 
-/* True if the others have flushed entries that this disk has not, and it has flushed nothing for
- * STALLED_MS. */
-static bool is_stalled(struct group *g, uint64_t now)
+/* For how long an index has stood still, although it is behind its goal. */
+static uint64_t stands_ms(struct standstill *last, uint64_t index, uint64_t goal, uint64_t now)
+{
+    if (index != last->index || !last->is_behind) {
+        last->since_ms = now;
+    }
+    last->index = index;
+    last->is_behind = index < goal;
+    return last->is_behind ? now - last->since_ms : 0;
+}
+
+/* The others have flushed entries that this disk has not, and it flushes nothing. */
+static bool is_log_stalled(struct group *g, uint64_t now)
 {
     const struct driver_status status = driver_status(g->driver);
-    bool moves = status.stored_index != g->stalled_index;
-    if (moves || status.stored_index >= status.commit_index) {
-        g->stalled_index = status.stored_index;
-        g->stalled_ms = now;
-    }
-    return now - g->stalled_ms >= STALLED_MS;
+    return stands_ms(&g->storing, status.stored_index, status.commit_index, now) >= STALLED_MS;
+}
+
+static uint64_t apply_stands_ms(struct group *g, uint64_t now)
+{
+    return stands_ms(&g->judging, g->applied.index, driver_status(g->driver).applicable, now);
 }
 
 static bool is_far_behind(const struct group *g, uint64_t applied)
@@ -167,21 +177,24 @@ static bool is_far_behind(const struct group *g, uint64_t applied)
     return applied + g->options.behind_max < g->found_index;
 }
 
-/* A leader that rebuilds its views keeps writes waiting until it has applied all that it found.
- * Returns the voter that has applied the most, or 0 if they are all far behind. */
-static uint64_t find_fitter(const struct group *g)
+/* Of the voters that answer, the one that has applied the most. Its node is 0 if none has applied
+ * more than this one. Of equals it avoids the one that was tried last, which may have given the
+ * lead back. */
+static struct driver_member find_fitter(const struct group *g)
 {
     struct driver_member members[DRIVER_MEMBERS_MAX];
+    struct driver_member best = {.applied_index = g->applied.index};
     unsigned count = driver_members(g->driver, members);
-    uint64_t most = 0;
-    uint64_t node = 0;
     for (unsigned i = 0; i < count; i++) {
-        if (members[i].voter && members[i].applied_index > most) {
-            most = members[i].applied_index;
-            node = members[i].node;
+        const struct driver_member *member = &members[i];
+        const bool was_tried = best.node != 0 && best.node == g->passed_to;
+        if (member->voter && member->answers && member->loss == 0 &&
+            (member->applied_index > best.applied_index ||
+                (member->applied_index == best.applied_index && was_tried))) {
+            best = *member;
         }
     }
-    return is_far_behind(g, most) ? 0 : node;
+    return best;
 }
 
 /* Callers refuse a revoked node, so nobody could ask it to remove itself. */
@@ -203,21 +216,27 @@ static void tell_unwell(struct group *g)
     }
 }
 
-/* A leader that cannot record entries, or cannot answer, hands leadership over. It tries again
- * later, because the successor may be as unfit, or may not have been reachable. */
+/* A leader that cannot record entries hands over to any voter. One that cannot apply them needs a
+ * voter that has applied more: if the same holds all nodes, elections would only disturb the reads.
+ * It tries again later, because the successor may be as unfit, or may not have been reachable. */
 static void pass_leadership_on(struct group *g)
 {
     uint64_t now = g->hooks.now_ms(g->world.arg);
-    bool stalled = is_stalled(g, now);
-    bool unfit = stalled || cannot_record(g);
+    bool to_anybody = is_log_stalled(g, now) || g->full != STATUS_OK || is_revoked(g);
+    bool cannot_apply = apply_stands_ms(g, now) >= STALLED_MS || g->parked != STATUS_OK;
     if (g->led_term == 0 || now < g->pass_on_ms) {
         return;
     }
-    uint64_t fitter = is_far_behind(g, g->applied.index) ? find_fitter(g) : 0;
-    if (unfit || fitter != 0) {
+    const struct driver_member fitter = find_fitter(g);
+    /* A leader that rebuilds its views keeps writes waiting until it has applied all that it found.
+     */
+    bool is_late = is_far_behind(g, g->applied.index) && !is_far_behind(g, fitter.applied_index);
+    uint64_t successor = cannot_apply || is_late ? fitter.node : 0;
+    if (to_anybody || successor != 0) {
         g->pass_on_ms = now +
             (uint64_t)PASS_ON_ELECTIONS * links_timers(g->options.driver.slow_links)->election_ms;
-        driver_transfer(g->driver, fitter);
+        g->passed_to = successor;
+        driver_transfer(g->driver, successor);
     }
 }
 
@@ -444,6 +463,12 @@ bool group_is_quiet(const struct group *g)
 }
 
 /* ---- how it stands ---- */
+
+uint64_t group_apply_hangs_ms(struct group *g)
+{
+    uint64_t ms = apply_stands_ms(g, g->hooks.now_ms(g->world.arg));
+    return ms >= STALLED_MS && g->parked == STATUS_OK ? ms : 0;
+}
 
 struct group_status group_status(struct group *g)
 {

@@ -188,6 +188,9 @@ struct group_status {
     size_t waiting_bytes;
 };
 struct group_status group_status(struct group *group);
+/* For how long apply has not returned, once that is long enough for a leader to hand over.
+ * Otherwise 0. */
+uint64_t group_apply_hangs_ms(struct group *group);
 /* The index at which most voters have computed something else than this node; 0: there is none.
  * Then the memory or the processor of this machine is at fault, or its disk. */
 uint64_t group_differs(struct group *group);

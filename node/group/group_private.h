@@ -42,6 +42,13 @@ struct order_log {
     uint64_t retry_ms;
 };
 
+/* An index as it was last seen. */
+struct standstill {
+    uint64_t index;
+    bool is_behind;
+    uint64_t since_ms; /* When it last grew, or had nothing to catch up with. */
+};
+
 struct group {
     struct group_options options;
     struct group_world world;
@@ -69,8 +76,8 @@ struct group {
     uint64_t retry_ms;        /* When apply is tried again after it has parked. */
     uint64_t gather_until_ms; /* A follower applies nothing before, unless somebody waits for it. */
     uint64_t pass_on_ms;      /* Leadership is not handed over again before this time. */
-    uint64_t stalled_index; /* stored_index when it last grew, or when nothing was left to flush. */
-    uint64_t stalled_ms;    /* The time of that. */
+    uint64_t passed_to;       /* The voter that it was last handed to. 0: any. */
+    struct standstill storing, judging; /* Of the stored index, and of the applied one. */
     struct group_watch watches; /* Head of the ring of watches, in the order of their indexes. */
     uint32_t level_max;
     int full;    /* Why the log cannot grow; STATUS_OK: it can. */

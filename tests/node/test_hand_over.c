@@ -28,6 +28,7 @@ static void end(struct cluster *c)
 {
     for (unsigned i = 0; i < 3; i++) {
         c->groups.members[i].apply_ms = 0;
+        c->groups.members[i].apply_hangs = false;
     }
     assert_true(ends_well(&c->f->sim));
     sim_group_close(&c->groups);
@@ -145,6 +146,87 @@ static void leaders_that_all_rebuild_their_views_do_not_hand_over(void **state)
     end(&c);
 }
 
+static void a_leader_whose_apply_hangs_hands_over_to_the_voter_that_has_applied_more(void **state)
+{
+    static struct cluster c;
+    struct sim_node *leader = begin(&c, state);
+    const uint64_t next = leader->id % 3 + 1;
+    c.groups.members[leader->id - 1].apply_hangs = c.groups.members[next - 1].apply_hangs = true;
+    sim_submit(leader, WRITES);
+    sim_run(&c.f->sim, PASS_ON_MS + 2 * (uint64_t)SIM_ELECTION_MS);
+    assert_ptr_equal(sim_leader(&c.f->sim), sim_node(&c.f->sim, next % 3 + 1));
+    expect_all(&c, 1, STATUS_OUTCOME_UNKNOWN);
+    end(&c);
+}
+
+static void a_voter_that_has_applied_the_most_and_is_off_is_passed_over(void **state)
+{
+    static struct cluster c;
+    struct sim_node *leader = begin(&c, state);
+    struct sim *sim = &c.f->sim;
+    struct sim_node *off = sim_node(sim, leader->id % 3 + 1);
+    struct sim_node *third = sim_node(sim, off->id % 3 + 1);
+    c.groups.members[leader->id - 1].apply_hangs = true;
+    sim_submit(leader, 1);
+    sim_run(sim, SIM_ELECTION_MS);
+    c.groups.members[third->id - 1].apply_hangs = true;
+    sim_submit(leader, 1);
+    sim_run(sim, SIM_ELECTION_MS);
+    assert_true(applied_by(&c, off) > applied_by(&c, third));
+    sim_crash_keeping(off, 0);
+    off->life++; /* It starts when the test says so. */
+    sim_run(sim, PASS_ON_MS);
+    assert_ptr_equal(sim_leader(sim), third);
+    sim_start(off);
+    end(&c);
+}
+
+static void expect_to_stay(struct cluster *c, struct sim_node *leader)
+{
+    const uint64_t term = driver_status(leader->driver).term;
+    sim_submit(leader, WRITES);
+    sim_run(&c->f->sim, 3 * PASS_ON_MS);
+    assert_true(applied_by(c, leader) < driver_status(leader->driver).commit_index);
+    assert_ptr_equal(sim_leader(&c->f->sim), leader);
+    assert_int_equal(driver_status(leader->driver).term, term);
+}
+
+static void a_leader_stays_while_apply_hangs_on_all_nodes(void **state)
+{
+    static struct cluster c;
+    struct sim_node *leader = begin(&c, state);
+    for (unsigned i = 0; i < 3; i++) {
+        c.groups.members[i].apply_hangs = true;
+    }
+    expect_to_stay(&c, leader);
+    end(&c);
+}
+
+static int no_room(void *arg, enum env_op op)
+{
+    (void)arg;
+    return op == ENV_OP_COMMIT ? STATUS_FULL : STATUS_OK;
+}
+
+static void a_parked_leader_stays_until_a_voter_has_applied_more(void **state)
+{
+    static struct cluster c;
+    struct sim_node *leader = begin(&c, state);
+    struct sim_node *last = sim_node(&c.f->sim, (leader->id + 1) % 3 + 1);
+    const struct env_options usual = c.groups.members[0].journal.views.env.options;
+    for (unsigned i = 0; i < 3; i++) {
+        c.groups.members[i].journal.views.env.options.fault = no_room;
+    }
+    expect_to_stay(&c, leader);
+    c.groups.members[last->id - 1].journal.views.env.options.fault = usual.fault;
+    sim_run(&c.f->sim, PASS_ON_MS);
+    assert_ptr_equal(sim_leader(&c.f->sim), last);
+    for (unsigned i = 0; i < 3; i++) {
+        c.groups.members[i].journal.views.env.options.fault = usual.fault;
+    }
+    end(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -152,6 +234,10 @@ int main(void)
         TEST_WITH_FIXTURE(with_a_successor_the_waiting_writes_are_passed_on),
         TEST_WITH_FIXTURE(a_leader_that_rebuilds_its_views_hands_over_to_one_that_has_them),
         TEST_WITH_FIXTURE(leaders_that_all_rebuild_their_views_do_not_hand_over),
+        TEST_WITH_FIXTURE(a_leader_whose_apply_hangs_hands_over_to_the_voter_that_has_applied_more),
+        TEST_WITH_FIXTURE(a_voter_that_has_applied_the_most_and_is_off_is_passed_over),
+        TEST_WITH_FIXTURE(a_leader_stays_while_apply_hangs_on_all_nodes),
+        TEST_WITH_FIXTURE(a_parked_leader_stays_until_a_voter_has_applied_more),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -342,7 +342,7 @@ static void on_settled(void *arg, struct sim_node *node)
     for (unsigned i = 0; i < TURNS_MAX && busy && node->fatal[0] == '\0'; i++) {
         m->woken = false;
         group_turn(m->group);
-        if (m->apply_from > 0 && node->sim->now_ms >= m->apply_ms) {
+        if (m->apply_from > 0 && !m->apply_hangs && node->sim->now_ms >= m->apply_ms) {
             (m->early != NULL ? apply_early : apply)(node);
         }
         busy = m->woken;

@@ -58,7 +58,8 @@ struct sim_member {
     bool woken;
     uint64_t apply_from, apply_to, apply_ms; /* from 0: nothing is being applied. */
     bool apply_patient;                      /* As the group said last. */
-    bool log_fails;                          /* The next record to apply cannot be read. */
+    bool apply_hangs;           /* As behind a flush of the views that does not return. */
+    bool log_fails;             /* The next record to apply cannot be read. */
     const struct record *early; /* Records to judge before they are committed; NULL: none. */
     enum { SIM_NOT_SETTLED, SIM_COMMITTED, SIM_CALLED_OFF } settled;
     bool is_judged; /* The early records are, in this transaction: */
