@@ -1,5 +1,6 @@
 #include "storage/bad_page.h"
 
+#include "storage/crash_note.h"
 #include "storage/disk/damage.h"
 
 #include <assert.h>
@@ -140,8 +141,8 @@ static _Noreturn void end_in_lock_file(const char *path)
     _exit(heals ? BAD_PAGE_AGAIN : BAD_PAGE_REFUSED);
 }
 
-/* The message is: before, the path, after, and what happens next. */
-static _Noreturn void end(const char *before, char path[PATH_MAX], const char *after)
+/* The message is: before, the path, after, and what happens next. Returns the exit code. */
+static int prepare_end(const char *before, char path[PATH_MAX], const char *after)
 {
     bool is_log = ends_with(path, "/log/data.mdb");
     bool is_views = !is_log && ends_with(path, "/data.mdb") && strstr(path, "/views/") != NULL;
@@ -152,22 +153,22 @@ static _Noreturn void end(const char *before, char path[PATH_MAX], const char *a
     if (heals && is_log) {
         say("The next start looks if the log can be used\n");
         mark_log(path);
-        _exit(BAD_PAGE_AGAIN);
+        return BAD_PAGE_AGAIN;
     }
     if (heals && is_views) {
         say("The next start rebuilds the views from the log\n");
         (void)unlink(path);
-        _exit(BAD_PAGE_AGAIN);
+        return BAD_PAGE_AGAIN;
     }
     say(is_views ? "Check the disk, delete the directory views/ and start again: it is rebuilt "
                    "from the log\n"
                  : DAMAGE_ADVICE "\n");
-    _exit(BAD_PAGE_REFUSED);
+    return BAD_PAGE_REFUSED;
 }
 
 static _Noreturn void end_unread(char path[PATH_MAX])
 {
-    end(": cannot read ", path, ": the disk fails or the file is damaged. ");
+    _exit(prepare_end(": cannot read ", path, ": the disk fails or the file is damaged. "));
 }
 
 _Noreturn void bad_page_found(const char *path)
@@ -184,7 +185,7 @@ _Noreturn void bad_page_found(const char *path)
 
 enum { FRAMES_MAX = 32 };
 
-static const int caught[] = {SIGBUS, SIGSEGV, SIGABRT, SIGFPE};
+static const int caught[] = {SIGBUS, SIGSEGV, SIGABRT, SIGFPE, SIGILL};
 static struct sigaction earlier[NSIG]; /* The default, or the handler of a sanitizer. */
 
 static _Thread_local bool is_first; /* This thread is ending the process. */
@@ -222,9 +223,18 @@ static _Noreturn void end_blaming(int number, const char *directory)
     memcpy(path, directory, size);
     memcpy(path + size, "/data.mdb", sizeof "/data.mdb");
     backtrace_symbols_fd(frames, backtrace(frames, FRAMES_MAX), STDERR_FILENO);
-    end(number == SIGABRT ? ": a check has failed while it worked on "
-                          : ": crashed while it worked on ",
+    if (crash_note_is_second()) {
+        say(program_name);
+        say(": crashed again at the same entry, on rebuilt views. The next start stops before that "
+            "entry\n");
+        crash_note_write();
+        _exit(BAD_PAGE_AGAIN);
+    }
+    const int code = prepare_end(number == SIGABRT ? ": a check has failed while it worked on "
+                                                   : ": crashed while it worked on ",
         path, ": the file may be damaged. ");
+    crash_note_write(); /* Only now, because it says that the views were dropped. */
+    _exit(code);
 }
 
 static void on_signal(int number, siginfo_t *info, void *context)
@@ -250,11 +260,23 @@ static void on_signal(int number, siginfo_t *info, void *context)
     }
 }
 
+/* A sanitizer has given the thread such a stack already. */
+void bad_page_use_stack(struct bad_page_stack *stack)
+{
+    const stack_t ours = {.ss_sp = stack->bytes, .ss_size = sizeof stack->bytes};
+    stack_t before;
+    if (!stack->is_given && sigaltstack(NULL, &before) == 0 &&
+        (before.ss_flags & SS_DISABLE) != 0) {
+        (void)sigaltstack(&ours, NULL);
+    }
+    stack->is_given = true;
+}
+
 /* The handler may be left by a jump, so the signal is not blocked meanwhile. */
 void bad_page_catch(const char *program, bool is_node)
 {
     const struct sigaction action = {
-        .sa_sigaction = on_signal, .sa_flags = (int)(SA_SIGINFO | SA_NODEFER)};
+        .sa_sigaction = on_signal, .sa_flags = (int)(SA_SIGINFO | SA_NODEFER | SA_ONSTACK)};
     void *frame;
     program_name = program;
     heals = is_node;

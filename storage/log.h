@@ -46,7 +46,7 @@ enum { LOG_GROUPS_MAX = 64 };
 /* All files that the directory of a log may have. */
 #define LOG_FILE_NAMES                                                                 \
     LOG_SCRUBBED_FILE, "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_FILE, \
-        BAD_PAGE_TRIED, "checked", "differs"
+        BAD_PAGE_TRIED, "checked", "differs", "crashed"
 
 /* The files with the logs of all groups of a node. Its members are private to storage/: `make
  * layers` looks for the name log_env elsewhere. */

@@ -5,6 +5,7 @@
 #include "base/time/duration.h"
 #include "base/time/time_units.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -184,17 +185,27 @@ const Zhurnal__V1__StatusResponse *session_status(
     return status;
 }
 
+static uint64_t readable_index(const Zhurnal__V1__GroupStatus *group)
+{
+    return group->crashed_index != 0 ? group->applied_index : group->committed_index;
+}
+
 void session_find(struct cli_session *session)
 {
+    bool has_stopped = false;
     uint64_t most = 0;
     for (unsigned i = 0; i < session->context->endpoint_count; i++) {
         struct rpc_answer answer;
         const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
-        if (status != NULL && status->n_groups > 0 && status->groups[0]->committed_index > most) {
-            most = status->groups[0]->committed_index;
+        if (status != NULL && status->n_groups > 0 && readable_index(status->groups[0]) > most) {
+            most = readable_index(status->groups[0]);
+            has_stopped = status->groups[0]->crashed_index != 0;
             session->current = i;
         }
         rpc_answer_deinit(&answer);
+    }
+    if (has_stopped) {
+        say("the node has stopped applying entries, so it shows none after index %" PRIu64, most);
     }
 }
 

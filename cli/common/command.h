@@ -77,6 +77,7 @@ struct command {
     ROW(reads, AUDIT)    \
     ROW(backup, REPAIR)  \
     ROW(recover, REPAIR) \
+    ROW(retry, REPAIR)   \
     ROW(clock, REPAIR)   \
     ROW(scrub, REPAIR)   \
     ROW(inspect, REPAIR) \

@@ -5,6 +5,7 @@
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -81,6 +82,7 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
 {
     unsigned chosen = 0;
     bool follows = false;
+    uint64_t crashed_index = 0;
     *records = 0;
     for (unsigned i = 0; i < saving->session.context->endpoint_count; i++) {
         struct rpc_answer answer;
@@ -91,10 +93,15 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
         if (group != NULL && here >= follows &&
             (here > follows || group->applied_index > *records)) {
             *records = group->applied_index;
+            crashed_index = group->crashed_index;
             chosen = i;
             follows = here;
         }
         rpc_answer_deinit(&answer);
+    }
+    if (crashed_index != 0) {
+        say("the node has stopped applying entries, so the backup ends before index %" PRIu64,
+            crashed_index);
     }
     return chosen;
 }

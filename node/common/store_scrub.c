@@ -6,6 +6,7 @@
 #include "node/common/store.h"
 #include "node/common/systemd.h"
 #include "node/threads/apply.h"
+#include "storage/bad_page.h"
 #include "storage/log_scrub.h"
 
 #include <inttypes.h>
@@ -47,14 +48,15 @@ static int catch_up(struct store *store, struct error *err)
 {
     struct stage stage = {.what = "the views catch up for a scrub"};
     struct log_bounds bounds;
+    static struct bad_page_stack signal_stack;
+    bad_page_use_stack(&signal_stack);
     int status = log_flushed(&store->log, &bounds);
     while (status == STATUS_OK && store->applied < bounds.committed) {
         struct apply_piece piece;
         tell(&stage, store->applied, bounds.committed);
         status =
             apply_run(&store->journal, &store->log, store->applied + 1, bounds.committed, &piece);
-        const bool goes_on = status == STATUS_OK || status == STATUS_UNIMPLEMENTED ||
-            status == STATUS_FULL || status == STATUS_MAP_FULL || piece.log_failed;
+        const bool goes_on = status == STATUS_OK || apply_parks(status) || piece.log_failed;
         store->applied = piece.upto;
         apply_piece_deinit(&piece);
         if (!goes_on) {

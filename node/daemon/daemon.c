@@ -6,6 +6,7 @@
 #include "node/members/single_node.h"
 #include "rpc/reflection.h"
 #include "storage/bad_page.h"
+#include "storage/crash_note.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -27,6 +28,8 @@ static int open_store(struct daemon *d, struct error *err)
         status = store_open(&d->store, &options, err);
     }
     if (status == STATUS_OK) {
+        crash_note_open(d->store.path);
+        d->has_crashed = crash_note_index() != 0;
         status = store_scrub(&d->store, err);
     }
     const struct state_identity *own = &d->store.state.identity;
@@ -324,6 +327,7 @@ static int create_group(struct daemon *d, struct error *err)
         .in_doubt = store->state.in_doubt,
         .members = bytes_of(store->members.payload, store->members.size),
         .orders = d->order_store.orders,
+        .judges_late = d->has_crashed,
         .is_look_only = d->is_look_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
     if (status == STATUS_OK) {

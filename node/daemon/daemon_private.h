@@ -90,6 +90,7 @@ struct daemon {
     size_t orders_followed; /* The number of orders when daemon_follow_orders() last acted. */
     uint64_t orders_look_ms;
     bool is_look_only;
+    bool has_crashed; /* Before this start, while it applied an entry. */
     struct metrics metrics;
     struct metrics_http *scrape; /* NULL: no metrics are asked for. */
     int port;                    /* The port of the first listener. */

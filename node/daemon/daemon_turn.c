@@ -1,8 +1,10 @@
 /* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
  * in. Then peers, health and the node's log follow its new state. */
 #include "base/time/steady_clock.h"
+#include "base/time/time_text.h"
 #include "node/daemon/daemon_private.h"
 #include "node/service/read.h"
+#include "proto/codec/wire.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -54,6 +56,26 @@ static void log_role(struct daemon *d, const struct driver_status *driver)
     logged->role = driver->role;
 }
 
+/* The entry is not decoded, because that may be what crashes. */
+static void name_crashing_entry(struct daemon *d, uint64_t index)
+{
+    enum { ENTRY_DRAFT = 1, DRAFT_ENTRY_ID = 1, DRAFT_SCHOOL = 2 };
+    char hex[2 * ENTRY_ID_SIZE + 1], recorded[TIME_TEXT_SIZE];
+    struct log_reader reader;
+    struct record record;
+    struct bytes draft, id;
+    log_reader_open(&reader, &d->store.log);
+    if (log_read(&reader, index, &record) && record_is_entry(record.kind) &&
+        wire_first(record.payload, ENTRY_DRAFT, &draft) && wire_first(draft, DRAFT_ENTRY_ID, &id) &&
+        id.size == ENTRY_ID_SIZE) {
+        log_error("the entry that crashes: index=%" PRIu64 " school=%" PRIu64
+                  " entry_id=%s recorded=\"%s\"",
+            index, wire_scalar(draft, DRAFT_SCHOOL, 0), hex_encode(id.data, id.size, hex),
+            time_text(entry_recorded_at(record.payload), TIME_AS_SECOND_UTC, recorded));
+    }
+    (void)log_reader_close(&reader);
+}
+
 static void log_apply(struct daemon *d, const struct group_status *status)
 {
     struct daemon_logged *logged = &d->logged;
@@ -64,7 +86,10 @@ static void log_apply(struct daemon *d, const struct group_status *status)
         } else {
             log_error("committed entries are not applied, writes are refused: index=%" PRIu64
                       " reason=\"%s\"",
-                status->applied.index, status_text(status->parked));
+                status->applied.index, group_parked_text(status->parked));
+        }
+        if (status->parked == APPLY_CRASHED) {
+            name_crashing_entry(d, status->applied.index + 1);
         }
     }
 }

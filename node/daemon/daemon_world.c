@@ -290,20 +290,12 @@ void daemon_applied(void *arg, const struct apply_piece *piece, int status)
 {
     struct daemon *d = arg;
     daemon_check_views(d);
-    switch (status) {
-    case STATUS_OK:
-    case STATUS_UNIMPLEMENTED:
-    case STATUS_FULL:
-    case STATUS_MAP_FULL:
-    case STATUS_NO_MEMORY:
-        break;
-    default:
-        if (!piece->log_failed) {
-            log_error("the views are damaged, the next start rebuilds them: index=%" PRIu64
-                      " reason=\"%s\"",
-                piece->upto + 1, status_text(status));
-            journal_distrust(&d->store.journal);
-        }
+    if (status != STATUS_OK && status != STATUS_NO_MEMORY && !apply_parks(status) &&
+        !piece->log_failed) {
+        log_error("the views are damaged, the next start rebuilds them: index=%" PRIu64
+                  " reason=\"%s\"",
+            piece->upto + 1, status_text(status));
+        journal_distrust(&d->store.journal);
     }
     views_flush_note(&d->views_flush, piece, on_now(d));
     group_applied(d->group, piece, status);

@@ -11,7 +11,7 @@ void group_judge_early(struct group *g)
     struct early *early = &g->early;
     uint64_t next = g->applied.index + 1;
     const struct pending *pending = TAILQ_FIRST(&g->pending.order);
-    if (g->led_term == 0 || g->applying || g->parked != STATUS_OK) {
+    if (g->led_term == 0 || g->applying || g->parked != STATUS_OK || g->options.judges_late) {
         return;
     }
     while (pending != NULL && pending->index == next && early->count < EARLY_MAX) {

@@ -322,7 +322,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
     /* Another member may still have the record. */
     bool waits =
         status == STATUS_CORRUPT && piece->log_failed && driver_mend(g->driver, piece->upto + 1);
-    bool parks = status == STATUS_UNIMPLEMENTED || wants_room(status) || waits;
+    bool parks = apply_parks(status) || waits;
     if (status != STATUS_OK && !parks && piece->log_failed) {
         log_fail(g->options.log, piece->upto + 1, status, g->hooks.fatal, g->world.arg);
         return;
@@ -352,7 +352,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
     for (size_t i = 0; i < piece->count && g->pending.count > 0; i++) {
         answer_result(g, &piece->results[i]);
     }
-    if (status == STATUS_UNIMPLEMENTED) {
+    if (status == STATUS_UNIMPLEMENTED || status == APPLY_CRASHED) {
         /* Only new software can go on here. Another node may have it, so nobody is kept waiting. */
         group_give_up(g);
     }
@@ -463,6 +463,13 @@ bool group_is_quiet(const struct group *g)
 }
 
 /* ---- how it stands ---- */
+
+const char *group_parked_text(int parked)
+{
+    return parked == APPLY_CRASHED ? "the node has crashed twice at one entry, and takes no "
+                                     "writes: see docs/operating/repair.md"
+                                   : status_text(parked);
+}
 
 uint64_t group_apply_hangs_ms(struct group *g)
 {

@@ -67,6 +67,9 @@ struct group_options {
     /* Borrowed. The group adds the orders that it applies, and records those that others add. It
      * takes no write of a revoked caller. NULL: it does none of that. */
     struct orders *orders;
+    /* Entries are judged only when they are committed. One that crashes the node earlier may not
+     * reach the log, and its client would send it again for ever, each time for another index. */
+    bool judges_late;
     bool is_look_only; /* The log is a copy for looking into an old state, and takes no writes. */
 };
 
@@ -188,6 +191,8 @@ struct group_status {
     size_t waiting_bytes;
 };
 struct group_status group_status(struct group *group);
+/* The sentence for group_status.parked. Static text. */
+const char *group_parked_text(int parked);
 /* For how long apply has not returned, once that is long enough for a leader to hand over.
  * Otherwise 0. */
 uint64_t group_apply_hangs_ms(struct group *group);

@@ -354,7 +354,9 @@ static void take(struct call *call)
     if (turn_away(call) || answer_from_journal(call)) {
         return;
     }
-    if (call->submission.check_only) {
+    if (call->group->parked == APPLY_CRASHED) { /* A check of that entry would crash too. */
+        answer_error(call, STATUS_UNAVAILABLE, group_parked_text(APPLY_CRASHED));
+    } else if (call->submission.check_only) {
         answer_check(call);
     } else if (!join(call) && admit(call)) {
         queue_or_hold(call);

@@ -9,6 +9,7 @@
 #include "journal/files/file_rows.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
+#include "storage/crash_note.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <inttypes.h>
@@ -308,7 +309,9 @@ static void start(struct read *read)
     read_use(read);
     rpc_call_take_up(read->call);       /* The node may be rebuilding its views. */
     if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
-        read_at(read, group_status(read->service->group).driver.commit_index);
+        const uint64_t committed = group_status(read->service->group).driver.commit_index;
+        const uint64_t stop = crash_note_stop();
+        read_at(read, stop != 0 && stop <= committed ? stop - 1 : committed);
     }
     read_release(read);
 }

@@ -67,7 +67,8 @@ static void fill_group(
     out->clock_ms = status->clock_ms;
     out->clock_agreed_ms = status->clock_agreed_ms;
     out->newest_ms = status->applied.last_stamp_ms;
-    out->rebuilding = status->applied.index < service->store->rebuild_to;
+    out->crashed_index = status->parked == APPLY_CRASHED ? status->applied.index + 1 : 0;
+    out->rebuilding = out->crashed_index == 0 && status->applied.index < service->store->rebuild_to;
     out->pulling_to_index = status->driver.install_to;
     out->membership_index = status->driver.membership_index;
     out->log_bytes = log_size(group_log(service->group));
@@ -75,7 +76,7 @@ static void fill_group(
     out->differs_index = log_differs_index(service->log_differs);
     out->mended_records = service->mended_records;
     if (status->parked != STATUS_OK) {
-        out->parked = (char *)status_text(status->parked);
+        out->parked = (char *)group_parked_text(status->parked);
     }
 }
 

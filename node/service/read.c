@@ -186,7 +186,7 @@ int read_check_views(const struct service *service, struct error *err)
         return error_set(err, STATUS_UNAVAILABLE,
             "this node has lost data, and must copy it from the others: use another node");
     }
-    return status.applied.index >= service->store->rebuild_to
+    return status.applied.index >= service->store->rebuild_to || status.parked == APPLY_CRASHED
         ? STATUS_OK
         : error_set(err, STATUS_UNAVAILABLE,
               "this node rebuilds its views: use another node, or try again soon");
@@ -233,7 +233,7 @@ void read_at(struct read *read, uint64_t index)
         struct error err;
         error_set(&err, STATUS_UNAVAILABLE,
             "this node has stopped applying entries before index %" PRIu64 ": %s. Use another node",
-            index, status_text(status.parked));
+            index, group_parked_text(status.parked));
         rpc_call_fail(read->call, &err);
     } else {
         read->watch.index = index;

@@ -3,6 +3,8 @@
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
 #include "node/threads/worker.h"
+#include "storage/bad_page.h"
+#include "storage/crash_note.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -39,6 +41,7 @@ static int apply_record(
 {
     struct apply_piece *piece = judged->piece;
     struct verdict verdict;
+    crash_note_applying(record->index);
     int status = journal_apply(&judged->txn, judged->journal, record, arena, &verdict);
     if (status == STATUS_OK) {
         piece->upto = record->index;
@@ -65,6 +68,7 @@ void apply_judge(struct apply_judged *judged, struct journal *journal, const str
     struct arena arena;
     *judged = (struct apply_judged){.journal = journal, .piece = piece, .from = records->index};
     begin_piece(piece, records->index);
+    crash_note_applying(records->index);
     journal_begin(&judged->txn, journal);
     piece->results = arena_alloc(&piece->arena, count * sizeof *piece->results);
     piece->status = piece->results == NULL ? STATUS_NO_MEMORY : STATUS_OK;
@@ -95,6 +99,7 @@ int apply_settle(struct apply_judged *judged, bool committed)
         txn_abort(&judged->txn);
         piece->status = committed ? piece->status : STATUS_OK;
     }
+    crash_note_applying(0);
     if (!keeps) {
         piece->upto = judged->from - 1;
         piece->count = 0;
@@ -114,6 +119,20 @@ static int read_piece(
     return status == STATUS_OK && *count == 0 ? STATUS_CORRUPT : status;
 }
 
+bool apply_parks(int status)
+{
+    return status == STATUS_UNIMPLEMENTED || status == STATUS_FULL || status == STATUS_MAP_FULL ||
+        status == APPLY_CRASHED;
+}
+
+/* A crash in a commit is noted for the last record of the piece, and any of them may be its cause.
+ * So near the last crash each record has a piece of its own. */
+static uint64_t end_of_piece(uint64_t from, uint64_t to)
+{
+    const uint64_t crashed = crash_note_index();
+    return crashed >= from && crashed - from < 2 * (uint64_t)APPLY_PIECE_RECORDS ? from : to;
+}
+
 int apply_run(
     struct journal *journal, struct log *log, uint64_t from, uint64_t to, struct apply_piece *piece)
 {
@@ -121,15 +140,19 @@ int apply_run(
 
     struct apply_judged judged;
     struct record *records = NULL;
-    size_t count;
-    int status = read_piece(log, from, to, &records, &count);
+    size_t count = 0;
+    crash_note_review(from - 1);
+    const bool stops = from == crash_note_stop();
+    int status =
+        stops ? APPLY_CRASHED : read_piece(log, from, end_of_piece(from, to), &records, &count);
     if (status == STATUS_OK) {
         apply_judge(&judged, journal, records, count, piece);
         (void)apply_settle(&judged, true);
+        crash_note_review(piece->upto);
     } else {
         begin_piece(piece, from);
         piece->status = status;
-        piece->log_failed = true;
+        piece->log_failed = !stops;
     }
     free(records);
     return piece->status;
@@ -150,6 +173,7 @@ struct applier {
     struct applier_options options;
     /* Only for the thread. journal is NULL where nothing is judged early. */
     struct apply_judged judged;
+    struct bad_page_stack signal_stack;
     /* For both threads, under the worker's lock. */
     uint64_t from, to;          /* from is 0 where there is nothing to do. */
     const struct record *early; /* Borrowed. NULL: the records are in the log. */
@@ -196,6 +220,7 @@ static int on_work(struct worker *worker)
     struct apply_piece *piece = &a->pieces[a->turn];
     a->from = 0;
     worker_unlock(worker);
+    bad_page_use_stack(&a->signal_stack);
     if (early != NULL) {
         apply_judge(&a->judged, a->options.journal, early, to - from + 1, piece);
     } else {

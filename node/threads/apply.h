@@ -8,7 +8,8 @@
  * this for the daemon.
  *
  * Apply parks, and says why, if it cannot go on now: the log needs a newer version of this
- * program (a feature level or a kind of record), or the views have no space.
+ * program (a feature level or a kind of record), the views have no space, or the node has crashed
+ * twice at the next record (storage/crash_note.h).
  *
  * Threads: all functions on the loop. Only apply_run(), apply_judge() and apply_settle()
  * run on the thread that writes the views. */
@@ -28,6 +29,9 @@ enum {
     APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Of txn.takes. Only the last entry may exceed it. */
 };
 
+/* The status of a piece that would begin with the record at which the node has crashed twice. */
+#define APPLY_CRASHED STATUS_UNAVAILABLE
+
 /* The result of one command. */
 struct apply_result {
     uint64_t index;
@@ -39,7 +43,7 @@ struct apply_result {
 
 struct apply_piece {
     uint64_t upto; /* The last index that the views have applied. */
-    /* STATUS_UNIMPLEMENTED, STATUS_FULL, STATUS_MAP_FULL: parked. Any other failure is final. */
+    /* A failure is final, unless apply_parks(). */
     int status;
     bool log_failed;    /* status is about the log: it cannot be read at upto + 1. */
     bool has_orders;    /* Its last entry has an OrderRecorded. */
@@ -50,6 +54,9 @@ struct apply_piece {
     struct digests digests;           /* Of indexes in this piece. */
     struct arena arena;               /* Holds the results. */
 };
+
+/* True if this status of a piece says that apply cannot go on now, and that the views are whole. */
+bool apply_parks(int status);
 
 /* Applies the records from … to, or the first piece of them. All must be committed and in the log.
  * Returns piece->status. After a final failure the views must not be trusted any more, unless

@@ -336,7 +336,9 @@ static void on_node_status(
     const Zhurnal__V1__StatusResponse *status = (const void *)message;
     (void)encoded;
     for (size_t i = 0; i < status->n_groups; i++) {
-        uint64_t index = status->groups[i]->committed_index;
+        const Zhurnal__V1__GroupStatus *group = status->groups[i];
+        /* A node that has stopped at an entry serves what it has, as old data. */
+        uint64_t index = group->crashed_index != 0 ? group->applied_index : group->committed_index;
         survey->index = index > survey->index ? index : survey->index;
     }
 }

@@ -185,6 +185,9 @@ void health_judge_progress(
     judge_log(health, name, group);
     if (group->refill != NULL && group->refill[0] != '\0') {
         problem(health, "%s %s", name, group->refill);
+    } else if (group->crashed_index != 0) {
+        critical(health, "%s has stopped applying entries at index %" PRIu64 ": %s", name,
+            group->crashed_index, group->parked);
     } else if (group->parked != NULL && group->parked[0] != '\0') {
         critical(health, "%s has stopped applying entries: %s", name, group->parked);
     } else if (group->pulling_to_index > 0) {

@@ -1,0 +1,32 @@
+"""Nodes of cluster.py whose program crashes at one entry: that which registers the person FATAL_ID."""
+import os
+import signal
+
+from cluster import wait_for
+from damaged import START_AGAIN
+
+FATAL_ID = int.from_bytes(b"crash", "big")
+OVERFLOW = 0
+
+
+def plant(node, number=signal.SIGABRT):
+    """From the node's next start on."""
+    node.environment = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/crash.so", ZHURNAL_CRASH_KEY="crash",
+                            ZHURNAL_CRASH=str(int(number)), ASAN_OPTIONS="verify_asan_link_order=0")
+
+
+def start_until_stopped(nodes, meanwhile=lambda: None):
+    """Starts nodes again, as systemd does, until all have stopped applying. Returns how often."""
+    starts = 0
+
+    def have_stopped():
+        nonlocal starts
+        for node in nodes:
+            if node.process.poll() is not None:
+                starts += 1
+                assert node.process.returncode == START_AGAIN and starts <= 3 * len(nodes), (node.process, starts)
+                node.start()
+        meanwhile()
+        return all(node.group().crashed_index for node in nodes)
+    wait_for(have_stopped)
+    return starts

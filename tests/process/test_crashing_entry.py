@@ -1,0 +1,105 @@
+"""One entry crashes each node that applies it. After the second time a node stops before it, and serves what it has."""
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+
+import grpc
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import PAGE, PAGE_ID, WAIT_S, Count, append, append_surely, page_pb2, refused
+from cluster import agree, await_leader, found, wait_for
+from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped
+from restores import command, said
+
+
+def run(node, *words):
+    ended = subprocess.run(command(node, *words), capture_output=True, text=True, check=False)
+    return ended.returncode, ended.stdout + ended.stderr
+
+
+def read(node, *metadata):
+    """Returns the index of the page, and the trailers."""
+    request = page_pb2.GetPageRequest(school=node.school, page=PAGE_ID).SerializeToString()
+    answer, call = node.channel("auditor").unary_unary(PAGE).with_call(request, timeout=WAIT_S, metadata=metadata)
+    return page_pb2.GetPageResponse.FromString(answer).index, dict(call.trailing_metadata())
+
+
+def stop(count, nodes, fatal):
+    for node, number in zip(nodes, (signal.SIGABRT, signal.SIGSEGV, OVERFLOW)):
+        node.stop()
+        plant(node, number)
+        node.start()
+    start_until_stopped(nodes, lambda: refused(append, nodes[0].channel("frontend"), fatal, 1))
+    indexes = {node.group().crashed_index for node in nodes}
+    count.expect("all nodes stop at one index", len(indexes) == 1, indexes)
+    return indexes.pop()
+
+
+def serve(count, nodes, index, here):
+    await_leader(nodes)
+    for node in nodes:
+        count.expect_refused("a write is refused", grpc.StatusCode.UNAVAILABLE, "crashed twice",
+                             refused(append, node.channel("frontend"), node.mark(5)))
+        at, trailers = read(node)
+        count.expect("a read has all before that index, and claims no age", at == index - 1 and
+                     not trailers.get("zhurnal-age-ms", "").isdigit(), at, trailers)
+        count.expect_refused("a read that must be fresh is refused", grpc.StatusCode.UNAVAILABLE, "max-age",
+                             refused(read, node, ("zhurnal-max-age-ms", "1000")))
+        code, text = run(node, "backup", "save", here / f"{node.id}.backup", "--clear")
+        count.expect("a backup has the same, and says where it ends",
+                     code == 0 and f"{index - 1} records" in text and f"before index {index}" in text, text)
+    text = run(nodes[0], "status")[1]
+    count.expect("status names the index", f"a1 has stopped applying entries at index {index}" in text, text)
+
+
+def try_again(count, nodes, index, here):
+    first, second, third = nodes
+    said(first, "retry", "--data", first.data)
+    first.process.wait(WAIT_S)
+    count.expect("after retry, the same fault stops the node by two more crashes", start_until_stopped([first]) == 2)
+    first.stop()
+    said(first, "retry", "--data", first.data)
+    plant(first, signal.SIGKILL)
+    for _ in range(2):
+        first.start()
+        first.process.wait(WAIT_S)
+    first.environment = None
+    first.start()
+    count.expect("kills at that entry do not count", wait_for(lambda: first.group().applied_index >= index))
+    count.expect("the node that has applied more gets the lead", wait_for(lambda: await_leader(nodes) is first))
+    count.expect("retry then has nothing to do", run(first, "retry", "--data", first.data)[0] == 1)
+
+    second.stop()
+    second.environment = None
+    second.start()
+    count.expect("a restart does not try again", wait_for(lambda: second.group().crashed_index) == index)
+    said(second, "retry", "--data", second.data)
+    count.expect("retry lets a running node go on", wait_for(lambda: second.group().applied_index >= index))
+
+    third.stop()
+    os.utime(shutil.copy(shutil.which("zhurnald"), here), (1, 1))
+    third.environment = dict(os.environ, PATH=str(here))
+    third.start()
+    count.expect("another build tries again by itself", wait_for(lambda: agree(nodes)))
+
+
+def main():
+    count = Count()
+    with tempfile.TemporaryDirectory() as here:
+        here = pathlib.Path(here)
+        nodes = found(here)
+        with nodes[0], nodes[1], nodes[2]:
+            await_leader(nodes).found_school()
+            fatal = nodes[0].persons([FATAL_ID])
+            index = stop(count, nodes, fatal)
+            serve(count, nodes, index, here)
+            try_again(count, nodes, index, here)
+            count.expect("the client gets its answer", append_surely(nodes[0].channel("frontend"), fatal).index == index)
+    return count.end()
+
+
+sys.exit(main())
