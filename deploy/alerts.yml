@@ -58,6 +58,11 @@ groups:
         expr: zhurnal_log_differs == 1
         labels: {severity: critical}
         annotations: {summary: "The log of {{ $labels.instance }} differs from its hashes: zhurnalctl check says what to do"}
+      - alert: ZhurnalJobStuck
+        expr: zhurnal_job_stuck == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A disk of {{ $labels.instance }} may hang: zhurnalctl check says which"}
       - alert: ZhurnalDiskFailing
         expr: increase(zhurnal_log_mended_total[1d]) > 0
         labels: {severity: warning}

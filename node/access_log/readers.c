@@ -101,7 +101,10 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
         .removes = agreed_ms != 0,
         .copies = has_backups,
         .wish = {goes_on, readers}};
-    keeping->job = (struct pool_job){.run = keep, .done = kept, .caller = keeping};
+    keeping->job = (struct pool_job){.run = keep,
+        .done = kept,
+        .what = "the record of reads or its copy beside the backups",
+        .caller = keeping};
     pool_give(readers->service->pool, &keeping->job);
 }
 

@@ -145,7 +145,7 @@ static void begin(struct readers *readers)
     writing->is_last = readers->stops;
     writing->begun++;
     writing->begun_ms = now_ms;
-    writing->job = (struct pool_job){.run = run, .done = done};
+    writing->job = (struct pool_job){.run = run, .done = done, .what = "the record of reads"};
     pool_give(readers->service->pool, &writing->job);
 }
 

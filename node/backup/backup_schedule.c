@@ -185,7 +185,8 @@ static void on_done(struct pool_job *job)
 
 void backup_schedule_init(struct backup_schedule *schedule, uv_loop_t *loop)
 {
-    *schedule = (struct backup_schedule){.job = {.run = run, .done = on_done}};
+    *schedule =
+        (struct backup_schedule){.job = {.run = run, .done = on_done, .what = "the backups"}};
     (void)uv_timer_init(loop, &schedule->timer);
     schedule->timer.data = schedule;
 }

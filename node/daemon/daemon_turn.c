@@ -258,6 +258,19 @@ static void log_disk(struct daemon *d)
     }
 }
 
+static void follow_stuck_jobs(struct daemon *d)
+{
+    const struct pool_stuck apply = {.what = "the views", .ms = group_apply_hangs_ms(d->group)};
+    const struct pool_stuck stuck = apply.ms > 0 ? apply : pool_find_stuck(&d->pool);
+    if (stuck.what != NULL && d->service.stuck.what == NULL) {
+        log_warn("a job on %s does not return, so that disk may hang: ms=%" PRIu64, stuck.what,
+            stuck.ms);
+    } else if (stuck.what == NULL && d->service.stuck.what != NULL) {
+        log_info("all jobs return again");
+    }
+    d->service.stuck = stuck;
+}
+
 /* Not by the timer: while messages come, it is always put off. */
 static void look_at_disk(struct daemon *d)
 {
@@ -265,6 +278,7 @@ static void look_at_disk(struct daemon *d)
     if (d->stage == DAEMON_RUNNING) {
         disk_space_look(&d->service.disk, &d->pool, d->store.path, now_ms);
         log_disk(d);
+        follow_stuck_jobs(d);
         log_check_look(&d->log_check, &d->pool, now_ms);
         views_check_look(&d->views_check, &d->pool, now_ms);
         reports_upkeep_look(&d->reports_upkeep, &d->service);

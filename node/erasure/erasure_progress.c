@@ -188,7 +188,8 @@ void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms)
         /* Otherwise `check` would warn of old acts after each start. */
         progress->own_index =
             least(out->log_index, service->file_counts.compared ? out->files_index : UINT64_MAX);
-        progress->job = (struct pool_job){.run = run, .done = done};
+        progress->job = (struct pool_job){
+            .run = run, .done = done, .what = "the backups or the data directory"};
         pool_give(service->pool, &progress->job);
     }
 }

@@ -218,6 +218,7 @@ void beside_turn(struct files *files, uint64_t now_ms)
     }
     beside->is_running = true;
     beside->began_ms = now_ms;
-    beside->job = (struct pool_job){.run = run, .done = on_done};
+    beside->job = (struct pool_job){
+        .run = run, .done = on_done, .what = "the backups or the files of homework"};
     pool_give(files->service->pool, &beside->job);
 }

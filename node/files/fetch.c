@@ -194,8 +194,10 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     fetch->got += fetch->asked;
     if (fetch->got == fetch->file.size) {
         fetch->is_busy = true;
-        fetch->job =
-            (struct pool_job){.run = check_and_keep, .done = on_checked, .caller = &files->writing};
+        fetch->job = (struct pool_job){.run = check_and_keep,
+            .done = on_checked,
+            .what = "the files of homework",
+            .caller = &files->writing};
         pool_give(files->service->pool, &fetch->job);
     }
 }

@@ -123,8 +123,10 @@ static void on_keep(struct rpc_call *call, const ProtobufCMessage *message, stru
     struct serving *serving = begin(call, request->file, 0, 0);
     (void)encoded;
     if (serving != NULL) {
-        serving->job = (struct pool_job){
-            .run = look_for_copy, .done = on_looked, .caller = &serving->files->writing};
+        serving->job = (struct pool_job){.run = look_for_copy,
+            .done = on_looked,
+            .what = "the files of homework",
+            .caller = &serving->files->writing};
         pool_give(serving->files->service->pool, &serving->job);
     }
 }
@@ -164,8 +166,10 @@ static void on_read(struct rpc_call *call, const ProtobufCMessage *message, stru
     struct serving *serving = begin(call, request->file, request->offset, request->size);
     (void)encoded;
     if (serving != NULL) {
-        serving->job = (struct pool_job){
-            .run = read_piece, .done = on_piece_read, .caller = &serving->files->reading};
+        serving->job = (struct pool_job){.run = read_piece,
+            .done = on_piece_read,
+            .what = "the files of homework",
+            .caller = &serving->files->reading};
         pool_give(serving->files->service->pool, &serving->job);
     }
 }

@@ -100,6 +100,8 @@ static void fill_node(const struct service *service, Zhurnal__V1__StatusResponse
     out->log_key = (char *)service->signing.verifier;
     out->log_key_failure = (char *)service->signing.failure.text;
     out->slowest_flush_ms = (uint32_t)service->slowest_flush_ms;
+    out->stuck_job = (char *)service->stuck.what;
+    out->stuck_job_ms = (int64_t)service->stuck.ms;
     out->disk_size_bytes = service->disk.size;
     out->disk_left_bytes = service->disk.left;
     out->disk_clear = (char *)service->disk_clear;

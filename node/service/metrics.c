@@ -127,6 +127,8 @@ static void write_machine(FILE *out, const struct metrics *metrics, bool full)
     gauge(out, "disk_size_bytes", "size of the disk of the data directory",
         (double)service->disk.size);
     gauge(out, "disk_free_bytes", "what is left of it", (double)service->disk.left);
+    gauge(out, "job_stuck", "1 if a job does not return, as on a disk that hangs",
+        service->stuck.what != NULL);
     gauge(out, "disk_full", "1 if the log or the views cannot grow", full);
     gauge(
         out, "log_damaged", "1 if a record of the log cannot be read", service->damaged_index != 0);

@@ -158,6 +158,7 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     }
     read->job.run = on_run;
     read->job.done = on_ran;
+    read->job.what = "the journal or the files of homework";
     read->job.caller = pool_caller_of(call, request);
     read->watch.reached = on_reached;
     read->hooks = hooks;

@@ -105,6 +105,7 @@ struct service {
     uint64_t portal_asked_ms;  /* The time of uv_now() when a portal last reported. 0: never. */
     bool needs_attention;      /* zhurnalctl check would not say OK. */
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
+    struct pool_stuck stuck;   /* A job of the pool, or apply. */
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */

@@ -23,6 +23,8 @@ static void on_done(uv_work_t *work, int rc)
         TAILQ_REMOVE(&pool->started, job, link);
         pool->active--;
         start_waiting(pool);
+    } else {
+        TAILQ_REMOVE(&pool->own, job, link);
     }
     job->done(job);
 }
@@ -30,6 +32,7 @@ static void on_done(uv_work_t *work, int rc)
 static void start(struct pool_job *job)
 {
     job->work.data = job;
+    job->started_ms = uv_now(job->pool->loop);
     int rc = uv_queue_work(job->pool->loop, &job->work, on_run, on_done);
     assert(rc == 0); /* It fails only without a function to run. */
     (void)rc;
@@ -66,6 +69,7 @@ void pool_init(struct pool *pool, uv_loop_t *loop)
     *pool = (struct pool){.loop = loop};
     TAILQ_INIT(&pool->waiting);
     TAILQ_INIT(&pool->started);
+    TAILQ_INIT(&pool->own);
     (void)snprintf(threads, sizeof threads, "%d", POOL_THREADS);
     (void)uv_os_setenv("UV_THREADPOOL_SIZE", threads);
 }
@@ -75,9 +79,28 @@ void pool_give(struct pool *pool, struct pool_job *job)
     job->pool = pool;
     pool->running++;
     if (job->caller == NULL) {
+        TAILQ_INSERT_TAIL(&pool->own, job, link);
         start(job);
     } else {
         TAILQ_INSERT_TAIL(&pool->waiting, job, link);
         start_waiting(pool);
     }
+}
+
+static struct pool_stuck oldest_of(const struct pool_jobs *jobs, uint64_t limit_ms)
+{
+    const struct pool_job *job = TAILQ_FIRST(jobs);
+    const uint64_t ms = job != NULL ? uv_now(job->pool->loop) - job->started_ms : 0;
+    if (job == NULL || ms < limit_ms) {
+        return (struct pool_stuck){0};
+    }
+    return (struct pool_stuck){
+        .what = job->what != NULL ? job->what : "the data directory", .ms = ms};
+}
+
+struct pool_stuck pool_find_stuck(const struct pool *pool)
+{
+    const struct pool_stuck own = oldest_of(&pool->own, POOL_STUCK_MS);
+    const struct pool_stuck call = oldest_of(&pool->started, POOL_CALL_STUCK_MS);
+    return own.ms >= call.ms ? own : call;
 }

@@ -19,6 +19,8 @@ enum {
     POOL_SHARE = POOL_THREADS / 4, /* Of one caller. */
     /* Of all callers. The other threads are for the node's own reads and for lookups of names. */
     POOL_CALLERS_MAX = POOL_THREADS - 2,
+    POOL_STUCK_MS = 15000,
+    POOL_CALL_STUCK_MS = 25000, /* The largest report computes for about ten seconds. */
 };
 
 struct pool_job;
@@ -30,6 +32,7 @@ struct pool {
     size_t active;            /* Jobs of callers that are on a thread. */
     struct pool_jobs waiting; /* Private, like the next field. */
     struct pool_jobs started;
+    struct pool_jobs own; /* The jobs of the node itself. Both lists have the oldest first. */
 };
 
 /* Belongs to the pool until `done`. */
@@ -37,7 +40,9 @@ struct pool_job {
     void (*run)(struct pool_job *job);  /* On a thread of the pool. */
     void (*done)(struct pool_job *job); /* On the loop; may free the job. */
     const void *caller; /* Any pointer that stands for the caller; NULL: the node itself. */
+    const char *what;   /* What it works on, for a warning. NULL: the data directory. */
     struct pool *pool;  /* Private, like the next fields. */
+    uint64_t started_ms;
     uv_work_t work;
     TAILQ_ENTRY(pool_job) link;
 };
@@ -45,5 +50,12 @@ struct pool_job {
 /* Call it before anything in the process uses libuv's pool: it sets the number of threads. */
 void pool_init(struct pool *pool, uv_loop_t *loop);
 void pool_give(struct pool *pool, struct pool_job *job);
+
+struct pool_stuck {
+    const char *what; /* NULL: all jobs return. */
+    uint64_t ms;
+};
+/* A job that should have returned long ago, mostly because a disk hangs. */
+struct pool_stuck pool_find_stuck(const struct pool *pool);
 
 #endif

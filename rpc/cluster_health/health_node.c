@@ -141,6 +141,11 @@ void health_judge_machine(
         warning(health, "the disk of %s is slow: a write took %" PRIu32 " ms", name,
             status->slowest_flush_ms);
     }
+    if (status->stuck_job_ms > 0) {
+        char since[DURATION_SIZE];
+        warning(health, "a job of %s on %s has not returned for %s: check that disk", name,
+            status->stuck_job, duration_text(status->stuck_job_ms, since));
+    }
     judge_certificates(health, name, status, now_ms);
     judge_backup(health, name, status, now_ms);
     health_judge_erasure(health, name, status, now_ms);

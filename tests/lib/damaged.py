@@ -1,4 +1,5 @@
 """Clusters whose nodes find damage while clients write, for tests in Python."""
+import ctypes
 import itertools
 import struct
 import threading
@@ -10,6 +11,7 @@ from alone import append, append_surely
 from cluster import agree, await_leader, wait_for
 
 START_AGAIN = 3
+LMDB = ctypes.CDLL("liblmdb.so.0")
 DAMAGED = 20  # The index of the record that flip_some() damages.
 
 
@@ -47,6 +49,22 @@ class Around:
                 self.written += 1
             except grpc.RpcError:
                 time.sleep(0.01)
+
+
+class Hung:
+    """Blocks all writes of the database at `path`."""
+
+    def __init__(self, path):
+        self.env, self.txn = ctypes.c_void_p(), ctypes.c_void_p()
+        failed = (LMDB.mdb_env_create(ctypes.byref(self.env))
+                  or LMDB.mdb_env_open(self.env, str(path).encode(), 0, 0o600)
+                  or LMDB.mdb_txn_begin(self.env, None, 0, ctypes.byref(self.txn)))
+        if failed:
+            raise OSError(f"mdb: {failed}")
+
+    def release(self):
+        LMDB.mdb_txn_abort(self.txn)
+        LMDB.mdb_env_close(self.env)
 
 
 def follower_of(nodes):

@@ -1,6 +1,5 @@
 """A disk that does not answer. A stop then ends like a crash, and no acknowledged entry is lost. The test does not
 need such a disk: it holds LMDB's lock for writing, which looks the same to the node."""
-import ctypes
 import pathlib
 import re
 import signal
@@ -12,28 +11,12 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import ROOT, WAIT_S, Count, Node, append
+from damaged import Hung
 from waits import wait_for
 
 FATAL = 3
 SLOW_MS = 500
 LARGE, WRITES = 900_000, 4  # The log's database gets about 1 MiB of writes at once.
-LMDB = ctypes.CDLL("liblmdb.so.0")
-
-
-class Hung:
-    """Blocks all writes of the database at `path`."""
-
-    def __init__(self, path):
-        self.env, self.txn = ctypes.c_void_p(), ctypes.c_void_p()
-        failed = (LMDB.mdb_env_create(ctypes.byref(self.env))
-                  or LMDB.mdb_env_open(self.env, str(path).encode(), 0, 0o600)
-                  or LMDB.mdb_txn_begin(self.env, None, 0, ctypes.byref(self.txn)))
-        if failed:
-            raise OSError(f"mdb: {failed}")
-
-    def release(self):
-        LMDB.mdb_txn_abort(self.txn)
-        LMDB.mdb_env_close(self.env)
 
 
 def append_in_vain(node):
