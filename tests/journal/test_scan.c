@@ -5,6 +5,7 @@
  *   ZHURNAL_VIEWS_SEED=n    the seed of the first; each further one has the next */
 #include "base/integer.h"
 #include "journal/coverage.h"
+#include "journal/hash_check.h"
 #include "journal/scan.h"
 #include "storage/bad_page.h"
 #include "tests/lib/page_fault.h"
@@ -417,6 +418,61 @@ static void many_schools_raise_no_false_alarm(void **state)
     assert_true(scan_all(&f.journal));
 }
 
+/* ---- changes with right checksums and sums ---- */
+
+/* Writes the sums, and aborts txn. */
+static bool agrees_with_log(struct txn *txn)
+{
+    struct hash_check check = {0};
+    struct log_reader reader;
+    struct record record;
+    bool agrees = true;
+    sums_write(txn, f.journal.schools.table.sums);
+    log_reader_open(&reader, &f.year.ledger.log);
+    for (uint64_t index = 1; agrees && index <= APPLIED; index++) {
+        assert_true(log_read(&reader, index, &record));
+        agrees = hash_check_record(&check, txn, &f.journal, &record);
+    }
+    agrees = agrees && hash_check_end(&check, txn, &f.journal);
+    assert_int_equal(log_reader_close(&reader), STATUS_OK);
+    assert_int_equal(txn->status, STATUS_OK);
+    txn_abort(txn);
+    return agrees;
+}
+
+static void a_hash_that_is_changed_with_right_sums_differs_from_the_log(void **state)
+{
+    enum { ROW_WITH_THREE_ROOTS = 3, STRANGE_SCHOOL = 999 };
+    const struct known_row *row = f.rows;
+    uint8_t changed[2 * TREE_TAIL_MAX] = {0};
+    struct txn txn;
+    struct bytes value;
+    (void)state;
+    (void)open_journal();
+    journal_begin(&txn, &f.journal);
+    assert_true(agrees_with_log(&txn));
+    while (row->table != &f.journal.tree || get_u64_be(row->key + 8) != ROW_WITH_THREE_ROOTS) {
+        row++;
+    }
+    /* Each leaf, each root, and the first index. */
+    for (size_t hash = 0; hash <= TREE_ROW_LEAVES + 3; hash++) {
+        journal_begin(&txn, &f.journal);
+        assert_true(checked_get(&txn, f.journal.tree, bytes_of(row->key, row->size), &value));
+        memcpy(changed, value.data, value.size);
+        changed[hash * SHA256_SIZE] ^= 1;
+        checked_put(
+            &txn, f.journal.tree, bytes_of(row->key, row->size), bytes_of(changed, value.size));
+        assert_false(agrees_with_log(&txn));
+    }
+    /* A leaf without an entry. */
+    journal_begin(&txn, &f.journal);
+    struct school_row *school = schools_get(&txn, &f.journal.schools, STRANGE_SCHOOL);
+    school->tree.size = 1;
+    school->is_changed = true;
+    schools_write(&txn, &f.journal.schools);
+    assert_false(agrees_with_log(&txn));
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, put_views_back)
 
 int main(void)
@@ -430,6 +486,7 @@ int main(void)
         TEST(all_parts_are_checked_once_without_any_use),
         TEST(tables_that_have_gone_back_together_fail_every_transaction),
         TEST(a_transaction_does_not_commit_after_another_thread_has_seen_damage),
+        TEST(a_hash_that_is_changed_with_right_sums_differs_from_the_log),
         TEST(many_schools_raise_no_false_alarm),
     };
     return cmocka_run_group_tests(tests, make_views, remove_views);
