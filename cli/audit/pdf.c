@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -71,6 +72,21 @@ static int print(const char *directory, const char *path)
     return code;
 }
 
+/* The browser's exit code does not prove that the disk has taken all. */
+static bool is_whole(const char *path)
+{
+    static const char end[] = "%%EOF";
+    enum { TAIL_SIZE = 16 };
+    struct buffer tail = {0};
+    struct stat file;
+    bool has_end = stat(path, &file) == 0 && file.st_size >= TAIL_SIZE &&
+        file_read_part(path, (size_t)file.st_size - TAIL_SIZE, TAIL_SIZE, &tail, NULL) ==
+            STATUS_OK &&
+        tail.size > 0 && memmem(buffer_bytes(&tail).data, tail.size, end, strlen(end)) != NULL;
+    buffer_deinit(&tail);
+    return has_end;
+}
+
 int pdf_write(struct bytes html, const char *path, struct error *err)
 {
     char directory[CLI_PATH_SIZE];
@@ -87,9 +103,9 @@ int pdf_write(struct bytes html, const char *path, struct error *err)
         (void)unlink(written); /* A file there afterwards is this document. */
         int code = print(directory, written);
         status = code < 0 ? STATUS_NOT_FOUND
-            : code == 0 && rename(written, path) == 0
+            : code == 0 && is_whole(written) && rename(written, path) == 0
             ? STATUS_OK
-            : error_set(err, STATUS_IO, "the browser has not written %s", path);
+            : error_set(err, STATUS_IO, "the browser has not written %s: is its disk full?", path);
         (void)unlink(written);
     }
     scratch_remove(directory);

@@ -138,6 +138,9 @@ static int run_report(struct cli_session *session, int argc, char **argv)
     int code = method_find("ReportService/RunReport", &method)
         ? method_call_with(session, &method, &request.base, &taker)
         : EXIT_REFUSED;
+    if (code != EXIT_OK) {
+        report_book_deinit(&writer.book); /* A part of a workbook would look whole. */
+    }
     int status = report_writer_end(&writer);
     if (status != STATUS_OK && !reader_has_left()) {
         say("the report cannot be written: %s", status_text(status));

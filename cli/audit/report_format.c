@@ -1,5 +1,6 @@
 #include "cli/audit/report_format.h"
 
+#include "cli/common/command.h"
 #include "cli/common/copy_out.h"
 #include "proto/words/csv_text.h"
 
@@ -231,7 +232,11 @@ int report_writer_add(struct report_writer *writer, const Zhurnal__V1__RunReport
 static int write_book(struct report_writer *writer)
 {
     FILE *file;
-    int status = report_book_finish(&writer->book, &file, NULL);
+    struct error err;
+    int status = report_book_finish(&writer->book, &file, &err);
+    if (status != STATUS_OK) {
+        (void)say_error(&err);
+    }
     return status == STATUS_OK && !copy_out(file, writer->out) ? STATUS_IO : status;
 }
 
@@ -240,7 +245,7 @@ int report_writer_end(struct report_writer *writer)
     if (writer->status == STATUS_OK && writer->has_begun && writer->format == REPORT_TABLE) {
         writer->status = table_write(&writer->table, writer->out);
     }
-    if (writer->status == STATUS_OK && writer->has_begun && writer->format == REPORT_XLSX) {
+    if (writer->status == STATUS_OK && writer->book.book != NULL) {
         writer->status = write_book(writer);
     }
     report_book_deinit(&writer->book);

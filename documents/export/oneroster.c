@@ -61,7 +61,8 @@ static const struct {
 /* ---- rows ---- */
 
 /* People open these files in a spreadsheet too. So a text that it would take for a formula gets an
- * apostrophe before it, which our import takes off again. */
+ * apostrophe before it, which our import takes off again. OneRoster forbids a carriage return in a
+ * field. */
 static void put_text(const char *text, FILE *out)
 {
     bool is_formula =
@@ -73,7 +74,8 @@ static void put_text(const char *text, FILE *out)
     (void)fputs(is_formula ? "\"'" : "\"", out);
     for (; *text != '\0'; text++) {
         (void)fputs(*text == '"' ? "\"" : "", out);
-        (void)fputc(*text, out);
+        text += text[0] == '\r' && text[1] == '\n';
+        (void)fputc(*text == '\r' ? '\n' : *text, out);
     }
     (void)fputc('"', out);
 }

@@ -2,16 +2,23 @@
 
 #include "base/arena.h"
 #include "base/civil_day.h"
+#include "documents/export/spreadsheet_check.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 #include <xlsxwriter.h>
 
 enum {
     ARENA_LIMIT = 64 << 20,
     NAME_LETTERS_MAX = 27, /* Excel takes 31, and a further sheet adds its number. */
     NAME_SIZE = 128,
+    CELL_LETTERS_MAX = 32767, /* Excel takes no more. */
+    LETTER_SIZE = 4,
+    CELL_SIZE = CELL_LETTERS_MAX * LETTER_SIZE,
+    CODE_LENGTH = sizeof "_x0041_" - 1,
     WIDTH_LEAST = 6,
     WIDTH_MOST = 60,
     WIDTH_OF_DAY = 10,
@@ -25,11 +32,14 @@ enum {
 struct spreadsheet {
     struct arena arena;
     FILE *file;
+    char path[NAME_SIZE];
     lxw_workbook *writer;
     lxw_format *title, *text, *hundredths, *day;
     struct spreadsheet_tab *sheets;
     lxw_error error;                     /* The first one. */
     const struct spreadsheet_sink *sink; /* NULL: the rows go to `writer`. */
+    uint64_t sum;                        /* Of the hashes of all cells. */
+    char cell[CELL_SIZE];
 };
 
 struct spreadsheet_tab {
@@ -56,49 +66,76 @@ static bool begins_letter(char byte)
 
 /* ---- cells ---- */
 
-/* In the file, "_x0041_" stands for the letter A. The library does not escape a text that has this
- * form itself. NULL: out of memory. */
-static char *escape_codes(const char *text)
+/* Takes the next letter, or 0 at the end. It passes over what XML forbids and no code may stand
+ * for, such as the U+FFFE that Chrome copies from a PDF in the place of a hyphen. */
+static int32_t next_letter(const char **text)
 {
-    static const char underscore[] = "_x005F";
-    enum { DIGITS = 4 };
-    char *escaped = NULL;
-    size_t size;
-    FILE *out = open_memstream(&escaped, &size);
-    if (out == NULL) {
-        return NULL;
-    }
-    for (; *text != '\0'; text++) {
-        if (text[0] == '_' && text[1] == 'x' &&
-            strspn(text + 2, "0123456789abcdefABCDEF") == DIGITS && text[2 + DIGITS] == '_') {
-            (void)fputs(underscore, out);
+    while (**text != '\0') {
+        int32_t letter;
+        utf8proc_ssize_t size = utf8proc_iterate(
+            (const uint8_t *)*text, (utf8proc_ssize_t)strnlen(*text, LETTER_SIZE), &letter);
+        *text += size > 0 ? size : 1;
+        if (size > 0 && letter != 0xFFFE && letter != 0xFFFF) {
+            return letter;
         }
-        (void)fputc(*text, out);
     }
-    if (fclose(out) != 0) {
-        free(escaped);
-        return NULL;
+    return 0;
+}
+
+static bool is_control(int32_t letter)
+{
+    return letter > 0 && letter < ' ' && letter != '\t' && letter != '\n';
+}
+
+/* In the file, the code "_x0041_" stands for the letter A. A control character needs its code, and
+ * so does a "_" that would begin one. */
+static bool needs_code(int32_t letter, const char *rest)
+{
+    enum { DIGITS = 4 };
+    if (letter != '_' || next_letter(&rest) != 'x') {
+        return is_control(letter);
     }
-    return escaped;
+    for (unsigned i = 0; i < DIGITS; i++) {
+        letter = next_letter(&rest);
+        if (letter > 'f' || !isxdigit(letter)) {
+            return false;
+        }
+    }
+    letter = next_letter(&rest);
+    return letter == '_' || is_control(letter);
+}
+
+/* Writes the text as the file will have it, and returns its length as Excel counts it. */
+static size_t encode_text(const char *text, char out[CELL_SIZE])
+{
+    size_t length = 0;
+    char *cut = out; /* The last place that leaves room for "…". */
+    for (int32_t letter; (letter = next_letter(&text)) != 0;) {
+        const bool is_code = needs_code(letter, text);
+        length += is_code ? CODE_LENGTH : letter > 0xFFFF ? 2 : 1;
+        if (length > CELL_LETTERS_MAX) {
+            memcpy(cut, "…", sizeof "…");
+            return CELL_LETTERS_MAX;
+        }
+        out += is_code ? snprintf(out, CODE_LENGTH + 1, "_x%04X_", (unsigned)letter)
+                       : utf8proc_encode_char(letter, (uint8_t *)out);
+        cut = length < CELL_LETTERS_MAX ? out : cut;
+    }
+    *out = '\0';
+    return length;
 }
 
 /* Returns the number of letters. */
 static size_t put_text(
     struct spreadsheet_tab *sheet, lxw_col_t column, const char *text, lxw_format *format)
 {
-    bool has_code = strstr(text, "_x") != NULL;
-    char *escaped = has_code ? escape_codes(text) : NULL;
-    size_t letters = 0;
-    if (has_code && escaped == NULL) {
-        note(sheet->book, LXW_ERROR_MEMORY_MALLOC_FAILED);
-    } else if (*text != '\0') {
-        note(sheet->book,
-            worksheet_write_string(
-                sheet->writer, sheet->rows, column, has_code ? escaped : text, format));
-    }
-    free(escaped);
-    for (; *text != '\0'; text++) {
-        letters += begins_letter(*text);
+    struct spreadsheet *book = sheet->book;
+    char name[LXW_MAX_CELL_NAME_LENGTH];
+    size_t letters = encode_text(text, book->cell);
+    if (letters > 0) {
+        lxw_rowcol_to_cell(name, sheet->rows, column);
+        book->sum += spreadsheet_hash_text(name, book->cell);
+        note(book, worksheet_write_string(sheet->writer, sheet->rows, column, book->cell, format));
     }
     return letters;
 }
@@ -106,6 +143,9 @@ static size_t put_text(
 static void put_number(
     struct spreadsheet_tab *sheet, lxw_col_t column, double number, lxw_format *format)
 {
+    char name[LXW_MAX_CELL_NAME_LENGTH];
+    lxw_rowcol_to_cell(name, sheet->rows, column);
+    sheet->book->sum += spreadsheet_hash_number(name, number);
     note(sheet->book, worksheet_write_number(sheet->writer, sheet->rows, column, number, format));
 }
 
@@ -271,7 +311,6 @@ struct spreadsheet *spreadsheet_create_for(const struct spreadsheet_sink *sink)
 
 struct spreadsheet *spreadsheet_create(void)
 {
-    char path[NAME_SIZE];
     struct spreadsheet *book = spreadsheet_create_for(NULL);
     if (book == NULL) {
         return NULL;
@@ -280,8 +319,9 @@ struct spreadsheet *spreadsheet_create(void)
      */
     book->file = tmpfile();
     if (book->file != NULL) {
-        snprintf(path, sizeof path, "/proc/self/fd/%d", fileno(book->file));
-        book->writer = workbook_new_opt(path, &(lxw_workbook_options){.constant_memory = LXW_TRUE});
+        snprintf(book->path, sizeof book->path, "/proc/self/fd/%d", fileno(book->file));
+        book->writer =
+            workbook_new_opt(book->path, &(lxw_workbook_options){.constant_memory = LXW_TRUE});
     }
     if (book->writer == NULL) {
         spreadsheet_discard(book);
@@ -316,12 +356,12 @@ int spreadsheet_finish(struct spreadsheet *book, FILE **file, struct error *err)
 {
     close_writer(book);
     int status = STATUS_OK;
-    if (book->error == LXW_NO_ERROR) {
+    if (book->error == LXW_NO_ERROR && spreadsheet_is_whole(book->path, book->sum)) {
         *file = book->file;
         book->file = NULL;
     } else {
         status = error_set(err, STATUS_IO, "the workbook cannot be written (is /tmp full?): %s",
-            lxw_strerror(book->error));
+            book->error != LXW_NO_ERROR ? lxw_strerror(book->error) : "a part of it was lost");
     }
     spreadsheet_discard(book);
     return status;

@@ -2,9 +2,11 @@
  *
  * A number is stored as a number and a day as a date. A text is stored as text, whatever it looks
  * like: it never becomes a formula, a link or a number. Rows go to temporary files at once, so a
- * workbook of any size needs little memory.
+ * workbook of any size needs little memory. A text that is too long for a cell is cut, and ends
+ * with "…".
  *
  * The functions that add something return nothing. spreadsheet_finish() reports the first failure.
+ * It reads the workbook back, and gives none that lacks a cell.
  * Threads: any, one at a time. */
 #ifndef DOCUMENTS_EXPORT_SPREADSHEET_H
 #define DOCUMENTS_EXPORT_SPREADSHEET_H
