@@ -1,6 +1,7 @@
 /* Three kinds of XML hold tables in nearly the same way, under other names: OpenDocument (ods,
  * odt), Word's docx, and Excel's «XML Spreadsheet 2003», which many programs export as ".xls". A
- * text document becomes one sheet, in which a paragraph outside the tables is a row of one cell. */
+ * text document becomes one sheet, in which a paragraph outside the tables is a row of one cell.
+ * It is read as it is shown, with all tracked changes accepted. */
 #include "documents/tables/reader.h"
 
 #include <stdio.h>
@@ -11,11 +12,11 @@ enum { REPEAT_MAX = 1 << 24 };
 
 struct office {
     struct reader *reader;
-    bool is_spreadsheet;
+    bool is_spreadsheet, is_word;
     /* OpenDocument hides a sheet by its style. This lists such styles as "|ta2|ta3|". */
     char style[32], hiding_styles[256];
     unsigned depth;
-    unsigned skipped_depth; /* Of the comment that is being skipped, or 0. */
+    unsigned skipped_depth; /* Of the element that is being skipped, or 0. */
     unsigned cell_depth;    /* Of the cell or paragraph that is being read, or 0. */
     unsigned text_depth;    /* Of the element whose text belongs to the cell, or 0. */
     struct buffer text;
@@ -23,6 +24,13 @@ struct office {
     bool is_iso;                  /* The text is a date with a time. */
     uint32_t next_row, row_repeat;
     uint32_t column, width, repeat;
+    /* Only for Word. The depths are those of open elements, or 0. */
+    unsigned row_depth, run_depth;
+    unsigned style_depth;  /* Of the properties of a paragraph. */
+    bool is_in_letters;    /* Other elements have positions, formulas and indents as their text. */
+    bool is_row_deleted;   /* The next row takes its place. */
+    bool is_break_deleted; /* The next paragraph continues this one. */
+    size_t size_before_choice;
 };
 
 static bool is_one_of(const char *name, const char *const *names)
@@ -52,6 +60,12 @@ static int merge(struct office *o, uint32_t first_row, uint32_t rows, uint32_t c
 
 static int begin_row(struct office *o, const struct xml_element *element)
 {
+    o->row_depth = o->depth;
+    if (o->is_row_deleted) {
+        o->is_row_deleted = false;
+        o->column = 0;
+        return STATUS_OK;
+    }
     int status = o->reader->sheet == NULL ? reader_sheet(o->reader, NULL, false) : STATUS_OK;
     uint32_t number = number_of(element, "Index", o->next_row);
     o->row_repeat = number_of(element, "number-rows-repeated", 1);
@@ -97,7 +111,7 @@ static int begin_cell(struct office *o, const struct xml_element *element)
     o->column = number_of(element, "Index", o->column + 1) - 1;
     o->repeat = number_of(element, "number-columns-repeated", 1);
     o->width = 1 + number_of(element, "MergeAcross", 0);
-    o->is_iso = false;
+    o->is_iso = o->is_break_deleted = false;
     buffer_clear(&o->text);
     take_value(o, element);
     return merge(o, o->reader->row,
@@ -130,11 +144,20 @@ static int begin_within_cell(struct office *o, const struct xml_element *element
         o->text_depth = o->depth;
         o->is_iso = IS(xml_attribute(element, "Type"), "DateTime");
     }
-    if (IS(name, "p", "br", "line-break", "s", "tab") && o->text.size > 0) {
-        return reader_collect(o->reader, &o->text, IS(name, "s", "tab") ? " " : "\n", 1);
+    if (IS(name, "p") && o->is_break_deleted) {
+        o->is_break_deleted = false;
+    } else if (IS(name, "p", "br", "cr", "line-break", "s", "tab", "ptab") && o->text.size > 0) {
+        return reader_collect(o->reader, &o->text, IS(name, "s", "tab", "ptab") ? " " : "\n", 1);
     }
     if (IS(name, "noBreakHyphen")) {
         return reader_collect(o->reader, &o->text, "-", 1);
+    }
+    if (o->depth != o->cell_depth + 2) {
+        return STATUS_OK; /* The cells of a table within this cell change nothing of its shape. */
+    }
+    if (IS(name, "hMerge") && !IS(xml_attribute(element, "val"), "restart") && o->column > 0) {
+        const uint32_t row = o->reader->row;
+        return reader_merge(o->reader, (struct cell_range){row, row, o->column - 1, o->column});
     }
     if (IS(name, "gridSpan")) {
         o->width = number_of(element, "val", 1);
@@ -159,14 +182,55 @@ static void follow_styles(struct office *o, const struct xml_element *element)
     }
 }
 
+/* A property, such as "deleted" or "hidden", stands two levels below its row, cell or run of text.
+ */
+static void follow_word(struct office *o, const struct xml_element *element)
+{
+    const char *name = element->name;
+    const unsigned owner = o->depth - 2;
+    o->is_in_letters = IS(name, "t");
+    if (IS(name, "r")) {
+        o->run_depth = o->depth;
+    } else if (IS(name, "gridBefore") && o->cell_depth == 0) {
+        o->column = number_of(element, "val", 0);
+    } else if (IS(name, "del") && o->cell_depth == 0 && owner == o->row_depth) {
+        o->is_row_deleted = true;
+        o->skipped_depth = owner;
+    } else if (IS(name, "cellDel") && owner == o->cell_depth) {
+        o->cell_depth = 0;
+        o->skipped_depth = owner;
+    } else if (IS(name, "vanish") && owner == o->run_depth &&
+        !IS(xml_attribute(element, "val"), "0", "false", "off")) {
+        o->skipped_depth = owner;
+    } else if (IS(name, "del", "moveFrom") && owner == o->style_depth) {
+        o->is_break_deleted = true;
+    } else if (IS(name, "pPr")) {
+        o->style_depth = o->depth;
+    } else if (IS(name, "Choice")) {
+        o->size_before_choice = o->text.size;
+    } else if (IS(name, "Fallback") && o->text.size > o->size_before_choice) {
+        o->skipped_depth = o->depth; /* It has the same text again, for older programs. */
+    }
+}
+
+/* Remarks, footnotes, descriptions of pictures, and what stood there before a change. */
+static bool is_beside_text(const char *name)
+{
+    return IS(name, "annotation", "Comment", "note", "desc", "title", "binary-data", "rt",
+               "ruby-text", "del", "moveFrom", "instrText", "tabs", "tracked-changes", "shapes",
+               "master-styles") ||
+        strstr(name, "PrChange") != NULL;
+}
+
 static int on_begin(void *context, const struct xml_element *element)
 {
     struct office *o = context;
     const char *name = element->name;
     o->depth++;
-    if (o->skipped_depth == 0 &&
-        IS(name, "annotation", "Comment", "del", "instrText", "tracked-changes", "shapes",
-            "master-styles")) {
+    if (o->skipped_depth == 0 && o->is_word && o->depth > 2) {
+        follow_word(o, element);
+    }
+    if (o->skipped_depth == 0 && is_beside_text(name)) {
         o->skipped_depth = o->depth;
     }
     if (o->skipped_depth != 0) {
@@ -199,7 +263,8 @@ static int on_begin(void *context, const struct xml_element *element)
 static int on_text(void *context, const char *text, size_t size)
 {
     struct office *o = context;
-    bool is_wanted = o->text_depth != 0 && o->skipped_depth == 0;
+    bool is_wanted =
+        o->text_depth != 0 && o->skipped_depth == 0 && (!o->is_word || o->is_in_letters);
     return is_wanted ? reader_collect(o->reader, &o->text, text, size) : STATUS_OK;
 }
 
@@ -207,6 +272,10 @@ static int on_end(void *context, const char *name)
 {
     struct office *o = context;
     unsigned depth = o->depth--;
+    o->is_in_letters = false;
+    o->row_depth = depth == o->row_depth ? 0 : o->row_depth;
+    o->run_depth = depth == o->run_depth ? 0 : o->run_depth;
+    o->style_depth = depth == o->style_depth ? 0 : o->style_depth;
     if (o->skipped_depth != 0) {
         o->skipped_depth = depth == o->skipped_depth ? 0 : o->skipped_depth;
         return STATUS_OK;
@@ -215,12 +284,16 @@ static int on_end(void *context, const char *name)
     if (depth == o->cell_depth) {
         return end_cell(o);
     }
+    if (IS(name, "txbxContent")) {
+        return reader_collect(o->reader, &o->text, "\n", 1);
+    }
     return o->cell_depth == 0 && IS(name, "table-row") ? repeat_row(o) : STATUS_OK;
 }
 
 int office_xml_read_part(struct reader *reader, zip_t *zip, zip_int64_t index)
 {
-    struct office o = {.reader = reader, .next_row = 1};
+    struct office o = {
+        .reader = reader, .next_row = 1, .is_word = index != unzip_find(zip, "content.xml")};
     const struct xml_handler handler = {on_begin, on_text, on_end, &o};
     int status = unzip_read_xml(reader, zip, index, &handler);
     buffer_deinit(&o.text);

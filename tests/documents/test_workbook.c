@@ -267,6 +267,50 @@ static void what_programs_export_as_xls(void **state)
     assert_read(zip_of(&docx, 1), "[f] 1:5А 2:Ким Ян|b");
 }
 
+#define RUN(text)      "<w:r><w:t>" text "</w:t></w:r>"
+#define CELL(inside)   "<w:tc><w:p>" inside "</w:p></w:tc>"
+#define WITH(of, what) "<w:" of "Pr>" what "</w:" of "Pr>"
+
+static void a_document_is_read_as_it_is_shown(void **state)
+{
+    /* Each is the start of a row, whose last cell has "z". */
+    static const char *const cases[][2] = {
+        {WITH("tr", "<w:gridBefore w:val='2'/>"), "||z"},
+        {WITH("tr", "<w:trPrChange>" WITH("tr", "<w:gridBefore w:val='2'/>") "</w:trPrChange>"),
+            "z"},
+        {WITH("tr", "<w:del/>") CELL(RUN("x")) "</w:tr><w:tr>", "z"},
+        {"<w:tc>" WITH("tc", "<w:cellDel/>") "<w:p>" RUN("x") "</w:p></w:tc>", "z"},
+        {"<w:tc>" WITH("tc", "<w:tcPrChange><w:gridSpan w:val='2'/></w:tcPrChange>") "</w:tc>",
+            "|z"},
+        {"<w:tc><w:tbl><w:tr><w:tc>" WITH(
+             "tc", "<w:gridSpan w:val='2'/>") "</w:tc></w:tr></w:tbl></w:tc>",
+            "|z"},
+        {CELL(RUN("a")) "<w:tc>" WITH("tc", "<w:hMerge/>") "</w:tc>", "a|a|z"},
+        {CELL("<w:moveFrom>" RUN("x") "</w:moveFrom><w:moveTo>" RUN("a") "</w:moveTo>"), "a|z"},
+        {CELL("<w:r>" WITH("r", "<w:vanish/>") "<w:t>x</w:t></w:r>" RUN("a")), "a|z"},
+        {CELL("<w:r>" WITH("r", "<w:vanish w:val='0'/>") "<w:t>a</w:t></w:r>"), "a|z"},
+        {CELL(WITH("p", WITH("r", "<w:del/>")) RUN("a") "</w:p><w:p>" RUN("b")), "ab|z"},
+        {CELL(RUN("a") "\n  <wp:posOffset>635</wp:posOffset>" RUN("b")), "ab|z"},
+        {CELL(RUN("a") "<w:r><w:cr/></w:r>" RUN("b")), "a b|z"},
+        {CELL("<mc:Choice>" RUN("a") "</mc:Choice><mc:Fallback>" RUN("a") "</mc:Fallback>"), "a|z"},
+        {CELL("<mc:Choice/><mc:Fallback>" RUN("a") "</mc:Fallback>"), "a|z"},
+        {CELL("<w:txbxContent><w:p>" RUN("a") "</w:p></w:txbxContent>" RUN("b")), "a b|z"},
+    };
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        const struct member word = {"word/document.xml",
+            bytes_of_text(TEXT("<w:document><w:tbl><w:tr>%s%s</w:tr></w:tbl></w:document>",
+                cases[i][0], CELL(RUN("z"))))};
+        assert_read(zip_of(&word, 1), TEXT("[f] 1:%s", cases[i][1]));
+    }
+    const struct member odt[] = {
+        {"mimetype", bytes_of_text("application/vnd.oasis.opendocument.text")},
+        {"content.xml",
+            bytes_of_text("<c><text:p>a<text:note><text:p>x</text:p></text:note><svg:desc>x</"
+                          "svg:desc></text:p></c>")}};
+    assert_read(zip_of(odt, COUNT(odt)), "[f] 1:a");
+}
+
 static void a_zip_of_files(void **state)
 {
     const struct member members[] = {{"../set/Users.CSV", bytes_of_text("a,b")},
@@ -410,6 +454,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_libreoffice_saves),
         TEST_WITH_FIXTURE(cells_of_xlsx),
         TEST_WITH_FIXTURE(what_programs_export_as_xls),
+        TEST_WITH_FIXTURE(a_document_is_read_as_it_is_shown),
         TEST_WITH_FIXTURE(a_zip_of_files),
         TEST_WITH_FIXTURE(what_is_no_table_names_the_cause),
         TEST_WITH_FIXTURE(damaged_workbooks_are_read_or_refused),
