@@ -54,12 +54,12 @@ static void say_section(const json_t *preview, const char *section, const char *
     }
 }
 
-static void say_question(const json_t *note)
+static void say_with_choices(const json_t *note, const char *kind)
 {
     const json_t *choices = json_object_get(note, "choices");
     const char *key = text_of(note, "key");
     const char *answer = text_of(note, "answer");
-    say_note(note, answer[0] == '\0' ? "not recorded yet, question: " : "doubtful: ");
+    say_note(note, key[0] != '\0' && answer[0] == '\0' ? "not recorded yet, question: " : kind);
     for (size_t i = 0; i < json_array_size(choices); i++) {
         const json_t *choice = json_array_get(choices, i);
         const char *value = text_of(choice, "value");
@@ -75,6 +75,7 @@ static void say_question(const json_t *note)
 void import_show_doubts(const json_t *preview, bool takes_back)
 {
     const json_t *questions = json_object_get(preview, "questions");
+    const json_t *kept = json_object_get(preview, "kept");
     say_section(preview, "unread", "", SIZE_MAX);
     if (number_of(preview, "fault_count") > 0) {
         say_section(preview, "faults", "", FAULTS_SAID);
@@ -82,11 +83,14 @@ void import_show_doubts(const json_t *preview, bool takes_back)
         return;
     }
     say_section(preview, "warnings", "warning: ", SIZE_MAX);
-    say_section(preview, "kept", takes_back ? "not taken back: " : "not changed: ", SIZE_MAX);
+    for (size_t i = 0; i < json_array_size(kept); i++) {
+        say_with_choices(
+            json_array_get(kept, i), takes_back ? "not taken back: " : "not changed: ");
+    }
     say_section(preview, "deputy", "not recorded: ", SIZE_MAX);
     say_section(preview, "missing", "missing: ", SIZE_MAX);
     for (size_t i = 0; i < json_array_size(questions); i++) {
-        say_question(json_array_get(questions, i));
+        say_with_choices(json_array_get(questions, i), "doubtful: ");
     }
 }
 

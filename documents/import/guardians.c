@@ -2,6 +2,7 @@
  * never lifts a restriction, and never brings back a link that was ended. */
 #include "documents/import/steps.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define GUARDIAN(kind) ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_##kind
@@ -132,38 +133,84 @@ static bool is_in_file(const struct lists *l, const struct list_person *pupil, u
     const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
     for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
          at = at->next) {
-        if (((const struct list_link *)at->thing)->guardian->id == guardian) {
+        const struct list_person *named = ((const struct list_link *)at->thing)->guardian;
+        if (named->id == guardian && !named->is_disabled) {
             return true;
         }
     }
     return false;
 }
 
-/* Whoever mends a wrong parent in the file must learn that the wrong one still reads the diary. */
-static void note_others(struct lists *l, const struct list_person *pupil)
+/* The guardian to whom this fact opens the diary, or 0. */
+static uint64_t reader_by(const struct lists *l, const held_fact *fact)
+{
+    const struct lookup_key key = holdings_key(l, held_event(fact));
+    const Zhurnal__V1__Event *last = last_word(l, key.a, key.b);
+    return last == held_event(fact) && reads(last) && key.b != key.a ? key.b : 0;
+}
+
+/* A file may be incomplete, so only an answer ends the access. */
+static void offer_to_end(
+    struct lists *l, struct list_person *pupil, uint64_t guardian, uint32_t since)
+{
+    const char *key = job_format(l, "access-%" PRIu64 "-%" PRIu64, pupil->id, guardian);
+    const bool ends = job_answer_is(l, key, "end");
+    struct job_note *note = people_note(l, ends ? SECTION_CHANGED : SECTION_KEPT, pupil,
+        job_format(l,
+            ends ? SAY(l, "%s loses access to the diary", "%s потеряет доступ к дневнику")
+                 : SAY(l, "%s is no guardian by this file, but keeps access to the diary",
+                       "%s: по файлу это не представитель ученика, но доступ к дневнику останется"),
+            holdings_person_name(l, guardian)));
+    job_choice(l, note, "keep", SAY(l, "keep the access", "Оставить доступ"));
+    job_choice(l, note, "end", SAY(l, "end the access", "Закрыть доступ"));
+    (void)job_ask(l, note, key, "keep");
+    pupil->is_touched = true;
+    if (ends) {
+        struct planned *item = PLAN_MAKE(l, PUPILS, pupil->place,
+            since > l->today ? since : l->today, guardian_unlinked, GUARDIAN_UNLINKED);
+        item->event->guardian_unlinked->guardian = guardian;
+        item->event->guardian_unlinked->pupil = pupil->id;
+        (void)plan_add(l, item);
+    }
+}
+
+/* Whoever strikes a parent off the list must learn that he still reads the diary. */
+static void note_others(struct lists *l, struct list_person *pupil)
 {
     for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, 0);
          at != NULL; at = at->next) {
-        const uint64_t id = holdings_key(l, held_event(at->thing)).b;
-        const Zhurnal__V1__Event *last = last_word(l, pupil->id, id);
-        if (last == held_event(at->thing) && reads(last) && id != pupil->id &&
-            !is_in_file(l, pupil, id)) {
-            (void)people_note(l, SECTION_KEPT, pupil,
-                job_format(l,
-                    SAY(l,
-                        "%s is not named here, but keeps access to the diary. If that is wrong, "
-                        "end it in the portal",
-                        "%s: в файле этого родителя нет, но доступ к дневнику останется. Закрыть "
-                        "его можно в карточке ученика"),
-                    holdings_person_name(l, id)));
+        const uint64_t id = reader_by(l, at->thing);
+        if (id != 0 && !is_in_file(l, pupil, id)) {
+            offer_to_end(l, pupil, id, held_event(at->thing)->day);
         }
     }
+}
+
+static bool files_name_guardians(const struct lists *l)
+{
+    return l->roster->has_guardians || l->people.has_parents;
+}
+
+const char *guardians_of_missing(struct lists *l, uint64_t pupil)
+{
+    const char *text = "";
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, 0);
+         at != NULL && files_name_guardians(l); at = at->next) {
+        const uint64_t id = reader_by(l, at->thing);
+        if (id != 0) {
+            text = job_format(l, "%s%s%s", text,
+                text[0] != '\0'
+                    ? ", "
+                    : SAY(l, ". The diary stays open to: ", ". Дневник по-прежнему читают: "),
+                holdings_person_name(l, id));
+        }
+    }
+    return text;
 }
 
 void guardians_plan(struct lists *l, struct list_person *pupil)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
-    bool has_new = false;
     for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
          at = at->next) {
         const struct list_link *link = at->thing;
@@ -181,10 +228,9 @@ void guardians_plan(struct lists *l, struct list_person *pupil)
                 guardian == pupil      ? GUARDIAN(SELF)
                     : link->is_trustee ? GUARDIAN(TRUSTEE)
                                        : GUARDIAN(PARENT));
-            has_new = true;
         }
     }
-    if (has_new && pupil->held != NULL) {
+    if (files_name_guardians(l) && pupil->held != NULL) {
         note_others(l, pupil);
     }
 }

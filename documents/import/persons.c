@@ -226,7 +226,8 @@ void persons_plan(struct lists *l)
 
 static void ask_missing(struct lists *l, uint64_t id, struct held_span stay, const char *text)
 {
-    struct job_note *note = job_note(l, SECTION_MISSING, NOWHERE, "%s", text);
+    struct job_note *note =
+        job_note(l, SECTION_MISSING, NOWHERE, "%s%s", text, guardians_of_missing(l, id));
     note->name = holdings_person_name(l, id);
     note->class_name = holdings_class_name(l, stay.of);
     note->born = holdings_born(holdings_person(l, id));

@@ -59,6 +59,8 @@ static void read_row(struct lists *l, enum roster_table name, const struct form 
     for (size_t column = 0; column < sheet->width; column++) {
         const int field = table->fields[column];
         const char *text = sheet_spread(sheet, number, column);
+        l->roster->has_guardians |= field != TABLE_NOT_READ &&
+            (form->columns[field] == COLUMN_AGENTS || form->columns[field] == COLUMN_RESTRICTED);
         if (field != TABLE_NOT_READ && text[0] != '\0' && field >= from[form->columns[field]]) {
             row->fields[form->columns[field]] = text;
             from[form->columns[field]] = field;

@@ -108,6 +108,8 @@ uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bo
 
 /* Plans the links of one pupil. */
 void guardians_plan(struct lists *l, struct list_person *pupil);
+/* What the note on a pupil who is not in the files adds about the guardians. It may be "". */
+const char *guardians_of_missing(struct lists *l, uint64_t pupil);
 
 /* ---- persons.c ---- */
 

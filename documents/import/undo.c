@@ -253,6 +253,10 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
             ? SAY(l, "pages of it are signed off", "страницы уже подписаны")
             : NULL;
     }
+    if (e->kind_case == EVENT_KIND(GUARDIAN_UNLINKED)) {
+        return SAY(l, "only the pupil's card in the portal opens it again",
+            "вернуть доступ можно в карточке ученика");
+    }
     if (e->kind_case == EVENT_KIND(JOURNAL_STARTED)) {
         return SAY(l, "it can only be set anew", "его можно только задать заново");
     }
@@ -307,6 +311,11 @@ static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e,
     case EVENT_KIND(GUARDIAN_LINKED):
         *person = key.b;
         return job_format(l, SAY(l, "the link with the diary of %s", "связь с ребёнком (%s)"),
+            holdings_person_name(l, key.a));
+    case EVENT_KIND(GUARDIAN_UNLINKED):
+        *person = key.b;
+        return job_format(l,
+            SAY(l, "the end of access to the diary of %s", "закрытие доступа к дневнику (%s)"),
             holdings_person_name(l, key.a));
     case EVENT_KIND(GROUP_JOINED):
     case EVENT_KIND(GROUP_LEFT):

@@ -46,6 +46,7 @@ struct people_options {
 struct people_list {
     struct listed_person *at;
     size_t count, room;
+    bool has_parents; /* Some sheet has a column for them, even an empty one. */
     /* For the screen of columns: how each sheet that was read is understood. */
     struct table *tables;
     size_t table_count, table_room;

@@ -171,6 +171,7 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
 {
     bool has_parents = table_column(r->table, PEOPLE_PARENT) != SHEET_WHOLE ||
         table_column(r->table, PEOPLE_PARENT_SURNAME) != SHEET_WHOLE;
+    r->list->has_parents |= has_parents;
     /* A remark in a column of its own may be about either parent. */
     for (size_t column = 0; has_parents && column < r->sheet->rows[row].count; column++) {
         if (r->table->fields[column] == TABLE_NOT_READ && people_bars_parent(r, row, column)) {

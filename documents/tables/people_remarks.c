@@ -96,9 +96,11 @@ bool people_bars_parent(struct people_reading *r, size_t row, size_t column)
     if (is_barred) {
         notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, column),
             NOTES_IN(r->notes,
-                "no parent is read because of the remark '%s'. Name only those who may read the "
+                "no parent is read because of the remark '%s', but it ends no access. Name only "
+                "those who may read the "
                 "diary",
-                "Родитель не прочитан из-за пометки «%s». Оставьте только тех, кому можно читать "
+                "Родитель не прочитан из-за пометки «%s», но прежний доступ она не закрывает. "
+                "Оставьте только тех, кому можно читать "
                 "дневник"),
             notes_excerpt(r->notes, text));
     }

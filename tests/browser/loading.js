@@ -222,6 +222,28 @@ const PASTED = {
 			}
 		],
 		[
+			'a father who is struck off the list is named, and one press ends his access',
+			async () => {
+				const load = async father => {
+					await paste(secretary, `load/pupils/${idOf('9Д')}`, [
+						'ФИО|Дата рождения|Мать|Отец',
+						`Эрдман Лев Ильич|03.04.2011|Эрдман Анна Олеговна|${father}`
+					]);
+					await compare(secretary);
+				};
+				await load('Эрдман Илья Петрович');
+				await confirm(secretary);
+				await load('');
+				assert.match(await section(secretary, 'Родителя нет в файле'), /Эрдман Илья Петрович.*останется/);
+				assert.doesNotMatch(await text(secretary), /Без изменений|Изменений нет/);
+				await look(secretary, 'struck-off');
+				await answer(secretary, 'Эрдман', /Закрыть.доступ/);
+				await confirm(secretary);
+				await load('');
+				assert.match(await text(secretary), /Изменений нет/);
+			}
+		],
+		[
 			'a load is taken back later, but not a pupil who has a mark',
 			async () => {
 				await paste(secretary, `load/pupils/${idOf('5А')}`, ['Ухов Пётр Ильич|01.02.2015', 'Щукин Олег Ильич|03.02.2015']);

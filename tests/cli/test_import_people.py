@@ -150,6 +150,32 @@ def another_list(count, node):
                  result.has("kept", "Громова Анна Сергеевна", "keeps access"), result)
 
 
+def struck_off(count, node):
+    school, mother, row = School(node, BASE), "Громова Анна Сергеевна", "Громов Фёдор Ильич;07.03.2014;6А;"
+    users = BASE["users"].replace("agentSourcedIds", "agentSourcedIds,enabledUser")
+    for what, source in (("an empty cell", HEADER + row),
+                         ("a remark", f"{HEADER}{row}{mother} (лишена родительских прав)"),
+                         ("a remark in its own column", f"{HEADER[:-1]};Примечание\n{row}{mother};лишена прав"),
+                         ("a roster without the link", changed(users=(",g1\n", ",\n"))),
+                         ("a disabled user", changed(users=users.replace("Сергеевна,,", "Сергеевна,,,false")))):
+        result = school.load(source)
+        count.expect(f"{what}: the preview names who keeps the diary", result.recorded == 0 and
+                     result.has("kept", mother, "keeps access") and not result.has("unchanged", "Фёдор"), result)
+    for source in BASE, HEADER + row + mother, "ФИО;Дата рождения;Класс\n" + row[:-1]:
+        count.expect("a file with her, or without parents, does not", not school.load(source).json["kept"])
+    count.expect("she is named if her child's row is gone too",
+                 school.load(HEADER + "Ёжикова Зоя Андреевна;02.11.2014;6А;").has("missing", "Фёдор", mother))
+    key = school.load(HEADER + row).key("Фёдор", "kept")
+    count.expect("the command offers to end it", f"--answer {key}=end" in school.run(school.write(HEADER + row)).stderr)
+    count.expect("a mistyped answer is an open question", school.load(HEADER + row, **{key: "ned"}).code == 1)
+    result = school.load(HEADER + row, **{key: "end"})
+    count.expect("the answer ends it", result.has("changed", mother, "loses") and
+                 school.lines("guardian_unlinked", "Громова Анна") and not school.load(HEADER + row).json["kept"], result)
+    count.expect("neither the old file nor taking the load back opens the diary again",
+                 school.load(BASE).recorded == 0 and school.undo().has("kept", mother) and
+                 school.lines("guardian_unlinked"))
+
+
 def parents(count, node):
     school = School(node, BASE)
     rows = HEADER + "Громова Вера Ильинична;09.09.2014;6Б;Громова Анна Сергеевна\n"
@@ -273,7 +299,7 @@ def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (ids, twice, birth_dates, class_list, near, without_dates, another_list, parents, restrictions,
-                      hidden_and_barred, merged, taken_back, interrupted, struck_out):
+                      hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off):
             check(count, node)
     return count.end()
 

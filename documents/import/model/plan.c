@@ -22,6 +22,7 @@ enum plan_rank plan_rank_of(uint32_t kind)
     case EVENT_KIND(PUPIL_MOVED):
     case EVENT_KIND(PUPIL_LEFT):
     case EVENT_KIND(GUARDIAN_LINKED):
+    case EVENT_KIND(GUARDIAN_UNLINKED):
         return RANK_OFFICE;
     default:
         return RANK_DEPUTY;

@@ -60,6 +60,8 @@ struct roster {
     /* Another system has written it. What has no place in the journal is left out, and no fault. */
     bool is_foreign;
     bool is_export; /* A journal like this one has written it, so its people are as they were. */
+    bool has_guardians; /* The users have a column for them, even an empty one. JSON has all
+                           columns. */
     const struct sheet *line_items, *results, *categories; /* Each may be NULL. */
     const struct roster_row *org;                          /* The school. NULL: none is chosen. */
     uint64_t school;

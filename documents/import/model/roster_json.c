@@ -78,6 +78,7 @@ static void add_row(struct lists *l, enum roster_table table, struct place place
     struct roster_row *row = roster_add(l, table, place);
     const char *key;
     json_t *value;
+    l->roster->has_guardians = true;
     json_object_foreach(object, key, value)
     {
         const enum roster_column column = column_of(table, key);

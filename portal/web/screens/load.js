@@ -313,6 +313,11 @@ export default async function load(root, kindName = 'pupils', from = '') {
 	}
 	function drawPreview() {
 		const p = preview,
+			// An answer moves such a note to another section, but on the screen it must keep its place.
+			struckOff = [...p.kept, ...p.changed]
+				.filter(note => note.key?.startsWith('access-'))
+				.sort((a, b) => `${a.name} ${a.key}`.localeCompare(`${b.name} ${b.key}`, 'ru')),
+			[kept, changed] = [p.kept, p.changed].map(notes => notes.filter(note => !struckOff.includes(note))),
 			all = [...p.questions, ...p.moved, ...p.missing, ...p.access, ...p.changed, ...p.new],
 			open = openQuestions(all),
 			waiting = p.deputy.map(note => ({...note, skip: undefined})),
@@ -322,7 +327,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			: isSame
 				? p.deputy.length
 					? 'Записать это может завуч или директор.'
-					: 'Изменений нет.'
+					: !struckOff.length && 'Изменений нет.'
 				: p.events > 0 && summary();
 		frame.show(
 			PREVIEW,
@@ -332,17 +337,18 @@ export default async function load(root, kindName = 'pupils', from = '') {
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
 				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
+				group('Родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group('Нужен завуч или директор', waiting, talk(), {
 					look: '.waiting',
 					hint: 'этого мы не запишем; попросите загрузить тот же файл'
 				}),
 				group('Обратите внимание', p.warnings, talk(), {look: '.waiting'}),
 				group(kind === KINDS.marks ? 'Новые отметки' : 'Новые', p.new, talk()),
-				group('Изменились', p.changed, talk(), {hint: isTimetable && 'семьи увидят в дневнике'}),
+				group('Изменились', changed, talk(), {hint: isTimetable && 'семьи увидят в дневнике'}),
 				group('В другом классе', p.moved, talk(), {hint: 'отметки сохранятся'}),
 				group('Получат доступ к дневнику', p.access, talk()),
 				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
-				group('Останется как в журнале', p.kept, talk()),
+				group('Останется как в журнале', kept, talk()),
 				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: hasColumns()}),
 				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
 				isSame
