@@ -109,6 +109,7 @@ enum { NODES_WATCHES_MAX = 100 };
 
 struct nodes_watch;
 struct nodes_watch_events {
+    void (*on_begin)(void *arg); /* The node has accepted it. */
     void (*on_message)(void *arg, const ProtobufCMessage *message);
     void (*on_end)(void *arg, const struct nodes_answer *answer); /* Once, as the last. */
     void *arg;

@@ -13,6 +13,12 @@ struct nodes_watch {
     struct nodes_watch_events events;
 };
 
+static void on_watch_begin(struct rpc_stream *stream)
+{
+    const struct nodes_watch *watch = rpc_stream_user(stream);
+    watch->events.on_begin(watch->events.arg);
+}
+
 static void on_watch_message(
     struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -28,7 +34,7 @@ static void on_watch_end(struct rpc_stream *stream, const struct rpc_result *res
         .code = result->code, .sentence = result->sentence, .details = result->details};
     LIST_REMOVE(watch, link);
     watch->node->watch_count--;
-    if (grpc_code_is_of_node(result->code)) {
+    if (grpc_code_is_of_node(result->code) || result->code == GRPC_RESOURCE_EXHAUSTED) {
         watch->node->shunned_until_ms = uv_now(watch->node->cluster->loop) + SHUNNED_MS;
     }
     watch->events.on_end(watch->events.arg, &answer);
@@ -76,6 +82,7 @@ struct nodes_watch *nodes_watch(
         .response = &zhurnal__v1__watch_changes_response__descriptor,
         .has_max_age = true,
         .max_age_ms = NODES_MAX_AGE_MS,
+        .on_taken_up = on_watch_begin,
         .on_message = on_watch_message,
         .on_status = on_watch_end,
         .user = watch};
