@@ -2,16 +2,19 @@
 
 #include "rpc/status_details.h"
 #include <zhurnal/v1/cluster.pb-c.h>
+#include <zhurnal/v1/file.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdio.h>
+#include <string.h>
 
 struct outcome outcome_of(const ProtobufCMessage *request)
 {
     bool records = request->descriptor == &zhurnal__v1__append_request__descriptor &&
         !((const Zhurnal__V1__AppendRequest *)request)->check_only;
     return (struct outcome){.is_write = records ||
-            request->descriptor == &zhurnal__v1__change_member_request__descriptor};
+            request->descriptor == &zhurnal__v1__change_member_request__descriptor,
+        .is_upload = request->descriptor == &zhurnal__v1__put_file_request__descriptor};
 }
 
 bool outcome_is_left_open(enum grpc_code code)
@@ -19,8 +22,28 @@ bool outcome_is_left_open(enum grpc_code code)
     return grpc_code_is_of_node(code) || code == GRPC_CANCELLED || code == GRPC_UNKNOWN;
 }
 
+/* Only the sentence of RULE_FILES_FULL names this key. */
+bool outcome_names_quota(const char *sentence)
+{
+    return strstr(sentence, "quota_mib") != NULL;
+}
+
+static struct rpc_result note_upload(struct outcome *outcome, const struct rpc_result *result)
+{
+    if (outcome->needs_other_node && grpc_code_is_of_node(result->code)) {
+        return (struct rpc_result){.code = GRPC_FAILED_PRECONDITION, .sentence = outcome->sentence};
+    }
+    outcome->needs_other_node =
+        result->code == GRPC_FAILED_PRECONDITION && !outcome_names_quota(result->sentence);
+    (void)snprintf(outcome->sentence, sizeof outcome->sentence, "%s", result->sentence);
+    return *result;
+}
+
 struct rpc_result outcome_note(struct outcome *outcome, const struct rpc_result *result)
 {
+    if (outcome->is_upload) {
+        return note_upload(outcome, result);
+    }
     struct rpc_result told = *result;
     bool is_settled =
         result->code == GRPC_OK || status_details_has(result->details, STATUS_DETAILS_VERDICT);

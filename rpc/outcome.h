@@ -7,9 +7,12 @@
 #include "rpc/client.h"
 
 struct outcome {
-    bool is_write;
+    bool is_write, is_upload;
     bool is_unknown;
-    char sentence[RPC_SENTENCE_MAX]; /* If it is unknown: for people. */
+    /* A node has refused the upload, and no other has settled it. Its disk may be the only full
+     * one, so ask the next. The call keeps this refusal if the others cannot be reached. */
+    bool needs_other_node;
+    char sentence[RPC_SENTENCE_MAX]; /* In these two cases: for people. */
 };
 
 /* Before the first attempt to send this request. */
@@ -17,6 +20,9 @@ struct outcome outcome_of(const ProtobufCMessage *request);
 
 /* An attempt that was sent and has ended so may have been carried out. */
 bool outcome_is_left_open(enum grpc_code code);
+
+/* Whether an upload was refused because the school's quota is used up. */
+bool outcome_names_quota(const char *sentence);
 
 /* Notes the end of an attempt, and returns what to tell of the call. That is the result itself,
  * unless the outcome is unknown: then it is UNAVAILABLE or DEADLINE_EXCEEDED, and its sentence,

@@ -160,7 +160,8 @@ int method_call_with(struct cli_session *session, const struct method *method,
         if (run.code != EXIT_OK || run.result.code == GRPC_OK) {
             return run.code;
         }
-        if (run.result.code != GRPC_UNAVAILABLE || run.answers > 0) {
+        if ((run.result.code != GRPC_UNAVAILABLE && !run.outcome.needs_other_node) ||
+            run.answers > 0) {
             break;
         }
         session_next(session);

@@ -224,7 +224,8 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     /* The connections to a node are closed when its address or the certificate has changed. */
     bool is_dropped = call->cluster->nodes[call->node].channel == NULL &&
         result->code == GRPC_CANCELLED && !call->is_too_large;
-    bool has_failed = grpc_code_is_of_node(outcome_note(&call->outcome, result).code) || is_dropped;
+    const struct rpc_result told = outcome_note(&call->outcome, result);
+    bool has_failed = grpc_code_is_of_node(told.code) || is_dropped;
     if (asks_for_fresh(call)) {
         nodes_note_read(&call->cluster->nodes[call->node], result);
         note_old(call, result);
@@ -232,8 +233,11 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     if (has_failed && go_on(call)) {
         return;
     }
-    struct nodes_answer answer = {.code = result->code,
-        .sentence = result->sentence,
+    if (call->outcome.needs_other_node && !call->cluster->is_closed && try_next(call, false)) {
+        return;
+    }
+    struct nodes_answer answer = {.code = told.code,
+        .sentence = told.sentence,
         .details = result->details,
         .reply = buffer_bytes(&call->reply),
         .has_age = result->has_age,
