@@ -162,6 +162,7 @@ void portal_free(struct portal *portal)
     contacts_destroy(portal->config.contacts);
     sessions_deinit(&portal->sessions);
     person_limits_deinit(&portal->person_limits);
-    person_limits_deinit(&portal->file_limits);
+    person_limits_deinit(&portal->upload_limits);
+    person_limits_deinit(&portal->fetch_limits);
     explicit_bzero(&portal->keys, sizeof portal->keys);
 }

@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/version.h"
+#include "portal/api/answer.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
 #include "portal/metrics.h"
@@ -532,6 +533,7 @@ static int open_listeners(struct site *site, struct error *err)
         .key = texts.key,
         .handle = site_routes_take,
         .admit_large = site_routes_admit_large,
+        .refuse = answer_refused_body,
         .arg = site};
     const struct http_options metrics = {.host = config->metrics.host,
         .port = config->metrics.port,

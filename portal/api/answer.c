@@ -16,7 +16,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { OWN_HEADERS = 4, NUMBER_SIZE = 24 };
+enum {
+    OWN_HEADERS = 4,
+    NUMBER_SIZE = 24,
+    RETRY_S = 30,
+    HTTP_TOO_LARGE = 413,
+    HTTP_BAD_RANGE = 416
+};
 
 /* ---- codes ---- */
 
@@ -55,6 +61,8 @@ unsigned answer_status(enum grpc_code code)
 
 /* ---- answers ---- */
 
+static const struct http_field no_header = {0};
+
 /* fields: of this answer alone. A text that is long enough is packed. */
 static void send_text(struct http_request *request, unsigned status, const char *text,
     const struct http_field fields[OWN_HEADERS])
@@ -81,32 +89,31 @@ static void send_text(struct http_request *request, unsigned status, const char 
 }
 
 static void send_json(
-    struct http_request *request, unsigned status, const char *text, const char *retry_after)
+    struct http_request *request, unsigned status, const char *text, struct http_field header)
 {
     const struct http_field fields[OWN_HEADERS] = {
-        {"Content-Type", text[0] != '\0' ? "application/json; charset=utf-8" : NULL},
-        {"Retry-After", retry_after}};
+        {"Content-Type", text[0] != '\0' ? "application/json; charset=utf-8" : NULL}, header};
     send_text(request, status, text, fields);
 }
 
 static void send_object(
-    struct http_request *request, unsigned status, json_t *object, const char *retry_after)
+    struct http_request *request, unsigned status, json_t *object, struct http_field header)
 {
     char *text = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
     send_json(request, text != NULL ? status : answer_status(GRPC_UNAVAILABLE),
-        text != NULL ? text : "", retry_after);
+        text != NULL ? text : "", header);
     free(text);
     json_decref(object);
 }
 
 void answer_json(struct http_request *request, json_t *object)
 {
-    send_object(request, answer_status(GRPC_OK), object, NULL);
+    send_object(request, answer_status(GRPC_OK), object, no_header);
 }
 
 void answer_text(struct http_request *request, const char *text)
 {
-    send_json(request, answer_status(GRPC_OK), text, NULL);
+    send_json(request, answer_status(GRPC_OK), text, no_header);
 }
 
 void answer_document(struct http_request *request, const char *html, const char *policy)
@@ -153,8 +160,35 @@ void answer_error(struct http_request *request, const struct answer_error *error
             object, "retryMs", json_integer((json_int_t)error->retry_after_s * MS_IN_S));
     }
     snprintf(seconds, sizeof seconds, "%u", error->retry_after_s);
-    send_object(
-        request, answer_status(error->code), object, error->retry_after_s > 0 ? seconds : NULL);
+    send_object(request, answer_status(error->code), object,
+        (struct http_field){"Retry-After", error->retry_after_s > 0 ? seconds : NULL});
+}
+
+void answer_refused_body(struct http_request *request, unsigned status)
+{
+    if (status == HTTP_TOO_LARGE) {
+        send_object(request, status,
+            error_object(GRPC_INVALID_ARGUMENT, "the body is too large: send less at once",
+                "Слишком много данных за один раз. Разделите их на части."),
+            no_header);
+        return;
+    }
+    struct answer_error error = {.code = GRPC_UNKNOWN};
+    for (size_t row = 0; row < sizeof codes / sizeof *codes; row++) {
+        error.code = codes[row].status == status ? (enum grpc_code)row : error.code;
+    }
+    error.retry_after_s = error.code == GRPC_RESOURCE_EXHAUSTED ? RETRY_S : 0;
+    answer_error(request, &error);
+}
+
+void answer_refused_range(struct http_request *request, uint64_t size)
+{
+    char range[2 * NUMBER_SIZE];
+    snprintf(range, sizeof range, "bytes */%" PRIu64, size);
+    send_object(request, HTTP_BAD_RANGE,
+        error_object(GRPC_OUT_OF_RANGE, "the file has no such bytes: ask without Range",
+            "Скачайте файл заново."),
+        (struct http_field){"Content-Range", range});
 }
 
 static void add_verdict(json_t *object, struct bytes details, struct arena *arena)
@@ -212,7 +246,7 @@ json_t *answer_describe(const struct nodes_answer *refusal)
 
 void answer_refusal(struct http_request *request, const struct nodes_answer *refusal)
 {
-    send_object(request, answer_status(refusal->code), answer_describe(refusal), NULL);
+    send_object(request, answer_status(refusal->code), answer_describe(refusal), no_header);
 }
 
 void answer_sentence(struct http_request *request, const struct nodes_answer *refusal)

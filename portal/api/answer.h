@@ -23,6 +23,10 @@ struct answer_error {
     unsigned retry_after_s;
 };
 void answer_error(struct http_request *request, const struct answer_error *error);
+/* As refuse of struct http_options. */
+void answer_refused_body(struct http_request *request, unsigned status);
+/* The header Range names no byte of a file of this size. */
+void answer_refused_range(struct http_request *request, uint64_t size);
 /* The cluster refused. Adds the rule and the whole verdict, or the fields that are wrong. */
 void answer_refusal(struct http_request *request, const struct nodes_answer *refusal);
 /* The same for a person who has opened a document: the Russian sentence alone. */

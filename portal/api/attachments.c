@@ -10,9 +10,12 @@
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/codec/wire.h"
+#include "rpc/outcome.h"
 #include <zhurnal/v1/file.pb-c.h>
 
 #include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +27,9 @@ enum {
     REPLY_ARENA = 1 << 16,
     RETRY_S = 30,
     DECIMAL = 10,
+    HEADER_SIZE = 80,
     HTTP_OK = 200,
+    HTTP_PART = 206,
     HTTP_TOO_LARGE = 413,
 };
 /* Fields of GetFileResponse. */
@@ -37,13 +42,16 @@ struct transfer {
     struct http_request *request;
     struct portal_shared *shared;
     struct places *places;
-    size_t bytes;
+    size_t bytes, *counted_in;
+    /* Of a fetch. */
+    uint8_t sha256[SHA256_SIZE];
+    struct sent_file *copy;
 };
 
 static void hold_bytes(struct transfer *transfer, size_t bytes)
 {
-    assert(transfer->shared->file_bytes >= transfer->bytes);
-    transfer->shared->file_bytes += bytes - transfer->bytes;
+    assert(*transfer->counted_in >= transfer->bytes);
+    *transfer->counted_in += bytes - transfer->bytes;
     transfer->bytes = bytes;
 }
 
@@ -51,26 +59,29 @@ static void on_over(void *arg)
 {
     struct transfer *transfer = arg;
     hold_bytes(transfer, 0);
+    sent_file_release(transfer->copy);
     places_give_back(transfer->places);
     free(transfer);
 }
 
-/* Holds memory for a file of this size. NULL: the person or the process has none left. Uploads may
- * take only half of it, because a slow sender holds its part for minutes. */
+/* Holds memory for a file of this size. NULL: the person or the process has none left. */
 static struct transfer *admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, size_t size)
 {
+    struct portal_shared *shared = portal->shared;
     bool is_upload = strcmp(request->method, "POST") == 0;
-    size_t most = is_upload ? ATTACHMENTS_MEMORY_MAX / 2 : ATTACHMENTS_MEMORY_MAX;
-    struct transfer *transfer =
-        portal->shared->file_bytes + size <= most ? malloc(sizeof *transfer) : NULL;
+    bool fits = is_upload
+        ? shared->upload_bytes + size <= ATTACHMENTS_UPLOADS_MAX
+        : shared->fetch_bytes + shared->sent_files.memory_bytes + size <= ATTACHMENTS_FETCHES_MAX;
+    struct transfer *transfer = fits ? malloc(sizeof *transfer) : NULL;
     if (transfer == NULL) {
         return NULL;
     }
     *transfer = (struct transfer){.request = request,
-        .shared = portal->shared,
-        .places = person_limits_take(&portal->file_limits, session, SHARE_OF_LARGE,
-            is_upload ? size / BYTES_FOR_ONE : 0, uv_now(portal->loop))};
+        .shared = shared,
+        .counted_in = is_upload ? &shared->upload_bytes : &shared->fetch_bytes,
+        .places = person_limits_take(is_upload ? &portal->upload_limits : &portal->fetch_limits,
+            session, SHARE_OF_LARGE, is_upload ? size / BYTES_FOR_ONE : 0, uv_now(portal->loop))};
     if (transfer->places == NULL) {
         free(transfer);
         return NULL;
@@ -141,8 +152,7 @@ static const char *why_not_stored(
         return code == GRPC_PERMISSION_DENIED ? "Файлы прикладывает учитель, который ведёт урок."
                                               : NULL;
     }
-    /* Only the sentence of RULE_FILES_FULL names this key. */
-    if (strstr(answer->sentence, "quota_mib") != NULL) {
+    if (outcome_names_quota(answer->sentence)) {
         return "У школы кончилось место для файлов. Директор может удалить ненужные, а пока дайте "
                "в задании ссылку.";
     }
@@ -226,17 +236,39 @@ static bool join_pieces(struct bytes reply, struct buffer *file, struct bytes *n
     return ok && !reader.malformed && size == file->size && size <= FILE_SIZE_MAX;
 }
 
-static void send_file(struct http_request *request, struct bytes file, struct bytes name)
+/* The hash is the file's ETag, because its bytes never change. */
+static void send_file(struct transfer *transfer, struct bytes file, struct bytes name)
 {
+    struct http_request *request = transfer->request;
+    char digits[HASH_DIGITS + 1];
+    char tag[HEADER_SIZE];
+    char part[HEADER_SIZE];
+    struct byte_range range;
+    (void)snprintf(tag, sizeof tag, "\"%s\"", hex_encode(transfer->sha256, SHA256_SIZE, digits));
+    const char *begun = http_header(request, "If-Range");
+    const bool is_same = begun == NULL || strcmp(begun, tag) == 0;
+    const bool is_part =
+        byte_range_parse(is_same ? http_header(request, "Range") : NULL, file.size, &range);
+    if (is_part && range.count == 0) {
+        answer_refused_range(request, file.size);
+        return;
+    }
+    transfer->copy = sent_files_hold(&transfer->shared->sent_files, transfer->sha256, file);
+    if (transfer->copy == NULL) {
+        refuse_busy(request);
+        return;
+    }
+    (void)snprintf(part, sizeof part, "bytes %" PRIu64 "-%" PRIu64 "/%zu", range.first,
+        range.first + range.count - 1, file.size);
     struct served_file served;
     served_file_describe(&served, file, name);
-    const struct http_answer answer = {.status = HTTP_OK,
-        .body = file,
+    const struct http_answer answer = {.status = is_part ? HTTP_PART : HTTP_OK,
         .headers = {{"Content-Type", served.type}, {"Content-Disposition", served.disposition},
             {"Content-Security-Policy", SERVED_FILE_POLICY}, {"X-Content-Type-Options", "nosniff"},
             {"Cache-Control", "no-store"}, {"Cross-Origin-Resource-Policy", "same-origin"},
-            {"Referrer-Policy", "no-referrer"}}};
-    http_answer(request, &answer);
+            {"Referrer-Policy", "no-referrer"}, {"Accept-Ranges", "bytes"}, {"ETag", tag},
+            {"Content-Range", is_part ? part : NULL}}};
+    http_answer_range(request, &answer, transfer->copy->fd, range);
 }
 
 static void on_fetched(void *arg, const struct nodes_answer *answer)
@@ -246,9 +278,9 @@ static void on_fetched(void *arg, const struct nodes_answer *answer)
     struct bytes name = {0};
     buffer_init(&file);
     bool is_whole = answer->code == GRPC_OK && join_pieces(answer->reply, &file, &name);
-    hold_bytes(transfer, is_whole ? file.size : 0);
+    hold_bytes(transfer, 0);
     if (is_whole) {
-        send_file(transfer->request, buffer_bytes(&file), name);
+        send_file(transfer, buffer_bytes(&file), name);
     } else {
         answer_error(transfer->request,
             &(struct answer_error){.code = answer->code != GRPC_OK ? answer->code : GRPC_INTERNAL,
@@ -286,6 +318,7 @@ void attachments_take_fetch(struct portal *portal, struct http_request *request)
         refuse_busy(request);
         return;
     }
+    memcpy(transfer->sha256, sha256, SHA256_SIZE);
     Zhurnal__V1__GetFileRequest get = ZHURNAL__V1__GET_FILE_REQUEST__INIT;
     get.actor = &actor;
     get.school = session->school;

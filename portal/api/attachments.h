@@ -3,9 +3,9 @@
  * A browser never runs such a file. Only a raster picture, known by its bytes, gets the type of a
  * picture; every other file is a download.
  *
- * Memory: a file is whole in memory while it travels. All files of the process together take at
- * most ATTACHMENTS_MEMORY_MAX, beside the copies that a call to a node makes. Threads: the loop's.
- */
+ * Memory: a file is whole in memory until a node has taken it, or has given it. Uploads and fetches
+ * each have a limit for the whole process, beside the copies that a call to a node makes. A browser
+ * takes its file from sent_files.h. Threads: the loop's. */
 #ifndef PORTAL_API_ATTACHMENTS_H
 #define PORTAL_API_ATTACHMENTS_H
 
@@ -14,7 +14,7 @@
 #define ATTACHMENTS_PATH "/api/files/"
 #define ATTACHMENTS_TYPE "application/octet-stream"
 
-enum { ATTACHMENTS_MEMORY_MAX = 128 << 20 };
+enum { ATTACHMENTS_UPLOADS_MAX = 64 << 20, ATTACHMENTS_FETCHES_MAX = 128 << 20 };
 
 /* For a request to ATTACHMENTS_PATH whose body has grown large. Returns 0, or the HTTP status that
  * refuses it. */

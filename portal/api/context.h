@@ -9,6 +9,7 @@
 #include "portal/common/nodes.h"
 #include "portal/common/trust.h"
 #include "portal/http/http.h"
+#include "portal/http/sent_files.h"
 #include "proto/credentials/keys.h"
 
 enum {
@@ -24,7 +25,9 @@ struct portal_shared {
     bool has_orders;      /* A node has given its orders since the start, or has none to give. */
     bool needs_attention; /* `zhurnalctl check` would not say OK. */
     uint32_t level;       /* The cluster's feature level. 0: not known yet. */
-    size_t file_bytes;    /* The memory that files of homework hold (attachments.h). */
+    /* The memory of files of homework on their way to a node, and from one (attachments.h). */
+    size_t upload_bytes, fetch_bytes;
+    struct sent_files sent_files;
     /* There is one pool, so these limits hold for all schools together. */
     unsigned hashes;              /* Passwords that are being hashed, or wait for it. */
     unsigned sendings;            /* Codes that are on their way to an address. */
@@ -57,9 +60,10 @@ struct portal {
     LIST_HEAD(, session_check) checks; /* Sessions that are being checked. */
     struct login_limits login_limits;
     struct person_limits person_limits;
-    struct person_limits file_limits; /* Apart, so that files never use up a teacher's marks. */
-    struct notices *notices;          /* NULL: the configuration names no server to send to. */
-    unsigned mail_codes;              /* Requests for a code by e-mail that are not finished. */
+    /* Apart, so that files never use up a teacher's marks, nor her downloads her uploads. */
+    struct person_limits upload_limits, fetch_limits;
+    struct notices *notices; /* NULL: the configuration names no server to send to. */
+    unsigned mail_codes;     /* Requests for a code by e-mail that are not finished. */
     uint64_t sign_ins[SIGN_IN_RESULTS];
     /* The last password that was changed here: a node that lags would still take the old one. */
     uint64_t changed_index, changed_ms;

@@ -309,14 +309,17 @@ static void take_body(struct exchange *exchange, const char *data, size_t size)
 /* All of the request is here. */
 static void handle(struct exchange *exchange)
 {
+    const struct http_options *options = &exchange->http->options;
     exchange->http->unanswered++;
     end_to_wait(exchange->http, connection_of(exchange->connection));
-    if (exchange->refusal != 0) {
+    if (exchange->refusal == 0) {
+        exchange->request.body = buffer_bytes(&exchange->body);
+        options->handle(options->arg, &exchange->request);
+    } else if (options->refuse != NULL) {
+        options->refuse(&exchange->request, exchange->refusal);
+    } else {
         http_answer(&exchange->request, &(struct http_answer){.status = exchange->refusal});
-        return;
     }
-    exchange->request.body = buffer_bytes(&exchange->body);
-    exchange->http->options.handle(exchange->http->options.arg, &exchange->request);
 }
 
 /* libmicrohttpd's: called for the headers, for each piece of the body, for its end, and again when
@@ -418,9 +421,16 @@ void http_answer(struct http_request *request, const struct http_answer *answer)
 void http_answer_file(struct http_request *request, const struct http_answer *answer, int file)
 {
     const off_t size = lseek(file, 0, SEEK_END);
-    const int copy = size >= 0 ? fcntl(file, F_DUPFD_CLOEXEC, 0) : -1;
+    http_answer_range(
+        request, answer, size >= 0 ? file : -1, (struct byte_range){.count = (uint64_t)size});
+}
+
+void http_answer_range(struct http_request *request, const struct http_answer *answer, int file,
+    struct byte_range range)
+{
+    const int copy = file >= 0 ? fcntl(file, F_DUPFD_CLOEXEC, 0) : -1;
     struct MHD_Response *response =
-        copy >= 0 ? MHD_create_response_from_fd64((uint64_t)size, copy) : NULL;
+        copy >= 0 ? MHD_create_response_from_fd_at_offset64(range.count, copy, range.first) : NULL;
     if (response == NULL && copy >= 0) {
         (void)close(copy);
     }

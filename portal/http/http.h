@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "portal/http/byte_range.h"
 
 #include <uv.h>
 
@@ -20,7 +21,7 @@ enum {
     HTTP_OVERS_MAX = 2,
     HTTP_COOKIES = 2, /* That one answer sets. */
     HTTP_STATUS_CLASSES = 6,
-    HTTP_HEADERS_MAX = 9,
+    HTTP_HEADERS_MAX = 10,
     HTTP_CONNECTIONS_MAX = 4000,
     HTTP_IDLE_S = 60,
 };
@@ -63,6 +64,8 @@ struct http_answer {
 void http_answer(struct http_request *request, const struct http_answer *answer);
 /* The same, but the body is all of this open file, which the caller may close at once. */
 void http_answer_file(struct http_request *request, const struct http_answer *answer, int file);
+void http_answer_range(struct http_request *request, const struct http_answer *answer, int file,
+    struct byte_range range);
 
 /* ---- answers without an end ---- */
 
@@ -92,6 +95,8 @@ struct http_options {
     /* Asked once, when a body grows larger than HTTP_BODY_SMALL, because all bodies wait in memory
      * until they are complete. 0: go on; otherwise the status that refuses the request. */
     unsigned (*admit_large)(void *arg, struct http_request *request);
+    /* Answers a request whose body was refused with this status. NULL: the status is all. */
+    void (*refuse)(struct http_request *request, unsigned status);
     void *arg;
 };
 

@@ -160,6 +160,31 @@ module.exports = (school, window) => {
 			'requests fail'
 		],
 		[
+			'a download that breaks goes on where it was, also after a time without a network',
+			async () => {
+				needs('a file that is too large');
+				const teacher = window();
+				await school.reload(teacher);
+				// The first answer breaks after 1,000 bytes, and the second request finds no network.
+				await teacher.evaluate(() => {
+					const real = fetch,
+						ranges = (globalThis.ranges = []);
+					globalThis.fetch = async (path, options) => {
+						if (!`${path}`.startsWith('api/files/') || ranges.push(options.headers.Range || '') > 2) return real(path, options);
+						if (ranges.length === 2) throw TypeError('no network');
+						const answer = await real(path, options),
+							pieces = [new Uint8Array(await answer.arrayBuffer(), 0, 1000)],
+							pull = stream => (pieces.length ? stream.enqueue(pieces.pop()) : stream.error(TypeError('broken')));
+						return new Response(new ReadableStream({pull}, {highWaterMark: 0}), answer);
+					};
+				});
+				await teacher.click('dd .file .link');
+				const [saved] = await Promise.all([teacher.waitForEvent('download'), teacher.click('dd .file >> text=Повторить')]);
+				assert.ok(readFileSync(await saved.path()).equals(sheet));
+				assert.deepEqual(await teacher.evaluate(() => globalThis.ranges), ['', 'bytes=1000-', 'bytes=1000-']);
+			}
+		],
+		[
 			'a parent of another class cannot fetch a file by its hash, and only a teacher uploads',
 			async () => {
 				needs('a file that is too large');

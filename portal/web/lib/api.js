@@ -83,12 +83,12 @@ function refused() {
 
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
-export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE)) {
+export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {
 	const ours = NEEDS_NO_SESSION.test(path) ? null : requests.signal;
 	let answer;
 	try {
 		ours?.throwIfAborted();
-		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json'};
+		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
 		answer = await fetch(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
 	} catch (error) {
 		if (ours?.aborted) throw new Failure({code: 16, message: 'Войдите снова.'}, true);

@@ -20,6 +20,9 @@ const KB = 1024,
 	SHOWN_AT_ONCE = 2 * KB * KB,
 	KEPT_MAX = 30,
 	PATIENCE_MS = 300000;
+// Statuses of HTTP.
+const PART = 206,
+	BAD_RANGE = 416;
 // Codes of gRPC.
 const NOT_FOUND = 5,
 	BUSY = 8,
@@ -49,12 +52,37 @@ let queue = Promise.resolve();
 export function remember({sha256, blob}) {
 	if (RASTER.test(blob.type)) kept.set(`${me.person}/${sha256}`, Promise.resolve(blob));
 }
+// What has come of the last file that broke off. «Повторить» goes on from there.
+let broken = {key: '', blob: new Blob()};
+/**
+ * Asks for the rest of the file again, as long as each attempt brings some of it.
+ * @param {string} sha256
+ * @param {string} role
+ */
+async function fetchWhole(sha256, role) {
+	const key = `${me.person}/${sha256}`;
+	for (let begun = broken.key === key ? broken.blob : new Blob(); ; ) {
+		const range = begun.size ? {Range: `bytes=${begun.size}-`} : {},
+			answer = await post(`api/files/${hex(sha256)}/${role}`, undefined, 'GET', AbortSignal.timeout(PATIENCE_MS), range);
+		if (broken.key === key && (answer.ok || answer.status === BAD_RANGE)) broken = {key: '', blob: new Blob()};
+		if (!answer.ok) await read(answer);
+		/** @type {BlobPart[]} */
+		const pieces = answer.status === PART ? [begun] : [],
+			reader = /** @type {ReadableStream} */ (answer.body).getReader();
+		try {
+			for (let piece = await reader.read(); !piece.done; piece = await reader.read()) pieces.push(piece.value);
+			return new Blob(pieces, {type: answer.headers.get('Content-Type') || BINARY});
+		} catch (error) {
+			broken = {key, blob: new Blob(pieces)};
+			if (broken.blob.size <= begun.size) throw error;
+			begun = broken.blob;
+		}
+	}
+}
 /** @param {string} sha256 @param {string} role */
 async function download(sha256, role) {
 	try {
-		const answer = await post(`api/files/${hex(sha256)}/${role}`, undefined, 'GET', AbortSignal.timeout(PATIENCE_MS));
-		if (!answer.ok) await read(answer);
-		const blob = await answer.blob();
+		const blob = await fetchWhole(sha256, role);
 		return RASTER.test(blob.type) && blob.size <= SHOWN_AT_ONCE ? await stored(sha256, () => blob) : blob;
 	} catch (error) {
 		if (!(/** @type {{offline?: boolean}} */ (error).offline)) throw error;
