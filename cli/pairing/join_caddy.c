@@ -10,6 +10,13 @@
 /* The hash of the other lines follows it. */
 #define HEAD "# Written by zhurnalctl join, which replaces this file only while it is unchanged: "
 
+/* Without handle_errors, caddy logs the address of each failed request, and that of a calendar is a
+ * secret. A filter for the log would need global options, which cannot be added to any file. */
+#define SITE(margin, indent)                                         \
+    margin "%s {\n" margin indent "reverse_proxy %s\n" margin indent \
+           "handle_errors {\n" margin indent indent                  \
+           "respond \"\" {err.status_code}\n" margin indent "}\n" margin "}"
+
 enum { SUM_SIZE = 8, HEAD_SIZE = (int)sizeof HEAD + 2 * SUM_SIZE };
 
 static void add_head(struct buffer *text, struct bytes lines)
@@ -80,17 +87,15 @@ static bool reload(void)
 
 void join_caddy(struct join_machine *machine, const char *name)
 {
-    char lines[2 * ENDPOINT_SIZE];
-    (void)snprintf(
-        lines, sizeof lines, "%s {\n\treverse_proxy %s\n}\n", name, machine->portal_listen);
+    char lines[JOIN_REMARK_SIZE];
+    (void)snprintf(lines, sizeof lines, SITE("", "\t") "\n", name, machine->portal_listen);
     const char *why = machine->is_system
         ? install(bytes_of(lines, strlen(lines)))
         : "with --dir, join leaves caddy alone. Give it these lines";
     if (why != NULL) {
         join_remark(machine,
-            "The portal has no HTTPS yet: %s, and reload caddy:\n    %s {\n        reverse_proxy "
-            "%s\n    }",
-            why, name, machine->portal_listen);
+            "The portal has no HTTPS yet: %s, and reload caddy:\n" SITE("    ", "    "), why, name,
+            machine->portal_listen);
     } else if (!machine->has_systemd || !machine->starts) {
         join_remark(machine, CADDYFILE " is written. Start caddy, or reload it.");
     } else if (!reload()) {

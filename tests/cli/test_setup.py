@@ -22,7 +22,7 @@ def set_up(district, machines):
              f"The directory {district.path} has all keys.")
     count.says("setup makes a cluster", district(*command), 0, *lines)
     count.says("  and join prints the lines for caddy", machines[0].joined(), 0,
-               f"reverse_proxy 127.0.0.1:{machines[0].portal_port}")
+               f"reverse_proxy 127.0.0.1:{machines[0].portal_port}", "handle_errors")
     members = district.members()
     count.says("setup can be repeated", district(*command), 0, *lines)
     count.expect("  and changes no member", district.members() == members and len(members) == 3, members)
