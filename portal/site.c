@@ -1,6 +1,7 @@
 #include "portal/site.h"
 
 #include "base/file.h"
+#include "base/systemd.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/api/genuine.h"
@@ -605,6 +606,7 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
     if (status == STATUS_OK) {
         (void)uv_timer_start(&site->timer, on_look_time, 0, LOOK_EVERY_MS);
         greet(&site->config);
+        systemd_notify("READY=1");
         (void)uv_run(&site->loop, UV_RUN_DEFAULT);
     }
     uv_close((uv_handle_t *)&site->timer, NULL);

@@ -1,5 +1,8 @@
 #include "cli/pairing/join_machine.h"
 
+#include "base/config/ini.h"
+#include "base/endpoint.h"
+#include "cli/pairing/join_door.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
@@ -154,6 +157,49 @@ int join_machine_offer(
     return STATUS_OK;
 }
 
+/* ---- the portal's port ---- */
+
+/* With --no-start, somebody else starts the portal, so join cannot see whether it runs. */
+static bool is_own_port(const struct join_machine *machine, int port)
+{
+    char host[ENDPOINT_SIZE];
+    struct ini config;
+    int own = 0;
+    const bool has_config = ini_load(&config, machine->portal.config, NULL) == STATUS_OK;
+    for (size_t i = 0; has_config && i < config.count; i++) {
+        const struct ini_line *line = &config.lines[i];
+        if (line->kind == INI_SETTING && strcmp(line->section, "portal") == 0 &&
+            strcmp(line->name, "listen") == 0) {
+            (void)endpoint_split(line->value, host, sizeof host, &own);
+        }
+    }
+    ini_close(&config);
+    return own == port && (!machine->starts || join_is_running(machine, &machine->portal));
+}
+
+static int check_portal_port(const struct join_machine *machine, struct error *err)
+{
+    char host[ENDPOINT_SIZE] = "";
+    int port = 0;
+    int listener;
+    (void)endpoint_split(machine->portal_listen, host, sizeof host, &port);
+    int status = join_door_listen(host, &port, &listener, NULL);
+    if (status == STATUS_OK) {
+        (void)close(listener);
+    } else if (status == STATUS_LOCKED && !is_own_port(machine, port)) {
+        return error_set(err, status,
+            "another program listens on %s, which the portal needs. Stop it, or end join and give "
+            "it another port by --portal-listen",
+            machine->portal_listen);
+    } else if (status != STATUS_LOCKED && machine->starts) {
+        return error_set(err, status,
+            "the portal cannot listen on %s. End join, and give it another address by "
+            "--portal-listen",
+            machine->portal_listen);
+    }
+    return STATUS_OK;
+}
+
 /* ---- whose machine it is ---- */
 
 static bool has_authority(const struct join_program *program, const struct assignment *assignment)
@@ -195,5 +241,5 @@ int join_machine_admit(const struct join_machine *machine, const Zhurnal__Pairin
             "the machine has a portal of another authority. To give it up, move %s away",
             machine->portal.keys);
     }
-    return STATUS_OK;
+    return assignment->message->portal != NULL ? check_portal_port(machine, err) : STATUS_OK;
 }

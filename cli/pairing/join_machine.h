@@ -53,7 +53,9 @@ int join_machine_find(struct join_machine *machine, const char *dir, struct erro
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err);
 /* A machine that holds a journal or a portal obeys only the authority that these belong to. The id
- * of a cluster is no proof of that, because anybody can write it into an authority of his own. */
+ * of a cluster is no proof of that, because anybody can write it into an authority of his own.
+ * It takes a portal only if that can have its port, because caddy publishes whatever listens there.
+ */
 int join_machine_admit(const struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const struct assignment *assignment, struct error *err);
 void join_remark(struct join_machine *machine, const char *format, ...)
@@ -72,6 +74,7 @@ int join_write_portal(
 /* Runs a program of the system, and returns its exit code; -1: it did not run. With output, that
  * gets what the program prints, and its complaints are dropped. */
 int join_run(const char *const *argv, struct buffer *output);
+bool join_is_running(const struct join_machine *machine, const struct join_program *program);
 /* Stops what an earlier join has started. */
 void join_stop(const struct join_machine *machine, const struct join_program *program);
 int join_start(struct join_machine *machine, const struct join_program *program, struct error *err);

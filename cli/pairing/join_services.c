@@ -144,6 +144,13 @@ static int start_in_background(
 
 /* ---- either way ---- */
 
+bool join_is_running(const struct join_machine *machine, const struct join_program *program)
+{
+    char path[CLI_PATH_SIZE];
+    locate(path, machine, program, "pid");
+    return machine->has_systemd ? systemctl("is-active", program->name) : holder_of(path) > 0;
+}
+
 void join_stop(const struct join_machine *machine, const struct join_program *program)
 {
     char path[CLI_PATH_SIZE];

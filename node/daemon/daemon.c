@@ -1,5 +1,5 @@
+#include "base/systemd.h"
 #include "base/version.h"
-#include "node/common/systemd.h"
 #include "node/daemon/daemon_private.h"
 #include "node/erasure/get_act.h"
 #include "node/members/join.h"

@@ -1,7 +1,7 @@
 /* The orderly stop, in stages. Each stage waits for the one before, but only for a limited time. A
  * start that has failed is cleaned up in the same way: parts that do not exist are skipped. */
 #include "base/links.h"
-#include "node/common/systemd.h"
+#include "base/systemd.h"
 #include "node/daemon/daemon_private.h"
 
 #include <assert.h>

@@ -1,5 +1,5 @@
 /* What systemd is told. */
-#include "node/common/systemd.h"
+#include "base/systemd.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,4 +1,4 @@
-#include "node/common/systemd.h"
+#include "base/systemd.h"
 
 #include <stddef.h>
 #include <stdlib.h>

@@ -1,0 +1,9 @@
+/* Tells systemd how a server stands (sd_notify(3), Type=notify). Without systemd it does nothing.
+ * Threads: the loop's. */
+#ifndef BASE_SYSTEMD_H
+#define BASE_SYSTEMD_H
+
+/* For example "READY=1". */
+void systemd_notify(const char *state);
+
+#endif
