@@ -198,6 +198,35 @@ def under_systemd(trial, is_signed_in):
                      wait_for("all nodes", lambda: office.run(f"{CTL} check").returncode == 0))
 
 
+def backup_disk(trial):
+    b, place = trial.machines["b"], "/var/lib/zhurnal-backup"
+    pid, unit = "systemctl show --property MainPID --value zhurnald", r"'var-lib-zhurnal\x2dbackup.mount'"
+
+    def restart_with(line):
+        b.write("/etc/fstab", line)
+        return "systemctl daemon-reload && systemctl restart zhurnald"
+
+    trial.check(b, "a node starts although the disk of its backups cannot be mounted",
+                restart_with(f"tmpfs {place} tmpfs nofail,no-such-option 0 0\n") + f" && ! systemctl start {unit}")
+    trial.check(b, "a new disk is given to the node", restart_with(f"tmpfs {place} tmpfs nofail 0 0\n") +
+                f" && systemctl start {unit} && systemctl restart zhurnald && stat -c '%U %a' {place}", "zhurnal 700")
+    trial.check(b, "the node outlives that disk",
+                f"before=$({pid}) && systemctl stop {unit} && test $before = $({pid})")
+    trial.check(b, "a missing directory is made", f"systemctl stop zhurnald && rm -rf {place} "
+                f"/var/lib/zhurnal/backup-disk && {restart_with('')} && stat -c '%U %a' {place}", "zhurnal 700")
+    wait_for("a backup there", lambda: any(b.path(place).iterdir()))
+
+
+def taken_port(trial, is_signed_in):
+    a = trial.machines["a"]
+    a.write("/etc/systemd/system/other.socket", "[Socket]\nListenStream=127.0.0.1:8080\n")
+    a.write("/etc/systemd/system/other.service", "[Service]\nExecStart=/bin/sleep 600\n")
+    trial.check(a, "systemctl sees that a portal does not get its port", "systemctl daemon-reload && "
+                "systemctl stop zhurnal-portal && systemctl start other.socket && ! systemctl start zhurnal-portal")
+    a.run("systemctl stop other.socket other.service")
+    trial.expect("it starts by itself when the port is free", wait_for("the session", is_signed_in))
+
+
 def movable_clocks(trial, nodes):
     """Returns a function that moves the clocks of the running nodes."""
     def move(offset):
@@ -298,6 +327,8 @@ def main():
         later(trial)
         (DEB.parent / "transcript.txt").write_text("\n".join(trial.transcript) + "\n")
         under_systemd(trial, is_signed_in)
+        backup_disk(trial)
+        taken_port(trial, is_signed_in)
         nightly_scrub(trial)
         other_ways(trial)
     except (Failed, TimeoutError, subprocess.SubprocessError) as error:
