@@ -3,8 +3,6 @@
 #include "base/buffer.h"
 #include "documents/tables/xml.h"
 
-#include <zlib.h>
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,10 +10,18 @@
 
 enum { WORD_SIZE = 32, NOTES_LIMIT = 1 << 20 };
 
+/* FNV-1a, with the text's NUL. A school has millions of cells, and only accidents must be found. */
+static uint64_t hash_on(uint64_t hash, const char *text)
+{
+    do {
+        hash = (hash ^ (uint8_t)*text) * 0x100000001b3U;
+    } while (*text++ != '\0');
+    return hash;
+}
+
 uint64_t spreadsheet_hash_text(const char *name, const char *text)
 {
-    return crc32_z(
-        crc32_z(0, (const Bytef *)name, strlen(name) + 1), (const Bytef *)text, strlen(text));
+    return hash_on(hash_on(0xcbf29ce484222325U, name), text);
 }
 
 /* The library keeps 16 digits. */
