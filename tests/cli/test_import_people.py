@@ -170,7 +170,7 @@ def struck_off(count, node):
     count.expect("a mistyped answer is an open question", school.load(HEADER + row, **{key: "ned"}).code == 1)
     result = school.load(HEADER + row, **{key: "end"})
     count.expect("the answer ends it", result.has("changed", mother, "loses") and
-                 school.lines("guardian_unlinked", "Громова Анна") and not school.load(HEADER + row).json["kept"], result)
+                 school.lines("guardian_unlinked", "Громова Анна") and not school.load(HEADER + row).json["kept"])
     count.expect("neither the old file nor taking the load back opens the diary again",
                  school.load(BASE).recorded == 0 and school.undo().has("kept", mother) and
                  school.lines("guardian_unlinked"))

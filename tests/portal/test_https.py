@@ -207,7 +207,7 @@ def behind_caddy(servers, school, portal):
     count.expect("caddy gets a certificate", wait_for(lambda: visitor.ask("GET", "/health")[0] == 200))
     every_way("caddy", visitor, school, "/s/77")
     portal.stop()
-    count.expect("caddy answers for a portal that is stopped", visitor.ask("GET", "/s/77/calendar/SECRET.ics")[0] == 502)
+    count.expect("caddy answers for a stopped portal", visitor.ask("GET", "/s/77/calendar/SECRET.ics")[0] == 502)
     count.expect("and logs no address of a calendar", "SECRET" not in (here / "caddy.log").read_text())
     hosts = set(re.findall(r"https?://([^/:\"]+)", (here / "caddy.log").read_text()))
     count.expect("caddy has named no other host", hosts <= {"127.0.0.1", HOST}, hosts)
