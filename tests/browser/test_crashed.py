@@ -35,7 +35,8 @@ def browse(node, portal, directory):
     """Does what crashed.js asks for by a line, and answers with one."""
     steps = {"do crash\n": lambda: start_until_stopped([node]), "do restore\n": lambda: go_on(node, portal, directory)}
     output = directory / "output"
-    output.write_text(f"http://127.0.0.1:{portal.port}/\n  secretary  {portal.code(SECRETARY, 'secretary')}\n", encoding="utf-8")
+    output.write_text(f"http://127.0.0.1:{portal.port}/\n  secretary  {portal.code(SECRETARY, 'secretary')}\n",
+                      encoding="utf-8")
     with subprocess.Popen(["node", here / "crashed.js", output, str(FATAL_ID)], stdin=subprocess.PIPE,
                           stdout=subprocess.PIPE, text=True) as browser:
         for line in browser.stdout:

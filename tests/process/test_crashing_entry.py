@@ -10,10 +10,10 @@ import tempfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import PAGE, PAGE_ID, WAIT_S, Count, append, append_surely, page_pb2, refused
-from cluster import agree, await_leader, found, wait_for
-from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped
-from restores import command, said
+from alone import PAGE, PAGE_ID, WAIT_S, Count, append, append_surely, page_pb2, refused  # noqa: E402
+from cluster import agree, await_leader, found, wait_for  # noqa: E402
+from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped  # noqa: E402
+from restores import command, said  # noqa: E402
 
 
 def run(node, *words):
@@ -98,7 +98,8 @@ def main():
             index = stop(count, nodes, fatal)
             serve(count, nodes, index, here)
             try_again(count, nodes, index, here)
-            count.expect("the client gets its answer", append_surely(nodes[0].channel("frontend"), fatal).index == index)
+            count.expect("the client gets its answer",
+                         append_surely(nodes[0].channel("frontend"), fatal).index == index)
     return count.end()
 
 

@@ -1,4 +1,5 @@
-"""Work that does not return, while the log can still be written. `check` names it, and a leader that cannot apply hands over."""
+"""Work that does not return, while the log can still be written. `check` names it, and a leader that cannot apply
+hands over."""
 import os
 import pathlib
 import subprocess
@@ -6,9 +7,9 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, append_surely
-from cluster import agree, await_leader, found, wait_for
-from damaged import Hung
+from alone import Count, append_surely  # noqa: E402
+from cluster import agree, await_leader, found, wait_for  # noqa: E402
+from damaged import Hung  # noqa: E402
 
 
 def check(nodes):
@@ -33,7 +34,8 @@ def backups_hang(count, nodes, pipe):
     wait_for(lambda: nodes[0].said("a job on "))
     wait_for(lambda: "the backups" in nodes[0].status().stuck_job)
     ended = check(nodes)
-    count.expect("check warns of a job that hangs", ended.returncode != 0 and "a job of a1 on the" in ended.stdout, ended.stdout)
+    count.expect("check warns of a job that hangs",
+                 ended.returncode != 0 and "a job of a1 on the" in ended.stdout, ended.stdout)
     writer = os.open(pipe, os.O_RDWR)
     pipe.unlink()
     os.close(writer)

@@ -1,5 +1,5 @@
-"""Somebody changes an old record, and makes its checksum right. The node finds that, and fails `check` until the manual's steps
-have given it another log."""
+"""Somebody changes an old record, and makes its checksum right. The node finds that, and fails `check` until the
+manual's steps have given it another log."""
 import pathlib
 import shutil
 import struct
@@ -8,10 +8,10 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from ahead import crc32c
-from alone import WAIT_S, Count, append_surely
-from cluster import Member, agree, await_leader, found, free_ports, wait_for
-from damaged import START_AGAIN, restart
+from ahead import crc32c  # noqa: E402
+from alone import WAIT_S, Count, append_surely  # noqa: E402
+from cluster import Member, agree, await_leader, found, free_ports, wait_for  # noqa: E402
+from damaged import START_AGAIN, restart  # noqa: E402
 
 TRUE, FALSE = b"a true topic", b"a fake topic"
 HEAD_SIZE, CRC_AT = 20, 16
@@ -87,7 +87,8 @@ def single_node_is_restored(count, here):
         code, said = control(nodes, *save, chain / "2.backup")
         count.expect("the newest entries are added to the true chain", code == 0, said)
         restart(nodes, node, lambda: shutil.rmtree(node.data / "views"))
-        count.expect("views that are made from the changed log do not end the alarm", node.group().differs_index == index)
+        count.expect("views that are made from the changed log do not end the alarm",
+                     node.group().differs_index == index)
     with Member(here, "d1", free_ports(1)[0]) as node:
         code, said = control(nodes, "backup", "restore", chain, "--node", "d1", "--address", f"127.0.0.1:{node.port}",
                              "--data", node.data)
@@ -95,7 +96,8 @@ def single_node_is_restored(count, here):
         node.configure()
         node.start()
         wait_for(lambda: node.group().applied_index > last)
-        count.expect("with the true entry, and without the alarm", has_true_topic(node) and not node.group().differs_index)
+        count.expect("with the true entry, and without the alarm",
+                     has_true_topic(node) and not node.group().differs_index)
 
 
 def place_is_kept(count, here):
