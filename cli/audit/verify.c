@@ -206,6 +206,9 @@ static int verify_copies(void)
         }
         if (verify.other_entry != NULL) {
             say("there %s has: %s", copy->name, verify.other_entry);
+            say("it was compared with %s, and either may be the wrong one. Verify each alone, "
+                "with --against",
+                verify.copies[0].name);
             free(verify.other_entry);
             verify.other_entry = NULL;
         }

@@ -168,6 +168,7 @@ def forgeries(story, backup):
         run("verify", "--data", changed, "--data", last.data),
         1,
         f"index {story.gone}: the copies of the log differ",
+        "either may be the wrong one",
     )
     story.expect("and from its receipt", run("verify", "--data", changed, "--against", story.receipt), 1, ": changed")
     for report in (story.report, story.here / "report.json"):
