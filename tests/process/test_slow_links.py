@@ -117,10 +117,16 @@ def new_node(count, wire, nodes, new):
         assert copy_fails(wire, new)
         command.kill()
     new.kill()
-    wire.mend(new.id)
-    wire.stall(new.id, after_bytes=FAILS_AFTER // 2)
     new.start()
-    assert wait_for(lambda: new.group().pulling_to_index)
+
+    def copies_again():
+        """What was on its way to the killed process may use up the line's bytes, so it gets them in portions."""
+        if new.group().pulling_to_index:
+            return True
+        if wire.has_failed(new.id):
+            wire.mend(new.id, for_bytes=FAILS_AFTER // 4)
+        return False
+    wait_for(copies_again)
     count.expect_refused("a new node answers no reads during its first copy, also after a restart", UNAVAILABLE,
                          "rebuilds its views", refused(read, new))
 
