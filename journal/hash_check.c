@@ -70,7 +70,7 @@ bool hash_check_record(
     struct hash_check *check, struct txn *txn, struct journal *journal, const struct record *record)
 {
     struct verdict verdict = {0};
-    uint8_t hash[SHA256_SIZE], leaf[SHA256_SIZE], bare_leaf[SHA256_SIZE];
+    uint8_t hash[SHA256_SIZE], leaf[SHA256_SIZE], bare_leaf[SHA256_SIZE] = {0};
     hash_verdict(txn, journal, record, &verdict, hash);
     leaf_hash(journal->group, record, hash, leaf);
     if (verdict.school_index != 0) {
