@@ -218,6 +218,17 @@ static bool is_voter(const struct daemon *d)
     return false;
 }
 
+/* A voter that catches up has old data, as any node may. A new node has never had all, so it
+ * answers no reads until it has what it knows to be committed. After a restart it may be told of no
+ * snapshot, but it still knows the membership by which it joined. */
+static void follow_first_copy(struct daemon *d, uint64_t install_to)
+{
+    uint64_t committed = install_to > d->known.index ? install_to : d->known.index;
+    if (committed > d->store.rebuild_to && !is_voter(d)) {
+        d->store.rebuild_to = committed;
+    }
+}
+
 static void follow(struct daemon *d)
 {
     const struct group_status status = group_status(d->group);
@@ -225,10 +236,7 @@ static void follow(struct daemon *d)
     if (d->peers != NULL) {
         group_set_level_max(d->group, peers_level_max(d->peers));
     }
-    /* A voter that catches up has old data, as any node may. A new node has never had all. */
-    if (status.driver.install_to > d->store.rebuild_to && !is_voter(d)) {
-        d->store.rebuild_to = status.driver.install_to;
-    }
+    follow_first_copy(d, status.driver.install_to);
     uint64_t differs_at = group_differs(d->group);
     if (differs_at > 0) {
         daemon_differs(d, differs_at);

@@ -122,10 +122,10 @@ class Wire:
                 site.up.works.clear()
         self.call(change(self.sites[name]))
 
-    def mend(self, name: str, for_bytes: float = float("inf")) -> None:
-        """What has waited arrives late. The line fails again when the site has received for_bytes."""
+    def mend(self, name: str) -> None:
+        """What has waited arrives late."""
         async def change(site: Site) -> None:
-            site.down.fails_after = for_bytes
+            site.down.fails_after = float("inf")
             site.up.works.set()
             site.down.works.set()
         self.call(change(self.sites[name]))

@@ -109,6 +109,7 @@ def catching_up(count, wire, nodes):
 def new_node(count, wire, nodes, new):
     """It has never had today's passwords and rights."""
     wire.shape.bits_a_second = float("inf")
+    written = await_leader(nodes).group().committed_index
     new.configure()
     configure(new, wire.peers(new.id, {node.id: node.port for node in nodes}))
     wire.stall(new.id, after_bytes=FAILS_AFTER)
@@ -117,18 +118,13 @@ def new_node(count, wire, nodes, new):
         assert copy_fails(wire, new)
         command.kill()
     new.kill()
-    new.start()
-
-    def copies_again():
-        """What was on its way to the killed process may use up the line's bytes, so it gets them in portions."""
-        if new.group().pulling_to_index:
-            return True
-        if wire.has_failed(new.id):
-            wire.mend(new.id, for_bytes=FAILS_AFTER // 4)
-        return False
-    wait_for(copies_again)
+    new.start()  # Its line is still down, so no leader can tell it how much it lacks.
+    wait_for(lambda: (group := new.group()).applied_index == group.stored_index)
     count.expect_refused("a new node answers no reads during its first copy, also after a restart", UNAVAILABLE,
                          "rebuilds its views", refused(read, new))
+    wire.mend(new.id)
+    count.expect("its first answer has all that was written before it was added",
+                 wait_for(lambda: read(new)).index >= written)
 
 
 def main():
