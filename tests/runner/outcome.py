@@ -8,6 +8,7 @@ from runner.schedule import read_list
 
 SKIPPED = 77
 FAILED_CASE = re.compile(r"^(?:FAIL(?:ED)?:?|\[ +FAILED +\]) +(.{1,100})", re.M)
+EXCEPTION = re.compile(r"^Traceback .*\n(?: .*\n)+(.{1,200})", re.M)
 
 
 @dataclasses.dataclass
@@ -52,7 +53,7 @@ def judge_job(job: Job, is_ci: bool) -> Outcome:
     elif job.code < 0:
         outcome.cause = f"ended by signal {-job.code}"
     elif outcome.failed or (job.code != 0 and (job.code != SKIPPED or case)):
-        outcome.cause = case[1] if case else f"exit code {job.code}"
+        outcome.cause = case[1] if case else ", ".join([f"exit code {job.code}", *EXCEPTION.findall(job.output)[-1:]])
     elif unlisted:
         outcome.cause = f"tests/runner/skips.txt does not allow this skip: {unlisted[0]}"
     elif not outcome.passed and not outcome.skips:

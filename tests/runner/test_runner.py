@@ -45,6 +45,7 @@ def check_counts():
                                   ("echo 2 passed, 0 failed; exit 1", "exit code 1", 2),
                                   ("echo FAIL the sum; echo 2 passed, 1 failed", "the sum", 2),
                                   ("echo FAIL the first; echo no more; exit 77", "the first", 0),
+                                  ("python3 -c 'raise TimeoutError(7)'", "exit code 1, TimeoutError: 7", 0),
                                   ("echo 0 passed, 0 failed", "no case has run", 0),
                                   ("kill -USR1 $$", "ended by signal 10", 0)):
         ends(f"the last lines name a failure: {cause}", start({"a/bad.sh": script}),
