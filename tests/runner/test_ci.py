@@ -12,7 +12,7 @@ from paired import Count  # noqa: E402
 
 MAKE = """goal=${!#}
 [ "$CI" = true ] || exit 2
-[ $goal = lint-c ] || echo $goal >>goals
+if [ $goal = lint-c ]; then echo "$*"; else echo $goal >>goals; fi
 case $goal:$FAULT in
 test:test) printf 'FAILED a/test_b: the sum\\n1 passed, 2 failed\\n'; exit 2 ;;
 $FAULT:*) echo 'a.c:1: error: wrong'; exit 2 ;;
@@ -20,9 +20,9 @@ test* | sanitize:*) echo '3 passed, 0 failed' ;;
 esac"""
 
 
-def run_ci(fault):
+def run_ci(fault, choice="exit 1"):
     here = pathlib.Path(tempfile.mkdtemp())
-    for name, text in ("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/run", ""):
+    for name, text in ("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/to-analyze", choice):
         (here / name).parent.mkdir(exist_ok=True)
         (here / name).write_text(f"#!/bin/bash\n{text}\n")
         (here / name).chmod(0o755)
@@ -45,4 +45,9 @@ for fault, code, steps, last in (
 got, goals, lines = run_ci("lint-c")
 count.expect("a fault of the analyzers fails the run",
              got == 1 and lines[-3:-1] == ["== FAILED: make lint-cppcheck lint-c", "a.c:1: error: wrong"], lines)
+for choice, limit in (("echo a.c; echo b/c.c", "LINTED=build/beside/lint/a.ok build/beside/lint/b/c.ok "),
+                      ("echo a.c; exit 1", "")):
+    lines = run_ci("none", choice)[2]
+    count.expect(f"the analyzers get {limit or 'all files if the choice fails'}",
+                 f"O=build/beside {limit}lint-cppcheck lint-c" in lines, lines)
 sys.exit(count.end())
