@@ -3,6 +3,7 @@ more than before."""
 import concurrent.futures
 import os
 import pathlib
+import statistics
 import sys
 import tempfile
 import time
@@ -16,13 +17,22 @@ LARGE, LARGE_BYTES = 48, 1 << 20
 SMALL, SMALL_BYTES = 2000, 3000
 REPLAYS = 16
 ENTRIES, ENTRY_BYTES = 500, 10000
-WAIT_S = 10
+WAIT_S = 20
 LEFT_MAX_KIB = 5 << 10  # Entries that were written during the storm, and the pages that they share with freed memory.
 
 
 def anonymous_kib(node):
     status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text(encoding="ascii")
     return int(next(line for line in status.splitlines() if line.startswith("RssAnon")).split()[1])
+
+
+def resting_kib(node):
+    """A single sample may fall into the seconds in which the node fills its report tables."""
+    samples = []
+    for _ in range(WAIT_S):
+        time.sleep(1)
+        samples.append(anonymous_kib(node))
+    return statistics.median_low(samples)
 
 
 def storm(node):
@@ -58,8 +68,7 @@ def main():
         with node.channel("frontend") as frontend:
             for i in range(ENTRIES):
                 append(frontend, node.mark(5, topic="x" * ENTRY_BYTES))
-        time.sleep(WAIT_S)
-        before = anonymous_kib(node)
+        before = resting_kib(node)
         most = storm(node)
         count.expect("the storm uses memory", most > 2 * before, before, most)
         count.expect("and the node gives it back", wait_for(lambda: anonymous_kib(node) <= before + LEFT_MAX_KIB,
