@@ -3,7 +3,9 @@
 Finds zhurnald in PATH and uses Debian's packages of gRPC and protobuf. The import generates the Python messages from
 the contract, in a directory that is removed when the test ends."""
 import atexit
+import contextlib
 import datetime
+import fcntl
 import itertools
 import pathlib
 import re
@@ -194,6 +196,13 @@ class Node:
     def await_applied(self):
         """A node greets before it has applied its log, and refuses reads until then."""
         wait_for(lambda: (group := self.status().groups[0]).applied_index == group.last_index and not group.rebuilding)
+
+    @contextlib.contextmanager
+    def lock_report_tables(self, school):
+        """Meanwhile its reports wait, and so does the fill in the background."""
+        with open(self.data / f"views/1/reports-{school}-use", "ab") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            yield
 
     def replay(self, who="auditor", **fields):
         stream = self.channel(who).unary_stream(

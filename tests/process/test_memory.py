@@ -1,6 +1,6 @@
 """The memory that a node allocates (RssAnon) does not grow with its log. The log has a million entries, and some
 with hundreds of events that change distant rows. The node rebuilds its views, replays the whole log, and serves a reader
-that stops reading."""
+that stops reading. The fill of the report tables must wait, because its cache would count against these limits."""
 import os
 import pathlib
 import subprocess
@@ -68,7 +68,7 @@ def stand_still(node, **fields):
 
 def many_verdicts(count, data):
     """Entries of many small events: one piece of the log has a hundred thousand verdicts."""
-    with Node(data) as node:
+    with Node(data) as node, node.lock_report_tables(node.school):
         frontend = node.channel("frontend")
         first = append(frontend, node.mark(5)).index
         small = anonymous_kib(node)
@@ -100,7 +100,7 @@ def main():
         subprocess.run(["long_log", data / "log", str(school), str(ENTRIES)], check=True)
         subprocess.run(["long_log", data / "log", str(school), str(CROWDED), str(EVENTS)], check=True)
         everything = ENTRIES + CROWDED
-        with Node(data) as node:
+        with Node(data) as node, node.lock_report_tables(school):
             operator = node.channel("operator")
             status = lambda: cluster_pb2.StatusResponse.FromString(call(operator, STATUS, b""))
             most = most_memory_until(node, lambda: status().groups[0].applied_index >= everything)

@@ -1,6 +1,5 @@
 """What a node does unasked and in the schools' night: it fills the tables of reports, and lets the timer scrub it."""
 import contextlib
-import fcntl
 import os
 import pathlib
 import re
@@ -27,8 +26,7 @@ def no_page_waits_behind_reports(count, node):
     request = report_pb2.RunReportRequest(school=node.school, actor=actor, name="hours", arguments=days)
     channel = node.channel("frontend")
     append(channel, node.mark(5))
-    with open(node.data / f"views/1/reports-{node.school}-use", "ab") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with node.lock_report_tables(node.school):
         reports = [report_pb2_grpc.ReportServiceStub(channel).RunReport(request) for _ in range(5)]
         page = page_pb2.GetPageRequest(school=node.school, actor=actor, page=PAGE_ID)
         count.expect("pages are read while five reports hang",
