@@ -293,27 +293,43 @@ static int add_to_report(const struct parser *p, const struct checkpoint *checkp
         : no_memory(p);
 }
 
-/* `at` stands before their number. If other text interrupts them, such as the heading of a page,
- * the later ones become pieces of their own. */
+/* Passes over other text, such as the heading of a page. A checkpoint with a signature, or one
+ * after the next report, is not of this report. */
+static int take_report_checkpoint(const struct parser *p, const char **at)
+{
+    char word[WORD_SIZE];
+    uint8_t cluster[UUID_SIZE];
+    struct evidence piece = {0};
+    const char *origin = NULL;
+    while (origin == NULL && take_word(at, word) && !hex_decode(word, cluster, UUID_SIZE)) {
+        origin = origin_in(word);
+    }
+    int status = origin != NULL ? take_note(p, at, origin, &piece) : STATUS_OK;
+    if (status == STATUS_OK) {
+        const struct bytes note = buffer_bytes(&piece.note);
+        status = note.size > 0 && memmem(note.data, note.size, "—", strlen("—")) == NULL
+            ? add_to_report(p, &piece.checkpoint)
+            : damaged_report(p, "it has fewer checkpoints than «Контрольные точки школ» says");
+    }
+    buffer_deinit(&piece.note);
+    return status;
+}
+
+/* `at` stands before their number. */
 static int take_report_checkpoints(const struct parser *p, const char **at)
 {
     char word[WORD_SIZE];
     uint64_t left = 0;
     const struct evidence *last = p->list->count > 0 ? &p->list->pieces[p->list->count - 1] : NULL;
-    if (!take_word(at, word) || !number_of(word, &left) || last == NULL ||
-        last->kind != EVIDENCE_REPORT || last->file != p->name ||
+    if (last == NULL || last->kind != EVIDENCE_REPORT || last->file != p->name ||
         last->report.checkpoints.size > 0) {
         return STATUS_OK;
     }
-    int status = STATUS_OK;
-    for (const char *after = *at;
-         status == STATUS_OK && left > 0 && take_word(&after, word) && origin_in(word) == word;
-         left--) {
-        struct evidence piece = {0};
-        status = take_note(p, &after, word, &piece);
-        status = status == STATUS_OK ? add_to_report(p, &piece.checkpoint) : status;
-        buffer_deinit(&piece.note);
-        *at = after;
+    int status = take_word(at, word) && number_of(word, &left)
+        ? STATUS_OK
+        : damaged_report(p, "the number of its checkpoints is missing");
+    for (; status == STATUS_OK && left > 0; left--) {
+        status = take_report_checkpoint(p, at);
     }
     return status;
 }

@@ -292,7 +292,14 @@ static void a_report_takes_only_its_own_checkpoints(void **state)
     (void)state;
     add(&file, heading, strlen(heading));
     for (int i = 0; i < 3; i++) {
+        const char *const after_cut[] = {"", checkpoint, receipt, REPORT};
+        for (size_t k = 0; i < 2 && k < sizeof after_cut / sizeof *after_cut; k++) {
+            struct file cut = file;
+            add(&cut, after_cut[k], strlen(after_cut[k]));
+            expect_refusal(cut, "fewer checkpoints");
+        }
         add(&file, checkpoint, (size_t)(strstr(checkpoint, "\n\n") + 1 - checkpoint));
+        add(&file, "Page 2\n", strlen("Page 2\n"));
     }
     assert_int_equal(evidence_parse(&list, "kept", bytes_of(file.bytes, file.size), &err), 0);
     assert_int_equal(list.count, 2);

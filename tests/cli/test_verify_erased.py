@@ -127,7 +127,7 @@ def erase(story, blocked):
     )
     story.expect_honest("one node has scrubbed", "Уничтожено текстов  1 (записей 1)")
     short = story.here / "short.txt"
-    short.write_text(story.report.read_text(encoding="utf-8").split("zhurnal/")[0], encoding="utf-8")
+    short.write_text(story.report.read_text(encoding="utf-8").split("(checkpoints:")[0], encoding="utf-8")
     story.expect("a report without checkpoints does not vouch for that entry", story.ctl("verify", "--against", short),
                  0, "кроме записей без части текстов (1)")
     story.count.expect("one with them does", "кроме" not in output(story.ctl("verify", "--against", story.report)))
