@@ -24,7 +24,9 @@ static const char *const NEWS[] = {
             "      merging of persons, and old marks from a former journal;\n"
             "      EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse;\n"
             "      the longer time to mark a composition is for grades 10 and 11 only"),
-    [11] = "the rules of release 0.3.0",
+    [11] = ("a school year has at most 500 days, and texts on a pupil's own page can be erased;\n"
+            "      a secretary gives no code to a future member of the office;\n"
+            "      a former teacher writes no letters"),
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
 static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");
