@@ -271,6 +271,20 @@ def erase_a_name(trial, surname, move):
     wait_for("the right time", lambda: office.run(f"{CTL} clock reset --why 'a trial'").returncode == 0)
 
 
+def only_hourly_scrubs_wait(trial, machine):
+    own = "/etc/systemd/system/zhurnal-scrub"
+    machine.write(f"{own}.service.d/test.conf",
+                  "[Service]\nExecStart=+/bin/sh -c 'ls -a /run/zhurnal-scrub >/run/notes'\n")
+    for name, settings, unit, waits in (
+            ("the hourly timer waits for the night", "OnActiveSec=1", "timer", True),
+            ("an hour of one's own does not", "OnCalendar=\nOnCalendar=22:30\nOnActiveSec=1", "timer", False),
+            ("nor does a start by hand", "", "service", False)):
+        machine.write(f"{own}.timer.d/test.conf", f"[Timer]\nAccuracySec=1\n{settings}\n")
+        machine.run(f"rm -f /run/notes && systemctl daemon-reload && systemctl restart zhurnal-scrub.{unit}")
+        notes = wait_for("the scrub's service", lambda: machine.run("cat /run/notes 2>/dev/null").stdout)
+        trial.expect(name, ("hourly" in notes) == waits, notes)
+
+
 def nightly_scrub(trial):
     a, surname = trial.machines["a"], "Стираемова"
     pid = "systemctl show --property MainPID --value zhurnald"
@@ -279,12 +293,9 @@ def nightly_scrub(trial):
     trial.check(a, "the node has started the timer of its scrub", "systemctl is-active zhurnal-scrub.timer")
     trial.check(a, "without an act, that restarts nothing",
                 f"before=$({pid}) && systemctl start zhurnal-scrub && test $before = $({pid})")
+    only_hourly_scrubs_wait(trial, a)
     erase_a_name(trial, surname, move)
     trial.check(a, "after an act, the name is still in the node's files", search)
-    own = "/run/systemd/system/zhurnal-scrub.service.d"
-    trial.check(a, "the administrator allows a scrub at any hour",
-                f"mkdir -p {own} && (echo '[Service]'; echo Environment=WHEN=) >{own}/when.conf"
-                " && systemctl daemon-reload")
     trial.check(a, "the timer's service takes it out", f"systemctl start zhurnal-scrub && ! {search}")
 
 

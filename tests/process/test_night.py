@@ -3,6 +3,7 @@ import contextlib
 import os
 import pathlib
 import re
+import shlex
 import sqlite3
 import subprocess
 import sys
@@ -14,7 +15,7 @@ import clocks  # noqa: E402
 import scrubs  # noqa: E402
 from alone import HEAD, PAGE, PAGE_ID, ROOT, WAIT_S, YEAR_BEGINS, YEAR_ENDS, Count, Node  # noqa: E402
 from alone import append, call, page_pb2, refused, school_pb2  # noqa: E402
-from test_scrub import has_turn, record_act, scrub_command  # noqa: E402
+from test_scrub import TURN_S, record_act  # noqa: E402
 from waits import wait_for  # noqa: E402
 from zhurnal.v1 import report_pb2, report_pb2_grpc  # noqa: E402
 
@@ -44,11 +45,20 @@ def at(hour):
     return f"+{int((hour - 3) * 3600 - time.time()) % 86400}"
 
 
-def timer_restarts(node, offset):
-    when = re.findall(r"^Environment=WHEN=(.+)", (ROOT / "deploy/zhurnal-scrub.service").read_text(), re.M)
-    command = [*clocks.prefix(offset), "zhurnalctl", *scrub_command(node, *when, "--no-wait")]
-    subprocess.run(list(map(str, command)), check=True, timeout=WAIT_S)
-    return has_turn(node)
+def service_restarts(node, offset, calendar="*:30:00", timer="running"):
+    """Runs the commands of the unit. `make test-district` shows that the real systemctl answers like this one."""
+    with tempfile.TemporaryDirectory() as run:
+        systemctl = pathlib.Path(run, "systemctl")
+        systemctl.write_text(f"#!/bin/sh\ntouch {run}/$1\necho SubState={timer}\n"
+                             f"echo 'TimersCalendar={{ OnCalendar=*-*-* {calendar} ; next_elapse=(null) }}'\n")
+        systemctl.chmod(0o700)
+        unit = (ROOT / "deploy/zhurnal-scrub.service").read_text()
+        for old, new in (("\\\n", " "), ("$$", "$"), ("/run/zhurnal-scrub", run), ("systemctl", str(systemctl)),
+                         ("/usr/bin/zhurnalctl scrub", f"zhurnalctl scrub --config {node.config} --turn {TURN_S}")):
+            unit = unit.replace(old, new)
+        for command in re.findall(r"^ExecStart=\+?(.+)", unit, re.M):
+            subprocess.run([*clocks.prefix(offset), *shlex.split(command)], check=True, timeout=WAIT_S)
+        return pathlib.Path(run, "try-restart").exists()
 
 
 def a_day_and_a_night(count, here):
@@ -69,9 +79,11 @@ def a_day_and_a_night(count, here):
         act = record_act(node, head)
         wait_for(lambda: node.status().erasure.act_index == act)
         count.expect("tables are filled unasked", wait_for(lambda: is_filled(tables), ignoring=sqlite3.Error))
-        count.expect("the timer restarts nothing in the school's morning", not timer_restarts(node, morning))
+        count.expect("the timer restarts nothing in the school's morning", not service_restarts(node, morning))
+        count.expect("unless the administrator has chosen that hour", service_restarts(node, morning, "03:30:00"))
+        count.expect("or starts the service himself", service_restarts(node, morning, timer="waiting"))
         with tables.open("rb") as old:
-            count.expect("but in its night", timer_restarts(node, move(f"+{int(morning) + 19 * 3600}")))
+            count.expect("the timer acts in the night", service_restarts(node, move(f"+{int(morning) + 19 * 3600}")))
             node.stop()
             scrubs.start(node)
             wait_for(lambda: os.fstat(old.fileno()).st_nlink == 0)
