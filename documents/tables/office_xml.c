@@ -13,8 +13,8 @@ enum { REPEAT_MAX = 1 << 24 };
 struct office {
     struct reader *reader;
     bool is_spreadsheet, is_word;
-    /* OpenDocument hides a sheet by its style. This lists such styles as "|ta2|ta3|". */
-    char style[32], hiding_styles[256];
+    /* A style may hide a sheet or a text. This lists such styles as "|ta2||T3|". */
+    char style[128], hiding_styles[2048];
     unsigned depth;
     unsigned skipped_depth; /* Of the element that is being skipped, or 0. */
     unsigned cell_depth;    /* Of the cell or paragraph that is being read, or 0. */
@@ -30,6 +30,7 @@ struct office {
     bool is_in_letters;    /* Other elements have positions, formulas and indents as their text. */
     bool is_row_deleted;   /* The next row takes its place. */
     bool is_break_deleted; /* The next paragraph continues this one. */
+    bool is_paragraph_hidden, is_run_hidden;
     size_t size_before_choice;
 };
 
@@ -169,38 +170,68 @@ static int begin_within_cell(struct office *o, const struct xml_element *element
     return STATUS_OK;
 }
 
-static void follow_styles(struct office *o, const struct xml_element *element)
+static bool is_on(const struct xml_element *property)
 {
-    if (IS(element->name, "style", "table", "Worksheet")) {
+    return !IS(xml_attribute(property, "val"), "0", "false", "off");
+}
+
+static int follow_styles(void *context, const struct xml_element *element)
+{
+    struct office *o = context;
+    const bool hides = IS(element->name, "table-properties", "text-properties")
+        ? IS(xml_attribute(element, "display"), "false", "none")
+        : IS(element->name, "vanish") && is_on(element);
+    if (IS(element->name, "style")) {
         (void)snprintf(o->style, sizeof o->style, "|%s|",
-            xml_attribute(element, element->name[0] == 's' ? "name" : "style-name"));
-    } else if (IS(element->name, "table-properties") &&
-        IS(xml_attribute(element, "display"), "false")) {
+            xml_attribute(element, o->is_word ? "styleId" : "name"));
+    } else if (hides) {
         size_t size = strlen(o->hiding_styles);
-        (void)snprintf(
-            o->hiding_styles + size, sizeof o->hiding_styles - size, "%s", o->style + (size > 0));
+        (void)snprintf(o->hiding_styles + size, sizeof o->hiding_styles - size, "%s", o->style);
+    }
+    return STATUS_OK;
+}
+
+static bool has_hiding_style(const struct office *o, const struct xml_element *element)
+{
+    char style[sizeof o->style];
+    const char *name = xml_attribute(element, o->is_word ? "val" : "style-name");
+    return name[0] != '\0' && snprintf(style, sizeof style, "|%s|", name) > 0 &&
+        strstr(o->hiding_styles, style) != NULL;
+}
+
+/* Word hides a run by the style of its paragraph, by its own style, or directly. Two styles that
+ * hide cancel each other. */
+static void follow_hidden_runs(struct office *o, const struct xml_element *element)
+{
+    const char *name = element->name;
+    if (IS(name, "p", "pStyle")) {
+        o->is_paragraph_hidden = has_hiding_style(o, element);
+    } else if (IS(name, "r")) {
+        o->run_depth = o->depth;
+        o->is_run_hidden = o->is_paragraph_hidden;
+    } else if (IS(name, "rStyle")) {
+        o->is_run_hidden = o->is_paragraph_hidden != has_hiding_style(o, element);
+    } else if (IS(name, "vanish")) {
+        o->is_run_hidden = is_on(element);
+    } else if (o->is_run_hidden && o->depth == o->run_depth + 1 && !IS(name, "rPr")) {
+        o->skipped_depth = o->run_depth;
     }
 }
 
-/* A property, such as "deleted" or "hidden", stands two levels below its row, cell or run of text.
- */
+/* A property, such as "deleted", stands two levels below its row or cell. */
 static void follow_word(struct office *o, const struct xml_element *element)
 {
     const char *name = element->name;
     const unsigned owner = o->depth - 2;
     o->is_in_letters = IS(name, "t");
-    if (IS(name, "r")) {
-        o->run_depth = o->depth;
-    } else if (IS(name, "gridBefore") && o->cell_depth == 0) {
+    follow_hidden_runs(o, element);
+    if (IS(name, "gridBefore") && o->cell_depth == 0) {
         o->column = number_of(element, "val", 0);
     } else if (IS(name, "del") && o->cell_depth == 0 && owner == o->row_depth) {
         o->is_row_deleted = true;
         o->skipped_depth = owner;
     } else if (IS(name, "cellDel") && owner == o->cell_depth) {
         o->cell_depth = 0;
-        o->skipped_depth = owner;
-    } else if (IS(name, "vanish") && owner == o->run_depth &&
-        !IS(xml_attribute(element, "val"), "0", "false", "off")) {
         o->skipped_depth = owner;
     } else if (IS(name, "del", "moveFrom") && owner == o->style_depth) {
         o->is_break_deleted = true;
@@ -230,7 +261,8 @@ static int on_begin(void *context, const struct xml_element *element)
     if (o->skipped_depth == 0 && o->is_word && o->depth > 2) {
         follow_word(o, element);
     }
-    if (o->skipped_depth == 0 && is_beside_text(name)) {
+    if (o->skipped_depth == 0 &&
+        (is_beside_text(name) || (IS(name, "p", "span") && has_hiding_style(o, element)))) {
         o->skipped_depth = o->depth;
     }
     if (o->skipped_depth != 0) {
@@ -240,11 +272,11 @@ static int on_begin(void *context, const struct xml_element *element)
         return begin_within_cell(o, element);
     }
     o->is_spreadsheet = o->is_spreadsheet || IS(name, "spreadsheet");
-    follow_styles(o, element);
+    (void)follow_styles(o, element);
     if (IS(name, "Worksheet") || (o->is_spreadsheet && IS(name, "table"))) {
         o->next_row = 1;
         return reader_sheet(o->reader, xml_attribute(element, name[0] == 'W' ? "Name" : "name"),
-            strstr(o->hiding_styles, o->style) != NULL);
+            has_hiding_style(o, element));
     }
     if (IS(name, "Row", "table-row", "tr")) {
         return begin_row(o, element);
@@ -295,7 +327,11 @@ int office_xml_read_part(struct reader *reader, zip_t *zip, zip_int64_t index)
     struct office o = {
         .reader = reader, .next_row = 1, .is_word = index != unzip_find(zip, "content.xml")};
     const struct xml_handler handler = {on_begin, on_text, on_end, &o};
-    int status = unzip_read_xml(reader, zip, index, &handler);
+    const struct xml_handler of_styles = {.begin = follow_styles, .context = &o};
+    const zip_int64_t styles = unzip_find(zip, o.is_word ? "word/styles.xml" : "styles.xml");
+    int status = styles >= 0 ? unzip_read_xml(reader, zip, styles, &of_styles) : STATUS_OK;
+    o.style[0] = '\0';
+    status = status == STATUS_OK ? unzip_read_xml(reader, zip, index, &handler) : status;
     buffer_deinit(&o.text);
     return status;
 }

@@ -273,6 +273,9 @@ static void what_programs_export_as_xls(void **state)
 
 static void a_document_is_read_as_it_is_shown(void **state)
 {
+    static const char styles[] =
+        "<w:styles><w:style w:styleId='h'><w:rPr><w:vanish/></w:rPr></w:style>"
+        "<w:style w:styleId='s'><w:rPr><w:vanish w:val='0'/></w:rPr></w:style></w:styles>";
     /* Each is the start of a row, whose last cell has "z". */
     static const char *const cases[][2] = {
         {WITH("tr", "<w:gridBefore w:val='2'/>"), "||z"},
@@ -289,6 +292,11 @@ static void a_document_is_read_as_it_is_shown(void **state)
         {CELL("<w:moveFrom>" RUN("x") "</w:moveFrom><w:moveTo>" RUN("a") "</w:moveTo>"), "a|z"},
         {CELL("<w:r>" WITH("r", "<w:vanish/>") "<w:t>x</w:t></w:r>" RUN("a")), "a|z"},
         {CELL("<w:r>" WITH("r", "<w:vanish w:val='0'/>") "<w:t>a</w:t></w:r>"), "a|z"},
+        {CELL("<w:r>" WITH("r", "<w:rStyle w:val='h'/>") "<w:t>x</w:t></w:r>" RUN("a")), "a|z"},
+        {CELL("<w:r>" WITH("r", "<w:rStyle w:val='s'/>") "<w:t>a</w:t></w:r>"), "a|z"},
+        {CELL(WITH("p", "<w:pStyle w:val='h'/>")
+                 RUN("x") "<w:r>" WITH("r", "<w:vanish w:val='0'/>") "<w:t>a</w:t></w:r>"),
+            "a|z"},
         {CELL(WITH("p", WITH("r", "<w:del/>")) RUN("a") "</w:p><w:p>" RUN("b")), "ab|z"},
         {CELL(RUN("a") "\n  <wp:posOffset>635</wp:posOffset>" RUN("b")), "ab|z"},
         {CELL(RUN("a") "<w:r><w:cr/></w:r>" RUN("b")), "a b|z"},
@@ -298,16 +306,19 @@ static void a_document_is_read_as_it_is_shown(void **state)
     };
     (void)state;
     for (size_t i = 0; i < COUNT(cases); i++) {
-        const struct member word = {"word/document.xml",
-            bytes_of_text(TEXT("<w:document><w:tbl><w:tr>%s%s</w:tr></w:tbl></w:document>",
-                cases[i][0], CELL(RUN("z"))))};
-        assert_read(zip_of(&word, 1), TEXT("[f] 1:%s", cases[i][1]));
+        const struct member word[] = {{"word/styles.xml", bytes_of_text(styles)},
+            {"word/document.xml",
+                bytes_of_text(TEXT("<w:document><w:tbl><w:tr>%s%s</w:tr></w:tbl></w:document>",
+                    cases[i][0], CELL(RUN("z"))))}};
+        assert_read(zip_of(word, COUNT(word)), TEXT("[f] 1:%s", cases[i][1]));
     }
     const struct member odt[] = {
         {"mimetype", bytes_of_text("application/vnd.oasis.opendocument.text")},
         {"content.xml",
-            bytes_of_text("<c><text:p>a<text:note><text:p>x</text:p></text:note><svg:desc>x</"
-                          "svg:desc></text:p></c>")}};
+            bytes_of_text(
+                "<c><s:style s:name='T1'><s:text-properties text:display='none'/></s:style>"
+                "<text:p>a<text:note><text:p>x</text:p></text:note><svg:desc>x</svg:desc>"
+                "<text:span text:style-name='T1'>x</text:span></text:p></c>")}};
     assert_read(zip_of(odt, COUNT(odt)), "[f] 1:a");
 }
 
