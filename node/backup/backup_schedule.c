@@ -22,8 +22,24 @@ static void run(struct pool_job *job)
 
 /* ---- when a round begins ---- */
 
-static struct backup_moment moment_of(const struct service *service)
+/* While a node catches up or rebuilds its views, its journal is an old one. A node that has stopped
+ * at a crash gets no further, so it saves what it has, unless it has had more before. */
+static bool is_up_to_date(const struct backup_schedule *schedule)
 {
+    const struct service *service = schedule->service;
+    const struct group_status status = group_status(service->group);
+    if (status.parked == APPLY_CRASHED) {
+        return status.applied.index >= schedule->round.last.head.last_index &&
+            status.applied.index >= log_scrubbed(group_log(service->group));
+    }
+    return status.parked == STATUS_OK && status.driver.leader != 0 &&
+        status.driver.install_to == 0 && status.applied.index >= service->store->rebuild_to &&
+        status.applied.index + BEHIND_MAX >= status.driver.commit_index;
+}
+
+static struct backup_moment moment_of(const struct backup_schedule *schedule)
+{
+    const struct service *service = schedule->service;
     struct backup_moment moment = {.clock_ms = wall_clock_ms(),
         .agreed_ms = group_agreed_ms(service->group),
         .recipient = backup_recipient_of(service)};
@@ -41,11 +57,7 @@ static struct backup_moment moment_of(const struct service *service)
     if (count == 1 && moment.agreed_ms == 0) {
         moment.agreed_ms = moment.clock_ms;
     }
-    /* While a node catches up or rebuilds its views, its journal is an old one. */
-    const struct group_status status = group_status(service->group);
-    moment.is_up_to_date = is_voter && status.parked == STATUS_OK && status.driver.leader != 0 &&
-        status.driver.install_to == 0 && status.applied.index >= service->store->rebuild_to &&
-        status.applied.index + BEHIND_MAX >= status.driver.commit_index;
+    moment.is_up_to_date = is_voter && is_up_to_date(schedule);
     return moment;
 }
 
@@ -77,7 +89,7 @@ static void on_timer(uv_timer_t *timer)
     struct backup_schedule *schedule = timer->data;
     const uint64_t now_ms = uv_now(timer->loop);
     if (schedule->round.stage == BACKUP_IDLE) {
-        struct backup_moment moment = moment_of(schedule->service);
+        struct backup_moment moment = moment_of(schedule);
         moment.saves = may_save(schedule, &moment, now_ms);
         if (!moment.saves && now_ms < schedule->look_ms &&
             moment.is_up_to_date <= schedule->round.moment.is_up_to_date) {

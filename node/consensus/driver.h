@@ -227,6 +227,8 @@ struct driver_fresh {
     uint64_t applied;
 };
 struct driver_fresh driver_fresh(struct driver *driver);
+/* Gives `applied` a value until a leader confirms one, if the caller knows it from elsewhere. */
+void driver_tell_fresh(struct driver *driver, uint64_t stamp);
 
 /* Asks to have the present time confirmed without waiting for a heartbeat. hooks.moved announces
  * the answer. The question may be lost. */

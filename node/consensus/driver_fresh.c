@@ -228,10 +228,15 @@ void driver_tell_applied(struct driver *d, uint64_t index)
     note_applied(d);
 }
 
+void driver_tell_fresh(struct driver *d, uint64_t stamp)
+{
+    d->fresh.told = stamp;
+}
+
 struct driver_fresh driver_fresh(struct driver *d)
 {
     confirm_alone(d);
     return (struct driver_fresh){.stamp = d->fresh.newest.stamp,
         .index = d->fresh.newest.index,
-        .applied = d->fresh.applied};
+        .applied = d->fresh.applied != 0 ? d->fresh.applied : d->fresh.told};
 }

@@ -150,6 +150,7 @@ struct driver {
         struct driver_confirmed newest;
         struct driver_confirmed awaited; /* An older one, whose index is applied sooner. */
         uint64_t applied;                /* The newest stamp whose index is applied. */
+        uint64_t told;                   /* From driver_tell_fresh(). */
     } fresh;
     struct driver_turns gone;
     struct driver_preferred preferred;

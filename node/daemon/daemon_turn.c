@@ -2,6 +2,7 @@
  * in. Then peers, health and the node's log follow its new state. */
 #include "base/time/steady_clock.h"
 #include "base/time/time_text.h"
+#include "base/time/time_units.h"
 #include "node/daemon/daemon_private.h"
 #include "node/service/read.h"
 #include "proto/codec/wire.h"
@@ -12,6 +13,8 @@
 enum {
     ROUNDS_MAX = 16,
     REBUILD_LOGGED = 2000, /* Fewer entries are no rebuild. */
+    /* The agreed time may be off now, and may have been off when an entry was recorded. */
+    AGE_MARGIN_MS = 3 * CLOCK_TOLERANCE_MS,
 };
 
 /* ---- health ---- */
@@ -194,6 +197,41 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
     logged->prefers_stranger = logged->prefers_stranger && is_stranger;
 }
 
+/* ---- the age of a node that has stopped at a crash ---- */
+
+/* The time of the first entry that is not applied, or an earlier one. */
+static int64_t next_entry_ms(struct daemon *d, const struct journal_progress *applied)
+{
+    struct log_reader reader;
+    struct record record;
+    log_reader_open(&reader, &d->store.log);
+    const int64_t ms =
+        log_read(&reader, applied->index + 1, &record) && record_is_entry(record.kind)
+        ? entry_recorded_at(record.payload)
+        : applied->last_stamp_ms;
+    (void)log_reader_close(&reader);
+    return ms;
+}
+
+/* A leader confirms only an index that this node does not reach. But nothing that the node lacks
+ * was acknowledged before the entry that crashes was recorded, and that was before this start. */
+static void follow_age(struct daemon *d, const struct group_status *status)
+{
+    struct driver *driver = group_driver(d->group);
+    const bool is_unknown = status->parked == APPLY_CRASHED && driver_fresh(driver).applied == 0;
+    const int64_t agreed_ms = is_unknown ? group_agreed_ms(d->group) : 0;
+    if (agreed_ms == 0) {
+        return;
+    }
+    const uint64_t now = driver_stamp(driver);
+    const int64_t age_ms = agreed_ms - next_entry_ms(d, &status->applied) + AGE_MARGIN_MS;
+    if (age_ms > 0 && (uint64_t)age_ms < now / US_IN_MS) {
+        const uint64_t stamp = now - (uint64_t)age_ms * US_IN_MS;
+        driver_tell_fresh(
+            driver, stamp < d->service.started_stamp ? stamp : d->service.started_stamp);
+    }
+}
+
 /* ---- the turn ---- */
 
 static void arm_timer(struct daemon *d, bool reads_wait)
@@ -242,6 +280,7 @@ static void follow(struct daemon *d)
         daemon_differs(d, differs_at);
     }
     follow_health(d, &status);
+    follow_age(d, &status);
     follow_preference(d, &status);
     log_role(d, &status.driver);
     log_apply(d, &status);

@@ -90,8 +90,10 @@ static int64_t on_wall_clock(void *arg)
 
 static uint64_t on_boot(void *arg)
 {
-    (void)arg;
-    return steady_clock_boot_us();
+    /* After a crash the data may be older than the machine's start, and its age needs a stamp. */
+    const uint64_t decades_us = 1ULL << 50;
+    const struct daemon *d = arg;
+    return steady_clock_boot_us() + (d->has_crashed ? decades_us : 0);
 }
 
 static void on_random(void *arg, void *out, size_t size)

@@ -202,13 +202,22 @@ static void on_done(struct pool_job *job)
     }
 }
 
+/* A node that has stopped at a crash knows the files of a backup that ends there or earlier. */
+static bool may_copy(const struct files *files)
+{
+    const struct group_status status = group_status(files->service->group);
+    return status.parked == APPLY_CRASHED ? !files->backups->running &&
+            files->backups->round.last.head.last_index <= status.applied.index
+                                          : files_is_up_to_date(files);
+}
+
 void beside_turn(struct files *files, uint64_t now_ms)
 {
     struct beside *beside = &files->beside;
     int64_t newest_ms = files->backups->newest_ms;
     bool is_new = newest_ms != beside->backup_ms;
     if (beside->is_running || newest_ms == 0 || (!is_new && now_ms < beside->due_ms) ||
-        !files_is_up_to_date(files)) {
+        !may_copy(files)) {
         return;
     }
     if (is_new) {

@@ -6,6 +6,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 
 import grpc
 
@@ -13,7 +14,11 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, PAGE_ID, WAIT_S, Count, append, append_surely, page_pb2, refused  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped  # noqa: E402
+from files import content, give  # noqa: E402
 from restores import command, said  # noqa: E402
+from waits import watch_for  # noqa: E402
+
+AGE_MARGIN_S = 10  # A node adds a few seconds, because clocks may differ.
 
 
 def run(node, *words):
@@ -39,18 +44,50 @@ def stop(count, nodes, fatal):
     return indexes.pop()
 
 
+def state_age(count, node, index, began, stopped):
+    """The entry was recorded between these two times."""
+    wait_for(lambda: read(node)[1]["zhurnal-age-ms"].isdigit())
+    least = time.time() - stopped
+    at, trailers = read(node, ("zhurnal-max-age-ms", "3600000"))
+    count.expect("a read has all before that index, and is as old as the entry", at == index - 1 and
+                 least <= int(trailers["zhurnal-age-ms"]) / 1000 <= time.time() - began + AGE_MARGIN_S, at, trailers)
+
+
+def back_up(count, node, index, directory):
+    node.stop()
+    with node.config.open("a", encoding="utf-8") as config:
+        config.write(f"[backup]\ndirectory = {directory}\n")
+    node.start()
+    wait_for(lambda: node.said("a backup was made") and run(node, "backup", "verify", directory)[0] == 0)
+    text = run(node, "backup", "verify", directory)[1]
+    count.expect("it makes backups by itself, with the files", f"{index - 1} records" in text and "1 of 1" in text, text)
+
+
+def stop_in_rebuild(count, node, directory):
+    """The entry is an old one now. A damaged backup makes the next one due."""
+    node.stop()
+    shutil.rmtree(directory)
+    node.start()
+    (backup,) = wait_for(lambda: list(directory.glob("*.backup")))
+    node.stop()
+    os.truncate(backup, backup.stat().st_size - 1)
+    shutil.rmtree(node.data / "views")
+    plant(node)
+    node.start()
+    start_until_stopped([node])
+    count.expect("a node that stops before the end of its last backup adds no shorter one",
+                 not watch_for(lambda: list(directory.glob("*.backup")) != [backup], 5))
+
+
 def serve(count, nodes, index, here):
     await_leader(nodes)
     for node in nodes:
         count.expect_refused("a write is refused", grpc.StatusCode.UNAVAILABLE, "crashed twice",
                              refused(append, node.channel("frontend"), node.mark(5)))
-        at, trailers = read(node)
-        count.expect("a read has all before that index, and claims no age", at == index - 1 and
-                     not trailers.get("zhurnal-age-ms", "").isdigit(), at, trailers)
         count.expect_refused("a read that must be fresh is refused", grpc.StatusCode.UNAVAILABLE, "max-age",
                              refused(read, node, ("zhurnal-max-age-ms", "1000")))
         code, text = run(node, "backup", "save", here / f"{node.id}.backup", "--clear")
-        count.expect("a backup has the same, and says where it ends",
+        count.expect("a backup has all before that index, and says where it ends",
                      code == 0 and f"{index - 1} records" in text and f"before index {index}" in text, text)
     text = run(nodes[0], "status")[1]
     count.expect("status names the index", f"a1 has stopped applying entries at index {index}" in text, text)
@@ -95,11 +132,18 @@ def main():
         with nodes[0], nodes[1], nodes[2]:
             await_leader(nodes).found_school()
             fatal = nodes[0].persons([FATAL_ID])
+            give(await_leader(nodes), content(1))
+            began = time.time()
             index = stop(count, nodes, fatal)
+            stopped = time.time()
+            back_up(count, nodes[0], index, here / "backups")
+            for node in nodes:
+                state_age(count, node, index, began, stopped)
             serve(count, nodes, index, here)
             try_again(count, nodes, index, here)
             count.expect("the client gets its answer",
                          append_surely(nodes[0].channel("frontend"), fatal).index == index)
+            stop_in_rebuild(count, nodes[0], here / "backups")
     return count.end()
 
 
