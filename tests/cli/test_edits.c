@@ -12,6 +12,7 @@
 #include "proto/codec/encode.h"
 #include "storage/chain/backup_chain.h"
 #include "storage/disk/crc32c.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
@@ -92,19 +93,13 @@ static void read_proof(struct get_proof *proof)
     txn_abort(&txn);
 }
 
-static uint64_t number_from(const char *variable, uint64_t usual)
-{
-    const char *text = getenv(variable); // NOLINT(concurrency-mt-unsafe)
-    return text != NULL ? strtoull(text, NULL, 10) : usual;
-}
-
 static int set_up(void **state)
 {
     char name[CHECKPOINT_KEY_NAME_SIZE];
     struct get_proof proof;
     struct error err;
-    edits = (unsigned)(number_from("ZHURNAL_EDITS", 3000) + 2) / 3;
-    chance.state = number_from("ZHURNAL_SEED", 1);
+    edits = (unsigned)(from_environment("ZHURNAL_EDITS", 3000) + 2) / 3;
+    chance.state = from_environment("ZHURNAL_SEED", 1);
     arena_init(&arena, ARENA);
     assert_int_equal(rules_set_up(state), 0);
     f = *state;

@@ -11,6 +11,7 @@
 #include "journal/reads/get_proof.h"
 #include "proto/proof/comparison.h"
 #include "storage/members.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -529,16 +530,10 @@ static const char *live(uint64_t seed)
     return life.violation;
 }
 
-static uint64_t number_from(const char *name, uint64_t usual)
-{
-    const char *text = getenv(name); // NOLINT(concurrency-mt-unsafe): one thread
-    return text != NULL ? strtoull(text, NULL, 10) : usual;
-}
-
 static void no_witness_accuses_an_honest_cluster(void **state)
 {
-    uint64_t first = number_from("ZHURNAL_HONEST_FIRST", 1);
-    uint64_t lives = number_from("ZHURNAL_HONEST_LIVES", LIVES);
+    uint64_t first = from_environment("ZHURNAL_HONEST_FIRST", 1);
+    uint64_t lives = from_environment("ZHURNAL_HONEST_LIVES", LIVES);
     (void)state;
     for (uint64_t seed = first; seed < first + lives; seed++) {
         if (live(seed) != NULL) {

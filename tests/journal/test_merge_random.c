@@ -2,6 +2,7 @@
  * absences. What each id had before is the model for what the merged pupil has. */
 #include "base/civil_day.h"
 #include "journal/facts/people.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
@@ -184,8 +185,7 @@ static void check_seed(struct rules_fixture *f, unsigned seed)
 /* ZHURNAL_SEEDS asks for more histories. */
 static void a_merge_keeps_all_days_and_marks_and_its_void_undoes_it(void **state)
 {
-    const char *asked = getenv("ZHURNAL_SEEDS"); /* NOLINT(concurrency-mt-unsafe) */
-    unsigned seeds = asked != NULL ? (unsigned)strtoul(asked, NULL, 10) : SEEDS;
+    unsigned seeds = (unsigned)from_environment("ZHURNAL_SEEDS", SEEDS);
     for (unsigned seed = 1; seed <= seeds; seed++) {
         assert_int_equal(rules_set_up(state), 0);
         check_seed(*state, seed);

@@ -9,6 +9,7 @@
 #include "journal/reports/catalogue.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/random_fields.h"
 #include "tests/lib/read_calls.h"
 #include "tests/lib/report_fixture.h"
@@ -56,19 +57,13 @@ static unsigned accepted_of_kind[KINDS_MAX];
 static unsigned answers_of_call[READ_CALLS];
 static unsigned corrections;
 
-static uint64_t number_from(const char *variable, uint64_t otherwise)
-{
-    const char *text = getenv(variable); // NOLINT(concurrency-mt-unsafe): one thread
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
-
 /* `message` may be NULL. */
 static void begin_step(const char *name, const ProtobufCMessage *message)
 {
     char *text = NULL;
     assert_int_equal(
         setitimer(ITIMER_PROF, &(struct itimerval){.it_value.tv_sec = STEP_CPU_S}, NULL), 0);
-    if (number_from("ZHURNAL_TRACE", 0) != 0) {
+    if (from_environment("ZHURNAL_TRACE", 0) != 0) {
         bool has_text = message != NULL && json_encode(message, &text, NULL) == STATUS_OK;
         (void)fprintf(stderr, "%ld ms: %s %s\n", clock() / (CLOCKS_PER_SEC / 1000), name,
             has_text ? text : "");
@@ -448,13 +443,13 @@ static void expect_coverage(void)
 
 static void no_events_break_a_node(void **state)
 {
-    const uint64_t schools = number_from("ZHURNAL_SCHOOLS", SCHOOLS);
+    const uint64_t schools = from_environment("ZHURNAL_SCHOOLS", SCHOOLS);
     struct arena arena;
     (void)state;
     arena_init(&arena, ARENA_LIMIT);
     read_examples(&arena);
     for (uint64_t i = 0; i < schools; i++) {
-        run_school(number_from("ZHURNAL_SEED", 1) + i);
+        run_school(from_environment("ZHURNAL_SEED", 1) + i);
     }
     if (schools >= SCHOOLS) {
         expect_coverage();

@@ -8,6 +8,7 @@
 #include "journal/hash_check.h"
 #include "journal/scan.h"
 #include "storage/bad_page.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/page_fault.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
@@ -191,12 +192,6 @@ static int end_of(const struct page_fault *fault, bool while_running)
     assert_int_equal(waitpid(child, &status, 0), child);
     (void)put_views_back(NULL);
     return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
-}
-
-static uint64_t from_environment(const char *name, uint64_t otherwise)
-{
-    const char *text = getenv(name); // NOLINT(concurrency-mt-unsafe): one thread
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
 }
 
 static void no_fault_is_unseen_after_one_scan_or_at_the_first_use(void **state)

@@ -2,6 +2,7 @@
  *   SIM_SEED=n           this life alone
  *   ZHURNAL_SIM_FIRST=n  the first seed, 1 by default
  *   ZHURNAL_SIM_LIVES=n  how many lives of each kind */
+#include "tests/lib/environment.h"
 #include "tests/lib/sim/sim_erasure.h"
 #include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
@@ -12,13 +13,6 @@
 enum { LIVES = 40, STEPS = 1500, AHEAD_SIZE = 512 << 10, WRITES_MAX = 400 };
 
 static struct sim_erasure erasure;
-
-static uint64_t from_environment(const char *name, uint64_t otherwise)
-{
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    const char *text = getenv(name);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
 
 /* Runs one life for each seed. */
 static void live_all(

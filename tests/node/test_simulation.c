@@ -6,6 +6,7 @@
  *   ZHURNAL_CASE=pattern only the tests with such a name, as in members_*
  *   SIM_STOP=n           end after so many violations
  * Lives run in a child process, so that a failed assertion too is reported with its seed. */
+#include "tests/lib/environment.h"
 #include "tests/lib/sim/sim_group.h"
 #include "tests/lib/sim/sim_journal.h"
 #include "tests/lib/sim/sim_orders.h"
@@ -30,13 +31,6 @@ struct lives {
     uint64_t seed; /* Of the present life. */
     unsigned violations;
 };
-
-static uint64_t from_environment(const char *name, uint64_t otherwise)
-{
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    const char *text = getenv(name);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
-}
 
 static void report(const struct sim *sim, const struct lives *lives, double seconds)
 {

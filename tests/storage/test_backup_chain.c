@@ -2,6 +2,7 @@
  * link that is missing, damaged or of another chain is named. ZHURNAL_SEED=n chooses the chains. */
 #include "storage/chain/backup_chain.h"
 #include "storage/chain/backup_name.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/random.h"
 #include "tests/storage/log_fixture.h"
 
@@ -324,7 +325,6 @@ static void an_increment_cannot_pass_for_a_full_backup(void **state)
 
 int main(void)
 {
-    const char *seed = getenv("ZHURNAL_SEED"); // NOLINT(concurrency-mt-unsafe)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(each_link_ends_a_whole_backup_among_other_chains),
         TEST_WITH_FIXTURE(nothing_stands_in_for_a_missing_link),
@@ -335,7 +335,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_link_that_is_replaced_while_it_is_read_is_refused),
         TEST_WITH_FIXTURE(an_increment_cannot_pass_for_a_full_backup),
     };
-    chance.state = seed != NULL ? strtoull(seed, NULL, 10) : 1;
+    chance.state = from_environment("ZHURNAL_SEED", 1);
     if (sodium_init() < 0 || crypto_box_keypair(public_key, private_key) != 0) {
         return 1;
     }

@@ -6,6 +6,7 @@
 #include "base/directory.h"
 #include "storage/bad_page.h"
 #include "storage/log.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -258,11 +259,10 @@ static void every_bit_of_a_short_list_is_refused(void **state)
 static void every_bit_of_a_long_list_is_refused(void **state)
 {
     (void)state;
-    const char *step = getenv("ZHURNAL_FREE_STEP"); // NOLINT(concurrency-mt-unsafe): one thread
     make_log(true);
     assert_int_equal(start(), WORKS);
     put_all_back();
-    flip_pages(f.meta.free.root, f.meta.free.depth, step != NULL ? strtoul(step, NULL, 10) : STEP);
+    flip_pages(f.meta.free.root, f.meta.free.depth, from_environment("ZHURNAL_FREE_STEP", STEP));
     assert_int_equal(report() + f.ends[WORKS], 0);
     assert_int_equal(f.kinds, PAGES_BRANCH | PAGES_LEAF | PAGES_OVERFLOW);
 }

@@ -3,6 +3,7 @@
  * there after each start, and what was being written must be there as a whole or not at all.
  *
  * Environment variables: ZHURNAL_LOG_FIRST=n the first seed, ZHURNAL_LOG_LIVES=n how many. */
+#include "tests/lib/environment.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 #include "tests/lib/torn_disk.h"
@@ -197,13 +198,6 @@ static void live(struct life *l)
     log_files_close(&l->files);
     torn_disk_close(&l->disk);
     tmpdir_remove(&l->dir);
-}
-
-static uint64_t from_environment(const char *name, uint64_t otherwise)
-{
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    const char *text = getenv(name);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
 }
 
 static void what_is_acknowledged_survives_any_crash(void **state)

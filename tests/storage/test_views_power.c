@@ -8,6 +8,7 @@
  *
  * This file takes the place of the C library's flushes, also for LMDB. */
 #include "storage/views.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 #include "tests/lib/torn_disk.h"
@@ -315,17 +316,11 @@ static void live(unsigned seed)
     tmpdir_remove(&w.dir);
 }
 
-static unsigned number_in(const char *name, unsigned otherwise)
-{
-    const char *text = getenv(name); // NOLINT(concurrency-mt-unsafe): there is one thread
-    return text != NULL ? (unsigned)strtoul(text, NULL, 10) : otherwise;
-}
-
 static void views_are_right_or_are_dropped(void **state)
 {
     (void)state;
-    const unsigned first = number_in("ZHURNAL_VIEWS_SEED", 1);
-    const unsigned lives = number_in("ZHURNAL_VIEWS_LIVES", LIVES);
+    const unsigned first = (unsigned)from_environment("ZHURNAL_VIEWS_SEED", 1);
+    const unsigned lives = (unsigned)from_environment("ZHURNAL_VIEWS_LIVES", LIVES);
     for (unsigned i = 0; i < lives; i++) {
         live(first + i);
     }
