@@ -162,26 +162,25 @@ bool store_lose(struct store *store, unsigned loss)
         state_mark(&store->state, store->state.loss | loss) == STATUS_OK;
 }
 
-/* Only the first damaged log is kept for whoever examines it. On a machine that damages one after
- * another they would fill the disk. */
+/* The newest damaged log may have entries that no other member has kept. If it is an unfinished
+ * copy, the first one may. Those between them go, or a bad machine would fill its disk. */
 static int put_away(const char *path, struct error *err)
 {
     static const char *const files[] = {LOG_FILE_NAMES};
-    char first[DIRECTORY_PATH_SIZE];
+    char second[DIRECTORY_PATH_SIZE];
     char file[DIRECTORY_PATH_SIZE];
-    struct stat st;
-    int n = snprintf(first, sizeof first, "%s.damaged-1", path);
+    int n = snprintf(second, sizeof second, "%s.damaged-2", path);
     (void)log_scrub_clear(path, NULL);
-    if (n < 0 || (size_t)n >= sizeof first || stat(first, &st) != 0) {
-        return log_set_aside(path, err);
-    }
-    log_warn("the damaged log is deleted, because an earlier one is still kept: kept=%s", first);
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-        if (directory_join(file, path, files[i]) == STATUS_OK) {
-            (void)unlink(file);
+    if (n > 0 && (size_t)n < sizeof second && access(second, F_OK) == 0) {
+        log_warn("a damaged log is deleted, because a newer one is kept: deleted=%s", second);
+        for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+            if (directory_join(file, second, files[i]) == STATUS_OK) {
+                (void)unlink(file);
+            }
         }
+        (void)rmdir(second);
     }
-    return rmdir(path) == 0 ? STATUS_OK : STATUS_IO;
+    return log_set_aside(path, err);
 }
 
 int store_set_log_aside(struct store *store, struct error *err)

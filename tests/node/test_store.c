@@ -192,7 +192,7 @@ static void note_another_voter(struct store *store)
     store_note_members(store, &membership);
 }
 
-/* The first damaged log is kept, for whoever examines it. */
+/* The first damaged log is kept, and the newest one. */
 static void with_other_members_a_damaged_log_is_set_aside(void **state)
 {
     (void)state;
@@ -202,7 +202,7 @@ static void with_other_members_a_damaged_log_is_set_aside(void **state)
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_OK);
     note_another_voter(&store);
     store_close(&store, false);
-    for (int i = 0; i < 2; i++) {
+    for (int i = 0; i < 3; i++) {
         struct log_bounds bounds;
         spoil_log();
         assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_OK);
@@ -211,7 +211,8 @@ static void with_other_members_a_damaged_log_is_set_aside(void **state)
         assert_int_equal(bounds.last_index, 0);
         store_close(&store, false);
         assert_int_equal(access(tmpdir_path(&dir, "node/log.damaged-1"), F_OK), 0);
-        assert_int_not_equal(access(tmpdir_path(&dir, "node/log.damaged-2"), F_OK), 0);
+        assert_int_equal(access(tmpdir_path(&dir, "node/log.damaged-2"), F_OK) == 0, i > 0);
+        assert_int_not_equal(access(tmpdir_path(&dir, "node/log.damaged-3"), F_OK), 0);
     }
 }
 
