@@ -14,6 +14,8 @@
 #include "node/access_log/day_file.h"
 #include "node/access_log/findings.h"
 
+#define READS_LOST_SUFFIX ".lost"
+
 enum {
     READS_KEPT_DAYS = 3 * 365 + 1,
     /* Of one folder in one round. So a wrong clock cannot remove the whole record at once. */
@@ -40,6 +42,7 @@ int reads_folders_search(const struct reads_folders *folders, struct found_reads
 struct reads_round {
     uint32_t today; /* In UTC. */
     bool removes;   /* The members agree on that day. */
+    bool is_alone;  /* There is no other member, so nobody checks the clock. */
     bool copies;    /* The disk of the backups is there. */
     struct reads_wish wish;
 };
@@ -48,5 +51,10 @@ struct reads_round {
  * failure, and returns the first one. */
 int reads_folders_keep(
     const struct reads_folders *folders, const struct reads_round *round, struct error *err);
+
+/* The newest day that a search finds damaged or lost, of those that are still kept. An operator
+ * accepts a loss by a file of the day's name and READS_LOST_SUFFIX. 0: there is no other one. */
+uint32_t reads_folders_find_lost(
+    const struct reads_folders *folders, const struct reads_round *round);
 
 #endif

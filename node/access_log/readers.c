@@ -4,6 +4,7 @@
 #include "base/uuid.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
+#include "rpc/cluster_health/health.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -71,6 +72,13 @@ static void keep(struct pool_job *job)
     struct reads_keeping *keeping = &readers->keeping;
     keeping->err = (struct error){0};
     (void)reads_folders_keep(&readers->folders, &keeping->round, &keeping->err);
+    const uint32_t lost = reads_folders_find_lost(&readers->folders, &keeping->round);
+    if (lost != 0) {
+        (void)error_set(&keeping->err, STATUS_CORRUPT,
+            HEALTH_LOST_READS ": put back %u from another copy, or accept the loss by an empty "
+                              "file %s/%u" READS_LOST_SUFFIX,
+            lost, readers->folders.own, lost);
+    }
 }
 
 static void kept(struct pool_job *job)
@@ -79,7 +87,7 @@ static void kept(struct pool_job *job)
     readers->keeping.is_running = false;
     readers->service->read_counts.keep_failure = readers->keeping.err;
     if (readers->keeping.err.status != STATUS_OK) {
-        log_warn("the record of reads cannot be copied or indexed: %s", readers->keeping.err.text);
+        log_warn("the record of reads needs attention: %s", readers->keeping.err.text);
     }
 }
 
@@ -96,9 +104,11 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
     /* While backups fail, their disk may be missing, and a copy would fill the disk below it. */
     const char *failure = readers->service->backup_failure;
     const bool has_backups = keeping->backup_ms != 0 && (failure == NULL || failure[0] == '\0');
+    struct driver_member members[DRIVER_MEMBERS_MAX];
     keeping->round = (struct reads_round){
         .today = day_file_day(agreed_ms != 0 ? agreed_ms : readers_now_ms(readers)),
         .removes = agreed_ms != 0,
+        .is_alone = driver_members(group_driver(readers->service->group), members) == 1,
         .copies = has_backups,
         .wish = {goes_on, readers}};
     keeping->job = (struct pool_job){.run = keep,

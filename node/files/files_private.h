@@ -102,7 +102,7 @@ struct sweep {
     struct pool_job job;
     enum sweep_step step;  /* The one that runs. */
     enum sweep_step round; /* SWEEP_COPIES, SWEEP_ROWS, or SWEEP_NONE between two rounds. */
-    bool is_running, is_recording, may_expire;
+    bool is_running, is_recording, may_expire, is_alone;
     uint64_t began_ms;                              /* Of the step. */
     uint64_t look_ms, follow_ms, round_ms, scan_ms; /* When each is due. */
     int64_t

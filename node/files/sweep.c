@@ -14,6 +14,7 @@
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
 #include "node/backup/backup_disk.h"
+#include "node/common/log_time.h"
 #include "node/files/files_private.h"
 
 #include <inttypes.h>
@@ -28,6 +29,7 @@ enum {
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
     /* The log names a copy within the time of a call, or never. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
+    ALONE_WAITS_MS = 7 * 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
     SCAN_BYTES_A_SECOND = 1 << 20,
     SCAN_FILE_MS = 20,
@@ -177,6 +179,16 @@ static void walk_copies(struct step *step)
     free(found.at);
 }
 
+/* Nobody checks the clock of a node that is alone. So it goes by an entry that is a week older, and
+ * a jump deletes nothing during that week. */
+static bool has_passed(struct step *step, int64_t at_ms, int64_t now_ms)
+{
+    return at_ms <= now_ms &&
+        (!step->sweep->is_alone ||
+            at_ms <=
+                log_time_before(&step->view.log, step->progress.index, now_ms - ALONE_WAITS_MS));
+}
+
 /* By the log's time, unless that is ahead of the clocks. */
 static void look_at_need(struct step *step, const struct file_state *state)
 {
@@ -185,7 +197,8 @@ static void look_at_need(struct step *step, const struct file_state *state)
     int64_t now_ms = step->progress.last_stamp_ms;
     now_ms = now_ms < sweep->agreed_ms ? now_ms : sweep->agreed_ms;
     const struct attachments_need need = attachments_need_of(source, state);
-    if (need.until_ms <= now_ms && stored_files_add(&sweep->expired, &state->file)) {
+    if ((need.is_erased || has_passed(step, need.until_ms, now_ms)) &&
+        stored_files_add(&sweep->expired, &state->file)) {
         sweep->is_for_erasure[sweep->expired.count - 1] = need.is_erased;
         sweep->day = deadlines_day_at(&source->facts, now_ms);
         sweep->seen_index = step->progress.index;
@@ -409,6 +422,8 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     if (status.applied.level < LEVEL_OF_FILES || !files_is_up_to_date(files)) {
         return;
     }
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    sweep->is_alone = driver_members(group_driver(files->service->group), members) == 1;
     sweep->agreed_ms = group_agreed_ms(files->service->group);
     sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->agreed_ms != 0;
     begin_round_if_due(sweep, &status, now_ms);

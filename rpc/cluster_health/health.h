@@ -9,6 +9,10 @@
 
 enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 32 };
 
+/* A `reads_failure` that begins so is a warning, and any other one is a notice. Nodes of other
+ * versions send these words too, so they must not change. */
+#define HEALTH_LOST_READS "a day of reads is damaged or lost"
+
 struct health_node {
     const char *endpoint;
     const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */

@@ -148,6 +148,9 @@ void health_judge_machine(
     }
     judge_certificates(health, name, status, now_ms);
     judge_backup(health, name, status, now_ms);
+    if (strncmp(status->reads_failure, HEALTH_LOST_READS, strlen(HEALTH_LOST_READS)) == 0) {
+        warning(health, "on %s %s", name, status->reads_failure);
+    }
     health_judge_erasure(health, name, status, now_ms);
     if (status->files != NULL) {
         judge_files(health, name, status->files);

@@ -1,4 +1,4 @@
-"""A follower whose clock is a month ahead deletes by the time of the others, and a damaged day of reads is named."""
+"""A wrong clock deletes nothing, on a follower or on a node that is alone. A damaged day of reads is named."""
 import os
 import pathlib
 import subprocess
@@ -11,6 +11,7 @@ from alone import Count  # noqa: E402
 import clocks  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 import files  # noqa: E402
+from restores import command  # noqa: E402
 
 DAY_S = 86400
 count = Count()
@@ -30,6 +31,47 @@ def put_unnamed_file(node, school, days_ago):
     path.write_bytes(b"upload")
     os.utime(path, (time.time() - days_ago * DAY_S,) * 2)
     return path
+
+
+def check(node):
+    return subprocess.run(command(node, "check"), capture_output=True, text=True, check=False).stdout
+
+
+def reads_of_a_single_node(here):
+    node, = found(here, ["a1"])
+    with node:
+        node.stop()
+        days = [put_day(node, ago) for ago in range(1097, -1, -1)]
+        node.environment = {**os.environ, **clocks.moved("+600d")}
+        node.start()
+        count.expect("a node that is alone deletes an old day", wait_for(lambda: not days[0].exists()))
+        node.stop()
+        count.expect("but a jump of its clock makes no day old", days[1].exists())
+        node.environment = None
+        days[-5].unlink()
+        days[-9].write_bytes(bytes(days[-9].stat().st_size))
+        for day in days[-5], days[-9]:
+            node.start()
+            count.expect("check names a lost day that is not accepted yet", wait_for(lambda: day.name in check(node)))
+            node.stop()
+            day.with_suffix(".lost").touch()
+
+
+def files_of_a_single_node(here):
+    node, = found(here, ["a1"])
+    with node:
+        files.record.index = 0
+        files.found_school(await_leader([node]))
+        for day in 0, 100, 600:
+            node.stop()
+            node.environment = {**os.environ, **clocks.moved(f"+{day}d")}
+            node.start()
+            last = files.put(node, files.content(day)).index
+        wait_for(lambda: any(node.said(f"files have expired: index={index}") for index in (last, last + 1)))
+        old, young = (node.data / f"files/{node.school}/{files.digest(files.content(day)).hex()}" for day in (0, 100))
+        wait_for(lambda: not old.exists())
+        node.stop()
+        count.expect("a jump of its clock lets no file expire", young.exists())
 
 
 def main():
@@ -65,6 +107,9 @@ def main():
                 return done if done.returncode == 0 or "damaged" in done.stderr else None
             done = wait_for(ask)
             count.expect("a damaged day is named", done.returncode == 3 and day.name in done.stderr, done)
+    for case in files_of_a_single_node, reads_of_a_single_node:
+        with tempfile.TemporaryDirectory() as directory:
+            case(pathlib.Path(directory))
     return count.end()
 
 

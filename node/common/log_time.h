@@ -1,0 +1,16 @@
+/* The times of entries, as the log has them. A record that cannot be read fails the reader.
+ *
+ * Threads: that of the reader. */
+#ifndef NODE_COMMON_LOG_TIME_H
+#define NODE_COMMON_LOG_TIME_H
+
+#include "storage/log.h"
+
+/* When the last entry up to this index was recorded. 0: there is none. */
+int64_t log_time_at(struct log_reader *reader, uint64_t index);
+
+/* The time of the last entry up to this index that was recorded before `limit_ms`. 0: there is
+ * none. If the clock was once set back, it may give an earlier one. */
+int64_t log_time_before(struct log_reader *reader, uint64_t index, int64_t limit_ms);
+
+#endif
