@@ -124,10 +124,17 @@ static int check_digest(struct judging *judging, struct error *err)
 
 static int compare_histories(struct judging *judging, struct error *err)
 {
-    const int status = verifier_end(&judging->verifier, err);
-    return status == STATUS_OK
-        ? backup_find_compare(judging->chain, &judging->compare_at, judging->verifier.digest, err)
-        : status;
+    int status = verifier_end(&judging->verifier, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    status =
+        backup_find_compare(judging->chain, &judging->compare_at, judging->verifier.digest, err);
+    if (judging->also == NULL || judging->also->others == NULL) {
+        return status;
+    }
+    judging->also->others->has_other_history = status != STATUS_OK;
+    return STATUS_OK;
 }
 
 static int judge_records(void *arg, const struct record *records, size_t count, struct error *err)
@@ -195,7 +202,8 @@ int backup_judge(struct backup_chain *chain, const struct backup_pass *also, con
 
 /* ---- printing ---- */
 
-static int print_json(const struct backup_chain *chain, const struct backup_files *files)
+static int print_json(const struct backup_chain *chain, const struct backup_files *files,
+    const struct backup_others *others)
 {
     const struct backup_head *head = &chain->last->head;
     json_t *links = json_array();
@@ -217,6 +225,11 @@ static int print_json(const struct backup_chain *chain, const struct backup_file
         (json_int_t)head->last_index, "newest_ms", (json_int_t)head->newest_ms, "bytes",
         (json_int_t)bytes, "digest", hex_encode(head->digest, SHA256_SIZE, digest), "encrypted",
         (int)head->sealed, "files", backup_files_json(files), "links", links);
+    if (others != NULL) {
+        (void)json_object_set_new(object, "others",
+            json_pack("{sI sI sb}", "count", (json_int_t)others->count, "damaged",
+                (json_int_t)others->damaged, "other_history", (int)others->has_other_history));
+    }
     return json_out_print(object);
 }
 
@@ -229,13 +242,13 @@ void backup_print_links(const struct backup_chain *chain)
 }
 
 int backup_print(const struct context *context, const struct backup_chain *chain,
-    const struct backup_files *files)
+    const struct backup_files *files, const struct backup_others *others)
 {
     const struct backup_head *head = &chain->last->head;
     char newest[TIME_TEXT_SIZE];
     char digest[2 * SHA256_SIZE + 1];
     if (context->json) {
-        return print_json(chain, files);
+        return print_json(chain, files, others);
     }
     printf("%s: %" PRIu64 " records, %s\n"
            "the newest entry is of %s\n"
@@ -251,17 +264,32 @@ int backup_print(const struct context *context, const struct backup_chain *chain
 
 /* ---- backup verify ---- */
 
-/* The log of the backup is whole. */
-static int verify_files(
-    const struct context *context, const struct backup_chain *chain, struct backup_files *files)
+static void print_others(const struct backup_others *others, bool is_compared)
+{
+    printf("This holds for that chain alone. Other backups: %zu, damaged or without an earlier "
+           "link: %zu\n"
+           "Only their checksums were verified. %s\n",
+        others->count, others->damaged,
+        others->has_other_history ? "They hold another history"
+            : is_compared         ? "To verify one in full, name its file"
+                                  : "Without the private key, another history may stay unseen");
+}
+
+/* The log of the backup is whole. The exit code is that of this chain, whatever lies beside it. */
+static int verify_files(const struct context *context, const struct backup_chain *chain,
+    struct backup_files *files, struct backup_others *others)
 {
     bool readable = backup_chain_is_readable(chain);
     int code = backup_files_verify(files, chain);
-    int printed = backup_print(context, chain, files);
+    backup_find_read_others(chain, others);
+    int printed = backup_print(context, chain, files, others);
     if (!context->json) {
         puts(code != EXIT_OK ? "The journal in it is whole, but the files of homework are not"
                 : readable   ? "It is whole, and every entry was judged anew"
                              : "It is whole. To judge its entries too, give the private key");
+        if (others->count > 0) {
+            print_others(others, readable);
+        }
     }
     return code != EXIT_OK ? code : printed;
 }
@@ -270,14 +298,17 @@ static int verify_chain(const struct context *context, const char *key, struct b
 {
     struct error err;
     struct backup_files files = {.until = chain->last->head.last_index};
-    struct backup_pass pass = {.files = &files};
+    struct backup_others others = {0};
+    struct backup_pass pass = {.files = &files, .others = &others};
+    others.has_other_history =
+        backup_find_compare(chain, &pass.compare_at, NULL, &err) != STATUS_OK;
     int status = use_key(chain, context, key, &err);
     if (status == STATUS_OK) {
         progress_begin(&pass.progress, "verifying", files.until);
         status = backup_chain_is_readable(chain) ? backup_judge(chain, &pass, NULL, &err)
                                                  : backup_pass(chain, &pass, &err);
     }
-    int code = status == STATUS_OK ? verify_files(context, chain, &files)
+    int code = status == STATUS_OK ? verify_files(context, chain, &files, &others)
                                    : backup_say_failure(chain, &err);
     free(files.list.at);
     return code;

@@ -46,6 +46,7 @@ struct backup_pass {
     void *arg;
     struct backup_files *files; /* For backup_judge(), which fills its list. May be NULL. */
     uint64_t compare_at;        /* For backup_judge(): the first index for backup_find_compare(). */
+    struct backup_others *others; /* Another history is noted here. NULL: it ends the judging. */
 };
 /* Reads a backup from its first record to its end. It must be readable if there is a taker. */
 int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);
@@ -56,9 +57,9 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
 int backup_judge(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     struct error *err);
 
-/* Prints what a backup holds, in one line or as JSON. */
+/* Prints what a backup holds, in one line or as JSON. `others` may be NULL. */
 int backup_print(const struct context *context, const struct backup_chain *chain,
-    const struct backup_files *files);
+    const struct backup_files *files, const struct backup_others *others);
 /* Prints a line about the links of a chain, and nothing for a full backup. */
 void backup_print_links(const struct backup_chain *chain);
 

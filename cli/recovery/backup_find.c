@@ -1,5 +1,6 @@
 #include "cli/recovery/backup_find.h"
 
+#include "base/hex.h"
 #include "base/time/time_text.h"
 #include "cli/common/command.h"
 #include "storage/chain/backup_name.h"
@@ -9,7 +10,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-enum { NAMED_MAX = 5 };
+enum { NAMED_MAX = 5, DIGEST_SHOWN = 8 };
 
 static bool is_same_cluster(const struct backup_head *a, const struct backup_head *b)
 {
@@ -225,7 +226,7 @@ static int explain(struct backup_chain *chain, const struct error *err)
     return EXIT_REFUSED;
 }
 
-/* ---- two histories ---- */
+/* ---- the backups that are left out ---- */
 
 static bool is_taken(const struct backup_chain *chain, const struct backup_link *link)
 {
@@ -233,34 +234,59 @@ static bool is_taken(const struct backup_chain *chain, const struct backup_link 
     return place < chain->count && is_same_link(link, chain->links[place]);
 }
 
-/* Of the links that were named and left out, and end after this index. With `like`, only of those
- * that go on in its history. */
-static const struct backup_link *furthest_after(
-    const struct backup_chain *chain, uint64_t index, const struct backup_head *like)
+/* A named link of which the heads alone show that it has records that the chain lacks. */
+static const struct backup_link *find_apart(const struct backup_chain *chain)
 {
-    const struct backup_link *found = NULL;
     for (size_t i = 0; i < chain->chosen_from; i++) {
-        const struct backup_link *link = &chain->catalogue.links[i];
-        if (link->head.last_index > index && !is_taken(chain, link) &&
-            (like == NULL || is_same_chain(&link->head, like) ||
-                (link->head.epoch == like->epoch && like->epoch != chain->last->head.epoch))) {
-            found = link;
-            index = link->head.last_index;
+        const struct backup_head *head = &chain->catalogue.links[i].head;
+        bool is_apart = head->last_index > chain->last->head.last_index;
+        for (size_t k = 0; k < chain->count; k++) {
+            const struct backup_head *taken = &chain->links[k]->head;
+            is_apart |= taken->last_index == head->last_index &&
+                memcmp(taken->digest, head->digest, SHA256_SIZE) != 0;
+        }
+        if (is_apart) {
+            return &chain->catalogue.links[i];
         }
     }
-    return found;
+    return NULL;
 }
 
-static int ask_for_file(
-    const struct backup_link *taken, const struct backup_link *other, struct error *err)
+static bool is_end(const struct backup_chain *chain, const struct backup_link *link)
 {
-    const struct backup_link *ends[] = {taken, other};
-    char time[TIME_TEXT_SIZE];
-    say("these backups hold two histories, and each has records that the other lacks:");
-    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
-        say("  %s: epoch %" PRIu64 ", up to index %" PRIu64 ", the newest entry is of %s",
-            ends[i]->path, ends[i]->head.epoch, ends[i]->head.last_index,
-            newest_entry(&ends[i]->head, time));
+    for (size_t i = 0; i < chain->chosen_from; i++) {
+        const struct backup_link *other = &chain->catalogue.links[i];
+        if (memcmp(other->head.previous.id, link->head.id, SHA256_SIZE) == 0 ||
+            (other < link && is_same_link(other, link))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The chains that end before `index` are known to be a part of the chosen one. Each of the others
+ * may be a history of its own. */
+static int show_ends(const struct backup_chain *chain, const struct backup_link *apart,
+    uint64_t index, struct error *err)
+{
+    char newest[TIME_TEXT_SIZE], made[TIME_TEXT_SIZE], digest[2 * DIGEST_SHOWN + 1];
+    say("these backups hold more than one history: up to index %" PRIu64
+        ", %s has records that %s lacks. The chains end with:",
+        apart->head.last_index, name_in(apart->path), name_in(chain->last->path));
+    for (size_t i = 0; i < chain->chosen_from; i++) {
+        const struct backup_link *link = &chain->catalogue.links[i];
+        const struct backup_head *head = &link->head;
+        if (head->last_index >= index && is_end(chain, link)) {
+            say("  %s: epoch %" PRIu64 ", up to index %" PRIu64
+                ", the newest entry is of %s, digest %s, saved %s",
+                link->path, head->epoch, head->last_index, newest_entry(head, newest),
+                hex_encode(head->digest, DIGEST_SHOWN, digest),
+                time_text(head->made_at_ms, TIME_AS_SECOND_UTC, made));
+        }
+    }
+    if (apart->head.epoch == chain->last->head.epoch) {
+        say("no restore lies between those two, so one may have been changed. Ask an auditor to "
+            "compare them with a witness");
     }
     return error_set(err, STATUS_PRECONDITION,
         "nothing was restored. Name only the file of the history that you mean");
@@ -270,9 +296,9 @@ int backup_find_compare(
     const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err)
 {
     const uint64_t index = *next;
-    const struct backup_link *longer = furthest_after(chain, chain->last->head.last_index, NULL);
-    *next = 0;
-    for (size_t i = 0; i < chain->chosen_from && longer == NULL; i++) {
+    const struct backup_link *apart = digest == NULL ? find_apart(chain) : NULL;
+    uint64_t nearest = 0;
+    for (size_t i = 0; i < chain->chosen_from && apart == NULL; i++) {
         const struct backup_link *link = &chain->catalogue.links[i];
         const uint64_t last = link->head.last_index;
         if (is_taken(chain, link)) {
@@ -280,12 +306,49 @@ int backup_find_compare(
         }
         if (last == index && digest != NULL &&
             memcmp(digest, link->head.digest, SHA256_SIZE) != 0) {
-            const struct backup_link *end = furthest_after(chain, index, &link->head);
-            return ask_for_file(chain->last, end != NULL ? end : link, err);
+            apart = link;
         }
-        *next = last > index && (*next == 0 || last < *next) ? last : *next;
+        nearest = last > index && (nearest == 0 || last < nearest) ? last : nearest;
     }
-    return longer == NULL ? STATUS_OK : ask_for_file(chain->last, longer, err);
+    *next = apart == NULL ? nearest : 0;
+    return apart == NULL ? STATUS_OK : show_ends(chain, apart, index, err);
+}
+
+static int read_other(
+    const struct backup_chain *chain, const struct backup_link *link, struct error *err)
+{
+    struct backup backup;
+    if (backup_is_increment(&link->head) &&
+        backup_catalogue_previous(&chain->catalogue, link) == NULL) {
+        return error_set(err, STATUS_CORRUPT, "the link before %s is missing", link->path);
+    }
+    int status = backup_open(&backup, link->path, err);
+    if (status == STATUS_OK) {
+        do {
+            status = backup_next(&backup, err);
+        } while (status == STATUS_OK && backup.count > 0);
+        backup_close(&backup);
+    }
+    return status;
+}
+
+void backup_find_read_others(const struct backup_chain *chain, struct backup_others *others)
+{
+    others->count = others->damaged = chain->unreadable;
+    for (size_t i = 0; i < chain->chosen_from; i++) {
+        const struct backup_link *link = &chain->catalogue.links[i];
+        struct error err;
+        if (is_taken(chain, link) &&
+            is_same_file(link->path, chain->links[link->head.previous.links]->path)) {
+            continue;
+        }
+        const int status = read_other(chain, link, &err);
+        others->count++;
+        if (status != STATUS_OK && status != STATUS_NOT_FOUND) { /* Its node may have deleted it. */
+            others->damaged++;
+            say("%s", err.text);
+        }
+    }
 }
 
 /* ---- one file ---- */
@@ -342,6 +405,7 @@ static int add_named(struct backup_catalogue *catalogue, const char *path, struc
 struct unreadable {
     const struct backup_link *last; /* NULL: no backup could be read. */
     const char *directory;
+    size_t count;
     bool may_be_newer;
 };
 
@@ -357,6 +421,7 @@ static void say_unreadable(struct unreadable *look, const char *path)
     const int64_t made_ms = backup_name_time(backup_name_node(name_in(path)), name_in(path));
     if (err.status != STATUS_NOT_FOUND) { /* The node may have deleted an old one just now. */
         say("%s", err.text);
+        look->count++;
         look->may_be_newer |=
             made_ms == 0 || look->last == NULL || made_ms >= look->last->head.made_at_ms;
     }
@@ -377,7 +442,8 @@ static bool look_at_entry(void *arg, const char *name)
 }
 
 /* Nobody must get an old state and take it for the newest. */
-static bool may_hide_newer(struct backup_paths paths, const struct backup_link *last)
+static bool may_hide_newer(
+    struct backup_paths paths, const struct backup_link *last, size_t *unreadable)
 {
     struct unreadable look = {.last = last};
     for (size_t i = 0; i < paths.count; i++) {
@@ -388,16 +454,17 @@ static bool may_hide_newer(struct backup_paths paths, const struct backup_link *
             say_unreadable(&look, paths.at[i]);
         }
     }
+    *unreadable = look.count;
     return look.may_be_newer;
 }
 
 /* The first `named` links of the catalogue are those that the paths name. */
-static int choose_last(const struct backup_catalogue *catalogue, size_t named,
-    struct backup_paths paths, const struct backup_link **last)
+static int choose_last(struct backup_chain *chain, size_t named, struct backup_paths paths,
+    const struct backup_link **last)
 {
     *last = NULL;
     for (size_t i = 0; i < named; i++) {
-        const struct backup_link *link = &catalogue->links[i];
+        const struct backup_link *link = &chain->catalogue.links[i];
         if (*last != NULL && !is_same_cluster(&link->head, &(*last)->head)) {
             say("%s and %s are of different clusters: name only the last link of the backup that "
                 "you mean",
@@ -406,7 +473,7 @@ static int choose_last(const struct backup_catalogue *catalogue, size_t named,
         }
         *last = *last == NULL || is_further(link, *last) ? link : *last;
     }
-    const bool is_unsure = may_hide_newer(paths, *last);
+    const bool is_unsure = may_hide_newer(paths, *last, &chain->unreadable);
     if (*last == NULL) {
         say("no backup is found in %s%s", paths.at[0], paths.count > 1 ? " and the others" : "");
         return EXIT_REFUSED;
@@ -433,9 +500,8 @@ static void say_left_out(const struct backup_chain *chain, size_t named)
             continue;
         }
         if (lines == 0) {
-            say(furthest_after(chain, chain->last->head.last_index, NULL) == NULL
-                    ? "the backup that reaches furthest is %s"
-                    : "the last backup of the newest epoch is %s",
+            say(find_apart(chain) == NULL ? "the backup that reaches furthest is %s"
+                                          : "the last backup of the newest epoch is %s",
                 chain->last->path);
         }
         if (lines++ == NAMED_MAX) {
@@ -461,8 +527,7 @@ static int find_furthest(struct backup_chain *chain, struct backup_paths paths)
             status = backup_catalogue_add_beside(&chain->catalogue, paths.at[i], &err);
         }
     }
-    int code =
-        status == STATUS_OK ? choose_last(&chain->catalogue, named, paths, &last) : say_error(&err);
+    int code = status == STATUS_OK ? choose_last(chain, named, paths, &last) : say_error(&err);
     if (status != STATUS_OK || code != EXIT_OK) {
         return code;
     }

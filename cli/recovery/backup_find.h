@@ -20,9 +20,19 @@ int backup_find(struct backup_chain *chain, struct backup_paths paths);
 
 /* Whether the chain has all records of the other backups that were named. Call it with the running
  * digest at each index that *next gives, beginning with 0 and NULL. *next 0: there is no further
- * one. STATUS_PRECONDITION: there are two histories, and it has shown the ends of both. */
+ * one. STATUS_PRECONDITION: there is more than one history, it has shown their ends, and *next is
+ * 0. */
 int backup_find_compare(
     const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err);
+
+/* The backups that were named, and are no links of the chain. */
+struct backup_others {
+    size_t count;
+    size_t damaged; /* Or the link before it is missing. */
+    bool has_other_history;
+};
+/* Reads their blocks, counts them, and names the damage. */
+void backup_find_read_others(const struct backup_chain *chain, struct backup_others *others);
 
 /* After a chain could not be read and the reason was said: says what can be had without the link
  * that is damaged. The chain cannot be read afterwards. */

@@ -228,7 +228,7 @@ static int add_files(struct saving *saving, const struct context *context)
     struct backup_files files = {0};
     say_if_apart(&saving->chain);
     int code = backup_files_save(&files, &saving->chain, &saving->session, saving->endpoint);
-    int printed = backup_print(context, &saving->chain, &files);
+    int printed = backup_print(context, &saving->chain, &files, NULL);
     free(files.list.at);
     return code != EXIT_OK ? code : printed;
 }

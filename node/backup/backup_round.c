@@ -112,6 +112,13 @@ static int compare(
 {
     (void)err;
     round->stage = own_chains_compare(&round->chains, reader) ? BACKUP_COMPARE : BACKUP_READ_BACK;
+    const struct own_backup *changed = round->chains.changed;
+    if (changed != NULL && !does_log_differ(round)) {
+        log_differs_note(round->place.differs, changed->head.last_index);
+        (void)error_set(&round->trouble, STATUS_CORRUPT,
+            "the log has other records than it had in a backup: file=%s/%s", round->own.directory,
+            changed->name);
+    }
     return STATUS_OK;
 }
 
@@ -356,8 +363,7 @@ static bool has_clock_jumped(const struct backup_round *round, const struct own_
 
 static int begin(struct backup_round *round, struct error *err)
 {
-    int status = open_directory(round, err);
-    status = status == STATUS_OK ? own_backups_read(&round->own, err) : status;
+    int status = own_backups_read(&round->own, err);
     status = status == STATUS_OK ? with_journal(round, describe, err) : status;
     if (status != STATUS_OK) {
         return status;
@@ -475,7 +481,8 @@ void backup_round_begin(struct backup_round *round, const struct backup_moment *
 
     round->is_known &= memcmp(&moment->others, &round->moment.others, sizeof moment->others) == 0;
     round->moment = *moment;
-    round->stage = moment->saves ? BACKUP_BEGIN : BACKUP_LOOK;
+    round->stage = BACKUP_LOOK;
+    round->waits_to_save = moment->saves;
     round->deletes = false;
     round->why_deleted = NULL;
     round->hashes = (struct hash_check){0};
@@ -513,6 +520,10 @@ int backup_round_step(struct backup_round *round, struct error *err)
     round->deleted = NULL;
     round->trouble.status = STATUS_OK;
     const int status = do_step(round, err);
+    if (round->stage == BACKUP_IDLE && round->waits_to_save) {
+        round->waits_to_save = false;
+        round->stage = BACKUP_BEGIN;
+    }
     if (status == STATUS_OK && round->stage != BACKUP_IDLE) {
         return STATUS_OK;
     }

@@ -75,6 +75,7 @@ struct backup_round {
     bool is_known;           /* What was found then still holds, if that time is the same. */
     bool was_measured;       /* They were compared with the log then. */
     bool had_no_room;        /* The last full backup failed for that reason. */
+    bool waits_to_save; /* It looks first, because the backups may show that the log was changed. */
     bool deletes;
     struct own_backups own;
     struct own_backup *follows; /* The link before the increment. */

@@ -2,6 +2,7 @@
 
 #include "base/time/time_units.h"
 #include "node/backup/backup_lists.h"
+#include "node/common/log_time.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -115,11 +116,22 @@ void own_chains_free(struct own_chains *chains)
 
 /* ---- the histories ---- */
 
+/* For a link with other records than the log. A restore explains that by its new epoch. So does an
+ * old copy of the node that was put back: its entries in their place were recorded later. */
+static bool is_unexplained(
+    const struct state_identity *node, const struct backup_head *head, struct log_reader *log)
+{
+    return head->node == node->node && backup_is_of_epoch(head, node) &&
+        log_time_at(log, head->last_index) <= head->newest_ms &&
+        log_reader_status(log) == STATUS_OK;
+}
+
 /* Each link is compared with the next newer one that is proven, so no record is hashed twice.
  * False: it needs another step. */
-static bool compare_link(struct own_chains *chains, const struct backup_head *head,
+static bool compare_link(struct own_chains *chains, const struct own_backup *link,
     const struct journal_reader *reader, enum chain_history *history)
 {
+    const struct backup_head *head = &link->head;
     const struct backup_head *proven = chains->proven;
     if (memcmp(head->cluster, proven->cluster, UUID_SIZE) != 0 || head->group != proven->group ||
         log_term(reader->log, head->last_index) != head->last_term) {
@@ -137,6 +149,9 @@ static bool compare_link(struct own_chains *chains, const struct backup_head *he
         return false;
     } else if (backup_digest_compare(&chains->digest, proven, NULL) != STATUS_OK) {
         *history = HISTORY_OTHER;
+        if (is_unexplained(chains->own->node, head, reader->log)) {
+            chains->changed = link;
+        }
     }
     return true;
 }
@@ -153,7 +168,7 @@ bool own_chains_compare(struct own_chains *chains, const struct journal_reader *
         }
         /* An increment was compared with the link before it when it was made. */
         has_worked = chains->newer == NULL || chains->newer->previous != link;
-        if (has_worked && !compare_link(chains, &link->head, reader, &chain->history)) {
+        if (has_worked && !compare_link(chains, link, reader, &chain->history)) {
             return true;
         }
         chains->digest.index = 0;

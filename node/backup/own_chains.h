@@ -33,6 +33,8 @@ struct own_chains {
     size_t count;
     size_t *of_link; /* For each backup of the list: the place of its chain. */
     bool is_early;   /* A backup has records that the node has not applied yet. */
+    const struct own_backup
+        *changed; /* The log has changed since this link was saved. NULL: none. */
     /* Private. */
     const struct own_backups *own;
     size_t next;                      /* The link that is compared. */

@@ -100,7 +100,7 @@ int backup_compare_hashes(struct hash_check *check, const struct backup_writer *
     const struct journal_reader *reader, struct log_differs *differs, struct error *err)
 {
     uint64_t index = check->index;
-    bool is_same = true;
+    bool is_same = backup_is_increment(&writer->head) || log_differs_index(differs) == 0;
     while (is_same && !backup_is_increment(&writer->head) && index + 1 < writer->next) {
         struct record record;
         if (!log_read(reader->log, ++index, &record)) {
@@ -117,11 +117,13 @@ int backup_compare_hashes(struct hash_check *check, const struct backup_writer *
     if (is_same || status != STATUS_OK) {
         return error_set(err, status, "%s", status_text(status));
     }
-    log_differs_note(differs, index);
+    if (log_differs_index(differs) == 0) {
+        log_differs_note(differs, index);
+    }
     return error_set(err, STATUS_CORRUPT,
         "the log differs from its hashes at index %" PRIu64 " or before, so no full backup is made "
         "of it. Keep the older backups, and save one from another member",
-        index);
+        log_differs_index(differs));
 }
 
 /* ---- reading, on the pool ---- */

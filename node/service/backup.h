@@ -26,7 +26,8 @@ int backup_describe(const struct state_identity *own, const struct log *log,
     struct backup_head *head);
 
 /* After each block of a full backup: compares its records with the digest and with the trees of the
- * schools. `check` begins as zeros. A difference is noted in `differs`. Any thread. */
+ * schools. `check` begins as zeros. A difference is noted in `differs`, and one that is known there
+ * fails it too. Any thread. */
 int backup_compare_hashes(struct hash_check *check, const struct backup_writer *writer,
     const struct journal_reader *reader, struct log_differs *differs, struct error *err);
 

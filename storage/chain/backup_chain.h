@@ -14,6 +14,7 @@
 struct backup_chain {
     struct backup_catalogue catalogue; /* Where the links were found. */
     size_t chosen_from; /* For the owner: `last` was chosen from so many of its first links. */
+    size_t unreadable;  /* For the owner: so many more were named, but have no head. */
     const struct backup_link **links; /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */

@@ -2,6 +2,7 @@
 import contextlib
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -75,6 +76,8 @@ def a_restore_is_tried_twice(here):
     saved(node, 4)
     code, said = restore_beside(node, here / "backups")
     count.expect("also when the new history is longer", code == 1 and f"{chain[-1]}: " in said, said)
+    code, said = ask(node, "backup", "verify", here / "backups")
+    count.expect("verify says so too", code == 0 and f"{chain[-1]}: " in said, said)
     code, said = restore_beside(node, chain[-1])
     count.expect("it takes a file, and warns of erasures", code == 0 and "undoes all blocks and erasures" in said, said)
 
@@ -87,6 +90,9 @@ def a_chain_is_damaged(here):
     start_on_day(node, 62)
     count.expect("a damaged chain pushes no good one out", good in saved(node, 3))
     count.expect("check names it", f"damaged chain of backups, up to {newer.name}" in ask(node, "check")[1])
+    code, said = ask(node, "backup", "verify", here / "backups")
+    count.expect("so does verify, beside a whole one", code == 0 and f"{newer} is damaged" in said
+                 and "Other backups: 2, damaged or without an earlier link: 1" in said, said)
 
 
 def a_record_is_changed(here):
@@ -103,6 +109,26 @@ def a_record_is_changed(here):
                  and list(here.glob("backups/*Z.backup")) == chain[:1])
     count.expect("which can be restored", restore_beside(node, here / "backups")[0] == 0)
     count.expect("check fails", "hashes" in ask(node, "check")[1])
+
+
+def the_hashes_are_changed_too(here):
+    node, = begin(here, settings(here, keep=1))
+    first, second = marks(node, 1), marks(node, 1)
+    start_on_day(node, 31)
+    true, = saved(node, 2)
+    node.stop()
+    subprocess.run(["forge", "mark", str(first), "--data", node.data], check=True, timeout=WAIT_S)
+    start_on_day(node, 62)
+    count.expect("a log that differs from its backup gets no full one", saved(node, 3) == [true])
+    count.expect("nor by hand", ask(node, "backup", "save", here / "by-hand", "--clear")[0] != 0)
+    code, said = ask(node, "check")
+    count.expect("and check fails", code == 2 and "differs from its hashes" in said, said)
+    for index in first, second:
+        subprocess.run(["forge", "mark", str(index), "--backup", true, here / f"backups/{index}"], check=True)
+    for wanted, (code, said) in enumerate([ask(node, "backup", "verify", true.parent),
+                                           restore_beside(node, true.parent)]):
+        count.expect("verify and restore tell three histories apart", code == wanted and "more than one history" in said
+                     and len(set(re.findall(r"digest (\w{16})", said))) == 3, said)
 
 
 def a_list_is_lost_and_the_keys_lie_on_a_stick(here):
@@ -158,7 +184,7 @@ def main():
     if not clocks.PRELOAD or subprocess.run(["zhurnald", "--version"], env=moved, capture_output=True).returncode != 0:
         print("the package faketime is missing, or does not go with a sanitizer")
         return 77
-    for case in (a_restore_is_tried_twice, a_chain_is_damaged, a_record_is_changed,
+    for case in (a_restore_is_tried_twice, a_chain_is_damaged, a_record_is_changed, the_hashes_are_changed_too,
                  a_list_is_lost_and_the_keys_lie_on_a_stick, a_clock_is_wrong_and_a_member_leaves):
         if case.__name__ in sys.argv or len(sys.argv) == 1:
             with tempfile.TemporaryDirectory() as directory, running:
