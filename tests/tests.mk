@@ -147,10 +147,11 @@ campaign-honest: $(B)/tests/cli/test_honest_lives
 	    ZHURNAL_HONEST_FIRST=$$seed ZHURNAL_HONEST_LIVES=$(LIVES) $<
 
 # Random lives of the backups of one machine.
+$(B)/tests/node/test_backup_lives: | $(B)/zhurnalctl
 campaign-backups: $(B)/tests/node/test_backup_lives
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign-backups SEED=$$seed LIVES=$(LIVES)"; \
-	    ZHURNAL_BACKUP_FIRST=$$seed ZHURNAL_BACKUP_LIVES=$$(($(LIVES) / 10 + 1)) $<
+	    $(WITH_BUILD) ZHURNAL_BACKUP_FIRST=$$seed ZHURNAL_BACKUP_LIVES=$$(($(LIVES) / 10 + 1)) $<
 
 # Lives with acts of erasure, and SCRUBS kills and power cuts of a real node while it scrubs its log.
 SCRUBS ?= 200

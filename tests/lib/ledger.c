@@ -111,8 +111,12 @@ void ledger_found(struct ledger *ledger, uint32_t level)
 
 uint64_t ledger_append_record(struct ledger *ledger, enum record_kind kind, struct bytes payload)
 {
-    struct record record = {
-        .index = ledger->last + 1, .term = TERM, .kind = kind, .payload = payload};
+    struct log_bounds bounds; /* A restored log has a later term. */
+    (void)log_flushed(&ledger->log, &bounds);
+    struct record record = {.index = ledger->last + 1,
+        .term = bounds.last_term > TERM ? bounds.last_term : TERM,
+        .kind = kind,
+        .payload = payload};
     struct log_write write = {.records = &record,
         .count = 1,
         .committed = record.index,

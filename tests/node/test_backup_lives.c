@@ -1,18 +1,15 @@
-/* Random lives of the backups of one machine, with the real log, views, scrub and rounds. The test
- * reads the directory as a restore would, before and after each round.
- *   ZHURNAL_BACKUP_FIRST=n  the first seed, 1 by default
- *   ZHURNAL_BACKUP_LIVES=n  how many lives */
+/* Random lives of the backups of one machine, with the real log, views, scrub, rounds and
+ * restores. The test reads the directory before and after each round, and each restore must do what
+ * that predicts. ZHURNAL_BACKUP_FIRST=n  the first seed, 1 by default ZHURNAL_BACKUP_LIVES=n  how
+ * many lives */
 #include "base/time/time_units.h"
 #include "journal/erasure/blocks.h"
 #include "journal/scrub.h"
-#include "node/backup/backup_round.h"
-#include "storage/chain/backup_chain.h"
 #include "storage/chain/backup_name.h"
 #include "storage/log_scrub.h"
+#include "tests/lib/backup_fixture.h"
 #include "tests/lib/random.h"
-#include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-#include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -35,7 +32,10 @@ struct entries {
 static struct {
     uint64_t seed;
     struct random_stream random;
-    struct tmpdir disk;
+    struct tmpdir disk, keys;
+    struct backup_recipient recipient;
+    uint8_t key[BACKUP_CIPHER_KEY_SIZE];
+    uint64_t school_end; /* The last index of the school's founding. */
     struct config_backup config;
     struct state_identity node;
     struct rules_fixture *f;
@@ -44,16 +44,17 @@ static struct {
     struct other_members others;
     int64_t now_ms, clock_error_ms;
     unsigned discord_days; /* For so long the clocks of the members do not agree. */
+    unsigned clusters;
     bool is_forged;
     int64_t times[ENTRIES_MAX];
     size_t count;
-    struct entries in_log;
-    unsigned person;               /* The entry of the newest name in the log. 0: none. */
-    int64_t clean_ms[ENTRIES_MAX]; /* Of a name: its first backup without it. -1: that is next. */
+    struct entries in_log, uploads; /* The size of an upload is the place of its entry. */
+    unsigned person;                /* The entry of the newest name in the log. 0: none. */
+    int64_t clean_ms[ENTRIES_MAX];  /* Of a name: its first backup without it. -1: that is next. */
 } life;
 
 static struct {
-    unsigned rounds, deleted, for_scrubs, inherited, differences, restores;
+    unsigned rounds, deleted, for_scrubs, inherited, differences, restores, refusals, files;
 } seen;
 
 static unsigned below(size_t bound)
@@ -76,7 +77,7 @@ struct disk {
         bool is_whole, restores;
         bool is_forged, is_overdue;
     } links[LINKS_MAX];
-    struct entries restorable;
+    struct entries restorable, with_file;
 };
 
 static size_t entry_of(const struct record *record)
@@ -101,6 +102,7 @@ static struct link read_link(const char *path, struct entries *entries)
     struct record record;
     struct error err;
     assert_int_equal(backup_open(&backup, path, &err), STATUS_OK);
+    assert_true(!backup.head.sealed || backup_unseal(&backup, life.key, &err) == STATUS_OK);
     while (!link.is_whole && backup_next(&backup, &err) == STATUS_OK) {
         link.is_whole = backup.count == 0;
         while (backup_record(&backup, &record, &err)) {
@@ -132,7 +134,10 @@ static void read_disk(struct disk *disk)
     for (size_t i = 0; i < all->count; i++) {
         disk->links[i].restores = backup_catalogue_break(all, &all->links[i]) == NULL;
         for (size_t entry = 1; entry <= life.count; entry++) {
-            disk->restorable.has[entry] |= disk->links[i].restores && entries[i].has[entry];
+            const bool has = disk->links[i].restores && entries[i].has[entry];
+            disk->restorable.has[entry] |= has;
+            disk->with_file.has[entry] |= has && life.uploads.has[entry] &&
+                backup_fixture_has_copy(&all->links[i], entry, NULL);
         }
     }
 }
@@ -197,7 +202,8 @@ static uint64_t whole_after(
         for (size_t k = 0; counts && k < disk->catalogue.count; k++) {
             const struct backup_link *other = &disk->catalogue.links[k];
             counts = !is_of_chain(other, full->head.id) ||
-                (is_ours(other) ? disk->links[k].restores : with_renamed);
+                (is_ours(other) ? disk->links[k].restores && !backup_fixture_lose_list(other, false)
+                                : with_renamed);
         }
         count += counts;
     }
@@ -221,6 +227,7 @@ static void check_nothing_is_lost(const struct disk *before, const struct disk *
     for (size_t entry = 1; entry <= life.count; entry++) {
         expect(after->restorable.has[entry] || !before->restorable.has[entry],
             "each entry that could be restored still can");
+        expect(after->with_file.has[entry] || !before->with_file.has[entry], "and so can its file");
     }
     for (size_t i = 0; i < before->catalogue.count; i++) {
         const struct backup_link *link = &before->catalogue.links[i];
@@ -239,6 +246,8 @@ static void check_nothing_lingers(const struct disk *disk)
 {
     for (size_t entry = 1; entry <= life.count; entry++) {
         expect(disk->restorable.has[entry] || !life.in_log.has[entry], "all entries are saved");
+        expect(disk->with_file.has[entry] || !life.in_log.has[entry] || !life.uploads.has[entry],
+            "and all files");
         life.clean_ms[entry] = life.clean_ms[entry] < 0 ? life.now_ms : life.clean_ms[entry];
     }
     for (size_t i = 0; i < disk->catalogue.count; i++) {
@@ -280,6 +289,7 @@ static bool run_round(unsigned steps)
         .is_up_to_date = true,
         .clock_ms = life.now_ms + life.clock_error_ms,
         .agreed_ms = life.discord_days == 0 ? life.now_ms : 0,
+        .recipient = life.recipient,
         .others = life.others};
     const bool did_differ = log_differs_index(&life.differs) != 0;
     struct error err;
@@ -302,6 +312,9 @@ static bool run_round(unsigned steps)
     expect(status == STATUS_OK || differs, err.text);
     expect(life.is_forged || !differs, "an honest log does not differ");
     seen.differences += differs && !did_differ;
+    if (status == STATUS_OK) {
+        backup_fixture_copy_files(round);
+    }
     return status == STATUS_OK;
 }
 
@@ -319,7 +332,9 @@ static struct school_draft *begin_entry(uint64_t person, Zhurnal__V1__Role role,
 
 static void end_entry(void)
 {
-    expect(rules_end(life.f) == 0, life.f->sentence);
+    const bool is_upload = life.uploads.has[life.count + 1];
+    expect((is_upload ? rules_end_as(life.f, &ledger_node) : rules_end(life.f)) == 0,
+        life.f->sentence);
     life.times[++life.count] = life.f->ledger.clock_ms;
     life.in_log.has[life.count] = true;
     note_digest();
@@ -337,16 +352,29 @@ static void write_name(void)
 
 /* ---- the steps of a life ---- */
 
+static void upload(void)
+{
+    life.f->ledger.clock_ms = life.times[life.count];
+    life.uploads.has[life.count + 1] = true;
+    backup_fixture_draft_file(life.f, life.count + 1);
+    end_entry();
+}
+
+static void switch_encryption(void)
+{
+    life.recipient.is_set = !life.recipient.is_set;
+}
+
 static void pass_day(void)
 {
     static struct disk before, after;
     const struct backup_head last = life.round.last.head;
     life.now_ms += DAY_MS + MS_IN_S; /* So no wrong clock gives a name twice. */
     for (unsigned i = below(3); i > 0; i--) {
-        write_name();
+        (below(10) == 0 ? upload : write_name)();
     }
     read_disk(&before);
-    const bool is_done = run_round(below(12) == 0 ? below(24) : UINT_MAX);
+    const bool is_done = run_round(below(12) == 0 ? below(32) : UINT_MAX);
     read_disk(&after);
     check_nothing_is_lost(&before, &after);
     const bool is_steady = life.config.full_every_ms != 0 ||
@@ -366,7 +394,7 @@ static void set_clock(void)
     life.discord_days = below(3) == 0 ? below(4) : 0;
 }
 
-/* A bit flips, or a file is cut short, deleted or renamed. */
+/* A bit flips, or a file is cut short, deleted or renamed, or loses its list. */
 static void damage(void)
 {
     struct backup_catalogue all = {0};
@@ -379,7 +407,7 @@ static void damage(void)
     }
     const struct backup_link *link = &all.links[below(all.count)];
     const off_t at = below(link->size);
-    const unsigned how = below(6);
+    const unsigned how = below(7);
     const int fd = open(link->path, O_RDWR | O_CLOEXEC);
     assert_int_equal(pread(fd, &byte, 1, at), 1);
     byte++;
@@ -387,7 +415,8 @@ static void damage(void)
     assert_true(how == 0 ? ftruncate(fd, at) == 0
             : how == 1   ? unlink(link->path) == 0
             : how == 2   ? rename(link->path, tmpdir_path(&life.disk, name)) == 0
-                         : pwrite(fd, &byte, 1, at) == 1);
+            : how == 3 && link->head.has_list ? backup_fixture_lose_list(link, true)
+                                              : pwrite(fd, &byte, 1, at) == 1);
     assert_int_equal(close(fd), 0);
     /* That file may have been the one that told when the week began, or how the clock stood. */
     for (size_t entry = 1; entry <= life.count; entry++) {
@@ -401,7 +430,7 @@ static void install_copy_of_log(void)
 {
     struct ledger *ledger = &life.f->ledger;
     const struct log_options options = {
-        .map_size = MAP_SIZE, .ahead_size = ledger_ahead_size, .no_flush = true};
+        .map_size = MAP_SIZE, .ahead_size = ledger->files.ahead_size, .no_flush = true};
     const char *path = tmpdir_path(&ledger->dir, "log");
     struct error err;
     log_files_close(&ledger->files);
@@ -502,7 +531,8 @@ static void found_cluster(void)
     assert_int_equal(rules_set_up(&state), 0);
     life.f = state;
     life.times[0] = life.f->ledger.clock_ms;
-    life.node.cluster[0]++;
+    life.school_end = life.f->ledger.last;
+    life.node.cluster[0] = (uint8_t)++life.clusters;
     note_digest();
     start();
 }
@@ -513,76 +543,56 @@ static void found_another_cluster(void)
     found_cluster();
 }
 
-static void put_back(const struct record *record)
+/* `link` is the one that was named. NULL: the directory was. */
+static void go_on_with(struct rules_fixture *f, const struct backup_link *link)
 {
-    const uint64_t index = ledger_append_record(&life.f->ledger, record->kind, record->payload);
-    assert_int_equal(ledger_apply(&life.f->ledger, &life.f->journal, index, 1), STATUS_OK);
-    life.in_log.has[entry_of(record)] = true;
-    note_digest();
-}
-
-static void begin_epoch(void)
-{
-    Zhurnal__Peer__V1__Membership membership = ZHURNAL__PEER__V1__MEMBERSHIP__INIT;
-    uint8_t payload[TEXT_SIZE];
-    membership.epoch = life.node.epoch = ++seen.restores;
-    put_back(&(struct record){.kind = RECORD_MEMBERSHIP,
-        .payload = bytes_of(payload, zhurnal__peer__v1__membership__pack(&membership, payload))});
-}
-
-static void restore_from(const char *path)
-{
-    struct backup_chain chain = {0};
-    struct record record;
-    struct error err;
-    const uint32_t level = life.f->ledger.level;
-    lose_data();
-    life.f = calloc(1, sizeof *life.f);
-    assert_non_null(life.f);
-    arena_init(&life.f->arena, JOURNAL_ARENA_LIMIT);
-    ledger_open(&life.f->ledger);
-    life.f->ledger.level = level;
-    (void)ledger_open_journal(&life.f->ledger, &life.f->journal, "views");
-    assert_int_equal(backup_chain_open(&chain, path, &err), STATUS_OK);
-    const struct backup_head *head = &chain.last->head;
-    const uint64_t until = below(2) == 0 ? head->last_index : head->last_index - below(6);
-    bool is_cut = false;
-    do {
-        assert_int_equal(backup_chain_next(&chain, &err), STATUS_OK);
-        while (backup_record(&chain.file, &record, &err)) {
-            is_cut |= record.index > until && entry_of(&record) != 0; /* The school stays. */
-            if (!is_cut) {
-                put_back(&record);
-            }
+    life.f = f;
+    for (uint64_t index = life.school_end; index <= f->ledger.last; index++) {
+        struct log_reader reader;
+        struct record record;
+        assert_int_equal(ledger_apply(&f->ledger, &f->journal, index, index), STATUS_OK);
+        note_digest();
+        log_reader_open(&reader, &f->ledger.log);
+        assert_true(log_read(&reader, index, &record));
+        const size_t entry = entry_of(&record);
+        assert_int_equal(log_reader_close(&reader), STATUS_OK);
+        life.in_log.has[entry] = true;
+        if (link != NULL && life.uploads.has[entry] &&
+            backup_fixture_has_copy(link, entry, life.key)) {
+            expect(backup_fixture_has_file(f->ledger.dir.path, entry), "files are restored");
+            seen.files++;
         }
-    } while (chain.file.count > 0);
-    expect(is_cut || memcmp(digests[head->last_index], head->digest, SHA256_SIZE) == 0,
-        "a restore finds the digest of the head");
-    life.node.cluster[0] = head->cluster[0];
-    life.node.node += below(2);
-    backup_chain_close(&chain);
-    begin_epoch();
+    }
+    seen.restores++;
     start();
     scrub_if_due();
 }
 
-/* From any link, with or without --until. */
+/* From the directory or from any link, with or without --until. */
 static void restore(void)
 {
     static struct disk disk;
-    const struct backup_link *chosen = NULL;
-    const bool wants_last = below(2) == 0;
     read_disk(&disk);
-    for (size_t i = 0, count = 0; i < disk.catalogue.count; i++) {
-        const struct backup_link *link = &disk.catalogue.links[i];
-        if (disk.links[i].restores &&
-            (wants_last ? chosen == NULL || link->head.number > chosen->head.number
-                        : below(++count) == 0)) {
-            chosen = link;
-        }
+    const size_t count = disk.catalogue.count;
+    const size_t place = count > 0 && below(2) == 0 ? below(count) : count - below(2);
+    const struct backup_link *link = place < count ? &disk.catalogue.links[place] : NULL;
+    const uint64_t end = link != NULL ? link->head.last_index : 0;
+    const uint64_t until = end > life.school_end + 6 && below(2) == 0 ? end - below(6) : 0;
+    struct state_identity node = {.node = life.node.node + below(2)};
+    struct rules_fixture *f = backup_fixture_restore(
+        link != NULL ? link->path : life.disk.path, until, tmpdir_path(&life.keys, "key"), &node);
+    expect(link == NULL || disk.links[place].restores == (f != NULL), "just whole chains restore");
+    seen.refusals += f == NULL;
+    if (f != NULL) {
+        expect(
+            link == NULL || f->ledger.last == (until != 0 ? until : end) + 1, "it ends as asked");
+        lose_data();
+        life.node = node;
+        go_on_with(f, link);
     }
-    if (chosen != NULL) {
-        restore_from(chosen->path);
+    for (size_t entry = 1; f != NULL && link == NULL && entry <= life.count; entry++) {
+        expect(life.in_log.has[entry] || !disk.restorable.has[entry],
+            "a restore of the directory leaves nothing out");
     }
     backup_catalogue_free(&disk.catalogue);
 }
@@ -591,13 +601,18 @@ static void live(uint64_t seed)
 {
     static void (*const events[])(void) = {set_clock, set_clock, set_clock, damage, damage, damage,
         erase, erase, erase, erase, restore, restore, restore, restart, take_new_id, forge,
-        found_another_cluster};
+        found_another_cluster, switch_encryption};
     memset(&life, 0, sizeof life);
     life.random.state = life.seed = seed;
     life.now_ms = INT64_C(1797465600000);
     life.node = (struct state_identity){.node = 0xa1, .group = LEDGER_GROUP};
     life.config.keep = 1 + below(3);
     life.config.full_every_ms = DAY_MS * FULL_EVERY_DAYS * below(4);
+    life.recipient.is_set = below(2) == 0;
+    tmpdir_make(&life.keys);
+    const char *key = tmpdir_path(&life.keys, "key");
+    assert_int_equal(backup_cipher_key_create(key, life.recipient.key, NULL), STATUS_OK);
+    assert_int_equal(backup_cipher_key_read(key, life.key, NULL), STATUS_OK);
     tmpdir_make(&life.disk);
     (void)snprintf(life.config.directory, sizeof life.config.directory, "%s", life.disk.path);
     found_cluster();
@@ -606,6 +621,7 @@ static void live(uint64_t seed)
     }
     lose_data();
     tmpdir_remove(&life.disk);
+    tmpdir_remove(&life.keys);
 }
 
 static uint64_t from_environment(const char *name, uint64_t otherwise)
@@ -624,12 +640,13 @@ static void what_could_be_restored_still_can_and_the_rest_goes(void **state)
     for (uint64_t seed = first; seed < first + count; seed++) {
         live(seed);
     }
-    print_message("%u rounds, %u restores, %u changed logs; %u backups deleted: %u for a scrub, %u "
+    print_message("%u rounds, %u restores with %u files, %u refused, %u changed logs; %u backups "
+                  "deleted: %u for a scrub, %u "
                   "of a former node\n",
-        seen.rounds, seen.restores, seen.differences, seen.deleted, seen.for_scrubs,
-        seen.inherited);
+        seen.rounds, seen.restores, seen.files, seen.refusals, seen.differences, seen.deleted,
+        seen.for_scrubs, seen.inherited);
     assert_true(count < LIVES || first != 1 ||
-        (seen.for_scrubs > 0 && seen.inherited > 0 && seen.differences > 0));
+        (seen.for_scrubs > 0 && seen.inherited > 0 && seen.differences > 0 && seen.files > 0));
 }
 
 int main(void)
