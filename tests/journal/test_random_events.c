@@ -6,6 +6,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/submission.h"
+#include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
@@ -24,6 +25,7 @@
 
 enum {
     SCHOOLS = 6,
+    MORE_SCHOOLS_MAX = 20, /* Until each event was accepted, and each call answered. */
     ROUNDS = 4,
     ENTRIES_IN_ROUND = 250,
     ATTEMPTS = 6, /* For one event, until the rules accept it. */
@@ -49,6 +51,7 @@ struct random_school {
     struct recorded accepted[SET_UP_EVENTS_MAX + ROUNDS * ENTRIES_IN_ROUND];
     unsigned count;
     unsigned round, first_rounds[KINDS_MAX]; /* By the number of the example. */
+    bool has_kind[KINDS_MAX];
 };
 
 static Zhurnal__V1__Event *examples[KINDS_MAX];
@@ -56,6 +59,8 @@ static unsigned example_count;
 static unsigned accepted_of_kind[KINDS_MAX];
 static unsigned answers_of_call[READ_CALLS];
 static unsigned corrections;
+static uint64_t watched_index;
+static size_t watched_changes;
 
 /* `message` may be NULL. */
 static void begin_step(const char *name, const ProtobufCMessage *message)
@@ -145,6 +150,37 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
     }
 }
 
+/* Chance alone seldom names what these events end or answer. */
+static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
+{
+    static const int begins[KINDS_MAX] = {[KIND(GROUP_LEFT)] = KIND(GROUP_JOINED),
+        [KIND(WRITTEN_WORK_CHECKED)] = KIND(WORK_SET),
+        [KIND(WITNESS_ENDED)] = KIND(WITNESS_RECORDED),
+        [KIND(REMARK_ANSWERED)] = KIND(INSPECTION_RECORDED)};
+    const Zhurnal__V1__Event *begun = choose_accepted(s, begins[event->kind_case])->event;
+    switch ((int)begun->kind_case == begins[event->kind_case] ? (int)event->kind_case : 0) {
+    case KIND(GROUP_LEFT):
+        event->group_left->group = begun->group_joined->group;
+        event->group_left->pupil = begun->group_joined->pupil;
+        break;
+    case KIND(WRITTEN_WORK_CHECKED):
+        event->day = begun->day;
+        event->written_work_checked->work = begun->work_set->work;
+        event->written_work_checked->finished_day = s->fields.today;
+        break;
+    case KIND(WITNESS_ENDED):
+        event->witness_ended->key = begun->witness_recorded->key;
+        break;
+    case KIND(REMARK_ANSWERED):
+        if (begun->inspection_recorded->n_remarks > 0) {
+            event->remark_answered->remark = begun->inspection_recorded->remarks[0]->remark;
+        }
+        break;
+    default:
+        break;
+    }
+}
+
 /* Rare kinds come in round by round. Otherwise every school would soon have no teacher and no open
  * page, and its marks would all be refused. */
 static Zhurnal__V1__Event *choose_example(struct random_school *s)
@@ -159,8 +195,10 @@ static Zhurnal__V1__Event *choose_example(struct random_school *s)
             return examples[i];
         }
     }
+    /* Kinds that this school has not accepted yet are tried more often. */
     unsigned i = below(s, example_count);
-    while (s->first_rounds[i] > s->round) {
+    while (s->first_rounds[i] > s->round ||
+        (s->has_kind[examples[i]->kind_case] && below(s, 3) != 0)) {
         i = below(s, example_count);
     }
     return examples[i];
@@ -183,6 +221,7 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
     if (!is_again) {
         choose_actor(s, &next);
         event->day = below(s, 3) == 0 ? random_fields_day(&s->fields) : s->fields.today;
+        follow_accepted(s, event);
     }
     event->replaces = is_again && below(s, 2) == 0 ? rules_ref(draft, &next.ref) : NULL;
     event->correction_reason = (Zhurnal__V1__CorrectionReason)(event->replaces != NULL);
@@ -232,6 +271,7 @@ static void record_entry(struct random_school *s, const struct recorded *model)
             s->f, is_person ? &ledger_front_end : certificates[next.by - ROLE(SYSTEM) - 1]) == 0) {
         begin_step("accepted", NULL);
         accepted_of_kind[next.event->kind_case]++;
+        s->has_kind[next.event->kind_case] = true;
         corrections += next.event->replaces != NULL;
         next.event = copy_event(s, next.event);
         next.ref = rules_event(s->f, 1);
@@ -249,11 +289,12 @@ static void expect_answer(const char *name, int status, const struct error *err)
     }
 }
 
-static void read_something(struct random_school *s)
+/* False: the request was refused. */
+static bool read_randomly(struct random_school *s, reading_cb reading,
+    const ProtobufCMessageDescriptor *asks, const ProtobufCMessageDescriptor *answers)
 {
-    const unsigned number = below(s, READ_CALLS);
     struct school_draft *memory = ledger_begin(&s->f->ledger, 0);
-    ProtobufCMessage *request = draft_message(memory, read_calls[number].request);
+    ProtobufCMessage *request = draft_message(memory, asks);
     random_fields_change(&s->fields, request, 1 + below(s, 2));
     *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
     if (field_of(request, "actor") != NULL) {
@@ -267,8 +308,8 @@ static void read_something(struct random_school *s)
     if (field_of(request, "login_hmac") != NULL && set->kind_case == KIND(CREDENTIAL_SET)) {
         *(ProtobufCBinaryData *)field_of(request, "login_hmac") = set->credential_set->login_hmac;
     }
-    const struct ledger_call call = {below(s, 3) == 0 ? &ledger_auditor : &ledger_front_end,
-        read_calls[number].reading, request, read_calls[number].reply};
+    const struct ledger_call call = {
+        below(s, 3) == 0 ? &ledger_auditor : &ledger_front_end, reading, request, answers};
     const ProtobufCMessage *reply;
     struct arena arena;
     struct error err = {0};
@@ -277,7 +318,23 @@ static void read_something(struct random_school *s)
     const int status = ledger_read(&s->f->ledger, &s->f->journal, &call, &arena, &reply, &err);
     arena_reset(&arena);
     expect_answer(request->descriptor->short_name, status, &err);
-    answers_of_call[number] += status == STATUS_OK;
+    return status == STATUS_OK;
+}
+
+static int watch_entry(struct reading *reading, const void *request, void *reply)
+{
+    const int status = reads_watch_changes(reading, request, watched_index, reply);
+    watched_changes += ((const Zhurnal__V1__WatchChangesResponse *)reply)->n_changes;
+    return status;
+}
+
+/* A watch may begin far back, so it also meets entries that were corrected or voided since. */
+static void watch_all(struct random_school *s)
+{
+    for (watched_index = 1; watched_index <= s->f->ledger.last; watched_index++) {
+        (void)read_randomly(s, watch_entry, &zhurnal__v1__watch_changes_request__descriptor,
+            &zhurnal__v1__watch_changes_response__descriptor);
+    }
 }
 
 static void run_report(struct random_school *s, const struct report *report)
@@ -347,8 +404,11 @@ static void run_round(struct random_school *s)
         }
     }
     for (unsigned i = 0; i < READS_IN_ROUND; i++) {
-        read_something(s);
+        const unsigned k = below(s, READ_CALLS);
+        answers_of_call[k] +=
+            read_randomly(s, read_calls[k].reading, read_calls[k].request, read_calls[k].reply);
     }
+    watch_all(s);
     for (const char *at = NULL; catalogue_next(&at, &report);) {
         if (report.roles != 0) {
             run_report(s, &report);
@@ -420,25 +480,21 @@ static void read_examples(struct arena *arena)
     (void)fclose(source.file);
 }
 
-/* A test whose entries are all refused would show nothing. */
-static void expect_coverage(void)
+/* A test whose entries are all refused would show nothing. NULL: everything has succeeded once. */
+static const char *find_untried(void)
 {
-    unsigned missing = 0;
-    for (unsigned i = 0; i < example_count; i++) {
-        if (accepted_of_kind[examples[i]->kind_case] == 0) {
-            print_message(
-                "never accepted: %s\n", event_table_name((uint32_t)examples[i]->kind_case));
-            missing++;
+    for (uint32_t kind = 0; kind < KINDS_MAX; kind++) {
+        if (event_table_find(kind) != NULL && kind != KIND(FEATURE_LEVEL_RAISED) &&
+            accepted_of_kind[kind] == 0) {
+            return event_table_name(kind);
         }
     }
-    assert_in_range(missing, 0, example_count / 10);
-    assert_true(corrections > 0 && accepted_of_kind[KIND(ENTRY_VOIDED)] > 0 &&
-        accepted_of_kind[KIND(PERSONS_MERGED)] > 0);
     for (unsigned i = 0; i < READ_CALLS; i++) {
         if (answers_of_call[i] == 0) {
-            fail_msg("never answered: %s", read_calls[i].request->short_name);
+            return read_calls[i].request->short_name;
         }
     }
+    return corrections == 0 ? "a correction" : watched_changes == 0 ? "WatchChanges" : NULL;
 }
 
 static void no_events_break_a_node(void **state)
@@ -448,11 +504,12 @@ static void no_events_break_a_node(void **state)
     (void)state;
     arena_init(&arena, ARENA_LIMIT);
     read_examples(&arena);
-    for (uint64_t i = 0; i < schools; i++) {
+    for (uint64_t i = 0; i < schools || (schools >= SCHOOLS && find_untried() != NULL); i++) {
+        if (i == schools + MORE_SCHOOLS_MAX) {
+            fail_msg(
+                "%s never succeeds. An event may need a case in follow_accepted()", find_untried());
+        }
         run_school(from_environment("ZHURNAL_SEED", 1) + i);
-    }
-    if (schools >= SCHOOLS) {
-        expect_coverage();
     }
     arena_reset(&arena);
 }
