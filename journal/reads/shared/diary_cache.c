@@ -222,6 +222,7 @@ static bool add_record(struct source *source, struct page_stay *stay,
 bool diary_cache_add_lines(
     struct source *source, struct page_stay *stay, struct day_span days, struct diary_lines *lines)
 {
+    /* The lines of a whole class are worth making only if they are kept. */
     if (source->facts.as_of != 0 || !is_week(days)) {
         return diary_line_add_all(source, stay, lines);
     }

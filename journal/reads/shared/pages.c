@@ -258,9 +258,6 @@ static struct fact_list pages_of(struct source *source, uint64_t owner)
     struct cache_rows rows = {0};
     struct source part;
     struct bytes kept;
-    if (source->facts.as_of != 0) { /* In the past other merges held. */
-        return facts_of(&source->facts, ROW_PAGES_OF, owner, 0);
-    }
     if (source_find_part(source, &key, &kept)) {
         return (struct fact_list){(const void *)kept.data, kept.size / sizeof(struct fact)};
     }

@@ -78,9 +78,8 @@ static struct tally_list read_tallies(struct source *source, uint64_t page, stru
         .id = page,
         .from = days.from,
         .to = days.to};
-    bool is_kept = source->facts.as_of == 0;
     struct bytes kept;
-    if (is_kept && source_find_part(source, &key, &kept)) {
+    if (source_find_part(source, &key, &kept)) {
         return (struct tally_list){(void *)(uintptr_t)kept.data, kept.size / sizeof(struct tally)};
     }
     struct source part;
@@ -89,10 +88,7 @@ static struct tally_list read_tallies(struct source *source, uint64_t page, stru
     struct weighing weighing = {.source = &part, .page = page};
     const struct tally_list tallies =
         tally_page(&part.facts, page, days.from, days.to, weight_of, &weighing);
-    if (is_kept) {
-        source_put_part(
-            source, &key, &rows, bytes_of(tallies.at, tallies.n_at * sizeof *tallies.at));
-    }
+    source_put_part(source, &key, &rows, bytes_of(tallies.at, tallies.n_at * sizeof *tallies.at));
     return tallies;
 }
 
@@ -376,8 +372,7 @@ bool results_encoded(
     for (size_t i = 0; i < periods->n_at; i++) {
         key.from = key.from * HUNDREDTHS + periods->at[i]->period.period;
     }
-    bool is_kept = source->facts.as_of == 0;
-    if (is_kept && source_find_part(source, &key, encoded) && encoded->size >= head &&
+    if (source_find_part(source, &key, encoded) && encoded->size >= head &&
         memcmp(encoded->data, ids, head) == 0) {
         *encoded = bytes_of(encoded->data + head, encoded->size - head);
         return true;
@@ -388,7 +383,7 @@ bool results_encoded(
         return false;
     }
     uint8_t *whole = arena_alloc(source->arena, head + encoded->size);
-    if (whole != NULL && is_kept) {
+    if (whole != NULL) {
         memcpy(whole, ids, head);
         memcpy(whole + head, encoded->data, encoded->size);
         source_put_part(source, &key, &rows, bytes_of(whole, head + encoded->size));

@@ -85,17 +85,27 @@ const struct fact *source_latest(
 
 /* ---- parts ---- */
 
+/* The cache holds the present. A read of the past shares only the parts that are the same for it.
+ */
+static bool uses_cache(const struct source *source, const struct cache_key *key)
+{
+    return source->facts.as_of == 0 || key->kind == CACHE_ENTRY_ID || key->kind == CACHE_TEXTS ||
+        key->kind == CACHE_WORKS;
+}
+
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part)
 {
     const struct cache_reader reader = {.arena = source->arena,
         .rows = source->facts.table.rows,
         .txn = txn_number(source->facts.txn)};
-    return cache_find(source->reader->journal->cache, key, &reader, part);
+    return uses_cache(source, key) &&
+        cache_find(source->reader->journal->cache, key, &reader, part);
 }
 
 void source_begin_part(struct source *part, const struct source *source, struct cache_rows *rows)
 {
     source_init(part, source->reader, source->facts.school, source->facts.as_of, source->arena);
+    part->facts.merges.as_of = source->facts.merges.as_of;
     part->facts.table.rows = rows;
     part->is_shared = true;
 }
@@ -104,7 +114,7 @@ void source_put_part(struct source *source, const struct cache_key *key,
     const struct cache_rows *rows, struct bytes part)
 {
     cache_note_rows(source->facts.table.rows, rows);
-    if (source_status(source) == STATUS_OK) {
+    if (uses_cache(source, key) && source_status(source) == STATUS_OK) {
         cache_put(source->reader->journal->cache, key, txn_number(source->facts.txn), rows, part);
     }
 }
@@ -578,9 +588,6 @@ static char *find_class(struct source *source, uint64_t class_id)
     struct cache_rows rows = {0};
     struct source part;
     struct bytes kept;
-    if (source->facts.as_of != 0) {
-        return make_class(source, class_id);
-    }
     if (source_find_part(source, &key, &kept)) {
         return (char *)(uintptr_t)kept.data;
     }
