@@ -415,6 +415,19 @@ static int check(const struct service *service, struct rpc_call *call,
     return read_check_room(&service->replays, SERVICE_REPLAYS_MAX, call, err);
 }
 
+/* A node that has stopped at a crash sends its readers to a member that has more. If it knows of
+ * none, the journal ends where it has stopped. */
+static bool ends_at_crash(struct group *group, const struct group_status *status)
+{
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    const unsigned count = driver_members(group_driver(group), members);
+    bool ends = status->parked == APPLY_CRASHED;
+    for (unsigned i = 0; i < count; i++) {
+        ends = ends && members[i].applied_index <= status->applied.index;
+    }
+    return ends;
+}
+
 static void start(struct read *read)
 {
     struct replay *replay = (struct replay *)read;
@@ -434,6 +447,10 @@ static void start(struct read *read)
             "the log of this node ends at index %" PRIu64 ": start there, or set follow", end);
         rpc_call_fail(read->call, &err);
         return;
+    }
+    if (request->from_index <= status.applied.index + 1 &&
+        ends_at_crash(read->service->group, &status)) {
+        end = status.applied.index;
     }
     read->has_end = !request->follow;
     replay->end = request->follow ? UINT64_MAX : end;

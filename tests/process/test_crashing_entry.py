@@ -11,11 +11,13 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import PAGE, PAGE_ID, WAIT_S, Count, append, append_surely, page_pb2, refused  # noqa: E402
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "portal"))
+from alone import PAGE, PAGE_ID, SECRETARY, WAIT_S, Count, append, append_surely, page_pb2, refused  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped  # noqa: E402
-from files import content, give  # noqa: E402
+from files import content, found_school, give  # noqa: E402
 from restores import command, said  # noqa: E402
+from test_portal import Portal  # noqa: E402
 from waits import watch_for  # noqa: E402
 
 AGE_MARGIN_S = 10  # A node adds a few seconds, because clocks may differ.
@@ -24,6 +26,14 @@ AGE_MARGIN_S = 10  # A node adds a few seconds, because clocks may differ.
 def run(node, *words):
     ended = subprocess.run(command(node, *words), capture_output=True, text=True, check=False)
     return ended.returncode, ended.stdout + ended.stderr
+
+
+def export(nodes, file):
+    """The command chooses among these nodes. Returns its warnings."""
+    endpoints = ",".join(f"127.0.0.1:{node.port}" for node in nodes)
+    return subprocess.run(["zhurnalctl", "--endpoint", endpoints, "--tls", nodes[0].tls, "--as", "auditor", "export",
+                           "--school", str(nodes[0].school), "--sqlite", file],
+                          capture_output=True, text=True, check=True).stderr
 
 
 def read(node, *metadata):
@@ -89,8 +99,19 @@ def serve(count, nodes, index, here):
         code, text = run(node, "backup", "save", here / f"{node.id}.backup", "--clear")
         count.expect("a backup has all before that index, and says where it ends",
                      code == 0 and f"{index - 1} records" in text and f"before index {index}" in text, text)
+    text = export(nodes, here / "short.db")
+    count.expect("an export says where it ends", f"none after index {index - 1}" in text, text)
     text = run(nodes[0], "status")[1]
     count.expect("status names the index", f"a1 has stopped applying entries at index {index}" in text, text)
+
+
+def list_loads(count, browser):
+    """For this the portal asks all nodes for their newest index. It pauses before it connects to them again."""
+    def ask():
+        return browser.ask("POST", "/api/lists/loads", {"role": "ROLE_SECRETARY"},
+                           {"Content-Type": "application/octet-stream"})
+    wait_for(lambda: ask()[0] == 200, explain=ask)
+    count.expect("a portal shows what the nodes have, as old data", "Data-As-Of" in browser.headers)
 
 
 def try_again(count, nodes, index, here):
@@ -108,6 +129,11 @@ def try_again(count, nodes, index, here):
     first.start()
     count.expect("kills at that entry do not count", wait_for(lambda: first.group().applied_index >= index))
     count.expect("the node that has applied more gets the lead", wait_for(lambda: await_leader(nodes) is first))
+    wait_for(lambda: third.group().committed_index == first.group().committed_index)
+    text = export([third, first], here / "whole.db")
+    count.expect("and an export reads there", "has stopped" not in text, text)
+    count.expect("a replay at a stopped node ends with an error now, because another has more",
+                 wait_for(lambda: "stopped applying" in (refused(list, third.replay())[1] or "")))
     count.expect("retry then has nothing to do", run(first, "retry", "--data", first.data)[0] == 1)
 
     second.stop()
@@ -129,10 +155,11 @@ def main():
     with tempfile.TemporaryDirectory() as here:
         here = pathlib.Path(here)
         nodes = found(here)
-        with nodes[0], nodes[1], nodes[2]:
-            await_leader(nodes).found_school()
+        with nodes[0], nodes[1], nodes[2], Portal(nodes[0], here, others=nodes[1:]) as portal:
+            found_school(await_leader(nodes))
             fatal = nodes[0].persons([FATAL_ID])
             give(await_leader(nodes), content(1))
+            secretary = portal.signed_in(SECRETARY, "secretary")
             began = time.time()
             index = stop(count, nodes, fatal)
             stopped = time.time()
@@ -140,6 +167,7 @@ def main():
             for node in nodes:
                 state_age(count, node, index, began, stopped)
             serve(count, nodes, index, here)
+            list_loads(count, secretary)
             try_again(count, nodes, index, here)
             count.expect("the client gets its answer",
                          append_surely(nodes[0].channel("frontend"), fatal).index == index)
