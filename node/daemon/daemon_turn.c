@@ -308,7 +308,7 @@ static void log_disk(struct daemon *d)
 static void follow_stuck_jobs(struct daemon *d)
 {
     const struct pool_stuck apply = {.what = "the views", .ms = group_apply_hangs_ms(d->group)};
-    const struct pool_stuck stuck = apply.ms > 0 ? apply : pool_find_stuck(&d->pool);
+    const struct pool_stuck stuck = apply.ms >= POOL_STUCK_MS ? apply : pool_find_stuck(&d->pool);
     if (stuck.what != NULL && d->service.stuck.what == NULL) {
         log_warn("a job on %s does not return, so that disk may hang: ms=%" PRIu64, stuck.what,
             stuck.ms);

@@ -474,7 +474,7 @@ const char *group_parked_text(int parked)
 uint64_t group_apply_hangs_ms(struct group *g)
 {
     uint64_t ms = apply_stands_ms(g, g->hooks.now_ms(g->world.arg));
-    return ms >= STALLED_MS && g->parked == STATUS_OK ? ms : 0;
+    return g->parked == STATUS_OK ? ms : 0;
 }
 
 struct group_status group_status(struct group *g)

@@ -193,8 +193,7 @@ struct group_status {
 struct group_status group_status(struct group *group);
 /* The sentence for group_status.parked. Static text. */
 const char *group_parked_text(int parked);
-/* For how long apply has not returned, once that is long enough for a leader to hand over.
- * Otherwise 0. */
+/* For how long apply has not returned. 0: it has nothing to do, or is parked. */
 uint64_t group_apply_hangs_ms(struct group *group);
 /* The index at which most voters have computed something else than this node; 0: there is none.
  * Then the memory or the processor of this machine is at fault, or its disk. */

@@ -23,6 +23,8 @@ def views_hang(count, nodes):
     hung = Hung(leader.data / "views/1")
     count.expect("a write at the leader is answered", append_surely(leader.channel("frontend"), leader.mark(5)).index)
     count.expect("because another node leads", await_leader(nodes) is not leader)
+    wait_for(lambda: leader.status().stuck_job == "the views")
+    count.expect("a pause of a few seconds is no warning yet", leader.status().stuck_job_ms >= 15000)
     count.expect("its log says why", wait_for(lambda: leader.said("a job on the views does not return")))
     said = check(nodes).stdout
     count.expect("so does check", f"a job of {leader.id} on the views has not returned" in said, said)
@@ -48,9 +50,9 @@ def main():
         nodes = found(pathlib.Path(here), settings=f"[backup]\ndirectory = {here}/backups\n")
         with nodes[0], nodes[1], nodes[2]:
             pipe = nodes[0].data / "backup-disk"  # Each look at the backups reads this file, and a pipe lets it wait.
-            os.mkfifo(pipe)
             await_leader(nodes).found_school()
             views_hang(count, nodes)
+            os.mkfifo(pipe)
             backups_hang(count, nodes, pipe)
     return count.end()
 

@@ -126,7 +126,7 @@ for kind in founder frontend operator auditor; do run office "cert issue --tls c
 eval "$(documented 'export ZHURNAL_ENDPOINTS=')"
 eval "$(documented 'export ZHURNAL_TLS=')"
 run office 'zhurnalctl status --wait'
-slow_disk='is slow: a write took' # Other tests keep the disk busy. Every other warning fails `check` below.
+slow_disk='is slow: a write took|has not returned' # Other tests keep the disk busy. Every other warning fails `check` below.
 grep -qE "All is well|$slow_disk" "$home/said" || die 'the cluster does not work'
 pass 'the cluster of the document works'
 cp "$docs/../deploy/school.json" "$office"
@@ -136,7 +136,7 @@ run office 'import school.json --dry-run'
 run office 'import school.json --dry-run' 's/ --dry-run//'
 pass 'the school of the example is in the journal'
 run office 'zhurnalctl check |' 's/.*zhurnalctl/zhurnalctl/; s/$/ || true/'
-! grep -qv "$slow_disk" "$home/said" || die 'cron would send a mail, although all is well'
+! grep -qvE "$slow_disk" "$home/said" || die 'cron would send a mail, although all is well'
 
 printf '\n---- an inspection ----\n'
 audit() { ZHURNAL_TLS=ministry run office "$@"; }
