@@ -204,6 +204,11 @@ class Node:
             fcntl.flock(lock, fcntl.LOCK_EX)
             yield
 
+    def anonymous_kib(self):
+        """The node's own memory, without the files that it maps."""
+        status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text(encoding="ascii")
+        return int(next(line for line in status.splitlines() if line.startswith("RssAnon")).split()[1])
+
     def replay(self, who="auditor", **fields):
         stream = self.channel(who).unary_stream(
             REPLAY, request_serializer=log_pb2.ReplayRequest.SerializeToString,

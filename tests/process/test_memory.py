@@ -29,14 +29,9 @@ def expect_memory(count, what, holds, *seen):
         count.expect(what, holds, *seen)
 
 
-def anonymous_kib(node):
-    status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text(encoding="ascii")
-    return int(next(line for line in status.splitlines() if line.startswith("RssAnon")).split()[1])
-
-
 def most_memory_until(node, is_done):
     seen = []
-    wait_for(lambda: seen.append(anonymous_kib(node)) or is_done(), WAIT_S)
+    wait_for(lambda: seen.append(node.anonymous_kib()) or is_done(), WAIT_S)
     return max(seen)
 
 
@@ -61,7 +56,7 @@ def stand_still(node, **fields):
     replay = stream(log_pb2.ReplayRequest(**fields))
     next(replay)
     time.sleep(3)
-    most = anonymous_kib(node)
+    most = node.anonymous_kib()
     replay.cancel()
     return most
 
@@ -71,10 +66,10 @@ def many_verdicts(count, data):
     with Node(data) as node, node.lock_report_tables(node.school):
         frontend = node.channel("frontend")
         first = append(frontend, node.mark(5)).index
-        small = anonymous_kib(node)
+        small = node.anonymous_kib()
         for number in range(1, DENSE + 1):
             append(frontend, node.persons(range(number * 1000, number * 1000 + 1000)))
-        written = anonymous_kib(node)
+        written = node.anonymous_kib()
         most = stand_still(node, from_index=first)
         expect_memory(count, "a reader that stops among many verdicts costs little memory",
                       most < written + READER_MAX_KIB, written, most)

@@ -3,7 +3,6 @@ more than before."""
 import concurrent.futures
 import os
 import pathlib
-import statistics
 import sys
 import tempfile
 import time
@@ -17,22 +16,8 @@ LARGE, LARGE_BYTES = 48, 1 << 20
 SMALL, SMALL_BYTES = 2000, 3000
 REPLAYS = 16
 ENTRIES, ENTRY_BYTES = 500, 10000
-WAIT_S = 20
+WAIT_S = 10
 LEFT_MAX_KIB = 5 << 10  # Entries that were written during the storm, and the pages that they share with freed memory.
-
-
-def anonymous_kib(node):
-    status = pathlib.Path(f"/proc/{node.process.pid}/status").read_text(encoding="ascii")
-    return int(next(line for line in status.splitlines() if line.startswith("RssAnon")).split()[1])
-
-
-def resting_kib(node):
-    """A single sample may fall into the seconds in which the node fills its report tables."""
-    samples = []
-    for _ in range(WAIT_S):
-        time.sleep(1)
-        samples.append(anonymous_kib(node))
-    return statistics.median_low(samples)
 
 
 def storm(node):
@@ -50,7 +35,7 @@ def storm(node):
         frontend = channels[CALLERS.index("frontend")]
         while not all(one.done() for one in calls):
             append(frontend, node.mark(5, topic="x" * ENTRY_BYTES))  # It stays in memory, in the midst of the rest.
-            most = max(most, anonymous_kib(node))
+            most = max(most, node.anonymous_kib())
             time.sleep(0.02)
     for one in unread:
         one.cancel()
@@ -64,15 +49,17 @@ def main():
         print("a sanitizer keeps memory of its own about the memory that was freed")
         return 77
     count = Count()
-    with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:
+    with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node, \
+            node.lock_report_tables(node.school):
         with node.channel("frontend") as frontend:
             for i in range(ENTRIES):
                 append(frontend, node.mark(5, topic="x" * ENTRY_BYTES))
-        before = resting_kib(node)
+        time.sleep(WAIT_S)
+        before = node.anonymous_kib()
         most = storm(node)
         count.expect("the storm uses memory", most > 2 * before, before, most)
-        count.expect("and the node gives it back", wait_for(lambda: anonymous_kib(node) <= before + LEFT_MAX_KIB,
-                                                            explain=lambda: (before, anonymous_kib(node))))
+        count.expect("and the node gives it back", wait_for(lambda: node.anonymous_kib() <= before + LEFT_MAX_KIB,
+                                                            explain=lambda: (before, node.anonymous_kib())))
     return count.end()
 
 
