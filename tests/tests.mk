@@ -54,7 +54,7 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB. Loaded
 # into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
-PRELOADS := $(B)/power_cut.so $(B)/crash.so $(B)/interrupt.so $(B)/own_clock.so
+PRELOADS := $(B)/power_cut.so $(B)/crash.so $(B)/hang.so $(B)/interrupt.so $(B)/own_clock.so
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<

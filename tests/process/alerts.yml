@@ -137,3 +137,29 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a1}
             exp_annotations: {summary: "a1 cannot write or copy its record of reads: zhurnalctl status says why"}
+
+  - name: the log of one node differs from its hashes
+    interval: 1m
+    input_series:
+      - {series: 'zhurnal_log_differs{instance="a1"}', values: 0 0 1x3}
+      - {series: 'zhurnal_log_differs{instance="a2"}', values: 0x5}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: ZhurnalLogDiffers}
+      - eval_time: 2m
+        alertname: ZhurnalLogDiffers
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a1}
+            exp_annotations: {summary: "The log of a1 differs from its hashes: zhurnalctl check says what to do"}
+
+  - name: a job of one node hangs for long, and that of another for a moment
+    interval: 1m
+    input_series:
+      - {series: 'zhurnal_job_stuck{instance="a1"}', values: 0 1x4}
+      - {series: 'zhurnal_job_stuck{instance="a2"}', values: 0 1 0x3}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: ZhurnalJobStuck}
+      - eval_time: 2m
+        alertname: ZhurnalJobStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a1}
+            exp_annotations: {summary: "A disk of a1 may hang: zhurnalctl check says which"}
