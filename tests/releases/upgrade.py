@@ -20,7 +20,8 @@ MOMENT = datetime.datetime(2023, 12, 22, 14, tzinfo=datetime.timezone.utc).times
 SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
 IDS = ("a1", "a2", "a3")
 BATCH = 20  # So many entries are sent during each step, and as many after it.
-SAME_FORMAT = 4  # Releases from this one on know today's newest level, and read all that today's nodes store.
+SAME_FORMAT = 3  # Releases from this one on read all that today's nodes store, until the level is raised.
+SAME_LEVEL = 4  # Releases from this one on know today's newest level.
 
 
 def framed(message):
@@ -36,7 +37,7 @@ class Upgrade:
         built = pathlib.Path(os.environ["ZHURNAL_RELEASES"]) / (folder / "commit").read_text().strip() / "build/debug"
         assert (built / "zhurnald").exists(), f"{built} is not built: run make test-upgrade"
         self.old, self.new = Programs(built, MOMENT), Programs(None, MOMENT)
-        self.is_same_format = number_of(folder) >= SAME_FORMAT
+        self.is_same_format, self.is_same_level = number_of(folder) >= SAME_FORMAT, number_of(folder) >= SAME_LEVEL
         self.ports, self.nodes = {node: free_port() for node in IDS}, {}
         self.endpoints = ["--endpoint", ",".join(f"127.0.0.1:{port}" for port in self.ports.values()), "--tls", self.tls]
         self.acknowledged, self.sent, self.browser = here / "acknowledged", 0, None
@@ -163,7 +164,7 @@ class Upgrade:
         self.expect("the mixed versions are a notice", self.notices() == ["mixed-versions", *self.key_notices],
                     self.settle()[0]["notices"])
         result = self.ctl(self.new, "--as", "operator", "level", "raise")
-        if self.is_same_format:
+        if self.is_same_level:
             self.expect("level raise has nothing to do", result.returncode == 0 and b"Nothing" in result.stdout, result)
         else:
             self.expect("level raise names the old nodes, and fails", result.returncode == 1 and b"Nothing" not in result.stdout
@@ -183,7 +184,7 @@ class Upgrade:
     def raise_level(self):
         result = self.ctl(self.new, "cert", "log-key")
         self.expect("the upgraded nodes take a key for checkpoints", result.returncode == 0, result)
-        self.expect("a low level is a notice", self.notices() == ([] if self.is_same_format else ["low-level"]),
+        self.expect("a low level is a notice", self.notices() == ([] if self.is_same_level else ["low-level"]),
                     self.settle()[0]["notices"])
         result = self.ctl(self.new, "--as", "operator", "level", "raise")
         self.expect("the level is raised, and no notice is left", result.returncode == 0 and not self.notices(), result)
