@@ -161,6 +161,17 @@ static void add_subject(struct writer *writer)
     }
 }
 
+static bool is_of_lessons(const Zhurnal__V1__TextCount *count)
+{
+    static const char *const kinds[] = {
+        "HomeworkSet", "LessonHeld", "WorkSet", "NoteAdded", "PlanSet"};
+    bool found = false;
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        found |= strcmp(count->kind, kinds[i]) == 0;
+    }
+    return found;
+}
+
 static void add_categories(struct writer *writer)
 {
     const Zhurnal__V1__TextsBlocked *block = writer->facts->erasure->block;
@@ -168,13 +179,17 @@ static void add_categories(struct writer *writer)
     begin_row(writer, "Категории уничтоженных персональных данных");
     for (size_t i = 0; i < block->n_categories; i++) {
         uint64_t texts = 0;
+        bool has_lessons = false;
         for (size_t j = 0; j < counts->n_counts; j++) {
             const Zhurnal__V1__TextCount *count = counts->counts[j];
-            texts += count->category == block->categories[i] ? count->texts : 0;
+            if (count->category == block->categories[i]) {
+                texts += count->texts;
+                has_lessons |= is_of_lessons(count);
+            }
         }
         add_line(writer,
-            text_of(writer, "%s (текстов: %" PRIu64 ")", WORD(CATEGORIES, block->categories[i]),
-                texts));
+            text_of(writer, "%s%s (текстов: %" PRIu64 ")", WORD(CATEGORIES, block->categories[i]),
+                has_lessons ? ", личные задания, темы и имена файлов" : "", texts));
     }
     if (counts->shared > 0 || counts->in_drafts > 0) {
         begin_row(writer, "Не уничтожено");
@@ -270,7 +285,10 @@ static void write_act(struct writer *writer, Zhurnal__V1__GetActResponse *out)
         writer->sheet->footer =
             (char *)"Акт не распространяется на копии вне серверов: распечатки, выгрузки, архивы, "
                     "отправленные письма, вынесенные резервные копии и диски выведенных из работы "
-                    "серверов. Акт и выгрузка из журнала хранятся три года.";
+                    "серверов. Акт и выгрузка из журнала хранятся три года. В журнале остаются "
+                    "отметки, "
+                    "пропуски, реквизиты приказов, данные других лиц, а также темы, задания и "
+                    "файлы для класса, даже если в них назван субъект.";
     }
 }
 

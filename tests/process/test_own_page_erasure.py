@@ -101,6 +101,8 @@ def main():
             act = " ".join(ctl(here, node, "erasures", "--act", files.record.index).decode().split())
             count.expect("the act counts what has gone, and says what stays",
                          "(текстов: 3)" in act and "имён файлов: 3" in act and "остаются на серверах" in act)
+            count.expect("it names her homework, and excepts that of the class",
+                         "личные задания" in act and "для класса" in act and "приказов" in act)
             count.expect("it does not call a text about two pupils blocked",
                          "текстов: 1;" in act and "субъекта заблокированы" not in act)
             ctl(here, node, "verify")

@@ -14,7 +14,7 @@ export const NAME = 'TEXT_CATEGORY_NAME',
 	NOTE = 'TEXT_CATEGORY_NOTE';
 /** @type {Record<string, string>} */
 export const CATEGORY = {
-	[NOTE]: 'Комментарии, сообщения, справки',
+	[NOTE]: 'Комментарии, сообщения, справки, личные задания',
 	[CONTACT]: 'Адреса и пароль',
 	[NAME]: 'Имя и дата рождения'
 };
@@ -93,4 +93,4 @@ export function whatStays(blocks, isPupil) {
 		? `${kept[0].toUpperCase()}${kept.slice(1)}, но уже без имени.`
 		: `Имя${isPupil ? ',' : ' и'} ${kept}: школа обязана хранить журнал.`;
 }
-export const NOT_REACHED = 'Распечатки, выгрузки, уже отправленные письма, имена в темах и заданиях для класса.';
+export const NOT_REACHED = 'Распечатки, выгрузки, уже отправленные письма, приказы, имена в темах, заданиях и файлах для класса.';

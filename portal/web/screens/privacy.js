@@ -6,6 +6,7 @@ import {me} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {column, fill, h, join} from '../lib/ui.js';
+import {NOT_REACHED} from '../requests/counts.js';
 import {extractButton} from '../requests/extract.js';
 import {DONE, ERASE, SEE, readRequests} from '../requests/lists.js';
 import {ask, card, dateText, facts, opener} from '../requests/parts.js';
@@ -38,7 +39,7 @@ const KINDS = {
 				Останется: isOwn
 					? 'Имя и остальные записи о вас, пока не выйдет срок их хранения.'
 					: 'Отметки и пропуски: школа обязана хранить журнал. Имя хранится, пока не выйдет срок хранения журнала.',
-				'Не затронет': 'Распечатки, выгрузки, уже отправленные письма, имена в темах и заданиях для класса.'
+				'Не затронет': NOT_REACHED
 			}),
 			h(
 				'p',
