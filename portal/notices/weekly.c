@@ -75,8 +75,8 @@ bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *
     if (strlen(note) <= NOTE_MAX &&
         checkpoint_parse(bytes_of(note, strlen(note)), &checkpoint, &err) == STATUS_OK) {
         (void)snprintf(out, WEEKLY_TEXT_SIZE,
-            "\r\nНиже отпечаток журнала на сегодня. Сохраните письмо: по нему можно проверить, что "
-            "отметки потом не переписали (в дневнике: «Проверить распечатку»).\r\n\r\n%s",
+            "\r\nНиже отпечаток журнала на сегодня. Сохраните письмо: потом отпечаток можно "
+            "сверить с журналом (в дневнике: «Проверить распечатку»).\r\n\r\n%s",
             note);
     }
     arena_reset(&arena);

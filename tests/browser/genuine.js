@@ -77,7 +77,7 @@ async function look(...options) {
 				await head.waitForSelector('dialog', {state: 'detached'});
 				assert.match(await textOf(head, '.verdict:not(.wait) h2'), /^✓ Отпечатки записей не менялись\. Это подтверждено на /);
 				assert.match(await textOf(head, '.verdict'), /Свидетель «Колледж <b>№ 1<\/b>».*ждут сверки: 1 запись/);
-				assert.match(await textOf(head, '.meaning'), /Страницы, дневники и отчёты с записями никто не сверяет/);
+				assert.match(await textOf(head, '.meaning'), /Никто не проверяет, совпадают ли с записями страницы/);
 				await checkScreen(head, 'confirmed');
 			}
 		],
@@ -107,7 +107,7 @@ async function look(...options) {
 				printed = execFileSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/diary.png`], {encoding: 'utf8'});
 				assert.equal(printed, await paper.locator('desc').textContent());
 				assert.ok(+printed.split('\n')[1] > +entry);
-				assert.equal(await check(parent, printed), '✓ Журнал с тех пор не переписывали');
+				assert.equal(await check(parent, printed), '✓ Отпечатки записей с тех пор не менялись');
 				await checkScreen(parent, 'a printout');
 				assert.equal(await check(parent, 'что-то другое'), 'Отпечатка здесь нет');
 			}
@@ -126,7 +126,7 @@ async function look(...options) {
 				await parent.setInputFiles('input[type=file]', output);
 				await shows(parent, 'main [role=alert]', 'На снимке не видно');
 				await parent.setInputFiles('input[type=file]', `${folder}/diary.png`);
-				await shows(parent, '.verdict', 'не переписывали');
+				await shows(parent, '.verdict', 'с тех пор не менялись');
 			}
 		],
 		[

@@ -35,7 +35,7 @@ function strip(report, {days, endedAt}) {
 				{'aria-hidden': 'true'},
 				shown.map(day => h(days.includes(day) ? 'i' : 'i.missed'))
 			),
-			h('small', missed ? `дней без сверки: ${missed}` : 'каждый день')
+			h('small', missed ? `дней без сверки: ${missed}` : 'дней без сверки нет')
 		]
 	);
 }
