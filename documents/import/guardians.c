@@ -157,7 +157,7 @@ static void offer_to_end(
     const bool ends = job_answer_is(l, key, "end");
     struct job_note *note = people_note(l, ends ? SECTION_CHANGED : SECTION_KEPT, pupil,
         job_format(l,
-            ends ? SAY(l, "%s loses access to the diary", "%s потеряет доступ к дневнику")
+            ends ? SAY(l, "%s loses access to the diary", "%s теряет доступ к дневнику")
                  : SAY(l, "%s is no guardian by this file, but keeps access to the diary",
                        "%s: по файлу это не представитель ученика, но доступ к дневнику останется"),
             holdings_person_name(l, guardian)));

@@ -234,11 +234,12 @@ const PASTED = {
 				await load('Эрдман Илья Петрович');
 				await confirm(secretary);
 				await load('');
-				assert.match(await section(secretary, 'Родителя нет в файле'), /Эрдман Илья Петрович.*останется/);
+				assert.match(await section(secretary, 'Ученики, чьего родителя нет в файле'), /Эрдман Илья Петрович.*останется/);
 				assert.doesNotMatch(await text(secretary), /Без изменений|Изменений нет/);
 				await look(secretary, 'struck-off');
 				await answer(secretary, 'Эрдман', /Закрыть.доступ/);
 				await confirm(secretary);
+				assert.match(await text(secretary), /Эрдман Илья Петрович теряет доступ/);
 				await load('');
 				assert.match(await text(secretary), /Изменений нет/);
 			}
@@ -262,7 +263,7 @@ const PASTED = {
 				await secretary.click('text=Прежние загрузки');
 				await secretary.click('text=Отменить загрузку >> nth=0');
 				await step(secretary, 'Проверка');
-				assert.match(await section(secretary, 'Останутся в журнале'), /Ухов Пётр/);
+				assert.match(await section(secretary, 'Не отменится'), /Ухов Пётр/);
 				assert.match(await section(secretary, 'Отменим'), /Щукин Олег/);
 				await look(secretary, 'undo');
 				await confirm(secretary);

@@ -71,6 +71,8 @@ REFUSED = {
                                "startDate is no date"),
     "a year with a mistyped end": (changed(academicSessions=("26,2025-09-01,2026", "26,2025-09-01,2027")),
                                    "academicSessions.csv:2: a school year has at most 500 days"),
+    "a year with a mistyped century": (changed(academicSessions=("26,2025-09-01,2026", "26,2025-09-01,2206")),
+                                       "mistyped year"),
     "a week of three days": (changed(academicSessions=(",,5", ",,3")), "weekDays is 5 or 6"),
     "a parent in a class without a role": (changed(enrollments="+6a,g1,,,"), "role is none of student, teacher"),
     "a table in two files": (changed(**{"Users.csv": USERS}), "this table is also in"),

@@ -41,7 +41,8 @@ uint32_t field_date(struct lists *l, const struct roster_row *row, enum roster_c
         break;
     }
     job_fault(l, row->place,
-        SAY(l, "%s is no date such as 2026-09-01: %s", "%s: «%s» — не дата вида 01.09.2026"),
+        SAY(l, "%s is no date such as 2026-09-01, or has a mistyped year: %s",
+            "%s: «%s» — не дата вида 01.09.2026, или опечатка в годе"),
         name_of(l, column), shown(l, row, column));
     return 0;
 }

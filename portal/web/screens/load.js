@@ -70,6 +70,11 @@ function fact(title, notes) {
 	return names.length > 0 && [h('dt', title), h('dd', join(rest ? names.slice(0, 10) : names, '; '), rest)];
 }
 
+/** About a guardian whom the file lacks. @param {Note} note */
+const isOfAccess = note => !!note.key?.startsWith('access-');
+/** For fact(), where a name alone would mislead. @param {Note} note */
+const withText = note => ({...note, name: join([note.name, note.text], ': ')});
+
 /** @param {PastLoad} past */
 const contentsOf = ({persons, marks, timetables, events}) =>
 	join([
@@ -315,7 +320,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		const p = preview,
 			// An answer moves such a note to another section, but on the screen it must keep its place.
 			struckOff = [...p.kept, ...p.changed]
-				.filter(note => note.key?.startsWith('access-'))
+				.filter(isOfAccess)
 				.sort((a, b) => `${a.name} ${a.key}`.localeCompare(`${b.name} ${b.key}`, 'ru')),
 			[kept, changed] = [p.kept, p.changed].map(notes => notes.filter(note => !struckOff.includes(note))),
 			all = [...p.questions, ...p.moved, ...p.missing, ...p.access, ...p.changed, ...p.new],
@@ -337,7 +342,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
 				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
-				group('Родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
+				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group('Нужен завуч или директор', waiting, talk(), {
 					look: '.waiting',
 					hint: 'этого мы не запишем; попросите загрузить тот же файл'
@@ -423,7 +428,8 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			h(
 				'dl.facts',
 				fact(kind === KINDS.marks ? 'Ученики' : 'Новые', p.new.filter(isTaken)),
-				fact('Изменены', p.changed.filter(isTaken)),
+				fact('Изменены', p.changed.filter(note => isTaken(note) && !isOfAccess(note))),
+				fact('Закрыт доступ', p.changed.filter(isOfAccess).map(withText)),
 				fact('Переведены', p.moved.filter(isTaken)),
 				fact('Остались в классе', p.missing),
 				fact('Ждут завуча', p.deputy)
@@ -452,9 +458,9 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		const p = preview,
 			stay = () => turn(drawFile);
 		frame.show(PREVIEW, `отмена загрузки: ${when(+takeBack)}`, [
-			h('p.lede', p.events ? 'Отменить загрузку? Всё станет как было, а отмена останется в истории.' : 'Отменять нечего.'),
+			h('p.lede', p.events ? 'Отменить загрузку? Отмена останется в истории.' : 'Отменять нечего.'),
 			group('Не получится', p.faults, talk(), {look: '.faulty'}),
-			group('Останутся в журнале', byPerson(p.kept), talk(), {look: '.waiting', hint: 'этого отменить нельзя'}),
+			group('Не отменится', byPerson(p.kept), talk(), {look: '.waiting'}),
 			group('Нужен завуч или директор', p.deputy, talk(), {look: '.waiting'}),
 			group('Отменим', byPerson(p.changed), talk()),
 			group('Потеряют доступ к дневнику', p.access, talk()),
@@ -467,7 +473,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			h(
 				'dl.facts',
 				fact('Отменено', preview.changed),
-				fact('Остались в журнале', preview.kept),
+				fact('Не отменено', byPerson(preview.kept).map(withText)),
 				fact('Ждут завуча', preview.deputy)
 			),
 			h('p.choice', onward())
