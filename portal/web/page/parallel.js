@@ -17,6 +17,8 @@ import {openPage} from './model.js';
  * @returns {Json[]} lessons of the timetable, with dueDay: the day of the next one
  */
 export function parallelsOf(page, lesson) {
+	// No erasure would reach a pupil's texts on another page.
+	if (page.here.pupil) return [];
 	const others = page.timetable.filter(
 		l =>
 			l.page.page !== page.id &&

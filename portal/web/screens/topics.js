@@ -219,7 +219,9 @@ export default async function topics(root, page, how) {
 		]),
 		{className, subjectName, plan = []} = answer,
 		title = `${className}, ${subjectName}`,
-		twins = pages.filter(p => p.page !== page && p.subject === answer.subject && gradeOf(p) === gradeOf(answer));
+		// No erasure would reach a pupil's plan on another page.
+		isOfPupil = pages.some(p => p.page === page && p.pupil),
+		twins = pages.filter(p => !isOfPupil && p.page !== page && p.subject === answer.subject && gradeOf(p) === gradeOf(answer));
 	if (how) {
 		loadPlan(root, page, {title, plan, twins, pages}, how === 'edit' ? asText(plan) : '');
 		return;
