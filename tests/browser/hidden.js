@@ -125,6 +125,7 @@ const stored = p =>
 				await tutor.fill('.hw', 'Читать дома');
 				await tutor.setInputFiles('input[type=file] >> nth=-1', {name: 'дома.txt', mimeType: 'text/plain', buffer: Buffer.from('1')});
 				await tutor.waitForSelector('text=дома.txt');
+				assert.equal(await tutor.locator('text=То же для').count(), 0);
 				await tutor.click('text=Записать урок');
 				assert.deepEqual(await partsAfter('Отмечу позже'), ['104 Урок дома', '104 Читать дома', '104 дома.txt']);
 				await school.reload(tutor);
@@ -134,8 +135,26 @@ const stored = p =>
 				await tutor.fill('textarea', '№\tТема урока\tЧасы\n1\tПлан дома\t2');
 				await tutor.click('text=Прочитать таблицу');
 				await tutor.click('text=Сравнить с журналом');
+				await tutor.waitForSelector('text=Записать план');
+				assert.equal(await tutor.locator('text=То же для').count(), 0);
 				assert.deepEqual(await partsAfter('Записать план'), ['104 План дома']);
 			}
+		],
+		[
+			'a secretary learns who gives a code to a future deputy, and the other teachers get theirs',
+			async () => {
+				const secretary = await school.visit('secretary');
+				head = await school.visit('head');
+				await record(head, 'ROLE_HEAD', {day: 20261116, roleGranted: {person: 202, role: 'ROLE_DEPUTY', fromDay: 20261201}});
+				await school.go(secretary, 'codes');
+				await secretary.selectOption('main select', '');
+				await secretary.waitForSelector('main li >> text=Закриев');
+				for (const box of await secretary.locator('main input[type=checkbox]').all()) await box.check();
+				await secretary.click('text=Показать на экране');
+				assert.match(await secretary.textContent('output .bad'), /Закриев.*выдаёт\sдиректор/);
+				assert.match(await secretary.textContent('.slips'), /^Магомадова/, 'a teacher whose name is hidden gets none');
+			},
+			'requests fail'
 		]
 	];
 	const good = await run(tests, school.windows, setUp);

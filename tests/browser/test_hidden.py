@@ -20,6 +20,11 @@ def with_leavers():
             {"classSourcedId": where, "userSourcedId": person, "role": role, "endDate": "2026-11-13"})
     tables["users"].append(
         {"sourcedId": "301", "role": "guardian", "familyName": "Умарова", "agentSourcedIds": ["105"]})
+    # The tutor teaches her pupil's subject to a class too.
+    tables["classes"].append(
+        {"sourcedId": "515", "classType": "scheduled", "courseSourcedId": "cultures", "classSourcedId": "51"})
+    tables["enrollments"].append({"classSourcedId": "515", "userSourcedId": "202", "role": "teacher"})
+    tables["timetable"].append({"classSourcedId": "515", "weekday": 5, "slot": 3})
     return tables
 
 
@@ -31,7 +36,7 @@ def main():
         bring_in(node, directory, with_leavers())
         with Portal(node, directory) as portal:
             return run("hidden.js", directory, portal, teacher=TEACHER, tutor=TUTOR, parent=PARENT,
-                       **office(node, "head"))
+                       **office(node, "head", "secretary"))
 
 
 if __name__ == "__main__":

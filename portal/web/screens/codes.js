@@ -5,9 +5,10 @@ import {classes, me} from '../lib/me.js';
 import {schoolInPath} from '../lib/place.js';
 
 const OFFICE = ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY', 'ROLE_TECH'];
+const WHO_GIVES = 'Администрации школы, даже будущей, код выдаёт директор, а ему самому – администратор района.';
 const has = (p, ...roles) => p.grants?.some(g => roles.includes(g.role));
 
-// Two people may have one name: then the next way to write it is tried.
+// Two people may have one name: then the next way to write it is tried. null: this role may give that person no code.
 async function give(p) {
 	// Nobody finds the letter Ӏ on a keyboard.
 	const full = fullName(p).toLowerCase().replaceAll('ӏ', ''),
@@ -16,6 +17,7 @@ async function give(p) {
 		try {
 			return {...(await newCode(p.person, login)), name: fullName(p)};
 		} catch (error) {
+			if (error.rule === 'RULE_ROLE_MAY_NOT') return null;
 			if (error.rule !== 'RULE_STANDS_ALREADY') throw error;
 		}
 	}
@@ -58,7 +60,7 @@ export default async function codes(root, person) {
 			asked = group ? [{classId: group}] : ['ROLE_SUBJECT_TEACHER', ...OFFICE].map(role => ({role})),
 			found = one ? [one] : (await Promise.all(asked.map(persons))).flat(),
 			// Nobody gives himself a code: the own password is changed with the old one.
-			all = [...new Map(found.map(p => [p.person, p])).values()].filter(p => p.person !== me.person);
+			all = [...new Map(found.map(p => [p.person, p])).values()].filter(p => p.person !== me.person && !p.nameState);
 		// Others were chosen meanwhile.
 		if (group !== who.value) return;
 		fill(
@@ -78,16 +80,20 @@ export default async function codes(root, person) {
 	// On paper nobody who looks at the screen sees a code. On the telephone it is read aloud from there.
 	async function make(onPaper) {
 		const people = chosen(),
-			made = [];
+			made = [],
+			refused = [];
 		let error = '';
 		try {
 			for (const p of people) {
 				fill(act, h('output', `Готово ${made.length} из ${people.length}`));
-				made.push(await give(p));
+				const given = await give(p);
+				if (given) made.push(given);
+				else refused.push(fullName(p));
 			}
 		} catch (failure) {
 			error = failure.message;
 		}
+		if (refused.length) error = `Без кода: ${join(refused)}. ${WHO_GIVES} ${error}`;
 		fill(slips, made, slip);
 		const see = button('', () => show(slips.hidden)),
 			show = is => {
@@ -97,11 +103,10 @@ export default async function codes(root, person) {
 		show(!onPaper);
 		fill(
 			act,
-			button(onPaper ? 'Напечатать ещё раз' : 'Напечатать', () => print()),
-			see,
+			made.length > 0 && [button(onPaper ? 'Напечатать ещё раз' : 'Напечатать', () => print()), see],
 			h('output', error ? h('span.bad', error) : 'Листки есть, пока открыта эта страница.')
 		);
-		if (onPaper) print();
+		if (onPaper && made.length) print();
 	}
 	column(root, 'Коды входа', !one && h('div.tools', who), act, list, slips);
 	await draw();

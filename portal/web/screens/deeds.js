@@ -8,6 +8,8 @@ import {classOf, ENROLLED, followClass, takePupils} from './people.js';
 
 const ALL = ['', 'Все предметы'];
 
+const NEW_CODE = 'Сразу после этого выдайте «Код входа» и передайте его лично, иначе новые права получит всякий, кто знает прежний пароль.';
+
 /**
  * @param {object} p The person.
  * @param {object[]} facts The events about this person.
@@ -104,13 +106,15 @@ export function deeds(p, facts) {
 			isHead,
 			'Дать роль',
 			() => ({Роль: select(['ROLE_SECRETARY', 'ROLE_DEPUTY'].map(r => [r, ROLE[r]])), ...span()}),
-			(role, fromDay, toDay) => ({roleGranted: {person: pupil, role, fromDay, toDay}})
+			(role, fromDay, toDay) => ({roleGranted: {person: pupil, role, fromDay, toDay}}),
+			NEW_CODE
 		],
 		[
 			isHead && pupil !== me.person,
 			'Назначить и. о. директора',
 			() => ({...day('С какого дня'), ...day('Последний день'), ...order()}),
-			(fromDay, toDay, orderNumber) => ({actingHeadAppointed: {person: pupil, fromDay, toDay, orderNumber}})
+			(fromDay, toDay, orderNumber) => ({actingHeadAppointed: {person: pupil, fromDay, toDay, orderNumber}}),
+			NEW_CODE
 		]
 	];
 }
