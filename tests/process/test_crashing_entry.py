@@ -66,7 +66,7 @@ def state_age(count, node, index, began, stopped):
 def back_up(count, node, index, directory):
     node.stop()
     with node.config.open("a", encoding="utf-8") as config:
-        config.write(f"[backup]\ndirectory = {directory}\n")
+        config.write(f"[backup]\ndirectory = {directory}\nfull_every = 30 d\n")
     node.start()
     wait_for(lambda: node.said("a backup was made") and run(node, "backup", "verify", directory)[0] == 0)
     text = run(node, "backup", "verify", directory)[1]
