@@ -8,6 +8,7 @@
 #include "storage/chain/backup_name.h"
 #include "storage/log_scrub.h"
 #include "tests/lib/backup_fixture.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -622,13 +623,6 @@ static void live(uint64_t seed)
     lose_data();
     tmpdir_remove(&life.disk);
     tmpdir_remove(&life.keys);
-}
-
-static uint64_t from_environment(const char *name, uint64_t otherwise)
-{
-    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-    const char *text = getenv(name);
-    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
 }
 
 static void what_could_be_restored_still_can_and_the_rest_goes(void **state)

@@ -70,7 +70,7 @@ def back_up(count, node, index, directory):
     node.start()
     wait_for(lambda: node.said("a backup was made") and run(node, "backup", "verify", directory)[0] == 0)
     text = run(node, "backup", "verify", directory)[1]
-    count.expect("it makes backups by itself, with the files", f"{index - 1} records" in text and "1 of 1" in text, text)
+    count.expect("it makes its own backups, with files", f"{index - 1} records" in text and "1 of 1" in text, text)
 
 
 def stop_in_rebuild(count, node, directory):

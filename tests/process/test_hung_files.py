@@ -26,7 +26,7 @@ def hang(count, node, other, sign):
         count.expect("another node takes files, and gives them", get(other, new[0]) == new[0])
         wait_for(lambda: "the files of homework" in node.status().stuck_job)
         ended = subprocess.run(command(node, "check"), capture_output=True, text=True, check=False)
-        count.expect("check warns", ended.returncode != 0 and f"a job of {node.id} on the" in ended.stdout, ended.stdout)
+        count.expect("check warns", ended.returncode != 0 and f"a job of {node.id} on" in ended.stdout, ended.stdout)
         index = append_surely(node.channel("frontend"), node.mark(5)).index
         request = page_pb2.GetPageRequest(school=node.school, page=PAGE_ID, min_index=index)
         count.expect("the node still writes and reads marks", len(call(node.channel("auditor"), PAGE, request)) > 0)
@@ -43,8 +43,9 @@ def main():
         nodes = found(pathlib.Path(here))
         with nodes[0] as node, nodes[1], nodes[2]:
             node.stop()
-            node.environment = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/hang.so", HANG_WHILE=str(sign),
-                                    HANG_IN=str(node.data / "files"), ASAN_OPTIONS="verify_asan_link_order=0")
+            node.environment = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/hang.so",
+                                    HANG_WHILE=str(sign), HANG_IN=str(node.data / "files"),
+                                    ASAN_OPTIONS="verify_asan_link_order=0")
             node.start()
             found_school(await_leader(nodes))
             hang(count, node, nodes[1], sign)
