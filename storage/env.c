@@ -1,6 +1,7 @@
 #include "storage/env.h"
 
 #include "base/directory.h"
+#include "base/free_space.h"
 #include "base/integer.h"
 #include "storage/bad_page.h"
 
@@ -11,7 +12,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum {
@@ -77,20 +77,14 @@ static struct bytes bytes_of_val(MDB_val val)
 
 /* ---- the environment ---- */
 
-static bool has_no_room(const struct statvfs *fs)
-{
-    return fs->f_blocks > 0 && (uint64_t)fs->f_bavail * fs->f_frsize < ROOM_MIN;
-}
-
 /* LMDB writes a new lock file through a memory map. On a full disk that ends the process with
  * SIGBUS. */
 static int check_room(const char *path, struct error *err)
 {
     char file[DIRECTORY_PATH_SIZE];
     struct stat st;
-    struct statvfs fs;
     if (directory_join(file, path, "lock.mdb") != STATUS_OK || stat(file, &st) == 0 ||
-        statvfs(path, &fs) != 0 || !has_no_room(&fs)) {
+        free_space_at_path(path) >= ROOM_MIN) {
         return STATUS_OK;
     }
     return error_set(
@@ -551,9 +545,8 @@ void txn_fail(struct txn *txn, int status)
 static int status_of_commit(const struct env *env, int rc)
 {
     mdb_filehandle_t fd;
-    struct statvfs fs;
     bool full = rc == EIO && mdb_env_get_fd(env->mdb, &fd) == MDB_SUCCESS &&
-        fstatvfs(fd, &fs) == 0 && has_no_room(&fs);
+        free_space_at_file(fd) < ROOM_MIN;
     return full ? STATUS_FULL : status_from_mdb(rc);
 }
 

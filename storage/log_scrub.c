@@ -1,5 +1,6 @@
 #include "storage/log_scrub.h"
 
+#include "base/free_space.h"
 #include "storage/log_private.h"
 
 #include <assert.h>
@@ -9,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { PIECE_RECORDS = 1 << 16, PIECE_BYTES = 8 << 20, MEGABYTE = 1000 * 1000 };
@@ -83,13 +83,9 @@ static int check_file(const struct log_files *files, const char *name, struct er
 /* The copy must not fill a disk that others write to. An erased record may be a little larger. */
 static int check_room(const struct log *log, const char *path, struct error *err)
 {
-    struct statvfs disk;
     const uint64_t size = log_size(log);
     const uint64_t needed = size + size / 8 + log->files->ahead_size + log->files->reserve.ahead;
-    if (statvfs(path, &disk) != 0) {
-        return refuse_file("ask for the free space of", path, err);
-    }
-    const uint64_t available = (uint64_t)disk.f_bavail * disk.f_frsize;
+    const uint64_t available = free_space_at_path(path);
     if (available >= needed) {
         return STATUS_OK;
     }

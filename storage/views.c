@@ -1,5 +1,6 @@
 #include "storage/views.h"
 
+#include "base/free_space.h"
 #include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
@@ -10,7 +11,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum {
@@ -515,10 +515,8 @@ void views_end_scan(struct views_scan *scan, struct views *views)
 
 static bool has_little_room(struct views *views)
 {
-    struct statvfs disk;
     return env_used(&views->env) + VIEWS_LITTLE_ROOM > views->env.options.map_size ||
-        (fstatvfs(views->env.reserve.fd, &disk) == 0 &&
-            (uint64_t)disk.f_bavail * disk.f_frsize < VIEWS_LITTLE_ROOM);
+        free_space_at_file(views->env.reserve.fd) < VIEWS_LITTLE_ROOM;
 }
 
 void views_begin_write(struct txn *txn, struct views *views)

@@ -1,6 +1,7 @@
 #include "journal/reports/table_files.h"
 
 #include "base/file.h"
+#include "base/free_space.h"
 #include "base/integer.h"
 #include "base/time/time_units.h"
 #include "storage/files/blob.h"
@@ -15,7 +16,6 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 /* Older releases delete all files with this prefix at their start. */
@@ -234,10 +234,8 @@ static struct survey look_at(DIR *directory, int64_t now_ms)
 /* The log needs the disk more than the tables do. */
 static bool fits(DIR *directory, uint64_t bytes, uint64_t budget)
 {
-    struct statvfs disk;
     return (budget == 0 || bytes <= budget) &&
-        (fstatvfs(dirfd(directory), &disk) != 0 ||
-            bytes + BLOB_LEAVES <= (uint64_t)disk.f_bavail * disk.f_frsize);
+        bytes + BLOB_LEAVES <= free_space_at_file(dirfd(directory));
 }
 
 void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "base/file.h"
+#include "base/free_space.h"
 #include "base/time/time_units.h"
 
 #include <dirent.h>
@@ -11,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { PIECE_SIZE = 64 << 10, DAY_DIGITS = 8, DECIMAL = 10, PRIVATE = 0600 };
@@ -75,11 +75,7 @@ int day_files_list(const char *folder, struct day_files *days, struct error *err
 
 int day_files_check_room(const char *path, uint64_t size, struct error *err)
 {
-    struct statvfs disk;
-    if (statvfs(path, &disk) != 0 || disk.f_blocks == 0) {
-        return STATUS_OK; /* The write will tell. */
-    }
-    return (uint64_t)disk.f_bavail * disk.f_frsize >= DAY_FILES_LEAVE + size
+    return free_space_at_path(path) >= DAY_FILES_LEAVE + size
         ? STATUS_OK
         : error_set(err, STATUS_FULL, "the disk of %s has less than %d MiB left", path,
               DAY_FILES_LEAVE >> 20);

@@ -1,5 +1,6 @@
 #include "node/backup/backup_round.h"
 
+#include "base/free_space.h"
 #include "base/time/time_units.h"
 #include "node/backup/backup_disk.h"
 #include "node/backup/backup_lists.h"
@@ -11,7 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #define LEFT(name) ZHURNAL__V1__LEFT_REASON__LEFT_REASON_##name
@@ -249,11 +249,7 @@ static int delete_link(struct backup_round *round, struct error *err)
 /* How many bytes the disk lacks, if so many are to be written. */
 static uint64_t room_lacking(const struct backup_round *round, uint64_t bytes)
 {
-    struct statvfs found;
-    if (statvfs(round->own.directory, &found) != 0) {
-        return 0;
-    }
-    const uint64_t free_bytes = (uint64_t)found.f_bavail * found.f_frsize;
+    const uint64_t free_bytes = free_space_at_path(round->own.directory);
     return free_bytes < bytes + BACKUP_LEAVES ? bytes + BACKUP_LEAVES - free_bytes : 0;
 }
 

@@ -1,20 +1,19 @@
 #include "portal/http/sent_files.h"
 
 #include "base/file.h"
+#include "base/free_space.h"
 
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 static bool fits_on_disk(const struct sent_files *files, size_t size)
 {
-    struct statvfs disk;
-    return files->disk_bytes + size <= SENT_FILES_DISK_MAX && statvfs(P_tmpdir, &disk) == 0 &&
-        (uint64_t)disk.f_bavail * disk.f_frsize >= size + SENT_FILES_LEAVE;
+    return files->disk_bytes + size <= SENT_FILES_DISK_MAX &&
+        free_space_at_path(P_tmpdir) >= size + SENT_FILES_LEAVE;
 }
 
 /* Returns fd, or closes it and returns -1. */

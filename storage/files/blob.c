@@ -1,5 +1,6 @@
 #include "storage/files/blob.h"
 
+#include "base/free_space.h"
 #include "base/hex.h"
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
@@ -13,7 +14,6 @@
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum {
@@ -58,9 +58,7 @@ static void unlock(int fd)
 
 int blob_check_room(const char *directory, uint64_t size, uint64_t leaves, struct error *err)
 {
-    struct statvfs found;
-    bool enough = leaves == 0 || statvfs(directory, &found) != 0 ||
-        (uint64_t)found.f_bavail * found.f_frsize >= size + leaves;
+    bool enough = leaves == 0 || free_space_at_path(directory) >= size + leaves;
     return enough ? STATUS_OK
                   : error_set(err, STATUS_FULL,
                         "the disk of %s is nearly full, and files leave its last %" PRIu64
