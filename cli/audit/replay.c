@@ -297,6 +297,9 @@ static int replay_with(struct replay *replay, const struct context *context)
         }
         code = replay_all(replay);
         uv_close((uv_handle_t *)&replay->look, NULL);
+        if (code == EXIT_OK && !replay->follow) {
+            session_warn_of_crash(&replay->session, replay->session.current);
+        }
         session_close(&replay->session);
     }
     if (code == EXIT_OK && replay->summary) {

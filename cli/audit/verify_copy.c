@@ -40,6 +40,7 @@ static int describe_node(struct verify_copy *copy, struct cli_session *session)
         for (size_t i = 0; i < group->n_digests; i++) {
             add_digest(copy, group->digests[i]->index, &group->digests[i]->digest);
         }
+        session_warn_of_crash(session, copy->endpoint);
     }
     rpc_answer_deinit(&answer);
     return code;

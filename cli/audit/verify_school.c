@@ -192,6 +192,7 @@ static int read_entries(struct job *job, unsigned endpoint)
         say("%s: %s", job->trees.pieces[endpoint].file, err.text);
     }
     if (code == EXIT_OK) {
+        session_warn_of_crash(job->order->session, endpoint);
         (void)against_end(&job->signed_trees);
         code = compare_with_trees(job, endpoint);
     }

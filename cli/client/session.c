@@ -2,6 +2,7 @@
 
 #include "base/endpoint.h"
 #include "base/links.h"
+#include "base/node_name.h"
 #include "base/time/duration.h"
 #include "base/time/time_units.h"
 
@@ -190,6 +191,18 @@ static uint64_t readable_index(const Zhurnal__V1__GroupStatus *group)
     return group->crashed_index != 0 ? group->applied_index : group->committed_index;
 }
 
+void session_warn_of_crash(struct cli_session *session, unsigned endpoint)
+{
+    struct rpc_answer answer;
+    const Zhurnal__V1__StatusResponse *status = session_status(session, endpoint, &answer);
+    if (status != NULL && status->n_groups > 0 && status->groups[0]->crashed_index != 0) {
+        char name[NODE_NAME_SIZE];
+        say("node %s has stopped applying entries, so it shows none after index %" PRIu64,
+            node_name(status->node, name), status->groups[0]->applied_index);
+    }
+    rpc_answer_deinit(&answer);
+}
+
 void session_find(struct cli_session *session)
 {
     bool has_stopped = false;
@@ -205,7 +218,7 @@ void session_find(struct cli_session *session)
         rpc_answer_deinit(&answer);
     }
     if (has_stopped) {
-        say("the node has stopped applying entries, so it shows none after index %" PRIu64, most);
+        session_warn_of_crash(session, session->current);
     }
 }
 

@@ -45,6 +45,8 @@ void session_next(struct cli_session *session);
 /* Makes the one that has most entries the current one, for a call that reads the log. Another one
  * may lack what was recorded a moment ago. */
 void session_find(struct cli_session *session);
+/* Warns if this node has stopped at a crash, because its log then goes on beyond what it gives. */
+void session_warn_of_crash(struct cli_session *session, unsigned endpoint);
 /* Every endpoint was tried, and each time one side refused the other's certificate. */
 bool session_is_untrusted(const struct cli_session *session);
 

@@ -101,6 +101,8 @@ def serve(count, nodes, index, here):
                      code == 0 and f"{index - 1} records" in text and f"before index {index}" in text, text)
     text = export(nodes, here / "short.db")
     count.expect("an export says where it ends", f"none after index {index - 1}" in text, text)
+    for words in (["replay", "--ids"], ["verify"], ["verify", "--school", nodes[0].school]):
+        count.expect(f"so does {words}", f"none after index {index - 1}" in run(nodes[0], *words)[1])
     text = run(nodes[0], "status")[1]
     count.expect("status names the index", f"a1 has stopped applying entries at index {index}" in text, text)
 
