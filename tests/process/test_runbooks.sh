@@ -392,6 +392,9 @@ run office '--endpoint school1.example:7400 setup'
 ! on office zhurnalctl --tls ca school add school.json || die 'the passwords of an older school would be lost'
 install -m 0600 "$home/portal/zhurnal/portal/portal.key" "$office"
 run office 'school add --school 77 --portal-key'
+on office zhurnal-portal init other.key >/dev/null
+[[ $(on office zhurnalctl --tls ca school add --school 77 --portal-key other.key 2>&1) == *'with another key'* ]] ||
+    die 'the key of an added school is replaced'
 join portal
 run office 'portal add portal.example=CODE' "s/CODE/$code/"
 signs_in portal
