@@ -297,7 +297,7 @@ static int replay_with(struct replay *replay, const struct context *context)
         }
         code = replay_all(replay);
         uv_close((uv_handle_t *)&replay->look, NULL);
-        if (code == EXIT_OK && !replay->follow) {
+        if (code == EXIT_OK && !is_over(replay)) {
             session_warn_of_crash(&replay->session, replay->session.current);
         }
         session_close(&replay->session);
