@@ -95,9 +95,12 @@ def spoil_page(data, index):
 
 
 def restart(nodes, node, between=lambda: None):
-    """After this and a write, the database has all older records. Until then they are in the write-ahead file."""
+    """After this and a write, the database has all older records. Until then they are in the write-ahead file.
+    The node has acknowledged that write, so the leader can tell if its data goes back behind it."""
     node.stop()
     between()
     node.start()
     wait_for(lambda: node.group().leader and agree(nodes))
-    append_surely(node.channel("frontend"), node.mark(5))
+    index = append_surely(node.channel("frontend"), node.mark(5)).index
+    # A node may get entries for seconds before its own stream to the leader is open.
+    wait_for(lambda: (leader := await_leader(nodes)) is node or leader.member(node.id).match_index >= index)
