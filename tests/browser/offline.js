@@ -33,6 +33,31 @@ const stored = p =>
 	});
 /** @param {Page} p */
 const hasWorker = p => p.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+/**
+ * Lets the page look for a new release, and waits until its worker has taken over.
+ *
+ * Chromium stops the old worker first. A request at that moment starts it again, and the new one then waits for up to five
+ * minutes. So the old one is stopped here as long as another one waits. That does not replace skipWaiting().
+ * @param {Page} p
+ */
+async function takeRelease(p) {
+	const devtools = await p.context().newCDPSession(p),
+		workers = new Map(),
+		findWorker = status => [...workers.values()].find(worker => worker.status === status);
+	devtools.on('ServiceWorker.workerVersionUpdated', ({versions}) => versions.forEach(v => workers.set(v.versionId, v)));
+	await devtools.send('ServiceWorker.enable');
+	const timer = setInterval(() => {
+		const old = findWorker('installed') && findWorker('activated');
+		if (old) devtools.send('ServiceWorker.stopWorker', {versionId: old.versionId}).catch(() => {}); // It may be gone by now.
+	}, 1000);
+	try {
+		await p.evaluate(() => dispatchEvent(new Event('online')));
+		await until(p, async () => (await window.lib('release')).isOld());
+	} finally {
+		clearInterval(timer);
+	}
+	await hasWorker(p);
+}
 /** Waits until an own device has all that it needs. @param {Page} p */
 async function isPrepared(p) {
 	await hasWorker(p);
@@ -483,10 +508,7 @@ function foundIn(profile, texts) {
 				network.turn('up');
 				await go('messages');
 				assert.deepEqual(await releases(), [], 'the open window loads a screen of its own release');
-				await p.evaluate(() => dispatchEvent(new Event('online')));
-				await until(p, async () => (await window.lib('release')).isOld());
-				// A start takes the stored page if the network is slow, so that must be the new one by now.
-				await hasWorker(p);
+				await takeRelease(p);
 				network.turn('cut');
 				await reopen();
 				await ready(p);
@@ -497,9 +519,7 @@ function foundIn(profile, texts) {
 				Object.assign(network, {release: 'third', instead: null});
 				network.turn('up');
 				await says(p, /^Черновик: /); // The week has read itself anew, so the age of its copy is gone.
-				await p.evaluate(() => dispatchEvent(new Event('online')));
-				await until(p, async () => (await window.lib('release')).isOld());
-				await hasWorker(p);
+				await takeRelease(p);
 				await p.evaluate(() => location.assign('#/today'));
 				await p.waitForFunction(() => globalThis.releases?.has('third') && document.querySelector('main')?.dataset.ready);
 				assert.deepEqual([await releases(), await versions()], [['third'], ['second', 'third']]);
