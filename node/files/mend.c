@@ -114,12 +114,19 @@ static void on_looked(struct pool_job *job)
     }
 }
 
+/* A node that has stopped at a crash is never up to date, but its backups need their files. */
+static bool may_fetch_files(const struct files *files)
+{
+    return group_status(files->service->group).parked == APPLY_CRASHED ||
+        files_is_up_to_date(files);
+}
+
 void mend_turn(struct files *files, uint64_t now_ms)
 {
     struct mend *mend = &files->mend;
     struct lacking *next = TAILQ_FIRST(&mend->list);
     if (next == NULL || mend->at_work != NULL || now_ms < mend->due_ms || now_ms < next->retry_ms ||
-        !files_is_up_to_date(files)) {
+        !may_fetch_files(files)) {
         return;
     }
     TAILQ_REMOVE(&mend->list, next, link);

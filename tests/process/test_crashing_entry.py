@@ -15,7 +15,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "portal"))
 from alone import PAGE, PAGE_ID, SECRETARY, WAIT_S, Count, append, append_surely, page_pb2, refused  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from crashing import FATAL_ID, OVERFLOW, plant, start_until_stopped  # noqa: E402
-from files import content, found_school, give  # noqa: E402
+from files import content, copies, found_school, give  # noqa: E402
 from restores import command, said  # noqa: E402
 from test_portal import Portal  # noqa: E402
 from waits import watch_for  # noqa: E402
@@ -64,11 +64,15 @@ def state_age(count, node, index, began, stopped):
 
 
 def back_up(count, node, index, directory):
+    """An upload waits only for a majority, so the node may lack a file when it stops."""
     node.stop()
+    for copy in copies(node, content(1)):
+        copy.unlink()
     with node.config.open("a", encoding="utf-8") as config:
         config.write(f"[backup]\ndirectory = {directory}\nfull_every = 30 d\n")
     node.start()
-    wait_for(lambda: node.said("a backup was made") and run(node, "backup", "verify", directory)[0] == 0)
+    wait_for(lambda: node.said("a backup was made") and run(node, "backup", "verify", directory)[0] == 0,
+             explain=lambda: run(node, "backup", "verify", directory))
     text = run(node, "backup", "verify", directory)[1]
     count.expect("it makes its own backups, with files", f"{index - 1} records" in text and "1 of 1" in text, text)
 
