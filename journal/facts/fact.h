@@ -128,6 +128,7 @@ struct fact {
         } subject;
         struct {
             uint64_t group, year;
+            bool is_across; /* It names several classes. */
         } group;
         /* PupilEnrolled, PupilLeft, PupilMoved, GroupJoined, GroupLeft. */
         struct {
