@@ -142,7 +142,8 @@ static bool rule_role_granted(struct judgement *j)
     if (j->level >= LEVEL_OF_PROMISES && event_table_is_idle(j->event)) {
         return true;
     }
-    if (!check_granter(j, role) || !known_days(j, granted->from_day, granted->to_day)) {
+    if (!check_granter(j, role) || !known_days(j, granted->from_day, granted->to_day) ||
+        !known_as_employed(j, granted->person, granted->from_day, granted->to_day)) {
         return false;
     }
     if (granted->person == 0 || granted->class_id != 0) {
@@ -262,7 +263,8 @@ static bool rule_acting_head_appointed(struct judgement *j)
     if (appointed->from_day == 0 || appointed->to_day == 0) {
         return judge_refuse(j, RULE_DAY_MISSING);
     }
-    return known_days(j, appointed->from_day, appointed->to_day);
+    return known_days(j, appointed->from_day, appointed->to_day) &&
+        known_as_employed(j, appointed->person, appointed->from_day, appointed->to_day);
 }
 
 static void derive_acting_head_appointed(struct derivation *d)
@@ -297,6 +299,7 @@ static bool rule_teaching_assigned(struct judgement *j)
     const Zhurnal__V1__TeachingAssigned *assigned = j->event->teaching_assigned;
     return known_person(j, assigned->teacher) != NULL && known_page(j, assigned->page) != NULL &&
         known_days(j, assigned->from_day, assigned->to_day) &&
+        known_as_employed(j, assigned->teacher, assigned->from_day, assigned->to_day) &&
         known_unheld(
             j, people_teaching(j->facts, assigned->teacher, assigned->page, assigned->from_day));
 }
@@ -393,6 +396,7 @@ static bool rule_class_teacher_assigned(struct judgement *j)
     return known_person(j, assigned->teacher) != NULL &&
         known_class(j, assigned->class_id, assigned->from_day) != NULL &&
         known_days(j, assigned->from_day, assigned->to_day) &&
+        known_as_employed(j, assigned->teacher, assigned->from_day, assigned->to_day) &&
         known_unheld(j,
             people_class_teacher(
                 j->facts, assigned->teacher, assigned->class_id, assigned->from_day));

@@ -14,7 +14,7 @@ static bool is_post(const struct fact *fact)
 {
     return fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED) ||
         fact->kind == KIND(TEACHING_ENDED) || fact->kind == KIND(CLASS_TEACHER_ENDED) ||
-        fact->kind == KIND(STAFF_AWAY);
+        fact->kind == KIND(STAFF_AWAY) || fact->kind == KIND(STAFF_DISMISSED);
 }
 
 /* Whoever had such a role may have written anywhere, also if the role was voided since. Level 1

@@ -190,7 +190,8 @@ static bool rule_substitution_set(struct judgement *j)
     return known_days(j, set->from_day, set->to_day) && known_person(j, set->absent) != NULL &&
         known_person(j, set->substitute) != NULL &&
         (set->page == 0 || known_page(j, set->page) != NULL) &&
-        (set->held_page == 0 || known_page(j, set->held_page) != NULL) && check_there(j, set);
+        (set->held_page == 0 || known_page(j, set->held_page) != NULL) && check_there(j, set) &&
+        known_as_employed(j, set->substitute, set->from_day, set->to_day);
 }
 
 static void derive_substitution_set(struct derivation *d)

@@ -22,7 +22,7 @@
 /* What a row is about: its ids are in brackets. A new kind goes at the end, and may need a place in
  * fact_row_has_two_ids() or fact_row_is_single(). */
 enum fact_row_kind {
-    ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, acting heads, extended limits. */
+    ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, dismissals, extended limits. */
     ROW_YEARS = 2,    /* (): school years and their periods. */
     ROW_CALENDAR = 3, /* (): days without lessons, bells. */
     ROW_SUBJECT = 4,  /* (subject) */
@@ -194,6 +194,10 @@ struct fact {
             uint64_t person;
             uint32_t from_day, to_day;
         } away;
+        struct {
+            uint64_t person;
+            uint32_t last_day, back_day;
+        } dismissal;
         /* The roll call itself has no pupil; each pupil who was absent or late has a fact beside
          * it. */
         struct {

@@ -51,14 +51,14 @@ static bool has_ended(
 }
 
 /* list: of the page or the class. */
-static const struct fact *find_post(const struct facts *facts, struct fact_list list,
-    uint16_t assigned, uint64_t person, uint32_t day)
+static const struct fact *find_post(
+    struct facts *facts, struct fact_list list, uint16_t assigned, uint64_t person, uint32_t day)
 {
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == assigned && holds(facts, fact) && fact->post.person == person &&
             covers(fact->post.from_day, fact->post.to_day, day) &&
-            !has_ended(facts, list, fact, day)) {
+            !has_ended(facts, list, fact, day) && dismissals_allow(facts, fact, day)) {
             return fact;
         }
     }
@@ -79,8 +79,7 @@ const struct fact *people_class_teacher(
         facts, facts_of(facts, ROW_CLASS, class_id, 0), KIND(CLASS_TEACHER_ASSIGNED), person, day);
 }
 
-uint32_t people_post_end(
-    const struct facts *facts, struct fact_list list, const struct fact *assigned)
+uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned)
 {
     uint32_t end = assigned->post.to_day;
     for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
@@ -88,7 +87,7 @@ uint32_t people_post_end(
             end = fact->post.to_day;
         }
     }
-    return end;
+    return dismissals_cut(facts, assigned, end);
 }
 
 /* The last day of an absence that includes this day; 0: there is none. */
@@ -134,7 +133,8 @@ const struct fact *people_substitution(
         if (fact->kind == KIND(SUBSTITUTION_SET) && holds(facts, fact) &&
             fact->substitution.substitute == person &&
             covers(fact->substitution.from_day, fact->substitution.to_day, day) &&
-            (fact->slot == 0 || slot == 0 || fact->slot == slot) && opens(facts, fact, page, day)) {
+            (fact->slot == 0 || slot == 0 || fact->slot == slot) && opens(facts, fact, page, day) &&
+            dismissals_allow(facts, fact, day)) {
             return fact;
         }
     }
@@ -175,7 +175,8 @@ const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t ro
     const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
-        if (grants_role_on(facts, list, fact, day) && fact->role.role == role) {
+        if (grants_role_on(facts, list, fact, day) && fact->role.role == role &&
+            dismissals_allow(facts, fact, day)) {
             return fact;
         }
     }
@@ -204,8 +205,25 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest) {
+        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest &&
+            dismissals_allow(facts, fact, first)) {
             highest = rank_of_grant(fact);
+        }
+    }
+    return highest;
+}
+
+enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    enum people_rank highest = RANK_OF_OTHERS;
+    for (size_t i = 0; i < list.count && highest != RANK_OF_HEAD; i++) {
+        const struct fact *fact = &list.at[i];
+        uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
+        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) != RANK_OF_OTHERS) {
+            highest = fact->role.role == ZHURNAL__V1__ROLE__ROLE_HEAD && fact->author == 0
+                ? RANK_OF_HEAD
+                : RANK_OF_OFFICE;
         }
     }
     return highest;
@@ -239,6 +257,7 @@ bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
             found =
                 grants_role_on(facts, list, fact, today) && rank_of_grant(fact) != RANK_OF_OTHERS;
         }
+        found = found && dismissals_allow(facts, fact, today);
     }
     return found;
 }

@@ -18,10 +18,10 @@ const struct fact *people_teaching(
 /* The same of a class and its class teacher. */
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
-/* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded. 0: open.
- * list is the row that the assignment stands in. */
-uint32_t people_post_end(
-    const struct facts *facts, struct fact_list list, const struct fact *assigned);
+/* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded, or of a
+ * dismissal, which may be before the first day. 0: open. list is the row that the assignment stands
+ * in. */
+uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned);
 /* Whether the person is recorded as away on all these days. to_day 0: they have no end. */
 bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day);
 /* The substitution that lets the person write to the page's lesson of that day and bell. */
@@ -35,6 +35,8 @@ enum people_rank { RANK_OF_OTHERS, RANK_OF_OFFICE, RANK_OF_HEAD };
 /* The highest rank that the person has on that day, or is to get later. An acting head is of the
  * office. */
 enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day);
+/* The same as if nobody were dismissed. An acting head whom the founder has appointed is a head. */
+enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, uint32_t day);
 /* Whether a later RoleRevoked of the same person ends this grant. It leaves those that begin after
  * its last day. */
 bool people_revokes(const struct fact *revoked, const struct fact *granted);
@@ -77,5 +79,28 @@ bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, 
  * restricted. */
 const struct fact *people_guardian(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
+
+/* ---- dismissals.c ---- */
+
+/* What a StaffDismissed does to the posts of a person. A post is here any fact that makes somebody
+ * a member of the staff: a page, a class, a role of the office, or a substitution.
+ *
+ * A dismissal ends all posts that were recorded before it, and those that begin before the person
+ * is hired again. Only a head's role that the founder has given stays. No fact of a post changes,
+ * so voiding the dismissal restores them all. */
+
+/* Whose post the fact is. 0: it is no post. */
+uint64_t dismissals_holder(const struct fact *fact);
+/* The person's next dismissal in force, oldest first; begin with NULL. NULL: there is no more. */
+const struct fact *dismissals_next(struct facts *facts, uint64_t person, const struct fact *after);
+/* Whether the person has left before this day, and is not back yet. */
+bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day);
+
+/* The earlier of to_day and the last day that dismissals leave to the post. 0 is open. The result
+ * may be before the post's first day: then the post never begins. */
+uint32_t dismissals_cut(struct facts *facts, const struct fact *post, uint32_t to_day);
+/* False: because of a dismissal the post gives no right on this day, not even to earlier lessons.
+ */
+bool dismissals_allow(struct facts *facts, const struct fact *post, uint32_t day);
 
 #endif

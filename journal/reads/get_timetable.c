@@ -312,9 +312,14 @@ static bool read_page(struct timetable *t, struct planned_page *page)
 
 static bool add_hours(struct timetable *t, const struct planned_page *page)
 {
-    const struct fact *set =
-        source_latest(t->source, facts_of(&t->source->facts, ROW_PAGE, page->opened->page.page, 0),
-            KIND(TIMETABLE_SET), t->days.to);
+    const struct fact_list list = facts_of(&t->source->facts, ROW_PAGE, page->opened->page.page, 0);
+    const struct fact *set = source_latest(t->source, list, KIND(TIMETABLE_SET), READING_LAST_DAY);
+    while (set != NULL && set->day > t->days.to) {
+        if (!SOURCE_ADD(t->source, t->reply, later_hours, quote_fact(t->source, set, false))) {
+            return false;
+        }
+        set = source_latest(t->source, list, KIND(TIMETABLE_SET), set->day - 1);
+    }
     return set == NULL || SOURCE_ADD(t->source, t->reply, hours, quote_fact(t->source, set, false));
 }
 

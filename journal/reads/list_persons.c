@@ -74,6 +74,25 @@ static bool add_merged(struct source *source, uint64_t id, Zhurnal__V1__Person *
         merged->birth_date != NULL && merged->merge != NULL;
 }
 
+static bool had_post(struct fact_list row, uint64_t person)
+{
+    for (size_t i = 0; i < row.count; i++) {
+        if (row.at[i].gone_index == 0 && dismissals_holder(&row.at[i]) == person) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool read_employment(struct source *source, Zhurnal__V1__Person *person)
+{
+    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person->person, 0);
+    const struct fact *dismissal = people_in_force(row, KIND(STAFF_DISMISSED));
+    person->had_post = had_post(row, person->person);
+    person->dismissal = dismissal != NULL ? quote_fact(source, dismissal, false) : NULL;
+    return dismissal == NULL || person->dismissal != NULL;
+}
+
 static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
 {
     struct source_name name;
@@ -82,6 +101,7 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
         const struct merges_ids ids = merges_ids_of(&reading->source.facts, person->person);
         source_name_of(&reading->source, person->person, &name);
         person->birth_date = source_text(&reading->source, name.birth_date);
+        ok = read_employment(&reading->source, person);
         for (size_t i = 1; ok && i < ids.count; i++) {
             ok = add_merged(&reading->source, ids.at[i], person);
         }
@@ -175,7 +195,7 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
         KIND(GROUP_JOINED), KIND(GROUP_LEFT), KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED),
         KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(ABSENCE_EXCUSED), KIND(ROLE_GRANTED),
         KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED), KIND(TEACHING_ASSIGNED),
-        KIND(CLASS_TEACHER_ASSIGNED)};
+        KIND(CLASS_TEACHER_ASSIGNED), KIND(STAFF_DISMISSED)};
     struct source *source = &reading->source;
     const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
     const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
@@ -244,9 +264,18 @@ static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
         has_role = l->asked->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ||
             person->grants[i]->role == l->asked->role;
     }
-    bool needs_role =
-        l->asked->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED || l->asked->surname[0] == 0;
+    bool needs_role = l->asked->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ||
+        (l->asked->surname[0] == 0 && !l->asked->staff);
     return (has_role || !needs_role) && is_called(person, l->asked->surname);
+}
+
+static bool is_of_staff(struct facts *facts, uint64_t id)
+{
+    const struct fact_list row = facts_of(facts, ROW_PERSON, id, 0);
+    return had_post(row, id) || people_in_force(row, KIND(STAFF_DISMISSED)) != NULL ||
+        (people_in_force(row, KIND(PERSON_REGISTERED)) != NULL &&
+            people_in_force(row, KIND(GUARDIAN_LINKED)) == NULL &&
+            facts_of(facts, ROW_PUPIL, id, 0).count == 0);
 }
 
 static bool add_person(struct listing *l, uint64_t id)
@@ -256,7 +285,8 @@ static bool add_person(struct listing *l, uint64_t id)
             return true; /* The guardian of two children in the class. */
         }
     }
-    if (!read_rights_to_person(&l->reading->access, READ_RIGHTS_ROSTER, id)) {
+    if ((l->asked->staff && !is_of_staff(&l->source->facts, id)) ||
+        !read_rights_to_person(&l->reading->access, READ_RIGHTS_ROSTER, id)) {
         return true;
     }
     Zhurnal__V1__Person *person = read_names(l->source, id);
@@ -371,7 +401,8 @@ static int put_answer(struct listing *l, Zhurnal__V1__ListPersonsResponse *out)
 int reads_list_persons(struct reading *reading, const void *request, void *reply)
 {
     struct listing l = {.reading = reading, .source = &reading->source, .asked = request};
-    if (!read_rights_to_anything(&reading->access, READ_RIGHTS_ROSTER)) {
+    if (!read_rights_to_anything(&reading->access, READ_RIGHTS_ROSTER) ||
+        (l.asked->staff && !read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER))) {
         return reading_refuse(reading);
     }
     if (!(l.asked->class_id != 0 ? add_class(&l) : add_school(&l))) {

@@ -76,7 +76,8 @@ static bool add_teaching(struct filling *f, uint64_t page)
     const struct fact_list list = facts_of(&f->one.facts, ROW_PAGE, page, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(TEACHING_ASSIGNED) && source_holds(&f->one, fact)) {
+        if (fact->kind == KIND(TEACHING_ASSIGNED) && source_holds(&f->one, fact) &&
+            dismissals_allow(&f->one.facts, fact, fact->post.from_day)) {
             uint32_t end = people_post_end(&f->one.facts, list, fact);
             INSERT(f, (uint64_t)fill_row_id(fact->index, fact->event), end != 0 ? end : NO_END);
         }
@@ -206,7 +207,7 @@ struct table_row {
 
 #define CLASS_MOVES \
     "'pupil_enrolled', 'pupil_moved', 'pupil_left', 'person_removed', 'persons_merged'"
-#define POSTS "'teaching_assigned', 'teaching_ended'"
+#define POSTS "'teaching_assigned', 'teaching_ended', 'staff_dismissed'"
 /* A void of these takes nothing along that the tables here depend on. Any other void may. */
 #define DAILY                                                                                   \
     "'lesson_held', 'attendance_taken', 'homework_set', 'work_set', 'mark_set', 'note_added', " \

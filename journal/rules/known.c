@@ -132,3 +132,20 @@ bool known_days(struct judgement *j, uint32_t from_day, uint32_t to_day)
 {
     return to_day == 0 || from_day <= to_day || judge_refuse(j, RULE_DAYS_REVERSED);
 }
+
+bool known_as_employed(struct judgement *j, uint64_t person, uint32_t from_day, uint32_t to_day)
+{
+    /* No dismissal by the school hinders the founder. */
+    if (j->replaced != NULL || j->entry->draft->actor == NULL) {
+        return true;
+    }
+    for (const struct fact *at = dismissals_next(j->facts, person, NULL); at != NULL;
+         at = dismissals_next(j->facts, person, at)) {
+        const uint32_t last_day = at->dismissal.last_day;
+        if ((at->dismissal.back_day == 0 || from_day < at->dismissal.back_day) &&
+            (to_day == 0 || to_day > last_day) && (from_day > last_day || j->today > last_day)) {
+            return judge_refuse_about(j, RULE_PERSON_DISMISSED, person);
+        }
+    }
+    return true;
+}

@@ -26,6 +26,10 @@ bool known_day(struct judgement *j);
 /* False, with the entry refused: the last day is before the first. 0 is open. */
 bool known_days(struct judgement *j, uint32_t from_day, uint32_t to_day);
 
+/* False, with the entry refused: a new post has days for which the person is dismissed. Until the
+ * person has left, a post may begin, and ends with the dismissal. */
+bool known_as_employed(struct judgement *j, uint64_t person, uint32_t from_day, uint32_t to_day);
+
 /* False, with the entry refused: `holder` has the same key, and this event does not correct it.
  * NULL is no holder. */
 bool known_unheld(struct judgement *j, const struct fact *holder);

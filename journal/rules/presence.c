@@ -75,7 +75,8 @@ static bool keeps_here(
                 facts, person, fact->post.of, later_of(today, fact->post.from_day)) != NULL;
     case KIND(SUBSTITUTION_SET):
         return fact->substitution.substitute == person &&
-            (fact->substitution.to_day == 0 || fact->substitution.to_day >= today);
+            (fact->substitution.to_day == 0 || fact->substitution.to_day >= today) &&
+            dismissals_allow(facts, fact, later_of(today, fact->substitution.from_day));
     case KIND(GUARDIAN_LINKED):
         return people_guardian(facts, person, fact->guardian.pupil, later_of(today, fact->day)) !=
             NULL &&

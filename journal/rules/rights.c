@@ -12,13 +12,14 @@ enum { LEVEL_OF_SYSTEM = 4 };
 
 /* Any post of this kind that the person has, or had: which page it opens is asked for each event.
  */
-static bool had_post(struct fact_list list, uint16_t kind, uint64_t person)
+static bool had_post(struct judgement *j, struct fact_list list, uint16_t kind, uint64_t person)
 {
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == kind && fact->gone_index == 0 &&
             (kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
-            (kind != KIND(GUARDIAN_LINKED) || fact->guardian.guardian == person)) {
+            (kind != KIND(GUARDIAN_LINKED) || fact->guardian.guardian == person) &&
+            dismissals_allow(j->facts, fact, j->today)) {
             return true;
         }
     }
@@ -27,7 +28,8 @@ static bool had_post(struct fact_list list, uint16_t kind, uint64_t person)
 
 static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
 {
-    if (role == ROLE(SUBJECT_TEACHER)) { /* Of nearly all entries. */
+    /* Nearly all entries take this short way. */
+    if (role == ROLE(SUBJECT_TEACHER) && dismissals_next(j->facts, person, NULL) == NULL) {
         return facts_first(j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) != NULL;
     }
     const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
@@ -37,14 +39,16 @@ static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
     case ROLE(SECRETARY):
     case ROLE(TECH):
         return people_role(j->facts, person, role, j->today) != NULL;
+    case ROLE(SUBJECT_TEACHER):
+        return had_post(j, list, KIND(TEACHING_ASSIGNED), person);
     case ROLE(CLASS_TEACHER):
-        return had_post(list, KIND(CLASS_TEACHER_ASSIGNED), person);
+        return had_post(j, list, KIND(CLASS_TEACHER_ASSIGNED), person);
     case ROLE(SUBSTITUTE):
-        return had_post(list, KIND(SUBSTITUTION_SET), person);
+        return had_post(j, list, KIND(SUBSTITUTION_SET), person);
     case ROLE(PUPIL):
         return people_enrolment(j->facts, person, j->today) != NULL;
     case ROLE(GUARDIAN):
-        return had_post(list, KIND(GUARDIAN_LINKED), person);
+        return had_post(j, list, KIND(GUARDIAN_LINKED), person);
     case ROLE(SYSTEM):
         return person == 0;
     default:
@@ -95,8 +99,13 @@ bool rights_check_role(struct judgement *j)
     if ((j->row->by & 1U << role) == 0 && !j->is_import) {
         return judge_refuse(j, RULE_ROLE_MAY_NOT);
     }
-    return holds_role(j, actor->person, role) ||
-        judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor->person);
+    if (holds_role(j, actor->person, role)) {
+        return true;
+    }
+    const bool is_gone =
+        (BY_FAMILY & 1U << role) == 0 && dismissals_is_gone(j->facts, actor->person, j->today);
+    return judge_refuse_about(
+        j, is_gone ? RULE_ACTOR_DISMISSED : RULE_ROLE_NOT_HELD, actor->person);
 }
 
 bool rights_to_pupil(struct judgement *j, uint64_t pupil)
@@ -153,7 +162,7 @@ bool rights_to_lesson(
         holds_page = people_teaching(j->facts, actor->person, place->page, j->today) != NULL;
         right = people_teaching(j->facts, actor->person, place->page, place->day);
     }
-    if (right == NULL && !holds_page) {
+    if (!holds_page && (right == NULL || !dismissals_allow(j->facts, right, j->today))) {
         return judge_refuse_about(j, RULE_NOT_OWN_PAGE, place->page);
     }
     grant->until_limit = !holds_page;

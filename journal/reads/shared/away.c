@@ -102,8 +102,10 @@ static bool add_free(const struct response *r, Zhurnal__V1__PlannedLesson *lesso
     }
     for (size_t i = 0; i < r->staff.n_at; i++) {
         const Zhurnal__V1__PageTeacher *teacher = r->staff.at[i];
-        int rank =
-            is_away(r, teacher->person, lesson->day) ? BUSY : rank_of(r, lesson, teacher->person);
+        int rank = is_away(r, teacher->person, lesson->day) ||
+                dismissals_is_gone(&r->source->facts, teacher->person, lesson->day)
+            ? BUSY
+            : rank_of(r, lesson, teacher->person);
         if (rank != BUSY) {
             free_ones[count++] = (struct candidate){teacher, rank};
         }

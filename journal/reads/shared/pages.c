@@ -531,7 +531,8 @@ static bool add_posts(struct source *source, struct fact_list row, uint16_t assi
         const struct fact *fact = &row.at[i];
         if (fact->kind == assigned && source_holds(source, fact) &&
             fact->post.from_day <= days.to &&
-            last_day(people_post_end(&source->facts, row, fact)) >= days.from) {
+            last_day(people_post_end(&source->facts, row, fact)) >= days.from &&
+            dismissals_allow(&source->facts, fact, fact->post.from_day)) {
             ok = add_teacher(source, fact->post.person, list);
         }
     }

@@ -63,8 +63,8 @@ static void grant_roles(struct read_rights *access)
         const struct fact *fact =
             people_role(access->facts, access->person, roles[i], access->today);
         if (fact != NULL) {
-            Zhurnal__V1__Grant *grant =
-                add_grant(access, roles[i], fact->role.from_day, fact->role.to_day);
+            Zhurnal__V1__Grant *grant = add_grant(access, roles[i], fact->role.from_day,
+                dismissals_cut(access->facts, fact, fact->role.to_day));
             if (grant != NULL) {
                 grant->class_id = fact->role.class_id;
             }
@@ -104,7 +104,7 @@ static void grant_substitution(struct read_rights *access, const struct fact *fa
     uint64_t page =
         fact->substitution.held_page != 0 ? fact->substitution.held_page : fact->substitution.page;
     uint32_t from_day = fact->substitution.from_day;
-    uint32_t to_day = fact->substitution.to_day;
+    uint32_t to_day = dismissals_cut(access->facts, fact, fact->substitution.to_day);
     if (page != 0) {
         grant_page(access, ROLE(SUBSTITUTE), page, from_day, to_day);
         return;
@@ -158,7 +158,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
     const struct fact_list list = facts_of(facts, ROW_PERSON, access->person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (fact->gone_index != 0) {
+        if (fact->gone_index != 0 || !dismissals_allow(facts, fact, access->today)) {
             continue;
         }
         if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {

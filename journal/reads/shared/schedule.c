@@ -126,7 +126,8 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
         fact->substitution.absent == absent->person && fact->substitution.from_day <= lesson->day &&
         (fact->substitution.to_day == 0 || fact->substitution.to_day >= lesson->day) &&
         (page == s->opened->page.page || (page == 0 && absent->substitution == NULL)) &&
-        (fact->slot == 0 || fact->slot == lesson->slot);
+        (fact->slot == 0 || fact->slot == lesson->slot) &&
+        dismissals_allow(&s->source->facts, fact, lesson->day);
 }
 
 /* The newest substitution for this person. What was said before he was called himself does not

@@ -27,4 +27,5 @@ SELECT min(day) FROM (
     UNION ALL SELECT min(day, to_day) FROM lesson_moved_all WHERE id >= :first OR gone >= :first
     UNION ALL SELECT day FROM lesson_cancelled_all WHERE id >= :first OR gone >= :first
     UNION ALL SELECT day FROM calendar_day_set_all WHERE id >= :first OR gone >= :first
+    UNION ALL SELECT last_day FROM staff_dismissed_all WHERE id >= :first OR gone >= :first
     UNION ALL SELECT from_day FROM substitution_set_all WHERE id >= :first OR gone >= :first);

@@ -1,0 +1,102 @@
+/* A member of the staff leaves, and may be hired again. facts/people.h says what follows. */
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+
+/* Nobody ends or restores a role that he could not revoke, and nobody decides about himself. A
+ * person whom the founder has made the head since may change his own old dismissal. */
+static bool check_decider(struct judgement *j, uint64_t person, uint32_t last_day)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    const enum people_rank rank = people_rank_to_dismiss(
+        j->facts, person, civil_day_of_number(civil_day_number(last_day) + 1));
+    if (rank == RANK_OF_HEAD && j->replaced == NULL) {
+        return judge_refuse(j, RULE_MAY_NOT_DISMISS);
+    }
+    const bool is_head = actor->role == ZHURNAL__V1__ROLE__ROLE_HEAD;
+    return ((is_head || rank == RANK_OF_OTHERS) &&
+               (actor->person != person || rank == RANK_OF_HEAD)) ||
+        judge_refuse(j, RULE_MAY_NOT_DISMISS);
+}
+
+static bool may_change(struct judgement *j)
+{
+    return check_decider(j, j->replaced->dismissal.person, j->replaced->dismissal.last_day);
+}
+
+/* Between two dismissals the person was hired again. */
+static bool check_order(struct judgement *j, const Zhurnal__V1__StaffDismissed *e)
+{
+    bool is_later = false;
+    for (const struct fact *at = dismissals_next(j->facts, e->person, NULL); at != NULL;
+         at = dismissals_next(j->facts, e->person, at)) {
+        const uint32_t back_day = is_later ? e->back_day : at->dismissal.back_day;
+        const uint32_t last_day = is_later ? at->dismissal.last_day : e->last_day;
+        if (judge_replaces(j, at)) {
+            is_later = true;
+        } else if (back_day == 0 || last_day < back_day) {
+            return judge_refuse_about(j, RULE_PERSON_DISMISSED, e->person);
+        }
+    }
+    return true;
+}
+
+static bool check_staff(struct judgement *j, uint64_t person)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact *post = NULL;
+    for (size_t i = 0; i < list.count && post == NULL; i++) {
+        post = dismissals_holder(&list.at[i]) == person ? &list.at[i] : NULL;
+    }
+    return known_to_end(j, post, person);
+}
+
+static bool rule_staff_dismissed(struct judgement *j)
+{
+    const Zhurnal__V1__StaffDismissed *e = j->event->staff_dismissed;
+    if (!civil_day_exists(e->last_day) || (e->back_day != 0 && !civil_day_exists(e->back_day))) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    return known_days(j, e->last_day + 1, e->back_day) && known_person(j, e->person) != NULL &&
+        check_staff(j, e->person) && check_decider(j, e->person, e->last_day) &&
+        (j->replaced == NULL || may_change(j)) && check_order(j, e);
+}
+
+static void derive_staff_dismissed(struct derivation *d)
+{
+    const Zhurnal__V1__StaffDismissed *e = d->event->staff_dismissed;
+    d->fact.dismissal.person = e->person;
+    d->fact.dismissal.last_day = e->last_day;
+    d->fact.dismissal.back_day = e->back_day;
+    derive_add(d);
+}
+
+static void rows_of_dismissal(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->dismissal.person, 0);
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+static struct event_scope scope_of_dismissal(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->dismissal.person, .is_private = true};
+}
+
+const struct event_row event_staff_dismissed = {
+    .kind = KIND(STAFF_DISMISSED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS,
+    .needs = "the person, who has or had a post",
+    .meaning = "a dismissal (увольнение) ends all posts, roles and substitutions",
+    .russian = "Увольнение",
+    .rule = rule_staff_dismissed,
+    .derive = derive_staff_dismissed,
+    .stored_in = rows_of_dismissal,
+    .scope = scope_of_dismissal,
+    .same_key = event_key_is_row,
+    .may_void = may_change,
+};
