@@ -8,6 +8,7 @@ struct response {
     struct reading *reading;
     struct source *source;
     Zhurnal__V1__PageControl *page; /* The one that is being read. */
+    uint32_t day;                   /* Whose teachers the pages name. */
 };
 
 /* ---- remarks ---- */
@@ -163,12 +164,11 @@ static bool may_read(const struct read_rights *access, uint64_t page)
 static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
     const struct fact *opened, struct fact_list list)
 {
-    uint32_t today = r->reading->access.today;
     r->page = source_new(r->source, &zhurnal__v1__page_control__descriptor);
     if (!SOURCE_ADD(r->source, reply, pages, r->page)) {
         return false;
     }
-    r->page->page = pages_summary(r->source, opened, (struct day_span){today, today});
+    r->page->page = pages_summary(r->source, opened, (struct day_span){r->day, r->day});
     bool ok = r->page->page != NULL;
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = add_fact(r, &list.at[i]);
@@ -176,30 +176,21 @@ static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
     return ok;
 }
 
-/* The present school year; 0: there is none. */
-static uint64_t find_year(struct reading *reading)
-{
-    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
-    const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(&reading->source, fact) &&
-            (found == NULL ||
-                reading_is_nearer(reading,
-                    (struct day_span){fact->year.first_day, fact->year.last_day},
-                    (struct day_span){found->year.first_day, found->year.last_day}))) {
-            found = fact;
-        }
-    }
-    return found != NULL ? found->year.year : 0;
-}
-
-static bool add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply)
+static int add_pages(
+    struct response *r, uint64_t asked_year, Zhurnal__V1__GetControlResponse *reply)
 {
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list list;
-    uint64_t year = find_year(r->reading);
+    const struct fact *found;
+    int status = reading_find_year(r->reading, asked_year, &found);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    uint64_t year = found != NULL ? found->year.year : 0;
+    if (found != NULL && found->year.first_day > r->day) {
+        r->day = found->year.first_day;
+    }
     bool ok = true;
     facts_walk_open(&walk, &r->source->facts, ROW_PAGE, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
@@ -208,16 +199,17 @@ static bool add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply
             add_page(r, reply, opened, list);
     }
     facts_walk_close(&walk);
-    return ok;
+    return ok ? STATUS_OK : reading_no_memory(r->reading);
 }
 
 int reads_get_control(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetControlRequest *asked = request;
-    struct response r = {.reading = reading, .source = &reading->source};
+    struct response r = {
+        .reading = reading, .source = &reading->source, .day = reading->access.today};
     if (asked->page == 0) {
         return read_rights_to_anything(&reading->access, READ_RIGHTS_PAGE)
-            ? (add_pages(&r, reply) ? STATUS_OK : reading_no_memory(reading))
+            ? add_pages(&r, asked->year, reply)
             : reading_refuse(reading);
     }
     const struct fact *opened = pages_find(&reading->source, asked->page);

@@ -109,6 +109,7 @@ static int read_head(struct response *r)
     page->school_name = source_school_name(r->source);
     page->class_name = pages_owner_name(r->source, r->opened);
     page->subject_name = source_subject_name(r->source, r->opened->page.subject);
+    page->year = r->opened->page.year;
     page->year_label = year_label(r);
     return page->school_name != NULL && page->class_name != NULL && page->subject_name != NULL &&
             page->year_label != NULL

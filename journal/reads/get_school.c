@@ -5,8 +5,6 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
 
-#include <inttypes.h>
-
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
 struct response {
@@ -14,28 +12,6 @@ struct response {
     struct quote_list facts;
     const struct fact *year; /* NULL: the school has none yet. */
 };
-
-static struct day_span days_of(const struct fact *year)
-{
-    return (struct day_span){year->year.first_day, year->year.last_day};
-}
-
-/* The year that was asked for. 0: today's. */
-static const struct fact *find_year(struct reading *reading, uint64_t id)
-{
-    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
-    const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(&reading->source, fact) &&
-            (id != 0
-                    ? fact->year.year == id
-                    : found == NULL || reading_is_nearer(reading, days_of(fact), days_of(found)))) {
-            found = fact;
-        }
-    }
-    return found;
-}
 
 static bool quote(struct response *r, struct fact_list list, uint16_t kind)
 {
@@ -138,10 +114,9 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     if (!read_rights_to_school(&reading->access)) {
         return reading_refuse(reading);
     }
-    r.year = find_year(reading, asked->year);
-    if (r.year == NULL && asked->year != 0) {
-        return error_set(
-            reading->err, STATUS_NOT_FOUND, "the school has no year %" PRIu64, asked->year);
+    int status = reading_find_year(reading, asked->year, &r.year);
+    if (status != STATUS_OK) {
+        return status;
     }
     struct facts *facts = &reading->source.facts;
     bool ok = quote_kinds(r.source, facts_of(facts, ROW_SCHOOL, 0, 0), of_school, COUNT(of_school),

@@ -40,13 +40,13 @@ static Zhurnal__V1__Person *read_names(struct source *source, uint64_t id)
 }
 
 /* A guardian's children are shown to those who may know them. */
-static bool read_grants(struct reading *reading, Zhurnal__V1__Person *person)
+static bool read_grants(struct reading *reading, Zhurnal__V1__Person *person, uint32_t day)
 {
     struct read_rights theirs;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     bool ok = true;
     actor.person = person->person;
-    read_rights_init(&theirs, reading->access.facts, &actor, false, reading->access.today);
+    read_rights_init(&theirs, reading->access.facts, &actor, false, day);
     for (size_t i = 0; ok && i < theirs.count; i++) {
         uint64_t pupil = theirs.grants[i]->pupil;
         ok = (pupil != 0 && !read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) ||
@@ -230,7 +230,8 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     }
     out->person = read_names(&reading->source, id);
     bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
-        read_grants(reading, out->person) && quote_person(reading, id, &facts) &&
+        read_grants(reading, out->person, reading->access.today) &&
+        quote_person(reading, id, &facts) &&
         (!read_rights_to_private(&reading->access, id) || quote_class_teacher(reading, id, &facts));
     out->facts = facts.at;
     out->n_facts = facts.n_at;
@@ -243,6 +244,7 @@ struct listing {
     struct reading *reading;
     struct source *source;
     const Zhurnal__V1__ListPersonsRequest *asked;
+    uint32_t day;
     Zhurnal__V1__Person **persons; /* All that fit, before they are cut to one answer. */
     size_t n_persons;
 };
@@ -256,7 +258,7 @@ static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
     return fold_begins(name, asked) || fold_begins(person->given_name, asked);
 }
 
-/* Without a surname only those who have a role here today: it finds those who left, too. */
+/* Without a surname only those who have a role on the day: it finds those who left, too. */
 static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 {
     bool has_role = false;
@@ -290,7 +292,7 @@ static bool add_person(struct listing *l, uint64_t id)
         return true;
     }
     Zhurnal__V1__Person *person = read_names(l->source, id);
-    if (person == NULL || !read_grants(l->reading, person)) {
+    if (person == NULL || !read_grants(l->reading, person, l->day)) {
         return false;
     }
     return !is_wanted(l, person) || SOURCE_ADD(l->source, l, persons, person);
@@ -317,8 +319,7 @@ static bool add_pupil(struct listing *l, uint64_t pupil)
     for (size_t i = 0; ok && i < list.count; i++) {
         uint64_t guardian = list.at[i].guardian.guardian;
         if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
-            people_guardian(l->reading->access.facts, guardian, pupil, l->reading->access.today) !=
-                NULL) {
+            people_guardian(l->reading->access.facts, guardian, pupil, l->day) != NULL) {
             ok = add_person(l, guardian);
         }
     }
@@ -328,13 +329,13 @@ static bool add_pupil(struct listing *l, uint64_t pupil)
 /* Its pupils, their guardians, and its class teachers. */
 static bool add_class(struct listing *l)
 {
-    const struct day_span today = {l->reading->access.today, l->reading->access.today};
+    const struct day_span day = {l->day, l->day};
     const struct fact_list list = facts_of(&l->source->facts, ROW_CLASS, l->asked->class_id, 0);
     struct pupil_ids ids;
     struct day_span stay;
     bool ok = pages_pupils_of_row(l->source, list, &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
-        ok = !pages_stay_in(l->source, ids.at[i], l->asked->class_id, today, &stay) ||
+        ok = !pages_stay_in(l->source, ids.at[i], l->asked->class_id, day, &stay) ||
             add_pupil(l, ids.at[i]);
     }
     for (size_t i = 0; ok && i < list.count; i++) {
@@ -404,6 +405,11 @@ int reads_list_persons(struct reading *reading, const void *request, void *reply
     if (!read_rights_to_anything(&reading->access, READ_RIGHTS_ROSTER) ||
         (l.asked->staff && !read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER))) {
         return reading_refuse(reading);
+    }
+    l.day = l.asked->day != 0 ? l.asked->day : reading->access.today;
+    int status = reading_check_days(reading, &(struct day_span){l.day, l.day});
+    if (status != STATUS_OK) {
+        return status;
     }
     if (!(l.asked->class_id != 0 ? add_class(&l) : add_school(&l))) {
         return reading_no_memory(reading);

@@ -1,6 +1,7 @@
 #include "journal/reads/shared/reading.h"
 
 #include "base/civil_day.h"
+#include "journal/entry/kind.h"
 #include "journal/rules/deadlines.h"
 
 #include <assert.h>
@@ -114,6 +115,30 @@ bool reading_is_nearer(const struct reading *reading, struct day_span a, struct 
         return a_began;
     }
     return a.from != b.from ? (a.from > b.from) == a_began : a.to < b.to;
+}
+
+static struct day_span days_of_year(const struct fact *year)
+{
+    return (struct day_span){year->year.first_day, year->year.last_day};
+}
+
+int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year)
+{
+    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
+    *year = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(SCHOOL_YEAR_OPENED) || !source_holds(&reading->source, fact) ||
+            (id != 0 && fact->year.year != id)) {
+            continue;
+        }
+        if (*year == NULL || reading_is_nearer(reading, days_of_year(fact), days_of_year(*year))) {
+            *year = fact;
+        }
+    }
+    return *year != NULL || id == 0
+        ? STATUS_OK
+        : error_set(reading->err, STATUS_NOT_FOUND, "the school has no year %" PRIu64, id);
 }
 
 /* Bytes of a repeated message's tag and length. */

@@ -69,6 +69,10 @@ static inline struct day_span day_span_common(struct day_span a, struct day_span
  * none has begun, the first; of those that begin on one day, the shorter. */
 bool reading_is_nearer(const struct reading *reading, struct day_span a, struct day_span b);
 
+/* The SchoolYearOpened with this id, or STATUS_NOT_FOUND. For id 0 it is today's year, or NULL in a
+ * school that has none. */
+int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year);
+
 /* Ends an answer after a whole day where a message may hold no more. */
 struct reading_cut {
     const ProtobufCMessage *reply;
