@@ -1,13 +1,14 @@
 // The frame: who is here, where they can go, and whether everything is recorded.
-import {h, fill, dialog, button, empty, go} from './lib/ui.js';
+import {h, fill, dialog, button, empty} from './lib/ui.js';
 import * as api from './lib/api.js';
 import * as device from './lib/device.js';
 import * as drafts from './lib/drafts.js';
 import * as release from './lib/release.js';
 import * as store from './lib/store.js';
 import {details, makeStatus, unsent} from './lib/status.js';
-import {ROLE, begin, end, me, refresh, school, turnYear} from './lib/me.js';
+import {ROLE, begin, end, isOtherYear, me, refresh, school} from './lib/me.js';
 import {ALL_SCHOOLS, otherSchools, schoolInPath, storeName} from './lib/place.js';
+import {openYear, yearChooser, yearLine, yearLinks} from './lib/years.js';
 import signin, {help, ownPassword} from './screens/signin.js';
 
 // What people do here, in the first of these roles that they have: its places; more are reached from these.
@@ -57,8 +58,6 @@ const SCREENS = {
 	notices: ['Уведомления', 'diary'],
 	account: ['Вход и пароль']
 };
-// Here the office prepares a year, also the next one.
-const PREPARING = ['start', 'plan', 'groups', 'load'];
 const link = (place, props) => h('a', {href: `#/${place}`, ...props}, SCREENS[place][0]);
 // The page of docs/ru that «Помощь» opens for each role.
 const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family'};
@@ -77,7 +76,7 @@ const HOME = storeName('home');
 let interrupted = null;
 const signIn = () => {
 	if (location.hash !== '#/signin') interrupted = me.person ? {person: me.person, hash: location.hash} : null;
-	go('signin');
+	location.hash = '#/signin';
 };
 const newMain = () => h('main', {id: 'main', tabindex: -1});
 let leave = null,
@@ -86,13 +85,14 @@ let leave = null,
 	checking = 0,
 	main = newMain();
 
-const bar = h('header.bar', {hidden: true});
+const bar = h('header.bar', {hidden: true}),
+	otherYear = h('aside.other-year', {'aria-label': 'Выбранный год'});
 const placeStatus = makeStatus(bar, {signIn, readAnew: show});
 const skip = e => {
 	e.preventDefault();
 	main.focus();
 };
-document.body.append(h('a.skip', {href: '#main', onclick: skip}, 'К содержанию'), bar, main);
+document.body.append(h('a.skip', {href: '#main', onclick: skip}, 'К содержанию'), bar, otherYear, main);
 
 // Signing out never loses an entry or a draft, and never leaves one unsaid.
 async function signOut() {
@@ -124,6 +124,7 @@ function frame(place) {
 	fill(
 		bar,
 		h('nav', {'aria-label': 'Разделы'}, places, p => link(p, {'aria-current': p === place && 'page'})),
+		yearChooser(place),
 		h(
 			'details.me',
 			h('summary', h('span.name', me.short), h('span.role', nameOf(role))),
@@ -131,6 +132,7 @@ function frame(place) {
 				'div.menu',
 				h('p.whois', me.short, h('span', nameOf(role))),
 				schoolInPath !== '' && schools(),
+				h('div.years', yearLinks(place)),
 				places.slice(2).map(p => link(p, {class: 'more'})),
 				roles()
 					.filter(x => x !== role && x !== other)
@@ -146,6 +148,7 @@ function frame(place) {
 			)
 		)
 	);
+	fill(otherYear, yearLine(place));
 	placeStatus();
 }
 const sheets = {};
@@ -165,7 +168,7 @@ function fetchScreen(place) {
 
 async function show() {
 	const mine = ++turn,
-		[, asked = '', ...rest] = location.hash.split('/');
+		[, asked = '', ...rest] = location.hash.split('?')[0].split('/');
 	document.querySelector('dialog')?.close();
 	if (leave) leave();
 	leave = null;
@@ -194,7 +197,7 @@ async function show() {
 		if (!me.person) return;
 	}
 	try {
-		if (asked !== 'signin') await turnYear(PREPARING.includes(asked || home()));
+		if (asked !== 'signin') await openYear(asked || home(), rest);
 	} catch (error) {
 		if (mine === turn) broken(error);
 		return;
@@ -217,7 +220,7 @@ async function show() {
 	bar.hidden = !mayGo.length;
 	if (bar.hidden) {
 		const why = 'Сегодня у вас нет роли в журнале. Если это ошибка, скажите секретарю школы.';
-		main.append(empty(me.name || school.name, why, h('p', help()), button('Выйти', signOut)));
+		main.append(empty(me.name || school.name, why, h('p.choice', yearLinks('')), h('p', help()), button('Выйти', signOut)));
 		return;
 	}
 	role = role && mayGo.includes(role) && has(role, place) ? role : mayGo.find(r => has(r, place)) || mayGo[0];
@@ -229,7 +232,7 @@ async function show() {
 	if (roleOf('head')) import('./lib/attention.js').then(line => line.default()).catch(() => {});
 	else document.querySelector('.attention')?.setAttribute('hidden', '');
 	if (!SCREENS[place] || !has(role, place)) {
-		main.append(empty('Такой страницы нет', 'Адрес мог устареть.', h('a', {href: '#/'}, 'К началу')));
+		main.append(empty('Такой страницы нет', isOtherYear() ? 'В этом учебном году у вас нет такого раздела.' : 'Адрес мог устареть.', h('a', {href: '#/'}, 'К началу')));
 		return;
 	}
 	const root = main,
@@ -276,7 +279,7 @@ api.onLink(isBack => {
 });
 async function enter(session) {
 	await begin(session);
-	const place = interrupted?.hash.split('/')[1],
+	const place = interrupted?.hash.split(/[/?]/)[1],
 		next = interrupted?.person === me.person && roles().some(r => has(r, place)) ? interrupted.hash : `#/${home()}`;
 	interrupted = null;
 	if (location.hash === next) show();
@@ -303,10 +306,11 @@ function broken(error) {
 }
 
 addEventListener('hashchange', show);
-// The menu closes with the next click, wherever it is, and with Escape.
+// A menu closes with the next click, wherever it is, and with Escape.
 for (const kind of ['click', 'keydown'])
 	addEventListener(kind, e => {
-		if (e.key ? e.key === 'Escape' : !e.target.closest('.me summary')) bar.querySelector('.me')?.removeAttribute('open');
+		for (const menu of bar.querySelectorAll('details'))
+			if (e.key ? e.key === 'Escape' : !menu.firstChild.contains(e.target)) menu.removeAttribute('open');
 	});
 // Nothing leaves with the window unsaid.
 addEventListener('beforeunload', e => {

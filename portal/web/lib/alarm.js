@@ -12,7 +12,7 @@ let endBrowsersAlarm;
 document.querySelector('header.bar')?.after(line);
 
 // The alarm may have come while that screen was open.
-const reopen = () => location.hash === '#/genuine' && dispatchEvent(new HashChangeEvent('hashchange'));
+const reopen = () => location.hash.split('?')[0] === '#/genuine' && dispatchEvent(new HashChangeEvent('hashchange'));
 
 function draw() {
 	const isHead = ['ROLE_HEAD', 'ROLE_DEPUTY'].some(role => /** @type {string[]} */ (me.roles).includes(role)),

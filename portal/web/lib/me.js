@@ -5,13 +5,19 @@ import * as store from './store.js';
 import * as vault from './vault.js';
 import {addDays, dayText, setOffset, today} from './dates.js';
 import {noteSchool} from './place.js';
-import {chooser, fullName, go, h, initials, tabs} from './ui.js';
+import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
 const NOBODY = {person: '', name: '', short: '', grants: [], roles: []};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
-export const school = {name: '', year: null, periods: [], classes: [], subjects: [], policies: [], keptFrom: 0};
+/**
+ * The school in one year. years: all, the oldest first. of(kind): its events of a kind, each with its day and ref.
+ * @typedef {{name: string, year: any, years: any[], periods: any[], classes: any[], subjects: any[], policies: any[],
+ *   keptFrom: number, of: (kind: string) => any[]}} School
+ */
+/** @type {School} In the year of the open screen. */
+export const school = {name: '', year: null, years: [], periods: [], classes: [], subjects: [], policies: [], keptFrom: 0, of: () => []};
 
 export const ROLE = {
 	ROLE_HEAD: 'директор',
@@ -35,7 +41,7 @@ const isGiven = g => !isFamilyOnly || ['ROLE_GUARDIAN', 'ROLE_PUPIL'].includes(g
 export async function begin(session) {
 	const {person, key, stays, isResumed} = session;
 	isFamilyOnly = stays;
-	if (person !== me.person) prepare();
+	if (person !== me.person) wanted = undefined;
 	store.setAside();
 	await vault.unlock(person, key);
 	if (isResumed) device.resume(session);
@@ -58,36 +64,42 @@ const mayRead = (method, request) =>
 		if (error.code === 5 || error.code === 7) return {};
 		throw error;
 	});
-// The year that the office prepares. Only the screens for that show it, and all others today's.
-export let prepared;
-let shown,
-	isPreparing = false;
-export const prepare = year => {
-	prepared = year;
-};
-const wanted = () => (isPreparing ? prepared : undefined);
-// Before a screen opens.
-export async function turnYear(isForPreparing) {
-	isPreparing = isForPreparing;
-	if (shown !== wanted()) await refresh();
+// Today's year lasts until the next one begins.
+export const presentYear = (years = school.years) => years.findLast(y => y.firstDay <= today()) || years[0] || null;
+export const isOtherYear = () => school.year !== presentYear();
+// Today, held between the first and the last day of the year.
+export const yearDay = (year = school.year) => (year ? Math.min(Math.max(year.firstDay, today()), year.lastDay) : today());
+// Today in today's year, with its summer. In another year it is that year's nearest day.
+export const shownDay = () => (isOtherYear() ? yearDay() : today());
+// For requests. Those about today's year name nothing, so their stored copies serve on later days too.
+export const ofYear = () => (isOtherYear() ? {year: school.year.year} : {});
+export const ofDay = () => (isOtherYear() ? {day: yearDay()} : {});
+export const inYear = (year, address) => `${address.split('?')[0]}?year=${year}`;
+/** @returns {Promise<School>} */
+export const readYear = async year => schoolIn(year, await api.call('GetSchool', {year}));
+let wanted;
+// Makes `school` that of a year; without one, of today's.
+export async function chooseYear(year) {
+	wanted = year === presentYear()?.year ? undefined : year;
+	if (school.year?.year !== (wanted || presentYear()?.year)) await refresh();
 }
 // Reads anew what has changed: roles, and the school.
 export async function refresh(person = me.person) {
-	const year = wanted(),
-		[access, {facts = [], policies = [], keptFromDay = 0}, self] = await Promise.all([
+	const year = wanted,
+		[access, answer, self] = await Promise.all([
 			api.call('GetAccess'),
 			mayRead('GetSchool', {year}),
 			mayRead('GetPerson', {person})
 		]),
 		name = self.person ? fullName(self.person) : '';
 	// Meanwhile somebody may have gone to a screen of another year.
-	if (year !== wanted()) return;
-	shown = year;
-	setSchool(facts, policies);
-	school.keptFrom = keptFromDay;
+	if (year !== wanted) return;
+	Object.assign(school, schoolIn(year, answer));
 	// Nobody ends the post of a class teacher with the school year.
 	const grants = (access.grants || []).filter(g => isGiven(g) && (g.role !== 'ROLE_CLASS_TEACHER' || classOf(g.classId).grade));
-	const roles = [...new Set(grants.filter(g => holds(g)).map(g => g.role))];
+	// A new teacher prepares her pages before the year begins.
+	const days = [today(), school.years.find(y => y.firstDay > today())?.firstDay],
+		roles = [...new Set(grants.filter(g => days.some(day => holds(g, day))).map(g => g.role))];
 	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles});
 }
 export function end() {
@@ -116,7 +128,13 @@ export function groupsOf(facts) {
 		.map(({group, name}) => ({group, name, day: inside.get(group)}));
 }
 
-export const teachers = async () => (await api.persons({role: 'ROLE_SUBJECT_TEACHER'})).map(p => [p.person, fullName(p)]);
+export const teachers = async () => (await api.persons({role: 'ROLE_SUBJECT_TEACHER', ...ofDay()})).map(p => [p.person, fullName(p)]);
+// Those that this person teaches. Of another year: those that she may read today, also if she has one only for a retake.
+export async function ownPages() {
+	if (!isOtherYear()) return (await api.call('ListPages')).pages || [];
+	const {pages = []} = await mayRead('GetControl', {...ofYear(), actor: {role: 'ROLE_SUBJECT_TEACHER'}});
+	return pages.map(p => p.page).sort(byText(p => `${p.className} ${p.subjectName}`));
+}
 export const subjectOf = id => school.subjects.find(s => s.subject === id) || {};
 export const classOf = id => school.classes.find(c => c.classId === id) || {name: '', grade: 0};
 // The own class as a heading; of several, one to choose.
@@ -140,15 +158,17 @@ export async function classesAhead() {
 		firstDay: year.firstDay
 	}));
 }
-function setSchool(facts, policies) {
+function schoolIn(id, {facts = [], policies = [], keptFromDay = 0}) {
 	const of = kind => facts.filter(f => f.event[kind]).map(f => ({...f.event[kind], day: f.event.day, ref: f.ref}));
-	const years = of('schoolYearOpened').sort((a, b) => a.firstDay - b.firstDay),
-		year = years.find(y => y.year === shown) || years.findLast(y => y.firstDay <= today()) || years[0] || null;
 	const offsets = of('utcOffsetSet'),
 		registered = of('schoolRegistered')[0] || {};
 	setOffset(offsets.length ? offsets.at(-1).minutes : (registered.utcOffsetMinutes ?? 180));
-	Object.assign(school, {
+	const years = of('schoolYearOpened').sort((a, b) => a.firstDay - b.firstDay),
+		year = years.find(y => y.year === id) || presentYear(years);
+	return {
 		year,
+		years,
+		keptFrom: keptFromDay,
 		name: registered.name || '',
 		of,
 		policies,
@@ -162,7 +182,7 @@ function setSchool(facts, policies) {
 					kind = PERIOD_KIND[p.periodKind]?.name;
 				return {...p, short: number.trim() || kind, name: number + kind};
 			})
-	});
+	};
 }
 export const periodText = p => (p.firstGrade ? `${p.name}, ${p.firstGrade}–${p.lastGrade} классы` : p.name);
 // Where GetClass finds no period, there are no averages yet.
@@ -180,7 +200,7 @@ export const gradeOf = page => page.grade || parseInt(page.className, 10) || 0;
 export const periodAt = (grade, day) => periodsOf(grade).findLast(p => p.firstDay <= day);
 // An address has a day of the period, or this word for the year.
 export const WHOLE = 'year';
-export const periodFor = (grade, day) => (day === WHOLE && endsOf(grade)[0]) || periodAt(grade, +day || today()) || null;
+export const periodFor = (grade, day) => (day === WHOLE && endsOf(grade)[0]) || periodAt(grade, +day || yearDay()) || null;
 export function periodTabs(place, id, grade, chosen) {
 	const list = [...periodsOf(grade), ...endsOf(grade).slice(0, 1)].map(p => {
 		const isAhead = p.firstDay > today(),

@@ -22,7 +22,7 @@ export const unsent = () => [...store.having('waiting'), ...store.having('saving
 const limit = list => Math.min(...list.map(e => e.due || Infinity));
 /** Whether this address belongs to the open screen. @param {string} href */
 function isOpen(href) {
-	const screen = (/** @type {string} */ hash) => hash.split('/', hash.startsWith('#/page') ? 3 : 2).join();
+	const screen = (/** @type {string} */ hash) => hash.split(/[/?]/, hash.startsWith('#/page') ? 3 : 2).join();
 	return screen(href) === screen(location.hash);
 }
 

@@ -13,6 +13,11 @@ function ty(s) {
 		.replace(/ –/g, `${NB}–`);
 }
 
+// The school year that the address names: #/results?year=7
+export const addressYear = () => /\?year=(\d+)$/.exec(location.hash)?.[1];
+// The way to another screen stays in that year, unless it names its own.
+export const keepYear = href => (addressYear() && /^#\/[^?]*$/.test(href) ? `${href}?year=${addressYear()}` : href);
+
 // h('td.mark', {onclick, title}, 'text', node) makes an element. Text stays text: nothing here reads markup.
 // h('ul', list, make) holds what make gives for each of the list.
 export function h(tag, props, ...kids) {
@@ -29,6 +34,7 @@ export function h(tag, props, ...kids) {
 		if ((value ?? false) === false) continue;
 		if (key.startsWith('on')) el.addEventListener(key.slice(2), value);
 		else if (key === 'value') el.value = value;
+		else if (key === 'href') el.setAttribute(key, keepYear(String(value)));
 		else if (key === 'maxlength') limit(el, value);
 		else el.setAttribute(key, value === true ? '' : ['title', 'aria-label', 'placeholder'].includes(key) ? ty(value) : value);
 	}
@@ -159,7 +165,7 @@ export const column = (root, title, ...kids) => root.append(h('div.column', h('h
 export const empty = (title, text, ...kids) => h('div.empty', h('h1', title), h('p', text), kids);
 export const byText = textOf => (a, b) => textOf(a).localeCompare(textOf(b), 'ru', {numeric: true});
 export const go = (...path) => {
-	location.hash = ['#', ...path].join('/');
+	location.hash = keepYear(['#', ...path].join('/'));
 };
 export const field = (label, input, more) => h('label.field', h('span', label), input, more);
 

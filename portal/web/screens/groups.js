@@ -3,15 +3,10 @@ import {button, byText, choice, column, dayField, fill, fullName, h, heads, regi
 import {addDays, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {newNumber} from '../lib/store.js';
-import {groupsOf, prepare, refresh, school, teachers} from '../lib/me.js';
+import {groupsOf, refresh, school, teachers} from '../lib/me.js';
 import {line, shortForm} from '../lib/form.js';
 
 export default async function groups(root, id) {
-	// The card of a pupil leads to a class of today.
-	if (id && !school.classes.some(c => c.classId === id)) {
-		prepare();
-		await refresh();
-	}
 	const klass = school.classes.find(c => c.classId === id) || school.classes[0],
 		{classId} = klass,
 		box = h('div'),

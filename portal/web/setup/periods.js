@@ -1,0 +1,248 @@
+// The steps of «Школа» for the year, its periods and its exams.
+import {addDays, spanText, today} from '../lib/dates.js';
+import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
+import {newNumber} from '../lib/store.js';
+import {dayField, fill, h, join, select, words} from '../lib/ui.js';
+import {publicHolidays} from '../screens/holidays.js';
+import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './calendar.js';
+import {stepForm} from './step.js';
+
+/** @typedef {Record<string, any>} Period One of school.periods. */
+
+// The usual first and last days of the periods, as month * 100 + day, with 10000 more in the next calendar year.
+/** @type {Record<string, number[][]>} */
+const TERMS = {
+	QUARTER: [
+		[901, 1026],
+		[1105, 1230],
+		[10111, 10325],
+		[10405, 10526]
+	],
+	TRIMESTER: [
+		[901, 1114],
+		[1123, 10213],
+		[10222, 10526]
+	]
+};
+// The winter holidays, which lie within the second trimester.
+const WINTER = [1231, 10110];
+// Who ends a school gets an overall mark.
+const LAST_GRADES = [9, 11];
+
+/** @type {(year: string, kind: string, number: number, days: number[], grades?: number[]) => object} */
+const newPeriod = (year, kind, number, [firstDay, lastDay], [firstGrade, lastGrade] = [0, 0]) => ({
+	periodDefined: {period: newNumber(), year, periodKind: `PERIOD_KIND_${kind}`, number, firstDay, lastDay, firstGrade, lastGrade}
+});
+/** @param {string} kind */
+const periodsOfKind = kind => school.periods.filter(p => p.periodKind === `PERIOD_KIND_${kind}`);
+
+/** Opens the year after the last, unless the chosen one has no periods yet. @param {() => unknown} draw */
+function yearForm(draw) {
+	const isOpen = !school.periods.length && school.year?.lastDay >= today(),
+		newest = isOpen ? school.year : school.years.at(-1),
+		id = isOpen ? newest.year : newNumber(),
+		y = newest ? Math.floor(newest.firstDay / 10000) + +!isOpen : Math.floor(today() / 10000) - +(today() % 10000 < 600),
+		terms = h('div'),
+		winter = WINTER.map(d => dayField(y * 10000 + d)),
+		holidays = h('input', {type: 'checkbox', checked: true}),
+		// A school usually divides its year and its week as it did before.
+		usual = periodsOfKind('TRIMESTER').length ? 'TRIMESTER' : 'QUARTER',
+		kind = select(Object.entries({QUARTER: 'четверти', TRIMESTER: 'триместры'}), {onchange: drawTerms}, usual),
+		week = select(Object.entries({5: 'пять дней', 6: 'шесть дней'}), {}, String(newest?.weekDays));
+	/** @type {ReturnType<typeof dayField>[][]} */
+	let days = [];
+	function drawTerms() {
+		days = TERMS[kind.value].map(pair => pair.map(d => dayField(y * 10000 + d)));
+		fill(
+			terms,
+			days.map(([a, b], i) => h('p.line.term', h('b', ['I', 'II', 'III', 'IV'][i]), a.el, '–', b.el)),
+			days.length === 3 && [h('p', 'Зимние каникулы:'), h('p.line.term', h('b'), winter[0].el, '–', winter[1].el)]
+		);
+	}
+	drawTerms();
+	function build() {
+		const at = days.map(pair => pair.map(f => f.day)),
+			[first, last] = [at[0][0], at[at.length - 1][1]],
+			weekDays = +week.value;
+		checkLength(first, last);
+		const opened = {year: id, label: `${y}/${(y + 1) % 100}`, firstDay: first, lastDay: last, weekDays},
+			[before, after] = at.length === 4 ? [at[1][1], at[2][0]] : [addDays(winter[0].day, -1), addDays(winter[1].day, 1)],
+			breaks = [...at.slice(1).map(([next], i) => [at[i][1], next]), [before, after]],
+			free = breaks.flatMap(([a, b]) => weekdaysIn(addDays(a, 1), addDays(b, -1), weekDays)),
+			events = [
+				...(isOpen ? [] : [{schoolYearOpened: opened}]),
+				...at.map((span, i) => newPeriod(id, kind.value, i + 1, span, [1, 9])),
+				newPeriod(id, 'HALF_YEAR', 1, [first, before], [10, 11]),
+				newPeriod(id, 'HALF_YEAR', 2, [after, last], [10, 11]),
+				newPeriod(id, 'YEAR', 1, [first, last])
+			];
+		return [
+			'Учебный год',
+			...events.map(event => ({day: Math.min(first, today()), ...event})),
+			...[...new Set([...free, ...(holidays.checked ? publicHolidays(opened) : [])])].map(day => noLessons(day))
+		];
+	}
+	async function showYear() {
+		if (isOpen || !newest) return draw();
+		await refresh();
+		return location.assign(inYear(id, '#/start'));
+	}
+	return stepForm({
+		kids: [
+			h('p', 'Учебные периоды 1–9 классов. У 10–11 классов полугодия: их разделяют зимние каникулы.'),
+			h('label.line', 'Год делится на', kind),
+			terms,
+			!isOpen && h('label.line.term', 'Учебная неделя', week),
+			h('label.line.term', holidays, 'Нет уроков в государственные праздники: 4 ноября, 23 февраля, 8 марта, 1 и 9 мая')
+		],
+		build,
+		go: isOpen ? 'Записать периоды' : 'Открыть год',
+		then: showYear
+	});
+}
+
+/** Says a year or a period anew. @type {(kind: string, fact: Period) => object} */
+function correction(kind, {day, ref, ...fields}) {
+	const said = {...fields, name: undefined, short: undefined};
+	return {day, replaces: ref, correctionReason: 'CORRECTION_REASON_SLIP', [kind]: said};
+}
+
+/** The weekdays that lie between two periods of one kind. @param {Period[]} periods */
+function breakDays(periods) {
+	const terms = periods.filter(p => !isEnd(p));
+	return terms.flatMap(p => {
+		const next = terms.find(q => q.periodKind === p.periodKind && q.firstGrade === p.firstGrade && q.number === p.number + 1);
+		if (next && next.firstDay <= p.lastDay) throw Error(`${p.name} и ${next.name} пересекаются. Проверьте даты.`);
+		return next ? weekdaysIn(addDays(p.lastDay, 1), addDays(next.firstDay, -1), school.year.weekDays) : [];
+	});
+}
+
+/** The holidays follow the periods. @param {Period[]} periods with their new days */
+function movedHolidays(periods) {
+	const [before, after] = [school.periods, periods].map(list => new Set(breakDays(list))),
+		free = calendarDays().filter(set => set.noLessons && !whoseText(set)),
+		stay = new Set([...after, ...publicHolidays(school.year)]);
+	return [
+		...free.filter(set => before.has(set.day) && !stay.has(set.day)).map(voidDay),
+		...[...after].filter(day => !before.has(day) && !free.some(set => set.day === day)).map(day => noLessons(day))
+	];
+}
+
+/** @param {Period[]} periods those of school.periods, with their new days */
+function correctedPeriods(periods) {
+	const wrong = periods.find(p => p.firstDay > p.lastDay);
+	if (wrong) throw Error(`${periodText(wrong)}: последний день раньше первого. Проверьте год в датах.`);
+	const old = (/** @type {Period} */ p) => school.periods[periods.indexOf(p)],
+		changed = periods.filter(p => p.firstDay !== old(p).firstDay || p.lastDay !== old(p).lastDay);
+	if (!changed.length) throw Error('Даты не изменились.');
+	// The journal judges one event after the other, so a period gives up its days before its neighbour takes them.
+	const inTurn = [];
+	while (changed.length) {
+		/** @type {(p: Period, q: Period) => boolean} */
+		const takes = (p, q) => p !== q && p.periodKind === q.periodKind && p.firstDay <= old(q).lastDay && old(q).firstDay <= p.lastDay,
+			next = changed.findIndex(p => !changed.some(q => p.firstGrade === q.firstGrade && takes(p, q)));
+		inTurn.push(...changed.splice(Math.max(next, 0), 1));
+	}
+	const {year} = school,
+		taught = periods.filter(p => !/EXAM|OVERALL/.test(p.periodKind)),
+		isMoved = (/** @type {string} */ end) => taught.some(p => old(p)[end] === year[end] && p[end] !== year[end]),
+		firstDay = Math.min(...taught.map(p => p.firstDay), isMoved('firstDay') ? Infinity : year.firstDay),
+		lastDay = Math.max(...taught.map(p => p.lastDay), isMoved('lastDay') ? 0 : year.lastDay),
+		isSame = firstDay === year.firstDay && lastDay === year.lastDay;
+	checkLength(firstDay, lastDay);
+	return [
+		...(isSame ? [] : [correction('schoolYearOpened', {...year, firstDay, lastDay})]),
+		...inTurn.map(p => correction('periodDefined', p))
+	];
+}
+
+/** @param {() => unknown} draw */
+function datesForm(draw) {
+	const holidays = h('input', {type: 'checkbox', checked: true}),
+		typed = new Set();
+	// A half-year or year that began or ended with a quarter follows it, unless somebody has typed its own day.
+	/** @type {(p: Period, end: string, label: string) => ReturnType<typeof dayField>} */
+	function endField(p, end, label) {
+		const own = dayField(p[end], () => {
+			const followers = rows.filter(row => row.p[end] === p[end]).map(row => row[end]);
+			if (own.day && own === followers.at(-1)) followers.forEach(other => typed.has(other) || other.set(own.day));
+			typed.add(own);
+		});
+		own.el.firstChild.ariaLabel = `${periodText(p)}: ${label}`;
+		return own;
+	}
+	/** @type {Record<string, any>[]} */
+	const rows = school.periods.map(p => ({p, firstDay: endField(p, 'firstDay', 'с'), lastDay: endField(p, 'lastDay', 'по')})),
+		rank = (/** @type {Period} */ p) => +isEnd(p) * 100 + (p.firstGrade || 0);
+	function build() {
+		const periods = rows.map(row => ({...row.p, firstDay: row.firstDay.day, lastDay: row.lastDay.day})),
+			corrected = correctedPeriods(periods),
+			moved = movedHolidays(periods);
+		return ['Даты периодов', ...corrected, ...(holidays.checked ? moved : [])];
+	}
+	return stepForm({
+		kids: [
+			h('p', 'Даты можно исправить, пока за период не подписана ни одна страница. Средние пересчитаются по новым датам.'),
+			[...rows]
+				.sort((a, b) => rank(a.p) - rank(b.p))
+				.map(row => h('p.line.term.dates', h('span', periodText(row.p)), row.firstDay.el, '–', row.lastDay.el)),
+			h('label.line.term', holidays, 'Сдвинуть и каникулы всей школы между ними')
+		],
+		build,
+		then: draw
+	});
+}
+
+/** Exams have final marks alone. @param {() => unknown} draw */
+function examForm(draw) {
+	const {year, lastDay: end} = school.year;
+	/** @type {(firstDay: number, lastDay: number, text: string) => unknown[]} */
+	function build(firstDay, lastDay, text) {
+		const names = readClassNames(text),
+			wrong = names.find(({grades}) => !grades.length);
+		if (wrong || !names.length) throw Error(`«${wrong?.name || text}» – не параллель. Напишите так: 5–8, 10.`);
+		const events = [...new Set(names.flatMap(({grades}) => grades))].flatMap(grade =>
+			['EXAM', ...(LAST_GRADES.includes(grade) ? ['OVERALL'] : [])].flatMap(kind => {
+				const had = periodsOfKind(kind).filter(p => isFor(p, grade)),
+					stands = had.some(p => kind === 'OVERALL' || (p.firstDay === firstDay && p.lastDay === lastDay));
+				return stands ? [] : newPeriod(year, kind, had.length + 1, [firstDay, lastDay], [grade, grade]);
+			})
+		);
+		if (!events.length) throw Error('Эти экзамены уже записаны.');
+		return ['Экзамены', ...events];
+	}
+	const fields = {С: dayField(addDays(end, 1)), По: dayField(addDays(end, 35)), Классы: words(40, {value: join(LAST_GRADES)})};
+	return stepForm({fields, build, then: draw});
+}
+
+/** The grades that have exams on the same days stand together. */
+function examsText() {
+	const exams = periodsOfKind('EXAM').sort((a, b) => a.firstGrade - b.firstGrade),
+		span = (/** @type {Period} */ p) => spanText(p.firstDay, p.lastDay),
+		grades = (/** @type {Period} */ p) => join([...new Set([p.firstGrade, p.lastGrade])], '–') || 'все';
+	return [...new Set(exams.map(span))].map(days => `${join(exams.filter(p => span(p) === days).map(grades))} кл. ${days}`).join('; ');
+}
+
+/** @param {import('./step.js').Setup} setup @returns {import('./step.js').Step[]} */
+export default function periodSteps({draw}) {
+	const {year, years, periods} = school,
+		newest = years.at(-1),
+		terms = periods.filter(p => /QUARTER|TRIMESTER/.test(p.periodKind));
+	return [
+		{
+			key: 'year',
+			title: 'Учебный год',
+			done: newest?.lastDay >= today() && (periods.length || year.lastDay < today()) && year.label,
+			form: () => yearForm(draw),
+			more: newest?.lastDay < addDays(today(), 90) && 'Открыть следующий'
+		},
+		{
+			key: 'periods',
+			title: 'Даты периодов',
+			done: year && (join((terms.length ? terms : periods).map(p => spanText(p.firstDay, p.lastDay))) || 'нет'),
+			form: () => datesForm(draw),
+			more: periods.length > 0 && 'Исправить'
+		},
+		{key: 'exams', title: 'Экзамены', done: year && (examsText() || 'нет'), form: () => examForm(draw), more: 'Добавить'}
+	];
+}

@@ -1,0 +1,28 @@
+// What the steps of «Школа» share.
+import {form} from '../lib/form.js';
+import {h, join} from '../lib/ui.js';
+
+/**
+ * A step. key: its part of an address. done: what there is, or nothing. more: the button that opens its form again.
+ * @typedef {{key: string, title: string, done: unknown, form?: () => unknown, more?: string | false, lack?: string | false}} Step
+ */
+/**
+ * What the journal has now. before: the school a year earlier. there: the classes, with what each has.
+ * staff: the names of the year's teachers, by person. draw() reads and shows all steps anew.
+ * @typedef {{before: import('../lib/me.js').School | null, there: Record<string, any>[], staff: Map<string, string>,
+ *   draw: () => Promise<unknown>}} Setup
+ */
+
+const NAMED_MAX = 12;
+
+/** @param {string} kind */
+export const loadLink = (kind, text = 'Загрузить список') => h('a', {href: `#/load/${kind}/start`}, text);
+
+/** What some classes lack, or nothing. @param {string} what @param {Record<string, any>[]} classes */
+export function lackOf(what, classes) {
+	const others = classes.length > NAMED_MAX ? ` и ещё ${classes.length - NAMED_MAX}` : '';
+	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(c => c.name))}${others}`;
+}
+
+/** @type {(how: {fields?: object, kids?: unknown, build: Function, then: Function, go?: string}) => HTMLElement} */
+export const stepForm = how => form(/** @type {any} */ (how));
