@@ -76,6 +76,13 @@ async function open(output) {
 		else await p.goto(`${address}#/${place}`);
 		await ready(p);
 	};
+	// By the bar, or on a phone by the menu. Gives the id of the year.
+	async function chooseYear(p, label) {
+		await p.click((await p.isVisible('.bar .year')) ? '.bar .year summary' : '.me summary');
+		await p.click(`.bar details[open] a:has-text("${label}")`);
+		await ready(p);
+		return p.url().split('?year=')[1];
+	}
 	const reload = async p => {
 		await settled(p);
 		await catchUp(p);
@@ -198,6 +205,7 @@ async function open(output) {
 		page,
 		signIn,
 		go,
+		chooseYear,
 		reload,
 		ready,
 		state,

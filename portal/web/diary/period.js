@@ -25,7 +25,9 @@ export function periodRequest(child, day) {
 	const isYear = !!period && isEnd(period);
 	/** @type {Period[]} */
 	const finals = isYear ? endsOf(grade) : period ? [period] : [];
-	const request = {pupil: child.id, fromDay: period?.firstDay || 0, toDay: Math.max(0, ...finals.map(p => p.lastDay))};
+	// A child who had no class in the chosen year has no periods there either.
+	const {firstDay = 0, lastDay = 0} = period || (school.years.length > 1 && school.year) || {};
+	const request = {pupil: child.id, fromDay: firstDay, toDay: Math.max(lastDay, ...finals.map(p => p.lastDay))};
 	return {grade, period, isYear, finals, request};
 }
 

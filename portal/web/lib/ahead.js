@@ -2,7 +2,7 @@
 import {fresh, link, onLink, whole} from './api.js';
 import {addDays, today} from './dates.js';
 import * as device from './device.js';
-import {gradeOf, grantsOf, me, periodFor, school} from './me.js';
+import {gradeOf, grantsOf, isOtherYear, me, periodFor, school} from './me.js';
 import * as store from './store.js';
 
 /** @typedef {Record<string, any>} Message */
@@ -52,7 +52,7 @@ async function page(read, about) {
 		// The week leads to unrecorded lessons of the three weeks before, which may be in the period before.
 		days = [-21, 0, DAYS_KEPT].map(n => addDays(today(), n));
 	for (const period of /** @type {Set<?Message>} */ (new Set(days.map(day => periodFor(gradeOf(about), day))))) {
-		const fromDay = period?.firstDay || /** @type {any} */ (school.year)?.firstDay || 0;
+		const fromDay = period?.firstDay || school.year?.firstDay || 0;
 		await whole('GetPage', {page: id, fromDay, toDay: period?.lastDay || 0}, /** @type {any} */ (read));
 	}
 	await read('GetControl', {page: id});
@@ -90,6 +90,8 @@ const isTeacher = () => grantsOf('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE').leng
 export const watchers = new Set();
 
 async function run() {
+	// The copies are for today's year, and need its periods.
+	if (isOtherYear()) return;
 	if (isRunning || !mayRun() || document.hidden || (fetched.person === me.person && Date.now() - fetched.at < AGAIN_MS)) return;
 	isRunning = true;
 	const {person} = me,
@@ -103,7 +105,7 @@ async function run() {
 		for (const screen of await screens()) await screen.ahead?.(read).catch(passRefusal);
 		await store.settleStored(index);
 		await device.expire();
-		Object.assign(fetched, {person, at: Date.now()});
+		if (!isOtherYear()) Object.assign(fetched, {person, at: Date.now()});
 		watchers.forEach(f => f());
 	} catch {
 		// The next minute tries again.

@@ -32,7 +32,7 @@ export const isAnnounced = homework => WORKS.some(w => w[5].includes(homework.te
 
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.
 // periods: those whose final marks have a column. A year has no lessons here: its quarters stand in their place.
-export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map()}) {
+export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true}) {
 	const pupils = (answer.pupils || []).map(p => ({
 		id: p.person,
 		name: p.name || 'Без имени', // The journal takes a person without one.
@@ -57,7 +57,9 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 	for (const l of lessons) l.place = `${l.day}/${l.slot}`;
 	for (const l of lessons) l.planHomework = answer.plan?.find(t => t.number === l.planNumber)?.homework;
 	lessons.sort((a, b) => a.day - b.day || a.slot - b.slot);
-	const cols = [...lessons.flatMap(columns), ...periods.map(p => ({key: `final/${p?.period}`, period: p}))],
+	// The cursor needs a column, also on a page that has neither marks nor lessons.
+	const finals = isMarked || !lessons.length ? periods : [],
+		cols = [...lessons.flatMap(columns), ...finals.map(p => ({key: `final/${p?.period}`, period: p}))],
 		index = new Map(pupils.map((p, i) => [p.id, i]));
 	const book = {
 		pupils,
@@ -66,8 +68,9 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 		period,
 		minimum: marksMinimum(period?.lastDay || today()),
 		isYear,
+		isMarked,
 		// What stands before it makes the mean.
-		end: cols.findIndex(c => c.period === period),
+		end: isMarked ? cols.findIndex(c => c.period === period) : cols.length,
 		cells: pupils.map(() => cols.map(() => ({marks: []}))),
 		pencil
 	};
@@ -136,7 +139,7 @@ export function mean(b, i, j = b.end) {
 	if (j !== b.end || (known !== undefined && !given(b, i).some(c => c.by))) return known || 0;
 	return meanOf(numbers(b, i).map(m => ({number: +m.text, weight: m.weight || 1})));
 }
-export const isShort = (b, i) => !b.isYear && marksOf(b, i).length < b.minimum;
+export const isShort = (b, i) => b.isMarked && !b.isYear && marksOf(b, i).length < b.minimum;
 
 // Surname and given name; the patronymic too where two have both in common.
 export const called = (all, p) => {
@@ -149,6 +152,7 @@ export const surname = (b, p) => {
 	return b.pupils.filter(x => x.name.startsWith(`${s} `)).length > 1 ? called(b.pupils, p) : s;
 };
 
+export const NO_MARKS = 'На этой странице отметок не ставят: только темы и пропуски.';
 // Why nothing can be written in a column; null where it can. may: {role, grants} of whoever reads, or null.
 export function shut(b, may, j) {
 	if (!may) return 'Отметки ставит и исправляет учитель этой страницы.';
@@ -156,6 +160,7 @@ export function shut(b, may, j) {
 		locked = b.locked(period);
 	if (locked) return locked;
 	if (!lesson) {
+		if (!b.isMarked) return NO_MARKS;
 		if (!period) return 'Четверти ещё не заданы.';
 		if (may.role !== 'ROLE_SUBJECT_TEACHER') return 'Отметки за четверть ставит учитель страницы.';
 		// Exams have no lessons to wait for.

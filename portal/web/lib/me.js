@@ -201,8 +201,8 @@ export const periodAt = (grade, day) => periodsOf(grade).findLast(p => p.firstDa
 // An address has a day of the period, or this word for the year.
 export const WHOLE = 'year';
 export const periodFor = (grade, day) => (day === WHOLE && endsOf(grade)[0]) || periodAt(grade, +day || yearDay()) || null;
-export function periodTabs(place, id, grade, chosen) {
-	const list = [...periodsOf(grade), ...endsOf(grade).slice(0, 1)].map(p => {
+export function periodTabs(place, id, grade, chosen, hasYear = true) {
+	const list = [...periodsOf(grade), ...endsOf(grade).slice(0, +hasYear)].map(p => {
 		const isAhead = p.firstDay > today(),
 			title = isAhead ? `Начнётся ${dayText(p.firstDay)}` : p.name;
 		return [

@@ -68,18 +68,18 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		);
 		dayRow.append(...days);
 		workRow.append(...heads);
-		if (!b.isYear) months.append(h('td.month.corner', {colspan: b.cols.length - works.length + 1}));
+		if (!b.isYear && b.isMarked) months.append(h('td.month.corner', {colspan: b.cols.length - works.length + 1}));
 		for (let j = works.length; j <= last(); j++) {
 			if (j === b.end)
 				dayRow.append(
 					h('th.avg', {rowspan, title: b.isYear ? 'Средняя отметок за четверти' : 'Средняя с учётом веса работ'}, h('b', 'Ср.'))
 				);
-			heads.push(h('th.final', {rowspan, onclick: () => go(at.i, j)}, h('b', b.cols[j].period?.short || 'Итог')));
+			heads.push(h('th.final', {rowspan, onclick: () => go(at.i, j)}, h('b', b.isMarked ? b.cols[j].period?.short || 'Итог' : 'Уроков нет')));
 			dayRow.append(heads[j]);
 		}
 		fill(thead, months, !b.isYear && [dayRow, workRow]);
 		td = b.pupils.map(() => []);
-		avg = [];
+		avg = b.pupils.map(() => h('td.avg'));
 		rows = [];
 		drawn = [];
 		fill(body, b.pupils, (p, i) => {
@@ -96,7 +96,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 			for (let j = 0; j <= last(); j++) {
 				td[i][j] = h('td', {role: 'gridcell', tabindex: -1});
 				td[i][j].pos = {i, j};
-				if (j === b.end) rows[i].append((avg[i] = h('td.avg')));
+				if (j === b.end) rows[i].append(avg[i]);
 				rows[i].append(td[i][j]);
 			}
 			return rows[i];
@@ -110,11 +110,11 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		const own = b.cols.flatMap((c, j) => (c.lesson === lesson ? j : [])),
 			day = lesson.day === today() ? 'Сегодня' : dayInput(lesson.day).slice(0, 5),
 			title = j => h('th.mine', b.cols[j].work ? workOf(b.cols[j].work.workKind)[4] : day);
-		fill(thead, h('tr', h('th.who', 'Ученик'), own.length < 3 && h('th.before', 'Было'), h('th.avg', 'Ср.'), own.map(title)));
+		fill(thead, h('tr', h('th.who', 'Ученик'), b.isMarked && [own.length < 3 && h('th.before', 'Было'), h('th.avg', 'Ср.')], own.map(title)));
 		rows.forEach((row, i) => {
 			before[i] = h('td.before');
 			before[i].pos = avg[i].pos = {i};
-			fill(row, row.firstChild, own.length < 3 && before[i], avg[i], own, j => td[i][j]);
+			fill(row, row.firstChild, b.isMarked && [own.length < 3 && before[i], avg[i]], own, j => td[i][j]);
 		});
 	}
 	// Heads that say something new without a new column: a topic, a roll call that is missing.
@@ -218,7 +218,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		headings();
 		b.pupils.forEach((p, i) => {
 			for (let j = 0; j <= last(); j++) paint(i, j);
-			means(i);
+			if (b.isMarked) means(i);
 		});
 		if (had && !wrap.contains(document.activeElement)) focus();
 	}

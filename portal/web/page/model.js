@@ -5,7 +5,7 @@ import {makeBook} from '../lib/book.js';
 import {addDays, today, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {scaleOf} from '../lib/marks.js';
-import {endsOf, gradeOf, grantsOf, holds, isEnd, periodFor, periodsOf, school, subjectOf} from '../lib/me.js';
+import {endsOf, gradeOf, grantsOf, holds, isEnd, isOtherYear, periodFor, periodsOf, school, subjectOf} from '../lib/me.js';
 import {overlay} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 
@@ -57,14 +57,17 @@ export async function openPage(here, day) {
 		grants = grantsFor(id),
 		may = grants.length ? {role: grants[0].role, grants} : null,
 		grade = gradeOf(here),
-		/** @type {any} */ period = periodFor(grade, day),
+		subject = subjectOf(here.subject),
+		// Grade 1 and clubs have lessons and roll calls alone.
+		isMarked = grade !== 1 && (!subject.name || !!subject.marked),
+		/** @type {any} */ period = periodFor(grade, isMarked ? day : Number(day)),
 		isYear = !!period && isEnd(period),
 		isHere = (/** @type {Json} */ l) => l.page?.page === id,
 		entries = () => store.entries().filter((/** @type {Json} */ e) => e.page === id);
 	/** @type {Json} */
 	let answer = {};
 	async function load() {
-		const fromDay = period ? period.firstDay : /** @type {any} */ (school.year)?.firstDay || 0,
+		const fromDay = period ? period.firstDay : school.year?.firstDay || 0,
 			toDay = period && !isYear ? period.lastDay : 0;
 		// The first portion has all final marks.
 		answer = await (isYear ? call : whole)('GetPage', {page: id, fromDay, toDay});
@@ -102,9 +105,10 @@ export async function openPage(here, day) {
 			planned: planned.filter(l => !period || (period.firstDay <= l.day && l.day <= period.lastDay)),
 			period,
 			periods: isYear ? [...periodsOf(grade), ...endsOf(grade)] : [period],
-			pencil
+			pencil,
+			isMarked
 		};
-		const mayBegin = !isYear && !locked(period) && grants.some(g => holds(g));
+		const mayBegin = !isYear && !isOtherYear() && !locked(period) && grants.some(g => holds(g));
 		return {...makeBook(overlay(structuredClone(answer), entries()), how), title, locked, mayBegin};
 	}
 
@@ -165,7 +169,8 @@ export async function openPage(here, day) {
 		may,
 		grade,
 		period,
-		scale: scaleOf(subjectOf(here.subject)),
+		scale: scaleOf(subject),
+		isMarked,
 		pencil,
 		// The place of the recorded lesson whose form is open.
 		editing: '',

@@ -4,7 +4,7 @@ import {dayText, shortDay, today, weekday, WEEKDAY, when} from '../lib/dates.js'
 import * as drafts from '../lib/drafts.js';
 import {hideLink} from '../lib/hide_link.js';
 import {history} from '../lib/history.js';
-import {WORKS, cellText, isFinal, isShort, mean, onPage, rollAt, surname} from '../lib/book.js';
+import {cellText, isFinal, isShort, mean, NO_MARKS, onPage, rollAt, surname, WORKS} from '../lib/book.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {makeLessonBox, said, sent} from './lessonbox.js';
@@ -28,7 +28,8 @@ export function makePanel(page, lessons, grid, write, host) {
 			...(scale.highest && {[rangeOf(scale)]: 'отметка'}),
 			...(scale.hasPass && {'+ −': `${WORDS[PASSED]}, ${WORDS[FAILED]}`})
 		},
-		keys = () => h('p.keys', Object.entries({...first, ...KEYS}), ([k, t]) => h('span', h('kbd', k), ' ', t));
+		offered = Object.entries({...(page.isMarked && first), ...KEYS}).filter(([, what]) => page.isMarked || what !== WORDS[DEBT]),
+		keys = () => h('p.keys', offered, ([k, t]) => h('span', h('kbd', k), ' ', t));
 	const mark = h('section.cellbox'),
 		lesson = h('section.lessonbox'),
 		el = h('aside.panel', {'aria-label': 'Урок и отметка'}, mark, lesson, page.may && grid.book().mayBegin && begin());
@@ -191,7 +192,7 @@ export function makePanel(page, lessons, grid, write, host) {
 					'dd.checked',
 					small('Проверка закончена', () => write.checked(l, unchecked))
 				),
-			may && l.day === today() && h('dd', works(l), keys())
+			may && l.day === today() && h('dd', page.isMarked && works(l), keys())
 		];
 	}
 	// A work of this lesson; or one of a lesson to come, which this lesson announces.
@@ -216,6 +217,7 @@ export function makePanel(page, lessons, grid, write, host) {
 	}
 	// Marks of a period: what stands beside them decides nothing for the teacher.
 	function results(b) {
+		if (!b.isMarked) return h('p', NO_MARKS);
 		const {j} = grid.at,
 			put = b.cells.filter(row => cellText(row[j])).length,
 			short = b.pupils.filter((p, i) => isShort(b, i)),

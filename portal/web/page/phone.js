@@ -3,7 +3,7 @@
 import {isFinal} from '../lib/book.js';
 import {today, WD, weekday} from '../lib/dates.js';
 import {ABSENT, DEBT, FAILED, LATE, PASSED, WORDS, numbersOf} from '../lib/marks.js';
-import {button, fill, h} from '../lib/ui.js';
+import {button, fill, h, keepYear} from '../lib/ui.js';
 import {rollOf} from './lessonbox.js';
 
 /** @typedef {import('./model.js').Json} Json */
@@ -38,8 +38,8 @@ export function makePhone(page, grid, write, panel) {
 		pad = h(
 			'div.pad',
 			{role: 'group', 'aria-label': 'Отметки'},
-			h('div.digits', marks.map(mark)),
-			h('div', [ABSENT, LATE, DEBT].map(mark), key('Стереть', write.erase))
+			page.isMarked && h('div.digits', marks.map(mark)),
+			h('div', [ABSENT, LATE, ...(page.isMarked ? [DEBT] : [])].map(mark), key('Стереть', write.erase))
 		);
 
 	/** @param {View} to */
@@ -52,7 +52,7 @@ export function makePhone(page, grid, write, panel) {
 	}
 	/** A phone reloads a tab that was in the background, and the same lesson has to open then. @param {Json} l */
 	function nameInAddress(l) {
-		history.replaceState(null, '', `#/page/${page.id}/${l.day}/${l.slot}`);
+		history.replaceState(null, '', keepYear(`#/page/${page.id}/${l.day}/${l.slot}`));
 		dock.closest('main')?.setAttribute('data-ready', location.hash);
 	}
 	/** The phone's own Back leaves the form, and not the page. @param {View} to */

@@ -3,7 +3,7 @@ import {h, hundredths, join} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {cellText, dayOf, isFinal, mean, onPage, rollAt, workOf} from '../lib/book.js';
+import {cellText, dayOf, isFinal, mean, NO_MARKS, onPage, rollAt, workOf} from '../lib/book.js';
 import {
 	ABSENT,
 	DEBT,
@@ -116,6 +116,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			no = grid.shut(),
 			final = isFinal(b, j);
 		if (no) return tell(no);
+		if (!b.isMarked && k !== ABSENT && k !== LATE) return tell(NO_MARKS);
 		const longer = at.draft && lengthened(at.draft, b.cols[j].two && !at.half ? 1 : 0, k, page.scale);
 		if (longer) return pencilIn(longer);
 		const numbers = numbersOf(page.scale),

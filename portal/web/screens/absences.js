@@ -1,18 +1,34 @@
 // Reasons for absences of the last four weeks, or of a period. They change nothing in the teachers' roll calls.
-import {chooser, column, fill, go, h, join, many, select, small} from '../lib/ui.js';
+import {chooser, column, fill, go, h, join, keepYear, many, select, small} from '../lib/ui.js';
 import {addDays, daysBetween, spanText, today} from '../lib/dates.js';
-import {call, whole} from '../lib/api.js';
+import {call, runReport, whole} from '../lib/api.js';
 import {about} from '../lib/store.js';
-import {classOf, grantsOf, holds, me, noPeriod, ownClass, periodsOf} from '../lib/me.js';
+import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodsOf, school} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
 const REASONS = Object.entries(ABSENCE_REASON).map(([code, w]) => [code, `${w.short} – ${w.name}`]);
 
+// The pupils of another year are in other classes today, and their class teachers keep the documents. So only the sums show.
+async function totals(root, classId, when) {
+	const periods = periodsOf(classOf(classId).grade),
+		{firstDay: from, lastDay: to} = periods.find(p => p.period === when) || school.year,
+		[{table}, {columns, rows}] = await Promise.all([import('../lib/table.js'), runReport(me.role, 'absences', {class: classId, from, to})]),
+		days = chooser('Дни', [['', 'За год'], ...periods.map(p => [p.period, p.name])], when, p => go('absences', classId, p)),
+		shown = columns.map(key => ({key, title: key, num: rows.some(row => typeof row[key] === 'number')}));
+	column(
+		root,
+		['Пропуски ', ownClass('absences', classId)],
+		h('div.tools', classTabs('absences', classId, when), days),
+		rows.length ? table(shown, rows, 'Пропуски') : h('p', 'Пропусков нет.')
+	);
+}
+
 export default async function absences(root, id, when = '') {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0]?.classId;
-	if (!classId) return location.replace('#/journals');
+	if (!classId) return location.replace(keepYear('#/journals'));
+	if (isOtherYear()) return totals(root, classId, when);
 	const periods = periodsOf(classOf(classId).grade).filter(p => p.firstDay <= today()),
 		{firstDay: from, lastDay} = periods.find(p => p.period === when) || {firstDay: addDays(today(), -28), lastDay: today()},
 		to = Math.min(lastDay, today()),

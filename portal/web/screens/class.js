@@ -1,8 +1,8 @@
 // The class at a glance: who fails, and who is one mark away from better. No field here changes a mark.
-import {add, byText, fill, h, heads, hundredths, join} from '../lib/ui.js';
-import {dayText, today} from '../lib/dates.js';
-import {call} from '../lib/api.js';
-import {classOf, grantsOf, holds, noPeriod, ownClass, paper, periodAt, periodsOf, subjectOf} from '../lib/me.js';
+import {add, byText, fill, h, heads, hundredths, join, keepYear} from '../lib/ui.js';
+import {dayText} from '../lib/dates.js';
+import {call, whole} from '../lib/api.js';
+import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay} from '../lib/me.js';
 import {letter} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
@@ -20,16 +20,16 @@ const GROUPS = [
 
 export default async function overview(root, id, when) {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0]?.classId;
-	if (!classId) return location.replace('#/journals');
+	if (!classId) return location.replace(keepYear('#/journals'));
 	const {grade} = classOf(classId),
 		asked = periodsOf(grade).find(p => p.period === when),
-		answer = await call('GetClass', {classId, period: asked?.period}).catch(noPeriod),
-		period = asked || periodAt(grade, today());
+		period = asked || periodAt(grade, yearDay()),
+		answer = await call('GetClass', {classId, period: (isOtherYear() ? period : asked)?.period}).catch(noPeriod);
 	// Of several pages that of the whole class.
 	const pages = (answer.pages || []).sort((a, b) => !+b.classId - !+a.classId),
 		subjects = [...new Map(pages.map(p => [p.subject, [p.subject, p.subjectName, p.page]])).values()].sort(byText(s => s[1]));
 	const all = (answer.pupils || [])
-		.filter(p => holds(p))
+		.filter(p => holds(p, shownDay()))
 		.map((p, n) => {
 			const results = new Map((answer.results || []).filter(r => r.pupil === p.person).map(r => [r.subject, r])),
 				list = [...results.values()],
@@ -47,16 +47,23 @@ export default async function overview(root, id, when) {
 		hint = h('section', h('p.dim', 'Нажмите на среднюю, чтобы увидеть её отметки.')),
 		panel = h('aside.panel', {'aria-label': 'Отметки', 'aria-live': 'polite'}, hint);
 
-	const diaries = new Map();
+	// Her former pupils' diaries are closed to a class teacher, but the pages of their class are not.
+	const days = {fromDay: period?.firstDay || 0, toDay: period?.lastDay || 0},
+		diaries = new Map();
+	async function lessonsOf(pupil, subject, name) {
+		if (isOtherYear()) {
+			const read = pages.filter(p => p.subject === subject).map(({page}) => whole('GetPage', {page, ...days}));
+			return (await Promise.all(read)).flatMap(page => page.lessons || []).map(l => ({...l, marks: l.marks?.filter(m => m.pupil === pupil)}));
+		}
+		if (!diaries.has(pupil)) diaries.set(pupil, call('GetDiary', {pupil, ...days}));
+		return ((await diaries.get(pupil)).lessons || []).flatMap(l => (l.subjectName === name && l.lesson) || []);
+	}
 	async function show(o, [subject, name]) {
-		if (!diaries.has(o.person))
-			diaries.set(o.person, call('GetDiary', {pupil: o.person, fromDay: period?.firstDay || 0, toDay: period?.lastDay || 0}));
 		const box = h('section', h('h2', h('span', o.name)), h('p', name));
 		fill(panel, box);
-		const diary = await diaries.get(o.person),
+		const lessons = await lessonsOf(o.person, subject, name),
 			r = o.results.get(subject) || {},
-			lessons = (diary.lessons || []).filter(l => l.subjectName === name),
-			marks = lessons.flatMap(l => (l.lesson?.marks || []).map(m => ({...m, day: l.lesson.day})));
+			marks = lessons.flatMap(l => (l.marks || []).map(m => ({...m, day: l.day})));
 		add(box, [
 			h(
 				'p.sumline',
@@ -73,7 +80,7 @@ export default async function overview(root, id, when) {
 				h('dd', r.absences || 'нет'),
 				r.debts > 0 && [h('dt', 'Долгов'), h('dd', r.debts)]
 			),
-			letter('Написать семье', {pupils: [o.person]})
+			!isOtherYear() && letter('Написать семье', {pupils: [o.person]})
 		]);
 	}
 	const look = (o, [subject]) => {
@@ -149,7 +156,7 @@ export default async function overview(root, id, when) {
 			h('div.chips', chips),
 			paper('list', classId, 0, 'Список'),
 			period && paper('sheet', classId, period.period, 'Ведомость'),
-			paper('diaries', classId, today(), 'Дневники недели')
+			paper('diaries', classId, shownDay(), 'Дневники недели')
 		),
 		h(
 			'div.sheet',

@@ -1,7 +1,7 @@
 // One-time codes for a whole class, the staff or one person. They come into being on the sheet, to be cut apart.
 import {button, chooser, column, fill, fullName, h, join} from '../lib/ui.js';
 import {call, newCode, persons} from '../lib/api.js';
-import {classes, me} from '../lib/me.js';
+import {classes, me, ofDay} from '../lib/me.js';
 import {schoolInPath} from '../lib/place.js';
 
 const OFFICE = ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY', 'ROLE_TECH'];
@@ -58,7 +58,7 @@ export default async function codes(root, person) {
 	async function draw() {
 		const group = who.value,
 			asked = group ? [{classId: group}] : ['ROLE_SUBJECT_TEACHER', ...OFFICE].map(role => ({role})),
-			found = one ? [one] : (await Promise.all(asked.map(persons))).flat(),
+			found = one ? [one] : (await Promise.all(asked.map(whom => persons({...whom, ...ofDay()})))).flat(),
 			// Nobody gives himself a code: the own password is changed with the old one.
 			all = [...new Map(found.map(p => [p.person, p])).values()].filter(p => p.person !== me.person && !p.nameState);
 		// Others were chosen meanwhile.

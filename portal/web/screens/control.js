@@ -3,7 +3,7 @@ import {choice, dayField, fill, h, initials, small as button, words} from '../li
 import {addDays, dayText, today, WEEKDAY, weekday, when} from '../lib/dates.js';
 import {call, link, timetable} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {me, teachers} from '../lib/me.js';
+import {me, school, teachers} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
@@ -36,7 +36,8 @@ async function dataReminder() {
 export default async function control(root) {
 	const list = h('div'),
 		decisions = h('div');
-	let pages = [];
+	let pages = [],
+		earlier = [];
 	const remarkFor = gap => {
 		const of = pages.find(p => nameOf(p.page) === `${gap.Класс}, ${gap.Предмет}`);
 		return of && gap.Учитель && (() => remark(of.page, `${gap.Расхождение}, ${gap.День}`));
@@ -64,12 +65,15 @@ export default async function control(root) {
 	);
 
 	async function load() {
-		pages = (await call('GetControl')).pages || [];
+		// Remarks of June stay here until their year is closed.
+		const last = school.years[school.years.indexOf(school.year) - 1],
+			isOpen = last && !school.of('yearClosed').some(closed => closed.year === last.year);
+		[{pages = []}, {pages: earlier = []}] = await Promise.all([call('GetControl'), isOpen ? call('GetControl', {year: last.year}) : {}]);
 		draw();
 	}
 	// Remarks: what was said, what was answered, and what the office makes of it, in one place.
 	function draw() {
-		const open = pages
+		const open = [...earlier, ...pages]
 				.flatMap(p => (p.remarks || []).map(r => ({...r, page: p.page})))
 				.sort((a, b) => !!b.answers - !!a.answers || a.dueDay - b.dueDay),
 			answered = open.filter(r => r.answers).length;

@@ -1,4 +1,5 @@
 // «Журналы»: the way of head and deputies to every class and every page.
+import {ofYear} from '../lib/me.js';
 import {byText, empty, h, initials, join} from '../lib/ui.js';
 import {call} from '../lib/api.js';
 import {allClasses, desk} from '../desk/parts.js';
@@ -18,7 +19,7 @@ function link(page, owner) {
 /** @param {HTMLElement} root */
 export default async function journals(root) {
 	/** @type {Page[]} */
-	const pages = ((await call('GetControl')).pages || []).map((/** @type {{page: Page}} */ control) => control.page);
+	const pages = ((await call('GetControl', ofYear())).pages || []).map((/** @type {{page: Page}} */ control) => control.page);
 	if (!pages.length) {
 		root.append(
 			empty('Журналов пока нет', 'Они появятся вместе с учебным планом.', h('a', {href: '#/start'}, 'Открыть раздел «Школа»'))

@@ -1,8 +1,8 @@
 // The journal page: model.js knows it, grid.js draws it, writing.js records, panel.js stands beside. Here they meet.
-import {button, chooser, empty, go, h} from '../lib/ui.js';
+import {button, chooser, empty, go, h, keepYear} from '../lib/ui.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
-import {grantsOf, holds, me as self, paper, periodTabs, refresh} from '../lib/me.js';
+import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school} from '../lib/me.js';
 import * as drafts from '../lib/drafts.js';
 import {makeGrid} from '../page/grid.js';
 import {makeBeside} from '../page/beside.js';
@@ -18,19 +18,22 @@ export default async function page(root, id, day, slot) {
 	// A page or a substitution may be younger than the sign-in.
 	const isKnown = mine('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE').some(g => holds(g, day0)),
 		// A class teacher reads all pages of the class.
-		owners = self.role === 'ROLE_CLASS_TEACHER' ? grantsOf(self.role) : [{}],
-		[lists] = await Promise.all([Promise.all(owners.map(({classId}) => call('ListPages', {classId}))), isKnown || refresh()]),
-		pages = lists.flatMap(list => list.pages || []);
+		ofClass = async ({classId}) => (await call('ListPages', {classId, ...ofDay()})).pages || [],
+		reading = self.role === 'ROLE_CLASS_TEACHER' ? Promise.all(grantsOf(self.role).map(ofClass)) : ownPages(),
+		pages = (await Promise.all([reading, isKnown || refresh()]))[0].flat();
 	// Whoever has gone on keeps the address, the bar and the focus of that screen.
 	if (!root.isConnected) return undefined;
-	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return location.replace('#/journals');
+	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return location.replace(keepYear('#/journals'));
 	if (!id && !pages.length) return nothing(root, 'Журналов пока нет', 'Их открывает завуч.');
 	if (!id) {
 		id = pages[0].page;
-		history.replaceState(null, '', `#/page/${id}`);
+		history.replaceState(null, '', keepYear(`#/page/${id}`));
 	}
 	// One that is read, or held as a substitute, is not in the list.
 	if (!pages.some(p => p.page === id)) pages.unshift(await call('GetPage', {page: id, fromDay: today(), toDay: today()}));
+	// The address of a page chooses its year.
+	const {year} = pages[0];
+	if (year && year !== school.year?.year && root.isConnected) return location.replace(inYear(year, location.hash));
 
 	const me = await openPage(
 			pages.find(p => p.page === id),
@@ -40,7 +43,8 @@ export default async function page(root, id, day, slot) {
 	if (!root.isConnected) return undefined;
 	const unplace = head();
 	if (!me.answer().pupils?.length) {
-		nothing(root, 'Здесь ещё нет учеников', `Состав ${me.name} записывает секретарь.`);
+		const plan = me.may && h('p', h('a', {href: `#/topics/${id}`}, 'Тематический план'));
+		nothing(root, 'Здесь ещё нет учеников', `Состав ${me.name} записывает секретарь.`, plan);
 		return unplace;
 	}
 
@@ -143,7 +147,7 @@ export default async function page(root, id, day, slot) {
 		);
 		const name = h('div.pagehead', h('h1', pick)),
 			print = period && paper('page', id, period.period, undefined, me.may?.role),
-			periods = h('div.periods', periodTabs('page', id, me.grade, period), print),
+			periods = h('div.periods', periodTabs('page', id, me.grade, period, me.isMarked), print),
 			// A phone has no room for these in the bar.
 			place = () => (NARROW.matches ? root.prepend(periods) : name.append(periods));
 		document.querySelector('.bar nav').after(name);
@@ -175,4 +179,4 @@ export default async function page(root, id, day, slot) {
 		return text && h('p.rule', h('b', text[0]), ' ', h('span', text[1]));
 	}
 }
-const nothing = (root, title, text) => root.append(empty(title, text, h('a', {href: '#/today'}, 'К урокам сегодня')));
+const nothing = (root, title, text, more) => root.append(empty(title, text, more, h('a', {href: '#/today'}, 'К урокам сегодня')));

@@ -1,16 +1,16 @@
 // Any report: the journal names its parameters and columns, and this screen has no code for any one of them.
 import {chooser, column, dayField, fill, go, h, many, select} from '../lib/ui.js';
-import {addDays, dayInput, today} from '../lib/dates.js';
+import {addDays, dayInput} from '../lib/dates.js';
 import {reportBook, runReport, send} from '../lib/api.js';
-import {classes, me, periodAt, periodText, school, teachers} from '../lib/me.js';
+import {classes, me, periodAt, periodText, school, shownDay, teachers} from '../lib/me.js';
 import {csv, save, table} from '../lib/table.js';
 
 const NAMES = {from: 'с', to: 'по', day: 'на', class: 'класс', period: 'период', person: 'кто'};
 // The kind of a parameter is all that is known of it. Each gives [element, () => value].
 const FIELDS = {
 	PARAMETER_KIND_DAY(p, change) {
-		const start = periodAt(5, today())?.firstDay || addDays(today(), -30),
-			f = dayField(p.name === 'from' ? start : today(), change);
+		const start = periodAt(5, shownDay())?.firstDay || addDays(shownDay(), -30),
+			f = dayField(p.name === 'from' ? start : shownDay(), change);
 		return [f.el, () => f.day];
 	},
 	PARAMETER_KIND_CLASS: (p, change) => pick(classes(), change),
@@ -18,7 +18,7 @@ const FIELDS = {
 		pick(
 			school.periods.map(x => [x.period, periodText(x)]),
 			change,
-			periodAt(5, today())?.period
+			periodAt(5, shownDay())?.period
 		),
 	PARAMETER_KIND_PERSON: async (p, change) => pick(await teachers(), change)
 };

@@ -20,7 +20,7 @@ const REPORTING_DAYS = 21;
 function usualPeriod(periods) {
 	const parts = periods.filter(p => !isEnd(p)).sort((a, b) => a.lastDay - b.lastDay || b.firstDay - a.firstDay),
 		recent = parts.find(p => p.lastDay >= addDays(today(), -REPORTING_DAYS));
-	return recent || parts.at(-1) || periods[0];
+	return recent || periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR') || parts.at(-1) || periods[0];
 }
 
 /** @param {Row} total */

@@ -4,7 +4,7 @@ import {addDays, clock, dayText, moment, monday, now, shortDay, spanText, today,
 import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import * as store from '../lib/store.js';
-import {me, school} from '../lib/me.js';
+import {inYear, isOtherYear, me, ofYear, ownPages, school, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {dueText, dutiesOf, isMine, isOver, withEntries} from '../lib/gaps.js';
 import {makeAside} from '../page/aside.js';
@@ -17,9 +17,18 @@ const SHOWN = 5;
 const keyOf = l => `${l.page.page}/${l.day}/${l.slot}`;
 const read = (fromDay, toDay) => call('GetTimetable', {fromDay, toDay, withGaps: true});
 
+function noPages() {
+	if (school.year?.firstDay > addDays(today(), 14)) return 'Журналы нового года откроются за две недели до его начала.';
+	return school.year?.lastDay < today() ? 'Журналов этого года у вас нет.' : 'Журналов пока нет. Их открывает завуч.';
+}
+function nextYearLink() {
+	const next = !isOtherYear() && school.year?.lastDay < today() && school.years.find(y => y.firstDay > today());
+	return next && h('p', h('a', {href: inYear(next.year, '#/today')}, `Журналы и планы ${next.label} года`));
+}
+
 export default async function teacher(root, asked) {
 	// On Sunday the week to come matters.
-	const first = monday(+asked || addDays(today(), 1)),
+	const first = monday(+asked || addDays(shownDay(), 1)),
 		last = addDays(first, 6),
 		[from, to] = [-21, 13].map(n => addDays(monday(today()), n));
 	let lessons, index;
@@ -28,7 +37,7 @@ export default async function teacher(root, asked) {
 		lessons = answers.flatMap(answer => answer.lessons || []);
 		index = +answers[0].index;
 	}
-	const [, {pages = []}, control] = await Promise.all([load(), call('ListPages'), call('GetControl', {}, me.role)]);
+	const [, pages, control] = await Promise.all([load(), ownPages(), call('GetControl', ofYear(), me.role)]);
 	if (!root.isConnected) return undefined;
 
 	// The aside takes an entry out of the store when its page shows it. The week needs it until its own answer does.
@@ -52,7 +61,8 @@ export default async function teacher(root, asked) {
 		plan,
 		coming,
 		h('h2', 'Все мои журналы'),
-		pages.length ? h('p.all', pages, p => link(p)) : h('p', 'Журналов пока нет. Их открывает завуч.'),
+		pages.length ? h('p.all', pages, p => link(p)) : h('p', noPages()),
+		nextYearLink(),
 		h('p.dim.foot', school.name)
 	);
 	root.append(h('div.split', week, aside.el));
@@ -180,7 +190,7 @@ export default async function teacher(root, asked) {
 			days = [0, 1, 2, 3, 4, 5, 6]
 				.map(n => addDays(first, n))
 				.filter((d, n) => n < (school.year?.weekDays || 6) || shown.some(l => l.day === d)),
-			isDay = NARROW.matches && !asked && ofToday.length > 0,
+			isDay = NARROW.matches && !asked && !isOtherYear() && ofToday.length > 0,
 			substitutions = all.filter(l => l.day > (isDay ? today() : Math.max(last, today())) && l.substitute === me.person);
 		drawTodo(duties);
 		if (isDay) {

@@ -2,7 +2,7 @@
 import {go, h, weeks} from '../lib/ui.js';
 import {addDays, dayText, monday, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {watch} from '../lib/api.js';
-import {paper, schoolDays} from '../lib/me.js';
+import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {daysAhead, hoursOn, readWeek, spanOf} from '../diary/hours.js';
@@ -24,7 +24,7 @@ async function firstWeek(pupil, day) {
 export default async function week(root, id, day, part) {
 	const pupil = choose(id),
 		{since} = visitOf(pupil),
-		[all, [opened, openDay]] = await Promise.all([children(), firstWeek(pupil, +day)]),
+		[all, [opened, openDay]] = await Promise.all([children(), firstWeek(pupil, +day || ofDay().day)]),
 		child = all.find(c => c.id === pupil),
 		first = opened.monday,
 		usual = schoolDays(first),
