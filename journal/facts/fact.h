@@ -56,6 +56,7 @@ enum fact_row_kind {
     ROW_BLOCKS = 30,           /* (person or entry, which of them): blocks and acts (blocks.h). */
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
+    ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
     ROW_KINDS,
 };
 
@@ -66,6 +67,7 @@ struct fact_row {
 };
 
 enum { FACT_ROWS_MAX = 4 };
+enum { FACT_EARLIER_MAX = 5 }; /* Four quarters and the year. */
 
 /* The rows in which one fact stands. A reference to its event leads to the first of them. */
 struct fact_rows {
@@ -237,6 +239,19 @@ struct fact {
             uint8_t number, mark_kind; /* 0 where another school's sheet has no final mark. */
             bool of_lessons;           /* One of the marks that the sheet has beside it. */
         } final;
+        /* A CoursesSet has one fact without a subject, and then one for each course. */
+        struct {
+            uint64_t year, subject;
+            uint64_t carrier; /* The course whose page carries the overall mark. */
+            uint8_t grade;
+            bool exam_for_all;
+        } course;
+        /* EarlierMarksCopied. The last mark is the year's. */
+        struct {
+            uint64_t pupil, subject, page;
+            uint8_t grade, count;
+            uint8_t mark_kinds[FACT_EARLIER_MAX], numbers[FACT_EARLIER_MAX];
+        } earlier;
         /* One for each remark of an InspectionRecorded, and its answers. */
         struct {
             uint64_t remark, page;

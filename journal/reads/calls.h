@@ -13,6 +13,8 @@ int reads_get_class(struct reading *reading, const void *request, void *reply);
 int reads_get_control(struct reading *reading, const void *request, void *reply);
 int reads_get_credential(struct reading *reading, const void *request, void *reply);
 int reads_get_diary(struct reading *reading, const void *request, void *reply);
+int reads_get_overall_marks(struct reading *reading, const void *request, void *reply);
+int reads_get_report_card(struct reading *reading, const void *request, void *reply);
 int reads_get_file_use(struct reading *reading, const void *request, void *reply);
 int reads_list_files(struct reading *reading, const void *request, void *reply);
 int reads_get_access(struct reading *reading, const void *request, void *reply);

@@ -1,0 +1,145 @@
+/* What the school says for the calculation of overall marks. */
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+#include "journal/rules/marks.h"
+#include "journal/rules/rights.h"
+
+enum { SUBJECTS_MAX = 30, COURSES_MAX = 8 };
+
+/* ---- subjects of several courses ---- */
+
+/* Number 0 is the course that carries the mark. */
+static uint64_t course_at(const Zhurnal__V1__OverallSubject *whole, size_t number)
+{
+    return number == 0 ? whole->subject : whole->courses[number - 1];
+}
+
+static bool is_named_once(const Zhurnal__V1__CoursesSet *set, uint64_t course)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < set->n_subjects; i++) {
+        for (size_t k = 0; k <= set->subjects[i]->n_courses; k++) {
+            count += course_at(set->subjects[i], k) == course;
+        }
+    }
+    return count == 1;
+}
+
+static bool rule_courses_set(struct judgement *j)
+{
+    const Zhurnal__V1__CoursesSet *set = j->event->courses_set;
+    bool ok = known_year(j, set->year) != NULL &&
+        known_value(
+            j, set->grade > 1 && set->grade <= KNOWN_GRADE_MAX && set->n_subjects <= SUBJECTS_MAX);
+    for (size_t i = 0; ok && i < set->n_subjects; i++) {
+        const Zhurnal__V1__OverallSubject *whole = set->subjects[i];
+        ok = known_value(j, known_is_text(whole->name) && whole->n_courses < COURSES_MAX);
+        for (size_t k = 0; ok && k <= whole->n_courses; k++) {
+            ok = known_subject(j, course_at(whole, k)) != NULL &&
+                known_value(j, is_named_once(set, course_at(whole, k)));
+        }
+    }
+    return ok;
+}
+
+static void derive_courses_set(struct derivation *d)
+{
+    const Zhurnal__V1__CoursesSet *e = d->event->courses_set;
+    d->fact.course.year = e->year;
+    d->fact.course.grade = derive_byte(e->grade);
+    derive_add(d);
+    for (size_t i = 0; i < e->n_subjects; i++) {
+        d->fact.course.carrier = e->subjects[i]->subject;
+        d->fact.course.exam_for_all = e->subjects[i]->exam_for_all;
+        for (size_t k = 0; k <= e->subjects[i]->n_courses; k++) {
+            d->fact.course.subject = course_at(e->subjects[i], k);
+            derive_add(d);
+        }
+    }
+}
+
+static void rows_of_course(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_COURSES, fact->course.grade, 0);
+}
+
+const struct event_row event_courses_set = {
+    .kind = KIND(COURSES_SET),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_HEADS,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the year and the subjects",
+    .meaning = "which courses (учебные курсы) share one overall mark in a grade",
+    .russian = "Состав предметов",
+    .rule = rule_courses_set,
+    .derive = derive_courses_set,
+    .stored_in = rows_of_course,
+    .scope = event_scope_of_school,
+};
+
+/* ---- marks of earlier grades ---- */
+
+static bool rule_earlier_marks_copied(struct judgement *j)
+{
+    const Zhurnal__V1__EarlierMarksCopied *e = j->event->earlier_marks_copied;
+    const struct fact *subject =
+        known_pupil(j, e->pupil) != NULL ? known_subject(j, e->subject) : NULL;
+    bool ok = subject != NULL && rights_to_pupil(j, e->pupil) &&
+        known_value(j,
+            e->grade > 0 && e->grade < KNOWN_GRADE_MAX && e->n_period_marks < FACT_EARLIER_MAX &&
+                e->document_part != 0) &&
+        marks_check_value(j, subject, (uint8_t)e->grade, e->year_mark, MARKS_FINAL);
+    for (size_t i = 0; ok && i < e->n_period_marks; i++) {
+        ok = marks_check_value(j, subject, (uint8_t)e->grade, e->period_marks[i], MARKS_FINAL);
+    }
+    return ok;
+}
+
+static void derive_earlier_marks_copied(struct derivation *d)
+{
+    const Zhurnal__V1__EarlierMarksCopied *e = d->event->earlier_marks_copied;
+    d->fact.earlier.pupil = e->pupil;
+    d->fact.earlier.subject = e->subject;
+    d->fact.earlier.grade = derive_byte(e->grade);
+    for (size_t i = 0; e->year_mark != NULL && i <= e->n_period_marks && i < FACT_EARLIER_MAX;
+         i++) {
+        const Zhurnal__V1__Mark *mark = i < e->n_period_marks ? e->period_marks[i] : e->year_mark;
+        d->fact.earlier.mark_kinds[i] = derive_byte((uint32_t)mark->mark_kind);
+        d->fact.earlier.numbers[i] = derive_byte(mark->number);
+        d->fact.earlier.count++;
+    }
+    derive_add(d);
+}
+
+static void rows_of_earlier(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->earlier.pupil, 0);
+}
+
+static struct event_scope scope_of_earlier(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->earlier.pupil, .is_private = true};
+}
+
+static bool is_same_earlier(const struct fact *a, const struct fact *b)
+{
+    return a->earlier.subject == b->earlier.subject && a->earlier.grade == b->earlier.grade;
+}
+
+const struct event_row event_earlier_marks_copied = {
+    .kind = KIND(EARLIER_MARKS_COPIED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_OFFICE,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
+    .needs = "the pupil and the subject",
+    .meaning = "final marks of an earlier grade, from a document such as the личное дело",
+    .russian = "Отметки прошлых лет",
+    .rule = rule_earlier_marks_copied,
+    .derive = derive_earlier_marks_copied,
+    .stored_in = rows_of_earlier,
+    .scope = scope_of_earlier,
+    .same_key = is_same_earlier,
+};
