@@ -116,6 +116,8 @@ static bool rule_pupil_left(struct judgement *j)
 {
     const Zhurnal__V1__PupilLeft *left = j->event->pupil_left;
     return known_day(j) &&
+        known_value(j,
+            (uint32_t)left->leaving_reason <= ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER) &&
         (has_moved_since(j, left) || check_in_class(j, left->pupil, left->class_id)) &&
         check_later_moves(j, left->pupil);
 }

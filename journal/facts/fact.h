@@ -172,6 +172,10 @@ struct fact {
             uint32_t from_day, to_day;
         } plan;
         struct {
+            uint64_t pupil, year;
+            uint8_t decision; /* A zhurnal.v1.YearDecision. */
+        } decided;
+        struct {
             uint64_t guardian, pupil;
             uint8_t guardian_kind;
             bool restricted;

@@ -114,6 +114,8 @@ size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX])
     case KIND(INDIVIDUAL_PLAN_SET):
     case KIND(EXEMPTION_SET):
         return one(fields, &fact->plan.pupil);
+    case KIND(YEAR_DECIDED):
+        return one(fields, &fact->decided.pupil);
     case KIND(PAGE_OPENED):
         return fact->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL
             ? one(fields, &fact->page.owner)

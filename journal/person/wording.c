@@ -21,7 +21,8 @@ static const struct {
             KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED)}},
     {SECTION(SCHOOLING),
         {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT), KIND(GROUP_JOINED),
-            KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(PAGE_OPENED)}},
+            KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(YEAR_DECIDED),
+            KIND(PAGE_OPENED)}},
     {SECTION(FINAL_MARKS), {KIND(FINAL_MARK_SET), KIND(MARKS_BROUGHT)}},
     {SECTION(MARKS), {KIND(MARK_SET)}},
     {SECTION(ABSENCES), {KIND(ATTENDANCE_TAKEN), KIND(ABSENCE_EXCUSED)}},
@@ -108,6 +109,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("patronymic_part", PART, "Отчество"),
     FIELD("birth_date_part", PART, "Дата рождения"),
     FIELD("document_part", PART, "Документ"),
+    FIELD("destination_part", PART, "Куда"),
     FIELD("address_part", PART, "Адрес"),
     FIELD("text_part", PART, ""),
     FIELD("homework_part", PART, ""),
@@ -127,6 +129,8 @@ static const struct wording_field FIELDS[] = {
     FIELD("title", STRING, "Название"),
     FIELD_OF("Attachment", "name", STRING, "Файл"),
     FIELD("order_number", STRING, "Приказ"),
+    FIELD("protocol_number", STRING, "Протокол"),
+    FIELD("next_class", STRING, "В класс"),
     FIELD("act_number", STRING, "Акт"),
     FIELD("provider_id", STRING, "Номер у службы доставки"),
 
@@ -137,6 +141,8 @@ static const struct wording_field FIELDS[] = {
     FIELD("last_day", DAY, "Последний день"),
     FIELD("back_day", DAY, "Снова на работе с"),
     FIELD("due_day", DAY, "Срок"),
+    FIELD("retake_day", DAY, "Пересдача до"),
+    FIELD("commission_day", DAY, "Пересдача с комиссией до"),
     FIELD("expires_ms", MOMENT, "Действует до"),
 
     FIELD_OF("MarkSet", "slot", LEFT_OUT, "it only orders the two marks for one work"),
@@ -166,6 +172,8 @@ static const struct wording_field FIELDS[] = {
     FIELD("printout_kind", ENUM, ""),
     FIELD("request_kind", ENUM, ""),
     FIELD("outcome", ENUM, ""),
+    FIELD("decision", ENUM, ""),
+    FIELD("leaving_reason", ENUM, "Причина"),
     FIELD("channel", ENUM, "Способ"),
     FIELD_OF("PlanSet", "topics", NESTED, ""),
     FIELD("topics", ENUM, "О чём"),
@@ -277,6 +285,8 @@ const char *wording_of_enum(const ProtobufCEnumDescriptor *type, int value)
         : type == &zhurnal__v1__absence_reason__descriptor    ? WORDS_ABSENCE_REASON
         : type == &zhurnal__v1__correction_reason__descriptor ? WORDS_CORRECTION_REASON
         : type == &zhurnal__v1__work_kind__descriptor         ? WORDS_WORK_KIND
+        : type == &zhurnal__v1__year_decision__descriptor     ? WORDS_YEAR_DECISION
+        : type == &zhurnal__v1__leaving_reason__descriptor    ? WORDS_LEAVING_REASON
                                                               : WORDS_LISTS;
     if (list != WORDS_LISTS) {
         return words_of(list, (uint32_t)value)->screen;

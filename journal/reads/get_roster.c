@@ -37,7 +37,7 @@ static const struct part {
     {ROW_PERSON,
         {KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED), KIND(ROLE_GRANTED), KIND(ROLE_REVOKED),
             KIND(ACTING_HEAD_APPOINTED), KIND(STAFF_DISMISSED), KIND(GUARDIAN_LINKED),
-            KIND(GUARDIAN_UNLINKED)}},
+            KIND(GUARDIAN_UNLINKED), KIND(YEAR_DECIDED)}},
     {ROW_PUPIL,
         {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT), KIND(GROUP_JOINED),
             KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET)}},
@@ -113,7 +113,9 @@ static bool add_fact(struct roster_answer *a, const struct fact *fact)
 {
     struct source *source = a->source;
     Zhurnal__V1__RosterFact *told = source_new(source, &zhurnal__v1__roster_fact__descriptor);
-    Zhurnal__V1__Fact *quote = quote_fact(source, fact, false);
+    Zhurnal__V1__Fact *quote = quote_fact(source, fact,
+        fact->kind == KIND(PUPIL_LEFT) &&
+            read_rights_to_private(&a->reading->access, fact->move.pupil));
     if (told == NULL || quote == NULL) {
         return false;
     }

@@ -45,3 +45,16 @@ bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t 
     const struct scale *scale = scales_find(subject->subject.scale, j->level);
     return (mark != NULL && is_on_scale(mark, scale, use)) || judge_refuse(j, RULE_NOT_ON_SCALE);
 }
+
+bool marks_period_has_debts(const struct fact *period)
+{
+    return period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR ||
+        period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_EXAM;
+}
+
+bool marks_is_failing(const struct fact *final)
+{
+    const uint8_t kind = final->final.mark_kind;
+    return kind == MARK(FAILED) || kind == MARK(NOT_ASSESSED) ||
+        (kind == MARK(NUMBER) && final->final.number <= scales[SCALES_ROW_FIVE].lowest);
+}

@@ -21,6 +21,8 @@ enum words_list {
     WORDS_CORRECTION_REASON,
     WORDS_WORK_KIND,
     WORDS_PERIOD_KIND,
+    WORDS_YEAR_DECISION,
+    WORDS_LEAVING_REASON,
     /* These count from 1. The first weekday is Monday. */
     WORDS_PERIOD_NUMBER,
     WORDS_MONTH,

@@ -1,0 +1,79 @@
+/* What the teachers' council decides about a pupil at the end of a school year. */
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+#include "journal/rules/known.h"
+#include "proto/words/promotion.h"
+
+static bool was_in_year(struct judgement *j, uint64_t pupil, uint64_t year)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool enters = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);
+        const struct fact *formed = enters && fact->gone_index == 0
+            ? facts_first(j->facts, ROW_CLASS, fact->move.to, KIND(CLASS_FORMED))
+            : NULL;
+        if (formed != NULL && formed->class_formed.year == year) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The marks do not bind the council. Nor does YearClosed, because a condition is lifted in autumn.
+ */
+static bool rule_year_decided(struct judgement *j)
+{
+    const Zhurnal__V1__YearDecided *e = j->event->year_decided;
+    if (!known_day(j) || known_pupil(j, e->pupil) == NULL || known_year(j, e->year) == NULL ||
+        !known_value(j,
+            e->decision >= YEAR_DECISION(PROMOTED) && e->decision <= YEAR_DECISION(NOT_ADMITTED)) ||
+        !known_days(j, e->retake_day, e->commission_day)) {
+        return false;
+    }
+    if (j->event->day > j->today) {
+        return judge_refuse(j, RULE_IN_FUTURE);
+    }
+    return was_in_year(j, e->pupil, e->year) || judge_refuse_about(j, RULE_NOT_IN_CLASS, e->pupil);
+}
+
+static void derive_year_decided(struct derivation *d)
+{
+    const Zhurnal__V1__YearDecided *e = d->event->year_decided;
+    d->fact.decided.pupil = e->pupil;
+    d->fact.decided.year = e->year;
+    d->fact.decided.decision = derive_byte((uint32_t)e->decision);
+    derive_add(d);
+}
+
+static void rows_of_decision(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_PERSON, fact->decided.pupil, 0);
+}
+
+static struct event_scope scope_of_decision(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->decided.pupil, .is_private = true};
+}
+
+static bool is_same_year(const struct fact *a, const struct fact *b)
+{
+    return a->decided.year == b->decided.year;
+}
+
+const struct event_row event_year_decided = {
+    .kind = KIND(YEAR_DECIDED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
+    .needs = "the pupil in a class of the year",
+    .meaning = "the council's decision (решение педсовета); the latest holds. It moves nobody",
+    .russian = "Решение педсовета",
+    .rule = rule_year_decided,
+    .derive = derive_year_decided,
+    .stored_in = rows_of_decision,
+    .scope = scope_of_decision,
+    .same_key = is_same_year,
+};

@@ -1,0 +1,342 @@
+/* GetYearResults: each pupil of a school year, with debts, the council's decision, and where the
+ * pupil has gone. */
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/debts.h"
+#include "journal/rules/locks.h"
+#include "proto/codec/encode.h"
+#include "proto/words/collate.h"
+#include "proto/words/promotion.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define PLACE(name) ZHURNAL__V1__PUPIL_PLACE__PUPIL_PLACE_##name
+
+struct response {
+    const Zhurnal__V1__GetYearResultsRequest *asked;
+    Zhurnal__V1__GetYearResultsResponse *reply;
+    struct source *source;
+    struct debts_year year;
+    uint32_t top_grade;
+    bool own_pages; /* A teacher gets only the debts on the pages that he reads. */
+};
+
+/* ---- where the pupil is ---- */
+
+static const struct fact *find_year(struct source *source, uint64_t year)
+{
+    return pages_year(source, &(struct fact){.page.year = year});
+}
+
+/* The first day of the school year of the class that the move leads to; 0: there is none. */
+static uint32_t year_entered(struct source *source, const struct fact *move)
+{
+    const struct fact *formed = move != NULL
+        ? facts_first(&source->facts, ROW_CLASS, move->move.to, KIND(CLASS_FORMED))
+        : NULL;
+    const struct fact *year = formed != NULL ? find_year(source, formed->class_formed.year) : NULL;
+    return year != NULL ? year->year.first_day : 0;
+}
+
+/* The facts that have brought the pupil into the year's class, into the next year's, and out of the
+ * school. Each may be NULL. */
+struct way {
+    const struct fact *own, *next, *left;
+};
+
+static struct way find_way(const struct response *r, uint64_t pupil)
+{
+    struct facts *facts = &r->source->facts;
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    const uint32_t begins = r->year.opened->year.first_day;
+    const uint32_t ends = r->year.opened->year.last_day;
+    const struct fact *at_end = people_enrolment_in(facts, list, ends);
+    struct way way = {.own = year_entered(r->source, at_end) == begins ? at_end : NULL};
+    uint32_t next_begins = UINT32_MAX;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(PUPIL_LEFT) && source_holds(r->source, fact) &&
+            (way.left == NULL || fact->day >= way.left->day)) {
+            way.left = fact;
+        }
+        if (fact->day <= ends || people_enrolment_in(facts, list, fact->day) != fact) {
+            continue;
+        }
+        const uint32_t entered = year_entered(r->source, fact);
+        if (entered == begins && way.own == NULL) {
+            way.own = fact;
+        } else if (entered > begins &&
+            (way.next == NULL || entered < next_begins ||
+                (entered == next_begins && fact->day >= way.next->day))) {
+            way.next = fact;
+            next_begins = entered;
+        }
+    }
+    way.left = people_enrolment_in(facts, list, UINT32_MAX) == NULL ? way.left : NULL;
+    return way;
+}
+
+static void put_order(struct source *source, const struct fact *fact, Zhurnal__V1__PupilYear *row)
+{
+    const Zhurnal__V1__Event *event = source_event(source, fact);
+    row->day = fact->day;
+    if (event->kind_case == KIND(PUPIL_MOVED)) {
+        row->order_number = event->pupil_moved->order_number;
+    } else if (event->kind_case == KIND(PUPIL_ENROLLED)) {
+        row->order_number = event->pupil_enrolled->order_number;
+    } else if (event->kind_case == KIND(PUPIL_LEFT)) {
+        row->order_number = event->pupil_left->order_number;
+        row->leaving_reason = event->pupil_left->leaving_reason;
+        row->destination = source_stated_part(
+            source, fact, event->pupil_left->destination_part, &row->destination_state);
+    }
+}
+
+static void put_place(struct response *r, struct way way, Zhurnal__V1__PupilYear *row)
+{
+    const struct fact *now =
+        people_enrolment(&r->source->facts, row->pupil, r->year.reading->access.today);
+    if (now != NULL) {
+        row->class_name_today = source_class_name(r->source, now->move.to);
+    }
+    if (way.next != NULL) {
+        row->place = PLACE(NEXT_CLASS);
+        row->next_class_id = way.next->move.to;
+        row->next_class_name = source_class_name(r->source, way.next->move.to);
+        put_order(r->source, way.next, row);
+    } else if (way.left != NULL) {
+        row->place = PLACE(LEFT);
+        put_order(r->source, way.left, row);
+    } else if (row->decided != NULL &&
+        row->decided->decision == YEAR_DECISION(EXAMS_IN_SEPTEMBER)) {
+        row->place = PLACE(EXAMS);
+    } else {
+        bool has_class = row->decided != NULL && row->decided->next_class[0] != '\0';
+        row->place = has_class ? PLACE(WAITING) : PLACE(UNDECIDED);
+    }
+}
+
+/* ---- decisions ---- */
+
+static Zhurnal__V1__YearDecided *decision_of(struct source *source, const struct fact *fact)
+{
+    const Zhurnal__V1__Event *event = fact != NULL ? source_event(source, fact) : NULL;
+    return event != NULL && event->kind_case == KIND(YEAR_DECIDED) ? event->year_decided : NULL;
+}
+
+static void put_decisions(struct response *r, Zhurnal__V1__PupilYear *row)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, row->pupil, 0);
+    const struct fact *admission = NULL;
+    const struct fact *decided = NULL;
+    bool has_condition = false;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(YEAR_DECIDED) || fact->decided.year != r->asked->year ||
+            !source_holds(r->source, fact)) {
+            continue;
+        }
+        const struct fact **last =
+            promotion_is_admission(fact->decided.decision) ? &admission : &decided;
+        if (*last == NULL || fact->day > (*last)->day ||
+            (fact->day == (*last)->day && fact->index >= (*last)->index)) {
+            *last = fact;
+        }
+        has_condition = has_condition || fact->decided.decision == YEAR_DECISION(CONDITIONAL);
+    }
+    row->admission = decision_of(r->source, admission);
+    row->decided = decision_of(r->source, decided);
+    row->was_conditional =
+        has_condition && decided != NULL && decided->decided.decision != YEAR_DECISION(CONDITIONAL);
+}
+
+static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__PupilYear *row)
+{
+    const Zhurnal__V1__Event *event = source_event(r->source, formed);
+    bool has_debt = false;
+    bool fails_year = false;
+    for (size_t i = 0; i < row->n_debts; i++) {
+        const bool is_of_year =
+            row->debts[i]->period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+        has_debt = has_debt || !row->debts[i]->settled;
+        fails_year = fails_year || (is_of_year && !row->debts[i]->settled);
+    }
+    row->final_grade = promotion_has_exams(row->grade, r->top_grade);
+    if (!row->final_grade && event->kind_case == KIND(CLASS_FORMED)) {
+        char name[WORDS_NAME_SIZE];
+        (void)snprintf(
+            name, sizeof name, "%" PRIu32 "%s", row->grade + 1, event->class_formed->letter);
+        row->proposed_class = source_copy(r->source, words_cut(name));
+    }
+    if (row->n_missing > 0) {
+        return;
+    }
+    if (row->final_grade) {
+        row->proposed_admission =
+            fails_year ? YEAR_DECISION(NOT_ADMITTED) : YEAR_DECISION(ADMITTED);
+        row->proposal = has_debt ? YEAR_DECISION(EXAMS_IN_SEPTEMBER) : YEAR_DECISION(GRADUATED);
+    } else if (!has_debt) {
+        row->proposal = YEAR_DECISION(PROMOTED);
+    } else if (promotion_may_be_conditional(row->grade, r->top_grade)) {
+        row->proposal = YEAR_DECISION(CONDITIONAL);
+    }
+}
+
+/* ---- pupils ---- */
+
+/* Leaves row->pupil 0 if the answer does not list the pupil in this class. */
+static bool read_pupil(
+    struct response *r, const struct fact *formed, uint64_t pupil, Zhurnal__V1__PupilYear *row)
+{
+    const struct way way = find_way(r, pupil);
+    if (way.own == NULL || way.own->move.to != formed->class_formed.class_id) {
+        return true;
+    }
+    row->pupil = pupil;
+    row->class_id = formed->class_formed.class_id;
+    row->grade = formed->class_formed.grade;
+    bool ok = debts_add(&r->year, row, r->own_pages);
+    if (!r->own_pages) {
+        put_decisions(r, row);
+    }
+    const bool is_conditional =
+        row->decided != NULL && row->decided->decision == YEAR_DECISION(CONDITIONAL);
+    if ((r->own_pages || r->asked->debts_only) && row->n_debts == 0 && !is_conditional) {
+        row->pupil = 0;
+        return ok;
+    }
+    row->class_name = source_class_name(r->source, row->class_id);
+    if (ok && !r->own_pages) {
+        ok = debts_add_missing(&r->year, row);
+        propose(r, formed, row);
+        put_place(r, way, row);
+    }
+    return ok && r->source->arena->status == STATUS_OK;
+}
+
+/* The final marks of all years of a whole school would fill the arena. So each pupil is read in an
+ * arena of his own, and only his row is copied. */
+static bool add_pupil(struct response *r, const struct fact *formed, uint64_t pupil)
+{
+    Zhurnal__V1__PupilYear row = ZHURNAL__V1__PUPIL_YEAR__INIT;
+    struct arena arena;
+    struct reading reading = *r->year.reading;
+    struct response own = *r;
+    struct bytes encoded;
+    arena_init(&arena, r->source->arena->limit);
+    source_init(&reading.source, r->source->reader, r->source->facts.school, 0, &arena);
+    own.source = &reading.source;
+    own.year.reading = &reading;
+    bool ok = read_pupil(&own, formed, pupil, &row);
+    r->year.changed_marks = own.year.changed_marks;
+    if (ok && row.pupil != 0) {
+        Zhurnal__V1__PupilYear *copy = encode_message(&row.base, &arena, &encoded)
+            ? zhurnal__v1__pupil_year__unpack(
+                  &r->source->arena->allocator, encoded.size, encoded.data)
+            : NULL;
+        ok = SOURCE_ADD(r->source, r->reply, pupils, copy);
+        if (ok) { /* One entry may hold the names of all pupils, so they share its reading. */
+            copy->name = source_stated_name(r->source, pupil, &copy->name_state);
+            ok = copy->name != NULL;
+        }
+    }
+    arena_reset(&arena);
+    return ok;
+}
+
+static bool add_class(struct response *r, const struct fact *formed)
+{
+    struct facts *facts = &r->source->facts;
+    const uint64_t wanted = merges_kept(facts, r->asked->pupil);
+    struct pupil_ids ids;
+    bool ok = pages_pupils_of_row(
+        r->source, facts_of(facts, ROW_CLASS, formed->class_formed.class_id, 0), &ids);
+    for (size_t i = 0; ok && i < ids.count; i++) {
+        ok = (wanted != 0 && ids.at[i] != wanted) || add_pupil(r, formed, ids.at[i]);
+    }
+    return ok;
+}
+
+static int by_class_and_name(const void *left, const void *right)
+{
+    const Zhurnal__V1__PupilYear *a = *(Zhurnal__V1__PupilYear *const *)left;
+    const Zhurnal__V1__PupilYear *b = *(Zhurnal__V1__PupilYear *const *)right;
+    int order = (int)a->grade - (int)b->grade;
+    order = order != 0 ? order : collate(a->class_name, b->class_name);
+    order = order != 0 ? order : collate(a->name, b->name);
+    return order != 0 ? order : (a->pupil > b->pupil) - (a->pupil < b->pupil);
+}
+
+static bool add_classes(struct response *r)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_NAMED_BY, r->asked->year, 0);
+    bool ok = true;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(CLASS_FORMED) && source_holds(r->source, fact) &&
+            fact->class_formed.grade > r->top_grade) {
+            r->top_grade = fact->class_formed.grade;
+        }
+    }
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(CLASS_FORMED) && source_holds(r->source, fact) &&
+            (r->asked->class_id == 0 || r->asked->class_id == fact->class_formed.class_id)) {
+            ok = add_class(r, fact);
+        }
+    }
+    if (ok && r->reply->n_pupils > 1) {
+        qsort(r->reply->pupils, r->reply->n_pupils, sizeof *r->reply->pupils, by_class_and_name);
+    }
+    return ok;
+}
+
+/* ---- the call ---- */
+
+static uint64_t year_after(struct source *source, const struct fact *year)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact *next = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(source, fact) &&
+            fact->year.first_day > year->year.first_day &&
+            (next == NULL || fact->year.first_day < next->year.first_day)) {
+            next = fact;
+        }
+    }
+    return next != NULL ? next->year.year : 0;
+}
+
+int reads_get_year_results(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__GetYearResultsRequest *asked = request;
+    const struct read_rights *access = &reading->access;
+    struct response r = {
+        .asked = asked, .reply = reply, .source = &reading->source, .year.reading = reading};
+    const bool is_of_school = asked->pupil == 0 && asked->class_id == 0;
+    r.own_pages = !read_rights_to_all(access, READ_RIGHTS_CLASS) &&
+        (asked->class_id == 0 || !read_rights_to_class(access, asked->class_id)) &&
+        (asked->pupil == 0 || !read_rights_to_person(access, READ_RIGHTS_DIARY, asked->pupil));
+    if (r.own_pages && (!is_of_school || !read_rights_to_anything(access, READ_RIGHTS_PAGE))) {
+        return reading_refuse(reading);
+    }
+    r.year.opened = find_year(r.source, asked->year);
+    if (r.year.opened == NULL) {
+        return error_set(
+            reading->err, STATUS_NOT_FOUND, "there is no such school year: GetSchool lists them");
+    }
+    r.year.closed = locks_find_closing(&r.source->facts, asked->year);
+    if (!add_classes(&r)) {
+        return reading_no_memory(reading);
+    }
+    r.reply->next_year = year_after(r.source, r.year.opened);
+    r.reply->closed_at_ms = r.year.closed != NULL ? r.year.closed->recorded_at_ms : 0;
+    r.reply->changed_marks = r.own_pages ? 0 : r.year.changed_marks;
+    return STATUS_OK;
+}
