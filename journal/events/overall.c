@@ -7,25 +7,18 @@
 #include "journal/rules/marks.h"
 #include "journal/rules/rights.h"
 
-enum { SUBJECTS_MAX = 30, COURSES_MAX = 8 };
+enum { COURSES_MAX = 60 };
 
 /* ---- subjects of several courses ---- */
 
-/* Number 0 is the course that carries the mark. */
-static uint64_t course_at(const Zhurnal__V1__OverallSubject *whole, size_t number)
+static const Zhurnal__V1__Course *find_course(const Zhurnal__V1__CoursesSet *set, uint64_t subject)
 {
-    return number == 0 ? whole->subject : whole->courses[number - 1];
-}
-
-static bool is_named_once(const Zhurnal__V1__CoursesSet *set, uint64_t course)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < set->n_subjects; i++) {
-        for (size_t k = 0; k <= set->subjects[i]->n_courses; k++) {
-            count += course_at(set->subjects[i], k) == course;
+    for (size_t i = 0; i < set->n_courses; i++) {
+        if (set->courses[i]->subject == subject) {
+            return set->courses[i];
         }
     }
-    return count == 1;
+    return NULL;
 }
 
 static bool rule_courses_set(struct judgement *j)
@@ -33,14 +26,14 @@ static bool rule_courses_set(struct judgement *j)
     const Zhurnal__V1__CoursesSet *set = j->event->courses_set;
     bool ok = known_year(j, set->year) != NULL &&
         known_value(
-            j, set->grade > 1 && set->grade <= KNOWN_GRADE_MAX && set->n_subjects <= SUBJECTS_MAX);
-    for (size_t i = 0; ok && i < set->n_subjects; i++) {
-        const Zhurnal__V1__OverallSubject *whole = set->subjects[i];
-        ok = known_value(j, known_is_text(whole->name) && whole->n_courses < COURSES_MAX);
-        for (size_t k = 0; ok && k <= whole->n_courses; k++) {
-            ok = known_subject(j, course_at(whole, k)) != NULL &&
-                known_value(j, is_named_once(set, course_at(whole, k)));
-        }
+            j, set->grade > 1 && set->grade <= KNOWN_GRADE_MAX && set->n_courses <= COURSES_MAX);
+    for (size_t i = 0; ok && i < set->n_courses; i++) {
+        const Zhurnal__V1__Course *course = set->courses[i];
+        const Zhurnal__V1__Course *carrier = find_course(set, course->carrier);
+        ok = known_subject(j, course->subject) != NULL &&
+            known_value(j,
+                find_course(set, course->subject) == course && carrier != NULL &&
+                    carrier->carrier == carrier->subject && known_is_text(carrier->name));
     }
     return ok;
 }
@@ -51,13 +44,11 @@ static void derive_courses_set(struct derivation *d)
     d->fact.course.year = e->year;
     d->fact.course.grade = derive_byte(e->grade);
     derive_add(d);
-    for (size_t i = 0; i < e->n_subjects; i++) {
-        d->fact.course.carrier = e->subjects[i]->subject;
-        d->fact.course.exam_for_all = e->subjects[i]->exam_for_all;
-        for (size_t k = 0; k <= e->subjects[i]->n_courses; k++) {
-            d->fact.course.subject = course_at(e->subjects[i], k);
-            derive_add(d);
-        }
+    for (size_t i = 0; i < e->n_courses; i++) {
+        d->fact.course.subject = e->courses[i]->subject;
+        d->fact.course.carrier = e->courses[i]->carrier;
+        d->fact.course.exam_for_all = e->courses[i]->exam_for_all;
+        derive_add(d);
     }
 }
 
