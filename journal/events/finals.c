@@ -96,6 +96,25 @@ static void warn(struct judgement *j, const struct fact *subject, const struct f
     }
 }
 
+/* Exams end after the year's last day, and graduates may leave in between. From level 11 on they
+ * still get their marks. */
+static uint32_t day_on_page(struct judgement *j, uint64_t pupil, const struct lesson_place *place)
+{
+    if (j->level < LEVEL_OF_SECOND_YEAR ||
+        people_on_page(j->facts, place->page, pupil, place->day) != NULL) {
+        return place->day;
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.year == place->page->page.year && fact->year.last_day < place->day) {
+            return fact->year.last_day;
+        }
+    }
+    return place->day;
+}
+
 static bool rule_final_mark_set(struct judgement *j)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
@@ -109,11 +128,17 @@ static bool rule_final_mark_set(struct judgement *j)
     if (j->event->day > j->today || is_early) {
         return judge_refuse(j, RULE_IN_FUTURE);
     }
-    if (!open_period(j, period, &place) || !lessons_check_pupil(j, set->pupil, &place)) {
+    if (!open_period(j, period, &place)) {
         return false;
     }
+    struct lesson_place listed = place;
+    listed.day = day_on_page(j, set->pupil, &place);
+    if (!lessons_check_pupil(j, set->pupil, &listed)) {
+        return false;
+    }
+    place.possible_since_ms = listed.possible_since_ms;
     /* A correction keeps the period, and who has left the school is in no grade. */
-    uint8_t grade = marks_grade_of(j, set->pupil, place.day);
+    uint8_t grade = marks_grade_of(j, set->pupil, listed.day);
     bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
     if (!is_known && (period->period.year != place.page->page.year || !serves(period, grade))) {
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);

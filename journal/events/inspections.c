@@ -10,6 +10,7 @@
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
+#include "journal/rules/marks.h"
 #include "journal/rules/page_changed.h"
 #include "journal/rules/rights.h"
 
@@ -291,6 +292,43 @@ const struct event_row event_page_signed_off = {
     .scope = scope_of_lock,
 };
 
+static bool fails(struct judgement *j, uint64_t pupil, const struct fact *opened, uint64_t period)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_FINALS, pupil, opened->page.subject);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *mark = &list.at[i];
+        if (mark->gone_index == 0 && mark->final.page == opened->page.page &&
+            mark->final.period == period && marks_is_failing(mark)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* From level 11 on a deputy opens a closed year too, but only where a debt waits for its retake. */
+static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact *period)
+{
+    const struct fact *opened = j->level >= LEVEL_OF_SECOND_YEAR && marks_period_has_debts(period)
+        ? known_page(j, page)
+        : NULL;
+    if (opened == NULL) {
+        return false;
+    }
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return fails(j, opened->page.owner, opened, period->period.period);
+    }
+    bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
+    const struct fact_list members =
+        facts_of(j->facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
+    for (size_t i = 0; i < members.count; i++) {
+        if (people_entered(&members.at[i]) == opened->page.owner &&
+            fails(j, members.at[i].move.pupil, opened, period->period.period)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool rule_unlock_granted(struct judgement *j)
 {
     const Zhurnal__V1__UnlockGranted *granted = j->event->unlock_granted;
@@ -298,7 +336,8 @@ static bool rule_unlock_granted(struct judgement *j)
     if (period == NULL) {
         return false;
     }
-    if (locks_find_closing(j->facts, period->period.year) != NULL && !is_head(j)) {
+    if (locks_find_closing(j->facts, period->period.year) != NULL && !is_head(j) &&
+        !is_for_retake(j, granted->page, period)) {
         return judge_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (granted->reason_part == 0) {
@@ -500,7 +539,7 @@ const struct event_row event_year_closed = {
     .by = BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
     .needs = "the year, all its pages signed off",
-    .meaning = "the year is closed: only the head unlocks from then on",
+    .meaning = "the year is closed: only the head unlocks from then on, or a deputy for a retake",
     .russian = "Закрытие года",
     .rule = rule_year_closed,
     .derive = derive_year_closed,

@@ -83,16 +83,16 @@ static Zhurnal__V1__PeriodLock *find_lock(const struct response *r, uint64_t per
 }
 
 /* A page that was unlocked is signed off anew. */
-static bool sign_off(struct response *r, const struct fact *fact)
+static bool sign_off(struct response *r, const struct fact *fact, uint64_t period)
 {
-    Zhurnal__V1__PeriodLock *lock = find_lock(r, fact->control.period);
+    Zhurnal__V1__PeriodLock *lock = find_lock(r, period);
     if (lock == NULL) {
         lock = source_new(r->source, &zhurnal__v1__period_lock__descriptor);
         if (!SOURCE_ADD(r->source, r->page, locks, lock)) {
             return false;
         }
     }
-    lock->period = fact->control.period;
+    lock->period = period;
     lock->recorded_at_ms = fact->recorded_at_ms;
     lock->author_name = source_person_name(r->source, fact->author);
     lock->open_to_day = 0;
@@ -108,14 +108,27 @@ static void undo_year(struct response *r, const struct fact *unlocked)
     for (size_t i = 0; i < page->n_locks; i++) {
         uint64_t id = page->locks[i]->period;
         const struct fact *period = locks_find_period(&r->source->facts, id);
-        bool is_open =
-            id == unlocked->control.period && unlocked->control.to_day >= r->reading->access.today;
+        bool is_open = page->locks[i]->open_to_day != 0 ||
+            (id == unlocked->control.period &&
+                unlocked->control.to_day >= r->reading->access.today);
         if (is_open || period == NULL ||
             period->period.period_kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR) {
             page->locks[kept++] = page->locks[i];
         }
     }
     page->n_locks = kept;
+}
+
+/* YearClosed locks also a period that nobody has signed off. It is listed while it is open. */
+static bool lock_by_closing(struct response *r, const struct fact *unlocked)
+{
+    const uint64_t id = unlocked->control.period;
+    const struct fact *period = locks_find_period(&r->source->facts, id);
+    const struct fact *closing =
+        period != NULL ? locks_find_closing(&r->source->facts, period->period.year) : NULL;
+    return closing == NULL || closing->index > unlocked->index ||
+        unlocked->control.to_day < r->reading->access.today || find_lock(r, id) != NULL ||
+        sign_off(r, closing, id);
 }
 
 static bool unlock(struct response *r, const struct fact *fact)
@@ -141,9 +154,9 @@ static bool add_fact(struct response *r, const struct fact *fact)
     case KIND(INSPECTION_RECORDED):
         return add_remark(r, fact);
     case KIND(PAGE_SIGNED_OFF):
-        return sign_off(r, fact);
+        return sign_off(r, fact, fact->control.period);
     case KIND(UNLOCK_GRANTED):
-        return unlock(r, fact);
+        return lock_by_closing(r, fact) && unlock(r, fact);
     default:
         return true;
     }

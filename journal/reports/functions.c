@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
+#include "journal/reads/shared/results.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
@@ -135,6 +136,23 @@ static void on_correction_text(sqlite3_context *context, int count, sqlite3_valu
 {
     (void)count;
     give_word(context, row_of(WORDS_CORRECTION_REASON, values[0])->report);
+}
+
+static void on_leaving_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_LEAVING_REASON, values[0])->report);
+}
+
+static void on_list_day(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct functions *functions = sqlite3_user_data(context);
+    const struct fact *period =
+        results_find_period(functions->source, (uint64_t)sqlite3_value_int64(values[0]));
+    (void)count;
+    if (period != NULL) {
+        sqlite3_result_int64(context, results_list_day(functions->source, period));
+    }
 }
 
 static void on_period_text(sqlite3_context *context, int count, sqlite3_value **values)
@@ -286,6 +304,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
     } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"lesson_text", 1, on_lesson_text},
         {"date_text", 1, on_date_text}, {"mark_text", 2, on_mark_text},
         {"attendance_text", 1, on_attendance_text}, {"correction_text", 1, on_correction_text},
+        {"leaving_text", 1, on_leaving_text}, {"list_day", 1, on_list_day},
         {"period_text", 2, on_period_text}, {"days_between", 2, on_days_between},
         {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},

@@ -181,7 +181,9 @@ bool lessons_judge_time(
     if (is_late && place->until_limit) {
         return judge_refuse(j, RULE_RIGHT_ENDED);
     }
-    if (is_late && is_too_late(j, place)) {
+    /* A retake comes months after its period, and the unlock has allowed it. */
+    bool is_allowed = j->level >= LEVEL_OF_SECOND_YEAR && limit == LIMIT_PERIOD && place->is_opened;
+    if (is_late && !is_allowed && is_too_late(j, place)) {
         return judge_refuse(j, RULE_TOO_LATE);
     }
     if (j->replaced != NULL) {

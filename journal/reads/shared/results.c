@@ -56,6 +56,16 @@ static bool has_marks(const struct fact *period)
         period->period.period_kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL;
 }
 
+uint32_t results_list_day(struct source *source, const struct fact *period)
+{
+    const struct fact *year = has_marks(period)
+        ? NULL
+        : pages_year(source, &(struct fact){.page.year = period->period.year});
+    return year != NULL && year->year.last_day != 0 && year->year.last_day < period->period.last_day
+        ? year->year.last_day
+        : period->period.last_day;
+}
+
 /* ---- one result ---- */
 
 /* A page while it is added up. */

@@ -19,6 +19,9 @@ bool results_periods(struct source *source, struct day_span days, uint64_t year,
     struct period_list *periods);
 /* The PeriodDefined in force. NULL: there is none. */
 const struct fact *results_find_period(struct source *source, uint64_t id);
+/* The day whose pupils count in the period's results: its last one. Exams and overall marks take
+ * that of the year if it is earlier, because graduates leave in between. */
+uint32_t results_list_day(struct source *source, const struct fact *period);
 /* From the first day of the first period to the last day of the last. */
 struct day_span results_days(const struct period_list *periods);
 

@@ -5,18 +5,19 @@
 -- totals: 4
 -- Pages that are not signed off, or whose pupils lack a final mark. An unlock opens a page until it is signed off anew.
 -- Grade 1 has no marks: the journal refuses them, as it does where the period is not for the pupil's grade.
-WITH p AS (SELECT *, iif(last_grade = 0, 99, last_grade) AS top_grade FROM period_defined WHERE period = :period),
-pupils AS MATERIALIZED (        -- on the last day, with the grade of the class
+WITH p AS MATERIALIZED (
+    SELECT *, list_day(period) AS list_day, iif(last_grade = 0, 99, last_grade) AS top_grade FROM period_defined WHERE period = :period),
+pupils AS MATERIALIZED (        -- with the grade of the class
     SELECT m.pupil, c.grade
-    FROM p JOIN member m ON p.last_day >= m.from_day AND p.last_day < m.until JOIN class c USING (class_id)),
+    FROM p JOIN member m ON p.list_day >= m.from_day AND p.list_day < m.until JOIN class c USING (class_id)),
 graded AS MATERIALIZED (        -- who is on which page
     SELECT r.page, r.pupil, u.grade
-    FROM p JOIN on_page r ON p.last_day >= r.from_day AND p.last_day < r.until JOIN pupils u USING (pupil)),
+    FROM p JOIN on_page r ON p.list_day >= r.from_day AND p.list_day < r.until JOIN pupils u USING (pupil)),
 given (pupil, subject) AS MATERIALIZED (
     SELECT f.pupil, o.subject FROM final_mark_set f JOIN page_opened o USING (page) WHERE f.period = :period
     UNION SELECT pupil, subject FROM marks_brought WHERE period = :period AND mark_kind IS NOT NULL
     UNION SELECT e.pupil, e.subject FROM p JOIN exemption_set e
-        ON p.last_day >= e.from_day AND (e.to_day = 0 OR p.last_day <= e.to_day)),
+        ON p.list_day >= e.from_day AND (e.to_day = 0 OR p.list_day <= e.to_day)),
 lacking AS MATERIALIZED (
     SELECT r.page, count(*) AS pupils
     FROM p JOIN graded r ON r.grade > 1 AND r.grade BETWEEN p.first_grade AND p.top_grade

@@ -6,9 +6,9 @@
 -- A pupil's mark in a subject counts whatever the page, so a pupil with an individual plan is complete. The number
 -- keeps pupils of the same name apart. Subjects of the same name have one column, with the marks of both.
 WITH pupils AS MATERIALIZED (
-    SELECT m.pupil, name(m.pupil) AS name, p.last_day FROM period_defined p
+    SELECT m.pupil, name(m.pupil) AS name, p.last_day FROM (SELECT list_day(:period) AS last_day) p
     JOIN member m ON m.from_day <= p.last_day AND m.until > p.last_day
-    WHERE p.period = :period AND m.class_id = :class),
+    WHERE m.class_id = :class),
 final (pupil, subject, mark_kind, number) AS MATERIALIZED (
     SELECT f.pupil, o.subject, f.mark_kind, f.number FROM final_mark_set f JOIN page_opened o USING (page)
     WHERE f.period = :period

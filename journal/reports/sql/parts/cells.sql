@@ -1,7 +1,7 @@
 -- The final marks of :period and of the period before it, for the classes in the table `wanted`.
--- A pupil counts in the class in which he is on the period's last day. Grade 1 has no marks.
+-- A pupil counts in the class in which he is on the period's list_day(). Grade 1 has no marks.
 scope AS MATERIALIZED (         -- the period before is of the same kind and year, and may differ by grade
-    SELECT c.class_id, p.period, p.first_day, p.last_day, p.period = :period AS is_now
+    SELECT c.class_id, p.period, p.first_day, p.last_day, list_day(p.period) AS list_day, p.period = :period AS is_now
     FROM period_defined n JOIN class c ON c.year = n.year AND c.grade > 1
         AND c.grade >= n.first_grade AND (n.last_grade = 0 OR c.grade <= n.last_grade)
     JOIN period_defined p ON p.period IN (n.period, (
@@ -12,10 +12,10 @@ scope AS MATERIALIZED (         -- the period before is of the same kind and yea
     WHERE n.period = :period AND c.class_id IN wanted),
 listed AS MATERIALIZED (
     SELECT s.*, m.pupil
-    FROM member m JOIN scope s ON s.class_id = m.class_id AND s.last_day >= m.from_day AND s.last_day < m.until),
+    FROM member m JOIN scope s ON s.class_id = m.class_id AND s.list_day >= m.from_day AND s.list_day < m.until),
 claim AS (                      -- a final mark comes before a page without one, and the first page before a later one
     SELECT l.*, o.subject, -o.id AS rank, o.page, NULL AS mark_kind, NULL AS number
-    FROM listed l CROSS JOIN on_page r ON r.pupil = l.pupil AND l.last_day >= r.from_day AND l.last_day < r.until
+    FROM listed l CROSS JOIN on_page r ON r.pupil = l.pupil AND l.list_day >= r.from_day AND l.list_day < r.until
     CROSS JOIN page_opened o USING (page) WHERE o.subject IN (SELECT subject FROM subject_defined WHERE marked)
     UNION ALL SELECT l.*, o.subject, f.id, f.page, f.mark_kind, f.number
     FROM listed l CROSS JOIN final_mark_set f ON f.pupil = l.pupil AND f.period = l.period CROSS JOIN page_opened o USING (page)
@@ -27,7 +27,7 @@ cell AS MATERIALIZED (
     SELECT is_now, period, first_day, last_day, class_id, pupil, subject, max(rank), page, mark_kind IS NULL AS is_open,
            CASE WHEN mark_kind = 'NUMBER' THEN number WHEN mark_kind IS NOT NULL THEN mark_kind
                 WHEN EXISTS (SELECT 1 FROM exemption_set e WHERE e.pupil = c.pupil AND +e.subject = c.subject
-                             AND c.last_day >= e.from_day AND (e.to_day = 0 OR c.last_day <= e.to_day)) THEN 'EXEMPT'
+                             AND c.list_day >= e.from_day AND (e.to_day = 0 OR c.list_day <= e.to_day)) THEN 'EXEMPT'
                 ELSE mark_of_mean(mean(pupil, subject, period)) END AS mark
     FROM claim c GROUP BY period, class_id, pupil, subject),
 holder AS MATERIALIZED (        -- who held a page last in a period; two teachers who share it both do

@@ -1,0 +1,294 @@
+/* The end of a school year in the node: debts, decisions, retakes, and the reports about them. */
+#include "proto/words/promotion.h"
+#include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
+#include "tests/lib/test.h"
+
+#include <stdio.h>
+
+#define RESULTS     VIEWS_CALL(get_year_results, reads_get_year_results)
+#define PLACE(name) ZHURNAL__V1__PUPIL_PLACE__PUPIL_PLACE_##name
+#define PERIOD                                                                                     \
+    "{'period_defined': {'period': %d, 'year': 100, 'period_kind': %d, 'number': 1, 'first_day': " \
+    "%d, 'last_day': %d}}"
+#define DECIDED "{'year_decided': {'pupil': %d, 'year': 100, 'decision': %d, 'next_class': '%s'}}"
+#define UNLOCK  "{'unlock_granted': {'page': %d, 'period': %d, 'to_day': %d, 'reason_part': 1}}"
+#define LEFT \
+    "{'pupil_left': {'pupil': 41, 'class_id': 110, 'leaving_reason': 2, 'destination_part': 1}}"
+
+enum { WHOLE = 2000, EXAM, OVERALL, NEXT_YEAR, NEXT_CLASS, TWIN };
+enum {
+    MAY = 20270527,
+    JUNE = 20270625,
+    AUGUST = 20270825,
+    SEPTEMBER = 20270901,
+    OCTOBER = 20271013
+};
+enum { SLIP = 1, REASSESSED = 2 };
+
+/* Anna has a 5 in mathematics, Boris a 2, and Vera no mark. Returns the mark of Boris. */
+static struct rules_event end_lessons(struct rules_fixture *f)
+{
+    STORY(f, HEAD, MONDAY, "{'policy_adopted': {'refuse_after_days': 14, 'order_number': '1'}}");
+    STORY(f, DEPUTY, MONDAY, PERIOD "," PERIOD "," PERIOD, WHOLE, 4, SET_UP_DAY, 20270531, EXAM, 5,
+        20270601, 20270630, OVERALL, 6, 20270601, 20270630);
+    for (int pupil = ANNA; pupil <= VERA; pupil++) {
+        STORY(f, DEPUTY, MONDAY, "{'exemption_set': {'pupil': %d, 'subject': 121}}", pupil);
+    }
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, TEACHER, MONDAY, STORY_FINAL, BORIS, QUARTER, 3);
+    rules_wait_until(f, MAY, AT(9, 0));
+    STORY(f, TEACHER, MAY, STORY_FINAL, ANNA, WHOLE, 5);
+    return STORY(f, TEACHER, MAY, STORY_FINAL, BORIS, WHOLE, 2);
+}
+
+static void close_year(struct rules_fixture *f)
+{
+    rules_wait_until(f, JUNE, AT(9, 0));
+    for (int page = PAGE; page <= OTHER_PAGE; page++) {
+        STORY(f, HEAD, JUNE, "{'page_signed_off': {'page': %d, 'period': %d, 'seen_index': %d}}",
+            page, WHOLE, (int)f->ledger.last);
+    }
+    STORY(f, HEAD, JUNE, "{'year_closed': {'year': 100}}");
+}
+
+static void promote_boris(struct rules_fixture *f)
+{
+    rules_wait_until(f, AUGUST, AT(9, 0));
+    STORY(f, DEPUTY, SEPTEMBER,
+        "{'school_year_opened': {'year': %d, 'first_day': 20270901, 'last_day': 20280531, "
+        "'week_days': 5}},"
+        "{'class_formed': {'class_id': %d, 'year': %d, 'grade': 6, 'letter': 'А'}},"
+        "{'pupil_moved': {'pupil': 42, 'from_class': 110, 'to_class': %d}}",
+        NEXT_YEAR, NEXT_CLASS, NEXT_YEAR, NEXT_CLASS);
+}
+
+static enum rule correct(
+    struct rules_fixture *f, uint64_t teacher, struct rules_event *mark, int reason, int number)
+{
+    const enum rule rule = story_try(f, teacher, MAY,
+        "{'replaces': %s, 'correction_reason': %d, 'final_mark_set': {'pupil': 42, 'page': 130, "
+        "'period': %d, 'mark': {'mark_kind': 1, 'number': %d}}}",
+        story_ref(*mark), reason, WHOLE, number);
+    *mark = rule == 0 ? rules_event(f, 1) : *mark;
+    return rule;
+}
+
+static const Zhurnal__V1__GetYearResultsResponse *read_as(
+    struct rules_fixture *f, uint64_t person, uint64_t pupil)
+{
+    Zhurnal__V1__GetYearResultsRequest request = ZHURNAL__V1__GET_YEAR_RESULTS_REQUEST__INIT;
+    request.year = YEAR;
+    request.pupil = pupil;
+    return views_read_as(f, person, 0, RESULTS, &request);
+}
+
+static const Zhurnal__V1__PupilYear *row_of(struct rules_fixture *f, uint64_t pupil)
+{
+    const Zhurnal__V1__GetYearResultsResponse *results = read_as(f, DEPUTY, pupil);
+    assert_int_equal(results->n_pupils, 1);
+    return results->pupils[0];
+}
+
+static void proposals_follow_from_the_marks(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct rules_event mark = end_lessons(f);
+    const Zhurnal__V1__GetYearResultsResponse *results = read_as(f, DEPUTY, 0);
+    assert_int_equal(results->n_pupils, 3);
+    assert_int_equal(results->pupils[0]->proposal, YEAR_DECISION(PROMOTED));
+    assert_string_equal(results->pupils[0]->proposed_class, "6А");
+    assert_int_equal(results->pupils[1]->proposal, YEAR_DECISION(CONDITIONAL));
+    assert_int_equal(results->pupils[1]->n_debts, 1);
+    assert_int_equal(results->pupils[1]->debts[0]->n_period_marks, 1);
+    assert_int_equal(results->pupils[2]->proposal, 0);
+    assert_int_equal(results->pupils[2]->n_missing, 1);
+    assert_string_equal(results->pupils[2]->missing[0]->subject_name, "Математика");
+
+    static const int grades[][3] = {{4, 0, 0},
+        {9, YEAR_DECISION(EXAMS_IN_SEPTEMBER), YEAR_DECISION(NOT_ADMITTED)},
+        {10, YEAR_DECISION(CONDITIONAL), 0}};
+    for (int i = 0; i < 3; i++) {
+        STORY(f, DEPUTY, MAY,
+            "{'class_formed': {'class_id': %d, 'year': 100, 'grade': %d, 'letter': 'А'}}", 3000 + i,
+            grades[i][0]);
+        rules_move_pupil(
+            f, BORIS, i == 0 ? CLASS : (uint64_t)(2999 + i), (uint64_t)(3000 + i), MAY);
+        assert_int_equal(row_of(f, BORIS)->proposal, grades[i][1]);
+        assert_int_equal(row_of(f, BORIS)->proposed_admission, grades[i][2]);
+    }
+    assert_int_equal(correct(f, TEACHER, &mark, SLIP, 4), 0); /* A slip was never a debt. */
+    assert_int_equal(row_of(f, BORIS)->n_debts, 0);
+}
+
+static void each_reads_only_the_own_pupils(void **state)
+{
+    static const struct {
+        uint64_t person, class_id, pupil;
+        int status;
+    } cases[] = {{GUARDIAN, 0, ANNA, STATUS_OK}, {GUARDIAN, 0, BORIS, STATUS_DENIED},
+        {GUARDIAN, CLASS, 0, STATUS_DENIED}, {GUARDIAN, 0, 0, STATUS_DENIED},
+        {SECRETARY, 0, 0, STATUS_DENIED}, {CLASS_TEACHER, CLASS, 0, STATUS_OK},
+        {CLASS_TEACHER, OTHER_CLASS, 0, STATUS_DENIED}, {TEACHER, CLASS, 0, STATUS_DENIED},
+        {TEACHER, 0, BORIS, STATUS_DENIED}};
+    struct rules_fixture *f = *state;
+    (void)end_lessons(f);
+    STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(CONDITIONAL), "6А");
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        Zhurnal__V1__GetYearResultsRequest request = ZHURNAL__V1__GET_YEAR_RESULTS_REQUEST__INIT;
+        request.year = YEAR;
+        request.class_id = cases[i].class_id;
+        request.pupil = cases[i].pupil;
+        assert_int_equal(views_try_as(f, cases[i].person, 0, RESULTS, &request), cases[i].status);
+    }
+    assert_int_equal(read_as(f, GUARDIAN, ANNA)->n_pupils, 1);
+    assert_int_equal(read_as(f, OTHER_TEACHER, 0)->n_pupils, 0);
+    assert_int_equal(read_as(f, TEACHER, 0)->n_pupils, 1);
+    assert_null(read_as(f, TEACHER, 0)->pupils[0]->decided);
+}
+
+static void a_debt_is_retaken_in_a_closed_year(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct rules_event mark = end_lessons(f);
+    STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(CONDITIONAL), "6А");
+    assert_int_equal(row_of(f, BORIS)->place, PLACE(WAITING));
+    close_year(f);
+    STORY(
+        f, DEPUTY, JUNE, "{'teaching_ended': {'teacher': 21, 'page': 130, 'last_day': %d}}", JUNE);
+    promote_boris(f);
+    rules_wait_until(f, OCTOBER, AT(9, 0));
+    assert_int_equal(row_of(f, BORIS)->debts[0]->page->n_teachers, 0);
+    STORY(f, DEPUTY, OCTOBER,
+        "{'teaching_assigned': {'teacher': 22, 'page': 130, 'from_day': %d, 'to_day': %d}}",
+        OCTOBER, OCTOBER + 3);
+    assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 2), RULE_PAGE_LOCKED);
+    assert_int_equal(
+        story_try(f, DEPUTY, OCTOBER, UNLOCK, OTHER_PAGE, WHOLE, OCTOBER), RULE_ROLE_MAY_NOT);
+    assert_int_equal(
+        story_try(f, DEPUTY, OCTOBER, UNLOCK, PAGE, QUARTER, OCTOBER), RULE_ROLE_MAY_NOT);
+    STORY(f, DEPUTY, OCTOBER, UNLOCK, PAGE, WHOLE, OCTOBER + 3);
+    assert_int_equal(read_as(f, OTHER_TEACHER, 0)->pupils[0]->debts[0]->open_to_day, OCTOBER + 3);
+    assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 2), 0);
+    assert_false(row_of(f, BORIS)->debts[0]->settled);
+    assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 4), 0);
+    assert_int_equal(correct(f, OTHER_TEACHER, &mark, SLIP, 3), 0);
+    assert_int_equal(
+        story_try(f, DEPUTY, OCTOBER, UNLOCK, PAGE, WHOLE, OCTOBER), RULE_ROLE_MAY_NOT);
+    STORY(f, DEPUTY, OCTOBER, DECIDED, BORIS, YEAR_DECISION(PROMOTED), "6А");
+
+    const Zhurnal__V1__PupilYear *row = row_of(f, BORIS);
+    assert_true(row->was_conditional && row->debts[0]->settled);
+    assert_int_equal(row->decided->decision, YEAR_DECISION(PROMOTED));
+    assert_string_equal(row->class_name, "5А");
+    assert_string_equal(row->class_name_today, "6А");
+    assert_int_equal(row->debts[0]->mark->number, 2);
+    assert_int_equal(row->debts[0]->n_retakes, 2);
+    assert_int_equal(row->debts[0]->retakes[0]->mark->number, 2);
+    assert_int_equal(row->debts[0]->retakes[1]->mark->number, 3);
+    assert_int_equal(read_as(f, DEPUTY, 0)->changed_marks, 1);
+}
+
+static void level_10_keeps_its_verdicts(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR - 1);
+    struct rules_event mark = end_lessons(f);
+    assert_int_equal(story_try(f, DEPUTY, MAY, DECIDED, ANNA, 1, ""), RULE_KIND_UNKNOWN);
+    close_year(f);
+    STORY(f, DEPUTY, JUNE - 1, "{'pupil_left': {'pupil': 41, 'class_id': 110}}");
+    assert_int_equal(story_try(f, DEPUTY, JUNE, UNLOCK, PAGE, WHOLE, JUNE), RULE_ROLE_MAY_NOT);
+    STORY(f, HEAD, JUNE, UNLOCK "," UNLOCK, PAGE, WHOLE, JUNE, PAGE, EXAM, JUNE);
+    assert_int_equal(correct(f, TEACHER, &mark, REASSESSED, 3), RULE_TOO_LATE);
+    assert_int_equal(
+        story_try(f, TEACHER, JUNE, STORY_FINAL, ANNA, EXAM, 5), RULE_PUPIL_NOT_ON_PAGE);
+    assert_int_equal(row_of(f, ANNA)->place, PLACE(LEFT));
+}
+
+static void a_closed_year_opens_a_period_that_nobody_signed(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    (void)end_lessons(f);
+    close_year(f);
+    assert_int_equal(story_try(f, TEACHER, JUNE, STORY_FINAL, ANNA, EXAM, 5), RULE_PAGE_LOCKED);
+    STORY(f, HEAD, JUNE, UNLOCK, PAGE, EXAM, JUNE);
+    STORY(f, TEACHER, JUNE, STORY_FINAL, ANNA, EXAM, 5);
+    request.page = PAGE;
+    const Zhurnal__V1__GetControlResponse *control =
+        views_read_as(f, TEACHER, 0, VIEWS_CALL(get_control, reads_get_control), &request);
+    assert_int_equal(control->pages[0]->n_locks, 1);
+    assert_int_equal(control->pages[0]->locks[0]->period, EXAM);
+    assert_int_equal(control->pages[0]->locks[0]->open_to_day, JUNE);
+}
+
+static void graduates_stay_in_the_results_of_their_exams(void **state)
+{
+    static const struct report_call calls[] = {
+        {.name = "results", .arguments = {{"period", OVERALL}}},
+        {.name = "sheet", .arguments = {{"class", CLASS}, {"period", OVERALL}}},
+        {.name = "closing", .arguments = {{"period", EXAM}}}};
+    static char before[3][REPORT_TEXT_SIZE];
+    struct rules_fixture *f = *state;
+    (void)end_lessons(f);
+    rules_wait_until(f, JUNE, AT(9, 0));
+    STORY(f, TEACHER, JUNE, STORY_FINAL, ANNA, OVERALL, 5);
+    for (size_t i = 0; i < 3; i++) {
+        snprintf(before[i], sizeof before[i], "%s", report_run(f, &calls[i]));
+    }
+    STORY(f, DEPUTY, JUNE - 1, LEFT);
+    for (size_t i = 0; i < 3; i++) {
+        assert_string_equal(report_run(f, &calls[i]), before[i]);
+    }
+    STORY(f, TEACHER, JUNE, STORY_FINAL, ANNA, EXAM, 5);
+}
+
+static void reports_say_who_has_left_and_who_is_left_behind(void **state)
+{
+    const struct report_call readiness = {.name = "readiness", .arguments = {{"day", AUGUST}}};
+    const struct report_call movements = {
+        .name = "movements", .arguments = {{"from", JUNE}, {"to", JUNE}}};
+    struct rules_fixture *f = *state;
+    promote_boris(f);
+    STORY(f, DEPUTY, JUNE, LEFT);
+    assert_string_equal(row_of(f, ANNA)->destination, "Текст");
+    assert_int_equal(
+        report_count(report_run(f, &readiness), "прошлого года | 3 | 1 |  | не готово"), 1);
+    assert_int_equal(report_count(report_run(f, &movements), "в колледж | Текст"), 1);
+    STORY(f, DEPUTY, AUGUST, DECIDED, VERA, YEAR_DECISION(EXAMS_IN_SEPTEMBER), "");
+    assert_int_equal(row_of(f, VERA)->place, PLACE(EXAMS));
+    assert_int_equal(report_count(report_run(f, &readiness),
+                         "прошлого года | 3 | 0 | 25.08.2027 09:00 | в срок"),
+        1);
+    report_check_export(f);
+}
+
+static void a_decision_follows_a_merge_and_keeps_its_pupil(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MAY, AT(9, 0));
+    STORY(f, DEPUTY, SET_UP_DAY, STORY_PERSON "," STORY_ENROL, TWIN, TWIN, CLASS);
+    STORY(f, DEPUTY, MAY, DECIDED, TWIN, YEAR_DECISION(KEPT), "5А");
+    assert_int_equal(story_try(f, DEPUTY, MAY, STORY_REMOVE, TWIN), RULE_HAS_RECORDS);
+    STORY(f, HEAD, MAY, STORY_MERGE, VERA, TWIN);
+    assert_int_equal(read_as(f, DEPUTY, 0)->n_pupils, 3);
+    assert_int_equal(row_of(f, VERA)->decided->decision, YEAR_DECISION(KEPT));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(proposals_follow_from_the_marks),
+        TEST(each_reads_only_the_own_pupils),
+        TEST(a_debt_is_retaken_in_a_closed_year),
+        cmocka_unit_test_setup_teardown(
+            level_10_keeps_its_verdicts, rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_closed_year_opens_a_period_that_nobody_signed),
+        TEST(graduates_stay_in_the_results_of_their_exams),
+        TEST(reports_say_who_has_left_and_who_is_left_behind),
+        TEST(a_decision_follows_a_merge_and_keeps_its_pupil),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
