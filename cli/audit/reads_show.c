@@ -27,7 +27,8 @@ static const char *words_of_call(const char *call)
         {"ListNotices", "notice"}, {"ListSubscriptions", "addresses"}, {"GetCredential", "account"},
         {"GetFile", "file"}, {"ListReads", "record of reads"}, {"ExportPerson", "export"},
         {"RunReport", "report"}, {"GetAccess", "own rights"}, {"GetSchool", "settings"},
-        {"GetProof", "proof"}, {"ListRequests", "requests"}, {"ListErasures", "erasures"},
+        {"GetProof", "proof"}, {"GetYearResults", "results of the year"},
+        {"ListRequests", "requests"}, {"ListErasures", "erasures"},
         {"CountTexts", "texts to erase"}, {"GetAct", "act of erasure"},
         {"ListBackupFiles", "files of a backup"}, {"SaveBackupFile", "file of a backup"}};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {

@@ -3,6 +3,7 @@
 #include "base/sha256.h"
 #include "base/time/time_units.h"
 #include "documents/import/columns.h"
+#include "documents/import/decisions.h"
 #include "documents/import/marks/marks.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
@@ -288,7 +289,9 @@ static void compare(struct lists *l, const void *unused)
     (void)unused;
     l->school = job_array(l, 1, sizeof *l->school);
     if (!l->is_unreadable && l->open_count == 0) {
-        if (!l->roster->is_set && timetable_fits(l)) {
+        if (!l->roster->is_set && !l->options.founds && decisions_fit(l)) {
+            decisions_plan(l);
+        } else if (!l->roster->is_set && timetable_fits(l)) {
             timetable_plan(l);
         } else {
             plan_school(l);

@@ -2,6 +2,7 @@
 
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/load_id.h"
+#include "documents/import/undo_voids.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -12,7 +13,7 @@
 struct load {
     struct load_id id;
     uint64_t author, last_index;
-    size_t events, persons, marks, timetables;
+    size_t events, persons, marks, timetables, decisions;
 };
 
 struct loads {
@@ -20,9 +21,9 @@ struct loads {
     size_t count, room;
 };
 
-static uint64_t load_of(const held_fact *fact)
+static uint64_t load_of(struct lists *l, const held_fact *fact)
 {
-    const struct load_id id = load_id_read(fact->fact->ref);
+    const struct load_id id = load_id_read(undo_voids_origin(l, fact)->fact->ref);
     return held_is_in_force(fact) && !fact->follows && !id.takes_back ? id.load : 0;
 }
 
@@ -39,10 +40,11 @@ static struct loads find_loads(struct lists *l)
     struct lookup by_number = {0};
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
-        const struct lookup_key key = LOOKUP_KEY(0, load_of(fact), 0);
+        const struct lookup_key key = LOOKUP_KEY(0, load_of(l, fact), 0);
         if (key.a == 0) {
             continue;
         }
+        fact = undo_voids_origin(l, fact);
         struct load *load = lookup_first(&by_number, key);
         if (load == NULL) {
             load = job_array(l, 1, sizeof *load);
@@ -60,6 +62,7 @@ static struct loads find_loads(struct lists *l)
         load->persons += kind == EVENT_KIND(PERSON_REGISTERED) ? 1 : 0;
         load->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
         load->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
+        load->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
     }
     if (loads.count > 1) {
         qsort(loads.at, loads.count, sizeof *loads.at, by_age);
@@ -91,9 +94,10 @@ void undo_list_loads(struct lists *l)
         const char *number = job_format(l, "%" PRIu64, load->id.load);
         const char *author = holdings_person_name(l, load->author);
         if (json_array_append_new(l->json,
-                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:b}", "load", number, "author", author,
-                    "events", (json_int_t)load->events, "persons", (json_int_t)load->persons,
-                    "marks", (json_int_t)load->marks, "timetables", (json_int_t)load->timetables,
+                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:b}", "load", number, "author",
+                    author, "events", (json_int_t)load->events, "persons",
+                    (json_int_t)load->persons, "marks", (json_int_t)load->marks, "timetables",
+                    (json_int_t)load->timetables, "decisions", (json_int_t)load->decisions,
                     "finished", load->id.is_last)) != 0) {
             longjmp(l->escape, 1);
         }
@@ -103,7 +107,7 @@ void undo_list_loads(struct lists *l)
 /* ---- what refers to what ---- */
 
 /* The keys of undo.needs are the kind of the event that sets a thing up, and its id. */
-enum { UNDONE = 1 << 16, REPLACED, NAMED };
+enum { UNDONE = 1 << 16, REPLACED, NAMED, OF_PUPIL };
 
 struct undo {
     struct lookup needs; /* The facts in force that need a thing. */
@@ -111,6 +115,7 @@ struct undo {
     const held_fact **facts; /* Of the load, the newest first. */
     size_t count, room;
     uint64_t last_index;
+    bool has_decisions;
 };
 
 static void need(struct lists *l, struct undo *u, const held_fact *fact, uint32_t kind, uint64_t id)
@@ -148,6 +153,7 @@ static void note_needs_of_people(struct lists *l, struct undo *u, const held_fac
         NEED(GROUP_FORMED, key.b);
         NEED(PUPIL_ENROLLED, key.a);
         break;
+    case EVENT_KIND(YEAR_DECIDED):
     case EVENT_KIND(INDIVIDUAL_PLAN_SET):
         NEED(PUPIL_ENROLLED, key.a);
         break;
@@ -212,11 +218,13 @@ static struct lookup_key key_of_ref(const Zhurnal__V1__EventRef *ref)
 }
 
 /* Whether one of these facts was recorded after this one, and stays. */
-static bool has_later(const struct undo *u, const struct lookup_item *at, const held_fact *fact)
+static bool has_later(
+    struct lists *l, const struct undo *u, const struct lookup_item *at, const held_fact *fact)
 {
     for (; at != NULL; at = at->next) {
         const held_fact *other = at->thing;
-        if (held_is_in_force(other) && !other->follows && held_is_after(other, fact) &&
+        if (held_is_in_force(other) && !other->follows &&
+            held_is_after(undo_voids_origin(l, other), undo_voids_origin(l, fact)) &&
             lookup_first(&u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)other, 0)) == NULL) {
             return true;
         }
@@ -236,6 +244,25 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
         : holdings_has_acted(l, id) ? SAY(l, "the person has a password or has used the journal",
                                           "человек уже пользуется журналом")
                                     : NULL;
+}
+
+/* A decision stays with the move that carries it out. That move, or a leaving, stays with a later
+ * decision, and a move into another year with the groups that the pupil has joined there. */
+static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const struct lookup_key key = holdings_key(l, e);
+    if (key.kind != EVENT_KIND(YEAR_DECIDED) && key.kind != EVENT_KIND(PUPIL_ENROLLED)) {
+        return false;
+    }
+    const bool turns_year = e->kind_case == EVENT_KIND(PUPIL_MOVED) &&
+        holdings_year_begins(l, e->pupil_moved->from_class) !=
+            holdings_year_begins(l, e->pupil_moved->to_class);
+    return has_later(l, u, holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), key.a, 0), fact) ||
+        has_later(l, u, holdings_all(l, EVENT_KIND(YEAR_DECIDED), key.a, 0), fact) ||
+        (turns_year &&
+            has_later(l, u, holdings_all(l, EVENT_KIND(GROUP_JOINED), key.a, 0), fact)) ||
+        !undo_voids_can(l, load_of(l, fact), key.a);
 }
 
 /* Returns NULL if the journal lets the fact be taken back, and nothing later depends on it. */
@@ -263,7 +290,8 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
         return NULL;
     }
-    if (is_stay && holdings_last_record(l, key.a) > u->last_index) {
+    if (is_stay && (e->day <= l->today || e->kind_case == EVENT_KIND(PUPIL_ENROLLED)) &&
+        holdings_last_record(l, key.a) > u->last_index) {
         return SAY(l, "there are marks or absences since", "уже есть отметки или пропуски");
     }
     if (e->kind_case == EVENT_KIND(PERSON_REGISTERED) && why_person_stays(l, key.a) != NULL) {
@@ -276,11 +304,12 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
         key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET)
         ? holdings_find(l, EVENT_KIND(PAGE_OPENED), key.a, 0)
         : NULL;
-    if (page != NULL && load_of(page) == load_of(fact) && holdings_is_taught(l, key.a)) {
+    if (page != NULL && load_of(l, page) == load_of(l, fact) && holdings_is_taught(l, key.a)) {
         return SAY(l, "lessons were held", "уже есть уроки");
     }
-    return has_later(u, lookup_all(&u->needs, LOOKUP_KEY(e->kind_case, key.a, 0)), fact) ||
-            (is_chain && has_later(u, holdings_all(l, key.kind, key.a, key.b), fact))
+    return is_built_on(l, u, fact) ||
+            has_later(l, u, lookup_all(&u->needs, LOOKUP_KEY(e->kind_case, key.a, 0)), fact) ||
+            (is_chain && has_later(l, u, holdings_all(l, key.kind, key.a, key.b), fact))
         ? SAY(l, "later records depend on it", "от этого зависят более поздние записи")
         : NULL;
 }
@@ -308,6 +337,8 @@ static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e,
             holdings_class_name(l, e->pupil_moved->to_class));
     case EVENT_KIND(PUPIL_LEFT):
         return SAY(l, "the leaving", "выбытие");
+    case EVENT_KIND(YEAR_DECIDED):
+        return SAY(l, "the council's decision", "решение педсовета");
     case EVENT_KIND(GUARDIAN_LINKED):
         *person = key.b;
         return job_format(l, SAY(l, "the link with the diary of %s", "связь с ребёнком (%s)"),
@@ -388,6 +419,8 @@ static enum plan_thing thing_of(uint32_t kind)
     case EVENT_KIND(PUPIL_ENROLLED):
     case EVENT_KIND(GUARDIAN_LINKED):
         return THING_PUPILS;
+    case EVENT_KIND(YEAR_DECIDED):
+        return THING_DECISIONS;
     case EVENT_KIND(SUBJECT_DEFINED):
         return THING_SUBJECTS;
     case EVENT_KIND(CLASS_FORMED):
@@ -423,12 +456,10 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
         item = PLAN_MAKE(l, YEAR, NOWHERE, l->today, person_removed, PERSON_REMOVED);
         item->event->person_removed->person = e->person_registered->person;
     } else {
-        item = PLAN_MAKE(l, YEAR, NOWHERE, e->day, entry_voided, ENTRY_VOIDED);
-        item->event->entry_voided->ref = fact->fact->ref;
-        item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+        item = plan_void(l, NOWHERE, fact);
     }
     item->thing = thing_of(holdings_key(l, e).kind);
-    item->rank = plan_rank_of((uint32_t)e->kind_case);
+    item->rank = u->has_decisions ? RANK_DEPUTY : plan_rank_of((uint32_t)e->kind_case);
     return item;
 }
 
@@ -461,6 +492,43 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     }
 }
 
+/* The pupil whose move or decision this is, or 0. */
+static uint64_t pupil_of(struct lists *l, const held_fact *fact)
+{
+    const struct lookup_key key = holdings_key(l, held_event(fact));
+    return key.kind == EVENT_KIND(YEAR_DECIDED) || key.kind == EVENT_KIND(PUPIL_ENROLLED) ? key.a
+                                                                                          : 0;
+}
+
+/* A pupil's moves and decision go back in one entry, which also restores what they have replaced.
+ */
+static void take_back_all(struct lists *l, struct undo *u, uint64_t load)
+{
+    for (size_t i = 0; i < u->count; i++) {
+        if (pupil_of(l, u->facts[i]) != 0) {
+            lookup_add(
+                l, &u->marks, LOOKUP_KEY(OF_PUPIL, pupil_of(l, u->facts[i]), 0), u->facts[i]);
+        }
+    }
+    for (size_t i = 0; i < u->count; i++) {
+        const uint64_t pupil = pupil_of(l, u->facts[i]);
+        const struct lookup_item *at = lookup_all(&u->marks, LOOKUP_KEY(OF_PUPIL, pupil, 0));
+        if (at == NULL && !marks_has_kind(held_event(u->facts[i]))) {
+            take_back(l, u, u->facts[i]);
+        } else if (at != NULL && at->thing == u->facts[i]) {
+            size_t planned = l->plan->count;
+            plan_join(l, true);
+            for (; at != NULL; at = at->next, planned++) {
+                take_back(l, u, at->thing);
+            }
+            if (l->plan->count == planned) {
+                undo_voids_plan(l, load, pupil);
+            }
+            plan_join(l, false);
+        }
+    }
+}
+
 static int newest_first(const void *left, const void *right)
 {
     const held_fact *a = *(const held_fact *const *)left;
@@ -480,10 +548,13 @@ void undo_plan(struct lists *l, uint64_t load)
         } else {
             lookup_add(l, &u.marks, key_of_ref(fact->fact->ref), fact);
         }
-        if (load != 0 && load_of(fact) == load) {
+        if (load != 0 && load_of(l, fact) == load) {
             u.facts = job_grow(l, u.facts, u.count, sizeof *u.facts, &u.room);
             u.facts[u.count++] = fact;
-            u.last_index = fact->index > u.last_index ? fact->index : u.last_index;
+            const uint64_t index = undo_voids_origin(l, fact)->index;
+            u.last_index = index > u.last_index ? index : u.last_index;
+            u.has_decisions =
+                u.has_decisions || held_event(fact)->kind_case == EVENT_KIND(YEAR_DECIDED);
         }
     }
     if (u.count == 0) {
@@ -494,9 +565,5 @@ void undo_plan(struct lists *l, uint64_t load)
     }
     qsort(u.facts, u.count, sizeof *u.facts, newest_first);
     marks_take_back(l, u.facts, u.count);
-    for (size_t i = 0; i < u.count; i++) {
-        if (!marks_has_kind(held_event(u.facts[i]))) {
-            take_back(l, &u, u.facts[i]);
-        }
-    }
+    take_back_all(l, &u, load);
 }

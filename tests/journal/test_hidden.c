@@ -201,6 +201,7 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(get_person, "'person': 31,"),
     HEAD_ASKS(get_roster, "'with_records': true, 'with_old_marks': true,"),
     HEAD_ASKS(get_timetable, "'class_id': 110, " WEEK ","),
+    HEAD_ASKS(get_year_results, "'year': 100,"),
     HEAD_ASKS(list_files, ""),
     HEAD_ASKS(list_messages, ""),
     HEAD_ASKS(list_pages, "'class_id': 110, 'day': 20261123,"),

@@ -94,6 +94,8 @@ static const struct {
     {JOURNAL("GetDiary", get_diary), {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("GetClass", get_class), {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("GetControl", get_control), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
+    {JOURNAL("GetYearResults", get_year_results),
+        {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("GetTimetable", get_timetable), {OUT, OUT, OUT, BAD, NO, NO, BAD, NO, NO, NO, NO}},
     {JOURNAL("GetHistory", get_history), {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("ListMessages", list_messages), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},

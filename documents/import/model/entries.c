@@ -14,6 +14,7 @@ struct run {
     struct planned *first, *end;
     size_t events, weight, parts, bytes;
     enum plan_rank rank;
+    bool ends_entry;
 };
 
 static struct run joined_from(struct planned *first)
@@ -30,6 +31,7 @@ static struct run joined_from(struct planned *first)
         }
         run.rank = item->rank > run.rank ? item->rank : run.rank;
         run.end = item->next;
+        run.ends_entry = item->ends_entry;
     } while (run.end != NULL && run.end->joins && run.weight < EVENTS_MAX);
     return run;
 }
@@ -131,12 +133,13 @@ void plan_cut(struct lists *l)
 {
     for (struct planned *next = l->plan->first; next != NULL;) {
         struct run run = joined_from(next);
-        while (run.end != NULL) {
+        while (run.end != NULL && !run.ends_entry) {
             const struct run more = joined_from(run.end);
             if (!fits(l, &run, &more)) {
                 break;
             }
             run.end = more.end;
+            run.ends_entry = more.ends_entry;
             run.events += more.events;
             run.weight += more.weight;
             run.parts += more.parts;

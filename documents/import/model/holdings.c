@@ -41,6 +41,8 @@ static struct lookup_key key_of_people(const struct lists *l, const Zhurnal__V1_
         return KEY(GROUP_JOINED, KEPT(e->group_joined->pupil), e->group_joined->group);
     case EVENT_KIND(GROUP_LEFT):
         return KEY(GROUP_JOINED, KEPT(e->group_left->pupil), e->group_left->group);
+    case EVENT_KIND(YEAR_DECIDED):
+        return KEY(YEAR_DECIDED, KEPT(e->year_decided->pupil), e->year_decided->year);
     case EVENT_KIND(INDIVIDUAL_PLAN_SET):
         return KEY(INDIVIDUAL_PLAN_SET, KEPT(e->individual_plan_set->pupil),
             e->individual_plan_set->subject);
@@ -214,6 +216,12 @@ bool holdings_was_finished(const struct lists *l, uint64_t load)
 bool holdings_is_of_level_10(const struct lists *l)
 {
     enum { LEVEL = 10 };
+    return l->holdings->level >= LEVEL;
+}
+
+bool holdings_is_of_level_11(const struct lists *l)
+{
+    enum { LEVEL = 11 };
     return l->holdings->level >= LEVEL;
 }
 
@@ -426,13 +434,28 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
     return stays.count > 0 && stays.at[stays.count - 1].to == 0 ? stays.at[stays.count - 1].of : 0;
 }
 
-uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id)
+const Zhurnal__V1__ClassFormed *holdings_class(const struct lists *l, uint64_t class_id)
 {
     const held_fact *formed =
         class_id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0) : NULL;
-    const held_fact *year = formed != NULL ? holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED),
-                                                 held_event(formed)->class_formed->year, 0)
-                                           : NULL;
+    return formed != NULL ? held_event(formed)->class_formed : NULL;
+}
+
+const char *holdings_destination(const held_fact *left)
+{
+    const Zhurnal__V1__Fact *quote = left->fact;
+    const uint32_t part = quote->event->pupil_left->destination_part;
+    return part != 0 && part <= quote->n_parts &&
+            (part > quote->n_part_states || quote->part_states[part - 1] == 0)
+        ? quote->parts[part - 1]
+        : "";
+}
+
+uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id)
+{
+    const Zhurnal__V1__ClassFormed *class = holdings_class(l, class_id);
+    const held_fact *year =
+        class != NULL ? holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED), class->year, 0) : NULL;
     return year != NULL ? held_event(year)->school_year_opened->first_day : 0;
 }
 
@@ -449,9 +472,7 @@ const char *holdings_person_name(struct lists *l, uint64_t id)
 
 const char *holdings_class_name(struct lists *l, uint64_t class_id)
 {
-    const held_fact *formed =
-        class_id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0) : NULL;
-    const Zhurnal__V1__ClassFormed *e = formed != NULL ? held_event(formed)->class_formed : NULL;
+    const Zhurnal__V1__ClassFormed *e = holdings_class(l, class_id);
     return e != NULL ? job_format(l, "%" PRIu32 "%s", e->grade, e->letter) : "";
 }
 

@@ -13,6 +13,7 @@
  *     GuardianLinked, GuardianUnlinked                             (pupil, guardian)
  *     GroupJoined, GroupLeft                                       (pupil, group)
  *     IndividualPlanSet                                            (pupil, subject)
+ *     YearDecided                                                  (pupil, year)
  *
  * An event that ends or changes another is listed under the kind of that one: PupilLeft under
  * PupilEnrolled, PersonUpdated under PersonRegistered. Facts that were corrected or voided are
@@ -94,6 +95,8 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
 bool holdings_was_finished(const struct lists *l, uint64_t load);
 /* Whether the cluster knows the removal of a person, bells of a shift, and days of a grade. */
 bool holdings_is_of_level_10(const struct lists *l);
+/* Whether it knows the council's decisions, and why a pupil leaves. */
+bool holdings_is_of_level_11(const struct lists *l);
 
 /* A pupil's time in a class or group, or a teacher's time in a post. */
 struct held_span {
@@ -114,6 +117,10 @@ struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
+/* NULL: there is no such class. */
+const Zhurnal__V1__ClassFormed *holdings_class(const struct lists *l, uint64_t class_id);
+/* Of a PupilLeft; "" if it has none, or if the text is hidden. */
+const char *holdings_destination(const held_fact *left);
 /* The first day of the school year of a class; 0: there is no such class. */
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
 

@@ -64,6 +64,15 @@ void plan_replace(struct planned *item, const held_fact *fact)
     item->event->correction_reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
 }
 
+struct planned *plan_void(struct lists *l, struct place place, const held_fact *fact)
+{
+    struct planned *item =
+        PLAN_MAKE(l, YEAR, place, held_event(fact)->day, entry_voided, ENTRY_VOIDED);
+    item->event->entry_voided->ref = fact->fact->ref;
+    item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+    return item;
+}
+
 bool plan_may(const struct lists *l, enum plan_rank rank)
 {
     if (l->options.person == 0) {

@@ -19,6 +19,7 @@
     ROW(SUBJECTS, "subjects", "предметы")                                                 \
     ROW(CLASSES, "classes and class teachers", "классы и классные руководители")          \
     ROW(PUPILS, "pupils in classes, and guardians", "ученики в классах и родители")       \
+    ROW(DECISIONS, "decisions of the council", "решения педсовета")                       \
     ROW(GROUPS, "study groups, and plans of single pupils", "группы и учебные планы")     \
     ROW(PAGES, "pages and their teachers", "страницы журнала и учителя")                  \
     ROW(TIMETABLE, "timetables of pages", "расписание")                                   \
@@ -42,6 +43,7 @@ struct planned {
     size_t part_count;
     struct planned *next;
     bool joins; /* It stands in the same entry as the one before. */
+    bool ends_entry;
 };
 
 struct list_plan {
@@ -65,6 +67,8 @@ struct planned *plan_make(struct lists *l, enum plan_thing thing, struct place p
 uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text);
 /* Makes the event a correction of a fact, whose day it gets. */
 void plan_replace(struct planned *item, const held_fact *fact);
+/* Makes the event that voids a fact. The caller sets its `thing`. */
+struct planned *plan_void(struct lists *l, struct place place, const held_fact *fact);
 
 enum plan_rank plan_rank_of(uint32_t kind);
 bool plan_may(const struct lists *l, enum plan_rank rank);

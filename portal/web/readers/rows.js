@@ -15,6 +15,7 @@ const CALLS = {
 	GetPage: 'страницы журнала',
 	GetControl: 'страницы журнала',
 	GetClass: 'итоги класса',
+	GetYearResults: 'итоги года',
 	GetHistory: 'история записи',
 	GetTimetable: 'расписание',
 	ListPages: 'список предметов',

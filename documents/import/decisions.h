@@ -1,0 +1,58 @@
+/* A table of the council's decisions becomes decisions, moves into the next year, and leavings.
+ * Memory and threads: see model/job.h. */
+#ifndef DOCUMENTS_IMPORT_DECISIONS_H
+#define DOCUMENTS_IMPORT_DECISIONS_H
+
+#include "documents/import/model/plan.h"
+#include "documents/tables/values.h"
+#include "proto/words/promotion.h"
+
+/* What the table says of one pupil. An empty cell is 0 or "". */
+struct decision_row {
+    struct place place;
+    uint64_t pupil;
+    const Zhurnal__V1__ClassFormed *class; /* Of the year that ends. */
+    Zhurnal__V1__YearDecision decision;
+    struct class_title next;
+    Zhurnal__V1__LeavingReason leaving;
+    const char *destination, *order;
+    bool is_first;    /* The journal has no decision yet. */
+    bool is_repeated; /* The journal has this decision already, with this next class. */
+};
+
+struct decisions {
+    struct lists *l;
+    const Zhurnal__V1__SchoolYearOpened *year, *next_year; /* The second may be NULL. */
+    uint32_t top_grade;
+    uint32_t leaving_day, retake_day, commission_day;
+    struct decision_row *rows;
+    size_t count, room;
+    size_t waiting; /* Pupils who cannot be moved, because the next year is not opened. */
+    struct lookup lookup;
+};
+
+enum { DECISIONS_BY_NAME, DECISIONS_SEEN, DECISIONS_NEXT_CLASS }; /* The keys of `lookup`. */
+
+/* ---- decisions_read.c ---- */
+
+/* Whether the files are such a table. */
+bool decisions_fit(struct lists *l);
+/* Reads the answers and the rows. It leaves out a row that has a fault. */
+void decisions_read(struct decisions *d);
+/* The name of a class of the journal, as a cell with it would be read. */
+struct class_title decisions_title(struct lists *l, const Zhurnal__V1__ClassFormed *class);
+struct job_note *decisions_note(
+    struct lists *l, enum job_section section, const struct decision_row *row, const char *text);
+
+/* ---- decisions_move.c ---- */
+
+/* The class of a later year in which the pupil is or will be, or NULL. */
+const Zhurnal__V1__ClassFormed *decisions_later_class(struct decisions *d, uint64_t pupil);
+/* Brings the pupil to where the row says: its next class, out of the school, or neither. */
+void decisions_move(struct decisions *d, const struct decision_row *row);
+
+/* ---- decisions.c ---- */
+
+void decisions_plan(struct lists *l);
+
+#endif

@@ -1,0 +1,269 @@
+/* Carries a decision out: moves the pupil into next year's class, or lets him leave.
+ *
+ * A pupil may have been sent elsewhere before. Until that class has had a lesson, the former move
+ * is voided, so that the movements show no way there and back. After that it is a real stay. */
+#include "documents/import/decisions.h"
+#include "proto/words/words.h"
+
+#include <string.h>
+
+static uint32_t later_day(uint32_t a, uint32_t b)
+{
+    return a > b ? a : b;
+}
+
+static bool is_later_class(const struct decisions *d, uint64_t class_id)
+{
+    return holdings_year_begins(d->l, class_id) > d->year->first_day;
+}
+
+const Zhurnal__V1__ClassFormed *decisions_later_class(struct decisions *d, uint64_t pupil)
+{
+    const uint64_t class_id = holdings_class_of(d->l, pupil);
+    return is_later_class(d, class_id) ? holdings_class(d->l, class_id) : NULL;
+}
+
+/* ---- what the journal has ---- */
+
+struct way {
+    struct held_span own, last; /* The last stay in the year that ends, and the last of all. */
+    const held_fact *left;      /* The PupilLeft that ends `last`, or NULL. */
+    bool is_lived;              /* A later class of the pupil has had lessons. */
+};
+
+static struct way find_way(struct decisions *d, uint64_t pupil)
+{
+    struct lists *l = d->l;
+    const struct held_spans stays = holdings_stays(l, pupil);
+    struct way way = {0};
+    for (size_t i = 0; i < stays.count; i++) {
+        way.last = stays.at[i];
+        if (!is_later_class(d, way.last.of)) {
+            way.own = way.last;
+        } else if (way.last.from <= l->today && holdings_has_lessons(l, way.last.of)) {
+            way.is_lived = true;
+        }
+    }
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
+         way.last.has_left && at != NULL; at = at->next) {
+        if (held_is_in_force(at->thing) &&
+            held_event(at->thing)->kind_case == EVENT_KIND(PUPIL_LEFT)) {
+            way.left = at->thing;
+        }
+    }
+    return way;
+}
+
+/* Whether the fact takes the pupil beyond his stay in the year that ends. */
+static bool is_beyond(struct decisions *d, const struct way *way, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const held_fact *group;
+    switch (held_is_in_force(fact) && !fact->follows ? (int)e->kind_case : 0) {
+    case EVENT_KIND(PUPIL_ENROLLED):
+        return is_later_class(d, e->pupil_enrolled->class_id);
+    case EVENT_KIND(PUPIL_MOVED):
+        return is_later_class(d, e->pupil_moved->to_class);
+    case EVENT_KIND(PUPIL_LEFT):
+        return e->day >= way->own.from;
+    case EVENT_KIND(GROUP_JOINED):
+    case EVENT_KIND(GROUP_LEFT):
+        group = holdings_find(d->l, EVENT_KIND(GROUP_FORMED), holdings_key(d->l, e).b, 0);
+        return group != NULL && d->next_year != NULL &&
+            held_event(group)->group_formed->year == d->next_year->year;
+    default:
+        return false;
+    }
+}
+
+/* The newest goes first, because the journal voids nothing that a later fact ends. */
+static void void_beyond(
+    struct decisions *d, const struct decision_row *row, const struct way *way, uint32_t kind)
+{
+    struct lists *l = d->l;
+    const held_fact **facts = NULL;
+    size_t count = 0;
+    size_t room = 0;
+    for (const struct lookup_item *at = holdings_all(l, kind, row->pupil, 0); at != NULL;
+         at = at->next) {
+        if (is_beyond(d, way, at->thing)) {
+            facts = job_grow(l, facts, count, sizeof *facts, &room);
+            facts[count++] = at->thing;
+        }
+    }
+    const bool is_group = kind == EVENT_KIND(GROUP_JOINED);
+    if (count > 0) {
+        (void)decisions_note(l, SECTION_CHANGED, row,
+            is_group ? SAY(l, "is taken out of next year's groups: choose them anew",
+                           "Группы нового года отменяются: выберите их заново")
+                : way->left != NULL
+                ? SAY(l, "the former leaving is voided", "Прежнее выбытие отменяется")
+                : job_format(l, SAY(l, "the move to %s is voided", "Перевод в %s отменяется"),
+                      holdings_class_name(l, way->last.of)));
+    }
+    while (count > 0) {
+        struct planned *item = plan_void(l, row->place, facts[--count]);
+        item->thing = is_group ? THING_GROUPS : THING_PUPILS;
+        (void)plan_add(l, item);
+    }
+}
+
+/* ---- events ---- */
+
+static struct lookup_key key_of_next(const struct decision_row *row)
+{
+    return LOOKUP_KEY(DECISIONS_NEXT_CLASS, row->next.grade, lookup_name(row->next.letter));
+}
+
+static const Zhurnal__V1__ClassFormed *form_class(
+    struct decisions *d, const struct decision_row *row)
+{
+    struct lists *l = d->l;
+    struct planned *item =
+        PLAN_MAKE(l, CLASSES, row->place, d->next_year->first_day, class_formed, CLASS_FORMED);
+    Zhurnal__V1__ClassFormed *e = item->event->class_formed;
+    e->class_id = plan_new_id(l);
+    e->year = d->next_year->year;
+    e->grade = row->next.grade;
+    e->letter = job_format(l, "%s", row->next.letter);
+    e->shift = row->class->shift;
+    (void)plan_add(l, item);
+    lookup_add(l, &d->lookup, key_of_next(row), e);
+    (void)job_note(l, SECTION_NEW, row->place,
+        SAY(l, "the class %u%s is formed in %s", "Создадим класс %u%s в %s году"), row->next.grade,
+        e->letter, d->next_year->label);
+    return e;
+}
+
+static void enter(
+    struct decisions *d, const struct decision_row *row, struct held_span from, uint64_t class_id)
+{
+    struct lists *l = d->l;
+    const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), class_id, 0);
+    const bool has_begun = is_later_class(d, from.of) || holdings_has_lessons(l, class_id);
+    uint32_t day = later_day(d->next_year->first_day, has_begun ? l->today : 0);
+    day = later_day(day, from.has_left ? holdings_day_after(from.to, 1) : from.from);
+    if (closed != NULL && held_event(closed)->day < day) {
+        (void)decisions_note(l, SECTION_FAULTS, row,
+            SAY(l, "the next class is closed: choose another one",
+                "Новый класс закрыт: выберите другой"));
+        return;
+    }
+    struct planned *item;
+    if (from.has_left) {
+        item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_enrolled, PUPIL_ENROLLED);
+        item->event->pupil_enrolled->pupil = row->pupil;
+        item->event->pupil_enrolled->class_id = class_id;
+        item->event->pupil_enrolled->order_number = plan_text(row->order);
+    } else {
+        item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_moved, PUPIL_MOVED);
+        item->event->pupil_moved->pupil = row->pupil;
+        item->event->pupil_moved->from_class = from.of;
+        item->event->pupil_moved->to_class = class_id;
+        item->event->pupil_moved->order_number = plan_text(row->order);
+    }
+    (void)plan_add(l, item);
+    (void)decisions_note(l, SECTION_MOVED, row,
+        job_format(l, SAY(l, "%s → %u%s from %s", "%s → %u%s с %s"),
+            holdings_class_name(l, from.of), row->next.grade, row->next.letter, job_day(l, day)));
+}
+
+/* Nobody leaves before the year's last day, so its results keep the pupil. */
+static void leave(struct decisions *d, const struct decision_row *row, const struct way *way)
+{
+    struct lists *l = d->l;
+    const struct words_row *why = words_of(WORDS_LEAVING_REASON, row->leaving);
+    const Zhurnal__V1__Event *former = way->left != NULL ? held_event(way->left) : NULL;
+    uint32_t day = d->leaving_day != 0 ? d->leaving_day : former != NULL ? former->day : l->today;
+    day = later_day(later_day(day, d->year->last_day), way->last.from);
+    struct planned *item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_left, PUPIL_LEFT);
+    Zhurnal__V1__PupilLeft *e = item->event->pupil_left;
+    e->pupil = row->pupil;
+    e->class_id = way->last.of;
+    e->order_number = former != NULL && job_answer(l, "order") == NULL
+        ? former->pupil_left->order_number
+        : plan_text(row->order);
+    if (holdings_is_of_level_11(l)) {
+        e->leaving_reason = row->leaving;
+        e->destination_part = plan_part(l, item, row->pupil, row->destination);
+    }
+    (void)plan_add(l, item);
+    (void)decisions_note(l, SECTION_MOVED, row,
+        job_format(l, SAY(l, "leaves on %s: %s%s%s", "Выбывает, последний день — %s. %s%s%s"),
+            job_day(l, day), SAY(l, why->name, why->screen),
+            row->destination[0] != '\0' ? ": " : "", row->destination));
+}
+
+/* ---- whether anything changes ---- */
+
+static bool has_left_so(struct lists *l, const struct decision_row *row, const struct way *way)
+{
+    return way->left != NULL &&
+        (way->is_lived || !holdings_is_of_level_11(l) ||
+            (held_event(way->left)->pupil_left->leaving_reason == row->leaving &&
+                (row->destination[0] == '\0' ||
+                    strcmp(holdings_destination(way->left), row->destination) == 0)));
+}
+
+/* An old table must not bring back a pupil whom the office has moved or dismissed since. */
+static bool keeps_journal(struct lists *l, const struct decision_row *row, const struct way *way)
+{
+    struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row,
+        way->left != NULL ? SAY(l, "has left the school already", "Ученик уже выбыл из школы")
+                          : job_format(l,
+                                SAY(l, "has come to %s since this decision",
+                                    "После этого решения ученика перевели в %s"),
+                                holdings_class_name(l, way->last.of)));
+    job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
+    job_choice(l, note, "file", SAY(l, "as in the table", "Записать как в таблице"));
+    return strcmp(job_ask(l, note, job_key(l, "old", row->place, note->name), "journal"), "file") !=
+        0;
+}
+
+static bool stays(
+    struct decisions *d, const struct decision_row *row, const struct way *way, uint64_t class_id)
+{
+    struct lists *l = d->l;
+    const bool is_moved = way->left == NULL && way->last.of != way->own.of;
+    if (row->leaving != 0 ? has_left_so(l, row, way) : is_moved && way->last.of == class_id) {
+        plan_stands(l, THING_PUPILS);
+        return true;
+    }
+    if ((d->next_year != NULL && holdings_year_begins(l, way->last.of) > d->next_year->first_day) ||
+        (way->is_lived && row->leaving == 0 && row->next.grade == 0)) {
+        (void)decisions_note(l, SECTION_KEPT, row,
+            job_format(l,
+                SAY(l, "has come to %s already: change the class in the pupil's card",
+                    "Ученик уже перешёл в %s. Изменить класс можно в его карточке"),
+                holdings_class_name(l, way->last.of)));
+        return true;
+    }
+    const bool returns = way->left != NULL && row->leaving == 0;
+    return (returns ? row->is_repeated || row->is_first : is_moved && row->is_repeated) &&
+        keeps_journal(l, row, way);
+}
+
+void decisions_move(struct decisions *d, const struct decision_row *row)
+{
+    struct lists *l = d->l;
+    struct way way = find_way(d, row->pupil);
+    const Zhurnal__V1__ClassFormed *next = lookup_first(&d->lookup, key_of_next(row));
+    if (stays(d, row, &way, next != NULL ? next->class_id : 0)) {
+        return;
+    }
+    /* Who returns after lessons have begun was really away, so the leaving stays. */
+    const bool returns =
+        way.left != NULL && next != NULL && holdings_has_lessons(l, next->class_id);
+    if (!way.is_lived && !returns && (way.left != NULL || way.last.of != way.own.of)) {
+        void_beyond(d, row, &way, EVENT_KIND(GROUP_JOINED));
+        void_beyond(d, row, &way, EVENT_KIND(PUPIL_ENROLLED));
+        way.last = (struct held_span){.of = way.own.of, .from = way.own.from};
+    }
+    if (row->leaving != 0) {
+        leave(d, row, &way);
+    } else if (row->next.grade != 0 && d->next_year != NULL) {
+        enter(d, row, way.last, (next != NULL ? next : form_class(d, row))->class_id);
+    } else if (row->next.grade != 0) {
+        d->waiting++;
+    }
+}
