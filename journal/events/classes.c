@@ -141,12 +141,29 @@ const struct event_row event_subject_defined = {
     .is_referred_to = is_subject_referred_to,
 };
 
+/* Below level 11 the judge sees none of these fields. */
+static bool check_division(struct judgement *j, const Zhurnal__V1__GroupFormed *formed)
+{
+    for (size_t i = 0; i < formed->n_class_ids; i++) {
+        const struct fact *class = known_class(j, formed->class_ids[i], 0);
+        if (class == NULL) {
+            return false;
+        }
+        if (class->class_formed.year != formed->year) {
+            return judge_refuse_about(j, RULE_OUTSIDE_YEAR, formed->year);
+        }
+    }
+    return known_value(j,
+        formed->division != 0 ? formed->n_class_ids > 0 && known_is_text(formed->division_name)
+                              : !formed->is_without_lessons);
+}
+
 static bool rule_group_formed(struct judgement *j)
 {
     const Zhurnal__V1__GroupFormed *formed = j->event->group_formed;
     return known_year(j, formed->year) != NULL &&
         check_free(j, ROW_GROUP, formed->group, KIND(GROUP_FORMED)) &&
-        known_as_free(j, formed->group);
+        known_as_free(j, formed->group) && check_division(j, formed);
 }
 
 static void derive_group_formed(struct derivation *d)
@@ -154,6 +171,7 @@ static void derive_group_formed(struct derivation *d)
     const Zhurnal__V1__GroupFormed *e = d->event->group_formed;
     d->fact.group.group = e->group;
     d->fact.group.year = e->year;
+    d->fact.group.is_across = e->n_class_ids > 1;
     derive_add(d);
 }
 
@@ -289,9 +307,27 @@ static bool has_lesson(struct judgement *j, uint64_t page)
     return found;
 }
 
+static bool has_only_plans(struct judgement *j, uint64_t page)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->gone_index == 0 && fact->kind != KIND(PAGE_OPENED) &&
+            fact->kind != KIND(PLAN_SET)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Only its teacher can void a plan. So from level 11 on a plan keeps no page of a class or group.
+ */
 static bool is_page_referred_to(struct judgement *j, const struct fact *fact)
 {
-    return references_in_row(j, ROW_PAGE, fact->page.page, fact) || has_lesson(j, fact->page.page);
+    const uint64_t page = fact->page.page;
+    const bool is_bare = j->level >= LEVEL_OF_SECOND_YEAR &&
+        fact->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL && has_only_plans(j, page);
+    return (!is_bare && references_in_row(j, ROW_PAGE, page, fact)) || has_lesson(j, page);
 }
 
 const struct event_row event_page_opened = {

@@ -388,8 +388,9 @@ static const struct fact *year_of(struct facts *facts, const struct fact *group)
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day)
 {
     const struct fact_list list = facts_of(facts, ROW_GROUP, group, 0);
-    const struct fact *year = year_of(facts, people_in_force(list, KIND(GROUP_FORMED)));
-    bool is_own = year != NULL && day <= year->year.last_day;
+    const struct fact *formed = people_in_force(list, KIND(GROUP_FORMED));
+    const struct fact *year = year_of(facts, formed);
+    bool is_own = year != NULL && !formed->group.is_across && day <= year->year.last_day;
     for (size_t i = 0; is_own && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0) {

@@ -119,15 +119,71 @@ static int read_head(struct response *r)
 
 /* ---- the plan and the results ---- */
 
+static const Zhurnal__V1__PlanSet *plan_on(struct source *source, uint64_t page, uint32_t day)
+{
+    const struct fact *set =
+        source_latest(source, facts_of(&source->facts, ROW_PAGE, page, 0), KIND(PLAN_SET), day);
+    const Zhurnal__V1__Event *event = set != NULL ? source_event(source, set) : NULL;
+    return event != NULL && event->kind_case == KIND(PLAN_SET) ? event->plan_set : NULL;
+}
+
 static void read_plan(struct response *r)
 {
-    const struct fact *set = source_latest(
-        r->source, facts_of(&r->source->facts, ROW_PAGE, r->id, 0), KIND(PLAN_SET), r->days.to);
-    const Zhurnal__V1__Event *event = set != NULL ? source_event(r->source, set) : NULL;
-    if (event != NULL && event->kind_case == KIND(PLAN_SET)) {
-        r->page->plan = event->plan_set->topics;
-        r->page->n_plan = event->plan_set->n_topics;
+    const Zhurnal__V1__PlanSet *set = plan_on(r->source, r->id, r->days.to);
+    if (set != NULL) {
+        r->page->plan = set->topics;
+        r->page->n_plan = set->n_topics;
     }
+}
+
+static const struct fact *year_before(struct response *r)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_YEARS, 0, 0);
+    const uint32_t first_day = year_of(r).from;
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(r->source, fact) &&
+            fact->year.first_day < first_day &&
+            (found == NULL || fact->year.first_day > found->year.first_day)) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
+/* The reader may have no right to these pages: their plans name no pupil. */
+static bool read_former_plans(struct response *r)
+{
+    const struct fact *year = year_before(r);
+    const struct fact_list list = facts_of(&r->source->facts, ROW_NAMED_BY, r->page->subject, 0);
+    size_t size = 0;
+    for (size_t i = 0; year != NULL && i < list.count && size < READING_REPLY_MAX / 4; i++) {
+        const struct fact *opened = &list.at[i];
+        const bool fits = opened->kind == KIND(PAGE_OPENED) && source_holds(r->source, opened) &&
+            opened->page.year == year->year.year &&
+            opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
+            pages_grade(r->source, opened) == r->page->grade;
+        const Zhurnal__V1__PlanSet *set =
+            fits ? plan_on(r->source, opened->page.page, READING_LAST_DAY) : NULL;
+        if (set == NULL) {
+            continue;
+        }
+        Zhurnal__V1__FormerPlan *plan =
+            source_new(r->source, &zhurnal__v1__former_plan__descriptor);
+        if (!SOURCE_ADD(r->source, r->page, former_plans, plan)) {
+            return false;
+        }
+        plan->topics = set->topics;
+        plan->n_topics = set->n_topics;
+        plan->page = pages_summary(
+            r->source, opened, (struct day_span){year->year.first_day, year->year.last_day});
+        if (plan->page == NULL) {
+            return false;
+        }
+        size += protobuf_c_message_get_packed_size(&set->base);
+    }
+    return true;
 }
 
 static bool read_pupil_results(struct response *r, Zhurnal__V1__PagePupil *pupil,
@@ -295,7 +351,7 @@ static int read_lessons(struct response *r)
 
 /* ---- the call ---- */
 
-static int read_page(struct response *r)
+static int read_page(struct response *r, bool with_former_plans)
 {
     int status = read_head(r);
     if (status == STATUS_OK) {
@@ -303,7 +359,8 @@ static int read_page(struct response *r)
     }
     if (status == STATUS_OK) {
         read_plan(r);
-        status = read_results(r) ? STATUS_OK : reading_no_memory(r->reading);
+        const bool ok = read_results(r) && (!with_former_plans || read_former_plans(r));
+        status = ok ? STATUS_OK : reading_no_memory(r->reading);
     }
     return status == STATUS_OK ? read_lessons(r) : status;
 }
@@ -327,5 +384,5 @@ int reads_get_page(struct reading *reading, const void *request, void *reply)
             r.id, reading->source.facts.school);
     }
     int status = reading_check_days(reading, &r.days);
-    return status == STATUS_OK ? read_page(&r) : status;
+    return status == STATUS_OK ? read_page(&r, asked->with_former_plans) : status;
 }

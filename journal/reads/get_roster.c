@@ -2,6 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
+#include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
 #include "journal/reads/shared/quote.h"
@@ -53,13 +54,64 @@ struct roster_answer {
     size_t size; /* Encoded, so far. */
     bool with_old_marks;
     uint32_t kept_from;
+    uint64_t only_year;
+    struct fact_list of_year; /* Its classes, groups and pages. */
 };
+
+/* ---- one year ---- */
+
+/* Whether the row is that of a class, group or page of the year. */
+static bool is_of_year(const struct roster_answer *a, struct fact_list list)
+{
+    const struct fact *class = source_find(a->source, list, KIND(CLASS_FORMED));
+    const struct fact *group = source_find(a->source, list, KIND(GROUP_FORMED));
+    const struct fact *page = source_find(a->source, list, KIND(PAGE_OPENED));
+    return (class != NULL && class->class_formed.year == a->only_year) ||
+        (group != NULL && group->group.year == a->only_year) ||
+        (page != NULL && page->page.year == a->only_year);
+}
+
+/* Whether it moves a pupil into a class or group of the year, or out of such a group. */
+static bool is_move_of_year(const struct roster_answer *a, const struct fact *fact)
+{
+    const uint64_t id = fact->kind == KIND(GROUP_LEFT) ? fact->move.from : people_entered(fact);
+    for (size_t i = 0; id != 0 && i < a->of_year.count; i++) {
+        const struct fact *formed = &a->of_year.at[i];
+        if ((formed->kind == KIND(CLASS_FORMED) && formed->class_formed.class_id == id) ||
+            (formed->kind == KIND(GROUP_FORMED) && formed->group.group == id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool year_has_row(
+    const struct roster_answer *a, enum fact_row_kind row, struct fact_list list)
+{
+    bool has = row == ROW_PERSON || is_of_year(a, list);
+    for (size_t i = 0; row == ROW_PUPIL && !has && i < list.count; i++) {
+        has = is_move_of_year(a, &list.at[i]);
+    }
+    return has;
+}
+
+/* A dismissal belongs to each year, because it ends posts. */
+static bool year_has_fact(
+    const struct roster_answer *a, enum fact_row_kind row, const struct fact *fact)
+{
+    const bool is_of_group = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
+    return fact->gone_index == 0 && (row != ROW_PERSON || fact->kind == KIND(STAFF_DISMISSED)) &&
+        (!is_of_group || is_move_of_year(a, fact));
+}
 
 /* ---- facts ---- */
 
 static bool is_wanted(
     const struct roster_answer *a, const struct part *part, uint64_t id, const struct fact *fact)
 {
+    if (a->only_year != 0 && !year_has_fact(a, part->row, fact)) {
+        return false;
+    }
     bool is_listed = false;
     for (size_t i = 0; i < KINDS_MAX; i++) {
         is_listed = is_listed || part->kinds[i] == fact->kind;
@@ -162,6 +214,16 @@ static bool add_person(struct roster_answer *a, uint64_t id)
     return SOURCE_ADD(a->source, a->out, persons, person);
 }
 
+static bool add_id(struct source *source, uint64_t **ids, size_t *count, uint64_t id)
+{
+    static_assert(sizeof(uint64_t) == sizeof(void *), "source_grow() makes room for a pointer");
+    *ids = source_grow(source, *ids, *count);
+    if (*ids != NULL) {
+        (*ids)[(*count)++] = id;
+    }
+    return *ids != NULL;
+}
+
 static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
 {
     struct days days;
@@ -176,26 +238,22 @@ static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
         is_taught = source_find(a->source, list, KIND(LESSON_HELD)) != NULL;
     }
     days_close(&days);
-    if (!is_taught) {
-        return true;
-    }
-    a->out->taught_pages = source_grow(a->source, a->out->taught_pages, a->out->n_taught_pages);
-    static_assert(sizeof(uint64_t) == sizeof(void *), "source_grow() makes room for a pointer");
-    if (a->out->taught_pages == NULL) {
-        return false;
-    }
-    a->out->taught_pages[a->out->n_taught_pages++] = opened->page.page;
-    return true;
+    return !is_taught ||
+        add_id(a->source, &a->out->taught_pages, &a->out->n_taught_pages, opened->page.page);
 }
 
 static bool add_row(
     struct roster_answer *a, const struct part *part, uint64_t id, struct fact_list list)
 {
-    bool ok = true;
+    if (a->only_year != 0 && !year_has_row(a, part->row, list)) {
+        return true;
+    }
+    bool ok = a->only_year == 0 || source_find(a->source, list, KIND(PLAN_SET)) == NULL ||
+        add_id(a->source, &a->out->planned_pages, &a->out->n_planned_pages, id);
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = !is_wanted(a, part, id, &list.at[i]) || add_fact(a, &list.at[i]);
     }
-    if (ok && part->row == ROW_PERSON &&
+    if (ok && part->row == ROW_PERSON && a->only_year == 0 &&
         source_find(a->source, list, KIND(PERSON_REGISTERED)) != NULL) {
         return add_person(a, id);
     }
@@ -357,6 +415,10 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
     a.out->level = journal_progress(a.source->reader->views, a.source->reader->journal).level;
     a.out->today = reading->access.today;
     a.with_old_marks = asked->with_old_marks;
+    a.only_year = asked->only_year;
+    if (a.only_year != 0) {
+        a.of_year = facts_of(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
+    }
     a.kept_from = imports_kept_from(&a.source->facts);
     bool ok = !asked->with_records || asked->token[0] != '\0' || add_records(&a);
     for (; ok && number < COUNT(parts) && a.out->next_token[0] == '\0'; number++, from = 0) {

@@ -14,6 +14,10 @@ SELECT p.page, p.year, p.class_id, p."group", p.pupil, p.subject, s.name AS subj
 FROM page_opened p JOIN subject_defined s USING (subject)
 LEFT JOIN class c ON c.class_id = p.class_id LEFT JOIN group_formed g ON g."group" = p."group";
 
+CREATE VIEW optional_page AS    -- nobody has to be on it. A group without a division says so by a subject without marks
+SELECT p.page, s.marked FROM page_opened p JOIN group_formed g USING ("group") JOIN subject_defined s USING (subject)
+WHERE g.is_optional OR g.division = 0 AND NOT s.marked;
+
 -- ---- merged persons: fill_merges.c puts the kept id into every column of a person ----
 
 CREATE VIEW merged_at AS        -- between the events since and until, dropped was merged into person, also through others

@@ -31,7 +31,24 @@ learns AS MATERIALIZED (
     JOIN page_opened o USING (page)),
 in_groups AS (
     SELECT h.class_id, l.subject, min(l.page) AS page FROM here h JOIN learns l USING (pupil)
-    WHERE l."group" > 0 GROUP BY h.class_id, l.subject),
+    JOIN group_formed g USING ("group")
+    WHERE g.division = 0 AND l.page NOT IN (SELECT page FROM optional_page) GROUP BY h.class_id, l.subject),
+-- The groups of a division may have different subjects. So there a pupil needs any one group, and not each subject.
+divided AS MATERIALIZED (
+    SELECT g.division, g.year, c.class_ids AS class_id, min(o.page) AS page, o.subject
+    FROM group_formed g JOIN group_formed_class_ids c USING (id) JOIN page_opened o USING ("group")
+    WHERE g.division <> 0 AND NOT g.is_optional GROUP BY g.division, c.class_ids),
+placed AS MATERIALIZED (
+    SELECT l.pupil, g.division, g.year FROM learns l JOIN group_formed g USING ("group")
+    UNION SELECT j.pupil, g.division, g.year FROM last JOIN group_formed g ON g.is_without_lessons
+    JOIN group_joined j ON j."group" = g."group" AND j.day <= last.day
+    JOIN here h ON h.pupil = j.pupil AND h.class_id IN (SELECT class_ids FROM group_formed_class_ids c WHERE c.id = g.id)
+    WHERE NOT EXISTS (
+        SELECT 1 FROM group_left x WHERE x."group" = j."group" AND x.pupil = j.pupil AND x.day >= j.day AND x.day < last.day)),
+expected AS (
+    SELECT h.*, g.subject, g.page FROM here h JOIN in_groups g USING (class_id)
+    UNION ALL SELECT h.*, d.subject, d.page FROM here h JOIN divided d USING (class_id)
+    WHERE (h.pupil, d.division, d.year) NOT IN placed),
 found (day, slot, page, teacher, what, pupil) AS (
     SELECT p.day, p.slot, p.page, iif(a.id, NULL, p.teacher),
         iif(a.id, 'не было ни учителя, ни замены', 'урок не записан'), NULL
@@ -44,11 +61,11 @@ found (day, slot, page, teacher, what, pupil) AS (
         SELECT 1 FROM planned q WHERE q.day = p.day AND q.slot = p.slot AND q.page = p.page AND q.teacher <> p.teacher
         AND (q.teacher < p.teacher OR NOT EXISTS (
             SELECT 1 FROM staff_away s WHERE s.person = q.teacher AND q.day BETWEEN s.from_day AND s.to_day))))
-    UNION ALL SELECT h.from_day, NULL, g.page, NULL, 'ученик не в группе', h.pupil
-    FROM here h JOIN in_groups g USING (class_id) LEFT JOIN learns l ON l.pupil = h.pupil AND l.subject = g.subject
+    UNION ALL SELECT h.from_day, NULL, h.page, NULL, 'ученик не в группе', h.pupil
+    FROM expected h LEFT JOIN learns l ON l.pupil = h.pupil AND l.subject = h.subject
     WHERE l.pupil IS NULL AND NOT EXISTS (
         SELECT 1 FROM last JOIN exemption_set e ON last.day >= e.from_day AND (e.to_day = 0 OR last.day <= e.to_day)
-        WHERE e.pupil = h.pupil AND e.subject = g.subject)
+        WHERE e.pupil = h.pupil AND e.subject = h.subject)
     UNION ALL SELECT day, slot, page, teacher, 'нет темы', NULL FROM wrong WHERE no_topic
     UNION ALL SELECT day, slot, page, teacher, 'посещаемость не отмечена', NULL FROM wrong WHERE no_roll_call
     UNION ALL SELECT day, slot, page, teacher, 'урока нет в расписании', NULL FROM wrong WHERE not_planned
