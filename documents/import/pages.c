@@ -79,6 +79,9 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     const Zhurnal__V1__GroupFormed *old = held != NULL ? held_event(held)->group_formed : NULL;
     struct planned *item =
         PLAN_MAKE(l, GROUPS, row->place, page->year->first_day, group_formed, GROUP_FORMED);
+    if (old != NULL) {
+        *item->event->group_formed = *old; /* A roster says nothing about its division. */
+    }
     item->event->group_formed->group = page->group;
     item->event->group_formed->year = page->year->id;
     item->event->group_formed->name =
@@ -209,6 +212,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
     page->name = job_format(l, "%s, %s", page->name, course->fields[COLUMN_TITLE]);
     held = held != NULL ? held : held_page_of(l, page, opened->class_id);
     opened->page = page->id = held != NULL ? held_event(held)->page_opened->page : page->id;
+    opened->two_week_hours = held != NULL ? held_event(held)->page_opened->two_week_hours : 0;
     if (held != NULL && !plan_says_same(l, held_event(held), item->event)) {
         (void)job_note(l, SECTION_KEPT, page->place,
             SAY(l,

@@ -463,6 +463,34 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
     return item;
 }
 
+/* A timetable replaces a teacher who has not begun by voiding the post, in the entry of the new
+ * one. */
+static void restore_posts(struct lists *l, struct undo *u, const held_fact *successor)
+{
+    for (size_t i = 0; i < l->holdings->fact_count; i++) {
+        const held_fact *fact = l->holdings->facts[i];
+        const Zhurnal__V1__Event *e = held_event(fact);
+        if (e->kind_case != EVENT_KIND(TEACHING_ASSIGNED) || held_is_in_force(fact) ||
+            e->teaching_assigned->page != held_event(successor)->teaching_assigned->page) {
+            continue;
+        }
+        const struct load_id by = load_id_read(fact->gone_by);
+        const struct lookup_key key = holdings_key(l, e);
+        const struct lookup_key mark = LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0);
+        if (by.load == load_of(successor) && !by.takes_back &&
+            lookup_first(&u->marks, mark) == NULL &&
+            !has_later(u, holdings_all(l, key.kind, key.a, key.b), fact) &&
+            !has_later(u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
+            struct planned *item =
+                PLAN_MAKE(l, PAGES, NOWHERE, e->day, teaching_assigned, TEACHING_ASSIGNED);
+            item->event->teaching_assigned = e->teaching_assigned;
+            (void)plan_add(l, item);
+            item->joins = true;
+            lookup_add(l, &u->marks, mark, fact);
+        }
+    }
+}
+
 static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -487,6 +515,9 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
             SAY(l, "your role may not take it back", "нужен завуч или директор"));
     } else {
         lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
+        if (e->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {
+            restore_posts(l, u, fact);
+        }
         say(l, u, e->kind_case == EVENT_KIND(GUARDIAN_LINKED) ? SECTION_ACCESS : SECTION_CHANGED,
             fact, NULL);
     }

@@ -280,9 +280,11 @@ static uint64_t find_page(
         const held_fact *defined = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
         old_leave_out(t->m, mark->place,
             SAY(l,
-                "%s has no page of %s with this pupil. A deputy opens it, or loads the timetable",
+                "%s has no page of %s with this pupil. A deputy opens it, or loads the timetable. "
+                "If the class is divided, check who is in the groups, and from which day",
                 "в %s нет страницы «%s» с этим учеником. Её открывает завуч, можно загрузкой "
-                "расписания"),
+                "расписания. Если класс делится, проверьте состав групп и день, с которого он "
+                "действует"),
             holdings_class_name(l, t->class->class_id),
             defined != NULL ? held_event(defined)->subject_defined->name : "");
     }

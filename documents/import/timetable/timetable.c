@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { HOURS_OF_PAGE_MAX = 200 };
+enum { HOURS_OF_PAGE_MAX = 200, LEVEL_OF_DIVISIONS = 11 };
 
 /* ---- the file, and its first day ---- */
 
@@ -121,9 +121,16 @@ static void plan_page(const struct timetable_load *load, const struct timetable_
     if (page->group != 0) {
         struct planned *item =
             PLAN_MAKE(l, GROUPS, page->place, l->today, group_formed, GROUP_FORMED);
-        item->event->group_formed->group = page->group;
-        item->event->group_formed->year = load->year->year;
-        item->event->group_formed->name = plan_text(page->group_name);
+        Zhurnal__V1__GroupFormed *formed = item->event->group_formed;
+        formed->group = page->group;
+        formed->year = load->year->year;
+        formed->name = plan_text(page->group_name);
+        if (page->division != 0 && l->holdings->level >= LEVEL_OF_DIVISIONS) {
+            formed->division = page->division;
+            formed->division_name = plan_text(page->division_name);
+            formed->class_ids = job_array(l, 1, sizeof *formed->class_ids);
+            formed->class_ids[formed->n_class_ids++] = page->class->id;
+        }
         (void)plan_add(l, item);
         job_note(l, SECTION_WARNINGS, page->place, "%s",
             SAY(l, "this group is new, and has no pupils yet",
@@ -141,14 +148,31 @@ static void plan_page(const struct timetable_load *load, const struct timetable_
     (void)plan_add(l, item);
 }
 
-/* A post that has not begun before the timetable's day cannot end on the day before. */
+/* A post that has not begun before the timetable's day cannot end on the day before. It is voided
+ * instead. Returns such a post, unless a TeachingEnded refers to it. */
+static const held_fact *post_to_void(
+    const struct timetable_load *load, uint64_t page, uint64_t teacher)
+{
+    const held_fact *last = NULL;
+    for (const struct lookup_item *at =
+             holdings_all(load->l, EVENT_KIND(TEACHING_ASSIGNED), page, teacher);
+         at != NULL; at = at->next) {
+        last = held_is_in_force(at->thing) ? at->thing : last;
+    }
+    const bool is_post =
+        last != NULL && held_event(last)->kind_case == EVENT_KIND(TEACHING_ASSIGNED);
+    return is_post && held_event(last)->teaching_assigned->from_day >= load->day ? last : NULL;
+}
+
 static bool can_end_posts(const struct timetable_load *load, const struct timetable_page *page)
 {
     bool can = true;
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct held_spans spans = holdings_spans(
             load->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
-        can = can && spans.count > 0 && spans.at[spans.count - 1].from < load->day;
+        can = can && spans.count > 0 &&
+            (spans.at[spans.count - 1].from < load->day ||
+                post_to_void(load, page->id, page->teachers.at[i]->id) != NULL);
     }
     return can;
 }
@@ -182,11 +206,21 @@ static void end_posts(const struct timetable_load *load, struct timetable_page *
             page->teachers.at[kept++] = teacher;
             continue;
         }
-        struct planned *item =
-            PLAN_MAKE(l, PAGES, page->place, l->today, teaching_ended, TEACHING_ENDED);
-        item->event->teaching_ended->teacher = teacher->id;
-        item->event->teaching_ended->page = page->id;
-        item->event->teaching_ended->last_day = holdings_day_after(load->day, -1);
+        const held_fact *post = post_to_void(load, page->id, teacher->id);
+        struct planned *item;
+        if (post != NULL) {
+            item =
+                PLAN_MAKE(l, PAGES, page->place, held_event(post)->day, entry_voided, ENTRY_VOIDED);
+            item->rank = RANK_DEPUTY;
+            item->event->entry_voided->ref = post->fact->ref;
+            item->event->entry_voided->reason =
+                ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_OTHER;
+        } else {
+            item = PLAN_MAKE(l, PAGES, page->place, l->today, teaching_ended, TEACHING_ENDED);
+            item->event->teaching_ended->teacher = teacher->id;
+            item->event->teaching_ended->page = page->id;
+            item->event->teaching_ended->last_day = holdings_day_after(load->day, -1);
+        }
         (void)plan_add(l, item);
     }
     page->teachers.count = kept;

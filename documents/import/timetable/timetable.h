@@ -58,9 +58,11 @@ struct timetable_page {
     uint64_t id, subject, group;
     const char *name;       /* «5А, Математика» */
     const char *group_name; /* "" for the page of a class. */
+    uint64_t division;      /* Of its group; may be 0. */
+    const char *division_name;
     const struct timetable_class *class;
     bool is_new;
-    bool is_shared;     /* Its group has pupils of a class that is not in the file. */
+    bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
     const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
     uint32_t later_day;                    /* The journal has other hours from this day on. */

@@ -76,7 +76,8 @@ static void link_group(
     }
 }
 
-/* A group belongs to the classes of its pupils, and to the class with which its name begins. */
+/* A group belongs to the classes of its pupils, and to those that it names. If it names none, its
+ * name may begin with one. */
 static void learn_groups(struct timetable_load *load)
 {
     struct lists *l = load->l;
@@ -90,7 +91,11 @@ static void learn_groups(struct timetable_load *load)
                 find(load, TIMETABLE_CLASS_BY_ID, holdings_class_of(l, joined->pupil)));
         }
         event = timetable_event_in_force(l, i, EVENT_KIND(GROUP_FORMED));
-        if (event != NULL) {
+        for (size_t k = 0; event != NULL && k < event->group_formed->n_class_ids; k++) {
+            link_group(load, event->group_formed->group,
+                find(load, TIMETABLE_CLASS_BY_ID, event->group_formed->class_ids[k]));
+        }
+        if (event != NULL && event->group_formed->n_class_ids == 0) {
             const char *name = event->group_formed->name;
             const char *first = job_format(l, "%.*s", (int)strcspn(name, " ,-"), name);
             link_group(load, event->group_formed->group,
@@ -114,7 +119,13 @@ static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpene
         const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), opened->group, 0);
         const struct lookup_key key = LOOKUP_KEY(TIMETABLE_CLASSES_OF_GROUP, opened->group, 0);
         page->group = opened->group;
-        page->group_name = formed != NULL ? held_event(formed)->group_formed->name : "";
+        if (formed != NULL) {
+            const Zhurnal__V1__GroupFormed *group = held_event(formed)->group_formed;
+            page->group_name = group->name;
+            page->division = group->division;
+            page->division_name = group->division_name;
+            page->is_shared = group->is_optional;
+        }
         for (const struct lookup_item *at = lookup_all(&load->lookup, key); at != NULL;
              at = at->next) {
             give_page(load, page, at->thing);
@@ -167,6 +178,32 @@ struct lesson {
     const char *label;                       /* Of its group: "1", «мальчики», or "". */
 };
 
+static const struct lookup_item *pages_for(
+    const struct timetable_load *load, const struct lesson *lesson)
+{
+    return lookup_all(&load->lookup,
+        LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
+}
+
+/* A new group joins the division of the class's other groups in the subject. A new division has the
+ * id of its subject, so that all classes, loads and years share it. */
+static void form_group(
+    struct timetable_load *load, const struct lesson *lesson, struct timetable_page *page)
+{
+    page->group = plan_new_id(load->l);
+    page->group_name = job_format(
+        load->l, "%s, %s, группа %s", lesson->class->name, lesson->subject->name, lesson->label);
+    page->division = lesson->subject->id;
+    page->division_name = lesson->subject->name;
+    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+        const struct timetable_page *other = at->thing;
+        if (other->group != 0) {
+            page->division = other->division;
+            page->division_name = other->division_name;
+        }
+    }
+}
+
 static struct timetable_page *open_page(struct timetable_load *load, const struct lesson *lesson)
 {
     struct lists *l = load->l;
@@ -176,24 +213,27 @@ static struct timetable_page *open_page(struct timetable_load *load, const struc
     struct timetable_page *page = add_page(load,
         (struct timetable_page){.id = plan_new_id(l),
             .subject = lesson->subject->id,
-            .group = lesson->label[0] != '\0' ? plan_new_id(l) : 0,
             .name = job_format(l, "%s, %s", owner, lesson->subject->name),
-            .group_name = lesson->label[0] != '\0' ? owner : "",
+            .group_name = "",
             .is_new = true});
+    if (lesson->label[0] != '\0') {
+        form_group(load, lesson, page);
+    }
     give_page(load, page, lesson->class);
     return page;
 }
 
-static const struct lookup_item *pages_for(
-    const struct timetable_load *load, const struct lesson *lesson)
+/* The end of the group's name. Classes and the division stand before it, and may have digits too.
+ */
+static const char *label_of(const struct timetable_page *page)
 {
-    return lookup_all(&load->lookup,
-        LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
+    const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
+    return comma != NULL ? comma : page->group_name + strcspn(page->group_name, " ,-");
 }
 
 /* The pages of the lesson's class and subject that may be meant. */
 struct candidates {
-    struct timetable_page *of_class, *by_label, *by_teacher;
+    struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
     size_t groups, taught;
     size_t
         unlabelled; /* Groups of the journal whose names do not tell which of the file they are. */
@@ -205,12 +245,13 @@ static struct candidates find_candidates(
     struct candidates found = {0};
     for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
         struct timetable_page *page = at->thing;
-        const char *rest = page->group_name + strcspn(page->group_name, " ,-");
+        const char *rest = label_of(page);
         if (page->group == 0) {
             found.of_class = page;
             continue;
         }
         found.groups++;
+        found.of_group = page;
         found.unlabelled += !page->is_new && strpbrk(rest, "0123456789") == NULL;
         if (lesson->label[0] != '\0' && value_has(rest, lesson->label)) {
             found.by_label = page;
@@ -314,6 +355,8 @@ static void place_lesson(struct timetable_load *load, const struct lesson *lesso
     } else if (found.by_teacher != NULL &&
         (page == NULL || !timetable_has_teacher(&page->teachers, lesson->teacher))) {
         page = found.by_teacher;
+    } else if (page == NULL && found.groups == 1 && !found.of_group->is_new) {
+        page = found.of_group;
     } else if (page == NULL) {
         /* The file does not divide the class, but the journal does: all groups have the lesson. */
         for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
