@@ -19,7 +19,7 @@ const ROLES = {
 	head: {
 		of: ['ROLE_HEAD', 'ROLE_DEPUTY'],
 		places: ['control', 'journals', 'results', 'report', 'signoff', 'plan', 'people', 'messages', 'start', 'genuine'],
-		more: ['export', 'files', 'codes', 'groups', 'page', 'class', 'absences', 'load', 'requests']
+		more: ['export', 'files', 'codes', 'teaching', 'groups', 'page', 'class', 'absences', 'load', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
 	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']}
@@ -47,7 +47,8 @@ const SCREENS = {
 	load: ['Загрузить список', 'load'],
 	codes: ['Коды входа', 'office'],
 	plan: ['Расписание', 'office'],
-	groups: ['Учебные группы', 'office'],
+	teaching: ['Нагрузка', 'desk', 'load', 'teaching'],
+	groups: ['Учебные группы', 'desk', 'load', 'teaching'],
 	printouts: ['Распечатки', 'office'],
 	export: ['Выгрузить школу', 'office'],
 	files: ['Файлы заданий', 'office'],

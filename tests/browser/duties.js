@@ -1,6 +1,7 @@
 // node duties.js OUTPUT: what head, deputies and secretary record a few times a year. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
+const {assign, cell, press} = require('./teaching_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -29,11 +30,10 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 		[
 			'a teacher leaves in November, and another one has the pages and the class from that day on',
 			async () => {
-				await step('Учителя');
-				for (const post of ['Классный руководитель', 'Математика'])
-					await head.fill(`.teaching label:has-text("${post}") input`, SECOND);
-				await head.fill('.teaching .dayfield', '17.11.2026');
-				const events = await sends(head, '.steps >> text=Записать');
+				await go(head, 'teaching');
+				for (const post of ['Классный руководитель', 'Математика']) await assign(head, `5А, ${post}`, SECOND);
+				await head.fill('.confirm .dayfield', '17.11.2026');
+				const events = await sends(head, 'text=Записать нагрузку');
 				assert.deepEqual(events.map(e => Object.keys(e)[1]).sort(), [
 					'classTeacherAssigned',
 					'classTeacherEnded',
@@ -48,18 +48,13 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 			'a page gets a second teacher, and one who was named by mistake goes without a trace',
 			async () => {
 				needs('a teacher leaves');
-				await step('Учителя');
-				await head.selectOption('.teaching p select', {label: 'Математика'});
-				await head.fill('.teaching p input', 'Исаев Магомед');
-				await head.fill('.teaching .dayfield', '17.11.2026');
-				await sends(head, '.steps >> text=Записать');
+				await go(head, 'teaching');
+				await assign(head, '5А, Математика', 'Исаев Магомед', 'Вместе');
+				await head.fill('.confirm .dayfield', '17.11.2026');
+				await sends(head, 'text=Записать нагрузку');
 				assert.deepEqual(await teachersOf(20261117), [SECOND, 'Исаев Магомед']);
-				await step('Учителя');
-				await head.fill('.teaching .dayfield', '17.11.2026');
-				await head.keyboard.press('Tab');
-				await settled(head);
-				await head.locator('.teaching label:has-text("Математика") input').nth(1).fill('');
-				const events = await sends(head, '.steps >> text=Записать');
+				await assign(head, '5А, Математика', SECOND, 'Вместе');
+				const events = await sends(head, 'text=Записать нагрузку');
 				assert.deepEqual(Object.keys(events[0]), ['day', 'entryVoided']);
 				assert.deepEqual(await teachersOf(20261117), [SECOND]);
 			}
@@ -284,9 +279,11 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 		return school.record(secretary, 'ROLE_SECRETARY', event, texts).then(() => person);
 	};
 	const teach = async (post, name) => {
-		await step('Учителя');
-		await head.selectOption('.teaching p select', {label: post});
-		await head.fill('.teaching p input', name);
+		await go(head, 'teaching');
+		await cell(head, `5А, ${post}`).click();
+		await head.getByLabel('Вместе').check();
+		await head.fill('[list=staff]', name);
+		await press(head, 'Назначить');
 	};
 	tests.push(
 		[
@@ -294,7 +291,7 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 			async () => {
 				const person = await register('Бекова', 'Роза', 'Адамовна');
 				await teach('Математика', 'Бекова Роза Адамовна');
-				const events = await sends(head, '.steps >> text=Записать');
+				const events = await sends(head, 'text=Записать нагрузку');
 				assert.deepEqual(
 					events.map(e => e.teachingAssigned?.teacher),
 					[person]
@@ -306,17 +303,17 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 			async () => {
 				const person = await register('Бекова', 'Роза', 'Исаевна');
 				await teach('Математика', 'Бекова Роза');
-				await head.click('.steps >> text=Записать');
 				await head.selectOption('[aria-label="Бекова Роза"]', {label: 'Бекова Роза Исаевна (без роли)'});
-				const [event] = await sends(head, '.steps >> text=Записать');
+				await press(head, 'Назначить');
+				const [event] = await sends(head, 'text=Записать нагрузку');
 				assert.equal(event.teachingAssigned.teacher, person);
 
 				const parent = 'Дадаева Петимат Алиевна';
 				await teach('Математика', parent);
-				await head.click('.steps >> text=Записать');
 				await head.waitForSelector(`[aria-label="${parent}"] >> text=/Дадаев Ислам Русланович, 5А/`, {state: 'attached'});
 				await head.selectOption(`[aria-label="${parent}"]`, {label: 'Новый человек'});
-				const kinds = (await sends(head, '.steps >> text=Записать')).map(e => Object.keys(e)[1]);
+				await press(head, 'Назначить');
+				const kinds = (await sends(head, 'text=Записать нагрузку')).map(e => Object.keys(e)[1]);
 				assert.deepEqual(kinds, ['personRegistered', 'teachingAssigned']);
 			}
 		],
@@ -382,10 +379,6 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 				() => row(1).then(() => secretary.waitForSelector('.panel h2'))
 			);
 		},
-		'the teachers of a class': async () => {
-			await step('Учителя');
-			await overtaken(head, 'ListPages', '.teaching', ...choices(head.locator('[aria-label="Класс"]')));
-		},
 		'the people who get codes': async () => {
 			await go(secretary, 'codes');
 			await overtaken(secretary, 'ListPersons', '.many', ...choices(secretary.locator('[aria-label="Кому"]')));
@@ -413,8 +406,6 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 		async () => {
 			const wrong = [];
 			await head.setViewportSize(PHONE.viewport);
-			await step('Учителя');
-			wrong.push(...(await flaws(head)));
 			await step('Дни без уроков');
 			wrong.push(...(await flaws(head)));
 			await card(head, 'Дадаев Ислам');

@@ -1,6 +1,7 @@
 // node new_school.js OUTPUT: the head of an empty school sees one next step at a time, until the school is ready.
 const assert = require('node:assert/strict');
 const {open, flaws, run, needs, PASSWORD, PHONE} = require('./lib.js');
+const {assign} = require('./teaching_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -90,14 +91,14 @@ const {open, flaws, run, needs, PASSWORD, PHONE} = require('./lib.js');
 			'who teaches what, by names that the school does not know yet',
 			async () => {
 				needs('subjects and classes');
-				await step('Учителя');
-				const fields = head.locator('.teaching [list=staff]'); // Not the day, which stands alone until these are there.
-				await fields.nth(0).waitFor();
-				const offered = await head.locator('.teaching label:visible').allTextContents();
+				await step('Нагрузка');
+				await head.click('text=Открыть нагрузку');
+				await head.waitForSelector('.matrix');
+				const offered = await head.locator('.matrix tbody th').allTextContents();
 				assert.ok(offered.includes('Математика') && !offered.includes('Алгебра'), 'grade 1 has no algebra');
-				await fields.nth(0).fill('Дадаева Залина Мусаевна');
-				await fields.nth(1).fill('Дадаева Залина Мусаевна');
-				await sends('.steps >> text=Записать');
+				for (const post of ['Классный руководитель', 'Музыка']) await assign(head, `1А, ${post}`, 'Дадаева Залина Мусаевна');
+				await sends('text=Записать нагрузку');
+				await go(head, 'start');
 			}
 		],
 		[
@@ -129,7 +130,7 @@ const {open, flaws, run, needs, PASSWORD, PHONE} = require('./lib.js');
 				await hers.request.post(`${school.address}api/session`, {data: {login: 'залина', password: code}});
 				assert.ok((await hers.request.post(`${school.address}api/session/password`, {data: {password: PASSWORD}})).ok());
 				await go(head, 'start');
-				assert.equal(await lead(), 'Осталось закончить: учителя, ученики, расписание.');
+				assert.equal(await lead(), 'Осталось закончить: нагрузка, ученики, расписание.');
 				for (let grade = 2; grade <= 9; grade++) {
 					await head.click('.done:has(b:text-is("Классы")) button');
 					await sends(`text=Убрать ${grade}А`);

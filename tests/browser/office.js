@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {execFileSync} = require('node:child_process');
 const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
+const {fillIn} = require('./teaching_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -372,17 +373,12 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 				await go(deputy, 'plan');
 				await deputy.click('text=Учебные группы');
 				await ready(deputy);
-				const own = await deputy.locator('.week tbody tr').count();
-				await go(deputy, 'groups');
-				assert.equal(await deputy.locator('.week tbody tr').count(), own, 'without a class in its address: the first one');
-				await deputy.click('text=Новая группа');
-				const name = await deputy.inputValue('.writing input');
-				for (const i of [0, 1]) await deputy.locator('.writing select').nth(i).selectOption({index: 1});
-				await deputy.click('text=Создать группу');
-				const tick = deputy.locator(`input[aria-label$="${name}"]`).first();
+				await fillIn(deputy, {Название: 'Хор', Классы: '1-11', 'По желанию': true, 'Без отметок': true});
+				const [{groupFormed}] = await sends(deputy, () => deputy.click('text=Создать группы'));
+				const tick = deputy.locator('.members input').first();
 				await tick.check();
 				await sends(deputy, () => deputy.click('text=Записать состав'));
-				await reload(deputy);
+				await go(deputy, `groups/${groupFormed.group}`);
 				assert.ok(await tick.isChecked());
 			}
 		],
@@ -449,8 +445,8 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 		[
 			'a school of more than a thousand people offers each of its teachers',
 			async () => {
-				await go(deputy, 'start');
-				await deputy.click('.steps li:has-text("Учителя") button');
+				await go(deputy, 'teaching');
+				await deputy.click('.matrix td button');
 				await deputy.locator('#staff option[value^="Юсупов"]').first().waitFor({state: 'attached'});
 			}
 		],
@@ -639,7 +635,7 @@ const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
 			async () => {
 				const wrong = [];
 				for (const [p, places] of [
-					[deputy, ['plan', 'groups', 'signoff']],
+					[deputy, ['plan', 'teaching', 'groups', 'signoff']],
 					[secretary, ['plan', 'codes', 'people', 'printouts']]
 				])
 					for (const place of places)

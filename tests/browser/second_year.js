@@ -1,6 +1,7 @@
 // node second_year.js OUTPUT: in August the head opens the next school year in the portal. It is 10 August 2027.
 const assert = require('node:assert/strict');
 const {open, run, needs} = require('./lib.js');
+const {assign, column} = require('./teaching_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -12,13 +13,7 @@ const {open, run, needs} = require('./lib.js');
 	}
 	const step = title => head.waitForSelector(`.steps .now h2 >> text=${title}`);
 	const sends = text => school.sends(head, () => head.click(text)),
-		records = () => sends('.steps >> text=Записать');
-	// The teachers of 6А, which has some already.
-	const openTeachers = async () => {
-		await go(head, 'start');
-		await head.click('.steps li:has-text("Учителя") button');
-		await head.waitForSelector('.teaching p.line');
-	};
+		records = () => sends('text=Записать нагрузку');
 	const tests = [
 		[
 			'after the last day of a year the next step is the next year',
@@ -36,9 +31,11 @@ const {open, run, needs} = require('./lib.js');
 				const counts = await head.locator('.grades input').evaluateAll(all => all.map(x => x.value).join(''));
 				assert.equal(counts, '00000200000');
 				await sends('text=Записать классы');
-				await step('Учителя');
-				assert.notEqual(await head.inputValue('.teaching label:has-text("Математика") input'), '');
-				await head.fill('.teaching label:has-text("Английский") input', 'Гайрбекова Зара Исаевна');
+				await step('Нагрузка');
+				await head.click('text=Открыть нагрузку');
+				await head.waitForSelector('.matrix');
+				assert.ok((await column(head, '6А')).includes('Математика: Магомадова 2'));
+				await assign(head, '6А, Математика', 'Гайрбекова Зара Исаевна');
 				assert.equal((await records()).filter(e => e.personRegistered).length, 1);
 			}
 		],
@@ -46,17 +43,13 @@ const {open, run, needs} = require('./lib.js');
 			'weeks before the year begins its class teachers are known, and a new teacher is one person in all classes',
 			async () => {
 				needs('as many classes');
-				await openTeachers();
-				const leader = '.teaching label:has-text("Классный руководитель") input';
-				assert.notEqual(await head.inputValue(leader), '');
-				await head.fill(leader, 'Гайрбекова Зара Исаевна');
+				await school.reload(head);
+				await assign(head, '6А, Классный руководитель', 'Гайрбекова Зара Исаевна');
 				const events = await records();
 				assert.deepEqual(events.map(e => Object.keys(e)[1]).sort(), ['classTeacherAssigned', 'entryVoided']);
-				await openTeachers();
-				await head.selectOption('[aria-label="Класс"]', {label: '6Б'});
-				await head.waitForSelector('.teaching p.line', {state: 'detached'});
-				await head.fill('.teaching label:has-text("Английский") input', 'Гайрбекова Зара Исаевна');
+				await assign(head, '6Б, Математика', 'Гайрбекова Зара Исаевна');
 				assert.ok(!(await records()).some(e => e.personRegistered));
+				await go(head, 'start');
 			}
 		],
 		[

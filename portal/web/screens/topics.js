@@ -1,15 +1,16 @@
 // The plan of a journal page: topics in their order. Each lesson's form begins with the next one.
-import {button, column, go, h, join, many} from '../lib/ui.js';
+import {button, column, fill, go, h, join, many} from '../lib/ui.js';
 import {addDays, dayInput, dayText, today} from '../lib/dates.js';
 import {call, timetable, whole} from '../lib/api.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
-import {gradeOf, me, school} from '../lib/me.js';
+import {gradeOf, me, school, yearDay} from '../lib/me.js';
 import {onPageOf, record} from '../lib/store.js';
 import {table} from '../lib/table.js';
 import {ask} from '../load/send.js';
 import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from '../load/steps.js';
 import {columnsStep} from '../load/columns.js';
 import {group} from '../load/preview.js';
+import {formerPlanForm} from '../teaching/former_plans.js';
 
 // GetTimetable gives at most 62 days at once.
 const DAYS_AT_ONCE = 60;
@@ -214,8 +215,8 @@ function loadPlan(root, page, {title, plan, twins, pages}, pasted) {
 // how: "load" or "edit". Without it a plan that is there is shown.
 export default async function topics(root, page, how) {
 	const [answer, {pages = []}] = await Promise.all([
-			call('GetPage', {page, fromDay: today(), toDay: today()}),
-			call('ListPages')
+			call('GetPage', {page, fromDay: today(), toDay: today(), withFormerPlans: true}),
+			call('ListPages', {day: yearDay()})
 		]),
 		{className, subjectName, plan = []} = answer,
 		title = `${className}, ${subjectName}`,
@@ -239,6 +240,6 @@ export default async function topics(root, page, how) {
 			plan.length > 0 && button('Исправить', () => go('topics', page, 'edit')),
 			h('a', {href: `#/page/${page}`}, 'К журналу')
 		),
-		plan.length > 0 && planTable(plan)
+		plan.length ? planTable(plan) : await formerPlanForm(answer, pages, planTable, () => topics(fill(root), page))
 	);
 }
