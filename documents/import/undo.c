@@ -477,10 +477,10 @@ static void restore_posts(struct lists *l, struct undo *u, const held_fact *succ
         const struct load_id by = load_id_read(fact->gone_by);
         const struct lookup_key key = holdings_key(l, e);
         const struct lookup_key mark = LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0);
-        if (by.load == load_of(successor) && !by.takes_back &&
+        if (by.load == load_of(l, successor) && !by.takes_back &&
             lookup_first(&u->marks, mark) == NULL &&
-            !has_later(u, holdings_all(l, key.kind, key.a, key.b), fact) &&
-            !has_later(u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
+            !has_later(l, u, holdings_all(l, key.kind, key.a, key.b), fact) &&
+            !has_later(l, u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
             struct planned *item =
                 PLAN_MAKE(l, PAGES, NOWHERE, e->day, teaching_assigned, TEACHING_ASSIGNED);
             item->event->teaching_assigned = e->teaching_assigned;
