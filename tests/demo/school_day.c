@@ -2,7 +2,7 @@
  * AppendRequests, each after its length as a varint. The same arguments give the same bytes.
  *
  *     school_day --part roster|plans|founding|setup|finals|day|show|people|next|statistics
- *                [--seed N] [--date YYYYMMDD]
+ *                [--seed N] [--date YYYYMMDD] [--last-year]
  *                [--schools N] [--grades A-B] [--parallels N] [--fill N] [--days N] [--edges]
  *
  * roster prints the school as a file for zhurnalctl import, and plans has the teachers' plans of
@@ -17,6 +17,10 @@
  * that page, by their roles. next has a line for each lesson of their pupil on the next school
  * day of that year: day, slot, page, teacher, a free teacher, and 1 if the subject has homework.
  * statistics compares the school year with real schools.
+ *
+ * --last-year takes the same school at the end of the year before. There finals has all final
+ * marks, and so has day. people also names the teacher who leaves. The part decisions prints what
+ * the council has decided, as a file for zhurnalctl import.
  *
  * --edges takes the school of tests/lib/school/school_edges.h instead, with rare and extreme cases.
  * The last entry of its day is refused.
@@ -40,6 +44,7 @@ enum { EXIT_USAGE = 2, SCHOOLS_MAX = 1000, DAYS_MAX = 200 };
 enum part {
     PART_NONE,
     PART_ROSTER,
+    PART_DECISIONS,
     PART_PLANS,
     PART_FOUNDING,
     PART_SETUP,
@@ -61,11 +66,12 @@ struct arguments {
 
 static void usage(void)
 {
-    (void)fputs("usage: school_day --part roster|plans|founding|setup|finals|day|show|people|next|"
-                "statistics\n"
-                "                  [--seed N] [--date YYYYMMDD] [--schools N] [--grades A-B] "
-                "[--parallels N]\n"
-                "                  [--fill N] [--days N] [--edges]\n",
+    (void)fputs(
+        "usage: school_day --part roster|plans|founding|setup|finals|day|show|people|next|"
+        "statistics\n"
+        "                  [--seed N] [--date YYYYMMDD] [--schools N] [--grades A-B] "
+        "[--parallels N]\n"
+        "                  [--fill N] [--days N] [--edges] [--last-year [--part decisions]]\n",
         stderr);
 }
 
@@ -91,6 +97,7 @@ static bool parse_part(const char *text, enum part *part)
 {
     static const char *const names[] = {
         [PART_ROSTER] = "roster",
+        [PART_DECISIONS] = "decisions",
         [PART_PLANS] = "plans",
         [PART_FOUNDING] = "founding",
         [PART_SETUP] = "setup",
@@ -155,6 +162,9 @@ static bool parse_option(int option, const char *text, struct arguments *argumen
         return parse_small(text, SCHOOL_FILL_MAX, &options->fill);
     case 'D':
         return parse_number(text, 1, DAYS_MAX, &arguments->days);
+    case 'l':
+        options->is_last_year = true;
+        return true;
     case 'e':
         arguments->edges = true;
         return true;
@@ -175,6 +185,7 @@ static bool parse_arguments(int argc, char **argv, struct arguments *arguments)
         {"fill", required_argument, NULL, 'f'},
         {"days", required_argument, NULL, 'D'},
         {"edges", no_argument, NULL, 'e'},
+        {"last-year", no_argument, NULL, 'l'},
         {0},
     };
     for (int i = 0; i < argc; i++) {
@@ -187,7 +198,13 @@ static bool parse_arguments(int argc, char **argv, struct arguments *arguments)
             return false;
         }
     }
-    return optind == argc && arguments->part != PART_NONE;
+    struct school_options *school = &arguments->options;
+    if (school->is_last_year) {
+        school->day = calendar_last_day(calendar_school_year(school->day) - 1, WEEK_DAYS);
+    }
+    return optind == argc && arguments->part != PART_NONE &&
+        (school->is_last_year ? arguments->part != PART_STATISTICS
+                              : arguments->part != PART_DECISIONS);
 }
 
 static void write_request(struct bytes request)
@@ -234,7 +251,7 @@ static void write_days(struct school *school, const struct arguments *arguments)
     for (; day <= arguments->options.day; day = school_day_after(day, WEEK_DAYS)) {
         school_day_begin(school, day);
         while (school_day_next(school, &entry)) {
-            if (arguments->part == PART_DAY) {
+            if (arguments->part == PART_DAY || (arguments->part == PART_FINALS && entry.is_final)) {
                 write_request(entry.request);
             }
         }
@@ -337,13 +354,14 @@ static bool write_school(const struct arguments *arguments, uint64_t number)
     }
     if (arguments->part == PART_ROSTER) {
         school_write_roster(school, stdout);
-        school_destroy(school);
-        return true;
+    } else if (arguments->part == PART_DECISIONS) {
+        school_write_decisions(school, stdout);
     }
     write_set_up(school, arguments->part);
-    if (arguments->part == PART_FINALS) {
+    if (arguments->part == PART_FINALS || (arguments->part == PART_DAY && options.is_last_year)) {
         write_finals(school, arguments);
-    } else if (arguments->part >= PART_DAY) {
+    }
+    if (arguments->part >= (options.is_last_year ? PART_FINALS : PART_DAY)) {
         write_days(school, arguments);
     }
     if (arguments->part == PART_SHOW) {
@@ -351,6 +369,9 @@ static bool write_school(const struct arguments *arguments, uint64_t number)
         show(school, school_page_to_show(school, day), day);
     } else if (arguments->part == PART_PEOPLE) {
         show_people(school, school_page_to_show(school, school_today(school)));
+        if (options.is_last_year) {
+            (void)printf("former-teacher %" PRIu64 "\n", school_former_teacher(school));
+        }
     } else if (arguments->part == PART_NEXT) {
         show_next(school, school_page_to_show(school, school_today(school)));
     }

@@ -56,8 +56,12 @@ struct school *school_create(const struct school_options *options)
     school->options = with_defaults(options);
     begin_streams(school);
     found(school);
-    school->year = calendar_school_year(school->options.day);
+    school->year = calendar_school_year(school->options.day) + options->is_last_year;
     school_form_year(school);
+    if (options->is_last_year) {
+        assert(options->whole_day);
+        school_go_back_a_year(school);
+    }
     size_t waiting = (size_t)WAITING_PER_CLASS * school->class_count + WAITING_AT_LEAST;
     if (!queue_init(&school->queue, waiting)) {
         free(school);

@@ -39,6 +39,9 @@ struct school_options {
     bool whole_day;
     /* Move lessons until no teacher has two at once. A school that people look at needs that. */
     bool without_clashes;
+    /* The year before that of a school with the same options and a day in the next year. It ends
+     * with debtors, a pupil who is kept, graduates, and a teacher who leaves. Needs whole_day. */
+    bool is_last_year;
     /* The index in the log of the school's first entry, if all its entries follow one after
      * another. Who signs off a page names the index that he has seen. 0: nobody signs off pages. */
     uint64_t first_index;
@@ -116,6 +119,8 @@ void school_next(struct school *school, struct school_entry *entry);
  * year. */
 uint64_t school_id(const struct school *school);
 uint64_t school_head(const struct school *school);
+/* With is_last_year: who has no page in the next year. */
+uint64_t school_former_teacher(const struct school *school);
 /* The current school day. 0: none yet. */
 uint32_t school_today(const struct school *school);
 size_t school_page_count(const struct school *school);

@@ -76,7 +76,7 @@ void school_join_class(struct school *school, unsigned number, unsigned pupil)
     class->list[class->pupils++] = (unsigned short)pupil;
 }
 
-static struct school_pupil draw_pupil(struct school *school, unsigned grade)
+struct school_pupil school_draw_pupil(struct school *school, unsigned grade)
 {
     unsigned age = grade + 6 + draw_below(&school->people, 2);
     unsigned month = draw_between(&school->people, 1, 12);
@@ -108,7 +108,8 @@ static void form_pupils(struct school *school, unsigned number)
     unsigned size = draw_size(school, number);
     for (unsigned i = 0; i < size; i++) {
         assert(school->pupil_count < PUPILS_MAX);
-        school->pupils[school->pupil_count] = draw_pupil(school, school->classes[number].grade);
+        school->pupils[school->pupil_count] =
+            school_draw_pupil(school, school->classes[number].grade);
         school_join_class(school, number, school->pupil_count++);
     }
 }

@@ -35,6 +35,7 @@ enum {
     STREAM_EDGES,
     STREAM_GUARDIANS,
     STREAM_CLASHES,
+    STREAM_LAST_YEAR,
 };
 
 /* The periods that have final marks: four quarters for grades 1 to 9, two half-years for grades 10
@@ -58,6 +59,9 @@ struct school_pupil {
     uint32_t born;
     int class_number; /* NOBODY: has left the school. */
     unsigned number;  /* Position in the list of the class. */
+    /* These two only with is_last_year. */
+    int next_class; /* NOBODY: leaves in summer. */
+    bool is_debtor; /* Fails in Russian. */
 };
 
 struct school_guardian {
@@ -150,6 +154,7 @@ struct school {
 void school_form_year(struct school *school);
 void school_form_timetable(struct school *school);
 struct school_name school_draw_person(struct school *school);
+struct school_pupil school_draw_pupil(struct school *school, unsigned grade);
 /* Makes an id for the set-up. Each day has its own stream of ids. */
 uint64_t school_draw_id(struct school *school);
 /* 1.6 guardians for each pupil: the mother, and mostly the father. Returns how many. They follow
@@ -169,6 +174,9 @@ bool school_is_lesson(
     const struct school *school, unsigned number, unsigned weekday, unsigned slot);
 /* The class must have room. */
 void school_join_class(struct school *school, unsigned number, unsigned pupil);
+
+/* school_last_year.c */
+void school_go_back_a_year(struct school *school);
 
 /* school_set_up.c */
 void school_set_up_begin(struct school *school);

@@ -9,5 +9,7 @@
 
 /* Instead of the set-up, of which no entry may have been taken. */
 void school_write_roster(struct school *school, FILE *out);
+/* With is_last_year: the council's decisions, as the table that leads to the next year. */
+void school_write_decisions(const struct school *school, FILE *out);
 
 #endif

@@ -148,6 +148,26 @@ static unsigned likely_mean(const struct school *school, const struct school_pag
     return mean < 200 ? 200 : mean > 500 ? 500 : (unsigned)mean;
 }
 
+/* The marks of last year agree with each other, and with what the council has decided. */
+static void fit_to_decision(const struct school *school, const struct school_action *action,
+    unsigned number, Zhurnal__V1__Mark *mark)
+{
+    const struct school_page *page = &school->pages[action->page];
+    const struct school_tally *tally = &school->tallies[action->page][number];
+    if (curriculum_subject(page->subject)->passed) {
+        mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED;
+        return;
+    }
+    mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER;
+    if (page->subject == SUBJECT_RUSSIAN && school_page_pupil(school, page, number)->is_debtor) {
+        mark->number = 2;
+    } else if (action->period == PERIOD_YEAR && tally->year_count != 0) {
+        mark->number = rounded(tally->year_sum, tally->year_count);
+    } else if (mark->number < 3) {
+        mark->number = 3;
+    }
+}
+
 static void add_final_mark(struct school *school, const struct school_action *action,
     unsigned number, struct random_stream *stream)
 {
@@ -166,6 +186,9 @@ static void add_final_mark(struct school *school, const struct school_action *ac
     }
     set_value(page, school->options.whole_day ? likely_mean(school, page, number, stream) : e->mean,
         stream, e->mark);
+    if (school->options.is_last_year) {
+        fit_to_decision(school, action, number, e->mark);
+    }
     *sum = *weight = 0;
     if (action->period != PERIOD_YEAR && e->mark->number != 0) {
         tally->year_sum += e->mark->number;
