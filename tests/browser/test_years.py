@@ -27,6 +27,12 @@ def main():
     old, new = two_years(AUTUMN.year - 1)
     new["classes"].append({"sourcedId": "711", "classType": "scheduled", "courseSourcedId": "mathematics",
                            "classSourcedId": "71"})
+    # Nobody is left behind in an old class.
+    for table in "users", "enrollments":
+        old[table] = [row for row in old[table] if "103" not in (row.get("sourcedId"), row.get("userSourcedId"))]
+    # So only her post of last year lets the class teacher of 5Б read its group.
+    next(row for row in new["enrollments"]
+         if (row["classSourcedId"], row["role"]) == ("62", "teacher"))["userSourcedId"] = "201"
     enrol(new, "711", 203, role="teacher")
     failed = 0
     with tempfile.TemporaryDirectory() as directory:

@@ -33,7 +33,7 @@ const {open, run} = require('./lib.js');
 		async 'the pages of the new year have their teachers'() {
 			await go(head, `journals?year=${year}`);
 			assert.match(await head.textContent('.other-year'), /будущий год.*1.сентября 2026/);
-			assert.match(await head.textContent('.shelves li:has(h2:text("1А"))'), /Исаев/);
+			assert.match(await head.textContent('.shelves li:has(h2:has-text("1А"))'), /Исаев/);
 		},
 		async 'codes are for the new first graders'() {
 			await go(head, `codes?year=${year}`);

@@ -53,16 +53,15 @@ const {open, run} = require('./lib.js');
 			await follow(teacher, 'today');
 			assert.match(await teacher.textContent('.all'), /5А/);
 		},
-		async 'a class teacher reads the former class, with its groups'() {
+		async 'a class teacher reads the former class'() {
 			const leader = await visit('class-teacher');
-			await go(leader, 'class');
+			await go(leader, 'today');
 			await chooseYear(leader, '2025/26');
+			await follow(leader, 'class');
 			assert.match(await leader.textContent('h1'), /^5Б/);
 			assert.ok((await leader.locator('tbody th.who').count()) > 0);
 			await follow(leader, 'absences');
 			assert.match(await leader.textContent('h1'), /Пропуски 5Б/);
-			const statusOf = async page => (await school.ask(leader, 'GetPage', {page, actor: {role: 'ROLE_CLASS_TEACHER'}})).status;
-			assert.deepEqual([await statusOf(513), await statusOf(511)], [200, 403]);
 		},
 		async 'on a phone a family finds last year in the menu'() {
 			const pupil = await visit('pupil', {viewport: {width: 360, height: 700}});
@@ -86,6 +85,12 @@ const {open, run} = require('./lib.js');
 			await first.waitForSelector('.grid td em');
 		}
 	});
+	async function groupPages() {
+		const leader = await visit('class-teacher'),
+			statusOf = async page => (await school.ask(leader, 'GetPage', {page, actor: {role: 'ROLE_CLASS_TEACHER'}})).status;
+		assert.deepEqual([await statusOf(513), await statusOf(511)], [200, 403]);
+	}
+	tests.push(["she reads the pages of its groups, and no other class's", groupPages, 'a read is refused']);
 	const good = await run(tests, school.windows, setUp);
 	await school.close();
 	process.exit(good ? 0 : 1);

@@ -216,10 +216,33 @@ bool read_rights_to_school(const struct read_rights *access)
     return read_rights_to_all(access, READ_RIGHTS_SCHOOL);
 }
 
+static bool is_in_class_on(struct facts *facts, uint64_t pupil, uint64_t class_id, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    return enrolled != NULL && enrolled->move.to == class_id;
+}
+
 static bool is_in_class(const struct read_rights *access, uint64_t pupil, uint64_t class_id)
 {
-    const struct fact *enrolled = people_enrolment(access->facts, pupil, access->today);
-    return enrolled != NULL && enrolled->move.to == class_id;
+    return is_in_class_on(access->facts, pupil, class_id, access->today);
+}
+
+/* Today, or on the nearest day of the page's year: in autumn last year's classes are empty. */
+static bool is_in_class_for(
+    const struct read_rights *access, const struct fact *opened, uint64_t pupil, uint64_t class_id)
+{
+    const struct fact_list years = facts_of(access->facts, ROW_YEARS, 0, 0);
+    uint32_t day = access->today;
+    for (size_t i = 0; i < years.count; i++) {
+        const struct fact *fact = &years.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
+            fact->year.year == opened->page.year) {
+            day = day < fact->year.first_day ? fact->year.first_day : day;
+            day = day > fact->year.last_day ? fact->year.last_day : day;
+        }
+    }
+    return is_in_class(access, pupil, class_id) ||
+        (day != access->today && is_in_class_on(access->facts, pupil, class_id, day));
 }
 
 /* Pages of the class itself, of a group with one of its pupils, and of a single pupil. */
@@ -230,13 +253,13 @@ static bool is_page_of_class(
         return opened->page.owner == class_id;
     }
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-        return is_in_class(access, opened->page.owner, class_id);
+        return is_in_class_for(access, opened, opened->page.owner, class_id);
     }
     const struct fact_list list = facts_of(access->facts, ROW_GROUP, opened->page.owner, 0);
     bool found = false;
     for (size_t i = 0; i < list.count && !found; i++) {
         found = list.at[i].kind == KIND(GROUP_JOINED) && list.at[i].gone_index == 0 &&
-            is_in_class(access, list.at[i].move.pupil, class_id);
+            is_in_class_for(access, opened, list.at[i].move.pupil, class_id);
     }
     return found;
 }

@@ -167,6 +167,12 @@ export const byText = textOf => (a, b) => textOf(a).localeCompare(textOf(b), 'ru
 export const go = (...path) => {
 	location.hash = keepYear(['#', ...path].join('/'));
 };
+// For a screen that opens another in its place. It ends when the frame has left this one.
+export const redirect = address =>
+	new Promise(done => {
+		addEventListener('hashchange', () => done(), {once: true});
+		location.replace(keepYear(address));
+	});
 export const field = (label, input, more) => h('label.field', h('span', label), input, more);
 
 // A day in the school's way of writing. The browser's own field would follow the browser's language. Arrows change the day.

@@ -32,7 +32,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		keys = () => h('p.keys', offered, ([k, t]) => h('span', h('kbd', k), ' ', t));
 	const mark = h('section.cellbox'),
 		lesson = h('section.lessonbox'),
-		el = h('aside.panel', {'aria-label': 'Урок и отметка'}, mark, lesson, page.may && grid.book().mayBegin && begin());
+		el = h('aside.panel', {'aria-label': 'Урок и отметка'}, mark, lesson, page.may && pageActs());
 	const box = makeLessonBox(page, lessons, {
 		...host,
 		book: grid.book,
@@ -58,11 +58,14 @@ export function makePanel(page, lessons, grid, write, host) {
 				}),
 			title = taken.length ? 'Добавить урок сегодня' : 'Урок сегодня',
 			more = h('details', {open: !taken.length}, h('summary', title), h('p.pair', slot, button('Начать урок', go)));
-		return h(
-			'section.begin',
-			more,
-			page.may.role === 'ROLE_SUBJECT_TEACHER' && h('p', h('a', {href: `#/topics/${page.id}`}, 'Тематический план'))
-		);
+		return more;
+	}
+	// A plan is also made before the year begins.
+	function pageActs() {
+		const {mayBegin} = grid.book(),
+			mayPlan = page.may.role === 'ROLE_SUBJECT_TEACHER' && (mayBegin || page.period?.firstDay > today()),
+			plan = mayPlan && h('p', h('a', {href: `#/topics/${page.id}`}, 'Тематический план'));
+		return (mayBegin || plan) && h('section.begin', mayBegin && begin(), plan);
 	}
 
 	function drawMark() {

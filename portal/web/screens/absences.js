@@ -1,5 +1,5 @@
 // Reasons for absences of the last four weeks, or of a period. They change nothing in the teachers' roll calls.
-import {chooser, column, fill, go, h, join, keepYear, many, select, small} from '../lib/ui.js';
+import {chooser, column, fill, go, h, join, many, redirect, select, small} from '../lib/ui.js';
 import {addDays, daysBetween, spanText, today} from '../lib/dates.js';
 import {call, runReport, whole} from '../lib/api.js';
 import {about} from '../lib/store.js';
@@ -27,7 +27,7 @@ async function totals(root, classId, when) {
 
 export default async function absences(root, id, when = '') {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0]?.classId;
-	if (!classId) return location.replace(keepYear('#/journals'));
+	if (!classId) return redirect('#/journals');
 	if (isOtherYear()) return totals(root, classId, when);
 	const periods = periodsOf(classOf(classId).grade).filter(p => p.firstDay <= today()),
 		{firstDay: from, lastDay} = periods.find(p => p.period === when) || {firstDay: addDays(today(), -28), lastDay: today()},

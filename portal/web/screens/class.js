@@ -1,5 +1,5 @@
 // The class at a glance: who fails, and who is one mark away from better. No field here changes a mark.
-import {add, byText, fill, h, heads, hundredths, join, keepYear} from '../lib/ui.js';
+import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
 import {call, whole} from '../lib/api.js';
 import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay} from '../lib/me.js';
@@ -20,7 +20,7 @@ const GROUPS = [
 
 export default async function overview(root, id, when) {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0]?.classId;
-	if (!classId) return location.replace(keepYear('#/journals'));
+	if (!classId) return redirect('#/journals');
 	const {grade} = classOf(classId),
 		asked = periodsOf(grade).find(p => p.period === when),
 		period = asked || periodAt(grade, yearDay()),

@@ -1,5 +1,5 @@
 // The journal page: model.js knows it, grid.js draws it, writing.js records, panel.js stands beside. Here they meet.
-import {button, chooser, empty, go, h, keepYear} from '../lib/ui.js';
+import {button, chooser, empty, go, h, keepYear, redirect} from '../lib/ui.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school} from '../lib/me.js';
@@ -23,7 +23,7 @@ export default async function page(root, id, day, slot) {
 		pages = (await Promise.all([reading, isKnown || refresh()]))[0].flat();
 	// Whoever has gone on keeps the address, the bar and the focus of that screen.
 	if (!root.isConnected) return undefined;
-	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return location.replace(keepYear('#/journals'));
+	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return redirect('#/journals');
 	if (!id && !pages.length) return nothing(root, 'Журналов пока нет', 'Их открывает завуч.');
 	if (!id) {
 		id = pages[0].page;
@@ -33,7 +33,7 @@ export default async function page(root, id, day, slot) {
 	if (!pages.some(p => p.page === id)) pages.unshift(await call('GetPage', {page: id, fromDay: today(), toDay: today()}));
 	// The address of a page chooses its year.
 	const {year} = pages[0];
-	if (year && year !== school.year?.year && root.isConnected) return location.replace(inYear(year, location.hash));
+	if (year && year !== school.year?.year && root.isConnected) return redirect(inYear(year, location.hash));
 
 	const me = await openPage(
 			pages.find(p => p.page === id),

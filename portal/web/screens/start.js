@@ -1,6 +1,6 @@
 // A school on its way to its first lesson: one list, in which the next step is open and all others are a line.
 // What a step needs is read from the journal each time, so several people may go on, on several days.
-import {addressYear, column, dayField, field, fill, h, join, many, select, small, words} from '../lib/ui.js';
+import {addressYear, column, dayField, field, fill, h, join, many, redirect, select, small, words} from '../lib/ui.js';
 import {monday, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {inYear, me, readYear, refresh, school, schoolDays, yearDay} from '../lib/me.js';
@@ -33,7 +33,7 @@ export default async function start(root, asked) {
 	const newest = school.years.at(-1);
 	// In summer the office works on the year to come.
 	if (!addressYear() && !asked && school.year?.lastDay < today() && newest.firstDay > today())
-		return location.replace(inYear(newest.year, '#/start'));
+		return redirect(inYear(newest.year, '#/start'));
 	const list = h('ol.steps'),
 		lead = h('p');
 
