@@ -91,7 +91,10 @@ const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
     }
     const struct lookup_key key = holdings_key(l, held_event(fact));
     for (const struct lookup_item *at = holdings_all(l, key.kind, key.a, key.b);
-         (key.kind == kinds[0] || key.kind == kinds[1]) && at != NULL; at = at->next) {
+         (key.kind == kinds[0] || key.kind == kinds[1] ||
+             key.kind == EVENT_KIND(TEACHING_ASSIGNED)) &&
+         at != NULL;
+         at = at->next) {
         const held_fact *other = at->thing;
         if (voided_by(other) != 0 && held_is_after(fact, other) &&
             !load_id_read(other->fact->ref).takes_back &&
