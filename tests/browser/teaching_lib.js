@@ -6,11 +6,7 @@ const plain = text => text.replace(/\u2060/g, '').replace(/\s+/g, ' ');
 const cell = (p, title) => p.locator('.matrix').getByRole('button', {name: `${title}:`});
 // The cells of a class that are not empty, with their hours.
 const column = async (p, name) =>
-	(
-		await p
-			.locator('.matrix td button')
-			.evaluateAll(all => all.map(b => b.ariaLabel))
-	)
+	(await p.locator('.matrix td button').evaluateAll(all => all.map(b => b.ariaLabel)))
 		.map(plain)
 		.filter(text => text.startsWith(`${name}, `) && !text.endsWith('предмета нет'))
 		.map(text => text.slice(name.length + 2));

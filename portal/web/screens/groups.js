@@ -21,7 +21,17 @@ import {
 } from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore, teachersOf} from '../teaching/facts.js';
 import {divisionForm, groupForm, newDivision} from '../teaching/group_forms.js';
-import {carrying, dividedFrom, isFor, isForAll, isMisplaced, membersOf, missingIn, moving, redating} from '../teaching/members.js';
+import {
+	carrying,
+	dividedFrom,
+	isFor,
+	isForAll,
+	isMisplaced,
+	membersOf,
+	missingIn,
+	moving,
+	redating
+} from '../teaching/members.js';
 import {actForm, checkDay, recordAll} from '../teaching/recording.js';
 
 /**
@@ -272,7 +282,7 @@ export default async function groups(root, id = '') {
 			note = [
 				m.open.length > 1 && 'сразу в двух группах',
 				m.isAtHome && 'учится на дому',
-!isFor(part, m) && `в группе, но учится в ${classNames(year, [m.classId])}`,
+				!isFor(part, m) && `в группе, но учится в ${classNames(year, [m.classId])}`,
 				m.since > year.firstDay && `в классе с ${dayText(m.since)}`,
 				m.stays.length > 1 && last > m.since && `в группе с ${dayText(last)}`
 			];

@@ -4,7 +4,7 @@ import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {employed} from '../lib/staff.js';
-import {named} from './people.js';
+import {named, told} from './people.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
@@ -111,6 +111,7 @@ export default async function teaching(root, id) {
 			lines,
 			staff: new Map([...staff.keys(), ...Object.keys(draft.people)].map(person => [person, nameOf(person)])),
 			nameOf,
+			told,
 			change,
 			light,
 			addPerson(/** @type {string} */ person, /** @type {string} */ name, /** @type {boolean} */ isNew) {
@@ -139,10 +140,10 @@ export default async function teaching(root, id) {
 				chosen && keyOf(chosen) === keyOf(line) && 'here'
 			],
 			hours = line.hours > 0 && hoursText(line.hours),
-label = join([`${titleOf(year, line)}:`, text || 'предмета нет', hours, line.isRemoved && '(будет убран)'], ' ');
+			label = join([`${titleOf(year, line)}:`, text || 'предмета нет', hours, line.isRemoved && '(будет убран)'], ' ');
 		return h(
 			join(looks, '.'),
-			{onclick: () => choose(line), 'aria-label': label},
+			{onclick: () => choose(line), 'aria-label': label, title: join(line.teachers.map(nameOf))},
 			h('span', text),
 			hours && [' ', h('i', hours)]
 		);

@@ -1,6 +1,6 @@
 // What the steps of «Школа» share.
 import {form} from '../lib/form.js';
-import {h, join} from '../lib/ui.js';
+import {h} from '../lib/ui.js';
 
 /**
  * A step. key: its part of an address. done: what there is, or nothing. more: the button that opens its form again.
@@ -13,16 +13,10 @@ import {h, join} from '../lib/ui.js';
  *   draw: () => Promise<unknown>}} Setup
  */
 
-const NAMED_MAX = 12;
+export {lackOf} from '../lib/lack.js';
 
 /** @param {string} kind */
 export const loadLink = (kind, text = 'Загрузить список') => h('a', {href: `#/load/${kind}/start`}, text);
-
-/** What some classes lack, or nothing. @param {string} what @param {Record<string, any>[]} classes */
-export function lackOf(what, classes) {
-	const others = classes.length > NAMED_MAX ? ` и ещё ${classes.length - NAMED_MAX}` : '';
-	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(c => c.name))}${others}`;
-}
 
 /** @type {(how: {fields?: object, kids?: unknown, build: Function, then: Function, go?: string}) => HTMLElement} */
 export const stepForm = how => form(/** @type {any} */ (how));

@@ -3,7 +3,6 @@ import {button, chooser, fill, fullName, h, initials, join} from '../lib/ui.js';
 import {persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
 import {newNumber} from '../lib/store.js';
-import {named, told} from '../screens/people.js';
 import {distinct} from './facts.js';
 import {classNames, hasDivisions, labelOf, overlap, partsOf, subjectBy, taughtGroups, withName} from './divisions.js';
 import {isVacant, keyOf, LEADER, postOf} from './lines.js';
@@ -18,6 +17,7 @@ import {actForm} from './recording.js';
  * @property {Map<string, string>} staff the names of those who can get a page
  * @property {(person: string) => string} nameOf
  * @property {(person: string, name: string, isNew: boolean) => void} addPerson
+ * @property {(person: object) => Promise<string>} told a name, with what tells it from namesakes
  * @property {(lines: Line[]) => void} change
  * @property {(person: string) => void} light
  */
@@ -38,7 +38,7 @@ export const titleOf = (year, line) =>
 export const pick = (input, ...text) => h('label.pick', input, h('span', text));
 
 /** A field for a name. One that the school does not know is a new person. @param {Table} table */
-function nameField({staff, addPerson}) {
+function nameField({staff, addPerson, told}) {
 	const question = h('div'),
 		input = h('input', {list: 'staff', maxlength: 200, placeholder: 'Фамилия Имя Отчество', 'aria-label': 'Другой учитель'}),
 		options = h(
@@ -63,7 +63,8 @@ function nameField({staff, addPerson}) {
 			throw Error('В школе уже есть такие люди. Кто это?');
 		}
 		const meant = found.find(p => p.person === answer),
-			{person} = meant || named(newNumber(), name);
+			person = meant?.person || newNumber();
+		if (!meant && !name.includes(' ')) throw Error(`Напишите фамилию и имя: «${name}»`);
 		addPerson(person, meant ? fullName(meant) : name, !meant);
 		return person;
 	}

@@ -95,8 +95,7 @@ export function lineEvents(year, line, day) {
 		};
 	if (page && line.isRemoved) return page.facts.map(voiding).reverse();
 	const posts = staffing(year, line, id, day);
-	if (page && hasOtherHours(line))
-		return [{day: page.facts[0].event.day, replaces: page.facts[0].ref, pageOpened}, ...posts];
+	if (page && hasOtherHours(line)) return [{day: page.facts[0].event.day, replaces: page.facts[0].ref, pageOpened}, ...posts];
 	if (postOf(line)) return posts;
 	const timetable = (year.pages.find(p => p.page === line.insteadOf)?.facts || []).flatMap(({event}) =>
 		event.timetableSet ? {day: event.day, timetableSet: {...event.timetableSet, page: id}} : []

@@ -1,7 +1,7 @@
 // The teaching load that last year suggests. Subjects and hours are those of the same grade. Teachers and groups follow their
 // class, except into a new stage of the school.
 import {groupBy, teachersOf} from './facts.js';
-import {labelOf, subjectBy, withName} from './divisions.js';
+import {labelOf, overlap, subjectBy, withName} from './divisions.js';
 import {LEADER, recordedLines} from './lines.js';
 
 /**
@@ -57,9 +57,16 @@ function nextGroup(year, before, old, classIds) {
 	return withName(year, {...old, group: idFrom([old.division, classIds, label].join()), classIds}, label);
 }
 
+/** Without the page of a whole class that gave way to groups during the year. @param {Year} before */
+function taughtLines(before) {
+	const lines = recordedLines(before).filter(l => l.page && (l.teachers.length || l.page.isUsed)),
+		going = lines.filter(l => !l.page?.isOver);
+	return lines.filter(l => !l.page?.isOver || !going.some(g => g.subject === l.subject && overlap(g.classIds, l.classIds)));
+}
+
 /** Lines for the classes that have no page yet. @param {Year} year @param {Year} before @param {Set<string>} employed @returns {Line[]} */
 export function propose(year, before, employed) {
-	const old = recordedLines(before).filter(l => l.page && (l.teachers.length || l.page.isUsed)),
+	const old = taughtLines(before),
 		held = recordedLines(year),
 		selves = new Map(year.classes.map(c => [c.classId, formerSelf(year, before, c)])),
 		models = new Map(year.classes.map(c => [c.classId, sameGrade(before, c)])),

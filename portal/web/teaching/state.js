@@ -1,6 +1,6 @@
 // What the teaching load, the groups and the plans of topics of a year still lack.
 import {join, many} from '../lib/ui.js';
-import {lackOf} from '../setup/step.js';
+import {lackOf} from '../lib/lack.js';
 import {distinct, readTeaching} from './facts.js';
 import {classesAmong, partsOf, subjectsOf} from './divisions.js';
 import {isVacant, LEADER, recordedLines} from './lines.js';

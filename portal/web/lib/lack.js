@@ -1,0 +1,10 @@
+// Names the classes that lack something.
+import {join} from './ui.js';
+
+const NAMED_MAX = 12;
+
+/** What some classes lack, or nothing. @param {string} what @param {Record<string, any>[]} classes */
+export function lackOf(what, classes) {
+	const others = classes.length > NAMED_MAX ? ` и ещё ${classes.length - NAMED_MAX}` : '';
+	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(c => c.name))}${others}`;
+}
