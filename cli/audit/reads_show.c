@@ -19,7 +19,8 @@ typedef Zhurnal__V1__RecordedRead recorded_read;
 static const char *words_of_call(const char *call)
 {
     static const char *const words[][2] = {{"GetDiary", "diary"}, {"GetPage", "page"},
-        {"GetPerson", "card"}, {"GetClass", "results"}, {"ListPersons", "list of people"},
+        {"GetPerson", "card"}, {"GetClass", "results"}, {"GetOverallMarks", "overall marks"},
+        {"GetReportCard", "report card"}, {"ListPersons", "list of people"},
         {"GetRoster", "roster"}, {"GetTimetable", "timetable"}, {"ListPages", "list of pages"},
         {"GetHistory", "history"}, {"ListMessages", "messages"}, {"GetControl", "inspections"},
         {"PreviewMerge", "preview of a merge"}, {"ListPrintouts", "requests for printouts"},

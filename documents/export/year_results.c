@@ -31,14 +31,16 @@ bool year_results_take(struct school_export *x, const struct export_page *page,
         const Zhurnal__V1__SubjectResult *said = answer->results[i];
         const held_fact *period =
             holdings_find(x->lists, EVENT_KIND(PERIOD_DEFINED), said->period, 0);
-        if (period == NULL) {
+        /* A proposal of an overall mark is no record. */
+        const bool is_proposed = said->proposal != NULL || said->carried_by != 0;
+        if (period == NULL || (is_proposed && said->final_mark == NULL)) {
             continue;
         }
         struct export_result result = {.page = page,
             .order = x->result_count,
             .pupil = export_person(x, said->pupil),
             .period = held_event(period)->period_defined,
-            .mean = said->mean,
+            .mean = is_proposed ? 0 : said->mean,
             .marks = said->marks,
             .absences = said->absences};
         for (size_t k = 0; k < answer->n_pupils; k++) {

@@ -10,6 +10,7 @@
 #include "journal/rules/locks.h"
 #include "journal/rules/marks.h"
 #include "journal/rules/means.h"
+#include "journal/rules/overall.h"
 #include "journal/rules/rights.h"
 #include "proto/words/scales.h"
 
@@ -30,12 +31,6 @@ static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uin
 }
 
 /* ---- where ---- */
-
-static bool serves(const struct fact *period, uint8_t grade)
-{
-    return period->period.first_grade <= grade &&
-        (period->period.last_grade == 0 || grade <= period->period.last_grade);
-}
 
 /* The final mark of a period that goes on here is the teacher's, from the page's first lesson on.
  */
@@ -115,6 +110,30 @@ static uint32_t day_on_page(struct judgement *j, uint64_t pupil, const struct le
     return place->day;
 }
 
+/* Any other mark than the proposal gets the warning: a limit would let 3 pass for 3.5. */
+static bool check_overall(struct judgement *j, const struct fact *page)
+{
+    const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
+    const struct fact *year = known_year(j, page->page.year);
+    struct overall_pupil way;
+    struct overall overall;
+    if (year == NULL) {
+        return false;
+    }
+    overall_open(&way, j->facts, set->pupil, page->page.year,
+        marks_grade_of(j, set->pupil, year->year.last_day));
+    if (overall_carrier(way.courses, page->page.subject) != page->page.subject) {
+        return judge_refuse(j, RULE_OVERALL_ELSEWHERE);
+    }
+    overall_propose(&way, page->page.subject, &overall);
+    if (overall.proposal.kind != 0 &&
+        (overall.proposal.kind != set->mark->mark_kind ||
+            overall.proposal.number != set->mark->number)) {
+        j->result->warnings |= WARNING_FAR_FROM_MEAN;
+    }
+    return true;
+}
+
 static bool rule_final_mark_set(struct judgement *j)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
@@ -140,7 +159,8 @@ static bool rule_final_mark_set(struct judgement *j)
     /* A correction keeps the period, and who has left the school is in no grade. */
     uint8_t grade = marks_grade_of(j, set->pupil, listed.day);
     bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
-    if (!is_known && (period->period.year != place.page->page.year || !serves(period, grade))) {
+    if (!is_known &&
+        (period->period.year != place.page->page.year || !marks_period_serves(period, grade))) {
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
     }
     if (!marks_check_value(j, subject, grade, set->mark, MARKS_FINAL) ||
@@ -150,7 +170,10 @@ static bool rule_final_mark_set(struct judgement *j)
     if (!j->is_import) {
         warn(j, subject, period);
     }
-    return lessons_judge_time(j, &place, j->row->limit, period->period.last_day);
+    const bool is_proposed = j->level >= LEVEL_OF_SECOND_YEAR && !j->is_import &&
+        period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL;
+    return (!is_proposed || check_overall(j, place.page)) &&
+        lessons_judge_time(j, &place, j->row->limit, period->period.last_day);
 }
 
 static void put_mark(struct derivation *d, const Zhurnal__V1__Mark *mark)

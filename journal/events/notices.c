@@ -315,6 +315,41 @@ static bool check_own_class(struct judgement *j, uint64_t class_id)
         judge_refuse_about(j, RULE_ROLE_MAY_NOT, class_id);
 }
 
+/* A report card is printed also after the pupil has left the class. */
+static bool check_card(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
+{
+    if (known_pupil(j, issued->pupil) == NULL) {
+        return false;
+    }
+    const uint64_t person = j->entry->draft->actor->person;
+    const struct fact *then = people_enrolment(j->facts, issued->pupil, issued->to_day);
+    return (then != NULL &&
+               people_class_teacher(j->facts, person, then->move.to, j->today) != NULL) ||
+        rights_to_pupil(j, issued->pupil);
+}
+
+static bool check_paper_of_year(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
+{
+    const Zhurnal__V1__Role role = j->entry->draft->actor->role;
+    const bool is_council =
+        issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_COUNCIL;
+    switch ((int)issued->printout_kind) {
+    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_CARD:
+    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_LEAVER:
+        return known_value(j, issued->of_case == ZHURNAL__V1__PRINTOUT_ISSUED__OF_PUPIL) &&
+            check_card(j, issued);
+    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_COUNCIL:
+    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_ARCHIVE:
+        return known_value(j, issued->of_case == ZHURNAL__V1__PRINTOUT_ISSUED__OF_YEAR) &&
+            known_year(j, issued->year) != NULL &&
+            (role == ZHURNAL__V1__ROLE__ROLE_HEAD ||
+                (is_council && role == ZHURNAL__V1__ROLE__ROLE_DEPUTY) ||
+                judge_refuse(j, RULE_ROLE_MAY_NOT));
+    default:
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+}
+
 static bool check_printed(struct judgement *j)
 {
     const Zhurnal__V1__PrintoutIssued *issued = j->event->printout_issued;
@@ -327,7 +362,7 @@ static bool check_printed(struct judgement *j)
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_JOURNAL:
         return known_class(j, issued->class_id, 0) != NULL && check_own_class(j, issued->class_id);
     default:
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return known_value(j, j->level >= LEVEL_OF_SECOND_YEAR) && check_paper_of_year(j, issued);
     }
 }
 
@@ -373,7 +408,7 @@ const struct event_row event_printout_issued = {
     .by = BY_HEADS | BY_CLASS_TEACHER | BY_SECRETARY,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
     .needs = "the page, the pupil or the class",
-    .meaning = "a page, a diary, a class list or a whole class journal was printed (распечатка), "
+    .meaning = "a paper was printed (распечатка), or an archive was made, "
                "with the hash of its text",
     .russian = "Распечатка",
     .rule = rule_printout_issued,

@@ -1,4 +1,6 @@
 /* What the school says for the calculation of overall marks. */
+#include "journal/rules/overall.h"
+
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -73,12 +75,50 @@ const struct event_row event_courses_set = {
 
 /* ---- marks of earlier grades ---- */
 
+static bool is_teacher(const struct judgement *j)
+{
+    return j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER;
+}
+
+/* A teacher copies only what counts for an overall mark that she sets. */
+static bool check_page(struct judgement *j, uint64_t page, uint64_t pupil, uint64_t subject)
+{
+    if (page == 0 && !is_teacher(j)) {
+        return true;
+    }
+    struct rights_grant grant = {0};
+    const struct fact *opened = known_page(j, page);
+    const struct fact *year = opened != NULL ? known_year(j, opened->page.year) : NULL;
+    if (year == NULL ||
+        (is_teacher(j) &&
+            !rights_to_lesson(j, &(struct rights_place){.page = page, .day = j->today}, &grant))) {
+        return false;
+    }
+    if (people_on_page(j->facts, opened, pupil, year->year.last_day) == NULL) {
+        return judge_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
+    }
+    const uint8_t grade = marks_grade_of(j, pupil, year->year.last_day);
+    const struct fact_list courses = overall_courses(j->facts, opened->page.year, grade);
+    return overall_carrier(courses, subject) == opened->page.subject ||
+        judge_refuse(j, RULE_OVERALL_ELSEWHERE);
+}
+
+static bool may_void_earlier(struct judgement *j)
+{
+    const struct fact *fact = j->replaced;
+    if (is_teacher(j) && fact->earlier.page == 0) {
+        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    return !is_teacher(j) ||
+        check_page(j, fact->earlier.page, fact->earlier.pupil, fact->earlier.subject);
+}
+
 static bool rule_earlier_marks_copied(struct judgement *j)
 {
     const Zhurnal__V1__EarlierMarksCopied *e = j->event->earlier_marks_copied;
     const struct fact *subject =
         known_pupil(j, e->pupil) != NULL ? known_subject(j, e->subject) : NULL;
-    bool ok = subject != NULL && rights_to_pupil(j, e->pupil) &&
+    bool ok = subject != NULL && check_page(j, e->page, e->pupil, e->subject) &&
         known_value(j,
             e->grade > 0 && e->grade < KNOWN_GRADE_MAX && e->n_period_marks < FACT_EARLIER_MAX &&
                 e->document_part != 0) &&
@@ -94,6 +134,7 @@ static void derive_earlier_marks_copied(struct derivation *d)
     const Zhurnal__V1__EarlierMarksCopied *e = d->event->earlier_marks_copied;
     d->fact.earlier.pupil = e->pupil;
     d->fact.earlier.subject = e->subject;
+    d->fact.earlier.page = e->page;
     d->fact.earlier.grade = derive_byte(e->grade);
     for (size_t i = 0; e->year_mark != NULL && i <= e->n_period_marks && i < FACT_EARLIER_MAX;
          i++) {
@@ -123,7 +164,7 @@ static bool is_same_earlier(const struct fact *a, const struct fact *b)
 const struct event_row event_earlier_marks_copied = {
     .kind = KIND(EARLIER_MARKS_COPIED),
     .level = LEVEL_OF_SECOND_YEAR,
-    .by = BY_OFFICE,
+    .by = BY_OFFICE | BY_SUBJECT_TEACHER,
     .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING,
     .needs = "the pupil and the subject",
     .meaning = "final marks of an earlier grade, from a document such as the личное дело",
@@ -133,4 +174,5 @@ const struct event_row event_earlier_marks_copied = {
     .stored_in = rows_of_earlier,
     .scope = scope_of_earlier,
     .same_key = is_same_earlier,
+    .may_void = may_void_earlier,
 };

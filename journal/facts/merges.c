@@ -131,6 +131,8 @@ size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX])
     case KIND(FINAL_MARK_SET):
     case KIND(MARKS_BROUGHT):
         return one(fields, &fact->final.pupil);
+    case KIND(EARLIER_MARKS_COPIED):
+        return one(fields, &fact->earlier.pupil);
     case KIND(PRINTOUT_REQUESTED):
     case KIND(PRINTOUT_ENDED):
     case KIND(PRINTOUT_ISSUED):

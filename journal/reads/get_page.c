@@ -3,7 +3,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/lesson.h"
-#include "journal/reads/shared/results.h"
+#include "journal/reads/shared/proposals.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -193,6 +193,7 @@ static bool read_pupil_results(struct response *r, Zhurnal__V1__PagePupil *pupil
     struct brought_list brought = {0};
     bool ok = pages_of_marks(r->source, pupil->person, results_days(periods), &pages) &&
         results_add(r->source, pupil->person, r->opened->page.subject, &pages, periods, results) &&
+        proposals_add(r->source, pupil->person, r->opened, periods, results) &&
         results_brought(r->source, pupil->person, r->opened, &pages, periods, &brought);
     pupil->brought = brought.at;
     pupil->n_brought = brought.n_at;

@@ -193,9 +193,9 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
 {
     static const uint16_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT),
         KIND(GROUP_JOINED), KIND(GROUP_LEFT), KIND(GUARDIAN_LINKED), KIND(GUARDIAN_UNLINKED),
-        KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(ABSENCE_EXCUSED), KIND(ROLE_GRANTED),
-        KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED), KIND(TEACHING_ASSIGNED),
-        KIND(CLASS_TEACHER_ASSIGNED), KIND(STAFF_DISMISSED)};
+        KIND(INDIVIDUAL_PLAN_SET), KIND(EXEMPTION_SET), KIND(EARLIER_MARKS_COPIED),
+        KIND(ABSENCE_EXCUSED), KIND(ROLE_GRANTED), KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED),
+        KIND(TEACHING_ASSIGNED), KIND(CLASS_TEACHER_ASSIGNED), KIND(STAFF_DISMISSED)};
     struct source *source = &reading->source;
     const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
     const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);

@@ -46,6 +46,12 @@ bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t 
     return (mark != NULL && is_on_scale(mark, scale, use)) || judge_refuse(j, RULE_NOT_ON_SCALE);
 }
 
+bool marks_period_serves(const struct fact *period, uint8_t grade)
+{
+    return period->period.first_grade <= grade &&
+        (period->period.last_grade == 0 || grade <= period->period.last_grade);
+}
+
 bool marks_period_has_debts(const struct fact *period)
 {
     return period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR ||

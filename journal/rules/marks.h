@@ -17,6 +17,8 @@ bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t 
 /* Of the class that the pupil is in on that day; 0: of none. */
 uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day);
 
+/* Whether classes of this grade have the period. */
+bool marks_period_serves(const struct fact *period, uint8_t grade);
 /* A failing final mark in such a period is an academic debt (задолженность). */
 bool marks_period_has_debts(const struct fact *period);
 /* Whether a final mark is 2, «незачёт» or «н/а». */

@@ -179,17 +179,17 @@ static bool was_ever_kept(struct facts *facts, uint64_t person)
     return false;
 }
 
-static bool has_excuse_or_decision(struct fact_list own)
+static bool has_own_records(struct fact_list own)
 {
     return people_in_force(own, KIND(ABSENCE_EXCUSED)) != NULL ||
+        people_in_force(own, KIND(EARLIER_MARKS_COPIED)) != NULL ||
         people_in_force(own, KIND(YEAR_DECIDED)) != NULL;
 }
 
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||
-        has_signed_in(facts, person) ||
-        has_excuse_or_decision(facts_of(facts, ROW_PERSON, person, 0)) ||
+        has_signed_in(facts, person) || has_own_records(facts_of(facts, ROW_PERSON, person, 0)) ||
         people_in_force(facts_of(facts, ROW_PAGES_OF, person, 0), KIND(PAGE_OPENED)) != NULL;
 }
 

@@ -49,6 +49,8 @@ static void on_erasures(
 static const struct read_method reads[] = {
     READ("GetAccess", get_access, reads_get_access),
     READ("GetClass", get_class, reads_get_class),
+    READ("GetOverallMarks", get_overall_marks, reads_get_overall_marks),
+    READ("GetReportCard", get_report_card, reads_get_report_card),
     READ("GetControl", get_control, reads_get_control),
     READ("GetDiary", get_diary, reads_get_diary),
     READ("GetHistory", get_history, reads_get_history),

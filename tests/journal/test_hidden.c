@@ -196,6 +196,8 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(get_diary, "'pupil': 41, " WEEK ","),
     HEAD_ASKS(get_diary, "'pupil': 41, 'with_hours': true, " WEEK ","),
     HEAD_ASKS(get_class, "'class_id': 110, 'period': 101,"),
+    HEAD_ASKS(get_overall_marks, "'class_id': 110,"),
+    HEAD_ASKS(get_report_card, "'pupil': 41, 'for_next_school': true,"),
     HEAD_ASKS(get_control, ""),
     HEAD_ASKS(get_person, "'person': 41,"),
     HEAD_ASKS(get_person, "'person': 31,"),

@@ -46,6 +46,8 @@ static const struct {
     CALL(reads_export_person, export_person),
     CALL(reads_get_year_results, get_year_results),
     CALL(reads_list_printouts, list_printouts),
+    CALL(reads_get_overall_marks, get_overall_marks),
+    CALL(reads_get_report_card, get_report_card),
 };
 #undef CALL
 enum { READ_CALLS = sizeof read_calls / sizeof *read_calls };

@@ -55,6 +55,14 @@ SELECT m.id, m.day, m.pupil, ifnull(m.lesson, w.lesson) AS lesson, m.mark_kind, 
        max(1, ifnull(w.weight, m.weight)) AS weight, m.actor, m.recorded
 FROM mark_set m LEFT JOIN work_set w USING (work);
 
+CREATE VIEW joined_course AS    -- in this period and grade another course carries the subject's overall mark
+SELECT p.period, s.grade, c.subject
+FROM period_defined p JOIN school_year_opened y USING (year) JOIN courses_set s ON s.id = (
+    SELECT n.id FROM courses_set n JOIN school_year_opened x USING (year)
+    WHERE n.grade = s.grade AND x.last_day <= y.last_day ORDER BY x.last_day DESC, n.id DESC LIMIT 1)
+JOIN courses_set_courses c ON c.id = s.id AND c.carrier != c.subject
+WHERE p.period_kind = 'OVERALL';
+
 -- Of a pupil from a lesson. An order may say afterwards that he was on another page by then: he was not absent.
 -- A roll call that names both ids of a merged pupil counts once, and a pupil who came late was not absent.
 CREATE VIEW absence AS

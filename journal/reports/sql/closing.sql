@@ -23,7 +23,8 @@ lacking AS MATERIALIZED (
     FROM p JOIN graded r ON r.grade > 1 AND r.grade BETWEEN p.first_grade AND p.top_grade
     JOIN page_opened o USING (page) JOIN subject_defined s ON s.subject = o.subject AND s.marked
     LEFT JOIN given g ON g.pupil = r.pupil AND g.subject = o.subject
-    WHERE g.pupil IS NULL GROUP BY r.page),
+    WHERE g.pupil IS NULL AND (r.grade, o.subject) NOT IN (SELECT grade, subject FROM joined_course WHERE period = :period)
+    GROUP BY r.page),
 signed AS MATERIALIZED (        -- an unlock of any period opens the page's year, too
     SELECT s.page FROM p JOIN page_signed_off_all s USING (period) GROUP BY s.page
     HAVING max(s.id) > ifnull((SELECT max(u.id) FROM unlock_granted u

@@ -12,10 +12,12 @@ WITH document (id, day, recorded, actor, kind, page, of, period, sha256) AS (
     FROM inspection_recorded_all i
     UNION ALL SELECT s.id, s.day, s.recorded, s.actor, 'Сводная ведомость', NULL, c.name, s.period, s.sha256
     FROM summary_sheet_issued_all s JOIN class c USING (class_id)
-    UNION ALL SELECT i.id, i.day, i.recorded, i.actor, 'Распечатка: ' || CASE i.printout_kind WHEN 'PAGE' THEN 'страница'
-        WHEN 'DIARY' THEN 'дневник' WHEN 'LIST' THEN 'список класса' ELSE 'журнал класса' END,
-        i.page, ifnull(c.name, name(i.pupil)), NULL, i.sha256
-    FROM printout_issued_all i LEFT JOIN class c USING (class_id)
+    UNION ALL SELECT i.id, i.day, i.recorded, i.actor, CASE i.printout_kind WHEN 'CARD' THEN 'Табель'
+        WHEN 'LEAVER' THEN 'Справка об отметках' WHEN 'COUNCIL' THEN 'Списки к протоколу педсовета' WHEN 'ARCHIVE' THEN 'Архив года'
+        ELSE 'Распечатка: ' || CASE i.printout_kind WHEN 'PAGE' THEN 'страница'
+        WHEN 'DIARY' THEN 'дневник' WHEN 'LIST' THEN 'список класса' ELSE 'журнал класса' END END,
+        i.page, coalesce(c.name, y.label, name(i.pupil)), NULL, i.sha256
+    FROM printout_issued_all i LEFT JOIN class c USING (class_id) LEFT JOIN school_year_opened y ON y.year = i.year
     UNION ALL SELECT id, day, recorded, actor, 'Положение о журнале', NULL, order_number, NULL, NULL
     FROM policy_adopted_all
     UNION ALL SELECT id, day, recorded, actor, 'Продление срока', page, NULL, NULL, NULL FROM deadline_extended_all

@@ -16,6 +16,8 @@ const CALLS = {
 	GetControl: 'страницы журнала',
 	GetClass: 'итоги класса',
 	GetYearResults: 'итоги года',
+	GetOverallMarks: 'расчёт итоговых',
+	GetReportCard: 'табель',
 	GetHistory: 'история записи',
 	GetTimetable: 'расписание',
 	ListPages: 'список предметов',

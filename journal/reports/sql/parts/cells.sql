@@ -17,6 +17,7 @@ claim AS (                      -- a final mark comes before a page without one,
     SELECT l.*, o.subject, -o.id AS rank, o.page, NULL AS mark_kind, NULL AS number
     FROM listed l CROSS JOIN on_page r ON r.pupil = l.pupil AND l.list_day >= r.from_day AND l.list_day < r.until
     CROSS JOIN page_opened o USING (page) WHERE o.subject IN (SELECT subject FROM subject_defined WHERE marked)
+        AND (l.class_id, o.subject) NOT IN (SELECT class_id, subject FROM joined_course JOIN class USING (grade) WHERE period = :period)
     UNION ALL SELECT l.*, o.subject, f.id, f.page, f.mark_kind, f.number
     FROM listed l CROSS JOIN final_mark_set f ON f.pupil = l.pupil AND f.period = l.period CROSS JOIN page_opened o USING (page)
     UNION ALL SELECT l.*, b.subject, b.id, NULL, b.mark_kind, b.number

@@ -1,0 +1,385 @@
+#include "journal/rules/overall.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/rules/marks.h"
+
+/* Enumerators by the generated names. */
+#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#define MARK(name)   ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+
+/* The first grades of the two stages that end with a certificate. */
+enum { BASIC_BEGINS = 5, SECONDARY_BEGINS = 10, HUNDREDTHS = 100 };
+
+static bool is_a(const struct facts *facts, const struct fact *fact, uint16_t kind)
+{
+    return fact->kind == kind && fact_stood_at(fact, facts->as_of);
+}
+
+/* 0: there is no such year. */
+static uint32_t last_day_of(struct facts *facts, uint64_t year)
+{
+    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (is_a(facts, &list.at[i], KIND(SCHOOL_YEAR_OPENED)) && list.at[i].year.year == year) {
+            return list.at[i].year.last_day;
+        }
+    }
+    return 0;
+}
+
+/* ---- courses ---- */
+
+struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t grade)
+{
+    const struct fact_list list = facts_of(facts, ROW_COURSES, grade, 0);
+    const uint32_t wanted = last_day_of(facts, year);
+    struct fact_list found = {0};
+    uint32_t newest = 1;
+    bool is_taken = false;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->course.subject == 0) {
+            const uint32_t day = last_day_of(facts, fact->course.year);
+            is_taken = is_a(facts, fact, KIND(COURSES_SET)) && newest <= day && day <= wanted;
+            newest = is_taken ? day : newest;
+            found = is_taken ? (struct fact_list){.at = fact} : found;
+        }
+        found.count += is_taken;
+    }
+    return found;
+}
+
+static const struct fact *find_course(struct fact_list courses, uint64_t subject)
+{
+    for (size_t i = 1; i < courses.count; i++) {
+        if (courses.at[i].course.subject == subject) {
+            return &courses.at[i];
+        }
+    }
+    return NULL;
+}
+
+uint64_t overall_carrier(struct fact_list courses, uint64_t subject)
+{
+    const struct fact *course = find_course(courses, subject);
+    return course != NULL ? course->course.carrier : subject;
+}
+
+/* The carrier comes first, then its other courses. *at begins as 0. 0: there is none left. */
+static uint64_t next_course(const struct overall_pupil *p, uint64_t carrier, size_t *at)
+{
+    if (*at == 0) {
+        *at = 1;
+        return carrier;
+    }
+    while (*at < p->courses.count) {
+        const struct fact *fact = &p->courses.at[(*at)++];
+        if (fact->course.carrier == carrier && fact->course.subject != carrier) {
+            return fact->course.subject;
+        }
+    }
+    return 0;
+}
+
+/* ---- the pupil's years and pages ---- */
+
+static void find_years(struct overall_pupil *p, uint32_t before)
+{
+    const struct fact_list list = facts_of(p->facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *year = &list.at[i];
+        if (!is_a(p->facts, year, KIND(SCHOOL_YEAR_OPENED)) || year->year.last_day >= before) {
+            continue;
+        }
+        const struct fact *enrolled = people_enrolment(p->facts, p->pupil, year->year.last_day);
+        const struct fact *formed = enrolled != NULL
+            ? facts_first(p->facts, ROW_CLASS, enrolled->move.to, KIND(CLASS_FORMED))
+            : NULL;
+        const uint8_t grade = formed != NULL ? formed->class_formed.grade : 0;
+        if (formed != NULL && formed->class_formed.year == year->year.year && grade < p->grade &&
+            last_day_of(p->facts, p->years[grade]) < year->year.last_day) {
+            p->years[grade] = year->year.year;
+        }
+    }
+}
+
+uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
+{
+    for (size_t i = 0; i < p->page_count; i++) {
+        if (p->pages[i].subject == subject && p->pages[i].grade == grade) {
+            return p->pages[i].page;
+        }
+    }
+    return 0;
+}
+
+/* owner: a class, a group, or the pupil himself. */
+static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, uint32_t day)
+{
+    const struct fact_list list = facts_of(p->facts, ROW_PAGES_OF, owner, 0);
+    for (size_t i = 0; i < list.count && p->page_count < OVERALL_PAGES_MAX; i++) {
+        const struct fact *opened = &list.at[i];
+        if (is_a(p->facts, opened, KIND(PAGE_OPENED)) && opened->page.year == p->years[grade] &&
+            overall_page_of(p, opened->page.subject, grade) == 0 &&
+            people_on_page(p->facts, opened, p->pupil, day) != NULL) {
+            p->pages[p->page_count++] =
+                (struct overall_page){opened->page.page, opened->page.subject, grade};
+        }
+    }
+}
+
+static void find_pages(struct overall_pupil *p, uint8_t grade)
+{
+    const struct fact_list moves = facts_of(p->facts, ROW_PUPIL, p->pupil, 0);
+    const uint32_t day = last_day_of(p->facts, p->years[grade]);
+    const size_t before = p->page_count;
+    for (size_t i = 0; i < moves.count; i++) {
+        const uint64_t owner = people_entered(&moves.at[i]);
+        if (owner != 0) {
+            add_pages(p, owner, grade, day);
+        }
+    }
+    add_pages(p, p->pupil, grade, day);
+    /* A year with lists alone says nothing about what was taught in it. */
+    if (p->page_count == before && grade < p->grade) {
+        p->years[grade] = 0;
+    }
+}
+
+void overall_open(
+    struct overall_pupil *p, struct facts *facts, uint64_t pupil, uint64_t year, uint8_t grade)
+{
+    grade = grade <= KNOWN_GRADE_MAX ? grade : KNOWN_GRADE_MAX; /* Level 1 took any grade. */
+    *p = (struct overall_pupil){.facts = facts,
+        .pupil = pupil,
+        .first_grade = grade >= SECONDARY_BEGINS ? SECONDARY_BEGINS
+            : grade >= BASIC_BEGINS              ? BASIC_BEGINS
+                                                 : grade,
+        .grade = grade,
+        .courses = overall_courses(facts, year, grade)};
+    p->years[grade] = year;
+    find_years(p, last_day_of(facts, year));
+    for (uint8_t at = p->first_grade; at <= grade; at++) {
+        if (p->years[at] != 0) {
+            find_pages(p, at);
+        }
+    }
+}
+
+/* ---- the marks of one course in one grade ---- */
+
+const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period)
+{
+    const struct fact_list list = facts_of(p->facts, ROW_FINALS, p->pupil, subject);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact_stood_at(fact, p->facts->as_of) && fact->final.period == period &&
+            fact->final.mark_kind != 0 && !fact->final.of_lessons) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+/* The periods of a kind in the pupil's year of that grade, by their days. Begin with NULL. */
+static const struct fact *next_period(
+    const struct overall_pupil *p, uint8_t grade, uint8_t kind, const struct fact *after)
+{
+    const struct fact_list list = facts_of(p->facts, ROW_YEARS, 0, 0);
+    const struct fact *next = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (is_a(p->facts, fact, KIND(PERIOD_DEFINED)) && fact->period.year == p->years[grade] &&
+            fact->period.period_kind == kind && marks_period_serves(fact, grade) &&
+            (after == NULL || fact->period.first_day > after->period.first_day) &&
+            (next == NULL || fact->period.first_day < next->period.first_day)) {
+            next = fact;
+        }
+    }
+    return next;
+}
+
+static struct overall_mark mark_in(
+    const struct overall_pupil *p, uint64_t subject, const struct fact *period)
+{
+    const struct fact *fact =
+        period != NULL ? overall_final(p, subject, period->period.period) : NULL;
+    return fact != NULL ? (struct overall_mark){fact->final.mark_kind, fact->final.number}
+                        : (struct overall_mark){0};
+}
+
+/* A grade may have quarters and half-years at once. The longest that have a mark count. */
+static uint8_t kind_of_parts(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
+{
+    uint8_t longest = 0;
+    for (uint8_t kind = PERIOD(HALF_YEAR); kind >= PERIOD(QUARTER); kind--) {
+        for (const struct fact *at = next_period(p, grade, kind, NULL); at != NULL;
+             at = next_period(p, grade, kind, at)) {
+            if (mark_in(p, subject, at).kind != 0) {
+                return kind;
+            }
+            longest = longest != 0 ? longest : kind;
+        }
+    }
+    return longest;
+}
+
+static const struct fact *find_copy(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
+{
+    const struct fact_list list = facts_of(p->facts, ROW_PERSON, p->pupil, 0);
+    const struct fact *last = NULL;
+    for (size_t i = 0; i < list.count && grade < p->grade; i++) {
+        const struct fact *fact = &list.at[i];
+        if (is_a(p->facts, fact, KIND(EARLIER_MARKS_COPIED)) && fact->earlier.subject == subject &&
+            fact->earlier.grade == grade && (last == NULL || fact->index >= last->index)) {
+            last = fact;
+        }
+    }
+    return last;
+}
+
+/* A copy, which may be NULL, fills in what the journal lacks, and overrules nothing. */
+static void add_term(struct overall *overall, struct overall_term term, const struct fact *copy)
+{
+    if (copy != NULL && term.mark.kind == 0 && term.period_number < copy->earlier.count) {
+        const size_t i = (term.period_number != 0 ? term.period_number : copy->earlier.count) - 1U;
+        term.mark = (struct overall_mark){copy->earlier.mark_kinds[i], copy->earlier.numbers[i]};
+        term.is_copied = true;
+    }
+    if (overall->term_count < OVERALL_TERMS_MAX) {
+        overall->terms[overall->term_count++] = term;
+    }
+}
+
+static void add_course(const struct overall_pupil *p, uint64_t subject, uint8_t grade,
+    bool with_parts, struct overall *overall)
+{
+    static const uint8_t kind_of_count[FACT_EARLIER_MAX + 1] = {
+        0, 0, PERIOD(HALF_YEAR), PERIOD(HALF_YEAR), PERIOD(TRIMESTER), PERIOD(QUARTER)};
+    const struct fact *copy = find_copy(p, subject, grade);
+    const struct overall_term year = {subject, grade, PERIOD(YEAR),
+        .mark = mark_in(p, subject, next_period(p, grade, PERIOD(YEAR), NULL))};
+    const bool is_here = year.mark.kind != 0 || overall_page_of(p, subject, grade) != 0;
+    struct overall_term part = {.subject = subject, .grade = grade};
+    if (with_parts && is_here) {
+        part.period_kind = kind_of_parts(p, subject, grade);
+        for (const struct fact *at = next_period(p, grade, part.period_kind, NULL); at != NULL;
+             at = next_period(p, grade, part.period_kind, at)) {
+            part.period_number = at->period.number;
+            part.mark = mark_in(p, subject, at);
+            add_term(overall, part, copy);
+        }
+    } else if (with_parts && copy != NULL) {
+        part.period_kind = kind_of_count[copy->earlier.count];
+        while (++part.period_number < copy->earlier.count) {
+            add_term(overall, part, copy);
+        }
+    }
+    if (is_here || copy != NULL) {
+        add_term(overall, year, copy);
+    }
+}
+
+void overall_add_grade(
+    const struct overall_pupil *p, uint64_t subject, uint8_t grade, struct overall *overall)
+{
+    add_course(p, subject, grade, true, overall);
+}
+
+/* ---- the terms of a subject ---- */
+
+/* A subject has one exam, on whichever of its pages. A later one is a retake. */
+static void add_exam(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
+{
+    const struct fact *said = find_course(p->courses, carrier);
+    struct overall_term term = {.subject = carrier, .grade = p->grade, .period_kind = PERIOD(EXAM)};
+    for (const struct fact *exam = next_period(p, p->grade, PERIOD(EXAM), NULL); exam != NULL;
+         exam = next_period(p, p->grade, PERIOD(EXAM), exam)) {
+        struct overall_mark mark = {0};
+        uint64_t course;
+        for (size_t at = 0; mark.kind == 0 && (course = next_course(p, carrier, &at)) != 0;) {
+            mark = mark_in(p, course, exam);
+        }
+        term.mark = mark.kind != 0 ? mark : term.mark;
+    }
+    if (term.mark.kind != 0 || (said != NULL && said->course.exam_for_all)) {
+        add_term(overall, term, NULL);
+    }
+}
+
+/* The year marks of the last grade that had the subject, and the exam. */
+static void add_basic(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
+{
+    uint64_t course;
+    for (int grade = p->grade; grade >= p->first_grade && overall->term_count == 0; grade--) {
+        for (size_t at = 0; (course = next_course(p, carrier, &at)) != 0;) {
+            add_course(p, course, (uint8_t)grade, false, overall);
+        }
+    }
+    if (overall->term_count > 0) {
+        add_exam(p, carrier, overall);
+    }
+}
+
+/* All marks of periods and years from grade 10 on. Of a grade that the journal lacks, it awaits
+ * those of each course that the pupil has now. */
+static void add_secondary(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
+{
+    uint64_t course;
+    for (size_t at = 0; (course = next_course(p, carrier, &at)) != 0;) {
+        for (uint8_t grade = p->first_grade; grade <= p->grade; grade++) {
+            const size_t before = overall->term_count;
+            overall_add_grade(p, course, grade, overall);
+            if (overall->term_count == before && p->years[grade] == 0 &&
+                overall_page_of(p, course, p->grade) != 0) {
+                add_term(overall, (struct overall_term){course, grade, .period_kind = PERIOD(YEAR)},
+                    NULL);
+            }
+        }
+    }
+}
+
+/* ---- the proposal ---- */
+
+/* A 2 for a half-year is no debt, so it counts like any number. */
+bool overall_awaits(const struct overall_term *term)
+{
+    const struct fact final = {
+        .final = {.mark_kind = term->mark.kind, .number = term->mark.number}};
+    return term->mark.kind == 0 || term->mark.kind == MARK(NOT_ASSESSED) ||
+        (term->period_kind >= PERIOD(YEAR) && marks_is_failing(&final));
+}
+
+void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
+{
+    struct overall_mark proposal = {.kind = MARK(EXEMPT)};
+    uint32_t sum = 0;
+    uint32_t count = 0;
+    *overall = (struct overall){0};
+    if (p->grade > SECONDARY_BEGINS) {
+        add_secondary(p, carrier, overall);
+    } else {
+        add_basic(p, carrier, overall);
+    }
+    if (overall->term_count == 0 || overall->term_count == OVERALL_TERMS_MAX ||
+        p->page_count == OVERALL_PAGES_MAX) {
+        return;
+    }
+    for (size_t i = 0; i < overall->term_count; i++) {
+        const struct overall_mark mark = overall->terms[i].mark;
+        if (overall_awaits(&overall->terms[i])) {
+            return;
+        }
+        proposal.kind = mark.kind == MARK(PASSED) ? mark.kind : proposal.kind;
+        sum += mark.kind == MARK(NUMBER) ? mark.number : 0;
+        count += mark.kind == MARK(NUMBER);
+    }
+    if (count > 0) { /* It is rounded once, and a half goes up. */
+        proposal = (struct overall_mark){MARK(NUMBER), (uint8_t)((2 * sum + count) / (2 * count))};
+        overall->mean = HUNDREDTHS * sum / count;
+    }
+    overall->proposal = proposal;
+    overall->sum = sum;
+    overall->count = count;
+}

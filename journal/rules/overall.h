@@ -1,0 +1,69 @@
+/* The proposed overall mark (итоговая отметка) of a pupil in a subject. This is its only home: the
+ * judge warns by it from feature level 11 on, and the read calls show it at every level.
+ * docs/api/reading.md has the formulas.
+ *
+ * Nothing is allocated but the rows that are read. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_RULES_OVERALL_H
+#define JOURNAL_RULES_OVERALL_H
+
+#include "journal/rules/known.h"
+
+/* With more terms or pages than these there is no proposal. */
+enum { OVERALL_TERMS_MAX = 128, OVERALL_PAGES_MAX = 256 };
+
+/* A pupil's way up to one school year. */
+struct overall_pupil {
+    struct facts *facts;
+    uint64_t pupil;
+    uint8_t first_grade, grade; /* These and those between them count for the certificate. */
+    /* The school year of each grade; of a repeated one the later. 0: the journal lacks it. */
+    uint64_t years[KNOWN_GRADE_MAX + 1];
+    struct fact_list courses;
+    /* The pupil was on these on the last day of their year. */
+    struct overall_page {
+        uint64_t page, subject;
+        uint8_t grade;
+    } pages[OVERALL_PAGES_MAX];
+    size_t page_count;
+};
+
+struct overall_mark {
+    uint8_t kind, number; /* A zhurnal.v1.MarkKind; 0: there is no mark. */
+};
+
+struct overall_term {
+    uint64_t subject;
+    uint8_t grade, period_kind, period_number;
+    struct overall_mark mark;
+    bool is_copied;
+};
+
+struct overall {
+    struct overall_term terms[OVERALL_TERMS_MAX];
+    size_t term_count;
+    struct overall_mark proposal;
+    uint32_t sum, count, mean; /* Of the numbers; all are 0 without a proposal. In hundredths. */
+};
+
+/* The facts of the CoursesSet that holds for a grade in a school year. The list may be empty. */
+struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t grade);
+/* The course whose page carries the overall mark. A subject that stands alone carries its own. */
+uint64_t overall_carrier(struct fact_list courses, uint64_t subject);
+
+void overall_open(
+    struct overall_pupil *p, struct facts *facts, uint64_t pupil, uint64_t year, uint8_t grade);
+/* 0: the pupil had no page of the subject at the end of that grade. */
+uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_t grade);
+/* The FinalMarkSet, or the MarksBrought that closes the period. NULL: there is none. */
+const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period);
+/* Adds the marks of a grade's periods, and last that of its year. It adds nothing if the pupil did
+ * not have the subject then. */
+void overall_add_grade(
+    const struct overall_pupil *p, uint64_t subject, uint8_t grade, struct overall *overall);
+
+/* There are no terms if the pupil has never had the subject. */
+void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct overall *overall);
+/* Whether there is no proposal because of this term: it is missing, or must be retaken. */
+bool overall_awaits(const struct overall_term *term);
+
+#endif
