@@ -68,16 +68,14 @@ static int write_paper(const struct paper *paper)
     if (code == EXIT_OK && paper_index(paper) != 0) {
         printf("registered at index %" PRIu64 "\n", paper_index(paper));
     }
+    if (code == EXIT_OK && paper_awaits_level(paper)) {
+        say("the file is a working copy: raise the feature level to 11 to register such a paper");
+        return EXIT_REFUSED;
+    }
     return code;
 }
 
 /* ---- the command ---- */
-
-static bool is_of_class(enum paper_kind kind)
-{
-    return kind == PAPER_DIARIES || kind == PAPER_LIST || kind == PAPER_SHEET ||
-        kind == PAPER_JOURNAL;
-}
 
 static bool read_order(char **argv)
 {
@@ -90,7 +88,7 @@ static bool read_order(char **argv)
         return false;
     }
     options->id = strtoull(argv[1], &end, DECIMAL);
-    if (!is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
+    if (!paper_is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
         say("'%s' is no id", argv[1]);
         return false;
     }
@@ -134,7 +132,7 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = session_open(&session, context);
     if (code == EXIT_OK) {
-        code = is_of_class(asked.options.kind) ? find_class(&session, argv[1]) : EXIT_OK;
+        code = paper_is_of_class(asked.options.kind) ? find_class(&session, argv[1]) : EXIT_OK;
         code = code == EXIT_OK ? print(&session) : code;
         session_close(&session);
     }
@@ -168,6 +166,10 @@ const struct command print_command = {
             "      diary PUPIL      a week\n"
             "      diaries CLASS    the same week of all its pupils\n"
             "      asked SCHOOL     the same of all whose families want it on paper\n"
+            "      card PUPIL       the report card of a year\n"
+            "      cards CLASS      those of all its pupils\n"
+            "      leaver PUPIL     the same with current marks, for the next school\n"
+            "      council YEAR     the lists for the protocol of the teachers' council\n"
             "    FILE is a PDF if chromium is installed, else HTML. A name that ends with\n"
             "    .html or .txt always gives that. The footer has the SHA-256 of the text.\n"
             "  --day, --year  the period or week of that day; its whole school year\n"

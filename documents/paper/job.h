@@ -26,6 +26,9 @@ struct document {
 };
 
 enum { DOCUMENTS_MAX = 1000 };
+/* This feature level brought the council's decisions, and registers the kinds from PAPER_CARD on.
+ */
+enum { JOB_LEVEL_OF_CARDS = 11 };
 
 struct paper {
     struct paper_options options;
@@ -58,6 +61,7 @@ struct paper {
     const char *checkpoint; /* A signed note that covers it, in `replies`. NULL: there is none. */
     uint32_t revision;      /* Of a summary sheet. */
     bool is_revision_known;
+    bool awaits_level;
     bool is_again; /* Its entry was recorded before. */
 
     /* Of the file that is at work. */
@@ -96,10 +100,28 @@ const Zhurnal__V1__ClassFormed *paper_school_class(const struct paper *paper, ui
 int paper_school_choose_period(struct paper *paper, uint32_t grade, struct error *err);
 const Zhurnal__V1__PeriodDefined *paper_school_find_period(
     const struct paper *paper, uint64_t period);
+/* id 0: the year of the paper's day. An unknown year is an empty one. */
+const Zhurnal__V1__SchoolYearOpened *paper_school_year(const struct paper *paper, uint64_t id);
+/* On which day the class has the pupils of its list. */
+uint32_t paper_school_class_day(const struct paper *paper);
+bool paper_school_is_marked(const struct paper *paper, uint64_t subject);
 uint32_t paper_school_week_days(const struct paper *paper);
 /* «7Б», and «2026/27». */
 const char *paper_school_class_name(struct paper *paper, uint64_t class_id);
 const char *paper_school_year_label(const struct paper *paper);
+
+/* ---- decision.c: what GetYearResults says ---- */
+
+/* class_id and pupil may be 0. */
+int decision_ask(
+    struct paper *paper, uint64_t year, uint64_t class_id, uint64_t pupil, job_take take);
+/* About the year, or else about the exams. NULL: there is none. */
+const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
+/* «перевести в 8 класс условно». grade: the pupil's present one; 0: any. */
+void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
+/* Debts that are settled do not count. */
+bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil);
+void decision_write_debts(struct html *html, const Zhurnal__V1__PupilYear *pupil);
 
 /* ---- one file each ---- */
 
@@ -109,5 +131,9 @@ int diary_ask(struct paper *paper, uint64_t pupil, struct error *err);
 int diary_ask_whose(struct paper *paper);
 int list_ask(struct paper *paper, struct error *err);
 int sheet_ask(struct paper *paper, struct error *err);
+int card_ask(struct paper *paper, uint64_t pupil);
+/* Finds out who is in the class at the end of its year. */
+int card_ask_whose(struct paper *paper, struct error *err);
+int council_ask(struct paper *paper);
 
 #endif

@@ -150,7 +150,7 @@ static void write_head(struct paper *paper, const char *class_name)
     html_begin_wide(html, "th", "caption", (struct html_span){.columns = HEADS});
     html_text(html, "Список класса ");
     html_text(html, class_name);
-    html_format(html, " на %s", words_date(paper->today, day));
+    html_format(html, " на %s", words_date(paper_school_class_day(paper), day));
     html_end(html, "th");
     html_end(html, "tr");
     html_begin(html, "tr", NULL);
@@ -255,10 +255,9 @@ static int take_persons(struct paper *paper, const ProtobufCMessage *reply, stru
         write_contents(paper, w);
     }
     write_list(paper, w);
-    return job_end_section(paper,
-        (struct document){
-            .of = paper->options.id, .from_day = paper->today, .to_day = paper->today},
-        err);
+    const uint32_t day = paper_school_class_day(paper);
+    return job_end_section(
+        paper, (struct document){.of = paper->options.id, .from_day = day, .to_day = day}, err);
 }
 
 static int ask_persons(struct paper *paper)
@@ -267,6 +266,8 @@ static int ask_persons(struct paper *paper)
     if (request != NULL) {
         request->class_id = paper->options.id;
         request->limit = PERSONS_MAX;
+        const uint32_t day = paper_school_class_day(paper);
+        request->day = day != paper->today ? day : 0;
     }
     return job_call(paper, "ListPersons", request, take_persons);
 }

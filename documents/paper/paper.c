@@ -36,7 +36,11 @@ static const char *const kind_names[PAPER_KINDS] = {[PAPER_PAGE] = "page",
     [PAPER_ASKED] = "asked",
     [PAPER_LIST] = "list",
     [PAPER_SHEET] = "sheet",
-    [PAPER_JOURNAL] = "journal"};
+    [PAPER_JOURNAL] = "journal",
+    [PAPER_CARD] = "card",
+    [PAPER_CARDS] = "cards",
+    [PAPER_LEAVER] = "leaver",
+    [PAPER_COUNCIL] = "council"};
 
 bool paper_find_kind(const char *name, enum paper_kind *kind)
 {
@@ -54,11 +58,18 @@ const char *paper_kind_name(enum paper_kind kind)
     return kind_names[kind];
 }
 
+bool paper_is_of_class(enum paper_kind kind)
+{
+    return kind == PAPER_DIARIES || kind == PAPER_LIST || kind == PAPER_SHEET ||
+        kind == PAPER_JOURNAL || kind == PAPER_CARDS;
+}
+
 bool paper_may_register(enum paper_kind kind, Zhurnal__V1__Role role)
 {
     bool is_office = role == ROLE(HEAD) || role == ROLE(DEPUTY);
     return is_office ||
-        (kind != PAPER_SHEET && (role == ROLE(SECRETARY) || role == ROLE(CLASS_TEACHER)));
+        (kind != PAPER_SHEET && kind != PAPER_COUNCIL &&
+            (role == ROLE(SECRETARY) || role == ROLE(CLASS_TEACHER)));
 }
 
 /* ---- calls ---- */
@@ -220,6 +231,10 @@ static void fill_printout(
         [PAPER_ASKED] = {PRINTOUT(DIARY), OF(PUPIL)},
         [PAPER_LIST] = {PRINTOUT(LIST), OF(CLASS_ID)},
         [PAPER_JOURNAL] = {PRINTOUT(JOURNAL), OF(CLASS_ID)},
+        [PAPER_CARD] = {PRINTOUT(CARD), OF(PUPIL)},
+        [PAPER_CARDS] = {PRINTOUT(CARD), OF(PUPIL)},
+        [PAPER_LEAVER] = {PRINTOUT(LEAVER), OF(PUPIL)},
+        [PAPER_COUNCIL] = {PRINTOUT(COUNCIL), OF(YEAR)},
     };
     issued->printout_kind = (Zhurnal__V1__PrintoutKind)kinds[paper->options.kind].kind;
     issued->of_case = kinds[paper->options.kind].of;
@@ -304,25 +319,40 @@ static int end_document(struct paper *paper, struct document document)
     return STATUS_OK;
 }
 
+static int take_level(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    (void)err;
+    paper->awaits_level =
+        ((const Zhurnal__V1__GetAccessResponse *)reply)->level < JOB_LEVEL_OF_CARDS;
+    return paper->awaits_level ? finish(paper) : register_paper(paper);
+}
+
 static int end_paper(struct paper *paper)
 {
-    return paper->options.is_registered && paper->document_count > 0 ? register_paper(paper)
-                                                                     : finish(paper);
+    if (!paper->options.is_registered || paper->document_count == 0) {
+        return finish(paper);
+    }
+    return paper->options.kind < PAPER_CARD
+        ? register_paper(paper)
+        : job_call(paper, "GetAccess", JOB_NEW(paper, get_access_request), take_level);
 }
 
-/* Whether each pupil's diary is a document of its own. */
-static bool is_diaries(const struct paper *paper)
+/* Whether each pupil has a document of his own. */
+static bool is_by_pupil(const struct paper *paper)
 {
-    return paper->options.kind == PAPER_DIARIES || paper->options.kind == PAPER_ASKED;
+    return paper->options.kind == PAPER_DIARIES || paper->options.kind == PAPER_ASKED ||
+        paper->options.kind == PAPER_CARDS;
 }
 
-static int next_diary(struct paper *paper, struct error *err)
+static int next_pupil(struct paper *paper, struct error *err)
 {
     if (paper->next_id == paper->id_count) {
         return end_paper(paper);
     }
     begin_document(paper);
-    return diary_ask(paper, paper->ids[paper->next_id++], err);
+    const uint64_t pupil = paper->ids[paper->next_id++];
+    return paper->options.kind == PAPER_CARDS ? card_ask(paper, pupil)
+                                              : diary_ask(paper, pupil, err);
 }
 
 /* As the archive wants it: sewn, numbered, signed and sealed. */
@@ -348,8 +378,8 @@ int job_end_section(struct paper *paper, struct document document, struct error 
 {
     bool has_more = paper->options.kind == PAPER_JOURNAL && paper->next_id < paper->id_count;
     arena_reset(&paper->replies);
-    if (is_diaries(paper) && document.of == 0) { /* It was only asked whose they are. */
-        return next_diary(paper, err);
+    if (is_by_pupil(paper) && document.of == 0) { /* It was only asked whose they are. */
+        return next_pupil(paper, err);
     }
     if (has_more) {
         return page_ask(paper, paper->ids[paper->next_id++], err);
@@ -360,7 +390,7 @@ int job_end_section(struct paper *paper, struct document document, struct error 
     }
     int status = end_document(paper, document);
     return status != STATUS_OK ? status
-        : is_diaries(paper)    ? next_diary(paper, err)
+        : is_by_pupil(paper)   ? next_pupil(paper, err)
                                : end_paper(paper);
 }
 
@@ -409,10 +439,10 @@ void job_sign(struct paper *paper, const char *post, const char *name)
 
 static int begin(struct paper *paper, struct error *err)
 {
-    if (!is_diaries(paper)) {
+    if (!is_by_pupil(paper)) {
         begin_document(paper);
     } else if (paper->id_count > 0) {
-        return next_diary(paper, err);
+        return next_pupil(paper, err);
     }
     switch (paper->options.kind) {
     case PAPER_PAGE:
@@ -423,6 +453,13 @@ static int begin(struct paper *paper, struct error *err)
         return diary_ask_whose(paper);
     case PAPER_SHEET:
         return sheet_ask(paper, err);
+    case PAPER_CARD:
+    case PAPER_LEAVER:
+        return card_ask(paper, paper->options.id);
+    case PAPER_CARDS:
+        return card_ask_whose(paper, err);
+    case PAPER_COUNCIL:
+        return council_ask(paper);
     case PAPER_DIARIES:
     case PAPER_LIST:
     case PAPER_JOURNAL:
@@ -465,11 +502,11 @@ static int take_former(struct paper *paper, const ProtobufCMessage *reply, struc
         paper->revision = event->summary_sheet_issued->revision;
         paper->is_revision_known = true;
     } else if (paper->options.kind == PAPER_PAGE || paper->options.kind == PAPER_DIARY ||
-        is_diaries(paper)) { /* Of the others the journal does not show the past. */
+        is_by_pupil(paper)) { /* Of the others the journal does not show the past. */
         paper->options.as_of = former->index;
         paper->options.now_ms = former->recorded_at_ms;
     }
-    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED && is_diaries(paper)) {
+    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED && is_by_pupil(paper)) {
         job_add_id(paper, event->printout_issued->pupil);
         return ask_former(paper);
     }
@@ -624,4 +661,9 @@ struct bytes paper_text(const struct paper *paper)
 uint64_t paper_index(const struct paper *paper)
 {
     return paper->index;
+}
+
+bool paper_awaits_level(const struct paper *paper)
+{
+    return paper->awaits_level;
 }

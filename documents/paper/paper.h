@@ -1,4 +1,4 @@
-/* The journal on paper: pages, diaries, class lists, summary sheets and whole class journals, as
+/* The journal on paper: pages, diaries, class lists, summary sheets, report cards and the like, as
  * HTML for A4.
  *
  * It does no I/O: see documents/document_calls.h.
@@ -18,15 +18,19 @@ enum paper_kind {
     PAPER_DIARY,   /* A pupil's week. */
     PAPER_DIARIES, /* The same week of a whole class. */
     PAPER_ASKED,   /* The same week of all whose families wait for it on paper. */
-    PAPER_LIST,    /* A class, today. */
+    PAPER_LIST,    /* A class, today or on the nearest day of its year. */
     PAPER_SHEET,   /* Its final marks of a period; of a year with all periods in it. */
     PAPER_JOURNAL, /* Its list and all its pages in a period. */
+    PAPER_CARD,    /* A pupil's report card, of the period's year or else of his last one. */
+    PAPER_CARDS,   /* Those of a whole class. */
+    PAPER_LEAVER,  /* A report card with the current marks, for the next school. */
+    PAPER_COUNCIL, /* The pupils of a year by the council's decisions. */
     PAPER_KINDS,
 };
 
 struct paper_options {
     enum paper_kind kind;
-    uint64_t id;     /* The page, the pupil or the class; of PAPER_ASKED the school. */
+    uint64_t id;     /* The page, pupil, class or year; of PAPER_ASKED the school. */
     uint64_t period; /* 0: the one that `day` is in. */
     bool is_of_year; /* With period 0: the whole school year. */
     uint32_t day;    /* Any day of the diary's week, or of the period. 0: today. */
@@ -43,6 +47,8 @@ struct paper_options {
 /* "page", "diary" … False: there is no such kind. */
 bool paper_find_kind(const char *name, enum paper_kind *kind);
 const char *paper_kind_name(enum paper_kind kind);
+/* Whether its id is that of a class. */
+bool paper_is_of_class(enum paper_kind kind);
 /* Whether the role may register it. The journal judges that, too. */
 bool paper_may_register(enum paper_kind kind, Zhurnal__V1__Role role);
 
@@ -69,5 +75,7 @@ const char *paper_title(const struct paper *paper);
 struct bytes paper_text(const struct paper *paper);
 /* 0: it is not registered. */
 uint64_t paper_index(const struct paper *paper);
+/* It could not be registered, because the feature level knows no such paper. */
+bool paper_awaits_level(const struct paper *paper);
 
 #endif

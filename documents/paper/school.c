@@ -13,6 +13,7 @@ enum { WEEK_DAYS = 6, GRADE_SIZE = 11 };
 
 struct asked {
     int (*then)(struct paper *paper, struct error *err);
+    size_t years_tried; /* For a class that the year of the day does not have. */
 };
 
 static int ask_year(struct paper *paper, uint64_t year);
@@ -55,7 +56,7 @@ static uint32_t today(const struct paper *paper)
 
 static int take_school(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
-    const struct asked *asked = paper->work;
+    struct asked *asked = paper->work;
     struct paper_options *options = &paper->options;
     paper->school = (const void *)reply;
     paper->today = today(paper);
@@ -72,6 +73,10 @@ static int take_school(struct paper *paper, const ProtobufCMessage *reply, struc
     if (options->period == 0 && year != NULL && paper->years_tried == 0) {
         paper->years_tried++;
         return ask_year(paper, year->year);
+    }
+    if (options->period == 0 && paper_is_of_class(options->kind) &&
+        paper_school_class(paper, options->id) == NULL && year_at(paper, asked->years_tried) != 0) {
+        return ask_year(paper, year_at(paper, asked->years_tried++));
     }
     return asked->then(paper, err);
 }
@@ -153,16 +158,46 @@ const char *paper_school_class_name(struct paper *paper, uint64_t class_id)
     return name != NULL ? name : "";
 }
 
-const char *paper_school_year_label(const struct paper *paper)
+const Zhurnal__V1__SchoolYearOpened *paper_school_year(const struct paper *paper, uint64_t id)
 {
-    for (size_t i = 0; i < paper->school->n_facts && paper->period != NULL; i++) {
+    static const Zhurnal__V1__SchoolYearOpened none = ZHURNAL__V1__SCHOOL_YEAR_OPENED__INIT;
+    const Zhurnal__V1__SchoolYearOpened *found =
+        id == 0 ? year_of_day(paper, paper->options.day) : NULL;
+    for (size_t i = 0; i < paper->school->n_facts && found == NULL; i++) {
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
-        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED) &&
-            event->school_year_opened->year == paper->period->year) {
-            return event->school_year_opened->label;
+        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED) && event->school_year_opened->year == id) {
+            found = event->school_year_opened;
         }
     }
-    return "";
+    return found != NULL ? found : &none;
+}
+
+const char *paper_school_year_label(const struct paper *paper)
+{
+    return paper->period != NULL ? paper_school_year(paper, paper->period->year)->label : "";
+}
+
+uint32_t paper_school_class_day(const struct paper *paper)
+{
+    const Zhurnal__V1__ClassFormed *formed = paper_school_class(paper, paper->options.id);
+    const Zhurnal__V1__SchoolYearOpened *year =
+        paper_school_year(paper, formed != NULL ? formed->year : 0);
+    if (year->last_day == 0 || year == year_of_day(paper, paper->today)) {
+        return paper->today;
+    }
+    return paper->today < year->first_day ? year->first_day : year->last_day;
+}
+
+bool paper_school_is_marked(const struct paper *paper, uint64_t subject)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(SUBJECT_DEFINED) &&
+            event->subject_defined->subject == subject) {
+            return event->subject_defined->marked;
+        }
+    }
+    return true;
 }
 
 uint32_t paper_school_week_days(const struct paper *paper)

@@ -1,5 +1,5 @@
 /* The summary sheet of a class (сводная ведомость): its final marks of a period, subject by
- * subject. Of a year each pupil has a line for every period in it. */
+ * subject. Of a year each pupil has a line for every period in it, and the council's decision. */
 #include "documents/paper/job.h"
 #include "proto/words/words.h"
 
@@ -23,6 +23,7 @@ struct work {
     struct subject subjects[SUBJECTS_MAX];
     size_t subject_count;
     const Zhurnal__V1__GetClassResponse *class;
+    const Zhurnal__V1__GetYearResultsResponse *decisions; /* NULL: the class has none. */
     const char *open_pages[SUBJECTS_MAX]; /* Their subjects: these are not signed off. */
     size_t open_count, next_page;
 };
@@ -61,8 +62,9 @@ static int by_name(const void *left, const void *right)
     return strcmp(a->name, b->name);
 }
 
-/* Groups of a class have the same subject on several pages. */
-static void add_subjects(struct work *w, const Zhurnal__V1__GetClassResponse *class)
+/* Groups of a class have the same subject on several pages. A club has no column. */
+static void add_subjects(
+    const struct paper *paper, struct work *w, const Zhurnal__V1__GetClassResponse *class)
 {
     for (size_t i = 0; i < class->n_pages; i++) {
         const Zhurnal__V1__PageSummary *page = class->pages[i];
@@ -70,7 +72,8 @@ static void add_subjects(struct work *w, const Zhurnal__V1__GetClassResponse *cl
         for (size_t k = 0; k < w->subject_count && !is_known; k++) {
             is_known = w->subjects[k].id == page->subject;
         }
-        if (!is_known && w->subject_count < SUBJECTS_MAX) {
+        if (!is_known && paper_school_is_marked(paper, page->subject) &&
+            w->subject_count < SUBJECTS_MAX) {
             w->subjects[w->subject_count++] =
                 (struct subject){.id = page->subject, .name = page->subject_name};
         }
@@ -107,8 +110,8 @@ static void write_head(struct paper *paper, const struct work *w)
     bool has_periods = w->period_count > 1;
     html_begin(html, "thead", NULL);
     html_begin(html, "tr", NULL);
-    html_begin_wide(
-        html, "th", "caption", (struct html_span){.columns = w->subject_count + 3 + has_periods});
+    html_begin_wide(html, "th", "caption",
+        (struct html_span){.columns = w->subject_count + 3 + has_periods + (w->decisions != NULL)});
     write_title(paper);
     html_end(html, "th");
     html_end(html, "tr");
@@ -126,6 +129,9 @@ static void write_head(struct paper *paper, const struct work *w)
     html_begin(html, "th", NULL);
     html_put(html, "span", NULL, "Пропущено уроков");
     html_end(html, "th");
+    if (w->decisions != NULL) {
+        html_put(html, "th", "decided", "Решение педсовета");
+    }
     html_end(html, "tr");
     html_end(html, "thead");
 }
@@ -144,6 +150,21 @@ static void write_results(struct paper *paper, const struct work *w, size_t peri
     html_begin(html, "td", "absences");
     if (w->periods[period]->first_day <= paper->today) {
         html_format(html, "%" PRIu32, absences);
+    }
+    html_end(html, "td");
+}
+
+static void write_decision(struct html *html, const struct work *w, uint64_t pupil)
+{
+    html_begin_wide(html, "td", "decided", (struct html_span){.rows = w->period_count});
+    for (size_t i = 0; i < w->decisions->n_pupils; i++) {
+        const Zhurnal__V1__PupilYear *row = w->decisions->pupils[i];
+        const Zhurnal__V1__YearDecided *decided = row->pupil == pupil ? decision_last(row) : NULL;
+        if (decided != NULL) {
+            decision_write(html, decided->decision, row->grade);
+            html_text(html, decided->protocol_number[0] != '\0' ? ", протокол № " : "");
+            html_text(html, decided->protocol_number);
+        }
     }
     html_end(html, "td");
 }
@@ -169,6 +190,9 @@ static void write_pupil(struct paper *paper, const struct work *w, size_t number
             html_put(html, "td", "period", words_period(w->periods[i], text));
         }
         write_results(paper, w, i, w->class->pupils[number]->person);
+        if (i == 0 && w->decisions != NULL) {
+            write_decision(html, w, w->class->pupils[number]->person);
+        }
         html_end(html, "tr");
     }
     html_end(html, "tbody");
@@ -263,13 +287,33 @@ static int ask_control(struct paper *paper, struct work *w, struct error *err)
     return job_call(paper, "GetControl", request, take_control);
 }
 
+static int take_decisions(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const Zhurnal__V1__GetYearResultsResponse *results = (const void *)reply;
+    struct work *w = paper->work;
+    for (size_t i = 0; i < results->n_pupils; i++) {
+        w->decisions = decision_last(results->pupils[i]) != NULL ? results : w->decisions;
+    }
+    return ask_control(paper, w, err);
+}
+
+/* Below this level there are no decisions, and a node may not know the call. */
+static int take_level(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    return ((const Zhurnal__V1__GetAccessResponse *)reply)->level >= JOB_LEVEL_OF_CARDS
+        ? decision_ask(paper, paper->period->year, paper->options.id, 0, take_decisions)
+        : ask_control(paper, paper->work, err);
+}
+
 static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     struct work *w = paper->work;
     w->class = (const void *)reply;
-    add_subjects(w, w->class);
+    add_subjects(paper, w, w->class);
     qsort(w->subjects, w->subject_count, sizeof *w->subjects, by_name);
-    return ask_control(paper, w, err);
+    return paper->period->period_kind == PERIOD(YEAR)
+        ? job_call(paper, "GetAccess", JOB_NEW(paper, get_access_request), take_level)
+        : ask_control(paper, w, err);
 }
 
 int sheet_ask(struct paper *paper, struct error *err)

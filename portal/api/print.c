@@ -109,6 +109,11 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
             "%s%s\"><button type=\"button\" autofocus>Напечатать</button>"
             "<span>В реестре документов: запись %" PRIu64 "</span>%s",
             start, print->path, paper_index(print->paper), end);
+    } else if (paper_awaits_level(print->paper)) {
+        snprintf(markup, MARKUP_SIZE,
+            "%s%s\"><button type=\"button\">Напечатать</button><span>В реестр не записано. "
+            "Попросите администратора завершить обновление журнала.</span>%s",
+            start, print->path, end);
     } else {
         bool may = paper_may_register(print->options.kind, print->options.role);
         snprintf(markup, MARKUP_SIZE, "%s%s/%s\"><button type=\"button\">Напечатать</button>%s%s",

@@ -163,8 +163,8 @@ static const char *answer_to(const struct nodes *nodes, const char *method)
     const struct {
         const char *method, *json;
     } answers[] = {{"GetSchool", school}, {"GetPage", nodes->page}, {"GetHistory", history},
-        {"GetClass", class}, {"ListPersons", persons}, {"GetTimetable", timetable},
-        {"GetDiary", diary}, {"ListPrintouts", nodes->printouts},
+        {"GetClass", class}, {"GetAccess", "{\"level\": 10}"}, {"ListPersons", persons},
+        {"GetTimetable", timetable}, {"GetDiary", diary}, {"ListPrintouts", nodes->printouts},
         {"GetControl", "{\"pages\": [{}]}"}, {"GetProof", nodes->proof},
         {"Append", "{\"index\": 18342, \"recordedAtMs\": 1797500000000}"}};
     for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
