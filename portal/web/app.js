@@ -14,12 +14,12 @@ import signin, {help, ownPassword} from './screens/signin.js';
 // What people do here, in the first of these roles that they have: its places; more are reached from these.
 // Whoever does several things changes in the menu.
 const ROLES = {
-	teacher: {of: ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'], places: ['today', 'page', 'messages'], more: ['topics']},
-	klass: {of: ['ROLE_CLASS_TEACHER'], places: ['class', 'absences', 'messages', 'printouts'], more: ['page']},
+	teacher: {of: ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'], places: ['today', 'page', 'messages'], more: ['topics', 'overall']},
+	klass: {of: ['ROLE_CLASS_TEACHER'], places: ['class', 'absences', 'messages', 'printouts'], more: ['page', 'overall', 'papers']},
 	head: {
 		of: ['ROLE_HEAD', 'ROLE_DEPUTY'],
 		places: ['control', 'journals', 'results', 'report', 'signoff', 'plan', 'people', 'messages', 'start', 'genuine'],
-		more: ['export', 'files', 'codes', 'teaching', 'groups', 'page', 'class', 'absences', 'load', 'requests']
+		more: ['export', 'files', 'codes', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
 	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']}
@@ -39,6 +39,8 @@ const SCREENS = {
 	messages: ['Сообщения', 'diary'],
 	control: ['Сегодня', 'office', 'desk'],
 	results: ['Успеваемость', 'desk'],
+	overall: ['Расчёт итоговых', 'desk', 'overall'],
+	papers: ['Табели и справки', 'desk', 'overall'],
 	journals: ['Журналы', 'desk'],
 	signoff: ['Подпись', 'office'],
 	report: ['Отчёты', 'office'],

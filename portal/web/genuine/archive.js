@@ -2,11 +2,23 @@
 import {button, fill, h} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {post, read} from '../lib/api.js';
-import {school} from '../lib/me.js';
+import {me, school} from '../lib/me.js';
+import {record} from '../lib/store.js';
 import {save} from '../lib/table.js';
 
 const MEGABYTE = 1 << 20;
 const ASK_MS = 1000;
+const LEVEL_OF_REGISTER = 11;
+
+/** Enters an archive into «Реестр документов». @param {string} year @param {string} sums in hexadecimal digits */
+async function register(year, sums) {
+	if (/** @type {any} */ (me).level < LEVEL_OF_REGISTER) throw Error('Попросите администратора завершить обновление журнала.');
+	const {firstDay, lastDay} = school.years.find(y => y.year === year),
+		sha256 = btoa(sums.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16))));
+	await record('Архив года', {
+		printoutIssued: {printoutKind: 'PRINTOUT_KIND_ARCHIVE', year, fromDay: firstDay, toDay: lastDay, sha256}
+	});
+}
 
 /** @param {string} year @param {HTMLElement} said @param {AbortSignal} signal */
 async function make(year, said, signal) {
@@ -31,6 +43,10 @@ async function make(year, said, signal) {
 			answer.headers.has('Archive-Disputed') && h('p.bad', 'Свидетель видел другие записи. Не подписывайте этот архив.'),
 			h('small', 'SHA-256 описи, для акта:'),
 			h('code', answer.headers.get('Archive-Sums'))
+		);
+		register(year, answer.headers.get('Archive-Sums') || '').then(
+			() => said.append(h('p', 'Архив записан в реестр документов.')),
+			error => said.append(h('p.warn', `В реестр документов архив не записан. ${error.message}`))
 		);
 	} finally {
 		clearInterval(clock);

@@ -82,7 +82,9 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 			marks: [{text: markText(r.finalMark), ref: r.ref, day: r.day, was: markText(r.finalWas)}],
 			by: r.by,
 			refused: r.refused,
-			mean: r.mean || 0
+			mean: r.mean || 0,
+			proposal: markText(r.proposal),
+			carriedBy: r.carriedBy
 		};
 	}
 	return book;
@@ -139,6 +141,8 @@ export function mean(b, i, j = b.end) {
 	if (j !== b.end || (known !== undefined && !given(b, i).some(c => c.by))) return known || 0;
 	return meanOf(numbers(b, i).map(m => ({number: +m.text, weight: m.weight || 1})));
 }
+// The overall mark that the journal proposes. There is none while a mark that it counts is on its way.
+export const proposal = (b, i, j) => (!b.cells[i].slice(0, j).some(c => c.by) && b.cells[i][j].proposal) || '';
 export const isShort = (b, i) => b.isMarked && !b.isYear && marksOf(b, i).length < b.minimum;
 
 // Surname and given name; the patronymic too where two have both in common.

@@ -24,6 +24,8 @@ export const scaleOf = subject => SCALES.find(s => s.value === subject.scale) ||
 /** @param {Scale} scale */
 export const numbersOf = ({lowest, highest}) =>
 	Array.from({length: highest && highest - lowest + 1}, (_, i) => String(lowest + i));
+/** What a period can end with. @param {Scale} scale */
+export const finalsOf = scale => [...numbersOf(scale), ...(scale.hasPass ? [PASSED, FAILED] : []), NOT_ASSESSED, EXEMPT];
 /** @param {Scale} scale */
 export const rangeOf = scale => `${scale.lowest}–${scale.highest}`;
 

@@ -195,6 +195,9 @@ export const periodsOf = grade => school.periods.filter(p => !isEnd(p) && isFor(
 // The year itself, then its exams and the overall mark.
 export const endsOf = grade =>
 	Object.keys(PERIOD_KIND).flatMap(kind => school.periods.filter(p => p.periodKind === kind && isEnd(p) && isFor(p, grade)));
+export const isOverall = p => p?.periodKind === 'PERIOD_KIND_OVERALL';
+export const overallOf = grade => endsOf(grade).find(isOverall);
+export const wholeYearOf = grade => endsOf(grade).find(p => p.periodKind === 'PERIOD_KIND_YEAR');
 export const gradeOf = page => page.grade || parseInt(page.className, 10) || 0;
 // In the holidays it is the one before.
 export const periodAt = (grade, day) => periodsOf(grade).findLast(p => p.firstDay <= day);

@@ -11,7 +11,7 @@ const OF_TODAY = 'control home messages printouts notices calendar privacy reque
 /** @type {Record<string, string>} */
 const INSTEAD = {control: 'journals', home: 'subjects', topics: 'today'};
 // An address that begins with a class or a period.
-const WITH_ID = ['class', 'absences', 'results', 'signoff', 'plan', 'groups', 'council'];
+const WITH_ID = ['class', 'papers', 'absences', 'results', 'signoff', 'plan', 'groups', 'council'];
 // Which part of an address is a day.
 /** @type {Record<string, number>} */
 const DAY_AT = {today: 0, week: 1, subjects: 1, subject: 2};

@@ -1,10 +1,11 @@
 // Beside the table: this mark with its history, and below it this lesson.
+import {isOverall} from '../lib/me.js';
 import {button, chooser, fill, h, hundredths, initials, small} from '../lib/ui.js';
 import {dayText, shortDay, today, weekday, WEEKDAY, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {hideLink} from '../lib/hide_link.js';
 import {history} from '../lib/history.js';
-import {cellText, isFinal, isShort, mean, NO_MARKS, onPage, rollAt, surname, WORKS} from '../lib/book.js';
+import {cellText, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, WORKS} from '../lib/book.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {makeLessonBox, said, sent} from './lessonbox.js';
@@ -102,7 +103,8 @@ export function makePanel(page, lessons, grid, write, host) {
 				})
 			);
 		if (final && isShort(b, i)) warn(`В этом периоде отметок меньше ${b.minimum}`);
-		if (b.isYear) line(`Средняя ${hundredths(mean(b, i, Math.min(j, b.end)))}`);
+		if (isOverall(b.cols[j].period)) line(proposal(b, i, j) ? `По расчёту ${proposal(b, i, j)}` : 'Расчёта нет');
+		else if (b.isYear) line(`Средняя ${hundredths(mean(b, i, Math.min(j, b.end)))}`);
 		for (const [from, marks] of [
 			['С прежней страницы', p.brought.filter(m => m.day)],
 			['Из другой школы', p.brought.filter(m => !m.day)]
@@ -226,7 +228,8 @@ export function makePanel(page, lessons, grid, write, host) {
 			short = b.pupils.filter((p, i) => isShort(b, i)),
 			owe = b.pupils.filter((p, i) => b.cells[i].some(c => c.marks.some(m => m?.text === DEBT)));
 		const names = list => list.map(p => surname(b, p)).join(', '),
-			far = ` Если отметка дальше ${String(scale.far / 100).replace('.', ',')} от средней, журнал спросит причину.`,
+			other = isOverall(b.cols[j].period) ? 'не по расчёту' : `дальше ${String(scale.far / 100).replace('.', ',')} от средней`,
+			far = b.cols[j].period?.periodKind === 'PERIOD_KIND_EXAM' ? '' : ` Если отметка ${other}, журнал спросит причину.`,
 			no = grid.shut();
 		return [
 			h('h2', b.cols[j].period?.name || 'Итог'),

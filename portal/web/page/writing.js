@@ -1,9 +1,9 @@
 // From a key press to an entry of the journal. What is typed is pencil until the cursor leaves its cell.
 import {h, hundredths, join} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
-import {me} from '../lib/me.js';
+import {isOverall, me, subjectOf} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {cellText, dayOf, isFinal, mean, NO_MARKS, onPage, rollAt, workOf} from '../lib/book.js';
+import {cellText, dayOf, isFinal, mean, NO_MARKS, onPage, proposal, rollAt, workOf} from '../lib/book.js';
 import {
 	ABSENT,
 	DEBT,
@@ -25,7 +25,8 @@ import {CAME_LATER, REASSESSED, SLIP, instead} from './lesson.js';
 const KEY = {н: ABSENT, y: ABSENT, n: ABSENT, о: LATE, j: LATE, o: LATE, '.': DEBT, ',': DEBT, ю: DEBT, '/': DEBT},
 	PASS = {'+': PASSED, '=': PASSED, '-': FAILED};
 const WHY = [SLIP, REASSESSED, 'Работа над ошибками'],
-	WHY_FINAL = ['Итоговая работа', 'Сданы долги', 'Последние отметки другие'];
+	WHY_FINAL = ['Итоговая работа', 'Сданы долги', 'Последние отметки другие'],
+	WHY_OVERALL = ['Решение педсовета', 'По отметкам из личного дела'];
 
 // page: of model.js; lessons: of lesson.js.
 // changed() draws the page anew; focusPanel(what) goes to a field beside the table; save() records the lesson.
@@ -127,6 +128,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		if (isAfterSlash && /\d/.test(k)) return second(k);
 		if ((!final || !cellText(cell)) && !onPage(b.pupils[i], dayOf(b.cols[j])))
 			return tell('В этот день ученика не было на этой странице.');
+		if (cell.carriedBy) return tell(`Итоговую по этому предмету ставят на странице «${subjectOf(cell.carriedBy).name}».`);
 		if (final) {
 			if (k === DEBT) return tell(`Долг за период не ставят. «Н» – ${WORDS[NOT_ASSESSED]}, «О» – ${WORDS[EXEMPT]}.`);
 			k = {[ABSENT]: NOT_ASSESSED, [LATE]: EXEMPT}[k] || k;
@@ -189,13 +191,21 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		h('b', spelled(next)),
 		h('span.dim', ' Прежняя запись останется в истории.')
 	];
-	const isFar = (b, i, j, final) => final && mean(b, i, j) && Math.abs(final * 100 - mean(b, i, j)) > page.scale.far;
+	const isFar = (b, i, j, final) =>
+		final &&
+		(isOverall(b.cols[j].period)
+			? final !== proposal(b, i, j)
+			: mean(b, i, j) && Math.abs(final * 100 - mean(b, i, j)) > page.scale.far);
 	// What has to be answered before a mark is recorded; null if nothing.
 	function question() {
 		const b = grid.book(),
 			{i, j, draft} = at,
 			cell = grid.cell(),
 			old = cellText(cell);
+		if (isOverall(b.cols[j].period) && isFar(b, i, j, draft)) {
+			const counted = proposal(b, i, j) ? `По расчёту ${proposal(b, i, j)}` : 'Расчёта пока нет';
+			return {head: [h('b', b.pupils[i].name), h('br'), `${counted}, а итоговая ${draft}. Почему?`], reasons: WHY_OVERALL};
+		}
 		if (isFinal(b, j) && isFar(b, i, j, draft))
 			return {
 				head: [h('b', b.pupils[i].name), h('br'), `Средняя ${hundredths(mean(b, i, j))}, а за период ${draft}. Почему?`],
@@ -276,7 +286,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			period: period.period,
 			mark: markOf(text),
 			mean: mean(b, i, j),
-			reasonPart: isFar(b, i, j, text) ? store.about(pupil.id, why) : undefined
+			reasonPart: why && isFar(b, i, j, text) ? store.about(pupil.id, why) : undefined
 		};
 		record(
 			// A correction keeps the day.

@@ -2,7 +2,7 @@
 import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
 import {call, whole} from '../lib/api.js';
-import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay} from '../lib/me.js';
+import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
 import {letter} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
@@ -156,6 +156,8 @@ export default async function overview(root, id, when) {
 			h('div.chips', chips),
 			paper('list', classId, 0, 'Список'),
 			period && paper('sheet', classId, period.period, 'Ведомость'),
+			wholeYearOf(grade) && paper('sheet', classId, wholeYearOf(grade).period, 'Ведомость за год'),
+			h('a.quiet', {href: `#/papers/${classId}`}, 'Табели и справки'),
 			paper('diaries', classId, shownDay(), 'Дневники недели')
 		),
 		h(

@@ -2,7 +2,7 @@
 import {button, chooser, empty, go, h, keepYear, redirect} from '../lib/ui.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
-import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school} from '../lib/me.js';
+import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school, overallOf} from '../lib/me.js';
 import * as drafts from '../lib/drafts.js';
 import {makeGrid} from '../page/grid.js';
 import {makeBeside} from '../page/beside.js';
@@ -147,7 +147,9 @@ export default async function page(root, id, day, slot) {
 		);
 		const name = h('div.pagehead', h('h1', pick)),
 			print = period && paper('page', id, period.period, undefined, me.may?.role),
-			periods = h('div.periods', periodTabs('page', id, me.grade, period, me.isMarked), print),
+			isDue = me.isMarked && overallOf(me.grade) && (day === 'year' || overallOf(me.grade).firstDay <= today()),
+			overall = isDue && h('a.quiet', {href: `#/overall/${id}`}, 'Расчёт итоговых'),
+			periods = h('div.periods', periodTabs('page', id, me.grade, period, me.isMarked), overall, print),
 			// A phone has no room for these in the bar.
 			place = () => (NARROW.matches ? root.prepend(periods) : name.append(periods));
 		document.querySelector('.bar nav').after(name);

@@ -33,6 +33,7 @@ const ORDER = {
 	individualPlanSet: () => 'Обучение на дому',
 	exemptionSet: () => 'Освобождение',
 	marksBrought: o => join(['Из другой школы', school.periods.find(p => p.period === o.period)?.name]),
+	earlierMarksCopied: () => 'Отметки прошлых лет',
 	roleGranted: o => ROLE[o.role],
 	actingHeadAppointed: () => 'и. о. директора'
 };
@@ -209,14 +210,14 @@ export default async function people(root, id) {
 				// A role may be given again after its end.
 				ends = facts.slice(i).flatMap(x => (role && x.roleRevoked?.role === role ? x.roleRevoked.lastDay : []));
 			f.until = Math.min(toDay || Infinity, ...ends.filter(day => day >= fromDay));
-			if (ORDER[kind] && f.until >= today()) (orders[kind + f.ref.entryId] ||= []).push(f);
+			if (ORDER[kind] && f.until >= today()) (orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push(f);
 		}
 		const line = list => {
 			const [f] = list,
 				kind = kindOf(f),
 				of = f[kind],
 				say = kind === 'marksBrought' ? told : subject,
-				name = join([ORDER[kind](of), join(list.map(x => say(x[kind])))], ': '),
+				name = join([ORDER[kind](of), join([...new Set(list.map(x => say(x[kind])))])], ': '),
 				lasts = 'fromDay' in of || of.role,
 				fields = lasts ? {'Последний день': dayField(today())} : {},
 				build = day => [name, ...list.map(x => ending(x, day))];
@@ -266,6 +267,12 @@ export default async function people(root, id) {
 					button('Отметки из другой школы', async () => {
 						const {sheet: marks} = await import('./brought.js');
 						ask(p, 'Отметки из другой школы', await marks(person, schoolClass(classOf(p))));
+					}),
+				facts.some(f => f.pupilEnrolled) &&
+					me.role === 'ROLE_SECRETARY' &&
+					button('Отметки из файла', async () => {
+						const {default: arrival} = await import('../finals/arrival.js');
+						ask(p, 'Отметки из файла', arrival(p, facts));
 					}),
 				person !== me.person && !p.nameState && button('Код входа', () => go('codes', person)),
 				me.role === 'ROLE_HEAD' && me.level >= 10 && button('Выписка и удаление', () => go('requests', 'person', person)),

@@ -82,7 +82,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		views = Object.entries(VIEWS).map(([name, one]) => [one.title, one === view, () => go('results', period.period, name)]);
 	return desk(
 		root,
-		[...title, h('div.end', button('Скачать таблицу', download), printing)],
+		[...title, h('div.end', h('a.quiet', {href: '#/papers'}, 'Табели и справки'), button('Скачать таблицу', download), printing)],
 		failure,
 		h(
 			'p.lead',

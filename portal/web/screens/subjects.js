@@ -1,7 +1,7 @@
 // A line a subject, with all its marks of a period: how they came, not only what they make.
 import {h, hundredths, many} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
-import {periodsOf, periodTabs} from '../lib/me.js';
+import {periodsOf, periodTabs, paper} from '../lib/me.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
@@ -78,7 +78,7 @@ export default async function subjects(root, id, day = '') {
 			!list.length
 				? h('p.sheet.calm', 'Уроков и отметок пока нет.')
 				: isYear
-					? yearTable(found)
+					? [yearTable(found), h('p.calm.links', paper('card', pupil, period.period, 'Табель'))]
 					: [
 							h('ul.sheet.subjects', list),
 							h('p.calm.aside', '×2: отметка считается дважды. Линия показывает, как менялась средняя.')

@@ -1,0 +1,73 @@
+// «Расчёт итоговых»: #/overall/PAGE for its teacher, #/overall/class/CLASS, and #/overall/courses/CLASS for that grade.
+import {empty, fill, go, h, tabs} from '../lib/ui.js';
+import {call} from '../lib/api.js';
+import {classOf, grantsOf, inYear, me, overallOf, refresh, school} from '../lib/me.js';
+import {desk} from '../desk/parts.js';
+import coursesForm from '../finals/courses.js';
+import ofClass from '../finals/of_class.js';
+import ofPage from '../finals/of_page.js';
+
+/** @typedef {import('../finals/terms.js').Answer} Answer */
+
+/** @type {(request: object) => Promise<Answer>} */
+const read = async request => ({pupils: [], pages: [], courses: [], marks: [], ...(await call('GetOverallMarks', request))});
+const isOffice = () => ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(me.role);
+const ownClasses = () =>
+	school.classes.filter(
+		c => overallOf(c.grade) && (isOffice() || grantsOf(me.role).some((/** @type {any} */ g) => g.classId === c.classId))
+	);
+const nothing = () =>
+	empty(
+		'Итоговых отметок здесь нет',
+		'Их ставят в выпускных классах, когда завуч запишет экзамены в разделе «Школа». Учитель открывает расчёт со страницы журнала.'
+	);
+
+/** @type {(box: HTMLElement, classId: string) => Promise<void>} */
+async function drawCourses(box, classId) {
+	const {grade} = classOf(classId),
+		answers = await Promise.all(school.classes.filter(c => c.grade === grade).map(c => read({classId: c.classId})));
+	desk(
+		box,
+		[
+			h('a.back', {href: `#/overall/class/${classId}`}, '‹ К расчёту'),
+			h('h1', 'Состав предметов', h('span', `${grade} классы`))
+		],
+		coursesForm(answers, () => go('overall', 'class', classId))
+	);
+}
+
+/** @type {(box: HTMLElement, classId: string, answer: Answer, redraw: () => Promise<void>) => void} */
+function drawClass(box, classId, answer, redraw) {
+	const list = ownClasses().map(c => [c.name, c.classId === classId, () => go('overall', 'class', c.classId)]);
+	desk(
+		box,
+		[
+			h('h1', 'Расчёт итоговых'),
+			h('div.end', tabs('Класс', list), isOffice() && h('a', {href: `#/overall/courses/${classId}`}, 'Состав предметов'))
+		],
+		!answer.courses.length &&
+			h('p.lead', h('span.warn', 'Состав предметов не записан, поэтому каждый курс считается отдельным предметом.')),
+		ofClass(answer, redraw)
+	);
+}
+
+/** @type {(root: HTMLElement, what?: string, id?: string) => Promise<void>} */
+export default async function overall(root, what = 'class', id = '') {
+	// The exams may be younger than the sign-in.
+	await refresh();
+	const page = Number(what) ? what : '',
+		classId = id || ownClasses()[0]?.classId,
+		box = h('div.overall');
+	async function draw() {
+		const answer = await read(page ? {page} : {classId});
+		if (!root.isConnected) return;
+		fill(box);
+		if (answer.year !== school.year?.year) location.replace(inYear(answer.year, location.hash));
+		else if (!answer.period) box.append(nothing());
+		else if (page) ofPage(box, answer, draw);
+		else if (what === 'courses' && isOffice()) await drawCourses(box, classId);
+		else drawClass(box, classId, answer, draw);
+	}
+	if (page || classId) await draw();
+	root.append(page || classId ? box : nothing());
+}
