@@ -176,6 +176,11 @@ static void decide(struct decisions *d, struct decision_row *row,
     }
     const char *is = describe(d, e);
     const char *was = describe(d, held);
+    /* While the move has to wait, only the decision can keep its order. */
+    if (d->next_year == NULL && row->next.grade != 0 &&
+        strcmp(e->order_number, held->order_number) != 0 && e->order_number[0] != '\0') {
+        is = job_format(l, SAY(l, "%s, order %s", "%s, приказ № %s"), is, e->order_number);
+    }
     if (strcmp(is, was) == 0) {
         plan_stands(l, THING_DECISIONS);
         return;
@@ -209,6 +214,9 @@ static void plan_row(struct decisions *d, struct decision_row *row)
 void decisions_plan(struct lists *l)
 {
     struct decisions d = {.l = l};
+    if (l->options.founds) {
+        return; /* No row can be checked without the journal. */
+    }
     if (!plan_may(l, RANK_DEPUTY)) {
         job_fault(l, NOWHERE, "%s",
             SAY(l, "only the head or a deputy records the council's decisions",

@@ -289,7 +289,7 @@ static void compare(struct lists *l, const void *unused)
     (void)unused;
     l->school = job_array(l, 1, sizeof *l->school);
     if (!l->is_unreadable && l->open_count == 0) {
-        if (!l->roster->is_set && !l->options.founds && decisions_fit(l)) {
+        if (!l->roster->is_set && decisions_fit(l)) {
             decisions_plan(l);
         } else if (!l->roster->is_set && timetable_fits(l)) {
             timetable_plan(l);

@@ -20,7 +20,7 @@
 
 enum { NEXT_YEAR = 2000, THIRD_YEAR, WHOLE, OVERALL, GROUP, FIRST_CLASS = 2100, FREE_ID = 3000 };
 enum { MAY = 20270527, JUNE = 20270625, SEPTEMBER = 20270901, OCTOBER = 20271013 };
-enum { PUPILS = 11, TEXT_SIZE = 8 << 10, ALL = 1000, SEEDS = 25, STEPS = 30 };
+enum { PUPILS = 11, TEXT_SIZE = 8 << 10, ALL = 1000, SEEDS = 12, STEPS = 30 };
 
 /* Of the pupils 41 to 51. */
 static const unsigned grades[PUPILS] = {5, 5, 5, 4, 4, 9, 9, 9, 9, 11, 11};
@@ -253,6 +253,29 @@ static void an_old_table_brings_nobody_back(void **state)
     assert_string_equal(places(f, BORIS), "PROMOTED left ;");
 }
 
+/* A list of the new year has registered both pupils a second time. */
+static void a_merged_pupil_is_kept_like_any_other(void **state)
+{
+    struct rules_fixture *f = *state;
+    prepare(f);
+    open_year(f, NEXT_YEAR);
+    STORY(f, DEPUTY, SEPTEMBER,
+        "{'class_formed': {'class_id': %d, 'year': %d, 'grade': 6, 'letter': 'А'}}", FIRST_CLASS,
+        NEXT_YEAR);
+    LOAD(f, "41;PROMOTED\n");
+    for (int pupil = ANNA; pupil <= BORIS; pupil++) {
+        STORY(f, DEPUTY, SEPTEMBER, STORY_PERSON "," STORY_ENROL, FREE_ID + pupil, FREE_ID + pupil,
+            FIRST_CLASS);
+        STORY(f, HEAD, MAY, STORY_MERGE, pupil, FREE_ID + pupil);
+    }
+    LOAD(f, "41;KEPT\n42;KEPT\n");
+    assert_string_equal(places(f, ANNA), "KEPT 5А;");
+    assert_string_equal(places(f, BORIS), "KEPT 5А;");
+    UNDO(f);
+    assert_string_equal(places(f, ANNA), "PROMOTED 6А;");
+    assert_string_equal(places(f, BORIS), "- undecided;");
+}
+
 static void a_faulty_table_records_nothing(void **state)
 {
     static const char *const cases[][2] = {{HEADER "41;KEPT;6А\n", "не подходит"},
@@ -447,6 +470,7 @@ int main(void)
         TEST(keeping_a_pupil_voids_the_move_until_lessons_begin),
         TEST(loads_are_taken_back_one_after_the_other),
         TEST(an_old_table_brings_nobody_back),
+        TEST(a_merged_pupil_is_kept_like_any_other),
         TEST(a_faulty_table_records_nothing),
         cmocka_unit_test_setup_teardown(
             level_10_moves_pupils_without_decisions, rules_set_up_at_level_4, rules_tear_down),

@@ -1,11 +1,12 @@
 """zhurnalctl import takes a table of the council's decisions as a deputy would type it, and takes it back."""
+import itertools
 import pathlib
 import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node  # noqa: E402
-from lists import BASE, School  # noqa: E402
+from lists import BASE, School, changed  # noqa: E402
 
 TABLE = """ФИО;Класс;Решение педсовета;Новый класс;Выбытие;Куда
 Громов Фёдор Ильич;6А;переведён;;;
@@ -15,20 +16,50 @@ TABLE = """ФИО;Класс;Решение педсовета;Новый кла
 """
 
 
+def open_next_year(school):
+    """Returns the answers for the year before it."""
+    [year] = school.events("school_year_opened")
+    first = year.last_day // 10000 * 10000 + 901
+    school.as_head({"day": first, "school_year_opened": {"year": 5, "label": "next", "first_day": first,
+                                                         "last_day": year.last_day + 10000, "week_days": 5}})
+    return {"year": year.label, "protocol": "7", "order": "77"}
+
+
+def typed(count, node):
+    school = School(node, BASE)
+    answers = open_next_year(school)
+    before = school.holds()
+    result = school.load(TABLE, **answers)
+    count.expect("four decisions, three classes, three moves and a leaving are recorded",
+                 result.recorded == 11 and not result.json["warnings"], result)
+    count.expect("  with the order", school.lines("pupil_moved", "Зоя", "7Б", "77"), school.holds())
+    count.expect("the same table records nothing", school.load(TABLE, **answers).recorded == 0)
+    count.expect("the load is taken back whole", school.undo().code == 0 and school.holds() == before)
+
+
+def large(count, node):
+    """The judge limits what one entry may read, and taking back fills its entries."""
+    names = ["Ко" + "".join(letters) + "ов" for letters in itertools.product(("ба", "ве", "ги", "до", "жу"), repeat=4)]
+    school = School(node, changed(
+        users="+" + "\n".join(f"n{i},student,{name},Ян,,," for i, name in enumerate(names)),
+        classes="+" + "\n".join(f"c{i},homeroom,{2 + i % 7}{'ВГД'[i // 7]},," for i in range(21)),
+        enrollments="+" + "\n".join(f"c{i // 30},n{i},student,," for i in range(len(names)))))
+    answers = open_next_year(school)
+    held = []
+    for decision in ("PROMOTED", "KEPT"):
+        held.append(school.holds())
+        result = school.load("name;decision;nextClass\n" + "".join(f"{name} Ян;{decision};\n" for name in names), **answers)
+        count.expect(f"625 pupils are {decision}", result.code == 0 and len(school.events("pupil_moved")) == 625, result)
+    for before in reversed(held):
+        result = school.undo()
+        count.expect("  and a load is taken back", result.code == 0 and school.holds() == before, result)
+
+
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        school = School(node, BASE)
-        answers = {"year": school.events("school_year_opened")[0].label, "protocol": "7", "order": "77"}
-        school.as_head({"school_year_opened": {"year": 5, "label": "2026/27", "first_day": 20260901,
-                                               "last_day": 20270531, "week_days": 5}})
-        before = school.holds()
-        result = school.load(TABLE, **answers)
-        count.expect("four decisions, three classes, three moves and a leaving are recorded",
-                     result.recorded == 11 and not result.json["warnings"], result)
-        count.expect("  with the order", school.lines("pupil_moved 20260901", "Зоя", "7Б", "77"), school.holds())
-        count.expect("the same table records nothing", school.load(TABLE, **answers).recorded == 0)
-        count.expect("the load is taken back whole", school.undo().code == 0 and school.holds() == before)
+        typed(count, node)
+        large(count, node)
     return count.end()
 
 
