@@ -1,4 +1,5 @@
-/* zhurnalctl school add: brings a school into the journal and into the portals. */
+/* zhurnalctl school: brings a school into the journal and into the portals, or gives it a new head.
+ */
 #include "cli/setup/school.h"
 
 #include "cli/common/json_out.h"
@@ -15,10 +16,13 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { ANSWERS_MAX = 64 };
+enum { ANSWERS_MAX = 64, LOGINS_MAX = 100 };
+
+static const char USUAL_LOGIN[] = "director";
 
 static struct adding {
     const char *name, *zone, *head, *login, *portal_key;
+    char numbered_login[SCHOOL_TEXT_SIZE];
     bool new_code;
     struct import_request import; /* .path NULL: there is no file. */
     const char *answers[ANSWERS_MAX];
@@ -29,7 +33,7 @@ static struct adding {
     struct rpc_answer listing;
     const Zhurnal__V1__ListSchoolsResponse *schools; /* As they were before this command. */
     struct added_school *school;
-} adding = {.login = "director"};
+} adding = {.login = USUAL_LOGIN};
 
 /* ---- the command line ---- */
 
@@ -197,7 +201,8 @@ static int settle_head(void)
         return EXIT_OK;
     }
     say("school %" PRIu64 " is in the journal already, and was not added with this head. Give "
-        "another school its own number by --school. For the same school, leave --head out",
+        "another school its own number by --school. For the same school, leave --head out, or "
+        "replace its head by zhurnalctl school head",
         school->id);
     return EXIT_REFUSED;
 }
@@ -347,6 +352,28 @@ static int certify_portals(void)
 
 /* ---- the head ---- */
 
+/* A former head keeps his login, because he may still teach or be a parent. Then the usual one
+ * gets a number. */
+static int settle_login(uint64_t head)
+{
+    const bool is_given = adding.login != USUAL_LOGIN;
+    for (unsigned next = 2; next < LOGINS_MAX; next++) {
+        uint64_t holder = 0;
+        int code = school_login_holder(&adding.district, adding.school->id, adding.login, &holder);
+        if (code != EXIT_OK || holder == 0 || holder == head) {
+            return code;
+        }
+        if (is_given) {
+            break;
+        }
+        (void)snprintf(
+            adding.numbered_login, sizeof adding.numbered_login, "%s%u", USUAL_LOGIN, next);
+        adding.login = adding.numbered_login;
+    }
+    say("another person of the school has this login. Give a free one by --login");
+    return EXIT_REFUSED;
+}
+
 /* Only --new-code ends a password. *holds: school->code is of use. */
 static int give_code(bool *holds)
 {
@@ -419,6 +446,7 @@ static int add(uint64_t id, const char *name)
     code = code == EXIT_OK ? settle_head() : code;
     code = code == EXIT_OK ? record_school() : code;
     code = code == EXIT_OK ? certify_portals() : code;
+    code = code == EXIT_OK && adding.new_code ? settle_login(adding.school->head) : code;
     code = code == EXIT_OK ? give_code(&has_code) : code;
     if (code == EXIT_OK) {
         report(has_code);
@@ -427,10 +455,74 @@ static int add(uint64_t id, const char *name)
     return code;
 }
 
+/* The inventory names the new head only when she has a code. So a repetition knows what is left. */
+static int hand_over(struct new_head *head, bool *has_code)
+{
+    struct district_directory *district = &adding.district;
+    struct added_school *school = adding.school;
+    int code = school_find_head(district, school->id, &adding.facts, head);
+    code = code == EXIT_OK ? settle_login(head->id) : code;
+    code = code == EXIT_OK ? school_replace_head(district, school->id, head) : code;
+    const bool is_repeated = head->was_head && school->head == head->id && !adding.new_code;
+    school->head = head->id;
+    code =
+        code == EXIT_OK && head->is_new ? school_name_head(district, school, &adding.facts) : code;
+    code = code == EXIT_OK && is_repeated ? give_code(has_code) : code;
+    if (code != EXIT_OK || *has_code || (is_repeated && head->has_password)) {
+        return code;
+    }
+    adding.new_code = true;
+    return give_code(has_code);
+}
+
+static int change_head(uint64_t id)
+{
+    struct new_head head = {.id = adding.head_id};
+    bool has_code = false;
+    adding.school = inventory_school(&adding.district.inventory, id);
+    if (adding.school == NULL || !district_has_school(&adding.district, id)) {
+        say("this directory has not added school %" PRIu64
+            ". Check the number, or run zhurnalctl school add --school %" PRIu64 " first",
+            id, id);
+        return EXIT_REFUSED;
+    }
+    int code = district_complete(&adding.district);
+    code = code == EXIT_OK ? district_connect(&adding.district) : code;
+    code = code == EXIT_OK ? hand_over(&head, &has_code) : code;
+    if (code == EXIT_OK && head.has_replaced && !adding.district.context.json) {
+        printf("The head is %s. The former head's role has ended.\n"
+               "If the former head also stops teaching, press «Уволить» in the portal.\n",
+            head.is_new ? "a new person in the journal" : "a person whom the journal knew already");
+    }
+    if (code == EXIT_OK) {
+        report(has_code);
+    }
+    return code;
+}
+
+static int run_head(const struct context *context, int argc)
+{
+    if (argc > 1 || adding.import.school == 0 || adding.head == NULL || adding.name != NULL ||
+        adding.portal_key != NULL || adding.import.answer_count > 0) {
+        say("use it like this: school head --school ID --head NAME");
+        return EXIT_WRONG_USE;
+    }
+    if (!read_facts()) {
+        return EXIT_WRONG_USE;
+    }
+    int code = district_enter(&adding.district, context, false);
+    code = code == EXIT_OK ? change_head(adding.import.school) : code;
+    district_leave(&adding.district);
+    return code;
+}
+
 static int run(const struct context *context, int argc, char **argv)
 {
     char name[IMPORT_NAME_SIZE] = "";
     uint64_t id = 0;
+    if (argc > 0 && strcmp(argv[0], "head") == 0) {
+        return run_head(context, argc);
+    }
     if (argc == 0 || strcmp(argv[0], "add") != 0 ||
         (argc == 1 && adding.name == NULL && adding.import.school == 0)) {
         say("use it like this: school add FILE, or school add --name NAME --zone ZONE --head NAME");
@@ -480,13 +572,16 @@ static const struct option_row options[] = {
 
 const struct command school_command = {
     .name = "school",
-    .summary = "brings a school into the journal and into the portals",
+    .summary = "adds a school, or gives it a new head",
     .help = "zhurnalctl school add FILE --tls DIR\n"
             "zhurnalctl school add [FILE] --tls DIR --name NAME --zone ZONE --head NAME\n"
             "    Registers the school and its head, imports FILE as zhurnalctl import does,\n"
             "    and lets the portals serve the school. Prints the address, the login and\n"
             "    the one-time code of the head. You may repeat it: that ends no password.\n"
             "    A class list does not describe its school, so it needs the second form.\n"
+            "zhurnalctl school head --tls DIR --school ID --head NAME\n"
+            "    Makes this person the head from today, ends the role of the former one,\n"
+            "    and prints the login and the one-time code. You may repeat it.\n"
             "  --name NAME        of the school\n"
             "  --zone ZONE        such as +03:00, MSK+2 or Europe/Moscow; also --time-zone\n"
             "  --head NAME        \"Исаева Малика Юсуповна\", or the id of a person\n"

@@ -1,9 +1,10 @@
-/* The parts of zhurnalctl school add. Functions return an exit code, and have said what is wrong.
+/* The parts of zhurnalctl school. Functions return an exit code, and have said what is wrong.
  * Threads: one. */
 #ifndef CLI_SETUP_SCHOOL_H
 #define CLI_SETUP_SCHOOL_H
 
 #include "cli/setup/district.h"
+#include <zhurnal/v1/journal.pb-c.h>
 
 enum { SCHOOL_TEXT_SIZE = 512, SCHOOL_HEAD_NAMES = 3 };
 
@@ -18,6 +19,14 @@ struct school_facts {
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
 
 /* ---- school_entries.c: what stands in the journal already is no error ---- */
+
+/* Sends the same bytes until a node answers. The caller has the answer only with EXIT_OK, which it
+ * also gets for the code `fine`. */
+int school_call(const struct district_directory *district, const char *caller,
+    const struct rpc_stream_options *call, const ProtobufCMessage *request, enum grpc_code fine,
+    struct rpc_answer *answer);
+int school_append(const struct district_directory *district, const char *caller,
+    const Zhurnal__V1__AppendRequest *request, enum grpc_code fine);
 
 /* As the founder: the school, and the role of its head. */
 int school_register(const struct district_directory *district, const struct added_school *school,
@@ -37,5 +46,24 @@ int school_set_code(const struct district_directory *district, const struct adde
 /* Sets *holds if the head can still sign in by school->code. */
 int school_check_code(struct district_directory *district, const struct added_school *school,
     const char *login, bool *holds);
+/* Sets *person to 0 if nobody has the login. */
+int school_login_holder(
+    struct district_directory *district, uint64_t school, const char *login, uint64_t *person);
+
+/* ---- school_head.c ---- */
+
+struct new_head {
+    uint64_t id;
+    bool is_new;                 /* Nobody of the staff has the name. */
+    bool was_head, has_password; /* The second is known only with the first. */
+    bool has_replaced;
+};
+
+/* Finds the person by head->id or, if that is 0, by the name. It records nothing. */
+int school_find_head(struct district_directory *district, uint64_t school,
+    const struct school_facts *facts, struct new_head *head);
+/* As the founder, in one entry: from today on this person is the only head. */
+int school_replace_head(
+    struct district_directory *district, uint64_t school, struct new_head *head);
 
 #endif

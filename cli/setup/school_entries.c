@@ -18,9 +18,7 @@ const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE])
     return name;
 }
 
-/* Sends the same bytes until a node answers. The caller has the answer only with EXIT_OK, which it
- * also gets for the code `fine`. */
-static int call_as(const struct district_directory *district, const char *caller,
+int school_call(const struct district_directory *district, const char *caller,
     const struct rpc_stream_options *call, const ProtobufCMessage *request, enum grpc_code fine,
     struct rpc_answer *answer)
 {
@@ -47,13 +45,13 @@ static int call_as(const struct district_directory *district, const char *caller
     return code;
 }
 
-static int append(const struct district_directory *district, const char *caller,
+int school_append(const struct district_directory *district, const char *caller,
     const Zhurnal__V1__AppendRequest *request, enum grpc_code fine)
 {
     const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
         .response = &zhurnal__v1__append_response__descriptor};
     struct rpc_answer answer;
-    int code = call_as(district, caller, &call, &request->base, fine, &answer);
+    int code = school_call(district, caller, &call, &request->base, fine, &answer);
     if (code == EXIT_OK) {
         rpc_answer_deinit(&answer);
     }
@@ -65,7 +63,7 @@ static int record(
 {
     uuid7(wall_clock_ms(), builder->id);
     builder->event.day = credential_entry_day();
-    return append(district, caller, &builder->request, GRPC_ALREADY_EXISTS);
+    return school_append(district, caller, &builder->request, GRPC_ALREADY_EXISTS);
 }
 
 int school_register(const struct district_directory *district, const struct added_school *school,
@@ -167,34 +165,54 @@ int school_set_code(
         code = EXIT_REFUSED;
     }
     explicit_bzero(&keys, sizeof keys);
-    return code == EXIT_OK
-        ? append(district, school_caller(school->id, caller), &entry.builder.request, GRPC_OK)
-        : code;
+    return code == EXIT_OK ? school_append(district, school_caller(school->id, caller),
+                                 &entry.builder.request, GRPC_OK)
+                           : code;
+}
+
+/* The answer may be GRPC_NOT_FOUND. */
+static int get_credential(struct district_directory *district, uint64_t school,
+    const struct keys *keys, const char *login, struct rpc_answer *answer)
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.AccountService/GetCredential",
+        .response = &zhurnal__v1__get_credential_response__descriptor};
+    Zhurnal__V1__GetCredentialRequest request = ZHURNAL__V1__GET_CREDENTIAL_REQUEST__INIT;
+    char caller[DISTRICT_FILE_NAME_SIZE];
+    uint8_t hmac[KEYS_LOGIN_SIZE];
+    keys_login(keys, school, login, hmac);
+    request.school = school;
+    request.login_hmac = (ProtobufCBinaryData){.data = hmac, .len = sizeof hmac};
+    request.min_index = leader_group(&district->cluster)->committed_index;
+    return school_call(
+        district, school_caller(school, caller), &call, &request.base, GRPC_NOT_FOUND, answer);
+}
+
+int school_login_holder(
+    struct district_directory *district, uint64_t school, const char *login, uint64_t *person)
+{
+    struct keys keys;
+    struct rpc_answer answer;
+    int code = open_keys(district, school, &keys);
+    code = code == EXIT_OK ? get_credential(district, school, &keys, login, &answer) : code;
+    if (code == EXIT_OK) {
+        const Zhurnal__V1__GetCredentialResponse *found = (const void *)answer.message;
+        *person = answer.code == GRPC_OK ? found->person : 0;
+        rpc_answer_deinit(&answer);
+    }
+    explicit_bzero(&keys, sizeof keys);
+    return code;
 }
 
 int school_check_code(struct district_directory *district, const struct added_school *school,
     const char *login, bool *holds)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.AccountService/GetCredential",
-        .response = &zhurnal__v1__get_credential_response__descriptor};
-    Zhurnal__V1__GetCredentialRequest request = ZHURNAL__V1__GET_CREDENTIAL_REQUEST__INIT;
     const struct keys_owner owner = {.school = school->id, .person = school->head};
-    char caller[DISTRICT_FILE_NAME_SIZE];
     char hash[KEYS_HASH_SIZE];
     char secret[KEYS_CODE_SIZE];
-    uint8_t hmac[KEYS_LOGIN_SIZE];
     struct keys keys;
     struct rpc_answer answer;
     int code = open_keys(district, school->id, &keys);
-    if (code != EXIT_OK) {
-        return code;
-    }
-    keys_login(&keys, school->id, login, hmac);
-    request.school = school->id;
-    request.login_hmac = (ProtobufCBinaryData){.data = hmac, .len = sizeof hmac};
-    request.min_index = leader_group(&district->cluster)->committed_index;
-    code = call_as(
-        district, school_caller(school->id, caller), &call, &request.base, GRPC_NOT_FOUND, &answer);
+    code = code == EXIT_OK ? get_credential(district, school->id, &keys, login, &answer) : code;
     if (code == EXIT_OK) {
         const Zhurnal__V1__GetCredentialResponse *found = (const void *)answer.message;
         memcpy(secret, school->code, sizeof secret);

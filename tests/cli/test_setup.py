@@ -85,6 +85,37 @@ def add_schools(here, district, portal):
         count.says(f"{command[0]} needs no flag but --tls", district(*command), 0)
 
 
+def change_heads(district, portal):
+    def appoint(name, *more):
+        return district("school", "head", "--school", "12", "--head", name, *more)
+
+    def heads():
+        asked = '{"school": 12, "role": "ROLE_HEAD"}'
+        return district("--as", "auditor", "call", "ListPersons", asked, "-o", "json").json()["persons"]
+
+    def is_only_head(surname):
+        return wait_for(lambda: [each.get("surname") for each in heads()] == [surname])
+
+    browser = Browser(portal.portal_port, "/s/12")
+    first = heads()[0]["person"]
+    count.says("school head needs a name", district("school", "head", "--school", "12"), 2, "--head")
+    count.says("  a school", appoint("Орлов Иван", "--school", "13"), 1, "school add")
+    count.says("  a person who exists", appoint("4711"), 1, "no person")
+    count.says("  and a free login", appoint("Орлов Иван", "--login", "director"), 1, "--login")
+    count.expect("  or it changes nothing", is_only_head("Исаева"))
+    new = appoint("Орлов Иван", "-o", "json").json()
+    count.expect("a new head replaces the old one", new.get("login") == "director2" and is_only_head("Орлов"), new)
+    count.says("  a repetition prints the same code", appoint("Орлов Иван"), 0, new["code"])
+    count.expect("  by which he signs in", browser.choose_password("director2", new["code"]))
+    count.says("  a later one ends no password", appoint("орлов иван"), 0, "signs in as before")
+    count.says("  --new-code is for him", district("school", "add", "--school", "12", "--new-code"), 0, "director2")
+    back = appoint("Исаева Малика Юсуповна", "-o", "json").json()
+    count.expect("a mistake is taken back on the same day", browser.choose_password("director", back["code"]), back)
+    count.expect("  and she has her old card", is_only_head("Исаева") and heads()[0]["person"] == first)
+    count.says("a third head follows", appoint("Лапина Вера"), 0, "a new person", "director3")
+    count.expect("  and is the only one", is_only_head("Лапина"))
+
+
 def own_portal(here, district):
     machine = Machine(here / "own")
     command = ["portal", "add", machine, "--name", "https://s77.example/", "--school", "77"]
@@ -178,6 +209,7 @@ def main(here):
     a, b, c = machines = [Machine(here / name) for name in "abc"]
     set_up(district, machines)
     add_schools(here, district, a)
+    change_heads(district, a)
     own_portal(here, district)
     d = replace(here, district, a, b)
     fire(here, district, [b, c, d])
