@@ -25,6 +25,8 @@ static struct lookup_key key_of_people(const struct lists *l, const Zhurnal__V1_
         return KEY(ROLE_GRANTED, e->role_granted->person, e->role_granted->role);
     case EVENT_KIND(ROLE_REVOKED):
         return KEY(ROLE_GRANTED, e->role_revoked->person, e->role_revoked->role);
+    case EVENT_KIND(STAFF_DISMISSED):
+        return KEY(STAFF_DISMISSED, e->staff_dismissed->person, 0);
     case EVENT_KIND(PUPIL_ENROLLED):
         return KEY(PUPIL_ENROLLED, KEPT(e->pupil_enrolled->pupil), 0);
     case EVENT_KIND(PUPIL_MOVED):
@@ -265,6 +267,23 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link)).a : 0;
 }
 
+/* A post's last day, as dismissals_cut() of journal/facts/people.h has it. 0: open. */
+static uint32_t until_dismissal(const struct lists *l, uint64_t person, const held_fact *post,
+    uint32_t from_day, uint32_t to_day)
+{
+    const held_fact *first = NULL; /* Corrections follow the first version, and keep its place. */
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(STAFF_DISMISSED), person, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
+        first = first == NULL || held_event(at->thing)->replaces == NULL ? at->thing : first;
+        if (held_is_in_force(at->thing) && (to_day == 0 || e->last_day < to_day) &&
+            (e->back_day == 0 || from_day < e->back_day || held_is_after(first, post))) {
+            to_day = e->last_day;
+        }
+    }
+    return to_day;
+}
+
 /* Whether a grant reaches today or a later day, and begins by `latest`. */
 static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint32_t latest)
 {
@@ -277,9 +296,12 @@ static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint
         }
         if (e->kind_case == EVENT_KIND(ROLE_REVOKED)) {
             has = has && e->role_revoked->last_day >= l->today;
-        } else if (e->role_granted->from_day <= latest &&
-            (e->role_granted->to_day == 0 || e->role_granted->to_day >= l->today)) {
-            has = true;
+        } else if (e->role_granted->from_day <= latest) {
+            const Zhurnal__V1__RoleGranted *granted = e->role_granted;
+            const uint32_t end = role == ROLE_OF(HEAD)
+                ? granted->to_day
+                : until_dismissal(l, person, at->thing, granted->from_day, granted->to_day);
+            has = has || end == 0 || end >= l->today;
         }
     }
     return has;
@@ -399,13 +421,17 @@ struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uin
         switch (held_is_in_force(at->thing) ? (int)e->kind_case : 0) {
         case EVENT_KIND(TEACHING_ASSIGNED):
             holdings_add_span(l, &spans,
-                (struct held_span){
-                    a, e->teaching_assigned->from_day, e->teaching_assigned->to_day, false});
+                (struct held_span){a, e->teaching_assigned->from_day,
+                    until_dismissal(l, b, at->thing, e->teaching_assigned->from_day,
+                        e->teaching_assigned->to_day),
+                    false});
             break;
         case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
             holdings_add_span(l, &spans,
                 (struct held_span){a, e->class_teacher_assigned->from_day,
-                    e->class_teacher_assigned->to_day, false});
+                    until_dismissal(l, b, at->thing, e->class_teacher_assigned->from_day,
+                        e->class_teacher_assigned->to_day),
+                    false});
             break;
         case EVENT_KIND(GROUP_JOINED):
             holdings_add_span(l, &spans,

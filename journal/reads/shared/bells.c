@@ -170,14 +170,14 @@ static int rank_of(const struct bells_event *e)
     return set->n_class_ids > 0 ? 2 : set->shift != 0;
 }
 
-void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
-    Zhurnal__V1__PlannedLesson *lesson)
+static const struct bells_event *find_schedule(
+    struct bells *bells, const struct fact *opened, uint32_t day, uint32_t weekday)
 {
     const struct bells_event *found = NULL;
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
         if (e->event->kind_case != KIND(BELL_SCHEDULE_SET) || e->fact->day > day ||
-            !rings_on(e->event->bell_schedule_set, civil_day_weekday(day))) {
+            !rings_on(e->event->bell_schedule_set, weekday)) {
             continue;
         }
         const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
@@ -188,6 +188,16 @@ void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
                 (rank_of(e) == rank_of(found) && e->fact->day >= found->fact->day))) {
             found = e;
         }
+    }
+    return found;
+}
+
+void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
+    Zhurnal__V1__PlannedLesson *lesson)
+{
+    const struct bells_event *found = find_schedule(bells, opened, day, civil_day_weekday(day));
+    if (found == NULL) { /* A working Saturday has the bells of the day that it stands for. */
+        found = find_schedule(bells, opened, day, bells_day(bells, opened, day).weekday);
     }
     for (size_t i = 0; found != NULL && i < found->event->bell_schedule_set->n_bells; i++) {
         const Zhurnal__V1__Bell *bell = found->event->bell_schedule_set->bells[i];

@@ -17,15 +17,20 @@ item (n, of) AS (
     SELECT 1, year FROM y UNION ALL SELECT s.n, c.class_id FROM y JOIN class c USING (year) JOIN section s ON s.n BETWEEN 2 AND 6
     UNION ALL SELECT s.n, p.page FROM y JOIN page p USING (year) JOIN section s ON s.n IN (7, 8)
     UNION ALL SELECT 9, pupil FROM former),
+dismissed AS (
+    SELECT d.person, d.last_day, ifnull(c.place, d.id) AS place FROM staff_dismissed d LEFT JOIN corrected c USING (id)
+    WHERE d.last_day < max(:day, (SELECT first_day FROM y))),
 made (n, of, id) AS (
     SELECT 1, year, id FROM school_year_opened
     UNION ALL SELECT 2, c.class_id, p.id FROM period_defined p JOIN class c
         ON c.year = p.year AND c.grade BETWEEN p.first_grade AND iif(p.last_grade = 0, 99, p.last_grade)
     UNION ALL SELECT 3, class_id, id FROM class_formed
     UNION ALL SELECT 4, class_id, id FROM pupil_enrolled UNION ALL SELECT 4, to_class, id FROM pupil_moved
-    UNION ALL SELECT 5, class_id, id FROM class_teacher_assigned
+    UNION ALL SELECT 5, class_id, id FROM class_teacher_assigned t
+        WHERE NOT EXISTS (SELECT 1 FROM dismissed d WHERE d.person = t.teacher AND (t.id < d.place OR t.from_day <= d.last_day))
     UNION ALL SELECT 6, class_id, id FROM page_opened
-    UNION ALL SELECT 7, page, id FROM teaching_assigned
+    UNION ALL SELECT 7, page, id FROM teaching_assigned t
+        WHERE NOT EXISTS (SELECT 1 FROM dismissed d WHERE d.person = t.teacher AND (t.id < d.place OR t.from_day <= d.last_day))
     UNION ALL SELECT 8, page, id FROM timetable_set
     UNION ALL SELECT 9, pupil, id FROM former JOIN pupil_moved USING (pupil) WHERE day = until
     UNION ALL SELECT 9, pupil, id FROM former JOIN pupil_left USING (pupil) WHERE days_between(day, until) = 1
