@@ -19,7 +19,7 @@ const ROLES = {
 	head: {
 		of: ['ROLE_HEAD', 'ROLE_DEPUTY'],
 		places: ['control', 'journals', 'results', 'report', 'signoff', 'plan', 'people', 'messages', 'start', 'genuine'],
-		more: ['export', 'files', 'codes', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'requests']
+		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
 	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']}
@@ -46,6 +46,7 @@ const SCREENS = {
 	report: ['Отчёты', 'office'],
 	start: ['Школа', 'office'],
 	people: ['Люди', 'journal', 'office'],
+	staff: ['Сотрудники', 'office'],
 	load: ['Загрузить список', 'load'],
 	codes: ['Коды входа', 'office'],
 	plan: ['Расписание', 'office'],
@@ -223,13 +224,16 @@ async function show() {
 	bar.hidden = !mayGo.length;
 	if (bar.hidden) {
 		const why = 'Сегодня у вас нет роли в журнале. Если это ошибка, скажите секретарю школы.';
-		main.append(empty(me.name || school.name, why, h('p.choice', yearLinks('')), h('p', help()), button('Выйти', signOut)));
+		// Whoever is dismissed can still show the deputy what the journal has refused.
+		const unrecorded = h('div');
+		leave = store.watch(() => fill(unrecorded, details()));
+		main.append(empty(me.name || school.name, why, unrecorded, h('p.choice', yearLinks('')), h('p', help()), button('Выйти', signOut)));
 		return;
 	}
 	role = role && mayGo.includes(role) && has(role, place) ? role : mayGo.find(r => has(r, place)) || mayGo[0];
 	me.role = roleOf(role);
 	document.body.className = `at-${place} role-${role}`;
-	frame({subject: 'subjects', requests: 'genuine'}[place] || place);
+	frame({staff: 'people', subject: 'subjects', requests: 'genuine'}[place] || place);
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
 	if (roleOf('head')) import('./lib/attention.js').then(line => line.default()).catch(() => {});
@@ -253,7 +257,10 @@ async function show() {
 		leave = left || null;
 		root.dataset.ready = location.hash;
 	} catch (error) {
-		if (mine === turn) broken(error);
+		// A role may have ended since the sign-in.
+		if (error.code === 7) await refresh().catch(() => {});
+		if (mine === turn && !roleOf(role)) show();
+		else if (mine === turn) broken(error);
 	}
 	clearTimeout(soon);
 	wait.remove();

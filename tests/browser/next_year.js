@@ -56,12 +56,12 @@ const {open, run} = require('./lib.js');
 			'who was left over from last year is found, and leaves the school',
 			async () => {
 				await go(head, 'people');
-				await head.click('tr:has-text("кл. прошлых лет") button');
+				await head.click('tr:has-text("2025/26") button');
 				await head.click('text=Отчислить');
 				await head.fill('.acts .dayfield', '31.05.2026');
 				await head.fill('.acts [placeholder^="Приказ"]', '№ 80');
 				await head.click('.acts .go');
-				await head.waitForSelector('text=Выбытие из кл. прошлых лет');
+				await head.waitForSelector('text=/Выбытие.из.5[АБ], 2025/');
 			}
 		]
 	];

@@ -219,7 +219,7 @@ const {fillIn} = require('./teaching_lib.js');
 				await free.click();
 				await deputy.fill('.writing input', '12');
 				await deputy.click('text=Добавить >> nth=-1');
-				await deputy.waitForSelector('.week tr:last-child small >> text=12');
+				await deputy.waitForSelector('.week tr:nth-last-child(2) small >> text=12');
 				assert.ok(subject);
 			},
 			true

@@ -150,9 +150,17 @@ const isByDays = (method, request) => method === 'GetTimetable' && request.fromD
 /** @param {string} method @param {Message} request */
 const nameOfDays = (method, request) => `days ${nameOf(method, {...request, fromDay: 0, toDay: 0})}`;
 
+/** @param {Message} [access] */
+const isOfStaff = access => (access?.grants || []).some((/** @type {Message} */ g) => !/GUARDIAN|PUPIL/.test(g.role));
+
 /** @param {string} method @param {Message} request @param {Message} answer @param {number} [ms] */
 export async function keepAnswer(method, request, answer, ms) {
 	if (answer.blockedIndex) await blocked(+answer.blockedIndex);
+	// Whoever has left the staff keeps no copies of pages.
+	if (method === 'GetAccess' && !isOfStaff(answer) && isOfStaff(await findAnswer(method, request))) {
+		await clear();
+		await keepKey();
+	}
 	// A slow answer may be from before the block.
 	if (+answer.index < (owner?.blockedIndex || 0)) return undefined;
 	if (!isByDays(method, request)) return keep(nameOf(method, request), answer, ms);

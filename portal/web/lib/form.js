@@ -108,3 +108,17 @@ export function line(fields, go, build, then) {
 	});
 	return el;
 }
+
+const iso = day => String(day).replace(/(....)(..)(..)/, '$1-$2-$3');
+// «Фамилия Имя Отчество» as an event has it.
+export function named(person, name, birth = 0) {
+	const [surname, given, ...rest] = name.trim().split(/\s+/);
+	if (!given) throw Error(`Напишите фамилию и имя: «${name}»`);
+	return {
+		person,
+		surnamePart: about(person, surname),
+		givenNamePart: about(person, given),
+		patronymicPart: about(person, rest.join(' ')),
+		birthDatePart: about(person, birth ? iso(birth) : '')
+	};
+}

@@ -1,9 +1,11 @@
 // The office's morning: who is away, and who takes the lessons.
-import {choice, dayField, fill, h, initials, select, small as button} from '../lib/ui.js';
+import {choice, dayField, fill, h, initials, small as button} from '../lib/ui.js';
 import {addDays, clock, dayText, spanText, today, weekday} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {me, school, teachers} from '../lib/me.js';
 import {line, press, shortForm} from '../lib/form.js';
+import {employed} from '../lib/staff.js';
+import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';
 
 // That day, or the next one with lessons.
 export const schoolDay = day => ((weekday(day) || 7) > (school.year?.weekDays || 6) ? schoolDay(addDays(day, 1)) : day);
@@ -15,12 +17,11 @@ export function span() {
 	return [from, to];
 }
 
-// staff: teachers(), if they are known.
-export default async function away(staff) {
+export default async function away() {
 	if (!(me.level > 8)) return ''; // The journal does not know it yet.
-	staff ||= await teachers();
-	const names = new Map(staff),
-		name = id => initials(names.get(id) || ''),
+	const staff = await teachers();
+	let names = new Map();
+	const name = id => initials(names.get(id) || ''),
 		place = h('div'),
 		list = h('div'),
 		shown = new Set([today(), schoolDay(addDays(today(), 1))]);
@@ -32,6 +33,7 @@ export default async function away(staff) {
 			fromDay: today(),
 			toDay: addDays(today(), 13)
 		});
+		names = new Map([...staff, ...(absences.length ? await employed(today()) : [])]);
 		absences.sort((a, b) => a.event.staffAway.fromDay - b.event.staffAway.fromDay);
 		fill(
 			list,
@@ -67,15 +69,16 @@ export default async function away(staff) {
 				load
 			)
 		);
-	function lesson({day, slot, fromMinute, page, absent, substitute, freeTeachers = []}) {
+	function lesson({day, slot, fromMinute, toMinute, page, absent, substitute, freeTeachers = []}) {
 		const isOpen = +absent > 0;
-		const who = select(
-			freeTeachers.map(id => [id, name(id)]),
-			{'aria-label': 'Кто ведёт урок'}
-		);
-		const build = () => {
-			const set = {absent, substitute: who.value, fromDay: day, toDay: day, page: page.page, slot};
-			return ['Замена', {day, substitutionSet: set}];
+		const others = [...names.keys()].filter(id => id !== absent).map(id => [id, name(id)]),
+			who = substituteField(others, freeTeachers, freeTeachers[0]),
+			warn = warnOnce();
+		const build = async () => {
+			const [teacher, ...registration] = await who.read();
+			await freeFor(teacher, [{day, slot, fromMinute, toMinute}], warn);
+			const set = {absent, substitute: teacher, fromDay: day, toDay: day, page: page.page, slot};
+			return ['Замена', ...registration, {day, substitutionSet: set}];
 		};
 		return h(
 			'li',
@@ -86,7 +89,7 @@ export default async function away(staff) {
 				isOpen ? h('b.warn', 'нужна замена') : `замена: ${name(substitute)}`
 			),
 			// The secretary sends nobody.
-			isOpen && me.role !== 'ROLE_SECRETARY' && shortForm('form.do', build, load, who, h('button', 'Назначить'))
+			isOpen && me.role !== 'ROLE_SECRETARY' && shortForm('form.do', build, load, who.el, h('button', 'Назначить'))
 		);
 	}
 	const add = () => {

@@ -1,9 +1,9 @@
 // «Школа сегодня»: who is absent, lessons without a teacher, what is late; remarks, substitutions and later limits.
-import {choice, dayField, fill, h, initials, small as button, words} from '../lib/ui.js';
+import {dayField, fill, h, initials, small as button, words} from '../lib/ui.js';
 import {addDays, dayText, today, WEEKDAY, weekday, when} from '../lib/dates.js';
-import {call, link, timetable} from '../lib/api.js';
+import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {me, school, teachers} from '../lib/me.js';
+import {me, school} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
@@ -13,13 +13,6 @@ import {caption, desk, printButton, twoColumns} from '../desk/parts.js';
 export const nameOf = p => `${p.className}, ${p.subjectName}`;
 export const pageLink = (p, day = '') => h('a', {href: `#/page/${p.page}/${day}`}, nameOf(p));
 export const teachersOf = p => p.teachers?.map(t => initials(t.name)).join(', ');
-// Who has a lesson then takes no other.
-export async function freeFor(teacher, lessons) {
-	const own = await timetable({teacher, fromDay: lessons[0].day, toDay: lessons.at(-1).day}),
-		free = lessons.filter(l => !own.some(x => x.day === l.day && x.slot === l.slot));
-	if (!free.length) throw Error('Учитель занят.');
-	return free;
-}
 
 // Most heads have no request and no block, so the module is loaded only for those who have. A silent network holds nothing up.
 async function dataReminder() {
@@ -119,32 +112,7 @@ export default async function control(root) {
 
 	const said = (...text) => fill(decisions, h('output', text));
 	async function instead() {
-		const staff = await teachers(),
-			absent = choice(staff),
-			[from, to] = span();
-		let left = [];
-		// Who has a lesson already, or has held it, keeps it.
-		const kept = l => (+l.lesson ? 'Урок уже записан' : +l.substitute && l.substitute !== absent.value && 'Замена уже была');
-		const build = async (teacher, substitute, first, last) => {
-			const sides = {absent: teacher, substitute},
-				set = (fromDay, toDay, more) => ({day: fromDay, substitutionSet: {...sides, fromDay, toDay, ...more}});
-			if (teacher === substitute) throw Error('Выберите двух разных учителей.');
-			const missed = await timetable({teacher, fromDay: first, toDay: last}),
-				open = missed.filter(l => !kept(l));
-			if (!missed.length) return ['Замена', set(first, last)];
-			if (!open.length) throw Error(missed.map(text).join('. '));
-			const free = await freeFor(substitute, open);
-			left = missed.filter(l => !free.includes(l));
-			return ['Замена', ...free.map(l => set(l.day, l.day, {page: l.page.page, slot: l.slot}))];
-		};
-		const text = l => `${kept(l) || 'Без замены'}: ${dayText(l.day)}, ${l.slot}-й, ${nameOf(l.page)}`,
-			then = () =>
-				said(
-					'Замена записана.',
-					left.map(l => h(kept(l) ? 'p' : 'p.warn', text(l)))
-				);
-		const fields = {'Кого нет': absent, 'Кто ведёт': choice(staff), С: from, По: to};
-		fill(decisions, line(fields, 'Записать', build, then));
+		fill(decisions, await (await import('../staff/instead.js')).default(span(), said));
 	}
 	function later() {
 		const [from, to] = span(),

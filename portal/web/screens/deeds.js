@@ -3,7 +3,7 @@ import {choice, dayField, h, select, words} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classOf as schoolClass, me, ROLE, school, teachers} from '../lib/me.js';
+import {classes, classOf as schoolClass, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
 import {classOf, ENROLLED, followClass, takePupils} from './people.js';
 
 const ALL = ['', 'Все предметы'];
@@ -19,7 +19,8 @@ export function deeds(p, facts) {
 	const pupil = p.person,
 		from = classOf(p),
 		{grade} = schoolClass(from),
-		isOffice = me.role !== 'ROLE_SECRETARY',
+		// These deeds are about today's pages.
+		isOffice = me.role !== 'ROLE_SECRETARY' && !isOtherYear(),
 		isHead = me.role === 'ROLE_HEAD' && !from && !p.nameState,
 		// An order (приказ) has a number and the day from which it holds. That day may be past.
 		order = () => ({Приказ: words(60, {placeholder: 'Приказ № 140 от 17.12.2026'})}),
@@ -75,7 +76,7 @@ export function deeds(p, facts) {
 			'Это последний день в школе. Журнал и дневник остаются для чтения.'
 		],
 		[
-			!p.grants?.length && !p.nameState,
+			!p.grants?.length && !p.hadPost && !p.nameState,
 			'Зачислить в класс',
 			to,
 			(classId, day, orderNumber) => ({day, pupilEnrolled: {pupil, classId, orderNumber}}),

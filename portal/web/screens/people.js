@@ -3,27 +3,38 @@ import {button, chooser, dayField, fill, fullName, go, h, heads, join, many, sma
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classesAhead, classOf as schoolClass, groupsOf, me, ROLE, school, subjectOf} from '../lib/me.js';
-import {form, press, shortForm} from '../lib/form.js';
+import {classes, classesAhead, classOf as schoolClass, groupsOf, isOtherYear, me, ofDay, readYear, ROLE, school, subjectOf} from '../lib/me.js';
+import {form, named, press, shortForm} from '../lib/form.js';
 
 // GetSchool names the classes of this year. ahead: those of the next one.
 let ahead = [];
+// The names of the classes of other years, as far as a card has needed them.
+const elsewhen = new Map();
+async function readClasses(ids) {
+	for (const {year, label} of [...school.years].reverse())
+		if (ids.some(id => !schoolClass(id).name && !elsewhen.has(id)))
+			for (const c of (await readYear(year)).classes) elsewhen.set(c.classId, `${c.name}, ${label}`);
+}
 const aheadOf = id => ahead.find(c => c.classId === id);
-const klass = id => schoolClass(id).name || aheadOf(id)?.name || 'кл. прошлых лет';
+const klass = id => schoolClass(id).name || aheadOf(id)?.name || elsewhen.get(id) || 'класс другого года';
 // A year that is over takes nobody any more.
-export const takePupils = () => [...(ahead.length && school.year.lastDay < today() ? [] : school.classes), ...ahead];
+export const takePupils = () => [
+	...(ahead.length && school.year.lastDay < today() ? [] : school.classes.filter(c => !aheadOf(c.classId))),
+	...ahead
+];
 // Whoever chooses a class of the next year means its first day.
 export function followClass(klass, from, first = from.day) {
 	let was = first;
-	klass.addEventListener('change', () => {
+	const follow = () => {
 		const day = aheadOf(klass.value)?.firstDay || first;
 		if (day !== was) from.set((was = day));
-	});
+	};
+	klass.addEventListener('change', follow);
+	follow();
 }
 export const classOf = p => p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId || '';
 export const what = p =>
 	classOf(p) ? `ученик, ${klass(classOf(p))}` : [...new Set((p.grants || []).map(g => ROLE[g.role]))].join(', ') || 'без роли';
-const iso = day => String(day).replace(/(....)(..)(..)/, '$1-$2-$3');
 const subject = ({subject}) => subjectOf(subject).name;
 // What is decided about a person, as the card says it.
 const ORDER = {
@@ -58,18 +69,7 @@ export async function told(p) {
 	return `${fullName(p)} (${join(kids, '; ') || what(p)})`;
 }
 
-// «Фамилия Имя Отчество» as an event has it.
-export function named(person, name, birth) {
-	const [surname, given, ...rest] = name.trim().split(/\s+/);
-	if (!given) throw Error(`Напишите фамилию и имя: «${name}»`);
-	return {
-		person,
-		surnamePart: about(person, surname),
-		givenNamePart: about(person, given),
-		patronymicPart: about(person, rest.join(' ')),
-		birthDatePart: about(person, birth ? iso(birth) : '')
-	};
-}
+export {named};
 
 // What a post or a role ends with. All else that has a last day is said anew.
 const ENDS = {teachingAssigned: 'teachingEnded', classTeacherAssigned: 'classTeacherEnded', roleGranted: 'roleRevoked'};
@@ -112,11 +112,12 @@ export default async function people(root, id) {
 		renaming.hidden = !+group.value || me.role === 'ROLE_SECRETARY';
 		const mine = ++turn,
 			surname = q.value.trim(),
-			answer = await call('ListPersons', {surname, classId: group.value, limit: 100});
+			answer = await call('ListPersons', {surname, classId: group.value, limit: 100, ...ofDay()});
 		if (mine !== turn) return;
 		const found = answer.persons || [],
 			isElsewhere = !found.length && surname && +group.value,
-			others = isElsewhere ? (await call('ListPersons', {surname, limit: 100})).persons || [] : [];
+			others = isElsewhere ? (await call('ListPersons', {surname, limit: 100, ...ofDay()})).persons || [] : [];
+		await readClasses([...found, ...others].map(classOf).filter(Boolean));
 		if (mine !== turn) return;
 		const add = small('Добавить', () => create(surname)),
 			line = (...text) => h('tr', h('td', {colspan: 2}, text)),
@@ -181,10 +182,11 @@ export default async function people(root, id) {
 
 	async function card(person, note) {
 		open = person;
-		const [answer, {deeds}, {repairs}] = await Promise.all([
+		const [answer, {deeds}, {repairs}, {dismissalText, staffActs}] = await Promise.all([
 				call('GetPerson', {person}),
 				import('./deeds.js'),
-				import('./repair.js')
+				import('./repair.js'),
+				import('../staff/dismissal.js')
 			]),
 			p = answer.person,
 			facts = (answer.facts || []).map(f => ({...f, ...f.event}));
@@ -200,6 +202,7 @@ export default async function people(root, id) {
 			isPupil = !!classOf(p),
 			isChild = isPupil || [...links.values()].some(l => l.pupil === person);
 		const {told} = facts.some(f => f.marksBrought) ? await import('./brought.js') : {};
+		await readClasses(facts.flatMap(f => f.pupilEnrolled?.classId || f.pupilMoved?.toClass || []));
 		// Somebody else was chosen meanwhile.
 		if (open !== person) return;
 		// One entry may say the same of many subjects, and ends as a whole.
@@ -210,7 +213,11 @@ export default async function people(root, id) {
 				// A role may be given again after its end.
 				ends = facts.slice(i).flatMap(x => (role && x.roleRevoked?.role === role ? x.roleRevoked.lastDay : []));
 			f.until = Math.min(toDay || Infinity, ...ends.filter(day => day >= fromDay));
-			if (ORDER[kind] && f.until >= today()) (orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push(f);
+			// A dismissal ends the roles that were given before it, but not the founder's.
+			if (/^roleGranted|^acting/.test(kind) && role !== 'ROLE_HEAD')
+				f.until = Math.min(f.until, ...facts.slice(i).flatMap(x => x.staffDismissed?.lastDay || []));
+			if (ORDER[kind] && f.until >= fromDay && f.until >= today())
+				(orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push(f);
 		}
 		const line = list => {
 			const [f] = list,
@@ -274,6 +281,9 @@ export default async function people(root, id) {
 						const {default: arrival} = await import('../finals/arrival.js');
 						ask(p, 'Отметки из файла', arrival(p, facts));
 					}),
+				staffActs(p, {then: recorded(() => card(person)), back: showActs}).map(([name, make]) =>
+					button(name, () => mending.put(make()))
+				),
 				person !== me.person && !p.nameState && button('Код входа', () => go('codes', person)),
 				me.role === 'ROLE_HEAD' && me.level >= 10 && button('Выписка и удаление', () => go('requests', 'person', person)),
 				h('h3.whole', 'Если в карточке ошибка'),
@@ -283,7 +293,9 @@ export default async function people(root, id) {
 		show(
 			h('h2', fullName(p)),
 			note && h('p.warn', note),
-			h('p.dim', join([what(p), p.birthDate && `${born(p.birthDate)} г. р.`])),
+			h('p.dim', isOtherYear() && 'Сегодня: ', join([what(p), p.birthDate && `${born(p.birthDate)} г. р.`])),
+			p.dismissal &&
+				h('p', `${dismissalText(p)}. `, me.role !== 'ROLE_SECRETARY' && h('a', {href: '#/staff'}, 'Страницы без учителя')),
 			(isChild || kin.length > 0) && [
 				h('h3', isChild ? 'Родители' : 'Дети'),
 				h('ul.kin', kin, ({person: k}) => {
@@ -337,8 +349,7 @@ export default async function people(root, id) {
 		open = null;
 		const {newPerson} = await import('./newcomers.js');
 		const then = (person, classId) => {
-			// Those of the next year have no pupils to show yet.
-			group.value = aheadOf(classId) ? '0' : classId;
+			group.value = schoolClass(classId).name ? classId : '0';
 			list().catch(() => {});
 			const next = +classId ? ENROLLED : 'Учителей назначают в разделе «Школа», завуча и секретаря – директор.';
 			return card(person, next);
@@ -358,6 +369,7 @@ export default async function people(root, id) {
 				count,
 				renaming,
 				button('Новый человек', () => create()),
+				me.role !== 'ROLE_SECRETARY' && button('Сотрудники', () => go('staff')),
 				button('Загрузить список', () => (+group.value ? go('load', 'pupils', group.value) : go('load')))
 			),
 			h('div.over-y', {tabindex: 0, role: 'region', 'aria-label': 'Люди'}, h('table.list', heads('Имя', 'Кто'), rows))

@@ -1,7 +1,6 @@
 // The week of a class: its timetable, what changed it, and the bells. Head and deputies change it where it stands.
 import {
 	button,
-	choice,
 	chooser,
 	column,
 	dayField,
@@ -18,41 +17,53 @@ import {
 	weeks,
 	words
 } from '../lib/ui.js';
-import {dayText, monday, today, WD, weekday} from '../lib/dates.js';
+import {addDays, dayText, monday, WD, weekday} from '../lib/dates.js';
 import {call, timetable} from '../lib/api.js';
 import {about} from '../lib/store.js';
-import {classes, classOf, me, school, schoolDays, teachers} from '../lib/me.js';
+import {classes, classOf, isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
 import {line} from '../lib/form.js';
 import away from './away.js';
 import {bells} from './bells.js';
-import {freeFor} from './control.js';
+import {employed} from '../lib/staff.js';
+import {changeHour} from '../staff/hours.js';
+import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';
 
-const number = day => weekday(day) || 7;
 const isGroup = page => !+page.classId;
 
-export default async function plan(root, id = school.classes[0]?.classId, day = Math.max(today(), school.year?.firstDay)) {
+export default async function plan(root, id = school.classes[0]?.classId, day = yearDay()) {
 	if (!id) {
 		root.append(empty('Классов пока нет', 'Их записывают в разделе «Школа».'));
 		return;
 	}
+	// A working Saturday has the lessons of another weekday.
+	const isOurs = ({classIds = [], grades = []}) =>
+			!(classIds.length + grades.length) || classIds.includes(id) || grades.includes(classOf(id).grade),
+		heldAs = d => school.of('calendarDaySet').findLast(set => set.day === d && isOurs(set))?.asWeekday,
+		number = d => heldAs(d) || weekday(d) || 7,
+		// The first and the last week reach into days on which the class has no pages.
+		inYear = d => Math.min(Math.max(d, school.year.firstDay), school.year.lastDay);
 	const first = monday(+day),
-		days = schoolDays(first),
+		usual = schoolDays(first),
+		week = Array.from({length: 7}, (x, i) => addDays(first, i)),
 		may = me.role !== 'ROLE_SECRETARY',
 		grid = region('Расписание'),
 		beside = h('div', may && h('p.choice.dim', 'Нажмите на урок или на пустую клетку, чтобы изменить расписание.')),
 		turn = (c, d) => go('plan', c, d),
-		[{pages = []}, staff] = await Promise.all([may ? call('ListPages', {classId: id}) : {}, teachers()]),
+		[{pages = []}, staff] = await Promise.all([
+			may ? call('ListPages', {classId: id, day: inYear(usual.at(-1))}) : {},
+			employed(first)
+		]),
 		names = new Map(staff);
-	let hours = [],
-		told = '';
+	let days = usual,
+		warn = warnOnce();
 
 	async function load() {
 		// Each day by itself: the teachers of a page are those of the days asked for.
-		const answers = await Promise.all(days.map(day => call('GetTimetable', {classId: id, fromDay: day, toDay: day}))),
+		const answers = await Promise.all(week.map(day => call('GetTimetable', {classId: id, fromDay: day, toDay: day}))),
 			lessons = answers.flatMap(a => a.lessons || []),
 			strangers = new Set(lessons.map(l => l.substitute).filter(person => +person && !names.has(person)));
-		hours = (answers.at(-1).hours || []).map(f => f.event.timetableSet);
-		// Who only substitutes has no pages of his own.
+		days = week.filter(d => usual.includes(d) || heldAs(d) || lessons.some(l => l.day === d));
+		// A substitute may be a new person.
 		for (const person of strangers) names.set(person, fullName((await call('GetPerson', {person})).person));
 		// Who can take a lesson is offered first.
 		if (may && lessons.some(l => +l.absent)) {
@@ -84,14 +95,14 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 					: here.map(name)
 			);
 		};
-		const slots = Array.from({length: Math.max(7, ...lessons.map(l => l.slot))}, (x, i) => i + 1);
+		const slots = Array.from({length: Math.max(7, ...lessons.map(l => l.slot + (may ? 1 : 0)))}, (x, i) => i + 1);
 		fill(
 			grid,
 			h(
 				'table.week',
 				heads(
 					'№',
-					days.map(d => `${WD[weekday(d)]} ${d % 100}`)
+					days.map(d => join([`${WD[weekday(d)]} ${d % 100}`, heldAs(d) && `уроки за ${WD[heldAs(d) % 7]}`]))
 				),
 				h('tbody', slots, slot => h('tr', h('th', slot), days, d => cell(d, slot)))
 			)
@@ -99,7 +110,7 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 	}
 	// What stands at that hour already. Groups and classes may share it: then the second press records it.
 	async function freeAt({page, room}, day, slot) {
-		for (const {person} of page.teachers || []) await freeFor(person, [{day, slot}]);
+		for (const {person} of page.teachers || []) await freeFor(person, [{day, slot}], warn);
 		const all = await Promise.all(
 			school.classes.map(async ({classId}) => {
 				const lessons = await timetable({classId, fromDay: day, toDay: day});
@@ -108,9 +119,7 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 		);
 		const taken = new Set(all.flat().map(l => join([l.page.className, l.page.subjectName, l.room && `каб. ${l.room}`]))),
 			text = `${dayText(day)}, урок ${slot}: уже есть ${join([...taken], '; ')}. Если так и нужно, нажмите ещё раз.`;
-		if (!taken.size || told === text) return;
-		told = text;
-		throw Error(text);
+		if (taken.size) warn(text);
 	}
 	// An hour of every week: where its teachers are then, and who has its room.
 	// Holidays may hide the lessons of the next weeks, so the hours of the timetable are compared, and not the lessons.
@@ -119,11 +128,11 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 			hasShifts = school.of('bellScheduleSet').some(s => s.shift > 1),
 			found = new Set();
 		const look = async ({classId}) => {
-			const {hours: sets = []} = await call('GetTimetable', {classId, fromDay: day, toDay: day}),
+			const {hours: sets = []} = await call('GetTimetable', {classId, fromDay: inYear(day), toDay: inYear(day)}),
 				taken = sets.flatMap(({event: {timetableSet: set}}) =>
 					(set.hours || []).filter(x => x.weekday === number(day) && x.slot === slot).map(x => ({...x, page: set.page}))
 				),
-				{pages: theirs = []} = taken.length ? await call('ListPages', {classId, day}) : {};
+				{pages: theirs = []} = taken.length ? await call('ListPages', {classId, day: inYear(day)}) : {};
 			for (const hour of taken) {
 				const other = theirs.find(p => p.page === hour.page),
 					lesson = join([other?.className, other?.subjectName]);
@@ -136,9 +145,7 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 		// A shift with bells of its own has its first lesson at another time.
 		await Promise.all(school.classes.filter(c => !hasShifts || (c.shift || 1) === shift).map(look));
 		const text = `${[...found].sort().join('. ')}. Если так и нужно, нажмите ещё раз.`;
-		if (!found.size || told === text + page + day + slot) return;
-		told = text + page + day + slot;
-		throw Error(text);
+		if (found.size) warn(text, page);
 	}
 	const done = () => {
 		fill(beside);
@@ -146,19 +153,19 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 	};
 
 	function change(d, slot, here) {
+		warn = warnOnce();
 		const place = h('div'),
 			page = select(pages.map(p => [p.page, isGroup(p) ? `${p.subjectName}, ${p.className}` : p.subjectName]));
-		// A page's hours are said anew, whole, from a day on. Lessons before it stay as they were.
-		const set = (of, turn) => [
+		// Lessons before that day stay as they were.
+		const set = async (of, isThere, room) => [
 			'Расписание',
-			{day: d, timetableSet: {page: of, hours: turn(hours.find(s => s.page === of)?.hours || [])}}
+			...(await changeHour({classId: id, page: of, day: inYear(d)}, {weekday: number(d), slot, room}, isThere))
 		];
 		const acts = l => {
 			const at = {page: l.page.page, slot},
 				own = (l.page.teachers || []).map(t => [t.person, initials(t.name)]),
-				free = l.freeTeachers || [],
-				rank = ([person]) => (free.includes(person) ? free.indexOf(person) : free.length),
-				others = staff.filter(([person]) => !own.some(t => t[0] === person)).sort((a, b) => rank(a) - rank(b)),
+				others = [...names].filter(([person]) => !own.some(t => t[0] === person)),
+				who = substituteField(others, l.freeTeachers),
 				why = title => ({[title]: words(200)}),
 				ask = (text, fields, build) => button(text, () => fill(place, line(fields, text, build, done)));
 			return h(
@@ -176,10 +183,11 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 					]),
 				!l.changes &&
 					own.length > 0 &&
-					ask('Замена', {'Кто ведёт урок': choice(others), Вместо: select(own)}, async (substitute, absent) => {
-						await freeFor(substitute, [{day: d, slot}]);
+					ask('Замена', {'Кто ведёт урок': who.el, Вместо: select(own)}, async (chosen, absent) => {
+						const [substitute, ...registration] = await who.read();
+						await freeFor(substitute, [l], warn);
 						const set = {...at, absent, substitute, fromDay: d, toDay: d};
-						return ['Замена', {day: d, substitutionSet: set}];
+						return ['Замена', ...registration, {day: d, substitutionSet: set}];
 					}),
 				!l.changes &&
 					ask('Перенести', {День: dayField(d), Урок: words(2, {value: slot})}, async (toDay, toSlot) => {
@@ -191,16 +199,14 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 						'Отмена урока',
 						{day: d, lessonCancelled: {...at, reasonPart: about(me.person, text)}}
 					]),
-				ask('Убрать из расписания', {[`С ${dayText(d)} этого урока не будет ни в одну неделю.`]: ''}, () =>
-					set(at.page, list => list.filter(x => x.weekday !== number(d) || x.slot !== slot))
-				)
+				ask('Убрать из расписания', {[`С ${dayText(d)} этого урока не будет ни в одну неделю.`]: ''}, () => set(at.page, false))
 			);
 		};
 		const fields = {[`Добавить урок с ${dayText(d)}`]: page, Кабинет: h('input', {maxlength: 20})},
 			build = async (of, room) => {
-				const {pages: then = []} = await call('ListPages', {classId: id, day: d});
+				const {pages: then = []} = await call('ListPages', {classId: id, day: inYear(d)});
 				await warnOfClashes(then.find(p => p.page === of) || {page: of}, room, d, slot);
-				return set(of, list => [...list, {weekday: number(d), slot, room}]);
+				return set(of, true, room);
 			},
 			add = () => fill(place, line(fields, 'Добавить', build, done));
 		fill(
@@ -213,10 +219,11 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 		if (!here.length) add();
 	}
 
+	await load();
 	column(
 		root,
 		['Расписание', h('span', school.year.label)],
-		!may && (await away(staff)),
+		!may && !isOtherYear() && (await away()),
 		h(
 			'div.tools',
 			chooser('Класс', classes(), id, c => turn(c, first)),
@@ -227,7 +234,6 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 		grid,
 		beside,
 		h('h2', 'Звонки'),
-		bells(classOf(id), days, may)
+		bells(classOf(id), usual, may)
 	);
-	await load();
 }

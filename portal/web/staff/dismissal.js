@@ -1,0 +1,97 @@
+// The forms that dismiss a person, take that back, and hire her again. «Сотрудники» and the person's card show them.
+import {addDays, dayText, today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
+import {me, school} from '../lib/me.js';
+import {dismissalOf, officeRoles, pagesOf} from '../lib/staff.js';
+import {dayField, fill, fullName, h, join} from '../lib/ui.js';
+
+/** @typedef {import('../lib/staff.js').Json} Json */
+/** @typedef {{fields?: Json, kids: unknown, events: (...said: any[]) => Json[]}} Question */
+
+/** @param {number} day */
+export const dateText = day => `${dayText(day)} ${Math.floor(day / 10000)}`;
+
+/** @param {Json} p */
+export function dismissalText(p) {
+	const {lastDay, backDay, orderNumber} = p.dismissal.event.staffDismissed;
+	return backDay ? `Снова на работе с ${dateText(backDay)}` : join([`Последний рабочий день – ${dateText(lastDay)}`, orderNumber], '. ');
+}
+
+/** The pages that only this person teaches after the day, a line for each year. @param {Json} p @param {number} lastDay */
+async function lostPages(p, lastDay) {
+	const lines = school.years
+		.filter(year => year.lastDay > lastDay)
+		.map(async year => {
+			const pages = await pagesOf(p.person, Math.max(year.firstDay, addDays(lastDay, 1))),
+				names = pages.filter(page => page.teachers.length === 1).map(page => `${page.className}, ${page.subjectName}`);
+			return names.length > 0 && h('p.then.warn', `Без учителя в ${year.label} останутся: ${join(names, '; ')}.`);
+		});
+	return Promise.all(lines);
+}
+
+/** @param {Json} p @returns {Question} */
+function dismissing(p) {
+	const lost = h('div', {role: 'status'}),
+		last = dayField(today(), () => void tell());
+	async function tell() {
+		const {day} = last,
+			lines = day ? await lostPages(p, day).catch(error => h('p.then.warn', error.message)) : '';
+		if (day === last.day) fill(lost, lines);
+	}
+	last.el.addEventListener('input', tell);
+	tell();
+	const text = 'После этого дня сотрудник не откроет и не заполнит ни одной страницы. Записанное останется. Дневник своего ребёнка не закроется.';
+	return {
+		fields: {'Последний рабочий день': last, Приказ: h('input', {maxlength: 60})},
+		kids: [h('p.then', text), lost],
+		events: (lastDay, orderNumber) => [{staffDismissed: {person: p.person, lastDay, orderNumber}}]
+	};
+}
+
+/** @param {Json} p @param {number} backDay 0: the person does not come back */
+const withBackDay = ({dismissal: {ref, event}}, backDay) => ({
+	day: event.day,
+	replaces: ref,
+	correctionReason: 'CORRECTION_REASON_OTHER',
+	staffDismissed: {...event.staffDismissed, backDay}
+});
+/** @param {Json} p @returns {Question} */
+const hiring = p => ({
+	fields: {'Первый рабочий день': dayField(Math.max(today(), addDays(dismissalOf(p)?.lastDay, 1)))},
+	kids: h('p.then', 'Прежние страницы и роли не вернутся: с этого дня можно дать новые.'),
+	events: backDay => [withBackDay(p, backDay)]
+});
+/** @param {Json} p @returns {Question} */
+const notHiring = p => ({kids: h('p.then', 'Прежнее увольнение снова будет действовать.'), events: () => [withBackDay(p, 0)]});
+/** @param {Json} p @returns {Question} */
+const voiding = ({dismissal: {ref, event}}) => ({
+	kids: h('p.then', 'Вернутся все страницы, классы, роли и замены. Если страницу уже отдали другому, её будут вести оба.'),
+	events: () => [{day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}}]
+});
+
+/** @param {Json} p @returns {Record<string, (p: Json) => Question>} */
+function questions(p) {
+	const isOpen = me.role === 'ROLE_HEAD' || (me.role === 'ROLE_DEPUTY' && !officeRoles(p).length);
+	if (!isOpen || p.person === me.person || p.nameState) return {};
+	if (dismissalOf(p)) return {'Отменить увольнение': voiding, 'Принять снова': hiring};
+	if (p.dismissal?.event.staffDismissed.backDay > today()) return {'Отменить приём': notHiring};
+	return p.hadPost ? {Уволить: dismissing} : {};
+}
+
+/**
+ * What may be decided about the person: the name of each act, and what makes its form.
+ * @param {Json} p
+ * @param {{then: () => unknown, back: () => unknown}} after the entry is recorded; the form is closed without one
+ * @returns {[string, () => HTMLElement][]}
+ */
+export const staffActs = (p, {then, back}) =>
+	Object.entries(questions(p)).map(([go, ask]) => [
+		go,
+		() => {
+			if (/** @type {Json} */ (me).level < 11)
+				return h('p.warn', 'Чтобы увольнять, попросите администратора завершить обновление журнала: zhurnalctl level raise.');
+			const {fields, kids, events} = ask(p),
+				title = `${go}: ${fullName(p)}`;
+			return form({title, go, fields, kids, then, back, build: (/** @type {any[]} */ ...said) => [title, ...events(...said)]});
+		}
+	]);

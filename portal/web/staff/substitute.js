@@ -1,0 +1,89 @@
+// The choice of a substitute, and whether she is free.
+import {call, persons, timetable} from '../lib/api.js';
+import {addDays, dayText} from '../lib/dates.js';
+import {named} from '../lib/form.js';
+import {newNumber} from '../lib/store.js';
+import {choice, fullName, h, join, words} from '../lib/ui.js';
+
+/** @typedef {import('../lib/staff.js').Json} Json */
+
+const NEW = 'new';
+// GetTimetable answers for so many days at once.
+const DAYS_MAX = 62;
+
+/** Makes a check for one form. It throws a warning once, so the second press records. */
+export function warnOnce() {
+	const told = new Set();
+	/** @param {string} text @param {string} [about] what else makes it another warning */
+	return (text, about = '') => {
+		if (told.has(text + about)) return;
+		told.add(text + about);
+		throw Error(text);
+	};
+}
+
+/** The lessons of a teacher, also those that she has given away. @param {string} teacher @param {number} first @param {number} last */
+export async function lessonsOf(teacher, first, last) {
+	/** @type {Json[]} */
+	const all = [];
+	for (let fromDay = first; fromDay <= last; fromDay = addDays(fromDay, DAYS_MAX))
+		all.push(...(await timetable({teacher, fromDay, toDay: Math.min(last, addDays(fromDay, DAYS_MAX - 1))})));
+	return all;
+}
+
+/** Two shifts have other times at the same bell. @param {Json} a @param {Json} b */
+const overlap = (a, b) =>
+	a.day === b.day && (a.toMinute && b.toMinute ? a.fromMinute < b.toMinute && b.fromMinute < a.toMinute : a.slot === b.slot);
+
+/**
+ * Those of the lessons for which the teacher is free. If there are none it warns, and then gives all: one teacher may take
+ * two groups or two grades together.
+ * @param {string} teacher
+ * @param {Json[]} lessons by their days
+ * @param {ReturnType<typeof warnOnce>} warn
+ */
+export async function freeFor(teacher, lessons, warn) {
+	const all = await lessonsOf(teacher, lessons[0].day, lessons[lessons.length - 1].day),
+		own = all.filter(x => (!+x.substitute || x.substitute === teacher) && lessons.some(l => overlap(l, x))),
+		free = lessons.filter(l => !own.some(x => overlap(l, x)));
+	if (free.length) return free;
+	const names = new Set(own.map(x => `${x.page.className}, ${x.page.subjectName}`));
+	warn(`Учитель занят: ${dayText(own[0].day)}, ${join([...names], '; ')}. Чтобы он вёл уроки вместе, нажмите ещё раз.`, teacher);
+	return lessons;
+}
+
+/** Two may have one name: a child says who it is. @param {Json} p */
+async function withChild(p) {
+	const person = p.grants?.find((/** @type {Json} */ g) => +g.pupil)?.pupil;
+	return join([fullName(p), person && `ребёнок: ${fullName((await call('GetPerson', {person})).person)}`]);
+}
+
+/**
+ * A field for one of the staff, or for a new person.
+ * @param {[id: string, name: string][]} staff
+ * @param {string[]} [free] who is offered first
+ * @param {string} [chosen]
+ */
+export function substituteField(staff, free = [], chosen = '') {
+	const rank = (/** @type {string[]} */ [id]) => (free.includes(id) ? free.indexOf(id) : free.length),
+		offered = staff.map(([id, text]) => [id, free.includes(id) ? `${text}, нет урока` : text]),
+		who = choice([...offered.sort((a, b) => rank(a) - rank(b)), [NEW, 'Новый человек…']], chosen),
+		name = words(200, {'aria-label': 'Имя нового человека', placeholder: 'Фамилия Имя Отчество'}),
+		el = h('span.substitute', who),
+		person = newNumber(),
+		warn = warnOnce();
+	who.setAttribute('aria-label', 'Кто ведёт урок');
+	who.addEventListener('change', () => (who.value === NEW ? el.append(name) : name.remove()));
+	/** @returns {Promise<[id: string, ...registration: Json[]]>} */
+	async function read() {
+		if (who.value !== NEW) return [who.value];
+		const text = name.value.trim().replace(/\s+/g, ' '),
+			personRegistered = named(person, text),
+			same = (await persons({surname: text})).filter(p => !p.grants?.some((/** @type {Json} */ g) => g.role === 'ROLE_PUPIL') && fullName(p).length === text.length);
+		// A parent keeps one card and one password.
+		for (const p of same) if (![...who.options].some(o => o.value === p.person)) who.append(h('option', {value: p.person}, await withChild(p)));
+		if (same.length) warn(`${text} уже есть в школе: выберите в списке. Если это другой человек, нажмите ещё раз.`);
+		return [person, {personRegistered}];
+	}
+	return {el, read};
+}

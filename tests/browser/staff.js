@@ -1,0 +1,175 @@
+// node staff.js OUTPUT: staff who leave, substitutes and changes of the timetable. It is Monday, 16 November 2026.
+// ZHURNAL_SEED gives other changes of the timetable.
+const assert = require('node:assert/strict');
+const {open, run, needs, checkScreen, settled} = require('./lib.js');
+
+const TODAY = 20261116;
+// Магомадова teaches mathematics in 5А and 5Б, and Закриев English.
+const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
+
+(async () => {
+	const school = await open(process.argv[2]);
+	const {visit, go, reload, sends} = school;
+	let deputy;
+	async function setUp() {
+		deputy = await visit('deputy');
+	}
+	const picture = (p, name) => process.env.PICTURES && p.screenshot({path: `${process.env.PICTURES}/staff-${name}.png`, fullPage: true});
+	async function record(event) {
+		const {status, body} = await school.record(deputy, 'ROLE_DEPUTY', {day: TODAY, ...event});
+		assert.equal(status, 200, body.message);
+	}
+	const cell = (day, slot) => deputy.locator('.week td button', {hasText: new RegExp(`^${day % 100}.\\S+, урок.${slot} `)}),
+		press = () => deputy.locator('form button.go').first().click(),
+		submit = () => sends(deputy, press),
+		warns = text => press().then(() => deputy.waitForSelector(`form .bad >> text=${text}`));
+	async function lessons(fromDay, toDay) {
+		const {body} = await school.ask(deputy, 'GetTimetable', {classId: CLASS, fromDay, toDay});
+		return (body.lessons || []).filter(l => l.page.page === PAGE);
+	}
+	async function add(day, slot) {
+		await cell(day, slot).click();
+		await deputy.selectOption('.writing select', PAGE);
+		await submit();
+	}
+	const rows = title => deputy.locator('.staff section', {has: deputy.locator('h2', {hasText: title})}).locator('li'),
+		decide = text => deputy.locator('.staff li:has(a)', {hasText: 'Магомадова'}).getByRole('button', {name: text}).click();
+	const tests = [
+		[
+			'no change of the timetable is lost, in whatever order the days are edited',
+			async () => {
+				let state = +process.env.ZHURNAL_SEED || 11;
+				const below = n => (state = (state * 48271) % 2147483647) % n,
+					wanted = new Set(),
+					// 1 March is a Monday. The first two are a Thursday, and then the Tuesday before it.
+					days = [20270304, 20270302, ...Array.from({length: 8}, () => 20270302 + 7 * below(3) + below(3))];
+				for (const day of days) {
+					const isThere = wanted.has(day);
+					await go(deputy, `plan/${CLASS}/${day}`);
+					if (isThere) {
+						await cell(day, 5).click();
+						await deputy.click('text=Убрать из расписания');
+						await submit();
+					} else await add(day, 5);
+					for (let later = day; later <= 20270319; later += 7) wanted[isThere ? 'delete' : 'add'](later);
+					const found = (await lessons(20270301, 20270319)).filter(l => l.slot === 5).map(l => l.day);
+					assert.deepEqual(found, [...wanted].sort(), `after ${day} of ${days}`);
+				}
+			}
+		],
+		[
+			'a working Saturday shows with the lessons and bells of its weekday, and a seventh lesson leaves room for an eighth',
+			async () => {
+				await record({day: 20270220, calendarDaySet: {asWeekday: 1}});
+				await go(deputy, `plan/${CLASS}/20270215`);
+				await reload(deputy);
+				assert.equal(await cell(20270220, 1).filter({hasText: 'Математика'}).count(), 1);
+				assert.equal((await lessons(20270220, 20270220))[0].fromMinute, 510);
+				await add(20270220, 7);
+				await add(20270220, 8);
+				assert.deepEqual((await lessons(20270222, 20270222)).map(l => l.slot), [1, 7, 8]);
+				await picture(deputy, 'saturday');
+			}
+		],
+		[
+			'a busy teacher takes a second group at the second press',
+			async () => {
+				await record({timetableSet: {page: '513', hours: [{weekday: 3, slot: 2}]}});
+				await go(deputy, `plan/${CLASS}/${TODAY}`);
+				await cell(20261118, 2).click();
+				await deputy.locator('.act', {hasText: 'Математика'}).locator('text=Замена').click();
+				await deputy.locator('.writing select').first().selectOption(OTHER);
+				await warns('/Учитель занят.*Английский/');
+				assert.equal((await submit())[0].substitutionSet.substitute, OTHER);
+			}
+		],
+		[
+			'a new person substitutes, and for a whole quarter she gets the pages',
+			async () => {
+				await record({staffAway: {person: TEACHER, fromDay: TODAY, toDay: TODAY}});
+				await go(deputy, 'control');
+				const first = deputy.locator('form.do').first();
+				await first.locator('select').selectOption('new');
+				await first.locator('input').fill('Орлова Елена Петровна');
+				const [{personRegistered}] = await sends(deputy, () => first.locator('button').click());
+				await deputy.waitForSelector('text=замена: Орлова');
+				await deputy.click('text=/^Замена$/');
+				const fields = deputy.locator('.writing select');
+				await fields.nth(0).selectOption(OTHER);
+				await fields.nth(1).selectOption(personRegistered.person);
+				await deputy.locator('.writing .dayfield').nth(1).fill('26.03.2027');
+				await warns('отметки за четверть');
+				await picture(deputy, 'substitute');
+				await fields.nth(2).selectOption('pages');
+				assert.deepEqual((await submit()).flatMap(e => e.teachingAssigned?.page || []).sort(), ['513', '514']);
+			}
+		],
+		[
+			'a dismissal lists the pages without a teacher, and what it refuses stays on the device',
+			async () => {
+				const teacher = await visit('teacher');
+				const lessonHeld = {lesson: '7001', page: PAGE, slot: 3, topic: 'Дроби'};
+				await school.record(teacher, 'ROLE_SUBJECT_TEACHER', {day: TODAY, lessonHeld});
+				await go(teacher, `page/${PAGE}/${TODAY}/3`);
+				await settled(teacher);
+				await teacher.context().setOffline(true);
+				await teacher.locator('tr', {hasText: 'Дадаев'}).locator('td.today').last().click();
+				await teacher.keyboard.type('5\n');
+				await school.state(teacher, 'Ждёт');
+				await go(deputy, 'staff');
+				await decide('Уволить');
+				await deputy.fill('.asked .dayfield', '15.11.2026');
+				await deputy.waitForSelector('.asked >> text=5А, Математика; 5Б, Математика');
+				await picture(deputy, 'dismiss');
+				assert.equal((await submit()).length, 1);
+				await rows('Уволены').waitFor();
+				assert.equal(await rows('Без учителя').count(), 3);
+				await checkScreen(deputy, 'staff');
+				await picture(deputy, 'list');
+
+				await teacher.context().setOffline(false);
+				await teacher.waitForFunction(() => /Не.записан/.test(document.body.textContent));
+				await school.catchUp(teacher);
+				await teacher.evaluate(() => location.assign('#/class'));
+				await teacher.waitForSelector('text=нет роли');
+				await settled(teacher);
+				await teacher.reload();
+				await teacher.waitForSelector('.refused >> text=ваше увольнение');
+				assert.match(await teacher.textContent('.refused'), /отметка.5, Дадаев/);
+				await picture(teacher, 'refused');
+				assert.equal((await school.ask(teacher, 'GetPage', {page: PAGE})).status, 403);
+				await teacher.context().close();
+			},
+			'requests fail'
+		],
+		[
+			'a void restores the posts, and whoever is hired again begins without any',
+			async () => {
+				needs('a dismissal lists');
+				await decide('Отменить увольнение');
+				await submit();
+				await rows('Уволены').waitFor({state: 'detached'});
+				assert.equal(await rows('Без учителя').count(), 0);
+				await go(deputy, `people/${TEACHER}`);
+				await deputy.click('.acts >> text=Уволить');
+				await deputy.fill('.acts .dayfield', '13.11.2026');
+				await deputy.waitForSelector('.acts >> text=Без учителя');
+				await submit();
+				await picture(deputy, 'card');
+				await deputy.click('text=Страницы без учителя');
+				const page = rows('Без учителя').filter({hasText: '5Б, Математика'});
+				assert.doesNotMatch(await page.textContent(), /Магомадова/);
+				await decide('Принять снова');
+				await submit();
+				await rows('Без уроков').filter({hasText: 'Магомадова'}).waitFor();
+				await page.locator('select').selectOption(TEACHER);
+				await sends(deputy, () => page.locator('button').click());
+				await rows('Без уроков').waitFor({state: 'detached'});
+				assert.equal(await rows('Без учителя').count(), 2);
+			}
+		]
+	];
+	const good = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
