@@ -118,6 +118,12 @@ static void begin(struct lists *l, const struct post *post)
     if (is_class && !stays_is_open(l, e, day)) {
         return;
     }
+    if (e->teaches && holdings_is_dismissed(l, e->person->id, day)) {
+        note(l, SECTION_KEPT, post,
+            SAY(l, ": the person is dismissed, and a file hires nobody again",
+                ": сотрудник уволен, принять его снова можно в разделе «Сотрудники»"));
+        return;
+    }
     if (!plan_add(l, make_begin(l, post, day))) {
         if (is_class) {
             note(l, SECTION_DEPUTY, post, "");

@@ -250,7 +250,8 @@ static bool add_message(struct response *r, const struct fact *fact)
     struct facts *facts = &r->source->facts;
     struct pupil_ids ids = {0};
     struct day_span stay;
-    if (of == fact->author) {
+    if (of == fact->author ||
+        (fact->message.is_of_work && dismissals_is_gone(facts, of, r->reading->access.today))) {
         return true;
     }
     if (fact->message.message != 0) {

@@ -7,8 +7,8 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node  # noqa: E402
-from test_import import EXAMPLE, Import, recorded_events  # noqa: E402
+from alone import Count, Node, append, school_pb2  # noqa: E402
+from test_import import EXAMPLE, Import, person_with, recorded_events  # noqa: E402
 
 ASC = """<?xml version="1.0" encoding="windows-1251"?>
 <timetable><subjects><subject id="M" name="Математика"/></subjects>
@@ -60,6 +60,20 @@ def main():
                      code != 0 and not events and "and the journal Магомадова" in said, said)
         code, said, events = load("grid.csv", grid, "--answer", "day=01.09.2020")
         count.expect("a day that is past is refused", code != 0 and not events and "never changes a day" in said, said)
+
+        first = next(event for event in recorded_events(node) if event.HasField("teaching_assigned"))
+        request = node.request(person_with(node, school_pb2.ROLE_HEAD), school_pb2.ROLE_HEAD)
+        dismissed = request.draft.events.add(day=first_day).staff_dismissed
+        dismissed.person, dismissed.last_day = first.teaching_assigned.teacher, first_day - 100
+        append(node.channel("frontend"), request)
+        code, said, events = load("old.csv", "День;Урок;5А\nПн;1;Математика Магомадова Л. А.\n".encode())
+        count.expect("a dismissed teacher is a warning", code == 0 and "is dismissed" in said, said)
+        code, said, events = load("grid.csv", grid)
+        count.expect("  and her page takes another without a question",
+                     code == 0 and any(event.HasField("teaching_assigned") for event in events), said)
+        tables["enrollments"].append({"classSourcedId": "5-english-1", "userSourcedId": "t-1", "role": "teacher"})
+        code, said, errors = importer.run(tables)
+        count.expect("  nor does a list give her one", code == 0 and "is dismissed" in errors, errors)
     return count.end()
 
 

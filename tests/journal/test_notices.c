@@ -273,6 +273,29 @@ static void a_message_comes_once(void **state)
     assert_int_equal(read_newest(f)->n_notices, 1);
 }
 
+/* The guardian is a teacher too. */
+static void a_dismissed_teacher_is_told_of_no_letter_of_work(void **state)
+{
+    struct rules_fixture *f = *state;
+    static uint64_t staff[] = {GUARDIAN};
+    rules_assign(rules_begin(f, DEPUTY, ROLE(DEPUTY), MONDAY), GUARDIAN, PAGE, SET_UP_DAY);
+    assert_int_equal(rules_end(f), 0);
+    for (unsigned is_gone = 0; is_gone < 2; is_gone++) {
+        struct school_draft *draft = rules_begin(f, DEPUTY, ROLE(DEPUTY), MONDAY);
+        Zhurnal__V1__MessageSent *sent = DRAFT_ADD(draft, message_sent, MESSAGE_SENT);
+        sent->n_staff = 1;
+        sent->staff = staff;
+        sent->text_part = draft_part(draft, DEPUTY, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Педсовет");
+        if (is_gone) {
+            Zhurnal__V1__StaffDismissed *gone = DRAFT_ADD(draft, staff_dismissed, STAFF_DISMISSED);
+            gone->person = GUARDIAN;
+            gone->last_day = SET_UP_DAY;
+        }
+        assert_int_equal(rules_end(f), 0);
+        assert_int_equal(read_newest(f)->n_notices, !is_gone);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
@@ -288,6 +311,7 @@ int main(void)
         TEST(an_absence_is_told_once_and_taken_back),
         TEST(homework_is_for_all_or_for_those_named),
         TEST(a_message_comes_once),
+        TEST(a_dismissed_teacher_is_told_of_no_letter_of_work),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

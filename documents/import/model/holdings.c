@@ -267,7 +267,8 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link)).a : 0;
 }
 
-/* A post's last day, as dismissals_cut() of journal/facts/people.h has it. 0: open. */
+/* A post's last day, as dismissals_cut() of journal/facts/people.h has it. 0: open. post NULL: it
+ * is new. */
 static uint32_t until_dismissal(const struct lists *l, uint64_t person, const held_fact *post,
     uint32_t from_day, uint32_t to_day)
 {
@@ -277,11 +278,18 @@ static uint32_t until_dismissal(const struct lists *l, uint64_t person, const he
         const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
         first = first == NULL || held_event(at->thing)->replaces == NULL ? at->thing : first;
         if (held_is_in_force(at->thing) && (to_day == 0 || e->last_day < to_day) &&
-            (e->back_day == 0 || from_day < e->back_day || held_is_after(first, post))) {
+            (e->back_day == 0 || from_day < e->back_day ||
+                (post != NULL && held_is_after(first, post)))) {
             to_day = e->last_day;
         }
     }
     return to_day;
+}
+
+bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
+{
+    const uint32_t end = person != 0 ? until_dismissal(l, person, NULL, from_day, 0) : 0;
+    return end != 0 && (end < from_day || end < l->today);
 }
 
 /* Whether a grant reaches today or a later day, and begins by `latest`. */

@@ -71,6 +71,9 @@ static inline bool held_is_after(const held_fact *a, const held_fact *b)
         (a->index == b->index && a->fact->ref->event > b->fact->ref->event);
 }
 
+/* Whether the journal would refuse an open post from this day on, because of a dismissal. */
+bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day);
+
 /* NULL: nobody is registered with this id. */
 const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id);
 /* The id that has this person's records: another one if a merge has dropped it. */

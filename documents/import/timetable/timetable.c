@@ -226,12 +226,32 @@ static void end_posts(const struct timetable_load *load, struct timetable_page *
     page->teachers.count = kept;
 }
 
+static void drop_dismissed(const struct timetable_load *load, struct timetable_page *page)
+{
+    struct lists *l = load->l;
+    size_t kept = 0;
+    for (size_t i = 0; i < page->named.count; i++) {
+        const struct timetable_teacher *teacher = page->named.at[i];
+        if (holdings_is_dismissed(l, teacher->id, load->day)) {
+            job_note(l, SECTION_WARNINGS, page->place,
+                SAY(l, "%s is dismissed, and does not get the page",
+                    "%s: сотрудник уволен. Назначьте учителя в разделе «Сотрудники»"),
+                teacher->name)
+                ->name = page->name;
+        } else {
+            page->named.at[kept++] = teacher;
+        }
+    }
+    page->named.count = kept;
+}
+
 /* Returns the names of the teachers who are new on the page. */
 static const char *plan_teachers(const struct timetable_load *load, struct timetable_page *page)
 {
     struct lists *l = load->l;
     const char *text = "";
     bool differs = false;
+    drop_dismissed(load, page);
     for (size_t i = 0; i < page->named.count; i++) {
         differs |= page->named.at[i]->id != 0 &&
             !timetable_has_teacher(&page->teachers, page->named.at[i]);
