@@ -16,7 +16,7 @@ start_school() {
     demo=$(dirname "${BASH_SOURCE[0]}")/../demo
     printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
     export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1 FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
-    export ZHURNAL_RUN=$TMPDIR/run
+    export ZHURNAL_RUN=$TMPDIR/run ZHURNAL_RUN_YEARS=${ZHURNAL_RUN_YEARS:-1}
     output=$TMPDIR/output
     env $SCHOOL_CLOCK bash "$demo/run.sh" >"$output" 2>&1 &
     export SCHOOL_PID=$!

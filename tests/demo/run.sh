@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # make run: three nodes on loopback until Ctrl-C, with a realistic school and six weeks in their journal. The
-# data stays in the directory ZHURNAL_RUN, or build/run, and the next run uses it again.
+# data stays in the directory ZHURNAL_RUN, or build/run, and the next run uses it again. The school has a last year too,
+# unless ZHURNAL_RUN_YEARS is 1.
 set -euo pipefail
 home=${ZHURNAL_RUN:-$(cd "$(dirname "$0")/../.." && pwd)/build/run}
 . "$(dirname "$0")/cluster.sh"
 . "$(dirname "$0")/next_day.sh"
+. "$(dirname "$0")/last_year.sh"
 trap stop_cluster EXIT
 trap 'exit 0' INT TERM HUP
 
@@ -30,6 +32,10 @@ for node in "${nodes[@]}"; do start_node "$node"; done
 ctl status --wait 60 >"$home/status.output" || die "$(cat "$home/status.output"); see also $home/*/output"
 
 # If this was interrupted, the next run continues: what is recorded already is not recorded again.
+if [ "${ZHURNAL_RUN_YEARS:-2}" != 1 ] && [ ! -e "$home/school.json" ]; then
+    printf 'Writing the last school year\n'
+    write_last_year "${school[@]}" >"$home/last.output" 2>&1 || die "see $home/last.output"
+fi
 if [ ! -e "$home/written" ]; then
     printf 'Writing the school and its last six weeks\n'
     write() {
@@ -39,6 +45,7 @@ if [ ! -e "$home/written" ]; then
     school_day --part roster "${school[@]}" >"$home/school.json"
     ctl --as founder import "$home/school.json" --found >"$home/import.output" || die "the school is not registered"
     ctl --as frontend import "$home/school.json" >>"$home/import.output" 2>&1 || die "see $home/import.output"
+    [ ! -e "$home/last.json" ] || write_summer "$school_id" "${school[@]}" >"$home/last.output" 2>&1 || die "see $home/last.output"
     write plans
     write finals
     write day

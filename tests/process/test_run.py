@@ -74,7 +74,17 @@ def its_timetable_has_no_clashes(run):
     check("no teacher has two lessons at once", len(set(lessons)) == len(lessons) > 0)
 
 
+def its_last_year_has_ended(run):
+    school = json.loads((run.home / "last.json").read_text())
+    asked = json.dumps({"school": run.arguments[2], "year": str(school["academicSessions"][0]["sourcedId"])})
+    code, said = run.type(f"zhurnalctl --as auditor call -o json GetYearResults '{asked}'")
+    check("last year has debtors, a kept pupil and graduates, and nobody is left behind", code == 0
+          and all(word in said for word in ('"debts"', "CONDITIONAL", "KEPT", "GRADUATED"))
+          and "UNDECIDED" not in said and "WAITING" not in said, said[:2000])
+
+
 def its_commands_work(run):
+    its_last_year_has_ended(run)
     its_timetable_has_no_clashes(run)
     code, said = run.type("zhurnalctl status")
     check("status: all is well", is_status_well(code, said), said)
