@@ -75,8 +75,8 @@ export default async function subjects(root, id, day = '') {
 			'div.diary',
 			kids(all, child, c => `#/subjects/${c.id}/${day}`, {note: period?.name}),
 			h('div.periods', periodTabs('subjects', pupil, grade, period)),
-			!list.length
-				? h('p.sheet.calm', 'Уроков и отметок пока нет.')
+			grade === 1 || !list.length
+				? h('p.sheet.calm', grade === 1 ? 'В первом классе отметок не ставят.' : 'Уроков и отметок пока нет.')
 				: isYear
 					? [yearTable(found), h('p.calm.links', paper('card', pupil, period.period, 'Табель'))]
 					: [
