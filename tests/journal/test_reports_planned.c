@@ -34,10 +34,9 @@ static void correct_topic(struct rules_fixture *f, const char *topic, uint64_t a
 
 static void hours_are_counted_for_the_substitute(void **state)
 {
-    static const char rows[] =
-        "Учитель | Предмет | Своих уроков | Замещал других | Замещали его | Всего часов\n"
-        "Исаева | Математика | 0 | 1 | 0 | 1\n"
-        "Магомадов | Математика | 1 | 0 | 1 | 1\n";
+    static const char rows[] = "Учитель | Предмет | Своих уроков | Замещал других | Замещали его\n"
+                               "Исаева | Математика | 0 | 1 | 0\n"
+                               "Магомадов | Математика | 1 | 0 | 1\n";
     struct rules_fixture *f = *state;
     const struct report_call call = {
         .name = "hours", .arguments = {{"from", MONDAY}, {"to", TUESDAY}}};
