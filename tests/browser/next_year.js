@@ -60,6 +60,8 @@ const {open, run} = require('./lib.js');
 				await head.click('text=Отчислить');
 				await head.fill('.acts .dayfield', '31.05.2026');
 				await head.fill('.acts [placeholder^="Приказ"]', '№ 80');
+				await head.selectOption('.acts select', {index: 1});
+				await head.getByLabel('Куда').fill('Школа № 3');
 				await head.click('.acts .go');
 				await head.waitForSelector('text=/Выбытие.из.5[АБ], 2025/');
 			}

@@ -118,7 +118,7 @@ const {fillIn} = require('./teaching_lib.js');
 					ill = plans.find(p => p.lessons.some(l => l.day === 20261218 && !+l.absent)),
 					[surname] = ill.lessons[0].page.teachers[0].name.split(' '),
 					rows = tag => deputy.locator('.talks li', {has: deputy.locator(tag, {hasText: `${surname} `})}),
-					missed = rows('span').filter({hasText: 'нужна замена'});
+					missed = rows('span:not(.substitute)').filter({hasText: 'нужна замена'});
 				await go(deputy, 'control');
 				await deputy.click('text=Нет учителя');
 				await deputy.locator('.writing select').selectOption(ill.person);
@@ -230,7 +230,7 @@ const {fillIn} = require('./teaching_lib.js');
 				await go(deputy, 'plan');
 				await deputy.click('[aria-label="Следующая неделя"]');
 				await ready(deputy);
-				const at = slot => deputy.locator('.week td button', {hasText: `23 декабря, урок ${slot}`}),
+				const at = slot => deputy.locator('.week td button', {hasText: new RegExp(`^23.декабря, урок.${slot} `)}),
 					subject = await at(1).locator('b').textContent();
 				await at(1).click();
 				await deputy.click('.act >> text=Перенести');
@@ -342,12 +342,11 @@ const {fillIn} = require('./teaching_lib.js');
 				const staff = deputy.locator('.writing select'),
 					send = () => deputy.click('.writing >> text=Записать');
 				await staff.first().waitFor();
-				assert.deepEqual(await staff.evaluateAll(all => all.map(x => x.checkValidity())), [false, false]);
-				await staff.nth(0).selectOption({index: 3});
-				await staff.nth(1).selectOption({index: 3});
+				assert.deepEqual(await staff.evaluateAll(all => all.map(x => x.checkValidity())), [false, false, true]);
+				await staff.nth(1).selectOption(await staff.nth(0).selectOption({index: 3}));
 				await send();
 				await deputy.waitForSelector('text=Выберите двух разных учителей');
-				await staff.nth(1).selectOption({index: 4});
+				await staff.nth(0).selectOption({index: 4});
 				// A Sunday: there is no lesson that one of them could hold already.
 				for (const i of [1, 0]) await deputy.locator('.writing .dayfield').nth(i).fill('20.12.2026');
 				await send();

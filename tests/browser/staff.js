@@ -167,6 +167,26 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await rows('Без уроков').waitFor({state: 'detached'});
 				assert.equal(await rows('Без учителя').count(), 2);
 			}
+		],
+		[
+			'the staff, the people and the timetable of the next year are prepared before it begins',
+			async () => {
+				const [year, classId, page, day] = ['9000', '9001', '9002', 20270901],
+					[{subject}] = (await school.ask(deputy, 'ListPages', {classId: CLASS})).body.pages;
+				await record({schoolYearOpened: {year, label: '2027/28', firstDay: day, lastDay: 20280526, weekDays: 5}});
+				await record({classFormed: {classId, year, grade: 6, letter: 'А'}});
+				await record({pageOpened: {page, classId, subject, year}});
+				await record({day, pupilMoved: {pupil: '101', fromClass: CLASS, toClass: classId, orderNumber: '1'}});
+				await go(deputy, `staff?year=${year}`);
+				assert.equal(await rows('Без уроков').filter({hasText: 'Закриев'}).count(), 1);
+				assert.equal(await rows('Без учителя').count(), 2);
+				await go(deputy, `people/101?year=${year}`);
+				assert.match(await deputy.textContent('[data-person="101"]'), /6А/);
+				assert.match(await deputy.textContent('.moves'), /5А, 2026\/27 → 6А/);
+				await go(deputy, `plan?year=${year}`);
+				await cell(20270830, 1).click();
+				assert.deepEqual((await submit()).map(e => [e.day, e.timetableSet.page]), [[day, page]]);
+			}
 		]
 	];
 	const good = await run(tests, school.windows, setUp);

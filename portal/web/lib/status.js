@@ -89,7 +89,7 @@ function lines(list, look) {
 /** @param {string} title @param {number} count @param {unknown[]} kids */
 const section = (title, count, ...kids) => count > 0 && h('section', h('h3', title, ' ', h('span.dim', count)), kids);
 /** @param {string | undefined} href */
-const open = href => href && !isOpen(href) && h('a', {href}, 'Открыть');
+const open = href => href && me.roles.length > 0 && !isOpen(href) && h('a', {href}, 'Открыть');
 
 function refusals() {
 	/** @type {Entry[]} */

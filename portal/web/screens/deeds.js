@@ -4,9 +4,14 @@ import {today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {classes, classOf as schoolClass, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
+import {LEAVING_REASON} from '../lib/words.js';
 import {classOf, ENROLLED, followClass, takePupils} from './people.js';
 
 const ALL = ['', 'Все предметы'];
+const whereTo = () => ({
+	Причина: select([['', 'не указана'], ...Object.entries(LEAVING_REASON).map(([key, {name}]) => [key, name])]),
+	Куда: h('input', {maxlength: 200})
+});
 
 const NEW_CODE = 'Сразу после этого выдайте «Код входа» и передайте его лично, иначе новые права получит всякий, кто знает прежний пароль.';
 
@@ -71,8 +76,11 @@ export function deeds(p, facts) {
 		[
 			from,
 			'Отчислить',
-			() => ({...day('Последний день'), ...order()}),
-			(day, orderNumber) => ({day, pupilLeft: {pupil, classId: from, orderNumber}}),
+			() => ({...day('Последний день'), ...order(), ...(me.level >= 11 && whereTo())}),
+			(day, orderNumber, reason, place = '') => ({
+				day,
+				pupilLeft: {pupil, classId: from, orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
+			}),
 			'Это последний день в школе. Журнал и дневник остаются для чтения.'
 		],
 		[
