@@ -8,7 +8,7 @@ import * as store from './lib/store.js';
 import {details, makeStatus, unsent} from './lib/status.js';
 import {ROLE, begin, end, isOtherYear, me, refresh, school} from './lib/me.js';
 import {ALL_SCHOOLS, otherSchools, schoolInPath, storeName} from './lib/place.js';
-import {openYear, yearChooser, yearLine, yearLinks} from './lib/years.js';
+import {isTurning, openYear, yearChooser, yearLine, yearLinks} from './lib/years.js';
 import signin, {help, ownPassword} from './screens/signin.js';
 
 // What people do here, in the first of these roles that they have: its places; more are reached from these.
@@ -19,7 +19,7 @@ const ROLES = {
 	head: {
 		of: ['ROLE_HEAD', 'ROLE_DEPUTY'],
 		places: ['control', 'journals', 'results', 'report', 'signoff', 'plan', 'people', 'messages', 'start', 'genuine'],
-		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'requests']
+		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
 	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']}
@@ -45,6 +45,9 @@ const SCREENS = {
 	signoff: ['Подпись', 'office'],
 	report: ['Отчёты', 'office'],
 	start: ['Школа', 'office'],
+	year: ['Конец года → новый год', 'desk', 'year'],
+	council: ['Итоги года', 'desk', 'load', 'year'],
+	debts: ['Задолженности', 'desk', 'load', 'year'],
 	people: ['Люди', 'journal', 'office'],
 	staff: ['Сотрудники', 'office'],
 	load: ['Загрузить список', 'load'],
@@ -62,7 +65,7 @@ const SCREENS = {
 	notices: ['Уведомления', 'diary'],
 	account: ['Вход и пароль']
 };
-const link = (place, props) => h('a', {href: `#/${place}`, ...props}, SCREENS[place][0]);
+const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);
 // The page of docs/ru that «Помощь» opens for each role.
 const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family'};
 const roleOf = r => ROLES[r].of.find(x => me.roles.includes(x));
@@ -233,7 +236,7 @@ async function show() {
 	role = role && mayGo.includes(role) && has(role, place) ? role : mayGo.find(r => has(r, place)) || mayGo[0];
 	me.role = roleOf(role);
 	document.body.className = `at-${place} role-${role}`;
-	frame({staff: 'people', subject: 'subjects', requests: 'genuine'}[place] || place);
+	frame({staff: 'people', subject: 'subjects', requests: 'genuine', year: 'start', council: 'start', debts: 'results'}[place] || place);
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
 	if (roleOf('head')) import('./lib/attention.js').then(line => line.default()).catch(() => {});

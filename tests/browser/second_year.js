@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {open, run, needs} = require('./lib.js');
 const {assign, column} = require('./teaching_lib.js');
+const {decide, openStep, press} = require('./year_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -57,12 +58,15 @@ const {assign, column} = require('./teaching_lib.js');
 			async () => {
 				needs('as many classes');
 				await step('Ученики');
-				await head.fill('.now input', '№ 100');
-				await head.click('.now >> text=/^Перевести$/');
+				await head.click('.now >> text=Конец года');
+				await openStep(head, 'Итоги года');
+				await press(head, 'Не ждать отметок');
+				await decide(head, {Протокол: '1', Приказ: '№ 100'});
+				await go(head, 'start');
 				await head.waitForSelector('text=/Можно.вести: 6А/');
 				const {facts} = (await ask(head, 'GetPerson', {person: 101})).body,
 					{event} = facts.findLast(f => f.event.pupilMoved);
-				assert.deepEqual([event.day, event.pupilMoved.fromClass, event.pupilMoved.orderNumber], [20270901, '51', '№ 100']);
+				assert.deepEqual([event.day, event.pupilMoved.fromClass, event.pupilMoved.orderNumber], [20270901, '51', '100 от 10.08.2027']);
 			}
 		],
 		[

@@ -21,7 +21,7 @@ const toDate = day => new Date(Date.UTC(Math.floor(day / 10000), (Math.floor(day
 const toDay = date => date.getUTCFullYear() * 10000 + (date.getUTCMonth() + 1) * 100 + date.getUTCDate();
 const local = ms => new Date(ms + offset * 60000);
 
-const dayOf = ms => toDay(local(ms));
+export const dayOf = ms => toDay(local(ms));
 export const today = () => dayOf(now());
 export const addDays = (day, n) => toDay(new Date(+toDate(day) + n * 864e5));
 export const daysBetween = (a, b) => Math.round((toDate(b) - toDate(a)) / 864e5);

@@ -1,7 +1,8 @@
 // Which school year a screen shows, and how a person chooses another.
-import {addDays, dayText} from './dates.js';
+import {link} from './api.js';
+import {addDays, dayText, today} from './dates.js';
 import {chooseYear, inYear, presentYear, readYear, refresh, school, yearDay} from './me.js';
-import {addressYear, h} from './ui.js';
+import {addressYear, fill, h} from './ui.js';
 
 /** @typedef {{year: string, label: string, firstDay: number, lastDay: number}} Year */
 
@@ -92,4 +93,24 @@ export function yearLine(place) {
 					`Классы показаны на ${dayText(day)} ${Math.floor(day / 10000)}.`
 				];
 	return [h('b', title), ` ${text} `, h('a', {href: addressIn(present, place)}, `Вернуться в ${present.label}`)];
+}
+
+/** A day of the summer after a year. @param {Year} year @param {number} monthAndDay 831 is 31 August. */
+export const summerDay = ({lastDay}, monthAndDay) => lastDay - (lastDay % 10000) + monthAndDay;
+/** @param {Year} year */
+export const turnBegins = year => summerDay(year, 501);
+/** From May to September a school ends one year and prepares the next. A new school has none to end. */
+export const isTurning = () =>
+	(school.classes.length > 0 || school.years.length > 1) && school.years.some(y => turnBegins(y) <= today() && today() <= summerDay(y, 930));
+
+/**
+ * What a screen says of the retakes of a year that has ended. The screen does not wait for it, and works without it.
+ * @param {'forHead' | 'forTeacher' | 'outdated'} part
+ * @param {Year} [year]
+ */
+export function retakesOf(part, year = school.years.findLast(y => y.lastDay <= today())) {
+	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
+	const box = h('div');
+	import('../year/retakes.js').then(async retakes => fill(box, await retakes[part](year))).catch(() => {});
+	return box;
 }

@@ -13,7 +13,7 @@ const NOTES_AT_FIRST = 20,
 	RADIOS_MAX = 4;
 
 /** @param {string} [text] */
-const sentence = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
+export const sentence = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
 /** @param {Note} note */
 const who = note => join([note.name, note.class]);
 

@@ -26,8 +26,9 @@ function refocus(was, is) {
 /**
  * @param {HTMLElement} root
  * @param {string} title
+ * @param {string[]} [steps] One without a name is left out.
  */
-export function makeFrame(root, title) {
+export function makeFrame(root, title, steps = STEPS) {
 	const about = h('span'),
 		heading = h('h1', {tabindex: -1}, title, ' ', about),
 		way = h('ol.way', {'aria-label': 'Шаги'}),
@@ -49,8 +50,11 @@ export function makeFrame(root, title) {
 			const focused = document.activeElement,
 				key = focused?.getAttribute('data-key');
 			fill(about, subtitle);
-			fill(way, STEPS, (/** @type {string} */ name, /** @type {number} */ i) =>
-				h('li', {'aria-current': i === step && 'step'}, back[i] ? button(name, back[i], 'button.link') : name)
+			fill(
+				way,
+				steps,
+				(/** @type {string} */ name, /** @type {number} */ i) =>
+					name && h('li', {'aria-current': i === step && 'step'}, back[i] ? button(name, back[i], 'button.link') : name)
 			);
 			fill(body, kids);
 			if (step === shown && key) refocus(focused, body.querySelector(`[data-key="${CSS.escape(key)}"]`));

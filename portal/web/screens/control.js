@@ -5,6 +5,7 @@ import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {me, school} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
+import {retakesOf} from '../lib/years.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
@@ -54,6 +55,7 @@ export default async function control(root) {
 			h('div.end', printButton(), jump)
 		],
 		reminder,
+		retakesOf('forHead'),
 		twoColumns([pupils, list], [uncovered, gaps, closingSections(), h('section', deciding, decisions)])
 	);
 

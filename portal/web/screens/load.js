@@ -13,7 +13,9 @@ import {group, openQuestions, withoutRepeats} from '../load/preview.js';
  * @typedef {import('../load/send.js').Note} Note
  * @typedef {import('../load/send.js').Preview} Preview
  * @typedef {{load: string, author: string, events: number, persons: number, marks: number, timetables: number,
- *   finished: boolean}} PastLoad
+ *   decisions?: number, finished: boolean}} PastLoad
+ * @typedef {{title: string, text: string, answers: Answers, back: () => Promise<void>, recorded?: () => void}} Given
+ *   The table of «Итоги года», in place of a file. Without a text the earlier loads are shown. back() returns to the table.
  */
 
 /** @type {Record<string, {name: string, hint: string, answers: Answers, go: string, isForHeads?: boolean}>} */
@@ -44,6 +46,8 @@ const KINDS = {
 		go: 'Записать отметки'
 	}
 };
+/** @type {(typeof KINDS)[string]} */
+const DECISIONS = {name: '', hint: '', answers: {kind: 'decisions'}, go: 'Записать решения'};
 const NOTHING_YET = 'Пока ничего не записано.';
 
 /**
@@ -76,12 +80,20 @@ const isOfAccess = note => !!note.key?.startsWith('access-');
 const withText = note => ({...note, name: join([note.name, note.text], ': ')});
 
 /** @param {PastLoad} past */
-const contentsOf = ({persons, marks, timetables, events}) =>
+const contentsOf = ({persons, marks, timetables, decisions = 0, events}) =>
 	join([
+		decisions > 0 && many(decisions, 'решение педсовета', 'решения педсовета', 'решений педсовета'),
 		persons > 0 && many(persons, 'новый человек', 'новых человека', 'новых человек'),
 		marks > 0 && many(marks, 'отметка', 'отметки', 'отметок'),
 		timetables > 0 && 'Расписание'
 	]) || many(events, 'изменение', 'изменения', 'изменений');
+/** @param {Preview} preview */
+function decisionCounts({new: added, changed, moved}) {
+	const [decided, placed] = [[...added, ...changed], moved].map(
+		notes => new Set(notes.flatMap(note => note.person || [])).size
+	);
+	return join([decided && `Решений: ${decided}.`, placed && `Переводов и выбытий: ${placed}.`], ' ');
+}
 /**
  * A secretary checks a list by the number of its pupils, so they are counted apart.
  * @param {Note[]} notes What a list of people adds.
@@ -100,14 +112,27 @@ function newcomers(notes) {
 /**
  * @param {HTMLElement} root
  * @param {string} [kindName]
- * @param {string} [from] The id of a class, or "start" for who comes from the wizard.
+ * @param {string} [from] The id of a class, or the screen to return to: "start" or "year".
  */
 export default async function load(root, kindName = 'pupils', from = '') {
-	const kind = KINDS[kindName] || KINDS.pupils,
-		isHead = me.role !== 'ROLE_SECRETARY',
+	walk(root, KINDS[kindName] || KINDS.pupils, from);
+}
+/** @param {HTMLElement} root @param {Given} given */
+export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
+
+/**
+ * @param {HTMLElement} root
+ * @param {(typeof KINDS)[string]} kind
+ * @param {string} from
+ * @param {Given} [given]
+ */
+function walk(root, kind, from, given) {
+	const isHead = me.role !== 'ROLE_SECRETARY',
 		isTimetable = kind === KINDS.timetable,
-		frame = makeFrame(root, isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список'),
-		leave = () => go(from === 'start' ? 'start' : isTimetable ? 'plan' : 'people');
+		title = isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список',
+		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
+		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам'}[from],
+		leave = () => go(wayBack ? from : isTimetable ? 'plan' : 'people');
 	/** @type {import('../load/send.js').Source[]} */
 	let sources = [];
 	/** @type {Answers} */
@@ -124,6 +149,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 	const unfolded = new Set(),
 		hasColumns = () => !takeBack && sheets.some(s => s.table),
 		asked = () => ({answers, takeBack}),
+		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
 		sent = () => (takeBack ? [] : sources);
 	const talk = () => ({answers, choose, unfolded, redraw: () => draw(), file: sources.length === 1 ? sources[0].name : ''});
 	/** @param {() => void} step */
@@ -159,6 +185,20 @@ export default async function load(root, kindName = 'pupils', from = '') {
 
 	// ---- «Файл» ----
 
+	function toFirstStep() {
+		if (given) frame.wait('Открывается…', given.back, () => {});
+		else turn(drawFile);
+	}
+	/** @param {Given} table */
+	function openGiven(table) {
+		const past = h('div');
+		frame.show(FILE, table.text ? '' : 'прежние загрузки', [past, h('p.choice', button('К таблице', toFirstStep))]);
+		sources = [{content: new Blob([table.text])}];
+		answers = {...kind.answers, ...table.answers};
+		if (table.text) compare(drawDecisions);
+		else listLoads(past);
+	}
+
 	function drawFile() {
 		const past = h('div'),
 			kinds = Object.entries(KINDS).filter(([, k]) => isHead || !k.isForHeads);
@@ -170,7 +210,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			answers = {...kind.answers, ...(className && {class: className})};
 			// In summer the wizard prepares the year that comes next.
 			const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
-			if (from === 'start' && firstDay > today()) answers.day = dayInput(firstDay);
+			if (wayBack && firstDay > today()) answers.day = dayInput(firstDay);
 			unfolded.clear();
 			compare(
 				() => turn(hasColumns() ? drawColumns : sheets.length || !preview.faults.length ? drawPreview : drawUnread),
@@ -224,7 +264,8 @@ export default async function load(root, kindName = 'pupils', from = '') {
 				h(
 					'p',
 					join([contentsOf(past), past.author], '. '),
-					!past.finished && h('b.warn', ' Не закончена: загрузите тот же файл ещё раз.')
+					!past.finished &&
+						h('b.warn', ` Не закончена: ${past.decisions ? 'запишите итоги года' : 'загрузите тот же файл'} ещё раз.`)
 				),
 				button('Отменить загрузку', () => undo(past.load), 'button.small')
 			);
@@ -289,6 +330,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 	// ---- «Проверка» ----
 
 	function summary() {
+		if (given) return decisionCounts(preview);
 		/** @type {(title: string, notes: Note[]) => unknown} */
 		const count = (title, notes) => notes.some(isTaken) && `${title}: ${notes.filter(isTaken).length}.`,
 			people = kind === KINDS.pupils && newcomers(preview.new.filter(isTaken)),
@@ -364,13 +406,37 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		);
 	}
 
+	function drawDecisions() {
+		const p = preview,
+			// The person has seen no file, so its lines mean nothing to her.
+			plain = (/** @type {Note[]} */ notes) => notes.map(note => ({...note, where: undefined, skip: undefined})),
+			papers = join([answers.protocol && `протокол № ${answers.protocol}`, answers.order && `приказ № ${answers.order}`]);
+		frame.show(
+			PREVIEW,
+			papers,
+			[
+				h('p.lede', p.faults.length ? 'Так записать нельзя. Исправьте таблицу.' : p.events ? summary() : 'Изменений нет.'),
+				group('Нужно исправить', plain(p.faults), talk(), {look: '.faulty'}),
+				group('Обратите внимание', plain([...p.warnings, ...p.deputy]), talk(), {look: '.waiting'}),
+				group('Новые классы', plain(p.new.filter(note => !note.name)), talk()),
+				group('Решения', plain(p.new.filter(note => note.name)), talk()),
+				group('Изменятся', plain(p.changed), talk()),
+				group('Переводы и выбытие', plain(p.moved), talk()),
+				group('Пока остаются в своём классе', plain(p.kept), talk(), {isFolded: p.events > 0}),
+				group('Уже записано', plain(p.unchanged), talk(), {isFolded: true}),
+				confirmBar(h('b', NOTHING_YET), toFirstStep, kind.go, p.ready && p.events > 0 && confirm, 'К таблице')
+			],
+			[toFirstStep]
+		);
+	}
+
 	// ---- «Готово» ----
 
 	async function confirm() {
 		const bar = h('progress', {'aria-label': 'Записано'}),
 			count = h('p.note', 'Сверяем с журналом ещё раз.'),
 			step = draw;
-		frame.show(DONE, takeBack ? '' : nameOf(sources), h('section.result', h('h2', 'Записываем…'), bar, count));
+		frame.show(DONE, subtitle(), h('section.result', h('h2', 'Записываем…'), bar, count));
 		try {
 			const newer = await record({...asked(), digest: preview.digest}, sent(), ({recorded, entries, load: number}) => {
 				// A load gets its number when it is recorded.
@@ -388,6 +454,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			drawInterrupted(/** @type {Error} */ (error).message, step);
 			return;
 		}
+		if (!takeBack) given?.recorded?.();
 		await refresh().catch(() => {});
 		turn(takeBack ? drawUndone : drawDone);
 	}
@@ -398,7 +465,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 	function drawInterrupted(why, step) {
 		frame.show(
 			DONE,
-			takeBack ? '' : nameOf(sources),
+			subtitle(),
 			h(
 				'section.result',
 				h('h2.bad', 'Загрузка прервалась'),
@@ -412,12 +479,12 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		);
 	}
 	/** @param {unknown[]} kids */
-	const result = (...kids) => frame.show(DONE, takeBack ? '' : nameOf(sources), h('section.result', kids));
+	const result = (...kids) => frame.show(DONE, subtitle(), h('section.result', kids));
 	const onward = () => [
-		button(from === 'start' ? 'К настройке школы' : isTimetable ? 'К расписанию' : 'К списку людей', leave, 'button.go'),
-		button('Загрузить ещё', () => {
+		button(wayBack || (isTimetable ? 'К расписанию' : 'К списку людей'), leave, 'button.go'),
+		button(given ? 'К таблице' : 'Загрузить ещё', () => {
 			pasted = '';
-			turn(drawFile);
+			toFirstStep();
 		})
 	];
 	function drawDone() {
@@ -425,22 +492,27 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		result(
 			h('h2', '✓ Записано'),
 			h('p.note', me.short, ', ', when(+p.load), '. ', summary()),
-			h(
-				'dl.facts',
-				fact(kind === KINDS.marks ? 'Ученики' : 'Новые', p.new.filter(isTaken)),
-				fact('Изменены', p.changed.filter(note => isTaken(note) && !isOfAccess(note))),
-				fact('Закрыт доступ', p.changed.filter(isOfAccess).map(withText)),
-				fact('Переведены', p.moved.filter(isTaken)),
-				fact('Остались в классе', p.missing),
-				fact('Ждут завуча', p.deputy)
-			),
+			given && p.kept.length > 0 && h('p', 'Когда откроете новый год, нажмите «Перевести учеников» в списке шагов.'),
+			!given &&
+				h(
+					'dl.facts',
+					fact(kind === KINDS.marks ? 'Ученики' : 'Новые', p.new.filter(isTaken)),
+					fact(
+						'Изменены',
+						p.changed.filter(note => isTaken(note) && !isOfAccess(note))
+					),
+					fact('Закрыт доступ', p.changed.filter(isOfAccess).map(withText)),
+					fact('Переведены', p.moved.filter(isTaken)),
+					fact('Остались в классе', p.missing),
+					fact('Ждут завуча', p.deputy)
+				),
 			h(
 				'p.choice',
 				onward(),
 				kind.answers.kind === 'people' && p.new.length > 0 && button('Напечатать коды входа', () => go('codes')),
 				button('Отменить загрузку', () => undo(p.load))
 			),
-			h('p.note', 'Отменить можно и позже: «Загрузить список», «Прежние загрузки».')
+			h('p.note', `Отменить можно и позже: «${given ? 'Итоги года' : 'Загрузить список'}», «Прежние загрузки».`)
 		);
 	}
 	/** @param {Note} note */
@@ -455,8 +527,7 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		compare(drawUndo);
 	}
 	function drawUndo() {
-		const p = preview,
-			stay = () => turn(drawFile);
+		const p = preview;
 		frame.show(PREVIEW, `отмена загрузки: ${when(+takeBack)}`, [
 			h('p.lede', p.events ? 'Отменить загрузку? Отмена останется в истории.' : 'Отменять нечего.'),
 			group('Не получится', p.faults, talk(), {look: '.faulty'}),
@@ -464,7 +535,13 @@ export default async function load(root, kindName = 'pupils', from = '') {
 			group('Нужен завуч или директор', p.deputy, talk(), {look: '.waiting'}),
 			group('Отменим', byPerson(p.changed), talk()),
 			group('Потеряют доступ к дневнику', p.access, talk()),
-			confirmBar('Пока ничего не отменено.', stay, 'Отменить загрузку', p.ready && p.events > 0 && confirm, 'Оставить как есть')
+			confirmBar(
+				'Пока ничего не отменено.',
+				toFirstStep,
+				'Отменить загрузку',
+				p.ready && p.events > 0 && confirm,
+				'Оставить как есть'
+			)
 		]);
 	}
 	function drawUndone() {
@@ -480,5 +557,6 @@ export default async function load(root, kindName = 'pupils', from = '') {
 		);
 	}
 
-	draw();
+	if (given) openGiven(given);
+	else draw();
 }

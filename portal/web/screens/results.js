@@ -4,6 +4,7 @@ import {addDays, today} from '../lib/dates.js';
 import {reportBook} from '../lib/api.js';
 import {isEnd, me, periodText, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
+import {retakesOf} from '../lib/years.js';
 import {FIGURES, FORMULAS, completeness, difference, hasBefore, isPreliminary, valueOf} from '../desk/figures.js';
 import {desk, lateSection, rowsOf, twoColumns} from '../desk/parts.js';
 import resultsOfClass from '../desk/results_class.js';
@@ -84,6 +85,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		root,
 		[...title, h('div.end', h('a.quiet', {href: '#/papers'}, 'Табели и справки'), button('Скачать таблицу', download), printing)],
 		failure,
+		isEnd(period) && retakesOf('outdated', school.year),
 		h(
 			'p.lead',
 			h(isPreliminary(total) ? 'span.warn' : 'span', completeness(total)),

@@ -7,6 +7,7 @@ import * as store from '../lib/store.js';
 import {inYear, isOtherYear, me, ofYear, ownPages, school, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {dueText, dutiesOf, isMine, isOver, withEntries} from '../lib/gaps.js';
+import {retakesOf} from '../lib/years.js';
 import {makeAside} from '../page/aside.js';
 import {draftKey} from '../page/lesson.js';
 
@@ -57,6 +58,7 @@ export default async function teacher(root, asked) {
 		'section.myweek',
 		title,
 		todo,
+		retakesOf('forTeacher'),
 		remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),
 		plan,
 		coming,

@@ -1,99 +1,145 @@
 // The steps of «Школа» for classes and their pupils.
-import {h, join, words} from '../lib/ui.js';
-import {dayText, today} from '../lib/dates.js';
-import {persons} from '../lib/api.js';
-import {newNumber, record} from '../lib/store.js';
-import {periodsOf, school} from '../lib/me.js';
-import {form as makeForm, press} from '../lib/form.js';
+import {fill, h, join} from '../lib/ui.js';
+import {today} from '../lib/dates.js';
+import {newNumber} from '../lib/store.js';
+import {inYear, periodsOf, school} from '../lib/me.js';
+import {press} from '../lib/form.js';
+import {gradeIn, letterIn, LETTERS, successors} from '../year/classes.js';
+import {isLeftBehind, isWaiting, namesOf, pupilCount, readResults} from '../year/results.js';
 import {lackOf, loadLink, stepForm} from './step.js';
 
-const LETTERS = 'АБВГДЕЖЗИК';
+/**
+ * @typedef {import('./step.js').Setup} Setup
+ * @typedef {import('../year/results.js').Pupil} Pupil
+ */
 
-/** @param {import('./step.js').Setup} setup @returns {Promise<import('./step.js').Step[]>} */
-export default async function classSteps({before, there, draw}) {
-	const form = (why, kids, build, go, then = draw) => stepForm({kids: [h('p', why), kids], build, go, then});
-	const old = before?.classes || [],
-		below = c => old.find(o => o.grade === c.grade - 1 && o.letter === c.letter)?.classId;
-	const classIn = (p, id) => p.grants.some(g => g.role === 'ROLE_PUPIL' && g.classId === id);
+const GRADES = 11,
+	GRADES_OF_NEW_SCHOOL = 9;
 
-	function classes(unused) {
-		const now = grade => school.classes.filter(c => c.grade === grade),
-			// A new year begins with the classes of the last one, a grade higher.
-			usual = i => (old.length ? old.filter(o => o.grade === (i || 1)).length : +(i < 9)),
-			counts = Array.from({length: 11}, (x, i) =>
-				h('input', {
-					type: 'number',
-					min: now(i + 1).length,
-					max: LETTERS.length,
-					value: school.classes.length ? now(i + 1).length : usual(i),
-					'aria-label': `${i + 1}-е классы`
-				})
-			);
-		const build = () => {
-			const formed = counts.flatMap((c, i) =>
-				[...LETTERS]
-					.filter(letter => !now(i + 1).some(k => k.letter === letter))
-					.slice(0, c.value - now(i + 1).length)
-					.map(letter => ({
-						day: Math.min(school.year.firstDay, today()),
-						classFormed: {classId: newNumber(), year: school.year.year, grade: i + 1, letter, shift: 1}
-					}))
-			);
-			if (!formed.length) throw Error('Все эти классы уже есть.');
-			return ['Классы', ...formed];
-		};
-		const fields = h('div.grades', counts, (c, i) => h('label', h('span', i + 1), c));
-		const remove = c => ['Класс', {day: c.day, entryVoided: {ref: c.ref, reason: 'CORRECTION_REASON_SLIP'}}];
-		return [
-			h('p', loadLink('pupils', 'Загрузить список учеников'), ': классы появятся из него.'),
-			unused.length > 0 && h('div.act', 'Пустые классы:', unused, c => press(`Убрать ${c.name}`, () => remove(c), draw)),
-			form('Или укажите, сколько классов в каждой параллели:', fields, build, 'Записать классы')
-		];
-	}
-
-	// Classes go up a grade as a whole. Whoever comes to a class that is there already comes today.
-	function pupilForm(pupils, free) {
-		const {firstDay: day} = school.year,
-			rows = free.map(c => [c, pupils.filter(p => below(c) && classIn(p, below(c)))]).filter(([, all]) => all.length);
-		if (!rows.length)
-			return [h('p', 'Подойдёт ваш обычный список из Excel: ФИО, класс, дата рождения, родители.'), h('p', loadLink('pupils'))];
-		const move = ([c, all], orderNumber) => [
-			'Перевод класса',
-			...all.map(p => ({day, pupilMoved: {pupil: p.person, fromClass: below(c), toClass: c.classId, orderNumber}}))
-		];
-		// An entry a class. What is recorded is not sent again if the next one fails.
-		const build = async orderNumber => {
-			for (; rows.length > 1; rows.shift()) await record(...move(rows[0], orderNumber));
-			return move(rows[0], orderNumber);
-		};
-		return makeForm({
-			title: `Перевод с ${dayText(day)}: ${join(rows.map(([c, all]) => `в ${c.name} – ${all.length}`))}`,
-			fields: {Приказ: words(60)},
-			kids: h('p', 'Кого в этих классах не будет, отчислите или переведите в разделе «Люди».'),
-			build,
-			then: draw,
-			go: 'Перевести'
+/**
+ * The field for the number of classes in a grade, and the classes that this number adds.
+ * @param {number} grade
+ * @param {import('../year/classes.js').Class[]} old last year's classes
+ * @param {Pupil[]} behind who is still in them
+ */
+function gradeField(grade, old, behind) {
+	const taken = school.classes.filter(c => c.grade === grade).map(c => c.letter || ''),
+		heirs = successors(old, grade),
+		inherited = heirs.map(c => c.letter || ''),
+		awaited = behind
+			.map(p => p.decided?.nextClass || p.proposedClass || '')
+			.filter(name => gradeIn(name) === grade)
+			.map(letterIn)
+			.sort(),
+		free = (/** @type {string[]} */ letters) => [...new Set(letters)].filter(letter => !taken.includes(letter)),
+		usual = old.length ? heirs.length : +(grade <= GRADES_OF_NEW_SCHOOL),
+		// Pupils of a grade that the school fills anew have not all chosen yet.
+		isFilledAnew = !behind.some(p => p.grade === grade - 1 && !p.finalGrade),
+		value = taken.length + Math.max(free(awaited).length, !school.classes.length && isFilledAnew ? usual : 0),
+		input = h('input', {
+			type: 'number',
+			min: taken.length,
+			max: Math.max(LETTERS.length, value),
+			value,
+			'aria-label': `${grade}-е классы`
 		});
-	}
+	const added = () =>
+		free([...awaited, ...inherited, ...LETTERS])
+			.slice(0, Math.max(input.value - taken.length, 0))
+			.map(letter => ({grade, letter, shift: heirs[inherited.indexOf(letter)]?.shift || 1}));
+	return {label: h('label', h('span', grade), input), added};
+}
 
-	const free = there.filter(c => !c.count),
-		pupils = before && free.length ? await persons({role: 'ROLE_PUPIL'}) : [];
+/** @param {Setup} setup @param {Pupil[]} behind */
+function classesForm({before, there, draw}, behind) {
+	const fields = Array.from({length: GRADES}, (_, i) => gradeField(i + 1, before?.classes || [], behind)),
+		added = () => fields.flatMap(field => field.added()),
+		names = h('p.dim'),
+		unused = there.filter(c => !c.isUsed);
+	function say() {
+		const list = join(added().map(c => `${c.grade}${c.letter}${c.shift > 1 ? ` (${c.shift}-я смена)` : ''}`));
+		fill(names, list && `Появятся: ${list}.`);
+	}
+	function build() {
+		const {year, firstDay} = school.year;
+		if (!added().length) throw Error('Все эти классы уже есть.');
+		return [
+			'Классы',
+			...added().map(c => ({day: Math.min(firstDay, today()), classFormed: {classId: newNumber(), year, ...c}}))
+		];
+	}
+	/** @param {Record<string, any>} c */
+	const remove = c => ['Класс', {day: c.day, entryVoided: {ref: c.ref, reason: 'CORRECTION_REASON_SLIP'}}];
+	say();
+	return [
+		!before && h('p', loadLink('pupils', 'Загрузить список учеников'), ': классы появятся из него.'),
+		unused.length > 0 &&
+			h(
+				'div.act',
+				'Пустые классы:',
+				unused.map(c => press(`Убрать ${c.name}`, () => remove(c), draw))
+			),
+		stepForm({
+			kids: [
+				h('p', before ? 'Укажите' : 'Или укажите', ', сколько классов в каждой параллели:'),
+				h(
+					'div.grades',
+					{oninput: say},
+					fields.map(field => field.label)
+				),
+				names
+			],
+			build,
+			go: 'Записать классы',
+			then: draw
+		})
+	];
+}
+
+/** @param {string} year the one before @param {Pupil[]} behind */
+function promotion(year, behind) {
+	const [text, address] = behind.some(isWaiting)
+		? ['Перевести учеников', '#/council/moves']
+		: ['Конец года → новый год', '#/year'];
+	return h('p', `Ещё в прошлогодних классах: ${namesOf(behind)}. `, h('a', {href: inYear(year, address)}, text));
+}
+
+/** @param {Setup} setup @returns {Promise<import('./step.js').Step[]>} */
+export default async function classSteps(setup) {
+	const {before, there} = setup,
+		behind = before ? (await readResults(before.year.year)).pupils.filter(isLeftBehind) : [];
 	return [
 		{
 			key: 'classes',
 			title: 'Классы',
 			done: school.classes.length,
-			form: () => classes(there.filter(c => !c.isUsed)),
+			form: () => classesForm(setup, behind),
 			more: 'Добавить',
-			lack: lackOf('Нет учебных периодов', there.filter(c => !periodsOf(c.grade).length))
+			lack: lackOf(
+				'Нет учебных периодов',
+				there.filter(c => !periodsOf(c.grade).length)
+			)
 		},
 		{
 			key: 'pupils',
 			title: 'Ученики',
 			done: there.reduce((n, c) => n + c.count, 0),
-			form: () => pupilForm(pupils, free),
+			form: () => [
+				behind.length > 0 && promotion(before?.year.year, behind),
+				h('p', 'Подойдёт ваш обычный список из Excel: ФИО, класс, дата рождения, родители.'),
+				h('p', loadLink('pupils'))
+			],
 			more: 'Добавить',
-			lack: lackOf('Нет учеников', free)
+			lack: join(
+				[
+					lackOf(
+						'Нет учеников',
+						there.filter(c => !c.count)
+					),
+					behind.length > 0 && `Ещё в прошлогодних классах: ${pupilCount(behind.length)}`
+				],
+				'. '
+			)
 		}
 	];
 }

@@ -1,0 +1,161 @@
+// The steps that prepare the next school year.
+import {call, persons} from '../lib/api.js';
+import {addDays, monday} from '../lib/dates.js';
+import {inYear, isEnd, yearDay} from '../lib/me.js';
+import {withoutPages} from '../lib/staff.js';
+import {fullName, initials, join, many} from '../lib/ui.js';
+import {summerDay} from '../lib/years.js';
+import {hasBells} from '../screens/bells.js';
+import {lackOf} from '../setup/step.js';
+import {teachingState} from '../teaching/state.js';
+import {firstOf, isWaiting, pupilCount} from './results.js';
+
+/**
+ * @typedef {import('../lib/me.js').School} School
+ * @typedef {import('./results.js').Pupil} Pupil
+ * @typedef {import('./results.js').Year} Year
+ * @typedef {Omit<import('../screens/year.js').Step, 'title' | 'due'>} State
+ * @typedef {{person: string, hasPassword?: boolean, grants: {role: string, classId?: string, pupil?: string}[]}} Person
+ */
+
+// The regulation's day, as month * 100 + day. The other days are advice.
+export const READY_BY = 905;
+/** Each step's key, title and day, and what it says while it cannot begin. @type {[string, string, number, string][]} */
+const STEPS = [
+	['calendar', 'Календарь и звонки', 816, ''],
+	['classes', 'Классы и ученики', 820, 'После календаря. Классы сохранят букву и смену'],
+	['load', 'Нагрузка', 826, 'После классов. Журнал предложит её по прошлому году'],
+	['staff', 'Сотрудники', 827, 'После нагрузки будет видно, кто остался без уроков'],
+	['groups', 'Группы', 830, 'После нагрузки'],
+	['timetable', 'Расписание', 831, 'После классов'],
+	['codes', 'Коды входа', 901, 'Новым семьям и учителям'],
+	['plans', 'Тематические планы', READY_BY, 'После нагрузки. Учителя смогут взять прошлогодние']
+];
+
+/** @param {School} coming @returns {State} */
+function calendar({year, periods, classes}) {
+	const hasPeriods = periods.some(p => !isEnd(p)),
+		silent = lackOf(
+			'Нет звонков',
+			classes.filter(c => !hasBells(c, monday(yearDay(year))))
+		),
+		lack = hasPeriods ? silent : 'Нет учебных периодов';
+	return {
+		isDone: !lack,
+		text: hasPeriods ? 'Год открыт, учебные периоды заданы' : 'Год открыт',
+		lack,
+		links: [[lack ? 'Задать' : 'Изменить', inYear(year.year, `#/start/${!hasPeriods ? 'year' : silent ? 'bells' : 'days'}`)]]
+	};
+}
+
+/** @type {(ending: Year, coming: School, old: Pupil[], pupils: Person[], newcomers: number) => State} */
+function classesAndPupils(ending, {year, classes}, old, pupils, newcomers) {
+	const form = ['Записать классы', inYear(year.year, '#/start/classes')],
+		list = ['Загрузить новых учеников', inYear(year.year, '#/load/pupils/year')],
+		move = ['Перевести учеников', inYear(ending.year, '#/council/moves')],
+		waiting = old.filter(isWaiting).length,
+		text = classes.length
+			? `${many(classes.length, 'класс', 'класса', 'классов')}, ${pupilCount(pupils.length)}, из них новых: ${newcomers}`
+			: 'Классы появятся при переводе, с прежними буквами и сменами';
+	if (waiting) return {text, lack: `Ждут перевода: ${pupilCount(waiting)}`, links: [move]};
+	if (!classes.length) return {text, links: [form]};
+	const lack =
+		lackOf(
+			'Нет учеников',
+			classes.filter(c => !pupils.some(p => p.grants.some(g => g.classId === c.classId)))
+		) ||
+		(old.some(p => p.grade === 1) && !classes.some(c => c.grade === 1) && 'Нет первых классов');
+	return {text, isDone: !lack, lack, links: lack ? [list, form] : [['Добавить', list[1]]]};
+}
+
+/** @param {School} coming @returns {Promise<State>} */
+async function timetable({year, classes}) {
+	const day = Math.min(addDays(yearDay(year), 6), year.lastDay),
+		answers = await Promise.all(classes.map(({classId}) => call('GetTimetable', {classId, fromDay: day, toDay: day}))),
+		without = classes.filter((c, i) => !answers[i].hours?.some((/** @type {any} */ f) => f.event.timetableSet.hours?.length)),
+		plan = inYear(year.year, '#/plan'),
+		links = [
+			['Загрузить', inYear(year.year, '#/load/timetable/year')],
+			['Составить здесь', plan]
+		];
+	if (!without.length) return {isDone: true, text: 'Есть у всех классов', links: [['Изменить', plan]]};
+	return without.length < classes.length
+		? {lack: lackOf('Нет расписания', without), links}
+		: {text: 'Ещё нет. Без него дневники будут пустыми', links};
+}
+
+/** @param {Year} year @param {object[]} idle @returns {State} */
+const staff = ({year}, idle) => ({
+	isDone: !idle.length,
+	text: idle.length
+		? `Без уроков в новом году: ${firstOf(idle.map(p => initials(fullName(p))))}`
+		: 'У всех учителей есть уроки',
+	links: [['Проверить', inYear(year, '#/staff')]]
+});
+
+/** Some families never sign in, so the step waits only for the first. @type {(year: Year, teachers: Person[], guardians: Person[], newcomers: Person[]) => State} */
+function codes({year}, teachers, guardians, newcomers) {
+	const inside = new Set(guardians.filter(p => p.hasPassword).flatMap(p => p.grants.map(g => g.pupil))),
+		families = newcomers.filter(p => !p.hasPassword && !inside.has(p.person)).length,
+		outside = teachers.filter(p => !p.hasPassword).length,
+		whom = join(
+			[
+				families && many(families, 'новой семье', 'новым семьям', 'новым семьям'),
+				outside && many(outside, 'учителю', 'учителям', 'учителям')
+			],
+			' и '
+		);
+	return {
+		isDone: !outside && (!families || families < newcomers.length),
+		text: whom ? `Нужны ${whom}` : 'Учителя и новые семьи вошли в журнал',
+		links: [['Напечатать', inYear(year, '#/codes')]]
+	};
+}
+
+/** @param {Year} ending @param {?School} coming @param {Pupil[]} old @returns {Promise<Record<string, State | false>>} */
+async function states(ending, coming, old) {
+	if (!coming)
+		return {
+			calendar: {text: 'Журнал предложит четверти и каникулы', links: [['Открыть год', inYear(ending.year, '#/start/year')]]}
+		};
+	if (!coming.classes.length) return {calendar: calendar(coming), classes: classesAndPupils(ending, coming, old, [], 0)};
+	/** @type {(role: string) => Promise<Person[]>} */
+	const having = role => persons({role, day: yearDay(coming.year)});
+	const {year} = coming,
+		[pupils, guardians, teachers, idle, {load, groups, plans}, hours] = await Promise.all([
+			having('ROLE_PUPIL'),
+			having('ROLE_GUARDIAN'),
+			having('ROLE_SUBJECT_TEACHER'),
+			withoutPages(year),
+			teachingState(coming),
+			timetable(coming)
+		]),
+		placed = pupils.filter(p => p.grants.some(g => coming.classes.some(c => c.classId === g.classId))),
+		known = new Set(old.map(p => p.pupil)),
+		newcomers = placed.filter(p => !known.has(p.person)),
+		busy = teachers.filter(t => !idle.some(p => p.person === t.person)),
+		isTaught = !!load.text;
+	return {
+		calendar: calendar(coming),
+		classes: classesAndPupils(ending, coming, old, placed, newcomers.length),
+		load: {
+			...load,
+			text: load.text || 'Предметы и учителя предложены по прошлому году',
+			links: [
+				[load.isDone ? 'Изменить' : 'Продолжить', inYear(year.year, '#/teaching')],
+				['Загрузить из файла', inYear(year.year, '#/load/timetable/year')]
+			]
+		},
+		staff: isTaught && staff(year, idle),
+		groups: isTaught && {...groups, links: [[groups.isDone ? 'Изменить' : 'Разделить', inYear(year.year, '#/groups')]]},
+		timetable: hours,
+		codes: isTaught && codes(year, busy, guardians, newcomers),
+		plans: isTaught && plans
+	};
+}
+
+/** @param {Year} ending @param {?School} coming @param {Pupil[]} old the pupils of the ending year */
+export async function comingSteps(ending, coming, old) {
+	const known = await states(ending, coming, old);
+	return STEPS.map(([key, title, by, text]) => ({title, due: summerDay(ending, by), ...(known[key] || {text})}));
+}

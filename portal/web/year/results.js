@@ -1,0 +1,98 @@
+// The results of a school year as the journal tells them. proto/zhurnal/v1/year_results.proto explains the fields.
+import {call} from '../lib/api.js';
+import {parseDay, today} from '../lib/dates.js';
+import {markText} from '../lib/marks.js';
+import {inYear, me, school} from '../lib/me.js';
+import {addressYear, join, many} from '../lib/ui.js';
+import {turnBegins} from '../lib/years.js';
+import {twoNames} from '../desk/parts.js';
+
+/**
+ * @typedef {import('../lib/marks.js').Mark} Mark
+ * @typedef {import('../lib/years.js').Year} Year
+ * @typedef {{page?: string, subject: string, subjectName: string, className: string,
+ *   teachers?: {person: string, name: string}[]}} Page
+ * @typedef {{mark: Mark, recordedAtMs: string}} Retake
+ * @typedef {{page: Page, period: string, periodKind: string, mark: Mark, retakes?: Retake[], settled?: boolean, ref: object,
+ *   day: number, openToDay?: number, periodMarks?: Mark[], absences?: number, authorName?: string}} Debt
+ * @typedef {{decision: string, protocolNumber?: string, orderNumber?: string, nextClass?: string, retakeDay?: number,
+ *   commissionDay?: number}} Decided
+ * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean,
+ *   debts: Debt[], missing: Page[], proposal?: string, proposedClass?: string, proposedAdmission?: string, admission?: Decided,
+ *   decided?: Decided, wasConditional?: boolean, place: string, nextClassName?: string, day?: number, leavingReason?: string,
+ *   destination?: string, classNameToday?: string}} Pupil
+ * @typedef {{pupils: Pupil[], nextYear?: string, closedAtMs: number, changedMarks?: number}} Results
+ */
+
+export const PROMOTED = 'YEAR_DECISION_PROMOTED',
+	CONDITIONAL = 'YEAR_DECISION_CONDITIONAL',
+	KEPT = 'YEAR_DECISION_KEPT',
+	GRADUATED = 'YEAR_DECISION_GRADUATED',
+	IN_SEPTEMBER = 'YEAR_DECISION_EXAMS_IN_SEPTEMBER',
+	ADMITTED = 'YEAR_DECISION_ADMITTED',
+	NOT_ADMITTED = 'YEAR_DECISION_NOT_ADMITTED',
+	PARENTS_CHOICES = [KEPT, 'YEAR_DECISION_INDIVIDUAL_PLAN', 'YEAR_DECISION_ADAPTED_PROGRAMME'];
+export const MOVED = 'PUPIL_PLACE_NEXT_CLASS',
+	LEFT = 'PUPIL_PLACE_LEFT',
+	WAITING = 'PUPIL_PLACE_WAITING',
+	AT_EXAMS = 'PUPIL_PLACE_EXAMS',
+	UNDECIDED = 'PUPIL_PLACE_UNDECIDED';
+export const RETAKES_MAX = 2;
+const LEVEL_OF_DECISIONS = 11,
+	NAMED_MAX = 3;
+
+export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_DECISIONS;
+
+/** @param {string} year @returns {Promise<Results>} */
+export async function readResults(year, debtsOnly = false) {
+	const {pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', {year, debtsOnly}, /** @type {any} */ (me.role));
+	return {...rest, closedAtMs: +closedAtMs, pupils: pupils.map((/** @type {object} */ p) => ({debts: [], missing: [], ...p}))};
+}
+
+/** Until May of the chosen year, the results that matter are those of the year before. @returns {Year | null} */
+export const endingYear = () =>
+	(school.year && today() < turnBegins(school.year) && school.years[school.years.indexOf(school.year) - 1]) || school.year;
+
+/** Opens the screen anew in that year, unless the address names its own. @returns {boolean} whether it does */
+export function turnsToEndingYear() {
+	const year = endingYear();
+	if (!year || year === school.year || addressYear()) return false;
+	location.replace(inYear(year.year, location.hash));
+	return true;
+}
+
+/** @param {Pupil} p */
+export const openDebts = p => p.debts.filter(debt => !debt.settled);
+/** @param {Pupil} p */
+export const isConditional = p => p.decided?.decision === CONDITIONAL;
+/** Who has left, or whose parents have chosen another way, retakes nothing. @param {Pupil} p */
+export const mustRetake = p =>
+	openDebts(p).length > 0 && p.place !== LEFT && !PARENTS_CHOICES.includes(p.decided?.decision || '');
+/** @param {Pupil} p */
+export const mayLift = p => isConditional(p) && p.place !== LEFT && p.proposal === PROMOTED;
+/** @param {Pupil} p */
+export const isLeftBehind = p => p.place === WAITING || p.place === UNDECIDED;
+/** The class was chosen before the next year was opened. @param {Pupil} p */
+export const isWaiting = p => p.place === WAITING;
+
+/** @param {Debt} debt */
+export const debtSubject = debt => join([debt.page.subjectName, debt.periodKind === 'PERIOD_KIND_EXAM' && 'экзамен']);
+/** @param {Debt} debt */
+export const debtText = debt => `${debtSubject(debt)}: ${markText(debt.mark)}`;
+/** @param {number} n */
+export const pupilCount = n => many(n, 'ученик', 'ученика', 'учеников');
+/** @param {string[]} names */
+export const firstOf = (names, by = ', ') =>
+	join(names.slice(0, NAMED_MAX), by) + (names.length > NAMED_MAX ? ` и ещё ${names.length - NAMED_MAX}` : '');
+/** @param {Pupil[]} pupils */
+export const namesOf = pupils =>
+	firstOf(
+		pupils.map(p => `${twoNames(p.name)}, ${p.className}`),
+		'; '
+	);
+
+/** @param {string} [text] a protocol or an order: «7 от 27.05.2027» */
+export function readPaper(text = '') {
+	const [, number = text, day = ''] = /^(.*) от (\S+)$/.exec(text) || [];
+	return {number, day: parseDay(day)};
+}

@@ -1,0 +1,218 @@
+// node council.js OUTPUT: on 25 June 2027 the school of test_council.py ends its year, and forms the next one.
+const assert = require('node:assert/strict');
+const {open, run, needs} = require('./lib.js');
+const {
+	textOf,
+	press,
+	choose,
+	chosen,
+	step,
+	openStep,
+	preview,
+	confirm,
+	decide,
+	whereabouts,
+	looksRight
+} = require('./year_lib.js');
+
+const LAST_DAY = 20270526,
+	[EXAM, OVERALL] = ['9001', '9002'],
+	DEBTORS = ['412', '712', '715', '722', '912'],
+	UNMARKED = '713';
+
+(async () => {
+	const school = await open(process.argv[2]);
+	const {visit, go, ask} = school;
+	let deputy, teacher, head, whole;
+	const facts = async (kind, call, request) => (await ask(deputy, call, request)).body.facts.flatMap(f => f.event[kind] || []),
+		results = async () => (await ask(deputy, 'GetYearResults', {year: whole.year})).body,
+		stateOf = title => step(deputy, title).getAttribute('data-state');
+	async function record(p, role, event) {
+		const {status, body} = await school.record(p, role, {day: LAST_DAY, ...event});
+		assert.equal(status, 200, JSON.stringify(body));
+	}
+	function mark(pupil, number, period = whole.period, day = LAST_DAY) {
+		const finalMarkSet = {pupil, page: `${pupil.slice(0, 2)}00`, period, mark: {markKind: 'MARK_KIND_NUMBER', number}};
+		return record(teacher, 'ROLE_SUBJECT_TEACHER', {day, finalMarkSet});
+	}
+	async function setUp() {
+		[deputy, teacher, head] = await Promise.all(['deputy', 'teacher', 'head'].map(who => visit(who)));
+		whole = (await facts('periodDefined', 'GetSchool', {})).find(p => p.periodKind === 'PERIOD_KIND_YEAR');
+		const exams = {year: whole.year, number: 1, firstDay: 20270527, lastDay: 20270630, firstGrade: 9, lastGrade: 9};
+		for (const [kind, period] of Object.entries({EXAM, OVERALL}))
+			await record(head, 'ROLE_HEAD', {periodDefined: {...exams, period, periodKind: `PERIOD_KIND_${kind}`}});
+		for (const {pupil} of (await results()).pupils) if (pupil !== UNMARKED) await mark(pupil, DEBTORS.includes(pupil) ? 2 : 4);
+	}
+	const tests = [
+		[
+			'in summer «Школа» opens the checklist, and its first step is the admission to exams',
+			async () => {
+				await deputy.click('nav >> text=Школа');
+				assert.deepEqual(await whereabouts(deputy), {'Не решено': 16});
+				assert.equal(await stateOf('Допуск к экзаменам'), 'next');
+				await openStep(deputy, 'Допуск к экзаменам');
+				assert.equal(await chosen(deputy, 'Решение: Гусев'), 'Не допускать к экзаменам');
+				await decide(deputy, {Протокол: '7'});
+				assert.equal(await stateOf('Допуск к экзаменам'), 'done');
+				assert.match(await textOf(deputy), /Допущены: 6 из 7/);
+			}
+		],
+		[
+			'exceptions come first, and choices survive a reload',
+			async () => {
+				await go(deputy, 'council/71');
+				assert.match(await textOf(deputy, 'tbody'), /^Особые случаи: 3 Жуков Илья Нет годовой отметки: Математика/);
+				assert.equal(await chosen(deputy, 'Решение: Белкин'), 'Перевести условно');
+				await choose(deputy, 'Куда: Ким', '8К');
+				await choose(deputy, 'Решение: Алиева', 'Повторное обучение');
+				await deputy.getByLabel('Протокол, номер').fill('8');
+				await school.state(deputy, 'Черновик: итоги года');
+				await school.reload(deputy);
+				assert.deepEqual([await chosen(deputy, 'Куда: Ким'), await chosen(deputy, 'Куда: Алиева')], ['8К', '7А']);
+				assert.equal(await deputy.getByLabel('Протокол, номер').inputValue(), '8');
+				await looksRight(deputy, 'class');
+			}
+		],
+		[
+			'all classes are decided before the next year exists, and a missing mark holds back one pupil',
+			async () => {
+				needs('exceptions come first');
+				await press(deputy, 'Все 3 класса');
+				assert.equal(await chosen(deputy, 'Решение: Баранов'), 'Решить позже');
+				await looksRight(deputy, 'all');
+				await deputy.getByLabel('Заявление родителей').check();
+				await decide(deputy, {Приказ: '69'});
+				await school.state(deputy, 'Всё записано');
+				assert.deepEqual(await whereabouts(deputy), {'Ждут перевода в новый класс': 7, 'Не решено': 9});
+				assert.match(await textOf(deputy), /Не решено: Баранов Кирилл, 4А; Жуков Илья, 7А/);
+			}
+		],
+		[
+			'closing the year warns of missing overall marks',
+			async () => {
+				await mark(UNMARKED, 5);
+				await school.reload(head);
+				await go(head, `signoff/${whole.period}`);
+				await press(head, 'Подписать без замечаний');
+				await school.sends(head, () => head.click('.act .go'));
+				const before = await textOf(head);
+				await school.sends(head, () => press(head, 'закрыть год'));
+				assert.match(before, /Нет итоговых отметок выпускников: 5/);
+			}
+		],
+		[
+			'in a closed year a period that nobody has signed can be unlocked',
+			async () => {
+				await go(head, `signoff/${EXAM}`);
+				assert.match(await textOf(head), /Открыты для исправления/);
+				await head.selectOption('.writing select', {label: 'Все страницы периода'});
+				await head.fill('[placeholder^="Что"]', 'Экзамены');
+				await school.sends(head, () => head.click('.writing button'));
+				assert.equal(await head.locator('text=Закроется').count(), 2);
+				await mark('911', 5, EXAM, 20270625);
+			}
+		],
+		[
+			'graduates leave together, and the load can be undone later',
+			async () => {
+				await go(deputy, 'council/graduation');
+				await decide(deputy, {Протокол: '1', Приказ: '1'}, 'К таблице');
+				assert.match(await textOf(deputy), /Записывать нечего/);
+				await press(deputy, 'Прежние загрузки');
+				await deputy.click('text=Отменить загрузку >> nth=0');
+				await confirm(deputy);
+				await press(deputy, 'К таблице');
+				await choose(deputy, 'Решение: Гусев', 'Экзамены в\u00a0сентябре');
+				await looksRight(deputy, 'graduation');
+				await decide(deputy, {Протокол: '9', Приказ: '77'});
+				assert.equal((await whereabouts(deputy))['Окончили и выбыли'], 2);
+				const [left] = await facts('pupilLeft', 'GetPerson', {person: '111'});
+				assert.deepEqual([left.orderNumber, left.leavingReason], ['77 от 25.06.2027', 'LEAVING_REASON_GRADUATED']);
+			}
+		],
+		[
+			'two ninths go into one tenth, and nobody is ticked beforehand',
+			async () => {
+				needs('graduates leave');
+				await openStep(deputy, 'Приём в 10-й класс');
+				await deputy.waitForSelector('.halves');
+				assert.equal(await deputy.locator('input:checked').count(), 0);
+				for (const name of ['Ахмадов', 'Антонов']) await deputy.getByRole('checkbox', {name}).check();
+				await press(deputy, 'Остальные: в колледж');
+				await choose(deputy, 'Куда: Демина', 'В\u00a0другую школу');
+				await deputy.getByLabel('Куда выбывает').fill('Лицей "Вектор"; <b>');
+				await choose(deputy, 'Куда: Юсупова', 'Не\u00a0решено');
+				await looksRight(deputy, 'ninths');
+				await decide(deputy, {Приказ: '94'});
+				assert.match(await textOf(deputy), /идут: 2\. Выбыли: 1\. Не решено: Юсупова Малика, 9Б/);
+				assert.equal((await results()).pupils.find(p => p.pupil === '913').destination, 'Лицей "Вектор"; <b>');
+			}
+		],
+		[
+			'new classes keep their letter and shift',
+			async () => {
+				needs('all classes are decided');
+				await openStep(deputy, 'Календарь и звонки');
+				await deputy.click('.steps >> text=Открыть год');
+				await deputy.waitForSelector('.grades');
+				const events = await school.sends(deputy, () => press(deputy, 'Записать классы'));
+				assert.deepEqual(
+					events.map(({classFormed: c}) => `${c.grade}${c.letter} ${c.shift}`),
+					['5А 1', '7А 1', '8А 1', '8К 2', '10А 1']
+				);
+			}
+		],
+		[
+			'an interrupted promotion goes on, and moves a kept pupil once',
+			async () => {
+				needs('new classes keep');
+				await deputy.click('nav >> text=Школа');
+				await openStep(deputy, 'Классы и ученики');
+				await deputy.route('**/lists/record', route => route.fulfill({contentType: 'application/x-ndjson', body: ''}), {
+					times: 1
+				});
+				await press(deputy, 'Записать решения');
+				await press(deputy, 'Продолжить');
+				await confirm(deputy);
+				await press(deputy, 'Ко всем шагам');
+				assert.deepEqual(await whereabouts(deputy), {
+					'В следующем классе': 3,
+					'В следующем классе условно': 3,
+					'Остались на второй год': 1,
+					'Из девятых в десятый': 2,
+					'Окончили и выбыли': 3,
+					'Сдают экзамены в сентябре': 1,
+					'Не решено': 3
+				});
+				assert.equal(await stateOf('Классы и ученики'), 'done');
+				await looksRight(deputy, 'checklist');
+				assert.deepEqual(
+					(await facts('pupilMoved', 'GetPerson', {person: '711'})).map(e => e.orderNumber),
+					['69 от 25.06.2027']
+				);
+				await go(deputy, 'start');
+				assert.match(await textOf(deputy), /Ещё в прошлогодних классах: 3 ученика/);
+			}
+		],
+		[
+			'a late pupil follows under the same protocol, and another class replaces the first move',
+			async () => {
+				needs('an interrupted promotion');
+				await go(deputy, 'council/71');
+				await choose(deputy, 'Куда: Ким', '8А');
+				await preview(deputy, {});
+				await looksRight(deputy, 'preview');
+				await confirm(deputy);
+				const both = (await results()).pupils.filter(p => [UNMARKED, '714'].includes(p.pupil));
+				assert.deepEqual(
+					both.map(p => `${p.nextClassName}, ${p.decided.protocolNumber}`),
+					Array(2).fill('8А, 8 от 25.06.2027')
+				);
+				assert.equal((await facts('pupilMoved', 'GetPerson', {person: '714'})).length, 1);
+			}
+		]
+	];
+	const good = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
