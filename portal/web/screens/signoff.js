@@ -4,7 +4,7 @@ import {button, byText, chooser, column, dayField, empty, field, fill, go, h, ma
 import {addDays, dayText, today} from '../lib/dates.js';
 import {call, runReport} from '../lib/api.js';
 import {about} from '../lib/store.js';
-import {gradeOf, isEnd, isFor, me, paper, periodText, refresh, school, WHOLE} from '../lib/me.js';
+import {gradeOf, isEnd, isFor, me, ofYear, paper, periodText, refresh, school, WHOLE} from '../lib/me.js';
 import {form, shortForm} from '../lib/form.js';
 import {table} from '../lib/table.js';
 import {nameOf, pageLink, teachersOf} from './control.js';
@@ -32,7 +32,9 @@ export default async function signoff(root, asked) {
 	column(root, 'Подпись страниц', h('div.tools', pick), act, lists, opened, archive);
 	let index = '0',
 		pages = [],
-		found = {};
+		found = {},
+		unmarked = [];
+	const isClosed = () => school.of('yearClosed').some(y => y.year === period.year);
 
 	// What is not of one grade belongs to the periods that begin with the first.
 	const isOf = p => isFor(period, gradeOf(p.page) || 1);
@@ -45,12 +47,15 @@ export default async function signoff(root, asked) {
 	async function load() {
 		// A year's lessons were controlled quarter by quarter. What it needs is a mark for everybody. Exams are for some.
 		const [answer, gaps, marks] = await Promise.all([
-			call('GetControl'),
+			call('GetControl', ofYear()),
 			isEnd(period) ? {rows: []} : runReport(me.role, 'gaps', {from: period.firstDay, to: Math.min(period.lastDay, today())}),
 			isYear || (period.lastDay <= today() && period.periodKind !== 'PERIOD_KIND_EXAM')
 				? runReport(me.role, 'closing', {period: id})
 				: {rows: []}
 		]);
+		const overall = isYear && !isClosed() ? school.periods.filter(p => p.periodKind === 'PERIOD_KIND_OVERALL') : [],
+			reports = await Promise.all(overall.map(p => runReport(me.role, 'closing', {period: p.period})));
+		unmarked = reports.flatMap(report => report.rows).filter(m => m.Предмет && m['Без отметки']);
 		({index} = answer);
 		pages = (answer.pages || []).filter(isOf).sort(byText(p => nameOf(p.page)));
 		const all = [
@@ -106,8 +111,15 @@ export default async function signoff(root, asked) {
 	}
 	// The last step of a year. What is printed is registered, so that the archive can check it.
 	function drawArchive(isReady) {
-		const isClosed = school.of('yearClosed').some(y => y.year === period.year),
-			why = isClosed ? 'Год закрыт.' : !(isReady && may) && 'Год закрывает директор, когда подписаны все страницы.',
+		const warning =
+				unmarked.length > 0 &&
+				h(
+					'p.due',
+					h('b', `Нет итоговых отметок выпускников: ${unmarked.reduce((n, m) => n + m['Без отметки'], 0)}`),
+					` (${[...new Set(unmarked.map(m => m.Класс))].join(', ')}). `,
+					'В закрытом году учителя не смогут выставить ни их, ни отметки за экзамены, пока директор не откроет страницы.'
+				),
+			why = isClosed() ? 'Год закрыт.' : !(isReady && may) && 'Год закрывает директор, когда подписаны все страницы.',
 			kids = h('p', why || 'После этого страницы открывает для исправления только директор.'),
 			build = () => ['Закрытие года', {yearClosed: {year: period.year}}],
 			then = async () => {
@@ -116,7 +128,11 @@ export default async function signoff(root, asked) {
 			};
 		fill(
 			archive,
-			isYear && [h('h2', 'Закрытие года'), why ? kids : form({kids, build, then, go: 'Закрыть год'})],
+			isYear && [
+				h('h2', 'Закрытие года'),
+				warning,
+				why ? kids : form({kids, build, then, go: warning ? 'Всё равно закрыть год' : 'Закрыть год'})
+			],
 			h('h2', 'Бумага для архива'),
 			school.classes.filter(c => isFor(period, c.grade)),
 			({classId, name}) => {
@@ -127,15 +143,21 @@ export default async function signoff(root, asked) {
 	}
 	// An open page has an end, and says it.
 	function drawOpened() {
-		const shut = pages.filter(isShut),
+		// The end of the year locks every period, also one that nobody has signed.
+		const shut = pages.filter(p => (isClosed() ? !lockOf(p)?.openToDay : isShut(p))),
+			mayOpen = isClosed() ? me.role === 'ROLE_HEAD' : may,
 			open = pages.filter(p => lockOf(p)?.openToDay);
-		const page = select(shut.map(p => [p.page.page, nameOf(p.page)])),
+		const page = select([
+				...shut.map(p => [p.page.page, nameOf(p.page)]),
+				...(isEnd(period) && !isYear ? [['', 'Все страницы периода']] : [])
+			]),
 			why = words(200, {placeholder: 'Что исправить'}),
 			to = dayField(addDays(today(), 1)),
 			fields = [field('Страница', page), field('Причина', why), field('Открыть до конца дня', to.el)];
 		const unlock = () => {
-			const reasonPart = about(me.person, why.value);
-			return ['Открытие страницы', {unlockGranted: {page: page.value, period: id, toDay: to.day, reasonPart}}];
+			const reasonPart = about(me.person, why.value),
+				chosen = page.value ? [page.value] : shut.map(p => p.page.page);
+			return ['Открытие страницы', ...chosen.map(one => ({unlockGranted: {page: one, period: id, toDay: to.day, reasonPart}}))];
 		};
 		fill(
 			opened,
@@ -150,7 +172,8 @@ export default async function signoff(root, asked) {
 						h('div', openReason, h('p.warn', `Закроется в конце дня ${dayText(openToDay)}`))
 					);
 				}),
-			may && shut.length > 0 && shortForm('form.writing', unlock, load, fields, h('button', 'Открыть'))
+			!mayOpen && isClosed() && h('p', 'Год закрыт: страницы открывает директор.'),
+			mayOpen && shut.length > 0 && shortForm('form.writing', unlock, load, fields, h('button', 'Открыть'))
 		);
 	}
 	await load();
