@@ -37,6 +37,7 @@ const LAST_DAY = 20270526,
 	}
 	async function setUp() {
 		[deputy, teacher, head] = await Promise.all(['deputy', 'teacher', 'head'].map(who => visit(who)));
+		if (whole) return;
 		whole = (await facts('periodDefined', 'GetSchool', {})).find(p => p.periodKind === 'PERIOD_KIND_YEAR');
 		const exams = {year: whole.year, number: 1, firstDay: 20270527, lastDay: 20270630, firstGrade: 9, lastGrade: 9};
 		for (const [kind, period] of Object.entries({EXAM, OVERALL}))
@@ -68,7 +69,7 @@ const LAST_DAY = 20270526,
 				await deputy.getByLabel('Протокол, номер').fill('8');
 				await school.state(deputy, 'Черновик: итоги года');
 				await school.reload(deputy);
-				assert.deepEqual([await chosen(deputy, 'Куда: Ким'), await chosen(deputy, 'Куда: Алиева')], ['8К', '7А']);
+				assert.deepEqual([await chosen(deputy, 'Куда: Ким'), await chosen(deputy, 'Куда: Алиева')], ['8К, вместо 8А', '7А']);
 				assert.equal(await deputy.getByLabel('Протокол, номер').inputValue(), '8');
 				await looksRight(deputy, 'class');
 			}
@@ -103,6 +104,7 @@ const LAST_DAY = 20270526,
 		[
 			'in a closed year a period that nobody has signed can be unlocked',
 			async () => {
+				needs('closing the year');
 				await go(head, `signoff/${EXAM}`);
 				assert.match(await textOf(head), /Открыты для исправления/);
 				await head.selectOption('.writing select', {label: 'Все страницы периода'});
@@ -152,6 +154,7 @@ const LAST_DAY = 20270526,
 			'new classes keep their letter and shift',
 			async () => {
 				needs('all classes are decided');
+				needs('two ninths');
 				await openStep(deputy, 'Календарь и звонки');
 				await deputy.click('.steps >> text=Открыть год');
 				await deputy.waitForSelector('.grades');

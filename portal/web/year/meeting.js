@@ -123,7 +123,11 @@ export function nextField(m, p) {
 	const textOf = to =>
 		isLeaving(to)
 			? `Выбывает: ${nextText(to).toLowerCase()}`
-			: join([to, m.coming?.classes.length && !m.coming.classes.some(c => c.name === to) && 'новый класс']);
+			: join([
+					to,
+					to === next && decision !== KEPT && p.proposedClass && to !== p.proposedClass && `вместо ${p.proposedClass}`,
+					m.coming?.classes.length && !m.coming.classes.some(c => c.name === to) && 'новый класс'
+				]);
 	return [
 		picker(m, p, 'next', [...m.classesIn(p.grade + +(decision !== KEPT)), usual, TO_SCHOOL, ELSEWHERE], textOf),
 		destinationField(m, p)
@@ -199,9 +203,12 @@ export function recordBar(m, pupils, said, more) {
 	return h(
 		'form.confirm',
 		{id: FORM, onsubmit},
-		h('p', said),
-		decisions.some(d => PARENTS_CHOICES.includes(d)) &&
-			h('label.line', h('input', {type: 'checkbox', required: true}), 'Заявление родителей есть'),
+		h(
+			'p',
+			said,
+			decisions.some(d => PARENTS_CHOICES.includes(d)) &&
+				h('label.line', h('input', {type: 'checkbox', required: true}), 'Заявление родителей есть')
+		),
 		decisions.length > 0 && keepsDecisions() && paperFields(m, 'protocol', 'Протокол'),
 		needsOrder && paperFields(m, 'order', 'Приказ'),
 		more,

@@ -112,7 +112,9 @@ function classRow(m, pupils) {
 }
 /** @param {Meeting} m @param {Pupil[]} pupils @param {boolean} isAll */
 function table(m, pupils, isAll) {
-	const special = exceptions.get(m) || pupils.filter(p => isSpecial(m, p)).sort((a, b) => +isOpen(m, b) - +isOpen(m, a)),
+	const special =
+			exceptions.get(m) ||
+			pupils.filter(p => isSpecial(m, p)).sort((a, b) => +isOpen(m, b) - +isOpen(m, a) || b.debts.length - a.debts.length),
 		others = pupils.filter(p => !special.includes(p)),
 		titles = ['Ученик', 'Академическая задолженность', 'Решение педсовета'];
 	exceptions.set(m, special);
@@ -202,7 +204,7 @@ function forMany(m, pupils, isAll) {
 function summary(m, pupils) {
 	const open = pupils.filter(p => isOpen(m, p)),
 		counts = grouped(pupils.map(p => m.of(p).decision).filter(Boolean), decision => decision)
-			.sort((a, b) => b.length - a.length)
+			.sort((a, b) => +(a[0] in COUNTED) - +(b[0] in COUNTED) || b.length - a.length)
 			.map(
 				(same, i) =>
 					`${(i && /** @type {Record<string, string>} */ (COUNTED)[same[0]]) || decisionText(same[0])} ${same.length}`
