@@ -194,7 +194,7 @@ const LAST_DAY = 20270526,
 					['69 от 25.06.2027']
 				);
 				await go(deputy, 'start');
-				assert.match(await textOf(deputy), /Ещё в прошлогодних классах: 3 ученика/);
+				assert.match(await textOf(deputy, '.steps li:has-text("Ученики")'), /Ещё в прошлогодних классах: 3 ученика/);
 			}
 		],
 		[

@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """A small school ends its year in June, and holds its retakes in October."""
+import os
+import re
 import sys
 import tempfile
 
-from little_school import AUTUMN, SKIPPED, bring_in, has_browser, office, run, set_clock
+from little_school import AUTUMN, SKIPPED, bring_in, has_browser, here, office, run, set_clock
 from alone import Node
 from test_import import enrol, year_of
 from test_portal import Portal
@@ -43,6 +45,15 @@ def small_school():
     return tables
 
 
+def stories():
+    """Each script with its day, and the cases that are asked for. A case of October needs all of June."""
+    case = os.environ.get("ZHURNAL_CASE", "")
+    names = re.findall(r"^\t{3}'(.*)',$", (here / "retakes.js").read_text(encoding="utf-8"), re.M)
+    if any(re.search(case, name) for name in names):
+        return [("council.js", 6, 25, ""), ("retakes.js", 10, 13, case)]
+    return [("council.js", 6, 25, case)]
+
+
 def main():
     if not has_browser():
         return SKIPPED
@@ -50,7 +61,8 @@ def main():
         set_clock(AUTUMN.replace(2027, 5, 24))
         with Node(f"{directory}/data", empty=True) as node:
             bring_in(node, directory, small_school())
-        for script, month, day in ("council.js", 6, 25), ("retakes.js", 10, 13):
+        for script, month, day, case in stories():
+            os.environ["ZHURNAL_CASE"] = case
             set_clock(AUTUMN.replace(2027, month, day))
             with Node(f"{directory}/data", empty=True) as node, Portal(node, directory) as portal:
                 people = office(node, "head", "deputy")

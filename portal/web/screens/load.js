@@ -417,12 +417,13 @@ function walk(root, kind, from, given) {
 			[
 				h('p.lede', p.faults.length ? 'Так записать нельзя. Исправьте таблицу.' : p.events ? summary() : 'Изменений нет.'),
 				group('Нужно исправить', plain(p.faults), talk(), {look: '.faulty'}),
+				group('Нужно решить', plain(p.questions), talk()),
 				group('Обратите внимание', plain([...p.warnings, ...p.deputy]), talk(), {look: '.waiting'}),
 				group('Новые классы', plain(p.new.filter(note => !note.name)), talk()),
 				group('Решения', plain(p.new.filter(note => note.name)), talk()),
 				group('Изменятся', plain(p.changed), talk()),
 				group('Переводы и выбытие', plain(p.moved), talk()),
-				group('Пока остаются в своём классе', plain(p.kept), talk(), {isFolded: p.events > 0}),
+				group('Пока остаются в своём классе', plain(p.kept), talk(), {isFolded: p.events > 0 && !p.moved.length}),
 				group('Уже записано', plain(p.unchanged), talk(), {isFolded: true}),
 				confirmBar(h('b', NOTHING_YET), toFirstStep, kind.go, p.ready && p.events > 0 && confirm, 'К таблице')
 			],
@@ -492,7 +493,10 @@ function walk(root, kind, from, given) {
 		result(
 			h('h2', '✓ Записано'),
 			h('p.note', me.short, ', ', when(+p.load), '. ', summary()),
-			given && p.kept.length > 0 && h('p', 'Когда откроете новый год, нажмите «Перевести учеников» в списке шагов.'),
+			given &&
+				p.kept.length > 0 &&
+				school.year === school.years.at(-1) &&
+				h('p', 'Когда откроете новый год, нажмите «Перевести учеников» в списке шагов.'),
 			!given &&
 				h(
 					'dl.facts',
