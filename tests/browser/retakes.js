@@ -51,6 +51,8 @@ const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require
 		[
 			'a page whose teacher has left gets another one, who can open it',
 			async () => {
+				const teachingEnded = {teacher: '201', page: '7200', lastDay: 20270831};
+				assert.equal((await school.record(deputy, 'ROLE_DEPUTY', {day: 20270831, teachingEnded})).status, 200);
 				await go(deputy, 'debts');
 				await choose(deputy, 'Кто примет пересдачу', 'Закриев Аслан Мусаевич');
 				await unlock('Титов');
@@ -78,6 +80,7 @@ const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require
 		[
 			'who has passed the exams in September graduates, and then nobody is left behind',
 			async () => {
+				needs('a page whose teacher');
 				needs('the council lifts');
 				await go(deputy, 'council/91');
 				await choose(deputy, 'Решение: Гусев', 'Выдать аттестат');

@@ -22,7 +22,7 @@ CLASSES = {
 
 
 def small_school():
-    """Class 71 has the pupils 711, 712 …, and the page 7100. The teacher's post in 7К ends with June."""
+    """Class 71 has the pupils 711, 712 …, and the page 7100."""
     tables = year_of(2026, 5)
     tables["users"] = [user for user in tables["users"] if user["role"] not in ("student", "guardian")]
     tables.update(classes=[], enrollments=[], timetable=[])
@@ -34,8 +34,6 @@ def small_school():
             {"sourcedId": home, "classType": "homeroom", "title": title, "shift": 2 if title == "7К" else 1},
             {"sourcedId": page, "classType": "scheduled", "courseSourcedId": "mathematics", "classSourcedId": home}]
         enrol(tables, page, TEACHER, role="teacher")
-        if title == "7К":
-            tables["enrollments"][-1]["endDate"] = "2027-06-30"
         for pupil, name in enumerate(names, number * 10 + 1):
             family, given = name.split()
             tables["users"].append(

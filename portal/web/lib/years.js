@@ -104,11 +104,11 @@ export const isTurning = () =>
 	(school.classes.length > 0 || school.years.length > 1) && school.years.some(y => turnBegins(y) <= today() && today() <= summerDay(y, 930));
 
 /**
- * What a screen says of the retakes of a year that has ended. The screen does not wait for it, and works without it.
+ * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
  * @param {'forHead' | 'forTeacher' | 'outdated'} part
  * @param {Year} [year]
  */
-export function retakesOf(part, year = school.years.findLast(y => y.lastDay <= today())) {
+export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today())) {
 	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
 	const box = h('div');
 	import('../year/retakes.js').then(async retakes => fill(box, await retakes[part](year))).catch(() => {});

@@ -49,7 +49,7 @@ function unlocking(m, {page: {page, teachers}, period, openToDay}, staff) {
 			post = other ? [{teachingAssigned: {teacher: other.value, page, fromDay: today(), toDay}}] : [];
 		return ['Открытие страницы', {unlockGranted: {page, period, toDay, reasonPart: about(me.person, 'Пересдача')}}, ...post];
 	}
-	return shortForm('form.acts', build, m.reload, other, h('button.small', 'Открыть учителю на 3 дня'));
+	return shortForm('form.choice', build, m.reload, other, h('button.small', 'Открыть учителю на 3 дня'));
 }
 
 /** @param {Meeting} m @param {Pupil} p */

@@ -40,7 +40,7 @@ function line({title, due, isDone, doneOn, isBegun, text = '', lack, links = []}
 			lack && (isNext ? h('p', h('b', lack)) : h('span.warn', lack)),
 			isNext &&
 				h(
-					'div.acts',
+					'div.choice',
 					links.map(([name, address], i) => button(name, () => location.assign(address), i ? 'button' : 'button.go'))
 				)
 		),

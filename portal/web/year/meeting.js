@@ -5,7 +5,7 @@ import {button, dayField, fill, h, join, many, select} from '../lib/ui.js';
 import {LEAVING_REASON, YEAR_DECISION} from '../lib/words.js';
 import {twoNames} from '../desk/parts.js';
 import {loadTable} from '../screens/load.js';
-import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, tableOf, TO_SCHOOL} from './choices.js';
+import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL} from './choices.js';
 import {CONDITIONAL, keepsDecisions, KEPT, PARENTS_CHOICES, readPaper} from './results.js';
 
 /**
@@ -154,8 +154,10 @@ export const draftDay = (m, name, label, day) => inDraft(m, name, label, dayFiel
 
 /** @param {Meeting} m @param {'protocol' | 'order'} name @param {string} title */
 function paperFields(m, name, title) {
+	// The tenth class and the retakes follow another meeting about the same pupils.
+	const alike = [TENTH, RETAKES].includes(m.stage) ? [] : m.pupils;
 	const {number = '', day = today()} =
-		m.pupils
+		alike
 			.map(p => readPaper((m.stage === ADMISSION ? p.admission : p.decided)?.[`${name}Number`]))
 			.sort((a, b) => b.day - a.day)
 			.find(paper => paper.day >= addDays(today(), -SAME_MEETING_DAYS)) || {};

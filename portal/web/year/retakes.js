@@ -64,7 +64,7 @@ function retakeForm({pupil, name}, {page, period, day, ref}) {
 		}
 	];
 	const then = () => fill(box, h('output', `Пересдача записана: ${mark.value}`));
-	return fill(box, shortForm('form.acts', build, then, mark, h('button', 'Записать пересдачу')));
+	return fill(box, shortForm('form.choice', build, then, mark, h('button', 'Записать пересдачу')));
 }
 
 /** The retakes for which a page is open now. @param {Year} year */
