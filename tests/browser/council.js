@@ -115,6 +115,32 @@ const LAST_DAY = 20270526,
 			}
 		],
 		[
+			'the step of closing is done when the head has made the archive',
+			async () => {
+				needs('closing the year');
+				await go(head, 'year');
+				assert.match(await textOf(head), /Директору осталось собрать архив/);
+				await openStep(head, 'Закрытие года и архив');
+				await press(head, 'Скачать архив');
+				await head.waitForSelector('.said code');
+				await go(head, 'year');
+				assert.equal(await step(head, 'Закрытие года и архив').getAttribute('data-state'), 'done');
+			}
+		],
+		[
+			'below level 11 the table says what to do, and asks for no protocol',
+			async () => {
+				await head.route('**/GetAccess', async route =>
+					route.fulfill({json: {...(await (await route.fetch()).json()), level: 10}})
+				);
+				await school.reload(head);
+				await go(head, 'council/graduation');
+				await head.unroute('**/GetAccess');
+				assert.match(await textOf(head), /попросите администратора/);
+				assert.match(await textOf(head, '.confirm'), /\d\. Приказ № от Записать 2 решения$/);
+			}
+		],
+		[
 			'graduates leave together, and the load can be undone later',
 			async () => {
 				await go(deputy, 'council/graduation');

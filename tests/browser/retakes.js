@@ -44,7 +44,10 @@ const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require
 				await retake(teacher, 'Баранов', '4');
 				await go(deputy, 'debts');
 				assert.match(await textOf(deputy, row('Рогов')), /(Отметка 2 13 октября ){2}Выбор родителей/);
-				assert.match(await textOf(deputy), /После закрытия года исправили \d отметки.* устарели/);
+				assert.match(
+					await textOf(deputy, '.reminder'),
+					/После закрытия года исправили \d отметки.* устарели.* Архив собран 25 июня/
+				);
 				await looksRight(deputy, 'debts');
 			}
 		],

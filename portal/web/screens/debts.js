@@ -6,6 +6,7 @@ import {me, school, WHOLE} from '../lib/me.js';
 import {employed} from '../lib/staff.js';
 import {about} from '../lib/store.js';
 import {button, empty, h, heads, initials, join, region, select} from '../lib/ui.js';
+import {retakesOf} from '../lib/years.js';
 import {twoNames} from '../desk/parts.js';
 import {RETAKES} from '../year/choices.js';
 import {allSteps, decisionText, levelLine, nextField, openMeeting, pastButton, picker, recordBar} from '../year/meeting.js';
@@ -23,7 +24,6 @@ import {
 	RETAKES_MAX,
 	turnsToEndingYear
 } from '../year/results.js';
-import {outdatedLine} from '../year/retakes.js';
 
 /**
  * @typedef {import('../year/results.js').Pupil} Pupil
@@ -128,7 +128,8 @@ function rows(m, p, staff) {
 export default async function debts(root) {
 	if (!school.year) return root.append(empty('Задолженностей нет', 'Учебный год ещё не открыт.'));
 	if (turnsToEndingYear()) return undefined;
-	const staff = await employed(today());
+	const staff = await employed(today()),
+		outdated = retakesOf('outdated', school.year);
 	let shown = SETTLED_AT_FIRST;
 	return openMeeting(root, RETAKES, m => {
 		const passed = m.pupils.filter(p => !openDebts(p).length && !p.missing.length),
@@ -151,7 +152,7 @@ export default async function debts(root) {
 		return [
 			h('div.title', allSteps(), h('h1', 'Задолженности ', h('span', dayText(today()), count)), h('div.end', pastButton(m))),
 			levelLine(),
-			outdatedLine(school.year.year, m.results),
+			outdated,
 			m.pupils.length
 				? region(
 						'Пересдачи',

@@ -421,7 +421,7 @@ function walk(root, kind, from, given) {
 				group('Обратите внимание', plain([...p.warnings, ...p.deputy]), talk(), {look: '.waiting'}),
 				group('Новые классы', plain(p.new.filter(note => !note.name)), talk()),
 				group('Решения', plain(p.new.filter(note => note.name)), talk()),
-				group('Изменятся', plain(p.changed), talk()),
+				group('Изменятся', plain(byPerson(p.changed)), talk()),
 				group('Переводы и выбытие', plain(p.moved), talk()),
 				group('Пока остаются в своём классе', plain(p.kept), talk(), {isFolded: p.events > 0 && !p.moved.length}),
 				group('Уже записано', plain(p.unchanged), talk(), {isFolded: true}),

@@ -73,6 +73,8 @@ export default async function checklist(root) {
 			'Ведомости и журналы',
 			inYear(year.year, `#/signoff/${ending.periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR')?.period || ''}`)
 		],
+		['Списки к протоколу и табели', inYear(year.year, '#/papers')],
+		['Итоговые отметки выпускников', inYear(year.year, '#/overall')],
 		['Движение учеников', inYear(year.year, '#/report/movements')],
 		['Готовность журнала к 5 сентября', inYear(newest, '#/report/readiness')]
 	];

@@ -1,13 +1,14 @@
 // The steps that end a school year, and where its pupils are.
 import {call} from '../lib/api.js';
 import {addDays, dayOf, dayText} from '../lib/dates.js';
-import {inYear} from '../lib/me.js';
+import {inYear, me} from '../lib/me.js';
 import {h, join, many} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped} from '../desk/parts.js';
 import {gradeIn} from './classes.js';
 import {
 	ADMITTED,
+	archivedOn,
 	AT_EXAMS,
 	CONDITIONAL,
 	GRADUATED,
@@ -103,6 +104,7 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		signoff = inYear(year.year, `#/signoff/${whole[0] || ''}`),
 		signed = pages.filter(p => p.locks?.some(lock => whole.includes(lock.period) && !lock.openToDay)).length,
 		unmarked = pupils.filter(p => p.missing.length > 0 && p.place !== LEFT),
+		archived = await archivedOn(year, {pupils, closedAtMs}),
 		{admission, promotion, graduation, tenth} = councilSteps(year, pupils);
 	/** @type {Step} */
 	const marks = {
@@ -118,12 +120,15 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 	const closing = {
 		title: 'Закрытие года и архив',
 		due: summerDay(year, 630),
-		isDone: closedAtMs > 0,
+		// A journal of an earlier level does not register archives.
+		isDone: keepsDecisions() ? archived > 0 : closedAtMs > 0,
+		isBegun: closedAtMs > 0,
 		doneOn: dayOf(closedAtMs),
 		text: closedAtMs
-			? 'Год закрыт. Пересдачам это не мешает'
+			? join(['Год закрыт', archived && `архив собран ${dayText(archived)}`])
 			: `Подписано страниц: ${signed} из ${pages.length}. Год закрывает директор`,
-		links: [closedAtMs ? ['Архив', '#/genuine'] : ['Подписать', signoff]]
+		lack: closedAtMs > 0 && keepsDecisions() && !archived && 'Директору осталось собрать архив',
+		links: [me.role !== 'ROLE_HEAD' ? ['Открыть', signoff] : closedAtMs ? ['Архив', '#/genuine'] : ['Подписать', signoff]]
 	};
 	return [admission, marks, promotion, graduation, closing, tenth].flatMap(step => step || []);
 }

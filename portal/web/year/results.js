@@ -1,11 +1,11 @@
 // The results of a school year as the journal tells them. proto/zhurnal/v1/year_results.proto explains the fields.
 import {call} from '../lib/api.js';
-import {parseDay, today} from '../lib/dates.js';
+import {dayOf, parseDay, today} from '../lib/dates.js';
 import {markText} from '../lib/marks.js';
 import {inYear, me, school} from '../lib/me.js';
 import {addressYear, join, many} from '../lib/ui.js';
 import {turnBegins} from '../lib/years.js';
-import {twoNames} from '../desk/parts.js';
+import {rowsOf, twoNames} from '../desk/parts.js';
 
 /**
  * @typedef {import('../lib/marks.js').Mark} Mark
@@ -47,6 +47,13 @@ export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_DE
 export async function readResults(year, debtsOnly = false) {
 	const {pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', {year, debtsOnly}, /** @type {any} */ (me.role));
 	return {...rest, closedAtMs: +closedAtMs, pupils: pupils.map((/** @type {object} */ p) => ({debts: [], missing: [], ...p}))};
+}
+
+/** The day of the last archive since the year was closed, or 0. @param {Year} year @param {Results} results */
+export async function archivedOn({label}, {closedAtMs}) {
+	const rows = closedAtMs ? await rowsOf('documents', {from: dayOf(closedAtMs), to: today()}) : [],
+		last = rows.findLast(row => row['О чём'] === label && ['Архив года', 'Закрытие года'].includes(row.Документ));
+	return last?.Документ === 'Архив года' ? parseDay(last.Дата) : 0;
 }
 
 /** Until May of the chosen year, the results that matter are those of the year before. @returns {Year | null} */

@@ -2,36 +2,34 @@
 import {dayOf, dayText} from '../lib/dates.js';
 import {shortForm} from '../lib/form.js';
 import {FAILED, markOf, markText, NOT_ASSESSED, numbersOf, PASSED, scaleOf} from '../lib/marks.js';
-import {inYear, subjectOf, WHOLE} from '../lib/me.js';
+import {inYear, me, subjectOf, WHOLE} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {fill, h, many, select} from '../lib/ui.js';
 import {twoNames} from '../desk/parts.js';
-import {debtText, mayLift, mustRetake, pupilCount, readResults, RETAKES_MAX} from './results.js';
+import {archivedOn, debtText, mayLift, mustRetake, pupilCount, readResults, RETAKES_MAX} from './results.js';
 
 /** @typedef {import('./results.js').Year} Year */
 
-/** @param {string} year @param {import('./results.js').Results} results */
-export function outdatedLine(year, {pupils, closedAtMs, changedMarks}) {
-	const last = Math.max(
-		0,
-		...pupils
-			.flatMap(p => p.debts)
-			.flatMap(debt => debt.retakes || [])
-			.map(r => +r.recordedAtMs)
-	);
-	return (
-		changedMarks &&
-		h(
-			'p.due.reminder',
-			h('b', `После закрытия года исправили ${many(changedMarks, 'отметку', 'отметки', 'отметок')}.`),
-			last > closedAtMs && ` Последняя пересдача была ${dayText(dayOf(last))}.`,
-			' Архив и отчёты, сделанные до исправлений, устарели. ',
-			!location.hash.startsWith('#/genuine') && h('a', {href: inYear(year, '#/genuine')}, 'Собрать архив заново')
-		)
+/** @param {Year} year */
+export async function outdated(year) {
+	const results = await readResults(year.year, true);
+	if (!results.changedMarks) return false;
+	const retakes = results.pupils.flatMap(p => p.debts).flatMap(debt => debt.retakes || []),
+		lastMs = Math.max(0, ...retakes.map(r => +r.recordedAtMs)),
+		last = lastMs > results.closedAtMs && dayOf(lastMs),
+		archived = await archivedOn(year, results),
+		// The register knows only the day of an archive.
+		isRenewed = last && archived > last,
+		renew = me.role === 'ROLE_HEAD' ? h('a', {href: '#/genuine'}, 'Собрать архив заново') : 'Архив заново собирает директор.';
+	return h(
+		isRenewed ? 'p.dim.reminder' : 'p.due.reminder',
+		h('b', `После закрытия года исправили ${many(results.changedMarks, 'отметку', 'отметки', 'отметок')}.`),
+		' Архив и отчёты, сделанные до этого, устарели. ',
+		last && `Последняя пересдача была ${dayText(last)}. `,
+		archived > 0 && `Архив собран ${dayText(archived)}. `,
+		!isRenewed && !location.hash.startsWith('#/genuine') && renew
 	);
 }
-/** @param {Year} year */
-export const outdated = async ({year}) => outdatedLine(year, await readResults(year, true));
 
 /** @param {Year} year */
 export async function forHead({year, label}) {
@@ -85,11 +83,11 @@ export async function forTeacher({year, label}) {
 								r => `Первая пересдача записана ${dayText(dayOf(+r.recordedAtMs))}: ${markText(r.mark)}. Вторая – с комиссией. `
 							),
 							`Открыто до ${dayText(debt.openToDay)}`
-						),
-						retakeForm(p, debt)
-					)
+						)
+					),
+					retakeForm(p, debt)
 				)
 			)
 	);
-	return lines.length > 0 && h('section.due', h('h2', `Пересдачи за ${label} год`), h('ul', lines));
+	return lines.length > 0 && h('section.due.retakes', h('h2', `Пересдачи за ${label} год`), h('ul', lines));
 }

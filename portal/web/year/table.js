@@ -2,7 +2,7 @@
 import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/form.js';
 import {markText} from '../lib/marks.js';
-import {classOf, school} from '../lib/me.js';
+import {classOf, paper, school} from '../lib/me.js';
 import {button, chooser, dialog, go, h, heads, initials, join, many, region, small} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped, twoColumns, twoNames} from '../desk/parts.js';
@@ -228,7 +228,19 @@ export default function decisionTable(m, classId) {
 		hint = h('p.under', h('i.pencil', 'Курсив'), ': ещё не записано. Меняйте только исключения.'),
 		exams = m.stage === GRADUATION && school.periods.findLast(p => p.periodKind === 'PERIOD_KIND_EXAM' && p.lastDay > today());
 	return [
-		h('div.title', allSteps(), title, h('div.end', forMany(m, pupils, !classId), pastButton(m))),
+		h(
+			'div.title',
+			allSteps(),
+			title,
+			h(
+				'div.end',
+				paper('council', school.year.year, 0, 'Списки к протоколу'),
+				classId && paper('cards', classId, 0, 'Табели'),
+				m.stage === GRADUATION && h('a', {href: '#/overall'}, 'Итоговые отметки'),
+				forMany(m, pupils, !classId),
+				pastButton(m)
+			)
+		),
 		levelLine(),
 		exams && h('p.lead', `Экзамены идут до ${dayText(exams.lastDay)}. Записывайте выпуск, когда выставлены итоговые отметки.`),
 		twoColumns(
