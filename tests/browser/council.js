@@ -121,8 +121,7 @@ const LAST_DAY = 20270526,
 				await go(head, 'year');
 				assert.match(await textOf(head), /Директору осталось собрать архив/);
 				await openStep(head, 'Закрытие года и архив');
-				await press(head, 'Скачать архив');
-				await head.waitForSelector('.said code');
+				await school.sends(head, () => press(head, 'Скачать архив'));
 				await go(head, 'year');
 				assert.equal(await step(head, 'Закрытие года и архив').getAttribute('data-state'), 'done');
 			}

@@ -15,6 +15,14 @@ const {decide, openStep, press} = require('./year_lib.js');
 	const step = title => head.waitForSelector(`.steps .now h2 >> text=${title}`);
 	const sends = text => school.sends(head, () => head.click(text)),
 		records = () => sends('text=Записать нагрузку');
+	const follow = async link => {
+		await head.click(link);
+		await school.ready(head);
+	};
+	const chooseYear = async label => {
+		await head.click('details.year summary');
+		await follow(`details.year a:has-text("${label}")`);
+	};
 	const tests = [
 		[
 			'after the last day of a year the next step is the next year',
@@ -74,6 +82,7 @@ const {decide, openStep, press} = require('./year_lib.js');
 			async () => {
 				needs('as many classes');
 				await go(head, 'plan');
+				await chooseYear('2027/28');
 				assert.match(await head.textContent('main'), /6А/);
 				assert.match(await head.textContent('.week thead'), /1/);
 			}
@@ -110,7 +119,8 @@ const {decide, openStep, press} = require('./year_lib.js');
 			async () => {
 				needs('after the last day');
 				await go(head, 'start');
-				await head.selectOption('.steps select', {label: '2026/27'});
+				await head.waitForSelector('.steps li');
+				await chooseYear('2026/27');
 				await head.waitForSelector('text=/Можно.вести: 5А/');
 			}
 		],
@@ -119,15 +129,14 @@ const {decide, openStep, press} = require('./year_lib.js');
 			async () => {
 				needs('classes go up');
 				await go(head, 'start');
-				await head.selectOption('.steps select', {label: '2027/28'});
 				await head.waitForSelector('text=/Можно.вести: 6А/');
-				await go(head, 'plan');
-				assert.match(await head.textContent('h1'), /2027\/28/);
+				await follow('nav >> text=Расписание');
+				assert.match(await head.textContent('details.year summary'), /2027\/28/);
 				await head.click('.me summary');
 				await head.click('.menu >> text=Выйти');
 				await signIn(head, 'deputy');
-				await go(head, 'plan');
-				assert.match(await head.textContent('h1'), /2026\/27/);
+				await follow('nav >> text=Расписание');
+				assert.match(await head.textContent('details.year summary'), /2026\/27/);
 			}
 		]
 	];
