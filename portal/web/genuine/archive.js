@@ -5,7 +5,7 @@ import {post, read} from '../lib/api.js';
 import {me, school} from '../lib/me.js';
 import {record} from '../lib/store.js';
 import {save} from '../lib/table.js';
-import {retakesOf} from '../lib/years.js';
+import {retakesOf} from '../year/later.js';
 
 const MEGABYTE = 1 << 20;
 const ASK_MS = 1000;

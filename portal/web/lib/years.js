@@ -1,8 +1,7 @@
 // Which school year a screen shows, and how a person chooses another.
-import {link} from './api.js';
 import {addDays, dayText, today} from './dates.js';
 import {chooseYear, inYear, presentYear, readYear, refresh, school, yearDay} from './me.js';
-import {addressYear, fill, h} from './ui.js';
+import {addressYear, h} from './ui.js';
 
 /** @typedef {{year: string, label: string, firstDay: number, lastDay: number}} Year */
 
@@ -22,7 +21,7 @@ const namedYear = () => school.years.find(y => y.year === addressYear());
 /** @returns {Year} */
 const chosenYear = () => namedYear() || presentYear();
 /** @param {Year} year */
-const isClosed = ({year}) => school.of('yearClosed').some(closed => closed.year === year);
+export const isClosed = ({year}) => school.of('yearClosed').some(closed => closed.year === year);
 
 /** The year of the class, period or day in an address. @param {string} place @param {string[]} parts */
 async function ownYear(place, parts) {
@@ -102,15 +101,3 @@ export const turnBegins = year => summerDay(year, 501);
 /** From May to September a school ends one year and prepares the next. A new school has none to end. */
 export const isTurning = () =>
 	(school.classes.length > 0 || school.years.length > 1) && school.years.some(y => turnBegins(y) <= today() && today() <= summerDay(y, 930));
-
-/**
- * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
- * @param {'forHead' | 'forTeacher' | 'outdated'} part
- * @param {Year} [year]
- */
-export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today())) {
-	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
-	const box = h('div');
-	import('../year/retakes.js').then(async retakes => fill(box, await retakes[part](year))).catch(() => {});
-	return box;
-}

@@ -5,7 +5,7 @@ import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {me, school} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
-import {retakesOf} from '../lib/years.js';
+import {retakesOf} from '../year/later.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';

@@ -23,7 +23,7 @@ import {about} from '../lib/store.js';
 import {classes, classOf, isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
 import {line} from '../lib/form.js';
 import away from './away.js';
-import {bells} from './bells.js';
+import {bells} from '../setup/bells.js';
 import {employed} from '../lib/staff.js';
 import {changeHour} from '../staff/hours.js';
 import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';

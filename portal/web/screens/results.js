@@ -4,7 +4,7 @@ import {addDays, today} from '../lib/dates.js';
 import {reportBook} from '../lib/api.js';
 import {isEnd, me, periodText, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
-import {retakesOf} from '../lib/years.js';
+import {retakesOf} from '../year/later.js';
 import {FIGURES, FORMULAS, completeness, difference, hasBefore, isPreliminary, valueOf} from '../desk/figures.js';
 import {desk, lateSection, rowsOf, twoColumns} from '../desk/parts.js';
 import resultsOfClass from '../desk/results_class.js';

@@ -10,7 +10,7 @@ import classSteps from '../setup/classes.js';
 import periodSteps from '../setup/periods.js';
 import {lackOf, loadLink} from '../setup/step.js';
 import teachingSteps from '../setup/teaching.js';
-import {bells, hasBells} from './bells.js';
+import {bells, hasBells} from '../setup/bells.js';
 
 // The keys of the steps.
 const ORDER =

@@ -7,7 +7,7 @@ import * as store from '../lib/store.js';
 import {inYear, isOtherYear, me, ofYear, ownPages, school, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {dueText, dutiesOf, isMine, isOver, withEntries} from '../lib/gaps.js';
-import {retakesOf} from '../lib/years.js';
+import {retakesOf} from '../year/later.js';
 import {makeAside} from '../page/aside.js';
 import {draftKey} from '../page/lesson.js';
 

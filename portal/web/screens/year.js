@@ -5,21 +5,11 @@ import {button, h, many} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, desk, twoColumns} from '../desk/parts.js';
 import {sentence} from '../load/preview.js';
-import {comingSteps, READY_BY} from '../year/coming.js';
+import {comingSteps, READY_BY} from '../setup/coming.js';
 import {autumn, endingSteps, whereabouts} from '../year/ending.js';
 import {endingYear, readResults} from '../year/results.js';
 
-/**
- * @typedef {object} Step
- * @property {string} title
- * @property {number} due
- * @property {boolean} [isDone]
- * @property {number} [doneOn] the day, if the journal knows it
- * @property {boolean} [isBegun] Only some pupils remain. They do not hold up the other steps.
- * @property {string} [text] what there is
- * @property {string | false} [lack]
- * @property {string[][]} [links] Each is a text and an address. A folded step shows the first.
- */
+/** @typedef {import('../year/ending.js').Step} Step */
 
 const SIGNS = {done: ['✓', 'сделано'], next: ['→', 'следующий шаг'], left: ['!', 'не закончено'], ahead: ['○', 'впереди']};
 

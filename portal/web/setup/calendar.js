@@ -4,7 +4,7 @@ import {press} from '../lib/form.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {me, school, yearDay} from '../lib/me.js';
 import {choice, dayField, field, h, join} from '../lib/ui.js';
-import {publicHolidays} from '../screens/holidays.js';
+import {publicHolidays} from './holidays.js';
 import {loadLink, stepForm} from './step.js';
 
 /** @typedef {{day: number, ref: object, noLessons?: boolean, asWeekday?: number, classIds?: string[], grades?: number[]}} Day */

@@ -3,7 +3,7 @@ import {addDays, spanText, today} from '../lib/dates.js';
 import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {dayField, fill, h, join, select, words} from '../lib/ui.js';
-import {publicHolidays} from '../screens/holidays.js';
+import {publicHolidays} from './holidays.js';
 import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './calendar.js';
 import {stepForm} from './step.js';
 

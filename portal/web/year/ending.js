@@ -30,7 +30,17 @@ import {
 /**
  * @typedef {import('./results.js').Pupil} Pupil
  * @typedef {import('./results.js').Year} Year
- * @typedef {import('../screens/year.js').Step} Step
+ */
+/**
+ * @typedef {object} Step
+ * @property {string} title
+ * @property {number} due
+ * @property {boolean} [isDone]
+ * @property {number} [doneOn] the day, if the journal knows it
+ * @property {boolean} [isBegun] Only some pupils remain. They do not hold up the other steps.
+ * @property {string} [text] what there is
+ * @property {string | false} [lack]
+ * @property {string[][]} [links] Each is a text and an address. A folded step shows the first.
  */
 
 /** @param {Pupil} p */

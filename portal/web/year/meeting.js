@@ -4,7 +4,7 @@ import {school} from '../lib/me.js';
 import {button, dayField, fill, h, join, many, select} from '../lib/ui.js';
 import {LEAVING_REASON, YEAR_DECISION} from '../lib/words.js';
 import {twoNames} from '../desk/parts.js';
-import {loadTable} from '../screens/load.js';
+import {loadTable} from '../load/list.js';
 import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL} from './choices.js';
 import {CONDITIONAL, keepsDecisions, KEPT, PARENTS_CHOICES, readPaper} from './results.js';
 

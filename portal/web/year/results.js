@@ -53,7 +53,7 @@ export async function readResults(year, debtsOnly = false) {
 export async function archivedOn({label}, {closedAtMs}) {
 	const rows = closedAtMs ? await rowsOf('documents', {from: dayOf(closedAtMs), to: today()}) : [],
 		last = rows.findLast(row => row['О чём'] === label && ['Архив года', 'Закрытие года'].includes(row.Документ));
-	return last?.Документ === 'Архив года' ? parseDay(last.Дата) : 0;
+	return last?.Документ === 'Архив года' ? parseDay(last.Дата.split(' ')[0]) : 0;
 }
 
 /** Until May of the chosen year, the results that matter are those of the year before. @returns {Year | null} */

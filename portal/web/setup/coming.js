@@ -5,16 +5,16 @@ import {inYear, isEnd, yearDay} from '../lib/me.js';
 import {withoutPages} from '../lib/staff.js';
 import {fullName, initials, join, many} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
-import {hasBells} from '../screens/bells.js';
-import {lackOf} from '../setup/step.js';
+import {hasBells} from './bells.js';
+import {lackOf} from './step.js';
 import {teachingState} from '../teaching/state.js';
-import {firstOf, isWaiting, pupilCount} from './results.js';
+import {firstOf, isWaiting, pupilCount} from '../year/results.js';
 
 /**
  * @typedef {import('../lib/me.js').School} School
- * @typedef {import('./results.js').Pupil} Pupil
- * @typedef {import('./results.js').Year} Year
- * @typedef {Omit<import('../screens/year.js').Step, 'title' | 'due'>} State
+ * @typedef {import('../year/results.js').Pupil} Pupil
+ * @typedef {import('../year/results.js').Year} Year
+ * @typedef {Omit<import('../year/ending.js').Step, 'title' | 'due'>} State
  * @typedef {{person: string, hasPassword?: boolean, grants: {role: string, classId?: string, pupil?: string}[]}} Person
  */
 

@@ -1,0 +1,566 @@
+// «Загрузить список»: pupils with their parents, the staff, old marks or the timetable, from a file or a pasted table.
+// Nothing is recorded before the person confirms the preview.
+import {button, dayField, field, fill, go, h, join, many, select, tabs} from '../lib/ui.js';
+import {dayInput, today, when} from '../lib/dates.js';
+import {classOf, me, refresh, school} from '../lib/me.js';
+import {ask, record} from './send.js';
+import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from './steps.js';
+import {columnsStep} from './columns.js';
+import {group, openQuestions, withoutRepeats} from './preview.js';
+
+/**
+ * @typedef {import('./send.js').Answers} Answers
+ * @typedef {import('./send.js').Note} Note
+ * @typedef {import('./send.js').Preview} Preview
+ * @typedef {{load: string, author: string, events: number, persons: number, marks: number, timetables: number,
+ *   decisions?: number, finished: boolean}} PastLoad
+ * @typedef {{title: string, text: string, answers: Answers, back: () => Promise<void>, recorded?: () => void}} Given
+ *   The table of «Итоги года», in place of a file. Without a text the earlier loads are shown. back() returns to the table.
+ */
+
+/** @type {Record<string, {name: string, hint: string, answers: Answers, go: string, isForHeads?: boolean}>} */
+const KINDS = {
+	pupils: {
+		name: 'Ученики и родители',
+		hint: 'Excel, Word или CSV. Подойдёт ваш обычный список: ФИО, класс, дата рождения, родители.',
+		answers: {kind: 'people'},
+		go: 'Записать изменения'
+	},
+	staff: {
+		name: 'Сотрудники',
+		hint: 'Excel, Word или CSV: ФИО, дата рождения, должность, классное руководство.',
+		answers: {kind: 'people', role: 'teacher'},
+		go: 'Записать изменения'
+	},
+	timetable: {
+		name: 'Расписание',
+		hint: 'Таблица по классам или по дням, список уроков или XML из aSc Расписания.',
+		answers: {kind: 'timetable'},
+		go: 'Записать расписание',
+		isForHeads: true
+	},
+	marks: {
+		name: 'Прежние отметки',
+		hint: 'Таблицы классов: ученики в строках, а в столбцах дни, предметы или четверти. Можно несколько файлов сразу.',
+		answers: {kind: 'marks'},
+		go: 'Записать отметки'
+	}
+};
+/** @type {(typeof KINDS)[string]} */
+const DECISIONS = {name: '', hint: '', answers: {kind: 'decisions'}, go: 'Записать решения'};
+const NOTHING_YET = 'Пока ничего не записано.';
+
+/**
+ * Joins the notes that follow each other and are about one person.
+ * @param {Note[]} notes
+ */
+function byPerson(notes) {
+	/** @type {Note[]} */
+	const joined = [];
+	for (const note of notes) {
+		const last = joined.at(-1);
+		if (note.name && last?.name === note.name && last.person === note.person) last.text += `. ${note.text}`;
+		else joined.push({...note});
+	}
+	return joined;
+}
+/**
+ * @param {string} title
+ * @param {Note[]} notes
+ */
+function fact(title, notes) {
+	const names = [...new Set(notes.map(note => note.name || note.text))],
+		rest = names.length > 12 && ` и ещё ${names.length - 10}`;
+	return names.length > 0 && [h('dt', title), h('dd', join(rest ? names.slice(0, 10) : names, '; '), rest)];
+}
+
+/** About a guardian whom the file lacks. @param {Note} note */
+const isOfAccess = note => !!note.key?.startsWith('access-');
+/** For fact(), where a name alone would mislead. @param {Note} note */
+const withText = note => ({...note, name: join([note.name, note.text], ': ')});
+
+/** @param {PastLoad} past */
+const contentsOf = ({persons, marks, timetables, decisions = 0, events}) =>
+	join([
+		decisions > 0 && many(decisions, 'решение педсовета', 'решения педсовета', 'решений педсовета'),
+		persons > 0 && many(persons, 'новый человек', 'новых человека', 'новых человек'),
+		marks > 0 && many(marks, 'отметка', 'отметки', 'отметок'),
+		timetables > 0 && 'Расписание'
+	]) || many(events, 'изменение', 'изменения', 'изменений');
+/** @param {Preview} preview */
+function decisionCounts({new: added, changed, moved}) {
+	const [decided, placed] = [[...added, ...changed], moved].map(
+		notes => new Set(notes.flatMap(note => note.person || [])).size
+	);
+	return join([decided && `Решений: ${decided}.`, placed && `Переводов и выбытий: ${placed}.`], ' ');
+}
+/**
+ * A secretary checks a list by the number of its pupils, so they are counted apart.
+ * @param {Note[]} notes What a list of people adds.
+ */
+function newcomers(notes) {
+	const pupils = notes.filter(note => note.name && note.class).length,
+		classes = notes.filter(note => !note.name && note.class).length,
+		adults = notes.filter(note => note.name && !note.class).length;
+	return join([
+		pupils > 0 && many(pupils, 'ученик', 'ученика', 'учеников'),
+		adults > 0 && many(adults, 'взрослый', 'взрослых', 'взрослых'),
+		classes > 0 && many(classes, 'класс', 'класса', 'классов')
+	]);
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {string} [kindName]
+ * @param {string} [from] The id of a class, or the screen to return to: "start" or "year".
+ */
+export function loadList(root, kindName = 'pupils', from = '') {
+	walk(root, KINDS[kindName] || KINDS.pupils, from);
+}
+/** @param {HTMLElement} root @param {Given} given */
+export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
+
+/**
+ * @param {HTMLElement} root
+ * @param {(typeof KINDS)[string]} kind
+ * @param {string} from
+ * @param {Given} [given]
+ */
+function walk(root, kind, from, given) {
+	const isHead = me.role !== 'ROLE_SECRETARY',
+		isTimetable = kind === KINDS.timetable,
+		title = isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список',
+		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
+		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам'}[from],
+		leave = () => go(wayBack ? from : isTimetable ? 'plan' : 'people');
+	/** @type {import('./send.js').Source[]} */
+	let sources = [];
+	/** @type {Answers} */
+	let answers = {};
+	/** @type {Preview} */
+	let preview;
+	/** @type {import('./send.js').Sheet[]} */
+	let sheets = [];
+	/** @type {import('./columns.js').View} */
+	let view = {};
+	let draw = drawFile,
+		pasted = '',
+		takeBack = '';
+	const unfolded = new Set(),
+		hasColumns = () => !takeBack && sheets.some(s => s.table),
+		asked = () => ({answers, takeBack}),
+		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
+		sent = () => (takeBack ? [] : sources);
+	const talk = () => ({answers, choose, unfolded, redraw: () => draw(), file: sources.length === 1 ? sources[0].name : ''});
+	/** @param {() => void} step */
+	const turn = step => {
+		frame.say();
+		draw = step;
+		draw();
+	};
+
+	/**
+	 * Asks for the preview, and draws a step with it.
+	 * @param {() => void} step
+	 * @param {boolean} [withSheets]
+	 */
+	function compare(step, withSheets = step === drawColumns) {
+		frame.wait(
+			'Сравниваем с журналом…',
+			() => ask('preview', {...asked(), sheets: withSheets}, sent()),
+			result => {
+				preview = result;
+				sheets = preview.sheets || sheets;
+				turn(step);
+			}
+		);
+	}
+	/** @type {import('./columns.js').Choose} */
+	function choose(key, value) {
+		if (answers[key] === value) return;
+		if (value === undefined) delete answers[key];
+		else answers[key] = value;
+		compare(draw);
+	}
+
+	// ---- «Файл» ----
+
+	function toFirstStep() {
+		if (given) frame.wait('Открывается…', given.back, () => {});
+		else turn(drawFile);
+	}
+	/** @param {Given} table */
+	function openGiven(table) {
+		const past = h('div');
+		frame.show(FILE, table.text ? '' : 'прежние загрузки', [past, h('p.choice', button('К таблице', toFirstStep))]);
+		sources = [{content: new Blob([table.text])}];
+		answers = {...kind.answers, ...table.answers};
+		if (table.text) compare(drawDecisions);
+		else listLoads(past);
+	}
+
+	function drawFile() {
+		const past = h('div'),
+			kinds = Object.entries(KINDS).filter(([, k]) => isHead || !k.isForHeads);
+		takeBack = '';
+		/** @type {Parameters<typeof fileStep>[1]} */
+		const take = (chosen, text) => {
+			const className = from && classOf(from).name;
+			[sources, pasted, sheets, view] = [chosen, text, [], {}];
+			answers = {...kind.answers, ...(className && {class: className})};
+			// In summer the wizard prepares the year that comes next.
+			const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
+			if (wayBack && firstDay > today()) answers.day = dayInput(firstDay);
+			unfolded.clear();
+			compare(
+				() => turn(hasColumns() ? drawColumns : sheets.length || !preview.faults.length ? drawPreview : drawUnread),
+				true
+			);
+		};
+		frame.show(FILE, '', [
+			h(
+				'div.tools',
+				tabs(
+					'Что загрузить',
+					kinds.map(([name, k]) => [k.name, k === kind, () => go('load', name, ...(from ? [from] : []))])
+				)
+			),
+			kind === KINDS.marks && keptFrom(),
+			fileStep({hint: kind.hint, multiple: true, text: pasted}, take, message => frame.say(message)),
+			past
+		]);
+		fill(
+			past,
+			h(
+				'details.group',
+				{ontoggle: () => listLoads(past.querySelector('div'))},
+				h('summary', h('b', 'Прежние загрузки')),
+				h('div')
+			)
+		);
+	}
+	function keptFrom() {
+		const said = school.keptFrom;
+		return h(
+			said ? 'p.lede' : 'p.band.warn',
+			said
+				? `Журнал ведётся здесь с ${dayInput(said)}. Загрузить можно отметки за дни до этого.`
+				: 'Сначала завуч или директор указывает в разделе «Школа», с какого дня журнал ведётся здесь.'
+		);
+	}
+	// A file that is no table at all leaves the person at the first step.
+	function drawUnread() {
+		turn(drawFile);
+		const [{text, where}] = preview.faults;
+		frame.say(h('b', join([where, text], ': '), '.'), ' Можно также скопировать таблицу и вставить её сюда.');
+	}
+	/** @param {HTMLElement} box */
+	async function listLoads(box) {
+		/** @param {PastLoad} past */
+		const line = past =>
+			h(
+				'li',
+				h('p', when(+past.load)),
+				h(
+					'p',
+					join([contentsOf(past), past.author], '. '),
+					!past.finished &&
+						h('b.warn', ` Не закончена: ${past.decisions ? 'запишите итоги года' : 'загрузите тот же файл'} ещё раз.`)
+				),
+				button('Отменить загрузку', () => undo(past.load), 'button.small')
+			);
+		try {
+			const {loads} = await ask('loads', {});
+			fill(box, loads.length ? h('ul.notes', loads, line) : h('p.dim', 'Загрузок ещё не было.'));
+		} catch (error) {
+			fill(box, h('p.bad', /** @type {Error} */ (error).message));
+		}
+	}
+
+	// ---- «Столбцы» ----
+
+	// What the file may leave unsaid.
+	function settings() {
+		/** @type {(key: string, label: string, names: string[]) => HTMLElement} */
+		const chooser = (key, label, names) => {
+			const onchange = (/** @type {{target: HTMLSelectElement}} */ e) => choose(key, e.target.value || undefined);
+			return field(label, select([['', 'Как в файле'], ...names.map(n => [n, n])], {'data-key': key, onchange}, answers[key]));
+		};
+		/** @param {{name: string}[]} list */
+		const names = list => list.map(x => x.name);
+		const day = dayField(0, (d = 0) => choose('day', dayInput(d) || day.el.firstChild.value.trim() || undefined)),
+			onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose('order', e.target.value.trim() || undefined);
+		Object.assign(day.el.firstChild, {value: answers.day || ''}).dataset.key = 'day';
+		return h(
+			'div.settings',
+			kind !== KINDS.staff && school.classes.length > 0 && chooser('class', 'Класс, если он не указан', names(school.classes)),
+			kind === KINDS.marks && chooser('subject', 'Предмет, если он не указан', names(school.subjects)),
+			kind !== KINDS.marks &&
+				draw === drawPreview &&
+				field(isTimetable ? 'С какого дня, если не с сегодняшнего' : 'С какого дня', day.el),
+			kind === KINDS.pupils &&
+				draw === drawPreview &&
+				field('Приказ', h('input', {maxlength: 60, value: answers.order, placeholder: '№ 45', 'data-key': 'order', onchange}))
+		);
+	}
+	function drawColumns() {
+		const rows = sheets.reduce((sum, s) => sum + (s.table?.dataRows || 0), 0),
+			read = sheets.filter(s => s.table).length,
+			where = read > 1 ? ` на ${many(read, 'листе', 'листах', 'листах')}` : '';
+		frame.show(
+			COLUMNS,
+			nameOf(sources),
+			[
+				h('p.lede', `Нашли ${many(rows, 'строку', 'строки', 'строк')}${where}. Столбцы поняты верно?`),
+				columnsStep(sheets, view, answers, choose, drawColumns),
+				!isTimetable &&
+					h(
+						'p.under',
+						'Точка отделяет фамилию, стрелка показывает, как мы прочли клетку. ',
+						'Людей узнаём по имени и дате рождения, а не по номеру строки.'
+					),
+				settings(),
+				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не читать эти строки'}),
+				confirmBar(NOTHING_YET, leave, 'Сравнить с журналом', () => turn(drawPreview))
+			],
+			[() => turn(drawFile)]
+		);
+	}
+
+	// ---- «Проверка» ----
+
+	function summary() {
+		if (given) return decisionCounts(preview);
+		/** @type {(title: string, notes: Note[]) => unknown} */
+		const count = (title, notes) => notes.some(isTaken) && `${title}: ${notes.filter(isTaken).length}.`,
+			people = kind === KINDS.pupils && newcomers(preview.new.filter(isTaken)),
+			added = people ? `Новые: ${people}.` : count(isTimetable ? 'Новых строк расписания' : 'Новых', preview.new),
+			named = [added, count('Изменений', preview.changed), count('Переводов', preview.moved)];
+		const marked = new Set(kind === KINDS.marks ? preview.new.flatMap(note => note.name || []) : []).size;
+		if (marked) return join([`Отметки и пропуски ${many(marked, 'ученика', 'учеников', 'учеников')}.`, ...named.slice(1)], ' ');
+		const things = preview.counts.filter(c => c.record).map(c => `${c.what} – ${c.record}`);
+		return (kind !== KINDS.marks && join(named, ' ')) || `Записей: ${join(things, '; ')}.`;
+	}
+	// One answer for many questions of a kind.
+	function forAll() {
+		/** @type {(key: string, kinds: RegExp, value: string, text: string) => unknown} */
+		const offer = (key, kinds, value, text) => {
+			const count = preview.questions.filter(q => kinds.test(q.key || '')).length,
+				onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose(key, e.target.checked ? value : undefined);
+			return (
+				(count > 2 || answers[key]) &&
+				h('label.tick', h('input', {type: 'checkbox', checked: !!answers[key], 'data-key': key, onchange}), ' ', text)
+			);
+		};
+		return [
+			preview.questions.some(q => q.answer && !answers[q.key || '']) && 'проверьте и ответы, которые мы предложили',
+			offer('namesakes', /^(who|twice)/, 'same', 'полные тёзки – один человек'),
+			offer('moves', /^move/, 'yes', 'перевести всех, как в файле')
+		];
+	}
+	function drawPreview() {
+		const p = preview,
+			// An answer moves such a note to another section, but on the screen it must keep its place.
+			struckOff = [...p.kept, ...p.changed]
+				.filter(isOfAccess)
+				.sort((a, b) => `${a.name} ${a.key}`.localeCompare(`${b.name} ${b.key}`, 'ru')),
+			[kept, changed] = [p.kept, p.changed].map(notes => notes.filter(note => !struckOff.includes(note))),
+			all = [...p.questions, ...p.moved, ...p.missing, ...p.access, ...p.changed, ...p.new],
+			open = openQuestions(all),
+			waiting = p.deputy.map(note => ({...note, skip: undefined})),
+			isSame = p.ready && !p.events;
+		const lede = p.faults.length
+			? 'В таком виде список записать нельзя. Исправьте файл и выберите его снова.'
+			: isSame
+				? p.deputy.length
+					? 'Записать это может завуч или директор.'
+					: !struckOff.length && 'Изменений нет.'
+				: p.events > 0 && summary();
+		frame.show(
+			PREVIEW,
+			nameOf(sources),
+			[
+				lede && h('p.lede', lede),
+				settings(),
+				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
+				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
+				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
+				group('Нужен завуч или директор', waiting, talk(), {
+					look: '.waiting',
+					hint: 'этого мы не запишем; попросите загрузить тот же файл'
+				}),
+				group('Обратите внимание', p.warnings, talk(), {look: '.waiting'}),
+				group(kind === KINDS.marks ? 'Новые отметки' : 'Новые', p.new, talk()),
+				group('Изменились', changed, talk(), {hint: isTimetable && 'семьи увидят в дневнике'}),
+				group('В другом классе', p.moved, talk(), {hint: 'отметки сохранятся'}),
+				group('Получат доступ к дневнику', p.access, talk()),
+				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
+				group('Останется как в журнале', kept, talk()),
+				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: hasColumns()}),
+				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
+				isSame
+					? confirmBar('Записывать нечего.', leave, '', false, 'Закрыть')
+					: confirmBar([h('b', NOTHING_YET), ' ', open], leave, kind.go, p.ready && confirm)
+			],
+			[() => turn(drawFile), hasColumns() && (() => compare(drawColumns))]
+		);
+	}
+
+	function drawDecisions() {
+		const p = preview,
+			// The person has seen no file, so its lines mean nothing to her.
+			plain = (/** @type {Note[]} */ notes) => notes.map(note => ({...note, where: undefined, skip: undefined})),
+			papers = join([answers.protocol && `протокол № ${answers.protocol}`, answers.order && `приказ № ${answers.order}`]);
+		frame.show(
+			PREVIEW,
+			papers,
+			[
+				h('p.lede', p.faults.length ? 'Так записать нельзя. Исправьте таблицу.' : p.events ? summary() : 'Изменений нет.'),
+				group('Нужно исправить', plain(p.faults), talk(), {look: '.faulty'}),
+				group('Нужно решить', plain(p.questions), talk()),
+				group('Обратите внимание', plain([...p.warnings, ...p.deputy]), talk(), {look: '.waiting'}),
+				group('Новые классы', plain(p.new.filter(note => !note.name)), talk()),
+				group('Решения', plain(p.new.filter(note => note.name)), talk()),
+				group('Изменятся', plain(byPerson(p.changed)), talk()),
+				group('Переводы и выбытие', plain(p.moved), talk()),
+				group('Пока остаются в своём классе', plain(p.kept), talk(), {isFolded: p.events > 0 && !p.moved.length}),
+				group('Уже записано', plain(p.unchanged), talk(), {isFolded: true}),
+				confirmBar(h('b', NOTHING_YET), toFirstStep, kind.go, p.ready && p.events > 0 && confirm, 'К таблице')
+			],
+			[toFirstStep]
+		);
+	}
+
+	// ---- «Готово» ----
+
+	async function confirm() {
+		const bar = h('progress', {'aria-label': 'Записано'}),
+			count = h('p.note', 'Сверяем с журналом ещё раз.'),
+			step = draw;
+		frame.show(DONE, subtitle(), h('section.result', h('h2', 'Записываем…'), bar, count));
+		try {
+			const newer = await record({...asked(), digest: preview.digest}, sent(), ({recorded, entries, load: number}) => {
+				// A load gets its number when it is recorded.
+				preview.load = number;
+				Object.assign(bar, {max: entries, value: recorded});
+				fill(count, `Записано частей: ${recorded} из ${entries}. Страницу можно закрыть: загрузка продолжится.`);
+			});
+			if (newer) {
+				preview = newer;
+				turn(step);
+				frame.say('Тем временем журнал изменился, и мы ничего не записали. Проверьте список ещё раз.');
+				return;
+			}
+		} catch (error) {
+			drawInterrupted(/** @type {Error} */ (error).message, step);
+			return;
+		}
+		if (!takeBack) given?.recorded?.();
+		await refresh().catch(() => {});
+		turn(takeBack ? drawUndone : drawDone);
+	}
+	/**
+	 * @param {string} why
+	 * @param {() => void} step
+	 */
+	function drawInterrupted(why, step) {
+		frame.show(
+			DONE,
+			subtitle(),
+			h(
+				'section.result',
+				h('h2.bad', 'Загрузка прервалась'),
+				h('p', {role: 'alert'}, why.replace(/\.?$/, '.')),
+				h('p', 'Записанное цело, и дважды мы ничего не запишем. На следующем шаге видно, кто уже в журнале, а кто ещё нет.'),
+				h(
+					'p.choice',
+					button('Продолжить', () => compare(step), 'button.go')
+				)
+			)
+		);
+	}
+	/** @param {unknown[]} kids */
+	const result = (...kids) => frame.show(DONE, subtitle(), h('section.result', kids));
+	const onward = () => [
+		button(wayBack || (isTimetable ? 'К расписанию' : 'К списку людей'), leave, 'button.go'),
+		button(given ? 'К таблице' : 'Загрузить ещё', () => {
+			pasted = '';
+			toFirstStep();
+		})
+	];
+	function drawDone() {
+		const p = preview;
+		result(
+			h('h2', '✓ Записано'),
+			h('p.note', me.short, ', ', when(+p.load), '. ', summary()),
+			given &&
+				p.kept.length > 0 &&
+				school.year === school.years.at(-1) &&
+				h('p', 'Когда откроете новый год, нажмите «Перевести учеников» в списке шагов.'),
+			!given &&
+				h(
+					'dl.facts',
+					fact(kind === KINDS.marks ? 'Ученики' : 'Новые', p.new.filter(isTaken)),
+					fact(
+						'Изменены',
+						p.changed.filter(note => isTaken(note) && !isOfAccess(note))
+					),
+					fact('Закрыт доступ', p.changed.filter(isOfAccess).map(withText)),
+					fact('Переведены', p.moved.filter(isTaken)),
+					fact('Остались в классе', p.missing),
+					fact('Ждут завуча', p.deputy)
+				),
+			h(
+				'p.choice',
+				onward(),
+				kind.answers.kind === 'people' && p.new.length > 0 && button('Напечатать коды входа', () => go('codes')),
+				button('Отменить загрузку', () => undo(p.load))
+			),
+			h('p.note', `Отменить можно и позже: «${given ? 'Итоги года' : 'Загрузить список'}», «Прежние загрузки».`)
+		);
+	}
+	/** @param {Note} note */
+	const isTaken = note => !answers[note.skip || ''];
+
+	// ---- taking a load back ----
+
+	/** @param {string} number */
+	function undo(number) {
+		[takeBack, answers] = [number, {}];
+		unfolded.clear();
+		compare(drawUndo);
+	}
+	function drawUndo() {
+		const p = preview;
+		frame.show(PREVIEW, `отмена загрузки: ${when(+takeBack)}`, [
+			h('p.lede', p.events ? 'Отменить загрузку? Отмена останется в истории.' : 'Отменять нечего.'),
+			group('Не получится', p.faults, talk(), {look: '.faulty'}),
+			group('Не отменится', byPerson(p.kept), talk(), {look: '.waiting'}),
+			group('Нужен завуч или директор', p.deputy, talk(), {look: '.waiting'}),
+			group('Отменим', byPerson(p.changed), talk()),
+			group('Потеряют доступ к дневнику', p.access, talk()),
+			confirmBar(
+				'Пока ничего не отменено.',
+				toFirstStep,
+				'Отменить загрузку',
+				p.ready && p.events > 0 && confirm,
+				'Оставить как есть'
+			)
+		]);
+	}
+	function drawUndone() {
+		result(
+			h('h2', '✓ Загрузка отменена'),
+			h(
+				'dl.facts',
+				fact('Отменено', preview.changed),
+				fact('Не отменено', byPerson(preview.kept).map(withText)),
+				fact('Ждут завуча', preview.deputy)
+			),
+			h('p.choice', onward())
+		);
+	}
+
+	if (given) openGiven(given);
+	else draw();
+}

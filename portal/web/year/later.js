@@ -1,0 +1,18 @@
+// Loads retakes.js only for a school that has ended a year, because a role's first screen must be small.
+import {link} from '../lib/api.js';
+import {today} from '../lib/dates.js';
+import {school} from '../lib/me.js';
+import {fill, h} from '../lib/ui.js';
+import {isClosed, turnBegins} from '../lib/years.js';
+
+/**
+ * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
+ * @param {'forHead' | 'forTeacher' | 'outdated'} part
+ * @param {import('../lib/years.js').Year} [year]
+ */
+export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today())) {
+	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
+	const box = h('div');
+	import('./retakes.js').then(async retakes => fill(box, await retakes[part](year))).catch(() => {});
+	return box;
+}
