@@ -53,6 +53,7 @@ const {fillIn} = require('./teaching_lib.js');
 				await secretary.waitForSelector('select[aria-label=Отчёт]');
 				assert.deepEqual((await secretary.locator('select[aria-label=Отчёт] option').allTextContents()).map(plain), [
 					'Движение учеников',
+					'Движение учеников: выбывшие',
 					'Уведомления, которые не дошли'
 				]);
 				await secretary.fill('.dayfield >> nth=0', '01.08.2026');

@@ -643,8 +643,8 @@ static void movements_name_class_and_order(void **state)
     rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, TUESDAY);
     leave_class(f, BORIS, 20261120); /* So he was not moved. */
     assert_string_equal(report_run(f, &call),
-        "День | Ученик | Движение | Из класса | В класс | Приказ | Причина | Куда\n"
-        "20.11.2026 | Бакаев | выбыл | 5А |  | 40 от 20.11.2026 |  | \n");
+        "День | Ученик | Движение | Из класса | В класс | Приказ\n"
+        "20.11.2026 | Бакаев | выбыл | 5А |  | 40 от 20.11.2026\n");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)

@@ -247,7 +247,7 @@ static void reports_say_who_has_left_and_who_is_left_behind(void **state)
 {
     const struct report_call readiness = {.name = "readiness", .arguments = {{"day", AUGUST}}};
     const struct report_call movements = {
-        .name = "movements", .arguments = {{"from", JUNE}, {"to", JUNE}}};
+        .name = "movements_out", .arguments = {{"from", JUNE}, {"to", JUNE}}};
     struct rules_fixture *f = *state;
     promote_boris(f);
     STORY(f, DEPUTY, JUNE, LEFT);
