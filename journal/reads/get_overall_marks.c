@@ -2,7 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/proposals.h"
+#include "journal/reads/proposals.h"
 
 struct response {
     struct source *source;

@@ -2,8 +2,8 @@
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/proposals.h"
 #include "journal/reads/shared/lesson.h"
-#include "journal/reads/shared/proposals.h"
 
 #include <assert.h>
 #include <inttypes.h>

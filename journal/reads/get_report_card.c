@@ -5,7 +5,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/proposals.h"
+#include "journal/reads/proposals.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>

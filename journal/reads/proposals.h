@@ -1,7 +1,7 @@
 /* What journal/rules/overall.h calculates, in the messages of answers. Threads: the source's. The
  * functions return false where there is no memory. */
-#ifndef JOURNAL_READS_SHARED_PROPOSALS_H
-#define JOURNAL_READS_SHARED_PROPOSALS_H
+#ifndef JOURNAL_READS_PROPOSALS_H
+#define JOURNAL_READS_PROPOSALS_H
 
 #include "journal/reads/shared/results.h"
 #include "journal/rules/overall.h"

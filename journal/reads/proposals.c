@@ -1,4 +1,4 @@
-#include "journal/reads/shared/proposals.h"
+#include "journal/reads/proposals.h"
 
 #include "journal/entry/kind.h"
 
