@@ -43,10 +43,10 @@ static size_t fill_lines(const Zhurnal__V1__GetYearResultsResponse *results, str
                     (struct line){pupil, i, DECIDED, both[k]->decision, both[k]->protocol_number};
             }
         }
-        const Zhurnal__V1__YearDecision next = pupil->final_grade && pupil->admission == NULL
-            ? pupil->proposed_admission
-            : pupil->proposal;
-        if (pupil->decided == NULL) {
+        /* No draft promises a certificate: the lists of May are printed before the exams. */
+        const Zhurnal__V1__YearDecision next =
+            pupil->final_grade ? pupil->proposed_admission : pupil->proposal;
+        if (decision_last(pupil) == NULL) {
             lines[count++] = (struct line){pupil, i, next != 0 ? PROPOSED : OPEN, next, ""};
         }
     }
