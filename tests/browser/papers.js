@@ -144,15 +144,17 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
-			'the teacher copies grade 10 from the pupil’s file',
+			'the teacher copies grade 10 from a document, and marks a graduate who has left',
 			async () => {
 				needs('the head accepts');
+				await record(secretary, 'SECRETARY', {day: TODAY - 3, pupilLeft: {pupil: '107', classId: '71'}});
 				await go(teacher, 'overall/711');
 				await teacher.click('td.ask .quiet');
 				await teacher.fill('dialog input >> nth=0', '4 5 5');
 				await sends(teacher, () => teacher.click('dialog .go'));
 				await teacher.waitForSelector('.confirm .go');
 				assert.deepEqual(await cells(teacher, 'Егоров'), ['4', '5', '5', '4', '4', '4', '26 : 6 = 4,33', '4']);
+				await sends(teacher, () => teacher.click('.confirm .go'));
 				await check(teacher);
 			}
 		],

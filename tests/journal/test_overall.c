@@ -235,6 +235,16 @@ static void grade_11_counts_two_years_without_the_exam_or_a_repeated_year(void *
     PROPOSED(GEOMETRY, "2 3 3 > 3");
     join_courses(f, 11, "false");
     PROPOSED(ALGEBRA, "4 5 5 4 4 4 2 3 3 > 4");
+
+    Zhurnal__V1__GetReportCardRequest request = ZHURNAL__V1__GET_REPORT_CARD_REQUEST__INIT;
+    request.pupil = ANNA;
+    request.for_next_school = true;
+    const Zhurnal__V1__GetReportCardResponse *card =
+        views_read_as(f, HEAD, 0, VIEWS_CALL(get_report_card, reads_get_report_card), &request);
+    assert_int_equal(card->n_earlier, 1);
+    assert_int_equal(card->earlier[0]->n_period_marks, 2);
+    assert_int_equal(card->earlier[0]->period_marks[0]->number, 4);
+    assert_int_equal(card->earlier[0]->year_mark->number, 5);
 }
 
 static void a_grade_that_the_journal_lacks_is_copied_from_a_document(void **state)

@@ -64,7 +64,7 @@ function planThisYear(place, subject, rows, notes) {
 		if (second) throw Error(`«${subjectOf(subject).name}»: две отметки за один период. Выберите разные предметы.`);
 		if (own.some(row => row.weight > 1)) notes.add('Все отметки войдут в среднюю с весом 1.');
 		const fields = {subject, period: period.period, marks: marks.map(markOf), finalMark: final && markOf(final)};
-		return {kind: 'marksBrought', fields, text: `${period.name}: ${join([...marks, final && `(итоговая ${final})`], ' ')}`};
+		return {kind: 'marksBrought', fields, text: `${period.name}: ${join([marks.join(' '), final && `за период ${final}`])}`};
 	});
 }
 
@@ -91,8 +91,7 @@ function planEarlier(place, subject, rows, notes) {
 function plan(place, subject, rows, notes) {
 	const known = ['', ...finalsOf(scaleOf(subjectOf(subject)))],
 		fit = rows.map(row => (known.includes(row.mark) ? row : {...row, mark: ''})),
-		/** @param {Row} row */
-		isNow = row => row.from >= addDays(place.year.firstDay, -DAYS_EARLIER);
+		isNow = (/** @type {Row} */ row) => row.from >= addDays(place.year.firstDay, -DAYS_EARLIER);
 	if (rows.some(row => !known.includes(row.mark)))
 		notes.add(`«${subjectOf(subject).name}»: отметки другой шкалы останутся в справке.`);
 	if (rows.some(row => isNow(row) && row.grade !== place.grade))
@@ -124,9 +123,8 @@ function preview(box, person, place, rows) {
 				return [name, choice(options, same.length === 1 && same[0].subject)];
 			})
 		),
-		list = h('div', {role: 'status'}),
-		/** @param {Row} row */
-		subjectFor = row => chosen.get(row.subject)?.value || SKIP;
+		list = h('div.field', {role: 'status'}),
+		subjectFor = (/** @type {Row} */ row) => chosen.get(row.subject)?.value || SKIP;
 	function events() {
 		const notes = new Set(),
 			planned = grouped(
@@ -181,7 +179,7 @@ function preview(box, person, place, rows) {
 export default function arrival(person, facts) {
 	/** @type {() => object[]} */
 	let events = () => [];
-	const box = h('div'),
+	const box = h('div.field'),
 		input = h('input', {type: 'file', accept: '.csv', required: true, onchange: open});
 	async function open() {
 		const [file] = input.files;

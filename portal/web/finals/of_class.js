@@ -85,7 +85,7 @@ function details(answer, mark, redraw) {
 				periodName(term)
 			]);
 		return h(
-			'li.term',
+			'li.counted',
 			h('span', name),
 			mayCopy ? button(text || 'Внести из личного дела', copy, 'button.small') : text || 'нет'
 		);
@@ -111,8 +111,7 @@ export default function ofClass(answer, redraw) {
 	const columns = columnsOf(answer),
 		all = columns.flatMap(c => c.marks),
 		card = h('section', {'aria-live': 'polite'}, h('p.card.dim', 'Нажмите на отметку, чтобы увидеть расчёт.')),
-		/** @param {Overall} mark */
-		open = mark => () => fill(card, details(answer, mark, redraw));
+		open = (/** @type {Overall} */ mark) => () => fill(card, details(answer, mark, redraw));
 	/** @param {Overall} [mark] */
 	function cell(mark) {
 		if (!mark) return h('td');

@@ -3,7 +3,7 @@ import {button, h, join, many, region} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {called} from '../lib/book.js';
 import {shortForm} from '../lib/form.js';
-import {WHOLE, me, school, subjectOf} from '../lib/me.js';
+import {WHOLE, grantsOf, me, school, subjectOf} from '../lib/me.js';
 import {markText} from '../lib/marks.js';
 import {PERIOD_KIND} from '../lib/words.js';
 import {desk, grouped} from '../desk/parts.js';
@@ -11,6 +11,9 @@ import {askEarlier, askMark, finalEvent} from './questions.js';
 import {
 	CAUTION,
 	EXAM,
+	LEVEL,
+	NO_COURSES,
+	UPGRADE,
 	calculation,
 	difference,
 	differs,
@@ -46,8 +49,7 @@ function columnsOf(marks) {
 /** @type {(answer: Answer, groups: Term[][]) => HTMLElement} */
 function head(answer, groups) {
 	const hasCourses = groups.some(([term]) => term.subject !== groups[0][0].subject),
-		/** @param {Term} term */
-		title = term =>
+		title = (/** @type {Term} */ term) =>
 			join([hasCourses && subjectOf(term.subject).name, (!hasCourses || isSecondary(answer.grade)) && `${term.grade} класс`]),
 		tall = (look = '', text = '') => h(`th${look}`, {rowspan: 2}, text);
 	return h(
@@ -72,8 +74,8 @@ function termCells(answer, mark, group, redraw) {
 		own = group.map(column => mark.terms.find(term => keyOf(term) === keyOf(column))),
 		page = me.role === 'ROLE_SUBJECT_TEACHER' ? mark.page : undefined,
 		copy = () => askEarlier(answer, {pupil: mark.pupil, subject, grade, page}, redraw),
-		/** @param {Term} [term] */
-		mayCopy = term => term && isFromDocument(term, answer.grade) && /SUBJECT_TEACHER|HEAD|DEPUTY/.test(me.role);
+		mayCopy = (/** @type {Term=} */ term) =>
+			term && isFromDocument(term, answer.grade) && /SUBJECT_TEACHER|HEAD|DEPUTY/.test(me.role);
 	if (own.some(mayCopy) && !own.some(term => term?.mark))
 		return h('td.c.cut.ask', {colspan: group.length}, button('Внести из личного дела', copy, 'button.quiet'));
 	return own.map((term, i) => {
@@ -82,17 +84,23 @@ function termCells(answer, mark, group, redraw) {
 	});
 }
 
+/** Below this level a pupil who has left gets no new mark. @type {(answer: Answer, mark: Overall) => boolean} */
+const isTooLate = (answer, mark) =>
+	answer.level < LEVEL && !mark.finalMark && answer.pupils.some(p => p.person === mark.pupil && p.toDay);
+
 /** Why this person records nothing here; '' if she does. @param {Answer} answer */
 function whyNot(answer) {
 	const {firstDay} = school.periods.find(p => p.period === answer.period);
-	if (me.role !== 'ROLE_SUBJECT_TEACHER') return 'Итоговые ставит учитель этой страницы.';
+	const isOwn = grantsOf('ROLE_SUBJECT_TEACHER').some((/** @type {any} */ g) => g.page === answer.pages[0].page);
+	if (!isOwn) return 'Итоговые ставит учитель этой страницы.';
+	if (me.role !== 'ROLE_SUBJECT_TEACHER') return 'Чтобы записать их, выберите роль «учитель» в меню под своим именем.';
 	return today() < firstDay ? `Итоговые ставят с ${dayText(firstDay)}.` : '';
 }
 
 /** @type {(answer: Answer, redraw: () => Promise<void>) => HTMLElement} */
 function bar(answer, redraw) {
-	const {marks, pupils} = answer,
-		ready = marks.filter(m => m.proposal && !m.finalMark && !pupils.find(p => p.person === m.pupil)?.toDay),
+	const {marks} = answer,
+		ready = marks.filter(m => m.proposal && !m.finalMark && !isTooLate(answer, m)),
 		questions = marks.filter(isQuestion).length,
 		state = join(
 			[`Записано ${marks.filter(m => m.finalMark).length} из ${marks.length}.`, questions && `Нужно решить: ${questions}.`],
@@ -127,7 +135,7 @@ export default function ofPage(root, answer, redraw) {
 	const rows = answer.pupils.map(pupil => {
 		const mark = answer.marks.find(m => m.pupil === pupil.person);
 		if (!mark) return false;
-		const isGone = !mark.finalMark && pupil.toDay,
+		const isGone = isTooLate(answer, mark),
 			change = {'aria-label': `${pupil.name}, итоговая ${shown(mark)}`, onclick: () => askMark(answer, mark, redraw)};
 		return h(
 			'tr',
@@ -137,7 +145,7 @@ export default function ofPage(root, answer, redraw) {
 				'td.cut.dim.why',
 				calculation(mark, answer.grade),
 				differs(mark) && h(isQuestion(mark) ? 'span.warn' : 'span', `; ${difference(mark)}`),
-				isGone && `; в списке по ${dayText(pupil.toDay)}, отметку уже не записать`
+				isGone && `; в списке по ${dayText(pupil.toDay)}, отметку пока не записать. ${UPGRADE}`
 			),
 			h(`td.c.cut.result${lookOf(mark)}`, whyNot(answer) || isGone ? shown(mark) : h('button', change, shown(mark)))
 		);
@@ -145,6 +153,7 @@ export default function ofPage(root, answer, redraw) {
 	return desk(
 		root,
 		title,
+		!answer.courses.length && h('p.lead', h('span.warn', NO_COURSES)),
 		region('Расчёт итоговых', h('table.t', head(answer, groups), h('tbody', rows))),
 		h(
 			'p.under',

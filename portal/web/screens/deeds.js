@@ -81,7 +81,7 @@ export function deeds(p, facts) {
 				day,
 				pupilLeft: {pupil, classId: from, orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
 			}),
-			'Это последний день в школе. Журнал и дневник остаются для чтения.'
+			'Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель.'
 		],
 		[
 			!p.grants?.length && !p.hadPost && !p.nameState,

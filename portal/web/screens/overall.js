@@ -6,6 +6,7 @@ import {desk} from '../desk/parts.js';
 import coursesForm from '../finals/courses.js';
 import ofClass from '../finals/of_class.js';
 import ofPage from '../finals/of_page.js';
+import {NO_COURSES} from '../finals/terms.js';
 
 /** @typedef {import('../finals/terms.js').Answer} Answer */
 
@@ -45,8 +46,7 @@ function drawClass(box, classId, answer, redraw) {
 			h('h1', 'Расчёт итоговых'),
 			h('div.end', tabs('Класс', list), isOffice() && h('a', {href: `#/overall/courses/${classId}`}, 'Состав предметов'))
 		],
-		!answer.courses.length &&
-			h('p.lead', h('span.warn', 'Состав предметов не записан, поэтому каждый курс считается отдельным предметом.')),
+		!answer.courses.length && h('p.lead', h('span.warn', NO_COURSES)),
 		ofClass(answer, redraw)
 	);
 }
