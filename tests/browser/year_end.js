@@ -29,7 +29,7 @@ const TODAY = 20270524;
 				const first = exams.locator('.dayfield').first();
 				for (let i = 0; i < 3; i++) await first.press('ArrowDown'); // Today: they begin with the last lessons.
 				await exams.locator('.go').click();
-				await head.waitForSelector('text=/9.кл.*11.кл/');
+				await head.waitForSelector('text=/9, 11.кл/');
 			}
 		],
 		[
