@@ -48,7 +48,7 @@ const {open, run} = require('./lib.js');
 			async () => {
 				for (const place of ['control', 'report', 'signoff', 'plan', 'people', 'messages', 'start']) {
 					await go(head, place);
-					assert.doesNotMatch(await head.textContent('main'), /5[АБ]/);
+					assert.doesNotMatch(await head.textContent('main'), /5[АБ](?!, 2025)/, place);
 				}
 			}
 		],

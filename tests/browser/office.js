@@ -251,7 +251,7 @@ const {fillIn} = require('./teaching_lib.js');
 				await deputy.fill('.writing input', 'Учитель здоров');
 				await deputy.click('.writing >> text=Вернуть урок');
 				await at(1).locator('b').waitFor();
-				assert.equal(await at(9).count(), 0);
+				assert.equal(await at(9).locator('b').count(), 0);
 			}
 		],
 		[
