@@ -97,11 +97,12 @@ const {plain, cell, column, press, assign, picture} = require('./teaching_lib.js
 			}
 		],
 		[
-			'groups that name no division are shown too',
+			'groups that name no division are shown too, and may have the ids of their pages',
 			async () => {
 				await go('groups/20254', 2025);
 				assert.match(await text('h1'), /Английский язык4А, 4 ученика/);
 				assert.equal(await deputy.locator('.members :checked').count(), 4);
+				assert.equal(await text('.members thead div'), 'Английский язык, Цой Ж.');
 			}
 		],
 		[

@@ -19,7 +19,7 @@ import {
 	taughtGroups,
 	withName
 } from '../teaching/divisions.js';
-import {distinct, groupBy, readTeaching, readYearBefore, teachersOf} from '../teaching/facts.js';
+import {distinct, groupBy, pageKey, readTeaching, readYearBefore, teachersOf} from '../teaching/facts.js';
 import {divisionForm, groupForm, newDivision} from '../teaching/group_forms.js';
 import {
 	carrying,
@@ -119,7 +119,7 @@ export default async function groups(root, id = '') {
 		year = read;
 		parts = partsOf(year);
 		const open = new Set(parts.flatMap(part => changedIn(part).map(m => keyOf(part, m)))),
-			unnamed = distinct([...year.pupils.keys(), ...year.pages.flatMap(p => teachersOf(year, p.page))]).filter(
+			unnamed = distinct([...year.pupils.keys(), ...year.pages.flatMap(p => teachersOf(year, pageKey(p.page)))]).filter(
 				p => !names.has(p)
 			);
 		for (const [key, group] of Object.entries(draft))
@@ -331,7 +331,7 @@ export default async function groups(root, id = '') {
 				pagesOf(year, g).map(p =>
 					h(
 						'div',
-						`${subjectBy(p.subject).name}, ${join(teachersOf(year, p.page).map(t => initials(nameOf(t)))) || 'нет учителя'}`
+						`${subjectBy(p.subject).name}, ${join(teachersOf(year, pageKey(p.page)).map(t => initials(nameOf(t)))) || 'нет учителя'}`
 					)
 				),
 				h(

@@ -336,5 +336,5 @@ export default async function teaching(root, id) {
 			)
 		)
 	);
-	choose(id ? lines.find(l => postOf(l) === id) : undefined);
+	choose(id ? lines.find(l => l.page?.page === id) || lines.find(l => postOf(l) === id) : undefined);
 }

@@ -39,7 +39,7 @@ import {completeGroups} from './divisions.js';
  * @property {Group[]} groups
  * @property {Map<string, Fact>} formed by group
  * @property {Map<string, Pupil>} pupils who are in a class on `day`, or come later
- * @property {(id: string) => Span[]} spans the teachers of a page or class, or the pupils of a group
+ * @property {(id: string) => Span[]} spans the teachers of a class or a pageKey(), or the pupils of a group
  */
 
 /** The last day of what has no end. */
@@ -59,10 +59,12 @@ export function groupBy(list, keyOf) {
 export const voiding = ({ref, event}) => ({day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});
 /** @param {Span} span */
 export const voidingSpan = span => [...span.ends, span.begun].map(voiding);
+/** A page may have the id of a class or group, as in OneRoster. @param {string} page */
+export const pageKey = page => `page ${page}`;
 /** @param {Fact} fact @returns {any} the message of its kind */
 const said = fact => Object.values(fact.event).at(-1);
 
-/** @param {Fact[]} facts in their recorded order @returns {Map<string, Span[]>} by page, class or group */
+/** @param {Fact[]} facts in their recorded order @returns {Map<string, Span[]>} by class, group or pageKey() */
 function readSpans(facts) {
 	const spans = /** @type {(Span & {of: string})[]} */ ([]);
 	for (const [person, own] of groupBy(facts, f => said(f).teacher || said(f).pupil || said(f).person))
@@ -70,7 +72,7 @@ function readSpans(facts) {
 			const {teachingAssigned, classTeacherAssigned, groupJoined, day} = begun.event,
 				what = teachingAssigned || classTeacherAssigned || groupJoined;
 			if (!what) return;
-			const idOf = (/** @type {any} */ x) => x?.page || x?.classId || x?.group,
+			const idOf = (/** @type {any} */ x) => (x?.page ? pageKey(x.page) : x?.classId || x?.group),
 				from = groupJoined ? day : what.fromDay || 0,
 				lastOf = (/** @type {Fact} */ f) => said(f).lastDay || f.event.day,
 				later = own.slice(i + 1),

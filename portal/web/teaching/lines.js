@@ -1,7 +1,7 @@
 // The lines of the teaching load: what the journal has, what is proposed or typed, and the events from one to the other.
 import {addDays} from '../lib/dates.js';
 import {newNumber} from '../lib/store.js';
-import {distinct, teachersOf, voiding, voidingSpan} from './facts.js';
+import {distinct, pageKey, teachersOf, voiding, voidingSpan} from './facts.js';
 import {forming, hasDivisions, settling} from './divisions.js';
 
 /**
@@ -22,8 +22,8 @@ import {forming, hasDivisions, settling} from './divisions.js';
 export const LEADER = 'leader';
 /** @param {Line} line */
 export const keyOf = line => `${line.group?.group || line.classIds[0]}-${line.subject}`;
-/** The id under which the journal has the line's teachers. @param {Line} line */
-export const postOf = line => (line.subject === LEADER ? line.classIds[0] : line.page?.page || '');
+/** The key of the line's teachers in `spans`, or '' for a new page. @param {Line} line */
+export const postOf = line => (line.subject === LEADER ? line.classIds[0] : line.page ? pageKey(line.page.page) : '');
 /** @param {Line} line */
 export const isVacant = line => !line.teachers.length && !line.isRemoved && !line.page?.isOver;
 
@@ -32,7 +32,13 @@ export function recordedLines(year) {
 	const ofOwner = (/** @type {string} */ owner, /** @type {Pick<Line, 'classIds' | 'group'>} */ whose) =>
 		year.pages
 			.filter(page => page.owner === owner)
-			.map(page => ({...whose, page, subject: page.subject, hours: page.hours, teachers: teachersOf(year, page.page)}));
+			.map(page => ({
+				...whose,
+				page,
+				subject: page.subject,
+				hours: page.hours,
+				teachers: teachersOf(year, pageKey(page.page))
+			}));
 	return [
 		...year.classes.flatMap(({classId}) => [
 			{subject: LEADER, classIds: [classId], hours: 0, teachers: teachersOf(year, classId)},
@@ -64,8 +70,8 @@ export const isChanged = (year, line) =>
 /** @param {Year} year @param {Line} line @param {string} id of its page or class @param {number} day @returns {object[]} */
 function staffing(year, line, id, day) {
 	const [kind, of] = line.subject === LEADER ? ['classTeacher', {classId: id}] : ['teaching', {page: id}],
-		held = teachersOf(year, id),
-		posts = year.spans(id).filter(s => s.to >= Math.max(day, s.from)),
+		held = teachersOf(year, postOf(line)),
+		posts = year.spans(postOf(line)).filter(s => s.to >= Math.max(day, s.from)),
 		ended = held.every(t => line.teachers.includes(t)) ? [] : posts.filter(s => !line.teachers.includes(s.person));
 	return [
 		...ended.flatMap(s =>
@@ -85,7 +91,7 @@ function staffing(year, line, id, day) {
 /** The events of one line, without those of its group. @param {Year} year @param {Line} line @param {number} day @returns {object[]} */
 export function lineEvents(year, line, day) {
 	const {page, group, subject} = line,
-		id = postOf(line) || newNumber(),
+		id = page?.page || postOf(line) || newNumber(),
 		pageOpened = {
 			page: id,
 			...(group ? {group: group.group} : {classId: line.classIds[0]}),

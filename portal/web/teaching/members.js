@@ -1,6 +1,6 @@
 // Who is in which group of a division, and the events that change it.
 import {addDays} from '../lib/dates.js';
-import {teachersOf, voidingSpan} from './facts.js';
+import {pageKey, teachersOf, voidingSpan} from './facts.js';
 import {labelOf, overlap, subjectsOf, taughtGroups} from './divisions.js';
 
 /**
@@ -65,7 +65,7 @@ export function redating(members, part, asked) {
 /** Which of this year's groups continues one of last year. @param {Year} year @param {Group[]} groups @param {Year} before @param {Group} old */
 function successor(year, groups, before, old) {
 	const teachers = (/** @type {Year} */ y, /** @type {Group} */ g) =>
-			y.pages.flatMap(p => (p.owner === g.group ? teachersOf(y, p.page) : [])),
+			y.pages.flatMap(p => (p.owner === g.group ? teachersOf(y, pageKey(p.page)) : [])),
 		ofSubject = groups.filter(g => overlap(subjectsOf(year, g), subjectsOf(before, old))),
 		isNamedAlike = (/** @type {Group} */ g) => labelOf(g) === labelOf(old);
 	// A timetable numbers groups by their place in a cell. So for its groups the teacher tells more than the name.
