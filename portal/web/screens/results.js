@@ -85,6 +85,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		root,
 		[...title, h('div.end', h('a.quiet', {href: '#/papers'}, 'Табели и справки'), button('Скачать таблицу', download), printing)],
 		failure,
+		isEnd(period) && h('p.with', h('a', {href: '#/council'}, 'Итоги года'), h('a', {href: '#/debts'}, 'Задолженности')),
 		isEnd(period) && retakesOf('outdated', school.year),
 		h(
 			'p.lead',
