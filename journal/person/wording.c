@@ -149,6 +149,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("slot", NUMBER, "Номер урока"),
     FIELD("to_slot", NUMBER, "На урок номер"),
     FIELD("hours", NUMBER, "Часов"),
+    FIELD("two_week_hours", NUMBER, "Уроков за две недели"),
     FIELD("weight", NUMBER, "Вес"),
     FIELD("late_minutes", NUMBER, "Минут"),
     FIELD_OF("FileStored", "size", NUMBER, "Размер в байтах"),
