@@ -48,8 +48,10 @@ def large(count, node):
     held = []
     for decision in ("PROMOTED", "KEPT"):
         held.append(school.holds())
-        result = school.load("name;decision;nextClass\n" + "".join(f"{name} Ян;{decision};\n" for name in names), **answers)
-        count.expect(f"625 pupils are {decision}", result.code == 0 and len(school.events("pupil_moved")) == 625, result)
+        result = school.load("name;decision;nextClass\n" + "".join(f"{name} Ян;{decision};\n" for name in names),
+                             **answers)
+        count.expect(f"625 pupils are {decision}",
+                     result.code == 0 and len(school.events("pupil_moved")) == 625, result)
     for before in reversed(held):
         result = school.undo()
         count.expect("  and a load is taken back", result.code == 0 and school.holds() == before, result)
