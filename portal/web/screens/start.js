@@ -50,7 +50,7 @@ export default async function start(root, asked) {
 			staff = new Map();
 		const there = await Promise.all(
 			school.classes.map(async c => {
-				const [{pages = [], classTeachers}, {hours = []}] = await Promise.all([
+				const [{pages = []}, {hours = []}] = await Promise.all([
 						call('ListPages', {classId: c.classId, day}),
 						call('GetTimetable', {classId: c.classId, fromDay: day, toDay: day})
 					]),
@@ -62,8 +62,6 @@ export default async function start(root, asked) {
 					count: all.length,
 					isReady: of.length && all.length,
 					isUsed: all.length + pages.length > 0,
-					isTaught: pages.length > 0 && pages.every(p => p.teachers?.length),
-					isLed: !!classTeachers?.length,
 					withParents: all.filter(p => children.has(p.person)).length,
 					hasHours: hours.some(f => f.event.timetableSet.hours?.length),
 					hasBells: hasBells(c, monday(day))
@@ -78,7 +76,7 @@ export default async function start(root, asked) {
 				),
 			sum = key => there.reduce((n, c) => n + +c[key], 0),
 			inside = teachers.filter(p => p.hasPassword && staff.has(p.person)).length,
-			setup = {before, there, staff, draw},
+			setup = {before, there, draw},
 			parts = await Promise.all([periodSteps, calendarSteps, classSteps, teachingSteps].map(part => part(setup)));
 		const own = [
 			{key: 'secretary', title: 'Кто записывает людей', done: secretary && 'Есть секретарь', form: secretaryForm},

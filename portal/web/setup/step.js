@@ -8,9 +8,8 @@ import {h} from '../lib/ui.js';
  */
 /**
  * What the journal has now. before: the school a year earlier. there: the classes, with what each has.
- * staff: the names of the year's teachers, by person. draw() reads and shows all steps anew.
- * @typedef {{before: import('../lib/me.js').School | null, there: Record<string, any>[], staff: Map<string, string>,
- *   draw: () => Promise<unknown>}} Setup
+ * draw() reads and shows all steps anew.
+ * @typedef {{before: import('../lib/me.js').School | null, there: Record<string, any>[], draw: () => Promise<unknown>}} Setup
  */
 
 export {lackOf} from '../lib/lack.js';
