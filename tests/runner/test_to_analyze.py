@@ -10,7 +10,8 @@ sys.path.insert(0, str(ROOT / "tests/lib"))
 from paired import Count  # noqa: E402
 
 FILES = {"a/deep.def": "deep", "a/near.h": '#include "a/deep.def"', "a/user.c": '#include "a/near.h"',
-         "a/other.c": "other", "a/table.c": "#include <event_kinds.def>"}
+         "a/other.c": "other", "a/table.c": "#include <event_kinds.def>",
+         "a/call.h": "#include <a/b.pb-c.h>", "a/caller.c": '#include "a/call.h"'}
 COMMIT = "git add -A && git -c user.name=test -c user.email=test@example.org commit -qm change"
 ALL = None
 
@@ -36,8 +37,9 @@ for change, wanted in (("touch README.md", ["table"]),
                        ("rm a/other.c", ["table"]),
                        ("echo >>a/deep.def", ["table", "user"]),
                        ("mv a/near.h a/moved.h", ["table", "user"]),
+                       ("touch a/c.proto", ["caller", "table"]),
                        ("echo 0123abcd >.ci/analyzed", ALL),
-                       *((f"touch {file}", ALL) for file in ("Makefile", ".ci/lint.mk", ".clang-tidy", "a/b.proto"))):
+                       *((f"touch {file}", ALL) for file in ("Makefile", ".ci/lint.mk", ".clang-tidy"))):
     got = [choose_files(change), choose_files(f"{change} && {COMMIT}")]
     count.expect(f"the files after `{change}`, also if it is committed", got == [wanted, wanted], got)
 sys.exit(count.end())
