@@ -205,8 +205,8 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest &&
-            dismissals_allow(facts, fact, first)) {
+        /* A dismissal lowers no rank: its void gives the role back to whoever has the account. */
+        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest) {
             highest = rank_of_grant(fact);
         }
     }

@@ -109,6 +109,20 @@ static void a_login_is_one_persons(void **state)
 }
 
 /* The founder names a head before anybody can register persons. */
+static void the_secretary_gives_no_code_to_a_dismissed_deputy(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    Zhurnal__V1__StaffDismissed *dismissed =
+        DRAFT_ADD(rules_begin(f, HEAD, ROLE(HEAD), MONDAY), staff_dismissed, STAFF_DISMISSED);
+    dismissed->person = DEPUTY;
+    dismissed->last_day = MONDAY - 1;
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(
+        record(f, &(struct set){SECRETARY, ROLE(SECRETARY), DEPUTY, 1, true}), RULE_ROLE_MAY_NOT);
+    assert_int_equal(record(f, &(struct set){HEAD, ROLE(HEAD), DEPUTY, 1, true}), 0);
+}
+
 static void a_new_schools_head_begins_with_a_code(void **state)
 {
     struct rules_fixture *f = *state;
@@ -294,6 +308,7 @@ int main(void)
         TEST(the_newest_of_a_person_holds),
         TEST(the_office_sees_who_has_a_password),
         TEST(a_login_is_one_persons),
+        TEST(the_secretary_gives_no_code_to_a_dismissed_deputy),
         TEST(a_new_schools_head_begins_with_a_code),
         TEST(what_is_incomplete_is_refused),
         TEST(a_credential_lists_the_sessions_that_have_ended_under_it),
