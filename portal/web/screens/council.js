@@ -1,6 +1,6 @@
 // «Итоги года»: each pupil's debts, the decision of the teachers' council, and the next class.
 import {classOf, school} from '../lib/me.js';
-import {empty, go, keepYear} from '../lib/ui.js';
+import {empty, go, redirect} from '../lib/ui.js';
 import {ADMISSION, GRADUATION, PROMOTION, tableOf, TENTH} from '../year/choices.js';
 import {openMeeting} from '../year/meeting.js';
 import {isWaiting, readResults, turnsToEndingYear} from '../year/results.js';
@@ -17,7 +17,7 @@ async function moveWaiting(root) {
 		rows = pupils.filter(isWaiting).map(p => [p.pupil, '', '', '', '']);
 	if (nextYear && rows.length)
 		loadTable(root, {title: 'Перевод в новые классы', text: tableOf(rows), answers: {year}, back: async () => go('council')});
-	else if (root.isConnected) location.replace(keepYear('#/year'));
+	else if (root.isConnected) await redirect('#/year');
 }
 
 /**
@@ -27,7 +27,7 @@ async function moveWaiting(root) {
 export default async function council(root, ...parts) {
 	const classId = +parts[0] ? parts[0] : '';
 	if (!school.year) return root.append(empty('Итогов ещё нет', 'Сначала откройте учебный год в разделе «Школа».'));
-	if (!classId && turnsToEndingYear()) return undefined;
+	if (!classId && await turnsToEndingYear()) return undefined;
 	if (parts[0] === 'moves') return moveWaiting(root);
 	const usual = FINAL_GRADES.includes(classOf(classId).grade) ? GRADUATION : PROMOTION,
 		stage = [ADMISSION, GRADUATION, TENTH].find(({key}) => parts.includes(key)) || usual;

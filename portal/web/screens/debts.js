@@ -127,7 +127,7 @@ function rows(m, p, staff) {
 /** @param {HTMLElement} root */
 export default async function debts(root) {
 	if (!school.year) return root.append(empty('Задолженностей нет', 'Учебный год ещё не открыт.'));
-	if (turnsToEndingYear()) return undefined;
+	if (await turnsToEndingYear()) return undefined;
 	const staff = await employed(today()),
 		outdated = retakesOf('outdated', school.year);
 	let shown = SETTLED_AT_FIRST;

@@ -1,7 +1,7 @@
 // «Конец года → новый год»: the steps from May to September. Each tick follows from the journal, and nobody sets one.
 import {daysBetween, dayText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {inYear, readYear, refresh} from '../lib/me.js';
-import {button, h, many} from '../lib/ui.js';
+import {button, h, many, redirect} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, desk, twoColumns} from '../desk/parts.js';
 import {sentence} from '../load/preview.js';
@@ -42,7 +42,7 @@ function line({title, due, isDone, doneOn, isBegun, text = '', lack, links = []}
 export default async function checklist(root) {
 	await refresh();
 	const year = endingYear();
-	if (!year) return location.replace('#/start');
+	if (!year) return redirect('#/start');
 	const [ending, results] = await Promise.all([readYear(year.year), readResults(year.year)]),
 		coming = results.nextYear ? await readYear(results.nextYear) : null;
 	/** @type {Step[][]} */

@@ -3,7 +3,7 @@ import {call} from '../lib/api.js';
 import {dayOf, parseDay, today} from '../lib/dates.js';
 import {markText} from '../lib/marks.js';
 import {inYear, me, school} from '../lib/me.js';
-import {addressYear, join, many} from '../lib/ui.js';
+import {addressYear, join, many, redirect} from '../lib/ui.js';
 import {turnBegins} from '../lib/years.js';
 import {rowsOf, twoNames} from '../desk/parts.js';
 
@@ -60,11 +60,11 @@ export async function archivedOn({label}, {closedAtMs}) {
 export const endingYear = () =>
 	(school.year && today() < turnBegins(school.year) && school.years[school.years.indexOf(school.year) - 1]) || school.year;
 
-/** Opens the screen anew in that year, unless the address names its own. @returns {boolean} whether it does */
-export function turnsToEndingYear() {
+/** Opens the screen anew in that year, unless the address names its own. @returns {Promise<boolean>} whether it does */
+export async function turnsToEndingYear() {
 	const year = endingYear();
 	if (!year || year === school.year || addressYear()) return false;
-	location.replace(inYear(year.year, location.hash));
+	await redirect(inYear(year.year, location.hash));
 	return true;
 }
 
