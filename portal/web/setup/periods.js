@@ -47,6 +47,7 @@ function yearForm(draw) {
 		holidays = h('input', {type: 'checkbox', checked: true}),
 		// A school usually divides its year and its week as it did before.
 		usual = periodsOfKind('TRIMESTER').length ? 'TRIMESTER' : 'QUARTER',
+		hasHalves = !school.classes.some(c => c.grade >= 10 && periodsOfKind(usual).some(p => isFor(p, c.grade))),
 		kind = select(Object.entries({QUARTER: 'четверти', TRIMESTER: 'триместры'}), {onchange: drawTerms}, usual),
 		week = select(Object.entries({5: 'пять дней', 6: 'шесть дней'}), {}, String(newest?.weekDays));
 	/** @type {ReturnType<typeof dayField>[][]} */
@@ -69,11 +70,11 @@ function yearForm(draw) {
 			[before, after] = at.length === 4 ? [at[1][1], at[2][0]] : [addDays(winter[0].day, -1), addDays(winter[1].day, 1)],
 			breaks = [...at.slice(1).map(([next], i) => [at[i][1], next]), [before, after]],
 			free = breaks.flatMap(([a, b]) => weekdaysIn(addDays(a, 1), addDays(b, -1), weekDays)),
+			halves = [newPeriod(id, 'HALF_YEAR', 1, [first, before], [10, 11]), newPeriod(id, 'HALF_YEAR', 2, [after, last], [10, 11])],
 			events = [
 				...(isOpen ? [] : [{schoolYearOpened: opened}]),
-				...at.map((span, i) => newPeriod(id, kind.value, i + 1, span, [1, 9])),
-				newPeriod(id, 'HALF_YEAR', 1, [first, before], [10, 11]),
-				newPeriod(id, 'HALF_YEAR', 2, [after, last], [10, 11]),
+				...at.map((span, i) => newPeriod(id, kind.value, i + 1, span, [1, hasHalves ? 9 : 11])),
+				...(hasHalves ? halves : []),
 				newPeriod(id, 'YEAR', 1, [first, last])
 			];
 		return [
@@ -89,7 +90,12 @@ function yearForm(draw) {
 	}
 	return stepForm({
 		kids: [
-			h('p', 'Учебные периоды 1–9 классов. У 10–11 классов полугодия: их разделяют зимние каникулы.'),
+			h(
+				'p',
+				hasHalves
+					? 'Учебные периоды 1–9 классов. У 10–11 классов полугодия: их разделяют зимние каникулы.'
+					: 'Учебные периоды общие для всех классов, как и прежде.'
+			),
 			h('label.line', 'Год делится на', kind),
 			terms,
 			!isOpen && h('label.line.term', 'Учебная неделя', week),
