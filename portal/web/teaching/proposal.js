@@ -75,11 +75,14 @@ export function propose(year, before, employed) {
 		// A timetable that was loaded first has opened the pages, but names no class teachers.
 		hasLeaders = year.classes.some(c => year.spans(c.classId).length);
 
-	/** The teacher of a fourth grade takes a first. @param {Class} c */
+	/** A primary class is led by who teaches most of it. Until that is known, a first takes the teacher of a fourth. @param {Class} c */
 	function leadersOf(c) {
 		const fourth = before.classes.find(o => o.grade === LAST_PRIMARY && o.letter === c.letter)?.classId,
 			from = c.grade === 1 ? fourth : c.grade !== LAST_PRIMARY + 1 && selves.get(c.classId);
 		if (year.spans(c.classId).length) return teachersOf(year, c.classId);
+		const posts = held.flatMap(l => (l.classIds.includes(c.classId) && !l.group ? l.teachers : [])),
+			[most = []] = [...groupBy(posts, teacher => teacher).values()].sort((a, b) => b.length - a.length);
+		if (c.grade <= LAST_PRIMARY && most.length > 1) return [most[0]];
 		return from ? teachersOf(before, from) : [];
 	}
 	/** @param {Class} c @param {Line[]} own its lines of one subject last year @param {Line[]} model those of its new grade */
