@@ -105,8 +105,11 @@ export async function readChoices(stage) {
 
 	/** The names of next year's classes, also before they exist. @param {number} grade @returns {string[]} */
 	function classesIn(grade) {
-		const formed = coming?.classes.filter(c => c.grade === grade) || [];
-		return [...new Set([...formed, ...successors(classes, grade)].map(c => c.name))];
+		return [...new Set([...formedIn(grade), ...successors(classes, grade).map(c => c.name)])];
+	}
+	/** @param {number} grade */
+	function formedIn(grade) {
+		return (coming?.classes || []).filter(c => c.grade === grade).map(c => c.name);
 	}
 	/** Where a decision leads, unless the deputy says otherwise. @param {Pupil} p @param {string} decision @returns {Choice} */
 	function withNext(p, decision) {
@@ -163,6 +166,7 @@ export async function readChoices(stage) {
 		typed,
 		recorded,
 		classesIn,
+		formedIn,
 		withNext,
 		of,
 		isPending,

@@ -65,8 +65,10 @@ function row(m, p, tenths) {
 
 /** @param {Meeting} m */
 function tenthsOf(m) {
-	const names = new Set([...m.classesIn(GRADE), ...m.pupils.filter(p => goesOn(m, p)).map(p => m.of(p).next)]);
-	for (const letter of LETTERS) if (names.size < (+m.typed.tenths || 1)) names.add(GRADE + letter);
+	// The applications decide how many there are, so last year's classes give only the names.
+	const names = new Set([...m.formedIn(GRADE), ...m.pupils.filter(p => goesOn(m, p)).map(p => m.of(p).next)]);
+	for (const name of [...m.classesIn(GRADE), ...Array.from(LETTERS, letter => GRADE + letter)])
+		if (names.size < (+m.typed.tenths || 1)) names.add(name);
 	return [...names].sort();
 }
 
