@@ -6,6 +6,7 @@ import {schoolInPath} from '../lib/place.js';
 
 const OFFICE = ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY', 'ROLE_TECH'];
 const WHO_GIVES = 'Администрации школы, даже будущей, код выдаёт директор, а ему самому – администратор района.';
+const NOT_DEPUTY = 'Завуч кодов не выдаёт: попросите секретаря или директора.';
 const has = (p, ...roles) => p.grants?.some(g => roles.includes(g.role));
 
 // Two people may have one name: then the next way to write it is tried. null: this role may give that person no code.
@@ -93,7 +94,8 @@ export default async function codes(root, person) {
 		} catch (failure) {
 			error = failure.message;
 		}
-		if (refused.length) error = `Без кода: ${join(refused)}. ${WHO_GIVES} ${error}`;
+		if (refused.length)
+			error = `Без кода: ${join(refused)}. ${me.role === 'ROLE_DEPUTY' ? NOT_DEPUTY : WHO_GIVES} ${error}`;
 		fill(slips, made, slip);
 		const see = button('', () => show(slips.hidden)),
 			show = is => {

@@ -5,6 +5,7 @@ import {dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {employed} from '../lib/staff.js';
+import {isTurning} from '../lib/years.js';
 import {newNumber} from '../lib/store.js';
 import {
 	classesAmong,
@@ -413,7 +414,7 @@ export default async function groups(root, id = '') {
 			part = parts.find(p => p.groups.some(g => g.group === shown)) || near.find(p => missingIn(year, p).length) || near[0],
 			carried = () => (before ? parts.flatMap(p => carrying(year, p, before)) : []),
 			count = distinct(carried().map((/** @type {any[]} */ [event]) => event.groupJoined.pupil)).length;
-		fill(title, h('a', {href: '#/start'}, '‹ Все шаги'), !part && h('h1', 'Учебные группы'));
+		fill(title, h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'), !part && h('h1', 'Учебные группы'));
 		fill(
 			offer,
 			count > 0 &&

@@ -131,7 +131,8 @@ export default async function signoff(root, asked) {
 			isYear && [
 				h('h2', 'Закрытие года'),
 				warning,
-				why ? kids : form({kids, build, then, go: warning ? 'Всё равно закрыть год' : 'Закрыть год'})
+				why ? kids : form({kids, build, then, go: warning ? 'Всё равно закрыть год' : 'Закрыть год'}),
+				isClosed() && may && h('p', h('a', {href: '#/genuine'}, 'Собрать архив года'))
 			],
 			h('h2', 'Бумага для архива'),
 			school.classes.filter(c => isFor(period, c.grade)),

@@ -4,6 +4,7 @@ import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {employed} from '../lib/staff.js';
+import {isTurning} from '../lib/years.js';
 import {named, told} from './people.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
@@ -318,7 +319,7 @@ export default async function teaching(root, id) {
 			'div.desk.workload',
 			h(
 				'div.title',
-				h('a', {href: '#/start'}, '‹ Все шаги'),
+				h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'),
 				h('h1', 'Нагрузка', h('span', 'кто что ведёт, часов в неделю')),
 				h(
 					'div.end',

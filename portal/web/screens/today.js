@@ -18,8 +18,9 @@ const SHOWN = 5;
 const keyOf = l => `${l.page.page}/${l.day}/${l.slot}`;
 const read = (fromDay, toDay) => call('GetTimetable', {fromDay, toDay, withGaps: true});
 
+const isFarAhead = () => school.year?.firstDay > addDays(today(), 14);
 function noPages() {
-	if (school.year?.firstDay > addDays(today(), 14)) return 'Журналы нового года откроются за две недели до его начала.';
+	if (isFarAhead()) return 'Журналы нового года откроются за две недели до его начала.';
 	return school.year?.lastDay < today() ? 'Журналов этого года у вас нет.' : 'Журналов пока нет. Их открывает завуч.';
 }
 function nextYearLink() {
@@ -261,7 +262,7 @@ export default async function teacher(root, asked) {
 			mine.at(-1);
 	aside.el.hidden = true;
 	((start && cellOf(keyOf(start))) || root.querySelector('a'))?.focus({preventScroll: true});
-	if (start && WIDE.matches) await choose(start);
+	if (start && WIDE.matches && !isFarAhead()) await choose(start);
 	return () => {
 		stop.abort();
 		clearInterval(timer);

@@ -1,7 +1,7 @@
 // The steps that prepare the next school year.
 import {call, persons} from '../lib/api.js';
 import {addDays, monday} from '../lib/dates.js';
-import {inYear, isEnd, yearDay} from '../lib/me.js';
+import {inYear, isEnd, me, yearDay} from '../lib/me.js';
 import {withoutPages} from '../lib/staff.js';
 import {fullName, initials, join, many} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
@@ -108,7 +108,9 @@ function codes({year}, teachers, guardians, newcomers) {
 	return {
 		isDone: !outside && (!families || families < newcomers.length),
 		text: whom ? `Нужны ${whom}` : 'Учителя и новые семьи вошли в журнал',
-		links: [['Напечатать', inYear(year, '#/codes')]]
+		...(me.role === 'ROLE_DEPUTY'
+			? {lack: whom && 'Их печатает секретарь или директор'}
+			: {links: [['Напечатать', inYear(year, '#/codes')]]})
 	};
 }
 

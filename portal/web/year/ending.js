@@ -116,6 +116,10 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		unmarked = pupils.filter(p => p.missing.length > 0 && p.place !== LEFT),
 		archived = await archivedOn(year, {pupils, closedAtMs}),
 		{admission, promotion, graduation, tenth} = councilSteps(year, pupils);
+	if (graduation && !graduation.isBegun && !closedAtMs && !periods.some(p => p.periodKind === 'PERIOD_KIND_OVERALL')) {
+		graduation.lack = 'Пока не записаны экзамены, учителя не поставят итоговых отметок';
+		graduation.links?.push(['Записать экзамены', inYear(year.year, '#/start/exams')]);
+	}
 	/** @type {Step} */
 	const marks = {
 		title: 'Годовые отметки',
