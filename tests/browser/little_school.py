@@ -14,7 +14,9 @@ import time
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / folder) for folder in ("lib", "cli", "portal")]
 import clocks  # noqa: E402
+from alone import Node  # noqa: E402
 from test_import import Import  # noqa: E402
+from test_portal import Portal  # noqa: E402
 
 SKIPPED = 77
 # A Monday in the second quarter, at 13:00 of the school.
@@ -68,3 +70,15 @@ def run(script, directory, portal, **people):
     # The browser goes by the portal's clock.
     browser = {name: value for name, value in os.environ.items() if name != "LD_PRELOAD"}
     return subprocess.run(["node", here / script, output], env=browser, check=False).returncode
+
+
+def live(script, directory, days, people):
+    """Runs the script on each of the days, whose name it finds in ZHURNAL_MONTH. people: their ids by login."""
+    for month, day in days.items():
+        os.environ["ZHURNAL_MONTH"] = month
+        set_clock(AUTUMN.replace(*day))
+        with Node(f"{directory}/data", empty=True) as node, Portal(node, directory) as portal:
+            if run(script, directory, portal, **people):
+                return 1
+            node.stop()
+    return 0
