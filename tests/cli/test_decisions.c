@@ -453,7 +453,7 @@ static void any_order_and_any_interruption_lose_no_pupil(void **state)
             take_step(&s);
             check_counts(&s);
             s.today = civil_day_of_number(civil_day_number(s.today) + random_below(&s.random, 11));
-            rules_wait_until(s.f, s.today, AT(10, step * 10));
+            rules_wait_until(s.f, s.today, AT(10, (int64_t)step * 10));
         }
         print_last_year(s.f, after);
         assert_string_equal(after, before);

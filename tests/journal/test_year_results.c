@@ -112,8 +112,7 @@ static void proposals_follow_from_the_marks(void **state)
         STORY(f, DEPUTY, MAY,
             "{'class_formed': {'class_id': %d, 'year': 100, 'grade': %d, 'letter': 'А'}}", 3000 + i,
             grades[i][0]);
-        rules_move_pupil(
-            f, BORIS, i == 0 ? CLASS : (uint64_t)(2999 + i), (uint64_t)(3000 + i), MAY);
+        rules_move_pupil(f, BORIS, i == 0 ? CLASS : 2999 + (uint64_t)i, 3000 + (uint64_t)i, MAY);
         assert_int_equal(row_of(f, BORIS)->proposal, grades[i][1]);
         assert_int_equal(row_of(f, BORIS)->proposed_admission, grades[i][2]);
     }
