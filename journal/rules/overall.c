@@ -43,7 +43,9 @@ struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t gra
             const uint32_t day = last_day_of(facts, fact->course.year);
             is_taken = is_a(facts, fact, KIND(COURSES_SET)) && newest <= day && day <= wanted;
             newest = is_taken ? day : newest;
-            found = is_taken ? (struct fact_list){.at = fact} : found;
+            if (is_taken) {
+                found = (struct fact_list){.at = fact};
+            }
         }
         found.count += is_taken;
     }
