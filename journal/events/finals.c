@@ -1,5 +1,6 @@
 /* Final marks, and marks that a pupil brings from another school. */
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/deadlines.h"
@@ -99,15 +100,8 @@ static uint32_t day_on_page(struct judgement *j, uint64_t pupil, const struct le
         people_on_page(j->facts, place->page, pupil, place->day) != NULL) {
         return place->day;
     }
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.year == place->page->page.year && fact->year.last_day < place->day) {
-            return fact->year.last_day;
-        }
-    }
-    return place->day;
+    const struct fact *year = days_find_year(j->facts, place->page->page.year);
+    return year != NULL && year->year.last_day < place->day ? year->year.last_day : place->day;
 }
 
 /* Any other mark than the proposal gets the warning: a limit would let 3 pass for 3.5. */

@@ -123,6 +123,19 @@ void days_close(struct days *days)
     facts_walk_close(&days->walk);
 }
 
+const struct fact *days_find_year(struct facts *facts, uint64_t year)
+{
+    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->year.year == year &&
+            fact_stood_at(fact, facts->as_of)) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day)
 {
     enum { YEAR = 10000, LAST_OF_YEAR = 1231 };

@@ -28,6 +28,10 @@ void days_open(
 bool days_next(struct days *days, uint32_t *day, struct fact_list *list);
 void days_close(struct days *days);
 
+/* The SchoolYearOpened that stood at facts->as_of; NULL: there is none. Level 1 could open a year
+ * twice: then verdicts go by the first. */
+const struct fact *days_find_year(struct facts *facts, uint64_t year);
+
 /* Where pages of this school year may have lessons: in the calendar years that it touches, because
  * level 1 accepts lessons before and after it. A school year without days has no bounds. */
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day);

@@ -1,6 +1,7 @@
 #include "journal/rules/known.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/locks.h"
 
@@ -40,16 +41,11 @@ const struct fact *known_pupil(struct judgement *j, uint64_t pupil)
 
 const struct fact *known_year(struct judgement *j, uint64_t year)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.year == year) {
-            return fact;
-        }
+    const struct fact *opened = days_find_year(j->facts, year);
+    if (opened == NULL) {
+        (void)judge_refuse_about(j, RULE_YEAR_UNKNOWN, year);
     }
-    (void)judge_refuse_about(j, RULE_YEAR_UNKNOWN, year);
-    return NULL;
+    return opened;
 }
 
 const struct fact *known_period(struct judgement *j, uint64_t period)

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/corrections.h"
@@ -21,16 +22,9 @@ static int64_t later(int64_t a, int64_t b)
 /* Level 1 opened years without days, and pages without years: those have no bounds. */
 static bool is_in_year(struct judgement *j, uint64_t year, uint32_t day)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.year == year) {
-            return fact->year.last_day == 0 ||
-                (fact->year.first_day <= day && day <= fact->year.last_day);
-        }
-    }
-    return true;
+    const struct fact *opened = days_find_year(j->facts, year);
+    return opened == NULL || opened->year.last_day == 0 ||
+        (opened->year.first_day <= day && day <= opened->year.last_day);
 }
 
 /* Nothing but rows of the school says whether a place is open, so it stays open until one changes.

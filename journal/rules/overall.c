@@ -1,6 +1,7 @@
 #include "journal/rules/overall.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/marks.h"
 
@@ -19,13 +20,8 @@ static bool is_a(const struct facts *facts, const struct fact *fact, uint16_t ki
 /* 0: there is no such year. */
 static uint32_t last_day_of(struct facts *facts, uint64_t year)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (is_a(facts, &list.at[i], KIND(SCHOOL_YEAR_OPENED)) && list.at[i].year.year == year) {
-            return list.at[i].year.last_day;
-        }
-    }
-    return 0;
+    const struct fact *opened = days_find_year(facts, year);
+    return opened != NULL ? opened->year.last_day : 0;
 }
 
 /* ---- courses ---- */

@@ -1,6 +1,7 @@
 #include "journal/reads/shared/read_rights.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 
@@ -231,15 +232,11 @@ static bool is_in_class(const struct read_rights *access, uint64_t pupil, uint64
 static bool is_in_class_for(
     const struct read_rights *access, const struct fact *opened, uint64_t pupil, uint64_t class_id)
 {
-    const struct fact_list years = facts_of(access->facts, ROW_YEARS, 0, 0);
+    const struct fact *year = days_find_year(access->facts, opened->page.year);
     uint32_t day = access->today;
-    for (size_t i = 0; i < years.count; i++) {
-        const struct fact *fact = &years.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.year == opened->page.year) {
-            day = day < fact->year.first_day ? fact->year.first_day : day;
-            day = day > fact->year.last_day ? fact->year.last_day : day;
-        }
+    if (year != NULL) {
+        day = day < year->year.first_day ? year->year.first_day : day;
+        day = day > year->year.last_day ? year->year.last_day : day;
     }
     return is_in_class(access, pupil, class_id) ||
         (day != access->today && is_in_class_on(access->facts, pupil, class_id, day));
