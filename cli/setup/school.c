@@ -494,6 +494,9 @@ static int change_head(uint64_t id)
                "If the former head also stops teaching, press «Уволить» in the portal.\n",
             head.is_new ? "a new person in the journal" : "a person whom the journal knew already");
     }
+    if (code == EXIT_OK && head.later_roles > 0 && !adding.district.context.json) {
+        printf("Taken back, as heads or acting heads for a later day: %u.\n", head.later_roles);
+    }
     if (code == EXIT_OK) {
         report(has_code);
     }

@@ -57,6 +57,7 @@ struct new_head {
     bool is_new;                 /* Nobody of the staff has the name. */
     bool was_head, has_password; /* The second is known only with the first. */
     bool has_replaced;
+    unsigned later_roles; /* Appointments for a later day that were taken back. */
 };
 
 /* Finds the person by head->id or, if that is 0, by the name. It records nothing. */

@@ -1,12 +1,12 @@
 /* zhurnalctl school head: finds the new head among the staff, and ends the roles of the others. */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "cli/setup/school.h"
 #include "journal/entry/kind.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/words/fold.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -24,6 +24,7 @@ struct handover {
         Zhurnal__V1__Event event;
         Zhurnal__V1__RoleGranted granted;
         Zhurnal__V1__RoleRevoked revoked;
+        Zhurnal__V1__ActingHeadAppointed appointed;
         Zhurnal__V1__EventRef ref;
         uint8_t entry_id[UUID_SIZE];
     } changes[HEADS_MAX + 1];
@@ -50,36 +51,6 @@ static int get_person(const struct handover *h, uint64_t person, struct rpc_answ
     request.min_index = h->min_index;
     request.person = person;
     return school_call(h->district, "auditor", &call, &request.base, GRPC_OK, answer);
-}
-
-/* This machine may be in another time zone than the school. */
-static int find_today(struct handover *h)
-{
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetSchool",
-        .response = &zhurnal__v1__get_school_response__descriptor};
-    Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
-    struct rpc_answer answer;
-    request.school = h->school;
-    request.min_index = h->min_index;
-    int code = school_call(h->district, "auditor", &call, &request.base, GRPC_OK, &answer);
-    if (code != EXIT_OK) {
-        return code;
-    }
-    const Zhurnal__V1__GetSchoolResponse *school = (const void *)answer.message;
-    const int64_t now_ms = wall_clock_ms();
-    int32_t minutes = 0;
-    for (size_t i = 0; i < school->n_facts; i++) {
-        const Zhurnal__V1__Event *e = school->facts[i]->event;
-        if (e != NULL && e->kind_case == KIND(SCHOOL_REGISTERED)) {
-            minutes = e->school_registered->utc_offset_minutes;
-        } else if (e != NULL && e->kind_case == KIND(UTC_OFFSET_SET) &&
-            e->utc_offset_set->from_ms <= now_ms) {
-            minutes = e->utc_offset_set->minutes;
-        }
-    }
-    h->today = civil_day_of_number((now_ms + (int64_t)minutes * MS_IN_MINUTE) / MS_IN_DAY);
-    rpc_answer_deinit(&answer);
-    return EXIT_OK;
 }
 
 static bool is_same_word(const char *one, const char *other)
@@ -145,8 +116,17 @@ int school_find_head(struct district_directory *district, uint64_t school,
 
 /* ---- the entry ---- */
 
+static bool has_room(const struct handover *h)
+{
+    if (h->count == HEADS_MAX) {
+        say("the school has more than %d heads. End some roles by a RoleRevoked first", HEADS_MAX);
+    }
+    return h->count < HEADS_MAX;
+}
+
 static struct role_change *add_grant(struct handover *h, uint64_t person)
 {
+    assert(h->count <= HEADS_MAX);
     struct role_change *change = &h->changes[h->count];
     h->events[h->count++] = &change->event;
     zhurnal__v1__event__init(&change->event);
@@ -159,7 +139,7 @@ static struct role_change *add_grant(struct handover *h, uint64_t person)
     return change;
 }
 
-static void add_revocation(struct handover *h, uint64_t person, uint32_t last_day)
+static void add_revocation(struct handover *h, uint64_t person)
 {
     struct role_change *change = add_grant(h, person);
     zhurnal__v1__role_revoked__init(&change->revoked);
@@ -167,61 +147,119 @@ static void add_revocation(struct handover *h, uint64_t person, uint32_t last_da
     change->event.role_revoked = &change->revoked;
     change->revoked.person = person;
     change->revoked.role = HEAD;
-    change->revoked.last_day = last_day;
+    change->revoked.last_day = civil_day_of_number(civil_day_number(h->today) - 1);
 }
 
-/* A role that began today cannot end yesterday, and the founder cannot void. So a correction ends
- * the grant before any journal was kept. An acting head keeps this one day. */
-static int take_back(struct handover *h, uint64_t person)
+/* A role that begins today or later cannot end yesterday, and the founder cannot void. So a
+ * correction ends it before any journal was kept. */
+static void add_correction(struct handover *h, uint64_t person, const Zhurnal__V1__Fact *fact)
 {
+    struct role_change *change = add_grant(h, person);
+    zhurnal__v1__event_ref__init(&change->ref);
+    memcpy(change->entry_id, fact->ref->entry_id.data, UUID_SIZE);
+    change->ref.entry_id = (ProtobufCBinaryData){.data = change->entry_id, .len = UUID_SIZE};
+    change->ref.event = fact->ref->event;
+    change->event.day = fact->event->day;
+    change->event.replaces = &change->ref;
+    change->granted.to_day = LONG_AGO;
+    if (fact->event->kind_case == KIND(ACTING_HEAD_APPOINTED)) {
+        zhurnal__v1__acting_head_appointed__init(&change->appointed);
+        change->event.kind_case = KIND(ACTING_HEAD_APPOINTED);
+        change->event.acting_head_appointed = &change->appointed;
+        change->appointed.person = person;
+        change->appointed.from_day = change->appointed.to_day = LONG_AGO;
+    }
+}
+
+struct head_role {
+    uint64_t person;
+    uint32_t from_day, to_day;
+};
+
+/* Returns zeros if the fact makes nobody a head. */
+static struct head_role head_role_of(const Zhurnal__V1__RosterFact *held)
+{
+    const Zhurnal__V1__Fact *fact = held->fact;
+    if (held->gone_by != NULL || fact == NULL || fact->event == NULL || fact->ref == NULL ||
+        fact->ref->entry_id.len != UUID_SIZE) {
+        return (struct head_role){0};
+    }
+    if (fact->event->kind_case == KIND(ACTING_HEAD_APPOINTED)) {
+        const Zhurnal__V1__ActingHeadAppointed *e = fact->event->acting_head_appointed;
+        return (struct head_role){e->person, e->from_day, e->to_day};
+    }
+    if (fact->event->kind_case == KIND(ROLE_GRANTED) && fact->event->role_granted->role == HEAD) {
+        const Zhurnal__V1__RoleGranted *e = fact->event->role_granted;
+        return (struct head_role){e->person, e->from_day, e->to_day};
+    }
+    return (struct head_role){0};
+}
+
+/* The former head may have appointed an acting head for next month. This also finds the school's
+ * day: this machine may be in another time zone. */
+static int take_back_coming_roles(struct handover *h, struct new_head *head)
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetRoster",
+        .response = &zhurnal__v1__get_roster_response__descriptor};
+    Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
+    char token[SCHOOL_TEXT_SIZE] = "";
+    int code = EXIT_OK;
+    request.school = h->school;
+    request.min_index = h->min_index;
+    request.token = token;
+    do {
+        struct rpc_answer answer;
+        code = school_call(h->district, "auditor", &call, &request.base, GRPC_OK, &answer);
+        if (code != EXIT_OK) {
+            return code;
+        }
+        const Zhurnal__V1__GetRosterResponse *roster = (const void *)answer.message;
+        h->today = roster->today;
+        for (size_t i = 0; i < roster->n_facts && code == EXIT_OK; i++) {
+            const struct head_role role = head_role_of(roster->facts[i]);
+            const bool is_wanted =
+                role.person == head->id && role.from_day == h->today && role.to_day == 0;
+            if (role.from_day < h->today || is_wanted) {
+                continue;
+            }
+            code = has_room(h) ? EXIT_OK : EXIT_REFUSED;
+            add_correction(h, role.person, roster->facts[i]->fact);
+            head->has_replaced = head->has_replaced || role.from_day == h->today;
+            head->later_roles += role.from_day > h->today;
+        }
+        (void)snprintf(token, sizeof token, "%s", roster->next_token);
+        rpc_answer_deinit(&answer);
+    } while (code == EXIT_OK && token[0] != '\0');
+    return code;
+}
+
+static int end_running_roles(struct handover *h, struct new_head *head)
+{
+    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
-    int code = get_person(h, person, &answer);
+    request.role = HEAD;
+    int code = list_persons(h, &request, &answer);
     if (code != EXIT_OK) {
         return code;
     }
-    const Zhurnal__V1__GetPersonResponse *card = (const void *)answer.message;
-    const Zhurnal__V1__Fact *found = NULL;
-    for (size_t i = 0; i < card->n_facts; i++) {
-        const Zhurnal__V1__Event *e = card->facts[i]->event;
-        if (e != NULL && e->kind_case == KIND(ROLE_GRANTED) && e->role_granted->role == HEAD &&
-            e->role_granted->from_day == h->today) {
-            found = card->facts[i];
+    const Zhurnal__V1__ListPersonsResponse *heads = (const void *)answer.message;
+    for (size_t i = 0; i < heads->n_persons && code == EXIT_OK; i++) {
+        const Zhurnal__V1__Person *person = heads->persons[i];
+        const Zhurnal__V1__Grant *grant = NULL;
+        for (size_t k = 0; k < person->n_grants && grant == NULL; k++) {
+            grant = person->grants[k]->role == HEAD ? person->grants[k] : NULL;
         }
-    }
-    if (found == NULL || found->ref == NULL || found->ref->entry_id.len != UUID_SIZE) {
-        add_revocation(h, person, h->today);
-    } else {
-        struct role_change *change = add_grant(h, person);
-        zhurnal__v1__event_ref__init(&change->ref);
-        memcpy(change->entry_id, found->ref->entry_id.data, UUID_SIZE);
-        change->ref.entry_id = (ProtobufCBinaryData){.data = change->entry_id, .len = UUID_SIZE};
-        change->ref.event = found->ref->event;
-        change->event.day = found->event->day;
-        change->event.replaces = &change->ref;
-        change->granted.to_day = LONG_AGO;
-    }
-    rpc_answer_deinit(&answer);
-    return EXIT_OK;
-}
-
-static int end_role(struct handover *h, const Zhurnal__V1__Person *person, struct new_head *head)
-{
-    for (size_t i = 0; i < person->n_grants; i++) {
-        const Zhurnal__V1__Grant *grant = person->grants[i];
-        if (grant->role != HEAD) {
-            continue;
-        }
-        if (person->person == head->id && grant->to_day == 0) {
+        if (grant != NULL && person->person == head->id && grant->to_day == 0) {
             head->was_head = true;
             head->has_password = person->has_password;
-        } else if (grant->from_day < h->today) {
-            add_revocation(h, person->person, civil_day_of_number(civil_day_number(h->today) - 1));
-        } else {
-            return take_back(h, person->person);
+        } else if (grant != NULL && grant->from_day < h->today) {
+            code = has_room(h) ? EXIT_OK : EXIT_REFUSED;
+            add_revocation(h, person->person);
+            head->has_replaced = true;
         }
-        break;
     }
-    return EXIT_OK;
+    rpc_answer_deinit(&answer);
+    return code;
 }
 
 int school_replace_head(struct district_directory *district, uint64_t school, struct new_head *head)
@@ -229,25 +267,12 @@ int school_replace_head(struct district_directory *district, uint64_t school, st
     struct handover h = {.district = district,
         .school = school,
         .min_index = leader_group(&district->cluster)->committed_index};
-    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
-    struct rpc_answer answer;
     struct draft_builder builder;
-    request.role = HEAD;
-    int code = find_today(&h);
-    code = code == EXIT_OK ? list_persons(&h, &request, &answer) : code;
+    int code = take_back_coming_roles(&h, head);
+    code = code == EXIT_OK ? end_running_roles(&h, head) : code;
     if (code != EXIT_OK) {
         return code;
     }
-    const Zhurnal__V1__ListPersonsResponse *heads = (const void *)answer.message;
-    if (heads->n_persons > HEADS_MAX) {
-        say("the school has more than %d heads. End some roles by a RoleRevoked first", HEADS_MAX);
-        code = EXIT_REFUSED;
-    }
-    for (size_t i = 0; i < heads->n_persons && code == EXIT_OK; i++) {
-        code = end_role(&h, heads->persons[i], head);
-    }
-    rpc_answer_deinit(&answer);
-    head->has_replaced = h.count > 0;
     if (!head->was_head) {
         add_grant(&h, head->id)->granted.from_day = h.today;
     }
@@ -255,7 +280,5 @@ int school_replace_head(struct district_directory *district, uint64_t school, st
     uuid7(wall_clock_ms(), builder.id);
     builder.draft.events = h.events;
     builder.draft.n_events = h.count;
-    return code == EXIT_OK && h.count > 0
-        ? school_append(district, "founder", &builder.request, GRPC_OK)
-        : code;
+    return h.count > 0 ? school_append(district, "founder", &builder.request, GRPC_OK) : EXIT_OK;
 }

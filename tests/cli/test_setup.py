@@ -89,8 +89,8 @@ def change_heads(district, portal):
     def appoint(name, *more):
         return district("school", "head", "--school", "12", "--head", name, *more)
 
-    def heads():
-        asked = '{"school": 12, "role": "ROLE_HEAD"}'
+    def heads(day=0):
+        asked = json.dumps({"school": 12, "role": "ROLE_HEAD", "day": day})
         return district("--as", "auditor", "call", "ListPersons", asked, "-o", "json").json()["persons"]
 
     def is_only_head(surname):
@@ -112,8 +112,18 @@ def change_heads(district, portal):
     back = appoint("Исаева Малика Юсуповна", "-o", "json").json()
     count.expect("a mistake is taken back on the same day", browser.choose_password("director", back["code"]), back)
     count.expect("  and she has her old card", is_only_head("Исаева") and heads()[0]["person"] == first)
-    count.says("a third head follows", appoint("Лапина Вера"), 0, "a new person", "director3")
+    days = {"fromDay": 20990101, "toDay": 20990131}
+    for number, (who, event) in enumerate(((
+            "founder", {"roleGranted": {"person": "4711", "role": "ROLE_HEAD", **days}}), (
+            "school-12", {"actingHeadAppointed": {"person": "4712", **days}})), 1):
+        actor = {} if who == "founder" else {"actor": {"person": first, "role": "ROLE_HEAD"}}
+        draft = {"entryId": f"{number:032}", "school": "12", **actor, "events": [{"day": 20260901, **event}]}
+        count.says("a head is appointed for a later day",
+                   district("--as", who, "append", input=json.dumps({"draft": draft})), 0)
+    count.expect("  and would get the role", wait_for(lambda: len(heads(day=20990115)) == 3))
+    count.says("a third head follows", appoint("Лапина Вера"), 0, "a new person", "director3", "later day: 2")
     count.expect("  and is the only one", is_only_head("Лапина"))
+    count.expect("  also on that day", wait_for(lambda: len(heads(day=20990115)) == 1))
 
 
 def own_portal(here, district):
