@@ -10,7 +10,7 @@ static const char *const TABLES[][2] = {{"Ученики", "pupils"}, {"Роди
     {"Сотрудники", "staff"}, {"Классы", "classes"}, {"Предметы", "subjects"},
     {"Расписание", "timetable"}, {"Периоды", "periods"}, {"Уроки", "lessons"},
     {"Задания", "homework"}, {"Отметки", "marks"}, {"Итоги", "results"}, {"Пропуски", "absences"},
-    {"Причины пропусков", "excuses"}};
+    {"Причины пропусков", "excuses"}, {"Решения педсовета", "decisions"}};
 
 static void *add_tab(void *arg, const char *name, const char *const *titles, size_t count)
 {

@@ -144,7 +144,7 @@ static void write_staff(struct school_export *x, struct spreadsheet_tab *tab,
     }
 }
 
-/* ---- pages, periods and excuses ---- */
+/* ---- pages, periods, excuses and decisions ---- */
 
 static void write_hours(
     struct school_export *x, struct spreadsheet_tab *tab, const struct export_page *page)
@@ -195,6 +195,29 @@ static void write_excuses(struct school_export *x)
     }
 }
 
+/* A year without decisions has no such tab. No column is called «Новый класс»: the import would
+ * take the whole workbook for a table of decisions. */
+static void write_decisions(struct school_export *x)
+{
+    struct spreadsheet_tab *tab = NULL;
+    for (size_t i = 0; i < 2 * x->counts.persons; i++) {
+        const struct export_person *pupil = x->persons[i / 2];
+        const Zhurnal__V1__Event *event =
+            holdings_decision(x->lists, pupil->person->person, x->year->year, i % 2 == 0);
+        if (event == NULL) {
+            continue;
+        }
+        const Zhurnal__V1__YearDecided *e = event->year_decided;
+        tab = tab != NULL ? tab
+                          : ADD_TAB(x, "Решения педсовета", "Класс", "Ученик", "Дата", "Решение",
+                                "Протокол", "Где будет учиться", "Приказ");
+        EXPORT_ROW(tab, TEXT(export_class_on(x, pupil, x->year->last_day)), TEXT(pupil->name),
+            spreadsheet_day(event->day),
+            TEXT(words_of(WORDS_YEAR_DECISION, (uint32_t)e->decision)->report),
+            TEXT(e->protocol_number), TEXT(e->next_class), TEXT(e->order_number));
+    }
+}
+
 void year_book_begin(struct school_export *x)
 {
     struct lookup teaches = {0};
@@ -233,4 +256,5 @@ void year_book_begin(struct school_export *x)
     write_excuses(x);
     x->tabs[TAB_COMMENTS] =
         ADD_TAB(x, "Комментарии", "Дата", "Класс", "Предмет", "Ученик", "Комментарий");
+    write_decisions(x);
 }

@@ -12,20 +12,9 @@ static const Zhurnal__V1__YearDecided undecided = ZHURNAL__V1__YEAR_DECIDED__INI
 static const Zhurnal__V1__YearDecided *find_held(
     struct decisions *d, const struct decision_row *row)
 {
-    const held_fact *found = NULL;
-    for (const struct lookup_item *at =
-             holdings_all(d->l, EVENT_KIND(YEAR_DECIDED), row->pupil, d->year->year);
-         at != NULL; at = at->next) {
-        const Zhurnal__V1__Event *e = held_event(at->thing);
-        if (held_is_in_force(at->thing) &&
-            promotion_is_admission(e->year_decided->decision) ==
-                promotion_is_admission(row->decision) &&
-            (found == NULL || e->day > held_event(found)->day ||
-                (e->day == held_event(found)->day && held_is_after(at->thing, found)))) {
-            found = at->thing;
-        }
-    }
-    return found != NULL ? held_event(found)->year_decided : &undecided;
+    const Zhurnal__V1__Event *held =
+        holdings_decision(d->l, row->pupil, d->year->year, promotion_is_admission(row->decision));
+    return held != NULL ? held->year_decided : &undecided;
 }
 
 /* ---- what empty cells mean ---- */

@@ -1,8 +1,12 @@
 """zhurnalctl import takes a table of the council's decisions as a deputy would type it, and takes it back."""
 import itertools
 import pathlib
+import subprocess
 import sys
 import tempfile
+import zipfile
+
+import openpyxl
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node  # noqa: E402
@@ -25,6 +29,17 @@ def open_next_year(school):
     return {"year": year.label, "protocol": "7", "order": "77"}
 
 
+def exported_decisions(school):
+    path = school.here / f"{next(school.files)}.zip"
+    subprocess.run(["zhurnalctl", "--endpoint", f"127.0.0.1:{school.node.port}", "--tls", school.node.data / "tls",
+                    "--as", "auditor", "export", "--school", str(school.number), "--zip", path],
+                   check=True, capture_output=True)
+    with zipfile.ZipFile(path) as export:
+        books = [openpyxl.load_workbook(export.open(name)) for name in export.namelist() if name.endswith(".xlsx")]
+    return sorted(row[:2] + row[3:] for book in books if "Решения педсовета" in book
+                  for row in book["Решения педсовета"].iter_rows(min_row=2, values_only=True))
+
+
 def typed(count, node):
     school = School(node, BASE)
     answers = open_next_year(school)
@@ -33,8 +48,14 @@ def typed(count, node):
     count.expect("four decisions, three classes, three moves and a leaving are recorded",
                  result.recorded == 11 and not result.json["warnings"], result)
     count.expect("  with the order", school.lines("pupil_moved", "Зоя", "7Б", "77"), school.holds())
+    count.expect("the school's export has them", exported_decisions(school) == sorted([
+        ("6А", "Громов Фёдор Ильич", "переведён", "7", "7А", "77"),
+        ("6А", "Ёжикова Зоя Андреевна", "переведён условно", "7", "7Б", "77"),
+        ("6А", "Соколов Матвей Олегович", "оставлен", "7", "6А", "77"),
+        ("6Б", "Ершова Таисия Романовна", "переведён", "7", None, "77")]), exported_decisions(school))
     count.expect("the same table records nothing", school.load(TABLE, **answers).recorded == 0)
     count.expect("the load is taken back whole", school.undo().code == 0 and school.holds() == before)
+    count.expect("  also from the export", exported_decisions(school) == [])
 
 
 def large(count, node):

@@ -4,6 +4,7 @@
 #include "documents/import/model/load_id.h"
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
+#include "proto/words/promotion.h"
 
 #include <inttypes.h>
 
@@ -483,6 +484,23 @@ const char *holdings_destination(const held_fact *left)
             (part > quote->n_part_states || quote->part_states[part - 1] == 0)
         ? quote->parts[part - 1]
         : "";
+}
+
+const Zhurnal__V1__Event *holdings_decision(
+    const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission)
+{
+    const held_fact *found = NULL;
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(YEAR_DECIDED), pupil, year);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        if (held_is_in_force(at->thing) &&
+            promotion_is_admission(e->year_decided->decision) == is_admission &&
+            (found == NULL || e->day > held_event(found)->day ||
+                (e->day == held_event(found)->day && held_is_after(at->thing, found)))) {
+            found = at->thing;
+        }
+    }
+    return found != NULL ? held_event(found) : NULL;
 }
 
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id)

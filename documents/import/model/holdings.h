@@ -124,6 +124,10 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
 const Zhurnal__V1__ClassFormed *holdings_class(const struct lists *l, uint64_t class_id);
 /* Of a PupilLeft; "" if it has none, or if the text is hidden. */
 const char *holdings_destination(const held_fact *left);
+/* The YearDecided that holds about the admission to the exams, or else about the year. NULL: none.
+ */
+const Zhurnal__V1__Event *holdings_decision(
+    const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission);
 /* The first day of the school year of a class; 0: there is no such class. */
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
 
