@@ -9,6 +9,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "documents/archive/year_archive.h"
+#include "proto/codec/draft_builder.h"
 #include "rpc/certs/log_key.h"
 
 #include <jansson.h>
@@ -19,6 +20,7 @@ static struct {
     struct cli_session session;
     struct year_archive_options options;
     const char *keys_file, *fingerprint;
+    bool is_registered;
     struct note_keys keys;
     struct year_archive *archive;
 } job;
@@ -126,6 +128,29 @@ static void show_progress(const void *archive, struct progress *progress)
     progress_at(progress, at.done);
 }
 
+static int register_archive(const struct context *context)
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
+        .response = &zhurnal__v1__append_response__descriptor};
+    Zhurnal__V1__PrintoutIssued issued;
+    struct draft_builder builder;
+    struct rpc_answer answer;
+    int code = EXIT_OK;
+    draft_builder_init(&builder, job.options.school);
+    draft_builder_set_actor(&builder, job.options.person, ZHURNAL__V1__ROLE__ROLE_HEAD);
+    uuid7(wall_clock_ms(), builder.id);
+    year_archive_fill_event(job.archive, &builder.event, &issued);
+    if (session_call(&job.session, &call, &builder.request.base, &answer) != GRPC_OK) {
+        say("the archive is whole, but the journal has not confirmed its registration");
+        code = say_failure(answer.code, answer.sentence);
+    } else if (!context->json) {
+        const Zhurnal__V1__AppendResponse *recorded = (const void *)answer.message;
+        printf("It is registered at index %" PRIu64 ".\n", recorded->index);
+    }
+    rpc_answer_deinit(&answer);
+    return code;
+}
+
 static int make_with(const struct context *context, const char *directory)
 {
     struct error err;
@@ -150,7 +175,7 @@ static int make_with(const struct context *context, const char *directory)
                ", or file the fingerprint apart.\n",
             directory);
     }
-    return code;
+    return code == EXIT_OK && job.is_registered ? register_archive(context) : code;
 }
 
 static int make(const struct context *context, const char *directory)
@@ -186,6 +211,10 @@ static int make(const struct context *context, const char *directory)
 static int run(const struct context *context, int argc, char **argv)
 {
     const bool names_a_year = job.options.school != 0 && job.options.year != NULL;
+    if (job.is_registered && job.options.person == 0) {
+        say("only the head registers an archive: give --person, and a front end's certificate");
+        return EXIT_WRONG_USE;
+    }
     if (argc == 2 && strcmp(argv[0], "verify") == 0 && job.options.school == 0 &&
         job.options.year == NULL) {
         return verify(context, argv[1]);
@@ -202,6 +231,7 @@ static const struct option_row options[] = {
     {"school", .number = &job.options.school, .low = 1},
     {"year", .text = &job.options.year},
     {"person", .number = &job.options.person, .low = 1},
+    {"register", .flag = &job.is_registered},
     {"keys", .text = &job.keys_file},
     {"fingerprint", .text = &job.fingerprint},
     {0},
@@ -216,6 +246,7 @@ const struct command archive_command = {
             "    read and verified without this program. Needs an auditor's certificate.\n"
             "  --year YEAR  the school year, as 2026/27 or 2026, or its id\n"
             "  --person ID  with the certificate of a front end: the head of the school\n"
+            "  --register   with --person: enters it into the register of documents\n"
             "  --keys FILE  the public keys of the cluster; else log.pub of --tls DIR\n"
             "zhurnalctl archive verify DIR [--keys FILE] [--fingerprint SHA256]\n"
             "    Verifies an archive without a call, as its verify.py does.\n"

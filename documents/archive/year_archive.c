@@ -246,6 +246,21 @@ const char *year_archive_dispute(const struct year_archive *a)
     return a->dispute;
 }
 
+void year_archive_fill_event(
+    struct year_archive *a, Zhurnal__V1__Event *event, Zhurnal__V1__PrintoutIssued *issued)
+{
+    zhurnal__v1__printout_issued__init(issued);
+    issued->printout_kind = ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_ARCHIVE;
+    issued->of_case = ZHURNAL__V1__PRINTOUT_ISSUED__OF_YEAR;
+    issued->year = a->year->year;
+    issued->from_day = a->year->first_day;
+    issued->to_day = a->year->last_day;
+    issued->sha256 = (ProtobufCBinaryData){SHA256_SIZE, a->findings.sums_sha256};
+    event->day = a->counts.today;
+    event->kind_case = ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED;
+    event->printout_issued = issued;
+}
+
 const char *year_archive_name(const struct year_archive *a)
 {
     return a->name;

@@ -14,6 +14,7 @@
 
 #include "documents/archive/archive_check.h"
 #include "documents/document_calls.h"
+#include <zhurnal/v1/entry.pb-c.h>
 
 #include <stdio.h>
 
@@ -58,6 +59,9 @@ struct archive_files year_archive_files(const struct year_archive *a);
 const struct archive_findings *year_archive_findings(const struct year_archive *a);
 /* The name of a witness that has seen other entries; index.html names it too. NULL: none has. */
 const char *year_archive_dispute(const struct year_archive *a);
+/* Fills the event that enters it into the register of documents. `event` points to `issued`. */
+void year_archive_fill_event(
+    struct year_archive *a, Zhurnal__V1__Event *event, Zhurnal__V1__PrintoutIssued *issued);
 /* "archive-77-2026-27": a name for its directory or zip, in ASCII. */
 const char *year_archive_name(const struct year_archive *a);
 /* All files in a directory of that name. *zip is a temporary file, which the caller closes. */

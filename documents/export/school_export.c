@@ -187,6 +187,7 @@ static int take_roster(struct school_export *x, const void *answer, struct error
     /* Teachers go on writing meanwhile. All pages show the same moment, so the means fit the marks.
      */
     x->get_page.as_of_index = x->counts.index = held->index;
+    x->counts.today = x->lists->today;
     x->persons = export_persons(x, &x->counts.persons);
     set_school_write(x);
     set_people_write(x);

@@ -29,6 +29,7 @@ struct school_export_options {
 /* What is written so far. */
 struct school_export_counts {
     uint64_t index; /* The pages show the journal as it stood at this index. */
+    uint32_t today; /* The school's day at that moment. */
     size_t persons, classes, lessons, marks, absences;
     size_t pages, pages_in_all;
 };

@@ -261,6 +261,15 @@ def check_commands(count, node, here):
         "the head makes it, also into an empty directory",
         front("archive", *school, "--year", 2023, "--person", head, here / "first")[0] == 0,
     )
+    made = output(front("archive", *school, "--year", 2023, "--person", head, "--register", here / "registered"))
+    register = output(ctl("report", "documents", *school, "from=20230901", "to=20991231", "-o", "csv"))
+    count.expect(
+        "--register enters that archive alone into the register, with its fingerprint",
+        register.count("Архив года") == 1 and re.search(r"Fingerprint +(\w+)", made)[1] in register.lower(),
+        register,
+    )
+    code, _, errors = ctl("archive", *school, "--year", 2023, "--register", here / "not")
+    count.expect("  and needs the head", code == 2 and "--person" in errors, errors)
     output(run("cert", "init", "--tls", here / "strange"))
     for command, words, sentence in (
         (ctl, ["--year", 2030, here / "not"], "It has 2023/24"),
