@@ -179,7 +179,10 @@ static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__
     if (row->final_grade) {
         row->proposed_admission =
             fails_year ? YEAR_DECISION(NOT_ADMITTED) : YEAR_DECISION(ADMITTED);
-        row->proposal = has_debt ? YEAR_DECISION(EXAMS_IN_SEPTEMBER) : YEAR_DECISION(GRADUATED);
+        const bool is_barred =
+            row->admission != NULL && row->admission->decision == YEAR_DECISION(NOT_ADMITTED);
+        row->proposal =
+            has_debt || is_barred ? YEAR_DECISION(EXAMS_IN_SEPTEMBER) : YEAR_DECISION(GRADUATED);
     } else if (!has_debt) {
         row->proposal = YEAR_DECISION(PROMOTED);
     } else if (promotion_may_be_conditional(row->grade, r->top_grade)) {

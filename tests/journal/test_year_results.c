@@ -120,6 +120,20 @@ static void proposals_follow_from_the_marks(void **state)
     assert_int_equal(row_of(f, BORIS)->n_debts, 0);
 }
 
+static void who_was_not_admitted_is_proposed_no_certificate(void **state)
+{
+    struct rules_fixture *f = *state;
+    (void)end_lessons(f);
+    STORY(f, DEPUTY, MAY,
+        "{'class_formed': {'class_id': 3000, 'year': 100, 'grade': 9, 'letter': 'А'}}");
+    rules_move_pupil(f, ANNA, CLASS, 3000, MAY);
+    STORY(f, DEPUTY, MAY, DECIDED, ANNA, YEAR_DECISION(NOT_ADMITTED), "");
+    assert_int_equal(row_of(f, ANNA)->n_debts, 0);
+    assert_int_equal(row_of(f, ANNA)->proposal, YEAR_DECISION(EXAMS_IN_SEPTEMBER));
+    STORY(f, DEPUTY, MAY, DECIDED, ANNA, YEAR_DECISION(ADMITTED), "");
+    assert_int_equal(row_of(f, ANNA)->proposal, YEAR_DECISION(GRADUATED));
+}
+
 static void each_reads_only_the_own_pupils(void **state)
 {
     static const struct {
@@ -280,6 +294,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(proposals_follow_from_the_marks),
+        TEST(who_was_not_admitted_is_proposed_no_certificate),
         TEST(each_reads_only_the_own_pupils),
         TEST(a_debt_is_retaken_in_a_closed_year),
         cmocka_unit_test_setup_teardown(
