@@ -194,7 +194,10 @@ static int run(const struct context *context, int argc, char **argv)
         say("-o html is for the export about a person, as in: report person person=ID -o html");
         return EXIT_WRONG_USE;
     }
-    int code = session_open(&session, context);
+    static struct context with_format; /* This command takes -o itself. */
+    with_format = *context;
+    with_format.json = argc == 0 && asked.format == REPORT_JSON;
+    int code = session_open(&session, &with_format);
     if (code == EXIT_OK) {
         session.max_age = asked.max_age;
         code = argc == 0 ? list_reports(&session)

@@ -45,6 +45,8 @@ school_day --part day "${school[@]}" | ctl --as frontend append --delimited >/de
 
 ctl --as auditor report --school "$school_id" >"$home/out" 2>&1
 shows '^movements +from=… to=… +Движение учеников'
+ctl --as auditor report --school "$school_id" -o json >"$home/out" 2>&1
+shows '^\{.*"name":"movements"'
 expect 0 "report movements" ctl --as auditor report --school "$school_id" movements from=20260801 to=20270531
 shows ' зачислен +5А '
 pupils=$(($(wc -l <"$home/out") - 1))
