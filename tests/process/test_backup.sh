@@ -28,10 +28,11 @@ holds() {
 shows() { holds "  shows $1" "$(grep -cE -- "$1" "$home/out")" -ge 1; }
 
 # as_printed COMMAND...: runs a command of docs/operating/. Fails if the manual does not have it. There, the data
-# directory is /var/lib/zhurnal.
+# directory is /var/lib/zhurnal, and an operator saves the backup.
 manual=$(cd "$(dirname "$0")/../../docs" && pwd)/operating
 as_printed() {
-    grep -qxF -- "    $*" <(sed 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|; s| district\b| ca|' "$manual"/*.md) ||
+    grep -qxF -- "    $*" <(sed -e 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' \
+        -e 's|--tls district backup save j|backup save j|; s| district\b| ca|' "$manual"/*.md) ||
         { echo "docs/operating/ does not have: $*" && return 99; }
     "$@"
 }

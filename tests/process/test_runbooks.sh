@@ -328,7 +328,7 @@ for machine in a1 a2 a4; do
     on "$machine" systemctl restart zhurnald
     await_well "$machine does not come back"
 done
-run office 'backup save journal.backup'
+run office 'backup save journal.backup' 's/--tls ca //'
 run office 'backup verify journal.backup'
 power_off a2
 power_off a4
