@@ -7,7 +7,6 @@
 #include "base/hex.h"
 #include "base/uuid.h"
 #include "cli/common/options.h"
-#include "cli/common/text_buffer.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
@@ -229,27 +228,22 @@ static bool is_revoked(const struct orders *orders)
     return true;
 }
 
-/* With the addresses, the directory is all that a witness needs. */
+/* With the addresses, the directory is all that a caller needs. A file that is there may name the
+ * nodes as that caller reaches them, so only a witness's is written anew. */
 static int hand_on_endpoints(const struct context *context, const char *out)
 {
+    const bool is_witness = issue.request.kind == IDENTITY_WITNESS;
     char path[CLI_PATH_SIZE];
-    struct buffer text = {0};
-    struct error err;
     (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, out);
-    for (unsigned i = 0; i < context->endpoint_count; i++) {
-        text_buffer_add(&text, "%s\n", context->endpoints[i]);
+    int code = context->endpoint_count > 0 && (is_witness || access(path, F_OK) != 0)
+        ? options_save_endpoints(out, context)
+        : EXIT_OK;
+    if (code == EXIT_OK && is_witness) {
+        printf("%s must name each node as the witness reaches it, one HOST:PORT on each line.\n"
+               "Then give the directory to the witness, who runs: zhurnalctl witness %s\n",
+            path, out);
     }
-    int status = text.size > 0
-        ? file_replace_if_changed(path, buffer_bytes(&text), FILE_PUBLIC, &err)
-        : STATUS_OK;
-    buffer_deinit(&text);
-    if (status != STATUS_OK) {
-        return say_error(&err);
-    }
-    printf("%s must name each node as the witness reaches it, one HOST:PORT on each line.\n"
-           "Then give the directory to the witness, who runs: zhurnalctl witness %s\n",
-        path, out);
-    return EXIT_OK;
+    return code;
 }
 
 static int issue_one(const struct context *context)
@@ -289,9 +283,9 @@ static int issue_one(const struct context *context)
             : sign(&district, context->tls, issue.out != NULL ? issue.out : context->tls);
     }
     district_orders_close(&district);
-    bool equips_witness = issue.request.kind == IDENTITY_WITNESS && issue.out != NULL &&
+    bool equips_caller = issue.request.kind != IDENTITY_NODE && issue.out != NULL &&
         strcmp(issue.out, context->tls) != 0;
-    return code == EXIT_OK && equips_witness ? hand_on_endpoints(context, issue.out) : code;
+    return code == EXIT_OK && equips_caller ? hand_on_endpoints(context, issue.out) : code;
 }
 
 /* ---- options ---- */

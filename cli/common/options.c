@@ -2,6 +2,8 @@
 
 #include "base/bytes.h"
 #include "base/endpoint.h"
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -78,6 +80,20 @@ bool options_from_directory(struct context *context)
         say("mend that line of %s/" ENDPOINTS_FILE ", or give --endpoint", context->tls);
     }
     return good;
+}
+
+int options_save_endpoints(const char *dir, const struct context *endpoints)
+{
+    char path[CLI_PATH_SIZE];
+    struct buffer text = {0};
+    struct error err;
+    for (unsigned i = 0; i < endpoints->endpoint_count; i++) {
+        text_buffer_add(&text, "%s\n", endpoints->endpoints[i]);
+    }
+    (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, dir);
+    int status = file_replace_if_changed(path, buffer_bytes(&text), FILE_PUBLIC, &err);
+    buffer_deinit(&text);
+    return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
 /* The first --endpoint replaces those of the environment. */

@@ -11,6 +11,8 @@ bool options_from_environment(struct context *context);
 /* If nothing has named an endpoint, this reads those of the directory of --tls. options_read() has
  * done so, unless the command chooses that directory itself. */
 bool options_from_directory(struct context *context);
+/* Writes the file that this reads into `dir`. Returns an exit code, and has said what is wrong. */
+int options_save_endpoints(const char *dir, const struct context *endpoints);
 
 enum options_result { OPTIONS_READ, OPTIONS_HELP, OPTIONS_WRONG };
 

@@ -3,7 +3,7 @@
 #include "base/file.h"
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
-#include "cli/common/text_buffer.h"
+#include "cli/common/options.h"
 #include "rpc/cluster_health/health.h"
 
 #include <errno.h>
@@ -96,20 +96,6 @@ int district_save(struct district_directory *district)
 
 /* ---- the cluster ---- */
 
-static int write_endpoints(const char *dir, const struct context *endpoints)
-{
-    char path[CLI_PATH_SIZE];
-    struct buffer text = {0};
-    struct error err;
-    for (unsigned i = 0; i < endpoints->endpoint_count; i++) {
-        text_buffer_add(&text, "%s\n", endpoints->endpoints[i]);
-    }
-    (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, dir);
-    int status = file_replace_if_changed(path, buffer_bytes(&text), FILE_PUBLIC, &err);
-    buffer_deinit(&text);
-    return status == STATUS_OK ? EXIT_OK : say_error(&err);
-}
-
 static void list_members(const struct leader_search *cluster, struct context *context)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
@@ -131,7 +117,7 @@ int district_note_members(const struct leader_search *cluster, const char *dir)
 {
     struct context members;
     list_members(cluster, &members);
-    return members.endpoint_count > 0 ? write_endpoints(dir, &members) : EXIT_OK;
+    return members.endpoint_count > 0 ? options_save_endpoints(dir, &members) : EXIT_OK;
 }
 
 int district_begin_at(struct district_directory *district, const char *address)
@@ -140,7 +126,7 @@ int district_begin_at(struct district_directory *district, const char *address)
     district->context.endpoint_count = 1;
     district->context.own_endpoints = false;
     (void)snprintf(district->context.endpoints[0], ENDPOINT_SIZE, "%s", address);
-    return write_endpoints(district->context.tls, &district->context);
+    return options_save_endpoints(district->context.tls, &district->context);
 }
 
 int district_await_leader(struct district_directory *district)
