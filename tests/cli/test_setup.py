@@ -85,6 +85,14 @@ def add_schools(here, district, portal):
         count.says(f"{command[0]} needs no flag but --tls", district(*command), 0)
 
 
+def equip_callers(here, district):
+    count.says("an operator gets a directory", district("cert", "issue", "--operator", "duty", "--out", here / "duty"),
+               0)
+    count.says("  which knows the nodes", District(here / "duty")("level"), 0)
+    count.says("a name of several schools' front ends is not revoked by the way",
+               district("cert", "revoke", "frontend", "district"), 1, "--anyway")
+
+
 def change_heads(district, portal):
     def appoint(name, *more):
         return district("school", "head", "--school", "12", "--head", name, *more)
@@ -219,6 +227,7 @@ def main(here):
     a, b, c = machines = [Machine(here / name) for name in "abc"]
     set_up(district, machines)
     add_schools(here, district, a)
+    equip_callers(here, district)
     change_heads(district, a)
     own_portal(here, district)
     d = replace(here, district, a, b)
