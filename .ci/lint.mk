@@ -26,7 +26,7 @@ lint-cppcheck: deps-lint
 	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
 	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
 	    '--suppress=nullPointerRedundantCheck:journal/reads/*' \
-	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h $(LAYERS)
+	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h $(filter-out tests/%,$(LINTED:$(O)/lint/%.ok=%.c))
 
 # The contract of the newest release has all that the older ones had.
 RELEASED = $(shell ls -v tests/releases/format-*/contract.binpb | tail -n 1)

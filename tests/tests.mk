@@ -115,7 +115,7 @@ test-upgrade: all $(PRELOADS) deps-test
 # What CI has no time for. It must pass before a release, and needs root. A failed step does not stop the others.
 .PHONY: test-release
 NEEDED += $(call goal,test-release,lint libpq node browser package machines fuzz)
-RELEASE_STEPS := lint test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
+RELEASE_STEPS := lint 'VARIANT=release bench-programs' test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
 test-release: deps
 	$(Q)failed=; for step in $(RELEASE_STEPS); do echo "== make $$step"; \
 	    CI=true $(MAKE) --no-print-directory $$step || failed="$$failed, make $$step"; done; \
