@@ -2,16 +2,19 @@
  * seeded summers with steps in any order, interrupted anywhere. */
 #include "base/civil_day.h"
 #include "documents/import/lists.h"
+#include "documents/paper/paper.h"
 #include "proto/codec/encode.h"
 #include "proto/words/promotion.h"
 #include "proto/words/words.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random.h"
+#include "tests/lib/read_calls.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define PLACE(name)    ZHURNAL__V1__PUPIL_PLACE__PUPIL_PLACE_##name
@@ -19,6 +22,7 @@
 #define ADD(text, ...) snprintf((text) + strlen(text), TEXT_SIZE - strlen(text), __VA_ARGS__)
 
 enum { NEXT_YEAR = 2000, THIRD_YEAR, WHOLE, OVERALL, GROUP, FIRST_CLASS = 2100, FREE_ID = 3000 };
+enum { SENIORS = FIRST_CLASS + 9, SENIOR_PAGE = 2200 }; /* 11А */
 enum { MAY = 20270527, JUNE = 20270625, SEPTEMBER = 20270901, OCTOBER = 20271013 };
 enum { PUPILS = 11, TEXT_SIZE = 8 << 10, ALL = 1000, SEEDS = 12, STEPS = 30 };
 
@@ -425,14 +429,100 @@ static void check_counts(struct summer *s)
     }
 }
 
-static void print_last_year(struct rules_fixture *f, char text[TEXT_SIZE])
+/* So that the papers have a lesson, an absence, and the marks of a class that graduates. */
+static void fill_last_year(struct rules_fixture *f)
 {
+    const int graduate = ANNA + PUPILS - 1;
+    STORY(f, TEACHER, MAY,
+        STORY_LESSON
+        "," STORY_MARK ","
+        "{'attendance_taken': {'lesson': %d, 'exceptions': [{'pupil': 42, 'code': 1}]}}",
+        LESSON, PAGE, 1, ANNA, LESSON, 4, LESSON);
+    STORY(f, DEPUTY, MAY,
+        "{'page_opened': {'page': %d, 'class_id': %d, 'subject': 120, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': %d, 'from_day': %d}}",
+        SENIOR_PAGE, SENIORS, SENIOR_PAGE, SET_UP_DAY);
+    for (int period = WHOLE; period <= OVERALL; period++) {
+        STORY(f, TEACHER, MAY,
+            "{'final_mark_set': {'pupil': %d, 'page': %d, 'period': %d, 'mark': {'mark_kind': 1, "
+            "'number': 4}}}",
+            graduate, SENIOR_PAGE, period);
+    }
+}
+
+/* The council's decision is the one thing that the summer adds to a paper, so it is left out. */
+static struct bytes answer(struct rules_fixture *f, const ProtobufCMessage *request)
+{
+    size_t i = 0;
+    struct bytes encoded;
+    while (read_calls[i].request != request->descriptor) {
+        assert_true(++i < READ_CALLS);
+    }
+    const struct reading_call call = {read_calls[i].reading, read_calls[i].reply};
+    const void *reply = views_read_as(f, 0, 0, &call, (void *)request);
+    const Zhurnal__V1__GetYearResultsResponse *results = reply;
+    for (size_t k = 0; call.reading == reads_get_year_results && k < results->n_pupils; k++) {
+        results->pupils[k]->decided = results->pupils[k]->admission = NULL;
+    }
+    assert_true(encode_message(reply, &f->arena, &encoded));
+    return encoded;
+}
+
+/* The text of which the register keeps the hash. */
+static void print_paper(
+    struct rules_fixture *f, enum paper_kind kind, uint64_t id, uint64_t period, FILE *out)
+{
+    struct error err = {0};
+    struct paper *paper = paper_create(&(struct paper_options){.kind = kind,
+        .id = id,
+        .period = period,
+        .now_ms = f->ledger.clock_ms,
+        .school = LEDGER_SCHOOL,
+        .person = DEPUTY,
+        .role = ZHURNAL__V1__ROLE__ROLE_DEPUTY});
+    struct document_calls *calls = paper_calls(paper);
+    while (strstr(calls->next.path, "GetProof") == NULL) {
+        if (calls->take(calls->arg, answer(f, calls->next.request), &err) != STATUS_OK) {
+            fail_msg("%s: %s", paper_kind_name(kind), err.text);
+        }
+    }
+    assert_true(calls->take_refusal(calls->arg, GRPC_FAILED_PRECONDITION));
+    (void)fwrite(paper_text(paper).data, 1, paper_text(paper).size, out);
+    paper_free(paper);
+}
+
+/* The caller frees it. */
+static char *print_last_year(struct rules_fixture *f)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+    assert_non_null(out);
     for (int period = WHOLE; period <= OVERALL; period++) {
         const struct report_call results = {.name = "results", .arguments = {{"period", period}}};
         const struct report_call sheet = {
             .name = "sheet", .arguments = {{"class", CLASS}, {"period", period}}};
-        ADD(text, "%s", report_run(f, &results));
-        ADD(text, "%s", report_run(f, &sheet));
+        (void)fputs(report_run(f, &results), out);
+        (void)fputs(report_run(f, &sheet), out);
+    }
+    print_paper(f, PAPER_SHEET, CLASS, WHOLE, out);
+    print_paper(f, PAPER_SHEET, SENIORS, WHOLE, out);
+    print_paper(f, PAPER_PAGE, PAGE, WHOLE, out);
+    print_paper(f, PAPER_PAGE, SENIOR_PAGE, WHOLE, out);
+    print_paper(f, PAPER_CARDS, CLASS, WHOLE, out);
+    print_paper(f, PAPER_CARDS, SENIORS, WHOLE, out);
+    assert_int_equal(fclose(out), 0);
+    return text;
+}
+
+/* The texts are too long for a message, so it shows where they part. */
+static void expect_same(const char *before, const char *after)
+{
+    for (size_t i = 0; before[i] != '\0' || after[i] != '\0'; i++) {
+        if (before[i] != after[i]) {
+            const size_t from = i > 200 ? i - 200 : 0;
+            fail_msg("before: %.400s\nafter: %.400s", before + from, after + from);
+        }
     }
 }
 
@@ -442,21 +532,22 @@ static void any_order_and_any_interruption_lose_no_pupil(void **state)
     static struct summer s;
     const uint64_t first = from_environment("ZHURNAL_SEED", 1);
     for (uint64_t seed = first; seed < first + from_environment("ZHURNAL_SEEDS", SEEDS); seed++) {
-        char before[TEXT_SIZE] = "";
-        char after[TEXT_SIZE] = "";
         print_message("seed %llu\n", (unsigned long long)seed);
         assert_int_equal(rules_set_up(state), 0);
         s = (struct summer){.f = *state, .random = {seed}, .today = MAY};
         prepare(s.f);
-        print_last_year(s.f, before);
+        fill_last_year(s.f);
+        char *before = print_last_year(s.f);
         for (unsigned step = 0; step < STEPS; step++) {
             take_step(&s);
             check_counts(&s);
             s.today = civil_day_of_number(civil_day_number(s.today) + random_below(&s.random, 11));
             rules_wait_until(s.f, s.today, AT(10, (int64_t)step * 10));
         }
-        print_last_year(s.f, after);
-        assert_string_equal(after, before);
+        char *after = print_last_year(s.f);
+        expect_same(before, after);
+        free(before);
+        free(after);
         assert_int_equal(rules_tear_down(state), 0);
     }
 }
