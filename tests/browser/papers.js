@@ -1,7 +1,8 @@
 // node papers.js OUTPUT: 21 June 2027. 9А (class 91) has the pupils 101 and 103, mathematics on page 911 and geometry on 915.
-// 9Б (92) has 102, 104 and 108, and page 912. 11А (71) has 107, and page 711.
+// 9Б (92) has 102, 104 and 108, and page 912. 11А (71) has 107, and page 711. The next school's OUTPUT is in the folder next/.
 const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
+const {dirname} = require('node:path');
 const {open, flaws, run, needs} = require('./lib.js');
 
 const TODAY = 20270621;
@@ -35,11 +36,11 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 		await sheet.close();
 		return text;
 	}
-	async function load(pupil, buffer = file) {
-		await go(secretary, `people/${pupil}`);
-		await secretary.click('.acts >> text=/Отметки из.файла/');
-		await secretary.setInputFiles('.acts [type=file]', {name: 'marks.csv', mimeType: 'text/csv', buffer});
-		await secretary.waitForSelector('.acts .tick, .acts div > .bad');
+	async function load(pupil, buffer = file, at = school, p = secretary) {
+		await at.go(p, `people/${pupil}`);
+		await p.click('.acts >> text=/Отметки из.файла/');
+		await p.setInputFiles('.acts [type=file]', {name: 'marks.csv', mimeType: 'text/csv', buffer});
+		await p.waitForSelector('.acts [role=status], .acts div > .bad', {state: 'attached'});
 	}
 	const tests = [
 		[
@@ -201,6 +202,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			'a pupil who has left gets a sheet and a file',
 			async () => {
 				needs('report cards');
+				await record(tutor, 'SUBJECT_TEACHER', {finalMarkSet: {pupil: '102', page: '913', period: whole, mark: number(4)}});
 				await record(secretary, 'SECRETARY', {day: TODAY - 3, pupilLeft: {pupil: '102', classId: '92'}});
 				await go(tutor, 'papers');
 				const sheet = await printed(tutor, 'tr:has-text("Дадаева") >> text=Справка', true);
@@ -234,6 +236,42 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				const [{earlierMarksCopied: copied}] = await sends(secretary, () => secretary.click('.acts .go'));
 				assert.deepEqual([copied.grade, copied.yearMark], [9, number(4)]);
 				await secretary.waitForSelector('.moves >> text=Отметки прошлых лет');
+			}
+		],
+		[
+			'a school with other ids, periods and names of subjects loads it without typing, and only once',
+			async () => {
+				needs('a pupil who has left');
+				const next = await open(`${dirname(process.argv[2])}/next/output`);
+				try {
+					const clerk = await next.visit('secretary'),
+						chief = await next.visit('head');
+					const choose = async () => {
+						await load('302', file, next, clerk);
+						await clerk.getByLabel('Английский язык').selectOption({label: 'Иностранный язык'});
+					};
+					await choose();
+					assert.match(plain(await clerk.textContent('.acts')), /нет периода «I четверть»/);
+					await next.sends(clerk, () => clerk.click('.acts .go'));
+					await choose();
+					await clerk.click('.acts .go');
+					await clerk.waitForSelector('.acts >> text=Новых отметок');
+					const {periods, subjects} = (await next.ask(chief, 'GetReportCard', {pupil: '302'})).body,
+						periodOf = id => periods.find(p => p.period.period === id).period;
+					assert.deepEqual(
+						subjects.flatMap(s =>
+							s.results.filter(r => r.mean || r.finalMark).map(r => [s.name, periodOf(r.period).lastDay, r.mean, r.finalMark?.number])
+						),
+						[
+							['Иностранный язык', 20270526, undefined, 4],
+							['математика', 20261130, 300, undefined],
+							['математика', 20270526, undefined, 4]
+						]
+					);
+					assert.deepEqual(next.windows.errors, []);
+				} finally {
+					await next.close();
+				}
 			}
 		],
 		[
