@@ -154,6 +154,16 @@ static void any_other_mark_than_the_proposal_gets_a_warning_from_level_11_on(voi
     assert_false(warns(f, 4));
 }
 
+static void level_10_knows_no_courses_and_no_earlier_marks(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR - 1);
+    assert_int_equal(story_try(f, DEPUTY, SET_UP_DAY, "{'courses_set': {'year': 100, 'grade': 9}}"),
+        RULE_KIND_UNKNOWN);
+    assert_int_equal(
+        story_try(f, DEPUTY, SET_UP_DAY, COPY, ALGEBRA, 0, 3, 3, 3), RULE_KIND_UNKNOWN);
+}
+
 static void a_corrected_term_takes_the_reason_away(void **state)
 {
     struct rules_fixture *f = begin(state);
@@ -324,6 +334,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         OLD_TEST(any_other_mark_than_the_proposal_gets_a_warning_from_level_11_on),
+        OLD_TEST(level_10_knows_no_courses_and_no_earlier_marks),
         TEST(a_corrected_term_takes_the_reason_away),
         TEST(courses_are_rounded_once_and_one_page_carries_the_mark),
         TEST(courses_hold_in_later_years_and_never_in_earlier_ones),

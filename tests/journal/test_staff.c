@@ -1,8 +1,8 @@
 /* Staff who leave and return, and the hours of substitutes. refusals.txt, corrections.txt and
  * voids.txt have the values of a dismissal. */
 #include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
-#include "tests/lib/views_fixture.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define SLIP       ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
@@ -127,6 +127,9 @@ static void all_rights_of_the_staff_end_and_a_void_restores_them(void **state)
         hold(f, GUARDIAN, ROLE(SUBSTITUTE), OTHER_PAGE, MONDAY, 3), RULE_ACTOR_DISMISSED);
     rules_excuse(rules_begin(f, GUARDIAN, ROLE(CLASS_TEACHER), MONDAY), BORIS, MONDAY, MONDAY);
     assert_int_equal(rules_end(f), RULE_ACTOR_DISMISSED);
+    rules_excuse(rules_begin(f, GUARDIAN, ROLE(SECRETARY), MONDAY), BORIS, MONDAY, MONDAY);
+    assert_int_equal(rules_end(f), RULE_ACTOR_DISMISSED);
+    STORY(f, GUARDIAN, MONDAY, "{'diary_acknowledged': {'pupil': 41}}");
     assert_int_equal(roles_of(f, GUARDIAN), BY_GUARDIAN);
     assert_int_equal(read_page(f, GUARDIAN, PAGE), STATUS_DENIED);
     const struct report_call report = {
@@ -170,6 +173,49 @@ static void whoever_is_hired_again_has_only_new_posts(void **state)
     assert_int_equal(try_dismiss(f, DEPUTY, TEACHER, TUESDAY), RULE_PERSON_DISMISSED);
     (void)dismiss(f, TEACHER, WEDNESDAY);
     assert_int_equal(roles_of(f, TEACHER), 0);
+}
+
+/* A new post and a new substitution give him both roles again, but open none of the old lessons. */
+static void whoever_is_hired_again_writes_by_no_old_post(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_substitute(begin_as(f, DEPUTY), OTHER_TEACHER, TEACHER, MONDAY)->to_day = 0;
+    assert_int_equal(rules_end_at(f, MONDAY, AT(9, 0)), 0);
+    STORY(f, DEPUTY, MONDAY, "{'staff_dismissed': {'person': 21, 'last_day': %d, 'back_day': %d}}",
+        MONDAY, TUESDAY);
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    struct school_draft *draft = begin_as(f, DEPUTY);
+    rules_open_page(draft, 5000, OTHER_CLASS, SUBJECT);
+    rules_assign(draft, TEACHER, 5000, TUESDAY);
+    rules_substitute(draft, CLASS_TEACHER, TEACHER, TUESDAY);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(hold(f, TEACHER, ROLE(SUBJECT_TEACHER), PAGE, MONDAY, 1), RULE_NOT_OWN_PAGE);
+    for (uint32_t day = MONDAY; day <= TUESDAY; day++) {
+        assert_int_equal(hold(f, TEACHER, ROLE(SUBSTITUTE), OTHER_PAGE, day, 1), RULE_NOT_OWN_PAGE);
+    }
+    rules_substitute(begin_as(f, DEPUTY), OTHER_TEACHER, TEACHER, TUESDAY);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(hold(f, TEACHER, ROLE(SUBSTITUTE), OTHER_PAGE, TUESDAY, 1), 0);
+}
+
+static size_t letters_of(struct rules_fixture *f, uint64_t person)
+{
+    Zhurnal__V1__ListMessagesRequest request = ZHURNAL__V1__LIST_MESSAGES_REQUEST__INIT;
+    const Zhurnal__V1__ListMessagesResponse *list =
+        views_read_as(f, person, 0, VIEWS_CALL(list_messages, reads_list_messages), &request);
+    return list->n_messages;
+}
+
+static void a_dismissed_parent_reads_no_letters_of_his_work(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    assert_int_equal(assign(f, GUARDIAN, PAGE, SET_UP_DAY), 0);
+    STORY(f, DEPUTY, MONDAY, "{'message_sent': {'staff': [%d], 'text_part': 1}}", GUARDIAN);
+    (void)dismiss(f, GUARDIAN, MONDAY);
+    assert_int_equal(letters_of(f, GUARDIAN), 1);
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    assert_int_equal(letters_of(f, GUARDIAN), 0);
 }
 
 static void the_office_is_the_heads_and_the_head_is_the_founders(void **state)
@@ -303,6 +349,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(all_rights_of_the_staff_end_and_a_void_restores_them),
         TEST(whoever_is_hired_again_has_only_new_posts),
+        TEST(whoever_is_hired_again_writes_by_no_old_post),
+        TEST(a_dismissed_parent_reads_no_letters_of_his_work),
         TEST(the_office_is_the_heads_and_the_head_is_the_founders),
         TEST(timetables_and_reports_follow_a_dismissal),
         TEST(only_the_office_lists_the_staff),

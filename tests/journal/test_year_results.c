@@ -42,13 +42,17 @@ static struct rules_event end_lessons(struct rules_fixture *f)
     return STORY(f, TEACHER, MAY, STORY_FINAL, BORIS, WHOLE, 2);
 }
 
+static void sign_off(struct rules_fixture *f, int page)
+{
+    STORY(f, HEAD, MAY, "{'page_signed_off': {'page': %d, 'period': %d, 'seen_index': %d}}", page,
+        WHOLE, (int)f->ledger.last);
+}
+
 static void close_year(struct rules_fixture *f)
 {
     rules_wait_until(f, JUNE, AT(9, 0));
-    for (int page = PAGE; page <= OTHER_PAGE; page++) {
-        STORY(f, HEAD, JUNE, "{'page_signed_off': {'page': %d, 'period': %d, 'seen_index': %d}}",
-            page, WHOLE, (int)f->ledger.last);
-    }
+    sign_off(f, PAGE);
+    sign_off(f, OTHER_PAGE);
     STORY(f, HEAD, JUNE, "{'year_closed': {'year': 100}}");
 }
 
@@ -166,6 +170,8 @@ static void a_debt_is_retaken_in_a_closed_year(void **state)
     struct rules_event mark = end_lessons(f);
     STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(CONDITIONAL), "6А");
     assert_int_equal(row_of(f, BORIS)->place, PLACE(WAITING));
+    rules_wait_until(f, JUNE, AT(9, 0));
+    assert_int_equal(correct(f, TEACHER, &mark, REASSESSED, 3), RULE_TOO_LATE);
     close_year(f);
     STORY(
         f, DEPUTY, JUNE, "{'teaching_ended': {'teacher': 21, 'page': 130, 'last_day': %d}}", JUNE);
@@ -200,6 +206,50 @@ static void a_debt_is_retaken_in_a_closed_year(void **state)
     assert_int_equal(row->debts[0]->retakes[0]->mark->number, 2);
     assert_int_equal(row->debts[0]->retakes[1]->mark->number, 3);
     assert_int_equal(read_as(f, DEPUTY, 0)->changed_marks, 1);
+}
+
+/* Anna fails mathematics in a group, and Vera on a page of her own. Both are in the class too,
+ * whose page has only a 2 for a quarter. */
+static void a_deputy_unlocks_only_a_page_with_a_debt(void **state)
+{
+    static const char *const owners[] = {"'group': 3000", "'pupil': 43"};
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        PERIOD ", {'group_formed': {'group': 3000, 'year': 100}},"
+               "{'group_joined': {'group': 3000, 'pupil': 41}},"
+               "{'individual_plan_set': {'pupil': 43, 'subject': 120, 'from_day': 20260901}}",
+        WHOLE, 4, SET_UP_DAY, 20270531);
+    rules_wait_until(f, MAY, AT(9, 0));
+    STORY(f, TEACHER, MAY, STORY_FINAL, BORIS, QUARTER, 2);
+    for (int i = 0; i < 2; i++) {
+        const int page = 3001 + i;
+        STORY(f, DEPUTY, MAY,
+            "{'page_opened': {'page': %d, %s, 'subject': 120, 'year': 100}},"
+            "{'teaching_assigned': {'teacher': 21, 'page': %d, 'from_day': %d}}",
+            page, owners[i], page, MAY);
+        STORY(f, TEACHER, MAY,
+            "{'final_mark_set': {'pupil': %d, 'page': %d, 'period': %d, 'mark': {'mark_kind': 1, "
+            "'number': 2}}}",
+            i == 0 ? ANNA : VERA, page, WHOLE);
+        sign_off(f, page);
+    }
+    close_year(f);
+    STORY(f, DEPUTY, JUNE, UNLOCK "," UNLOCK, 3001, WHOLE, JUNE, 3002, WHOLE, JUNE);
+    assert_int_equal(story_try(f, DEPUTY, JUNE, UNLOCK, PAGE, WHOLE, JUNE), RULE_ROLE_MAY_NOT);
+    assert_int_equal(story_try(f, DEPUTY, JUNE, UNLOCK, PAGE, QUARTER, JUNE), RULE_ROLE_MAY_NOT);
+}
+
+static void a_decision_is_made_by_today_about_a_pupil_of_its_year(void **state)
+{
+    struct rules_fixture *f = *state;
+    promote_boris(f);
+    assert_int_equal(story_try(f, DEPUTY, SEPTEMBER, DECIDED, ANNA, 1, ""), RULE_IN_FUTURE);
+    assert_int_equal(
+        story_try(f, DEPUTY, AUGUST, DECIDED, ANNA, YEAR_DECISION(NOT_ADMITTED) + 1, ""),
+        RULE_VALUE_MISSING);
+    assert_int_equal(story_try(f, DEPUTY, AUGUST,
+                         "{'year_decided': {'pupil': 41, 'year': %d, 'decision': 1}}", NEXT_YEAR),
+        RULE_NOT_IN_CLASS);
 }
 
 static void level_10_keeps_its_verdicts(void **state)
@@ -297,6 +347,8 @@ int main(void)
         TEST(who_was_not_admitted_is_proposed_no_certificate),
         TEST(each_reads_only_the_own_pupils),
         TEST(a_debt_is_retaken_in_a_closed_year),
+        TEST(a_deputy_unlocks_only_a_page_with_a_debt),
+        TEST(a_decision_is_made_by_today_about_a_pupil_of_its_year),
         cmocka_unit_test_setup_teardown(
             level_10_keeps_its_verdicts, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_closed_year_opens_a_period_that_nobody_signed),
