@@ -73,7 +73,8 @@ void sim_have_two_leaders(struct sim *sim)
     uint64_t end_ms = sim->now_ms + sim->options.election_ms;
     sim_net_mend(sim);
     sim_transfer(leader, 0);
-    while (find_candidate(sim, term) == NULL && sim->now_ms < end_ms) {
+    /* The time stands still after a violation. */
+    while (find_candidate(sim, term) == NULL && sim->now_ms < end_ms && sim->violation[0] == '\0') {
         sim_rest(sim, 1);
     }
     struct sim_node *successor = find_candidate(sim, term);
