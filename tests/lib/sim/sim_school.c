@@ -7,6 +7,8 @@
 
 enum { HEAD = 11, SECRETARY, TEACHER, PUPIL, YEAR, CLASS, SUBJECT, PAGE, FIRST_LESSON = 1000 };
 enum { FIRST_DAY = 20250901, LAST_DAY = 20260831, DAYS = 365 };
+enum { ROUND = 40, DISMISSAL = 9, DECISION = 13 }; /* Their places in each round of entries. */
+enum { FIRST_DISMISSED = 1000000 };
 
 const int64_t sim_school_begun_ms = 1790000000000; /* In September 2026. */
 
@@ -47,6 +49,15 @@ static void register_persons(struct school_draft *draft)
     }
 }
 
+static void assign(struct school_draft *draft, uint64_t teacher)
+{
+    Zhurnal__V1__TeachingAssigned *assigned =
+        DRAFT_ADD(draft, teaching_assigned, TEACHING_ASSIGNED);
+    assigned->teacher = teacher;
+    assigned->page = PAGE;
+    assigned->from_day = FIRST_DAY;
+}
+
 static void open_page(struct school_draft *draft)
 {
     draft_set_actor(draft, HEAD, ZHURNAL__V1__ROLE__ROLE_HEAD);
@@ -70,11 +81,7 @@ static void open_page(struct school_draft *draft)
     page->class_id = CLASS;
     page->subject = SUBJECT;
     page->year = YEAR;
-    Zhurnal__V1__TeachingAssigned *assigned =
-        DRAFT_ADD(draft, teaching_assigned, TEACHING_ASSIGNED);
-    assigned->teacher = TEACHER;
-    assigned->page = PAGE;
-    assigned->from_day = FIRST_DAY;
+    assign(draft, TEACHER);
 }
 
 static void enrol(struct school_draft *draft)
@@ -108,6 +115,31 @@ static void hold_lesson(struct school_draft *draft, uint64_t number, uint32_t ma
     set->mark->number = mark;
 }
 
+/* ---- the head's entries ---- */
+
+static void decide(struct school_draft *draft, uint32_t mark)
+{
+    draft_set_actor(draft, HEAD, ZHURNAL__V1__ROLE__ROLE_HEAD);
+    Zhurnal__V1__YearDecided *decided = DRAFT_ADD(draft, year_decided, YEAR_DECIDED);
+    decided->pupil = PUPIL;
+    decided->year = YEAR;
+    decided->decision = (Zhurnal__V1__YearDecision)mark;
+}
+
+/* Each dismissal has a teacher of its own, because clients expect all entries to be accepted. */
+static void dismiss(struct school_draft *draft, uint64_t person, uint32_t mark)
+{
+    draft_set_actor(draft, HEAD, ZHURNAL__V1__ROLE__ROLE_HEAD);
+    Zhurnal__V1__PersonRegistered *e = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
+    e->person = person;
+    assign(draft, person);
+    Zhurnal__V1__StaffDismissed *dismissed = DRAFT_ADD(draft, staff_dismissed, STAFF_DISMISSED);
+    dismissed->person = person;
+    dismissed->last_day = FIRST_DAY + mark;
+}
+
+/* ---- requests ---- */
+
 struct bytes sim_school_request(
     struct school_draft *draft, uint64_t school, uint64_t number, uint32_t mark)
 {
@@ -120,6 +152,10 @@ struct bytes sim_school_request(
     put_u64_be(draft->entry_id + 8, number);
     if (number < SIM_SCHOOL_SET_UP) {
         set_up[number](draft);
+    } else if (number % ROUND == DISMISSAL) {
+        dismiss(draft, FIRST_DISMISSED + number, mark);
+    } else if (number % ROUND == DECISION) {
+        decide(draft, mark);
     } else {
         hold_lesson(draft, number, mark);
     }
@@ -162,6 +198,14 @@ uint64_t sim_school_number(const uint8_t *entry_id)
 uint32_t sim_school_mark(const Zhurnal__V1__Draft *draft)
 {
     const Zhurnal__V1__Event *last = draft->events[draft->n_events - 1];
-    return last->kind_case == ZHURNAL__V1__EVENT__KIND_MARK_SET ? last->mark_set->mark->number
-                                                                : SIM_SCHOOL_MARK;
+    switch ((int)last->kind_case) {
+    case ZHURNAL__V1__EVENT__KIND_MARK_SET:
+        return last->mark_set->mark->number;
+    case ZHURNAL__V1__EVENT__KIND_YEAR_DECIDED:
+        return (uint32_t)last->year_decided->decision;
+    case ZHURNAL__V1__EVENT__KIND_STAFF_DISMISSED:
+        return last->staff_dismissed->last_day - FIRST_DAY;
+    default:
+        return SIM_SCHOOL_MARK;
+    }
 }

@@ -1,5 +1,6 @@
 /* What the clients of the simulated cluster write: first a little school, then one lesson with a
- * mark after another. Each entry has a number, and the same bytes each time it is sent. */
+ * mark after another, and now and then a dismissal or the council's decision. Each entry has a
+ * number, and the same bytes each time it is sent. */
 #ifndef TESTS_LIB_SIM_SIM_SCHOOL_H
 #define TESTS_LIB_SIM_SIM_SCHOOL_H
 
@@ -15,7 +16,8 @@ enum {
 /* The time at which every life begins. All lessons are older. */
 extern const int64_t sim_school_begun_ms;
 
-/* mark: of a lesson; the set-up has none. Borrowed until the next one. */
+/* mark: of a lesson; a dismissal or a decision carries it in a field, and the set-up has none.
+ * Borrowed until the next one. */
 struct bytes sim_school_request(
     struct school_draft *draft, uint64_t school, uint64_t number, uint32_t mark);
 /* The order of the set-up. A leader's log keeps its order, so the next entry follows at once.
