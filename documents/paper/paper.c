@@ -419,7 +419,11 @@ void job_put_name(
     if (pupils[i]->from_day > paper->period->first_day) {
         html_format(html, " с %s", words_day(pupils[i]->from_day, other));
     }
-    if (pupils[i]->to_day != 0 && pupils[i]->to_day < paper->period->last_day) {
+    /* Exams end after the year. A sheet must not change when its graduates leave in between. A page
+     * keeps its form, because a registered one is printed again. */
+    const bool has_stayed = paper->options.kind == PAPER_SHEET &&
+        pupils[i]->to_day >= paper_school_year(paper, paper->period->year)->last_day;
+    if (pupils[i]->to_day != 0 && pupils[i]->to_day < paper->period->last_day && !has_stayed) {
         html_format(html, " по %s", words_day(pupils[i]->to_day, other));
     }
     html_end(html, "small");

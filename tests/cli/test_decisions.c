@@ -504,9 +504,9 @@ static char *print_last_year(struct rules_fixture *f)
             .name = "sheet", .arguments = {{"class", CLASS}, {"period", period}}};
         (void)fputs(report_run(f, &results), out);
         (void)fputs(report_run(f, &sheet), out);
+        print_paper(f, PAPER_SHEET, CLASS, (uint64_t)period, out);
+        print_paper(f, PAPER_SHEET, SENIORS, (uint64_t)period, out);
     }
-    print_paper(f, PAPER_SHEET, CLASS, WHOLE, out);
-    print_paper(f, PAPER_SHEET, SENIORS, WHOLE, out);
     print_paper(f, PAPER_PAGE, PAGE, WHOLE, out);
     print_paper(f, PAPER_PAGE, SENIOR_PAGE, WHOLE, out);
     print_paper(f, PAPER_CARDS, CLASS, WHOLE, out);
