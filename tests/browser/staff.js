@@ -105,7 +105,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 			}
 		],
 		[
-			'a dismissal lists the pages without a teacher, and what it refuses stays on the device',
+			'a dismissal lists the pages without a teacher, and what it refuses is sent again after its void',
 			async () => {
 				const teacher = await visit('teacher');
 				const lessonHeld = {lesson: '7001', page: PAGE, slot: 3, topic: 'Дроби'};
@@ -113,9 +113,12 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await go(teacher, `page/${PAGE}/${TODAY}/3`);
 				await settled(teacher);
 				await teacher.context().setOffline(true);
-				await teacher.locator('tr', {hasText: 'Дадаев'}).locator('td.today').last().click();
-				await teacher.keyboard.type('5\n');
-				await school.state(teacher, 'Ждёт');
+				// The second mark names the entry of the first, which it corrects.
+				for (const mark of '54') {
+					await teacher.locator('tr', {hasText: 'Дадаев'}).locator('td.today').last().click();
+					await teacher.keyboard.type(`${mark}\n`);
+				}
+				await school.state(teacher, 'Ждут 2');
 				await go(deputy, 'staff');
 				await decide('Уволить');
 				await deputy.fill('.asked .dayfield', '15.11.2026');
@@ -128,7 +131,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await picture(deputy, 'list');
 
 				await teacher.context().setOffline(false);
-				await teacher.waitForFunction(() => /Не.записан/.test(document.body.textContent));
+				await teacher.waitForFunction(() => /Не.записаны.2/.test(document.body.textContent));
 				await school.catchUp(teacher);
 				await teacher.evaluate(() => location.assign('#/class'));
 				await teacher.waitForSelector('text=нет роли');
@@ -138,6 +141,26 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				assert.match(await teacher.textContent('.refused'), /отметка.5, Дадаев/);
 				await picture(teacher, 'refused');
 				assert.equal((await school.ask(teacher, 'GetPage', {page: PAGE})).status, 403);
+				const again = p => p.getByRole('button', {name: 'Отправить снова'}).click();
+				await Promise.all([teacher.waitForResponse(r => r.url().endsWith('/Append') && r.status() === 403), again(teacher)]);
+				await teacher.locator('.refused li').nth(1).waitFor();
+				await settled(teacher);
+
+				await decide('Отменить увольнение');
+				await submit();
+				// Both windows have the refused entries, and both send them.
+				const windows = [teacher, await school.page(teacher.context())];
+				await reload(teacher);
+				for (const p of windows) await go(p, `page/${PAGE}/${TODAY}/3`);
+				for (const p of windows) {
+					await p.click('.state');
+					await again(p);
+					await school.state(p, 'Всё записано');
+				}
+				const {marks} = (await school.ask(deputy, 'GetPage', {page: PAGE})).body.lessons.find(l => l.lesson === '7001');
+				assert.deepEqual(marks.map(m => [m.mark.number, m.corrections]), [[4, 1]]);
+				await reload(teacher);
+				await school.state(teacher, 'Всё записано');
 				await teacher.context().close();
 			},
 			'requests fail'
@@ -146,8 +169,6 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 			'a void restores the posts, and whoever is hired again begins without any',
 			async () => {
 				needs('a dismissal lists');
-				await decide('Отменить увольнение');
-				await submit();
 				await rows('Уволены').waitFor({state: 'detached'});
 				assert.equal(await rows('Без учителя').count(), 0);
 				await go(deputy, `people/${TEACHER}`);

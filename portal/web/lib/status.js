@@ -104,7 +104,9 @@ function refusals() {
 					small('Убрать', () => store.dismiss(e))
 				)
 			);
-	return section('Не записано', list.length, h('ul.waits.refused', list, item));
+	const again =
+		store.deniedEntries().length > 0 && h('p', 'Если вам вернули право на эти записи: ', small('Отправить снова', store.sendAgain));
+	return section('Не записано', list.length, h('ul.waits.refused', list, item), again);
 }
 function waits() {
 	const list = unsent(),
