@@ -81,6 +81,17 @@ const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require
 			}
 		],
 		[
+			'«Задолженности» and «Сегодня» count the same debtors, and a kept pupil is none',
+			async () => {
+				needs('a page whose teacher');
+				needs('the council lifts');
+				await go(deputy, 'debts');
+				assert.match(await textOf(deputy, 'h1'), /Осталось пересдать: 1 ученик$/);
+				await go(deputy, 'control');
+				assert.match(await textOf(deputy, '.reminder'), /год: 1 ученик\./);
+			}
+		],
+		[
 			'who has passed the exams in September graduates, and then nobody is left behind',
 			async () => {
 				needs('a page whose teacher');

@@ -186,7 +186,10 @@ const august = ({visit, record, sends, chooseYear, windows}) => ({
 
 const october = ({visit, record, chooseYear}) => ({
 	async 'October: a debtor retakes a subject of the closed year, and the council lifts the condition'(deputy) {
+		const count = having('decision', 'CONDITIONAL').length;
+		await sees(deputy, RegExp(`Задолженности за 2025/26 год: ${count} `));
 		await follow(deputy, 'К пересдачам');
+		await sees(deputy, RegExp(`Осталось пересдать: ${count} `));
 		await record(deputy, 'Открыть учителю на 3 дня', deputy.locator('tr', {hasText: short(debtor)}));
 		await sees(deputy, /Открыто до 16 октября/, 'debts');
 		const examiner = await visit('examiner');

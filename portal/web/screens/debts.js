@@ -11,6 +11,7 @@ import {twoNames} from '../desk/parts.js';
 import {RETAKES} from '../year/choices.js';
 import {allSteps, decisionText, levelLine, nextField, openMeeting, pastButton, picker, recordBar} from '../year/meeting.js';
 import {
+	debtorCount,
 	debtSubject,
 	isConditional,
 	keepsDecisions,
@@ -20,7 +21,6 @@ import {
 	openDebts,
 	PARENTS_CHOICES,
 	PROMOTED,
-	pupilCount,
 	RETAKES_MAX,
 	turnsToEndingYear
 } from '../year/results.js';
@@ -132,13 +132,12 @@ export default async function debts(root) {
 		outdated = retakesOf('outdated', school.year);
 	let shown = SETTLED_AT_FIRST;
 	return openMeeting(root, RETAKES, m => {
-		const passed = m.pupils.filter(p => !openDebts(p).length && !p.missing.length),
-			settled = passed.filter(p => m.recorded(p).decision === PROMOTED),
+		const settled = m.pupils.filter(p => !openDebts(p).length && !p.missing.length && m.recorded(p).decision === PROMOTED),
 			others = m.pupils.filter(p => !settled.includes(p)).sort((a, b) => +mustRetake(b) - +mustRetake(a)),
 			changed = m.pupils.filter(
 				p => m.isPending(p) && (m.of(p).decision !== m.recorded(p).decision || m.of(p).decision === KEPT)
 			),
-			count = m.pupils.length > 0 && `. ${pupilCount(m.pupils.length)}, из них пересдали: ${passed.length}`;
+			count = debtorCount(m.pupils);
 		function unfold() {
 			shown = Infinity;
 			m.redraw();
@@ -150,7 +149,7 @@ export default async function debts(root) {
 				h('tr', h('td', {colspan: 5}, button(`Пересдали ещё ${settled.length - shown}`, unfold, 'button.quiet')))
 		);
 		return [
-			h('div.title', allSteps(), h('h1', 'Задолженности ', h('span', dayText(today()), count)), h('div.end', pastButton(m))),
+			h('div.title', allSteps(), h('h1', 'Задолженности ', h('span', dayText(today()), count && `. Осталось пересдать: ${count}`)), h('div.end', pastButton(m))),
 			levelLine(),
 			outdated,
 			m.pupils.length

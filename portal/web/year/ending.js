@@ -11,6 +11,7 @@ import {
 	archivedOn,
 	AT_EXAMS,
 	CONDITIONAL,
+	debtorCount,
 	GRADUATED,
 	IN_SEPTEMBER,
 	isConditional,
@@ -193,7 +194,7 @@ export function autumn({year}, pupils) {
 					h(
 						'li',
 						h('a', {href: inYear(year, '#/debts')}, 'Пересдачи'),
-						`: ${pupilCount(debtors.length)}`,
+						`: ${debtorCount(pupils)}`,
 						due && h('small', `первая до ${dayText(due)}`)
 					),
 				late > 0 && h('li', `Экзамены в сентябре: ${pupilCount(late)}`, h('small', 'новому году это не мешает'))

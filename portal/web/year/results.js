@@ -88,6 +88,8 @@ export const debtSubject = debt => join([debt.page.subjectName, debt.periodKind 
 export const debtText = debt => `${debtSubject(debt)}: ${markText(debt.mark)}`;
 /** @param {number} n */
 export const pupilCount = n => many(n, 'ученик', 'ученика', 'учеников');
+/** How many must still retake, as every screen says it; '' if nobody. @param {Pupil[]} pupils */
+export const debtorCount = pupils => (pupils.some(mustRetake) ? pupilCount(pupils.filter(mustRetake).length) : '');
 /** @param {string[]} names */
 export const firstOf = (names, by = ', ') =>
 	join(names.slice(0, NAMED_MAX), by) + (names.length > NAMED_MAX ? ` и ещё ${names.length - NAMED_MAX}` : '');

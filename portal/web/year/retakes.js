@@ -6,7 +6,7 @@ import {inYear, me, subjectOf, WHOLE} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {fill, h, many, select} from '../lib/ui.js';
 import {twoNames} from '../desk/parts.js';
-import {archivedOn, debtText, mayLift, mustRetake, pupilCount, readResults, RETAKES_MAX} from './results.js';
+import {archivedOn, debtorCount, debtText, mayLift, mustRetake, pupilCount, readResults, RETAKES_MAX} from './results.js';
 
 /** @typedef {import('./results.js').Year} Year */
 
@@ -34,12 +34,13 @@ export async function outdated(year) {
 /** @param {Year} year */
 export async function forHead({year, label}) {
 	const {pupils} = await readResults(year, true),
-		[open, passed] = [mustRetake, mayLift].map(is => pupils.filter(is).length);
+		open = debtorCount(pupils),
+		passed = pupils.filter(mayLift).length;
 	return (
-		open + passed > 0 &&
+		(open || passed > 0) &&
 		h(
 			'p.due.reminder',
-			open > 0 && `Задолженности за ${label} год: ${pupilCount(open)}. `,
+			open && `Задолженности за ${label} год: ${open}. `,
 			passed > 0 && `Можно снять условие перевода: ${pupilCount(passed)}. `,
 			h('a', {href: inYear(year, '#/debts')}, 'К пересдачам')
 		)
