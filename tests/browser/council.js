@@ -27,8 +27,8 @@ const LAST_DAY = 20270526,
 	const facts = async (kind, call, request) => (await ask(deputy, call, request)).body.facts.flatMap(f => f.event[kind] || []),
 		results = async () => (await ask(deputy, 'GetYearResults', {year: whole.year})).body,
 		stateOf = title => step(deputy, title).getAttribute('data-state');
-	async function record(p, role, event) {
-		const {status, body} = await school.record(p, role, {day: LAST_DAY, ...event});
+	async function record(p, role, event, personal) {
+		const {status, body} = await school.record(p, role, {day: LAST_DAY, ...event}, personal);
 		assert.equal(status, 200, JSON.stringify(body));
 	}
 	function mark(pupil, number, period = whole.period, day = LAST_DAY) {
@@ -140,15 +140,33 @@ const LAST_DAY = 20270526,
 			}
 		],
 		[
+			'a missing overall mark holds back one graduate, also from the tenth class',
+			async () => {
+				needs('in a closed year');
+				const unlockGranted = {page: '9100', period: OVERALL, toDay: 20270626, reasonPart: 1},
+					reason = {subject: await school.person(head), basis: 'BASIS_LAW', text: 'Итоговые'};
+				await record(head, 'ROLE_HEAD', {day: 20270625, unlockGranted}, [reason]);
+				await mark('911', 5, OVERALL, 20270625);
+				await go(deputy, 'council/91/graduation');
+				assert.equal(await chosen(deputy, 'Решение: Ахмадов'), 'Выдать аттестат');
+				assert.equal(await chosen(deputy, 'Решение: Демина'), 'Решить позже');
+				assert.match(await textOf(deputy, 'tr:has-text("Демина")'), /Нет итоговой отметки: Математика/);
+				await go(deputy, 'council/tenth');
+				assert.match(await textOf(deputy, 'tr:has-text("Демина")'), /Нет итоговой отметки/);
+			}
+		],
+		[
 			'graduates leave together, and the load can be undone later',
 			async () => {
 				await go(deputy, 'council/graduation');
+				await press(deputy, 'Не ждать отметок');
 				await decide(deputy, {Протокол: '1', Приказ: '1'}, 'К таблице');
 				assert.match(await textOf(deputy), /Записывать нечего/);
 				await press(deputy, 'Прежние загрузки');
 				await deputy.click('text=Отменить загрузку >> nth=0');
 				await confirm(deputy);
 				await press(deputy, 'К таблице');
+				await press(deputy, 'Не ждать отметок');
 				await choose(deputy, 'Решение: Гусев', 'Экзамены в\u00a0сентябре');
 				await looksRight(deputy, 'graduation');
 				await decide(deputy, {Протокол: '9', Приказ: '77'});

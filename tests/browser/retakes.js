@@ -46,7 +46,7 @@ const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require
 				assert.match(await textOf(deputy, row('Рогов')), /(Отметка 2 13 октября ){2}Выбор родителей/);
 				assert.match(
 					await textOf(deputy, '.reminder'),
-					/После закрытия года исправили \d отметки.* устарели.* Архив собран 25 июня/
+					/После закрытия года исправили \d отмет.* устарели.* Архив собран 25 июня/
 				);
 				await looksRight(deputy, 'debts');
 			}

@@ -76,6 +76,9 @@ const june = ({visit, record, sends}) => ({
 	},
 	async 'the graduates leave, and two ninths become one tenth'(deputy) {
 		await begin(deputy, 'Выпуск');
+		// The other teachers of the graduates have no part in this story.
+		await sees(deputy, /Нет итоговой отметки/, 'graduation');
+		await press(deputy, 'Не ждать отметок');
 		await decide(deputy, {Протокол: '8', Приказ: '77'});
 		await begin(deputy, 'Приём в 10-й класс');
 		for (const pupil of having('leaving', 'COLLEGE')) {
@@ -92,7 +95,6 @@ const june = ({visit, record, sends}) => ({
 		await begin(head, 'Закрытие года и архив');
 		await press(head, 'Подписать без замечаний');
 		await sends(head, () => head.click('.act .go'));
-		// The other teachers of the graduates have no part in this story.
 		await head.getByText('Нет итоговых отметок выпускников').waitFor();
 		await record(head, 'закрыть год');
 		await sees(head, /закрыт/, 'closed');

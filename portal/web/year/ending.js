@@ -21,6 +21,7 @@ import {
 	MOVED,
 	mustRetake,
 	namesOf,
+	NO_EXAMS,
 	PROMOTED,
 	pupilCount,
 	readPaper,
@@ -118,7 +119,7 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		archived = await archivedOn(year, {pupils, closedAtMs}),
 		{admission, promotion, graduation, tenth} = councilSteps(year, pupils);
 	if (graduation && !graduation.isBegun && !closedAtMs && !periods.some(p => p.periodKind === 'PERIOD_KIND_OVERALL')) {
-		graduation.lack = 'Пока не записаны экзамены, учителя не поставят итоговых отметок';
+		graduation.lack = NO_EXAMS;
 		graduation.links?.push(['Записать экзамены', inYear(year.year, '#/start/exams')]);
 	}
 	/** @type {Step} */

@@ -20,7 +20,8 @@ import {rowsOf, twoNames} from '../desk/parts.js';
  * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean,
  *   debts: Debt[], missing: Page[], proposal?: string, proposedClass?: string, proposedAdmission?: string, admission?: Decided,
  *   decided?: Decided, wasConditional?: boolean, place: string, nextClassName?: string, day?: number, leavingReason?: string,
- *   destination?: string, classNameToday?: string}} Pupil
+ *   destination?: string, classNameToday?: string, lacksOverall?: boolean}} Pupil
+ *   lacksOverall: the missing marks are overall ones; choices.js finds that out.
  * @typedef {{pupils: Pupil[], nextYear?: string, closedAtMs: number, changedMarks?: number}} Results
  */
 
@@ -37,7 +38,8 @@ export const MOVED = 'PUPIL_PLACE_NEXT_CLASS',
 	WAITING = 'PUPIL_PLACE_WAITING',
 	AT_EXAMS = 'PUPIL_PLACE_EXAMS',
 	UNDECIDED = 'PUPIL_PLACE_UNDECIDED';
-export const RETAKES_MAX = 2;
+export const RETAKES_MAX = 2,
+	NO_EXAMS = 'Пока не записаны экзамены, учителя не поставят итоговых отметок';
 const LEVEL_OF_DECISIONS = 11,
 	NAMED_MAX = 3;
 
@@ -86,6 +88,8 @@ export const isWaiting = p => p.place === WAITING;
 export const debtSubject = debt => join([debt.page.subjectName, debt.periodKind === 'PERIOD_KIND_EXAM' && 'экзамен']);
 /** @param {Debt} debt */
 export const debtText = debt => `${debtSubject(debt)}: ${markText(debt.mark)}`;
+/** @param {Pupil} p */
+export const lackText = p => (p.lacksOverall ? 'Нет итоговой отметки' : 'Нет годовой отметки');
 /** @param {number} n */
 export const pupilCount = n => many(n, 'ученик', 'ученика', 'учеников');
 /** How many must still retake, as every screen says it; '' if nobody. @param {Pupil[]} pupils */

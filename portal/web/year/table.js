@@ -2,7 +2,7 @@
 import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/form.js';
 import {markText} from '../lib/marks.js';
-import {classOf, paper, school} from '../lib/me.js';
+import {classOf, overallOf, paper, school} from '../lib/me.js';
 import {button, chooser, dialog, go, h, heads, initials, join, many, region, small} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped, twoColumns, twoNames} from '../desk/parts.js';
@@ -25,8 +25,10 @@ import {
 	firstOf,
 	IN_SEPTEMBER,
 	KEPT,
+	lackText,
 	LEFT,
 	namesOf,
+	NO_EXAMS,
 	NOT_ADMITTED,
 	openDebts,
 	PROMOTED,
@@ -61,10 +63,10 @@ const address = (m, classId = '') => join(['#/council', classId, m.stage !== PRO
 function missingMarks(p) {
 	const teachers = new Map(p.missing.flatMap(page => page.teachers || []).map(t => [t.person, initials(t.name)])),
 		subjects = p.missing.map(page => page.subjectName),
-		text = `${p.className}: к педсовету нужны все годовые отметки. ${join(subjects)}.`,
+		text = `${p.className}: к педсовету нужны все ${p.lacksOverall ? 'итоговые' : 'годовые'} отметки. ${join(subjects)}.`,
 		remind = () => dialog(join([...teachers.values()]), letter('Напоминание', {staff: [...teachers.keys()]}, undefined, text));
 	return [
-		h('b.warn', `Нет годовой отметки: ${firstOf(subjects)}`),
+		h('b.warn', `${lackText(p)}: ${firstOf(subjects)}`),
 		teachers.size > 0 && h('small', firstOf([...teachers.values()]), ' ', small('Напомнить учителю', remind))
 	];
 }
@@ -226,7 +228,8 @@ export default function decisionTable(m, classId) {
 	const toAll =
 			classId && count > 1 && button(`Все ${many(count, 'класс', 'класса', 'классов')}…`, () => go(address(m).slice(2))),
 		hint = h('p.under', h('i.pencil', 'Курсив'), ': ещё не записано. Меняйте только исключения.'),
-		exams = m.stage === GRADUATION && school.periods.findLast(p => p.periodKind === 'PERIOD_KIND_EXAM' && p.lastDay > today());
+		exams = m.stage === GRADUATION && school.periods.findLast(p => p.periodKind === 'PERIOD_KIND_EXAM' && p.lastDay > today()),
+		hasNoOverall = m.stage === GRADUATION && !m.results.closedAtMs && pupils.some(p => !p.decided && !overallOf(p.grade));
 	return [
 		h(
 			'div.title',
@@ -243,6 +246,7 @@ export default function decisionTable(m, classId) {
 		),
 		levelLine(),
 		exams && h('p.lead', `Экзамены идут до ${dayText(exams.lastDay)}. Записывайте выпуск, когда выставлены итоговые отметки.`),
+		hasNoOverall && h('p.due.reminder', `${NO_EXAMS}. `, h('a', {href: '#/start/exams'}, 'Записать экзамены')),
 		twoColumns(
 			[h('div', table(m, pupils, !classId), hint)],
 			[setsCondition(m, pupils) && deadlines(m), classList(m, classId)],
