@@ -1,6 +1,6 @@
 // node years_november.js OUTPUT: it is 16 November 2026. Today's 6А and 6Б were 5А and 5Б in 2025/26.
 const assert = require('node:assert/strict');
-const {open, run} = require('./lib.js');
+const {open, run, settled} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -52,6 +52,25 @@ const {open, run} = require('./lib.js');
 			assert.deepEqual(await teacher.locator('.grid tbody td b').allTextContents(), ['4']);
 			await follow(teacher, 'today');
 			assert.match(await teacher.textContent('.all'), /5А/);
+		},
+		async "«Сегодня» reads last year's pages only while one of them has an open remark"() {
+			const years = [],
+				note = r => r.url().endsWith('/GetControl') && years.push(r.postDataJSON().year);
+			async function remark(page) {
+				const inspectionRecorded = {pages: [page], remarks: [{remark: page, page, dueDay: 20261120, textPart: 1}]},
+					text = {subject: '201', basis: 'BASIS_LAW', text: 'Нет тем'};
+				assert.equal((await school.record(head, 'ROLE_HEAD', {day: 20261116, inspectionRecorded}, [text])).status, 200);
+				await head.goto(`${school.address}#/control`);
+				await school.reload(head);
+				await settled(head);
+			}
+			head.on('request', note);
+			await remark('611');
+			head.off('request', note);
+			assert.deepEqual([...new Set(years)], [undefined]);
+			await remark('511');
+			await school.sends(head, () => head.click('.talks li:has-text("5А") >> text=Снять'));
+			assert.deepEqual(await head.locator('.talks b').allTextContents(), ['6А, Математика']);
 		},
 		async 'a class teacher reads the former class'() {
 			const leader = await visit('class-teacher');

@@ -5,11 +5,12 @@ import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {me, school} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
+import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
-import {caption, desk, printButton, twoColumns} from '../desk/parts.js';
+import {caption, desk, printButton, rowsOf, twoColumns} from '../desk/parts.js';
 
 export const nameOf = p => `${p.className}, ${p.subjectName}`;
 export const pageLink = (p, day = '') => h('a', {href: `#/page/${p.page}/${day}`}, nameOf(p));
@@ -60,11 +61,19 @@ export default async function control(root) {
 	);
 
 	async function load() {
-		// Remarks of June stay here until their year is closed.
-		const last = school.years[school.years.indexOf(school.year) - 1],
-			isOpen = last && !school.of('yearClosed').some(closed => closed.year === last.year);
-		[{pages = []}, {pages: earlier = []}] = await Promise.all([call('GetControl'), isOpen ? call('GetControl', {year: last.year}) : {}]);
+		({pages = []} = await call('GetControl'));
+		// A report may have to wait for its tables, so the screen waits only if it shows such remarks already.
+		if (earlier.length) await loadEarlier();
+		else loadEarlier().then(() => earlier.length && draw(), error => list.append(h('p.bad', `Замечания прошлого года: ${error.message}`)));
 		draw();
+	}
+	// Remarks of June stay here until their year is closed. The report counts those of all years, but names no page's id.
+	async function loadEarlier() {
+		const last = school.years[school.years.indexOf(school.year) - 1];
+		if (!last || isClosed(last)) return;
+		const all = await rowsOf('remarks', {day: today()}).catch(() => null),
+			hasMore = !all || all.length > pages.flatMap(p => p.remarks || []).length;
+		earlier = (hasMore && (await call('GetControl', {year: last.year})).pages?.filter(p => p.remarks)) || [];
 	}
 	// Remarks: what was said, what was answered, and what the office makes of it, in one place.
 	function draw() {
