@@ -5,6 +5,7 @@ import {post, read} from '../lib/api.js';
 import {me, school} from '../lib/me.js';
 import {record} from '../lib/store.js';
 import {save} from '../lib/table.js';
+import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
 
 const MEGABYTE = 1 << 20;
@@ -56,11 +57,7 @@ async function make(year, said, signal) {
 
 /** @param {AbortSignal} signal ends when the head leaves the screen */
 export default function archive(signal) {
-	const of = /** @type {{of: (kind: string) => {year: string, label: string, firstDay: number}[]}} */ (
-			/** @type {unknown} */ (school)
-		).of,
-		closed = new Set(of('yearClosed').map(({year}) => year)),
-		years = of('schoolYearOpened').filter(({firstDay}) => firstDay <= today());
+	const years = school.years.filter(({firstDay}) => firstDay <= today());
 	/** @param {{year: string, label?: string, firstDay: number}} opened */
 	function row({year, label, firstDay}) {
 		const said = h('div.said', {role: 'status'}),
@@ -76,7 +73,7 @@ export default function archive(signal) {
 				h(
 					'span',
 					h('b', label || Math.floor(firstDay / 10000)),
-					h('small', closed.has(year) ? 'год закрыт' : 'год не закрыт: архив будет на сегодня')
+					h('small', isClosed({year}) ? 'год закрыт' : 'год не закрыт: архив будет на сегодня')
 				),
 				start
 			),

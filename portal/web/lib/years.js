@@ -20,7 +20,7 @@ const DAY_AT = {today: 0, week: 1, subjects: 1, subject: 2};
 const namedYear = () => school.years.find(y => y.year === addressYear());
 /** @returns {Year} */
 const chosenYear = () => namedYear() || presentYear();
-/** @param {Year} year */
+/** @param {{year: string}} of a year, or one of its periods */
 export const isClosed = ({year}) => school.of('yearClosed').some(closed => closed.year === year);
 
 /** The year of the class, period or day in an address. @param {string} place @param {string[]} parts */

@@ -1,5 +1,5 @@
 // «Расчёт итоговых»: #/overall/PAGE for its teacher, #/overall/class/CLASS, and #/overall/courses/CLASS for that grade.
-import {empty, fill, go, h, tabs} from '../lib/ui.js';
+import {empty, fill, go, h, redirect, tabs} from '../lib/ui.js';
 import {call} from '../lib/api.js';
 import {classOf, grantsOf, inYear, me, overallOf, refresh, school} from '../lib/me.js';
 import {desk} from '../desk/parts.js';
@@ -63,7 +63,7 @@ export default async function overall(root, what = 'class', id = '') {
 		const answer = await read(page ? {page} : {classId});
 		if (!root.isConnected) return;
 		fill(box);
-		if (answer.year !== school.year?.year) location.replace(inYear(answer.year, location.hash));
+		if (answer.year !== school.year?.year) await redirect(inYear(answer.year, location.hash));
 		else if (!answer.period) box.append(nothing());
 		else if (page) ofPage(box, answer, draw);
 		else if (what === 'courses' && isOffice()) await drawCourses(box, classId);

@@ -7,6 +7,7 @@ import {about} from '../lib/store.js';
 import {gradeOf, isEnd, isFor, me, ofYear, paper, periodText, refresh, school, WHOLE} from '../lib/me.js';
 import {form, shortForm} from '../lib/form.js';
 import {table} from '../lib/table.js';
+import {isClosed} from '../lib/years.js';
 import {nameOf, pageLink, teachersOf} from './control.js';
 
 export default async function signoff(root, asked) {
@@ -34,7 +35,6 @@ export default async function signoff(root, asked) {
 		pages = [],
 		found = {},
 		unmarked = [];
-	const isClosed = () => school.of('yearClosed').some(y => y.year === period.year);
 
 	// What is not of one grade belongs to the periods that begin with the first.
 	const isOf = p => isFor(period, gradeOf(p.page) || 1);
@@ -53,7 +53,7 @@ export default async function signoff(root, asked) {
 				? runReport(me.role, 'closing', {period: id})
 				: {rows: []}
 		]);
-		const overall = isYear && !isClosed() ? school.periods.filter(p => p.periodKind === 'PERIOD_KIND_OVERALL') : [],
+		const overall = isYear && !isClosed(period) ? school.periods.filter(p => p.periodKind === 'PERIOD_KIND_OVERALL') : [],
 			reports = await Promise.all(overall.map(p => runReport(me.role, 'closing', {period: p.period})));
 		unmarked = reports.flatMap(report => report.rows).filter(m => m.Предмет && m['Без отметки']);
 		({index} = answer);
@@ -119,7 +119,7 @@ export default async function signoff(root, asked) {
 					` (${[...new Set(unmarked.map(m => m.Класс))].join(', ')}). `,
 					'В закрытом году учителя не смогут выставить ни их, ни отметки за экзамены, пока директор не откроет страницы.'
 				),
-			why = isClosed() ? 'Год закрыт.' : !(isReady && may) && 'Год закрывает директор, когда подписаны все страницы.',
+			why = isClosed(period) ? 'Год закрыт.' : !(isReady && may) && 'Год закрывает директор, когда подписаны все страницы.',
 			kids = h('p', why || 'После этого страницы открывает для исправления только директор.'),
 			build = () => ['Закрытие года', {yearClosed: {year: period.year}}],
 			then = async () => {
@@ -132,7 +132,7 @@ export default async function signoff(root, asked) {
 				h('h2', 'Закрытие года'),
 				warning,
 				why ? kids : form({kids, build, then, go: warning ? 'Всё равно закрыть год' : 'Закрыть год'}),
-				isClosed() && may && h('p', h('a', {href: '#/genuine'}, 'Собрать архив года'))
+				isClosed(period) && may && h('p', h('a', {href: '#/genuine'}, 'Собрать архив года'))
 			],
 			h('h2', 'Бумага для архива'),
 			school.classes.filter(c => isFor(period, c.grade)),
@@ -145,8 +145,8 @@ export default async function signoff(root, asked) {
 	// An open page has an end, and says it.
 	function drawOpened() {
 		// The end of the year locks every period, also one that nobody has signed.
-		const shut = pages.filter(p => (isClosed() ? !lockOf(p)?.openToDay : isShut(p))),
-			mayOpen = isClosed() ? me.role === 'ROLE_HEAD' : may,
+		const shut = pages.filter(p => (isClosed(period) ? !lockOf(p)?.openToDay : isShut(p))),
+			mayOpen = isClosed(period) ? me.role === 'ROLE_HEAD' : may,
 			open = pages.filter(p => lockOf(p)?.openToDay);
 		const page = select([
 				...shut.map(p => [p.page.page, nameOf(p.page)]),
@@ -173,7 +173,7 @@ export default async function signoff(root, asked) {
 						h('div', openReason, h('p.warn', `Закроется в конце дня ${dayText(openToDay)}`))
 					);
 				}),
-			!mayOpen && isClosed() && h('p', 'Год закрыт: страницы открывает директор.'),
+			!mayOpen && isClosed(period) && h('p', 'Год закрыт: страницы открывает директор.'),
 			mayOpen && shut.length > 0 && shortForm('form.writing', unlock, load, fields, h('button', 'Открыть'))
 		);
 	}
