@@ -1,7 +1,7 @@
 // node teaching_november.js OUTPUT: groups across classes, clubs and late divisions. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
-const {open, run, needs, flaws, PHONE} = require('./lib.js');
-const {plain, cell, press, choose, picture, fillIn} = require('./teaching_lib.js');
+const {open, run, needs, flaws, settled, PHONE} = require('./lib.js');
+const {plain, cell, column, press, assign, choose, picture, fillIn} = require('./teaching_lib.js');
 
 const TODAY = 20261116;
 
@@ -142,6 +142,35 @@ const TODAY = 20261116;
 				await deputy.locator('.members thead button').nth(1).click();
 				await sends('Убрать группу с её составом и страницами');
 				assert.equal(await pageOf(106, 'Черчение'), undefined);
+			}
+		],
+		[
+			'a teacher with two grades in one hour writes both lessons from her week',
+			async () => {
+				const pages = [(await pageOf(101, 'Математика')).page, (await pageOf(106, 'История')).page];
+				await record(deputy, 'ROLE_DEPUTY', {teachingAssigned: {teacher: '202', page: pages[1], fromDay: TODAY}});
+				for (const page of pages) await record(deputy, 'ROLE_DEPUTY', {timetableSet: {page, hours: [{weekday: 1, slot: 7}]}});
+				await school.reload(teacher);
+				const both = teacher.locator(`.plan td:has([data-key$="/${TODAY}/7"]) a`);
+				for (const page of pages) {
+					const lesson = teacher.locator(`[data-key="${page}/${TODAY}/7"]`);
+					if (!(await lesson.getAttribute('aria-current'))) await lesson.click();
+					await settled(teacher);
+					await teacher.fill('.topic', `Тема ${page}`);
+					await teacher.fill('.hw', '№ 5');
+					await teacher.getByRole('button', {name: 'Записать урок'}).click();
+					const events = await school.sends(teacher, () => teacher.getByRole('button', {name: 'Да, все'}).click());
+					assert.deepEqual([events[0].lessonHeld.page, events[0].lessonHeld.topic], [page, `Тема ${page}`]);
+				}
+				assert.deepEqual(await both.locator('.how').allTextContents(), ['✓ записан', '✓ записан']);
+			}
+		],
+		[
+			'in the table of the load only namesakes have initials',
+			async () => {
+				await school.go(deputy, 'teaching');
+				await assign(deputy, '5А, История', 'Котова Анна');
+				assert.match((await column(deputy, '5А')).join(), /Цой 3.*История: Котова А\..*Математика: Котова Ж\./);
 			}
 		]
 	];

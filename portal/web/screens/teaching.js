@@ -60,6 +60,13 @@ export default async function teaching(root, id) {
 		showsAllSubjects = false,
 		showsAllTeachers = false;
 	const nameOf = (/** @type {string} */ person) => names.get(person) || draft.people[person]?.name || 'Учитель';
+	/** The surname is enough, unless two of the staff have it. @param {string} person */
+	function shortName(person) {
+		const surname = (/** @type {string} */ id) => nameOf(id).split(' ')[0],
+			isShared = [...names.keys(), ...Object.keys(draft.people)].some(id => id !== person && surname(id) === surname(person));
+		// A narrow cell breaks the line before the initials.
+		return isShared ? initials(nameOf(person)).replace(/\s/, ' ') : surname(person);
+	}
 	const stageOfLine = (/** @type {Line} */ l) =>
 		isClub(l) ? CLUBS : stageOf(year.classes.find(c => c.classId === l.classIds[0])?.grade);
 
@@ -131,7 +138,7 @@ export default async function teaching(root, id) {
 	function cell(line) {
 		const exists = lines.includes(line),
 			asks = exists && isVacant(line),
-			text = asks ? 'Кто?' : join(line.teachers.map(t => nameOf(t).split(' ')[0])) || (exists ? 'уроков нет' : ''),
+			text = asks ? 'Кто?' : join(line.teachers.map(shortName)) || (exists ? 'уроков нет' : ''),
 			looks = [
 				'button',
 				exists && isChanged(year, line) && 'pencil',
