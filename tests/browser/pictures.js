@@ -78,6 +78,29 @@ async function deputy(school) {
 	await save(p, 'report', await downTo(p, 'tbody tr >> nth=4'));
 }
 
+// All pictures together may have 1 MB, so these have one pixel for each of the screen.
+async function yearEnd(school) {
+	const p = await school.visit('deputy', {viewport: {width: 1366, height: 768}});
+	await school.go(p, 'teaching');
+	await p.getByRole('button', {name: /^5\D+9/}).click();
+	await p.getByRole('button', {name: '5А, Математика:'}).click();
+	await save(p, 'teaching', await downTo(p, '.matrix tbody tr >> nth=8'));
+	await p.setViewportSize({width: 1280, height: 720});
+	await school.go(p, 'year');
+	await save(p, 'year');
+	await p.getByRole('link', {name: 'Итоги года'}).click();
+	await p.waitForSelector('.meeting');
+	await p.mouse.move(0, 0);
+	await save(p, 'council', await downTo(p, '.meeting tbody tr >> nth=4'));
+	await school.go(p, `papers?${p.url().split('?')[1]}`);
+	await p.getByLabel('Класс').selectOption({label: '5А'});
+	await settled(p);
+	await p.setViewportSize({width: 860, height: 1200});
+	await p.goto(school.address + (await p.getByRole('link', {name: 'Табель', exact: true}).first().getAttribute('href')));
+	const box = await p.locator('article').boundingBox();
+	await save(p, 'card', {...box, height: (await downTo(p, 'article > :last-child', 16)).height - box.y});
+}
+
 async function secretary(school) {
 	const p = await school.visit('secretary', desk(900, 422));
 	await p.selectOption('[aria-label="Класс"]', {label: '5А'});
@@ -129,6 +152,6 @@ async function family(school) {
 
 (async () => {
 	const school = await open(process.argv[2]);
-	for (const draw of [family, teacher, classTeacher, deputy, secretary, lists]) await draw(school);
+	for (const draw of [family, teacher, classTeacher, deputy, yearEnd, secretary, lists]) await draw(school);
 	await school.close();
 })();
