@@ -115,19 +115,6 @@ export const paper = (kind, id, when, text = 'Печать', role = me.role) =>
 
 export const schoolDays = monday => Array.from({length: school.year?.weekDays || 6}, (x, i) => addDays(monday, i));
 
-// The study groups that a pupil is in, and since which day.
-export function groupsOf(facts) {
-	const inside = new Map();
-	for (const {event} of [...facts].sort((a, b) => a.event.day - b.event.day)) {
-		if (event.groupJoined) inside.set(event.groupJoined.group, event.day);
-		if (event.groupLeft) inside.delete(event.groupLeft.group);
-	}
-	return school
-		.of('groupFormed')
-		.filter(g => inside.has(g.group))
-		.map(({group, name}) => ({group, name, day: inside.get(group)}));
-}
-
 export const teachers = async () => (await api.persons({role: 'ROLE_SUBJECT_TEACHER', ...ofDay()})).map(p => [p.person, fullName(p)]);
 // Those that this person teaches. Of another year: those that she may read today, also if she has one only for a retake.
 export async function ownPages() {

@@ -104,8 +104,8 @@ function refusals() {
 					small('Убрать', () => store.dismiss(e))
 				)
 			);
-	const again =
-		store.deniedEntries().length > 0 && h('p', 'Если вам вернули право на эти записи: ', small('Отправить снова', store.sendAgain));
+	const denied = () => store.having('refused').filter(e => e.code === 7),
+		again = denied().length > 0 && small('Отправить снова', async () => (await import('./resend.js')).default(denied()));
 	return section('Не записано', list.length, h('ul.waits.refused', list, item), again);
 }
 function waits() {

@@ -8,7 +8,7 @@ import {now, today} from './dates.js';
 import {me} from './me.js';
 
 // An entry: {id, n, path text of the request, events, personal, role, what, due, page, href, at, files, state, why, index,
-// isUnknown, isUploaded, lackedRight: that is why it was refused, isAtRisk: the browser has not stored it}
+// isUnknown, isUploaded, code, isAtRisk: the browser has not stored it}
 // state: saving (on its way), waiting (no network), recorded (a majority has it), refused.
 const list = [],
 	watchers = new Set();
@@ -193,7 +193,7 @@ async function sendOne(entry) {
 		}
 		wait = 0;
 		status.cause = '';
-		Object.assign(entry, {state: 'refused', why: answer.message, lackedRight: answer.code === 7});
+		Object.assign(entry, {state: 'refused', why: answer.message, code: answer.code});
 		await keep(entry);
 	}
 	entry.resolve?.(entry);
@@ -241,34 +241,9 @@ export function dismiss(entry) {
 	vault.remove(entry.id).catch(() => {});
 	tell();
 }
-
-/** The next id follows from the last: two windows that send one entry again record it once. @param {string} id */
-function nextId(id) {
-	const bytes = Uint8Array.from(atob(id), c => c.charCodeAt(0)),
-		view = new DataView(bytes.buffer);
-	view.setUint32(12, view.getUint32(12) + 1);
-	return btoa(String.fromCharCode(...bytes));
-}
-// A right can come back, as when a dismissal is voided.
-export const deniedEntries = () => having('refused').filter(e => e.lackedRight);
-// A refusal uses up the entry's id, so each gets a new one, also where another of them corrects it.
-export function sendAgain() {
-	const denied = deniedEntries(),
-		/** @param {string} json */
-		renamed = json => denied.reduce((text, {id}) => text.replaceAll(`"${id}"`, `"${nextId(id)}"`), json);
-	for (const old of denied) {
-		const entry = {
-			...plain(old),
-			id: nextId(old.id),
-			text: renamed(old.text),
-			events: JSON.parse(renamed(JSON.stringify(old.events))),
-			files: old.files.map(file => ({...file})),
-			state: 'saving',
-			isAtRisk: 'writing'
-		};
-		list[list.indexOf(old)] = entry;
-		entry.kept = keep(entry).then(() => entry.isAtRisk || vault.remove(old.id).catch(() => {}));
-	}
+export function replace(old, entry) {
+	list[list.indexOf(old)] = entry;
+	entry.kept = keep(entry).then(() => entry.isAtRisk || vault.remove(old.id).catch(() => {}));
 	tell();
 	send();
 }

@@ -3,7 +3,7 @@ import {button, chooser, dayField, fill, fullName, go, h, heads, join, many, sma
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classesAhead, classOf as schoolClass, groupsOf, isOtherYear, me, ofDay, readYear, ROLE, school, subjectOf} from '../lib/me.js';
+import {classes, classesAhead, classOf as schoolClass, isOtherYear, me, ofDay, readYear, ROLE, school, subjectOf} from '../lib/me.js';
 import {form, named, press, shortForm} from '../lib/form.js';
 
 // GetSchool names the classes of this year. ahead: those of the next one.
@@ -48,6 +48,19 @@ const ORDER = {
 	roleGranted: o => ROLE[o.role],
 	actingHeadAppointed: () => 'и. о. директора'
 };
+// The study groups that a pupil is in, and since which day.
+function groupsOf(facts) {
+	const inside = new Map();
+	for (const {event} of [...facts].sort((a, b) => a.event.day - b.event.day)) {
+		if (event.groupJoined) inside.set(event.groupJoined.group, event.day);
+		if (event.groupLeft) inside.delete(event.groupLeft.group);
+	}
+	return school
+		.of('groupFormed')
+		.filter(g => inside.has(g.group))
+		.map(({group, name}) => ({group, name, day: inside.get(group)}));
+}
+
 // Who ends or takes back what. Orders are the whole office's, and the founder alone dismisses a head.
 const isMine = (kind, {role}) =>
 	role !== 'ROLE_HEAD' &&
