@@ -110,7 +110,7 @@ def main():
         marks = marks_on_page(node)
         count.expect("the journal has both lessons", marks[1:] == [("Проценты", 4, 1), ("Степени", 4, 1)], marks)
         for language, text in programs("If a node does not answer, or refuses").items():
-            refused = "Урок: страницы журнала 99 нет: сначала откройте её\n"
+            refused = "Урок: такой страницы журнала нет: сначала откройте её\n"
             run(count, node, text, language, f"127.0.0.1:1,{address}", refused)
             restart_late(node)
             run(count, node, text, language, address, refused)

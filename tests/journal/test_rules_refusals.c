@@ -36,7 +36,7 @@ static void a_lesson_that_nobody_recorded(void **state)
     f->ledger.draft->events[0]->homework_set->text = draft_text(f->ledger.draft, "§ 14");
     assert_refused(f, RULE_LESSON_UNKNOWN,
         "event 1, HomeworkSet: the lesson 99 does not exist: record the lesson first",
-        "Домашнее задание: урок 99 не записан: сначала запишите урок");
+        "Домашнее задание: урок не записан: сначала запишите урок");
 }
 
 static void a_work_that_nobody_recorded(void **state)
@@ -47,7 +47,7 @@ static void a_work_that_nobody_recorded(void **state)
     set->work = MISSING;
     assert_refused(f, RULE_WORK_UNKNOWN,
         "event 1, MarkSet: the work 99 does not exist: record the work first",
-        "Отметка: работы 99 нет: сначала запишите работу");
+        "Отметка: такой работы нет: сначала запишите работу");
 }
 
 static void a_group_that_nobody_formed(void **state)
@@ -58,7 +58,7 @@ static void a_group_that_nobody_formed(void **state)
     joined->pupil = ANNA;
     assert_refused(f, RULE_GROUP_UNKNOWN,
         "event 1, GroupJoined: the group 99 does not exist: form it first",
-        "Зачисление в группу: группы 99 нет: сначала создайте её");
+        "Зачисление в группу: такой группы нет: сначала создайте её");
 }
 
 static void a_period_that_nobody_defined(void **state)
@@ -73,7 +73,7 @@ static void a_period_that_nobody_defined(void **state)
     assert_refused(f, RULE_PERIOD_UNKNOWN,
         "event 1, FinalMarkSet: the period 99 does not exist in this year and grade: define it "
         "first",
-        "Итоговая отметка: учебный период 99 не задан для этого года и класса");
+        "Итоговая отметка: учебный период не задан для этого года и класса");
 }
 
 static void a_lesson_without_its_bell(void **state)

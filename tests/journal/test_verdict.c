@@ -134,7 +134,7 @@ static void a_refusal_names_the_event_and_the_thing(void **state)
         .kind = ZHURNAL__V1__EVENT__KIND_MARK_SET,
         .about = 43};
     assert_says(&verdict, "event 2, MarkSet: the pupil 43 was not on this page on that day",
-        "Отметка: ученика 43 в этот день не было на этой странице журнала");
+        "Отметка: ученика в этот день не было на этой странице журнала");
     verdict.kind = 0; /* As older versions stored it. */
     verdict.about = 0;
     assert_says(&verdict, "the pupil was not on this page on that day",
@@ -143,6 +143,19 @@ static void a_refusal_names_the_event_and_the_thing(void **state)
     verdict.about = ZHURNAL__V1__EVENT__KIND_PUPIL_ENROLLED;
     assert_says(&verdict, "this role is not granted: it follows from PupilEnrolled",
         "эту роль не выдают: её даёт запись «Зачисление»");
+}
+
+/* The portal shows the Russian sentence as it is. */
+static void no_russian_sentence_shows_an_id(void **state)
+{
+    (void)state;
+    char text[VERDICT_SENTENCE_SIZE];
+    struct verdict verdict = {.outcome = VERDICT_REFUSED, .about = 7654321, .first_index = 7654321};
+    for (verdict.rule = 0; verdict.rule < 1000; verdict.rule++) {
+        if (strstr(verdict_sentence(&verdict, VERDICT_RUSSIAN, text), "7654321") != NULL) {
+            fail_msg("%s", text);
+        }
+    }
 }
 
 static void the_longest_sentence_has_room(void **state)
@@ -179,6 +192,7 @@ int main(void)
         cmocka_unit_test(every_rule_has_its_own_number_a_code_and_a_sentence),
         cmocka_unit_test(a_rule_of_a_newer_version_is_still_a_refusal),
         cmocka_unit_test(a_refusal_names_the_event_and_the_thing),
+        cmocka_unit_test(no_russian_sentence_shows_an_id),
         cmocka_unit_test(the_longest_sentence_has_room),
         cmocka_unit_test(what_is_accepted_or_a_duplicate_is_no_error),
     };
