@@ -89,17 +89,51 @@ const LAST_DAY = 20270526,
 			}
 		],
 		[
-			'closing the year warns of missing overall marks',
+			'missing overall marks are named before the pages are signed',
+			async () => {
+				await school.reload(head);
+				await go(head, `signoff/${whole.period}`);
+				assert.match(await textOf(head), /Нет итоговых отметок выпускников: 5 .* Подписать без замечаний/);
+			}
+		],
+		[
+			'closing the year asks once more while they are missing',
 			async () => {
 				await mark(UNMARKED, 5);
 				await school.reload(head);
 				await go(head, `signoff/${whole.period}`);
 				await press(head, 'Подписать без замечаний');
 				await school.sends(head, () => head.click('.act .go'));
-				const before = await textOf(head);
-				await school.sends(head, () => press(head, 'закрыть год'));
-				assert.match(before, /Нет итоговых отметок выпускников: 5/);
+				await press(head, 'Закрыть год');
+				assert.match(await textOf(head), /Закрытие года Нет итоговых отметок выпускников: 5/);
+				await school.sends(head, () => press(head, 'Всё равно закрыть год'));
 			}
+		],
+		[
+			'in a closed year a teacher only reads a quarter that nobody has signed',
+			async () => {
+				needs('closing the year');
+				await school.reload(teacher);
+				await go(teacher, `page/7100/${LAST_DAY}`);
+				assert.match(await textOf(teacher), /Год закрыт\. Открыть страницу может директор, а для пересдачи – завуч/);
+			}
+		],
+		[
+			'a refusal names no id, and what was written stands on a line of its own',
+			async () => {
+				needs('closing the year');
+				await teacher.evaluate(async day => {
+					const {append} = await import(document.querySelector('script[type=module]').src.replace('app.js', 'lib/store.js')),
+						lessonHeld = {lesson: '77', page: '7100', slot: 1, topic: 'Дроби'};
+					append({role: 'ROLE_SUBJECT_TEACHER', what: 'Урок', page: '7100', events: [{day, lessonHeld}]});
+				}, LAST_DAY);
+				await school.state(teacher, 'Не записано: 1');
+				await teacher.click('.state');
+				assert.match(await teacher.innerText('.waits.refused'), /Урок: страница.за[^\d\n]*пересдачи\nДроби/);
+				await press(teacher.locator('dialog'), 'Убрать');
+				await school.reload(teacher);
+			},
+			'requests fail'
 		],
 		[
 			'in a closed year a period that nobody has signed can be unlocked',

@@ -95,8 +95,9 @@ const june = ({visit, record, sends}) => ({
 		await begin(head, 'Закрытие года и архив');
 		await press(head, 'Подписать без замечаний');
 		await sends(head, () => head.click('.act .go'));
-		await head.getByText('Нет итоговых отметок выпускников').waitFor();
-		await record(head, 'закрыть год');
+		// The other teachers of the graduates have no part in this story.
+		await press(head, 'Закрыть год');
+		await record(head, 'Всё равно закрыть год');
 		await sees(head, /закрыт/, 'closed');
 		await follow(head, 'Собрать архив года');
 		await record(head, 'Скачать архив');

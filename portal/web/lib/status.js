@@ -1,6 +1,6 @@
 // The line that says whether everything is recorded, and the list behind it. It names what was refused, then what waits,
 // then the drafts: none of them hides another.
-import {button, dialog, fill, h, join, many, small} from './ui.js';
+import {button, dialog, fill, h, join, many, newLines, small} from './ui.js';
 import {now, until, when} from './dates.js';
 import {link} from './api.js';
 import * as drafts from './drafts.js';
@@ -97,7 +97,7 @@ function refusals() {
 		item = (/** @type {Entry} */ e) =>
 			h(
 				'li',
-				h('span', h('b', e.what), h('br'), join([e.why, ...store.textsIn(e)], ' ')),
+				h('span', h('b', e.what), newLines([e.why, ...store.textsIn(e)])),
 				h(
 					'span.do',
 					open(e.href),

@@ -161,6 +161,8 @@ export const weeks = (first, last, to) => [
 	h('button', {'aria-label': 'Следующая неделя', onclick: () => to(addDays(first, 7))}, '›')
 ];
 // A screen of one column. base.css says how wide it is.
+/** Begins a new line for each text that is there. @param {unknown[]} texts */
+export const newLines = texts => texts.filter(Boolean).map(text => [h('br'), text]);
 export const column = (root, title, ...kids) => root.append(h('div.column', h('h1', title), kids));
 export const empty = (title, text, ...kids) => h('div.empty', h('h1', title), h('p', text), kids);
 export const byText = textOf => (a, b) => textOf(a).localeCompare(textOf(b), 'ru', {numeric: true});

@@ -6,7 +6,7 @@ import {isPast, lessonLimit} from '../lib/limits.js';
 import {ABSENT, ATT, LATE} from '../lib/marks.js';
 import * as store from '../lib/store.js';
 import {richText} from '../lib/text.js';
-import {fill, h, join, small} from '../lib/ui.js';
+import {fill, h, join, newLines, small} from '../lib/ui.js';
 import {makeForm} from './form.js';
 import {isTouched, textOf, withBytes} from './lesson.js';
 import {copyHomework} from './parallel.js';
@@ -123,8 +123,8 @@ export function makeLessonBox(page, lessons, host) {
 				lessons.forget(l);
 				store.dismiss(l.refused);
 			};
-		const text = join([l.refused.why, who, ...(open ? [] : store.textsIn(l.refused))], ' ');
-		return h('p.bad', h('b', 'Не записано. '), text, ' ', small('Понятно, убрать', drop));
+		const written = newLines([who, ...(open ? [] : store.textsIn(l.refused))]);
+		return h('p.bad', h('b', 'Не записано. '), l.refused.why, written, ' ', small('Понятно, убрать', drop));
 	}
 	/** @param {Json} l */
 	function lateness(l) {

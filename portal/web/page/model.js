@@ -8,9 +8,12 @@ import {scaleOf} from '../lib/marks.js';
 import {endsOf, gradeOf, grantsOf, holds, isEnd, isOtherYear, periodFor, periodsOf, school, subjectOf} from '../lib/me.js';
 import {overlay} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
+import {isClosed} from '../lib/years.js';
 
 /** @typedef {Record<string, any>} Json What a call answers, or what lib/book.js makes of it. */
 /** @typedef {Awaited<ReturnType<typeof openPage>>} Page */
+
+export const CLOSED = ['Год закрыт.', 'Открыть страницу может директор, а для пересдачи – завуч.'];
 
 // The ids that this window has given to lessons which nobody has recorded yet.
 /** @type {Map<string, string>} */
@@ -90,10 +93,12 @@ export async function openPage(here, day) {
 	// A period that is signed off is read, until somebody opens it again.
 	/** @type {(of: Json | null) => Json | undefined} */
 	const lockOf = of => control?.pages[0].locks?.find((/** @type {Json} */ l) => l.period === of?.period);
-	/** @param {Json | null} of */
+	/** Why the period is only read. The end of the year locks also one that nobody has signed. @param {any} of */
 	function locked(of) {
 		const lock = lockOf(of);
-		return lock && !lock.openToDay && `Страница подписана ${when(+lock.recordedAtMs)}: только чтение. Открыть её может завуч.`;
+		if (lock?.openToDay) return false;
+		if (of && isClosed(of)) return CLOSED.join(' ');
+		return lock && `Страница подписана ${when(+lock.recordedAtMs)}: только чтение. Открыть её может завуч.`;
 	}
 	const title = `${answer.className}, ${answer.subjectName}`,
 		// Roll calls that are begun, by the place of their lesson.

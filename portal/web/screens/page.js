@@ -4,10 +4,11 @@ import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school, overallOf} from '../lib/me.js';
 import * as drafts from '../lib/drafts.js';
+import {isClosed} from '../lib/years.js';
 import {makeGrid} from '../page/grid.js';
 import {makeBeside} from '../page/beside.js';
 import {makeLessons} from '../page/lesson.js';
-import {openPage} from '../page/model.js';
+import {CLOSED, openPage} from '../page/model.js';
 import {makeWriting} from '../page/writing.js';
 import {makePanel} from '../page/panel.js';
 import {NARROW, makePhone} from '../page/phone.js';
@@ -173,11 +174,11 @@ export default async function page(root, id, day, slot) {
 					]
 				: me.may.role === 'ROLE_SUBSTITUTE'
 					? ['Замена.', `Вы ведёте уроки ${[...days].join(', ')}.`]
-					: lock
-						? lock.openToDay
-							? [`Открыта до конца дня ${dayText(lock.openToDay)}.`, lock.openReason]
-							: ['Период подписан.', 'Открыть страницу для исправления может завуч.']
-						: null;
+					: lock?.openToDay
+						? [`Открыта до конца дня ${dayText(lock.openToDay)}.`, lock.openReason]
+						: me.period && isClosed(me.period)
+							? CLOSED
+							: lock && ['Период подписан.', 'Открыть страницу для исправления может завуч.'];
 		return text && h('p.rule', h('b', text[0]), ' ', h('span', text[1]));
 	}
 }

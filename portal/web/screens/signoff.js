@@ -20,6 +20,7 @@ export default async function signoff(root, asked) {
 		id = period.period,
 		isYear = period.periodKind === 'PERIOD_KIND_YEAR',
 		may = !isYear || me.role === 'ROLE_HEAD',
+		warning = h('div'),
 		act = h('div.act'),
 		lists = h('div'),
 		opened = h('div'),
@@ -30,7 +31,7 @@ export default async function signoff(root, asked) {
 		id,
 		p => go('signoff', p)
 	);
-	column(root, 'Подпись страниц', h('div.tools', pick), act, lists, opened, archive);
+	column(root, 'Подпись страниц', h('div.tools', pick, warning), act, lists, opened, archive);
 	let index = '0',
 		pages = [],
 		found = {},
@@ -80,6 +81,7 @@ export default async function signoff(root, asked) {
 				{key: 'p', title: '', show: ({p}) => may && small('Подписать', () => ask([p]))}
 			];
 		const sign = (list, text, look) => list.length > 0 && button(`${text} (${list.length})`, () => ask(list), look);
+		fill(warning, lackOfOverall());
 		fill(
 			act,
 			may
@@ -109,16 +111,17 @@ export default async function signoff(root, asked) {
 		fill(act, form({kids: h('p', h('b', text), more), build, then: load, go: 'Подписать', back: draw}));
 		act.querySelector('button').focus();
 	}
+	const lackOfOverall = () =>
+		unmarked.length > 0 &&
+		h(
+			'p.due',
+			h('b', `Нет итоговых отметок выпускников: ${unmarked.reduce((n, m) => n + m['Без отметки'], 0)}`),
+			` (${[...new Set(unmarked.map(m => m.Класс))].join(', ')}). `,
+			'В закрытом году учителя не смогут выставить ни их, ни отметки за экзамены, пока директор не откроет страницы.'
+		);
 	// The last step of a year. What is printed is registered, so that the archive can check it.
 	function drawArchive(isReady) {
-		const warning =
-				unmarked.length > 0 &&
-				h(
-					'p.due',
-					h('b', `Нет итоговых отметок выпускников: ${unmarked.reduce((n, m) => n + m['Без отметки'], 0)}`),
-					` (${[...new Set(unmarked.map(m => m.Класс))].join(', ')}). `,
-					'В закрытом году учителя не смогут выставить ни их, ни отметки за экзамены, пока директор не откроет страницы.'
-				),
+		const closing = h('div'),
 			why = isClosed(period) ? 'Год закрыт.' : !(isReady && may) && 'Год закрывает директор, когда подписаны все страницы.',
 			kids = h('p', why || 'После этого страницы открывает для исправления только директор.'),
 			build = () => ['Закрытие года', {yearClosed: {year: period.year}}],
@@ -126,12 +129,18 @@ export default async function signoff(root, asked) {
 				await refresh();
 				await load();
 			};
+		function askAgain() {
+			fill(closing, form({kids: [lackOfOverall(), kids], build, then, go: 'Всё равно закрыть год', back: draw}));
+			closing.querySelector('button:not(.go)').focus();
+		}
+		if (why) fill(closing, kids);
+		else if (unmarked.length) fill(closing, kids, h('p.choice', button('Закрыть год', askAgain)));
+		else fill(closing, form({kids, build, then, go: 'Закрыть год'}));
 		fill(
 			archive,
 			isYear && [
 				h('h2', 'Закрытие года'),
-				warning,
-				why ? kids : form({kids, build, then, go: warning ? 'Всё равно закрыть год' : 'Закрыть год'}),
+				closing,
 				isClosed(period) && may && h('p', h('a', {href: '#/genuine'}, 'Собрать архив года'))
 			],
 			h('h2', 'Бумага для архива'),
