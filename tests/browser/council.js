@@ -53,7 +53,13 @@ const LAST_DAY = 20270526,
 				assert.equal(await stateOf('Допуск к экзаменам'), 'next');
 				await openStep(deputy, 'Допуск к экзаменам');
 				assert.equal(await chosen(deputy, 'Решение: Гусев'), 'Не допускать к экзаменам');
-				await decide(deputy, {Протокол: '7'});
+				await go(deputy, 'council/11/admission');
+				await choose(deputy, 'Решение: Пак', 'Решить позже');
+				await go(deputy, 'council/admission');
+				await decide(deputy, {Протокол: '7'}, 'К таблице');
+				assert.equal(await textOf(deputy, '.state'), 'Всё записано', '«Решить позже» alone is no draft');
+				await deputy.getByRole('combobox', {name: 'Решение: Пак'}).selectOption('YEAR_DECISION_ADMITTED');
+				await decide(deputy, {});
 				assert.equal(await stateOf('Допуск к экзаменам'), 'done');
 				assert.match(await textOf(deputy), /Допущены: 6 из 7/);
 			}

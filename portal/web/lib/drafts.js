@@ -11,6 +11,7 @@ import {storeName} from './place.js';
  * @property {string} href the screen at which it is written
  * @property {string} [text] one line for the list «Что не записано»
  * @property {{blob: Blob}[]} [files]
+ * @property {boolean} [isQuiet] It only remembers a choice and has nothing to record, so all() leaves it out.
  */
 
 /** @type {Map<string, Draft>} */
@@ -44,7 +45,8 @@ export const watch = f => watchers.add(f);
 /** @param {string} key */
 export const get = key => drafts.get(key);
 /** @param {string} prefix of their keys */
-export const all = (prefix = '') => [...drafts].filter(([key]) => key.startsWith(prefix)).map(([key, d]) => ({...d, key}));
+export const all = (prefix = '') =>
+	[...drafts].filter(([key, d]) => key.startsWith(prefix) && !d.isQuiet).map(([key, d]) => ({...d, key}));
 /** Whether a closed window would lose a draft. */
 export const isAtRisk = () => unstored.size > 0;
 /** Whether the browser has refused to keep one. */

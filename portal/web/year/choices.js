@@ -158,7 +158,7 @@ export async function readChoices(stage) {
 	}
 	function save() {
 		if (Object.keys({...chosen, ...typed}).length)
-			drafts.set(key, {value: {chosen, typed}, what: stage.title.toLowerCase(), href});
+			drafts.set(key, {value: {chosen, typed}, what: stage.title.toLowerCase(), href, isQuiet: !pupils.some(isPending)});
 		else drafts.remove(key);
 	}
 	/** Takes these pupils out of the draft, and what was typed for them. @param {Pupil[]} done */
