@@ -258,7 +258,7 @@ static void name_withheld(struct lists *l)
 /* On the command line a key is typed, and may be mistyped. */
 static void name_idle_answers(struct lists *l)
 {
-    static const char general[] = "moves|namesakes|dates|order|class|role|org|head|name";
+    static const char general[] = "moves|namesakes|teachers|dates|order|class|role|org|head|name";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)

@@ -271,6 +271,7 @@ const LAST_DAY = 20270526,
 					'Не решено': 3
 				});
 				assert.equal(await stateOf('Классы и ученики'), 'done');
+				assert.match(await textOf(deputy), /Расписание Если файл готов, загрузите его до нагрузки.* Нагрузка /);
 				await looksRight(deputy, 'checklist');
 				assert.deepEqual(
 					(await facts('pupilMoved', 'GetPerson', {person: '711'})).map(e => e.orderNumber),

@@ -7,9 +7,11 @@ const {follow, openPage, checklist, begin, openSteps, compare, load, printed, se
 const DEBTORS = ['712', '715'];
 const table = (...lines) => ({name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n'))});
 const NEWCOMERS = table('Класс;ФИО;Дата рождения', '1А;Орлова Вера;03.04.2020', '8А;Седов Пётр;05.06.2013'),
-	TIMETABLE = table(
-		'Класс;День недели;Номер урока;Предмет;Учитель',
-		...['1А', '5А', '8А'].map((name, i) => `${name};Пятница;${i + 1};Математика;Магомадова`)
+	[TIMETABLE, OTHER_TEACHERS] = ['Магомадова', 'Закриев'].map(teacher =>
+		table(
+			'Класс;День недели;Номер урока;Предмет;Учитель',
+			...['1А', '5А', '8А'].map((name, i) => `${name};Пятница;${i + 1};Математика;${teacher}`)
+		)
 	),
 	PLACES = {
 		'В следующем классе': 7,
@@ -46,6 +48,11 @@ const may = ({visit, record, sends, ask, append}) => ({
 		await begin(deputy, 'Расписание');
 		await load(deputy, TIMETABLE);
 		await loadAgain(deputy, TIMETABLE);
+		await press(deputy, 'Файл');
+		await compare(deputy, OTHER_TEACHERS);
+		await sees(deputy, /Осталось вопросов: 3/);
+		await deputy.getByLabel(/всем.как.в.файле/).check();
+		await deputy.waitForSelector('.load .confirm .go:enabled');
 		await checklist(deputy);
 		assert.deepEqual(await whereabouts(deputy), {'Не решено': 16});
 	},

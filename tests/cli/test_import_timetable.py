@@ -58,6 +58,8 @@ def main():
         code, said, events = load("grid.csv", grid)
         count.expect("another teacher is a question",
                      code != 0 and not events and "and the journal Магомадова" in said, said)
+        code, said, events = load("grid.csv", grid, "--answer", "teachers=file", "--dry-run")
+        count.expect("  which one answer settles for all pages", code == 0 and "no question has" not in said, said)
         code, said, events = load("grid.csv", grid, "--answer", "day=01.09.2020")
         count.expect("a day that is past is refused", code != 0 and not events and "never changes a day" in said, said)
 

@@ -188,12 +188,14 @@ static const char *ask_about_teachers(
         named, teachers_text(l, &page->teachers));
     note->name = page->name;
     job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
-    if (can_end_posts(load, page)) {
+    const bool can_change = can_end_posts(load, page);
+    if (can_change) {
         job_choice(l, note, "file", SAY(l, "as in the file", "Сменить учителя"));
     }
     job_choice(l, note, "both", SAY(l, "both teach", "Ведут оба"));
     const char *about = job_format(l, "%" PRIu64 "|%s", page->id, named);
-    return job_ask(l, note, job_key(l, "teaches", NOWHERE, about), NULL);
+    return job_ask(l, note, job_key(l, "teaches", NOWHERE, about),
+        can_change && job_answer_is(l, "teachers", "file") ? "file" : NULL);
 }
 
 static void end_posts(const struct timetable_load *load, struct timetable_page *page)

@@ -355,7 +355,8 @@ function walk(root, kind, from, given) {
 		return [
 			preview.questions.some(q => q.answer && !answers[q.key || '']) && 'проверьте и ответы, которые мы предложили',
 			offer('namesakes', /^(who|twice)/, 'same', 'полные тёзки – один человек'),
-			offer('moves', /^move/, 'yes', 'перевести всех, как в файле')
+			offer('moves', /^move/, 'yes', 'перевести всех, как в файле'),
+			offer('teachers', /^teaches/, 'file', 'учителей – всем как в файле')
 		];
 	}
 	function drawPreview() {

@@ -24,10 +24,10 @@ export const READY_BY = 905;
 const STEPS = [
 	['calendar', 'Календарь и звонки', 816, ''],
 	['classes', 'Классы и ученики', 820, 'После календаря. Классы сохранят букву и смену'],
+	['timetable', 'Расписание', 825, 'После классов'],
 	['load', 'Нагрузка', 826, 'После классов. Журнал предложит её по прошлому году'],
 	['staff', 'Сотрудники', 827, 'После нагрузки будет видно, кто остался без уроков'],
 	['groups', 'Группы', 830, 'После нагрузки'],
-	['timetable', 'Расписание', 831, 'После классов'],
 	['codes', 'Коды входа', 901, 'Новым семьям и учителям'],
 	['plans', 'Тематические планы', READY_BY, 'После нагрузки. Учителя смогут взять прошлогодние']
 ];
@@ -150,7 +150,8 @@ async function states(ending, coming, old) {
 		},
 		staff: isTaught && staff(year, idle),
 		groups: isTaught && {...groups, links: [[groups.isDone ? 'Изменить' : 'Разделить', inYear(year.year, '#/groups')]]},
-		timetable: hours,
+		// A load that is recorded first would differ from the file on many pages.
+		timetable: isTaught || hours.isDone ? hours : {...hours, text: 'Если файл готов, загрузите его до нагрузки: он назначит учителей'},
 		codes: isTaught && codes(year, busy, guardians, newcomers),
 		plans: isTaught && plans
 	};
