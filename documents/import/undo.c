@@ -2,6 +2,7 @@
 
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/load_id.h"
+#include "documents/import/undo_council.h"
 #include "documents/import/undo_voids.h"
 
 #include <inttypes.h>
@@ -14,6 +15,7 @@ struct load {
     struct load_id id;
     uint64_t author, last_index;
     size_t events, persons, marks, timetables, decisions;
+    struct undo_council council;
 };
 
 struct loads {
@@ -63,6 +65,7 @@ static struct loads find_loads(struct lists *l)
         load->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
         load->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
         load->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
+        undo_council_add(l, &load->council, fact);
     }
     if (loads.count > 1) {
         qsort(loads.at, loads.count, sizeof *loads.at, by_age);
@@ -94,11 +97,12 @@ void undo_list_loads(struct lists *l)
         const char *number = job_format(l, "%" PRIu64, load->id.load);
         const char *author = holdings_person_name(l, load->author);
         if (json_array_append_new(l->json,
-                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:b}", "load", number, "author",
-                    author, "events", (json_int_t)load->events, "persons",
+                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:b, s:o*}", "load", number,
+                    "author", author, "events", (json_int_t)load->events, "persons",
                     (json_int_t)load->persons, "marks", (json_int_t)load->marks, "timetables",
                     (json_int_t)load->timetables, "decisions", (json_int_t)load->decisions,
-                    "finished", load->id.is_last)) != 0) {
+                    "finished", load->id.is_last, "council",
+                    undo_council_json(l, &load->council))) != 0) {
             longjmp(l->escape, 1);
         }
     }

@@ -202,8 +202,8 @@ const LAST_DAY = 20270526,
 				await press(deputy, 'Не ждать отметок');
 				await decide(deputy, {Протокол: '1', Приказ: '1'}, 'К таблице');
 				assert.match(await textOf(deputy), /Записывать нечего/);
-				await press(deputy, 'Прежние загрузки');
-				await deputy.click('text=Отменить загрузку >> nth=0');
+				await press(deputy, 'Записанные решения');
+				await deputy.click('text=Отменить запись >> nth=0');
 				await confirm(deputy);
 				await press(deputy, 'К таблице');
 				await press(deputy, 'Не ждать отметок');
@@ -234,13 +234,42 @@ const LAST_DAY = 20270526,
 			}
 		],
 		[
+			'only decisions can be undone here, and each record is named by its step and papers',
+			async () => {
+				needs('all classes are decided');
+				needs('two ninths');
+				await go(deputy, 'council');
+				await press(deputy, 'Записанные решения');
+				await deputy.waitForSelector('.notes');
+				assert.deepEqual(await deputy.locator('.notes b').allTextContents(), [
+					'Приём в\u00a010-й класс',
+					'Выпуск',
+					'Итоги года',
+					...Array(2).fill('Допуск к\u00a0экзаменам')
+				]);
+				assert.match(await textOf(deputy), /Итоги года: 7 учеников\. Протокол № 8 от 25\.06\.2027\. Приказ № 69 .* экзаменам: Пак Роман\./);
+			}
+		],
+		[
+			'«Открыть год» returns to the checklist, where the pupils wait',
+			async () => {
+				await go(deputy, 'year');
+				await openStep(deputy, 'Календарь и звонки');
+				const events = await school.sends(deputy, () => deputy.click('.steps >> text=Открыть год'));
+				assert.equal(events.find(e => e.periodDefined?.number === 3).periodDefined.lastDay, 20280324, 'the 25th is a Saturday');
+				await deputy.waitForSelector('.grades, .whereabouts');
+				assert.match(await textOf(deputy), /Ждут перевода: 9 учеников Перевести учеников/);
+			}
+		],
+		[
 			'new classes keep their letter and shift',
 			async () => {
 				needs('all classes are decided');
 				needs('two ninths');
-				await openStep(deputy, 'Календарь и звонки');
-				await deputy.click('.steps >> text=Открыть год');
+				needs('«Открыть год»');
+				await deputy.evaluate(() => location.assign('#/start'));
 				await deputy.waitForSelector('.grades');
+				assert.match(await textOf(deputy), /^‹ Все шаги .* Перевести учеников .* Записать классы/);
 				const events = await school.sends(deputy, () => press(deputy, 'Записать классы'));
 				assert.deepEqual(
 					events.map(({classFormed: c}) => `${c.grade}${c.letter} ${c.shift}`),

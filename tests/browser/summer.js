@@ -108,7 +108,7 @@ const august = ({visit, record, sends, chooseYear, windows}) => ({
 	async 'August: the year is opened, and each pupil is in one place'(deputy) {
 		await begin(deputy, 'Календарь и звонки');
 		await record(deputy, 'Открыть год');
-		await deputy.waitForSelector('.grades');
+		await deputy.waitForSelector('.whereabouts');
 		await begin(deputy, 'Классы и ученики');
 		await confirm(deputy);
 		await checklist(deputy);

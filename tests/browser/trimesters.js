@@ -35,6 +35,8 @@ const may = ({visit, record, sends, ask, append}) => ({
 			periods.filter(p => p.periodKind !== 'PERIOD_KIND_YEAR').map(p => [p.periodKind, p.lastGrade]),
 			Array(3).fill(['PERIOD_KIND_TRIMESTER', 11])
 		);
+		await sees(deputy, /Классы появятся сами/);
+		await follow(deputy, 'Записать заранее');
 		await record(deputy, 'Записать классы');
 	},
 	async 'new pupils come before the old ones, the load before the timetable, and each file twice'(deputy) {
@@ -87,8 +89,8 @@ const september = ({visit}) => ({
 	async 'the promotion is recorded, undone and recorded again, and then one pupil is kept after all'(deputy) {
 		await begin(deputy, 'Итоги года');
 		await decide(deputy, {Протокол: '2', Приказ: '92'}, 'К таблице');
-		await press(deputy, 'Прежние загрузки');
-		await deputy.click('text=Отменить загрузку >> nth=0');
+		await press(deputy, 'Записанные решения');
+		await deputy.click('text=Отменить запись >> nth=0');
 		await confirm(deputy);
 		await checklist(deputy);
 		assert.equal((await whereabouts(deputy))['Не решено'], 9);

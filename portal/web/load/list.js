@@ -13,9 +13,10 @@ import {group, openQuestions, withoutRepeats} from './preview.js';
  * @typedef {import('./send.js').Note} Note
  * @typedef {import('./send.js').Preview} Preview
  * @typedef {{load: string, author: string, events: number, persons: number, marks: number, timetables: number,
- *   decisions?: number, finished: boolean}} PastLoad
+ *   finished: boolean, council?: Council}} PastLoad
+ * @typedef {{year: string, step: string, protocol: string, order: string, pupils: number, name: string}} Council
  * @typedef {{title: string, text: string, answers: Answers, back: () => Promise<void>, recorded?: () => void}} Given
- *   The table of «Итоги года», in place of a file. Without a text the earlier loads are shown. back() returns to the table.
+ *   The table of «Итоги года», in place of a file. Without a text the year's recorded decisions are shown. back() returns to the table.
  */
 
 /** @type {Record<string, {name: string, hint: string, answers: Answers, go: string, isForHeads?: boolean}>} */
@@ -79,10 +80,15 @@ const isOfAccess = note => !!note.key?.startsWith('access-');
 /** For fact(), where a name alone would mislead. @param {Note} note */
 const withText = note => ({...note, name: join([note.name, note.text], ': ')});
 
+/** @param {Council} council */
+const decidedText = ({pupils, name, protocol, order}) =>
+	join(
+		[pupils > 1 ? many(pupils, 'ученик', 'ученика', 'учеников') : name, protocol && `Протокол № ${protocol}`, order && `Приказ № ${order}`],
+		'. '
+	);
 /** @param {PastLoad} past */
-const contentsOf = ({persons, marks, timetables, decisions = 0, events}) =>
+const contentsOf = ({persons, marks, timetables, events}) =>
 	join([
-		decisions > 0 && many(decisions, 'решение педсовета', 'решения педсовета', 'решений педсовета'),
 		persons > 0 && many(persons, 'новый человек', 'новых человека', 'новых человек'),
 		marks > 0 && many(marks, 'отметка', 'отметки', 'отметок'),
 		timetables > 0 && 'Расписание'
@@ -131,6 +137,7 @@ function walk(root, kind, from, given) {
 		isTimetable = kind === KINDS.timetable,
 		title = isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список',
 		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
+		undoText = given ? 'Отменить запись' : 'Отменить загрузку',
 		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам'}[from],
 		leave = () => go(wayBack ? from : isTimetable ? 'plan' : 'people');
 	/** @type {import('./send.js').Source[]} */
@@ -192,7 +199,7 @@ function walk(root, kind, from, given) {
 	/** @param {Given} table */
 	function openGiven(table) {
 		const past = h('div');
-		frame.show(FILE, table.text ? '' : 'прежние загрузки', [past, h('p.choice', button('К таблице', toFirstStep))]);
+		frame.show(FILE, '', [past, h('p.choice', button('К таблице', toFirstStep))]);
 		sources = [{content: new Blob([table.text])}];
 		answers = {...kind.answers, ...table.answers};
 		if (table.text) compare(drawDecisions);
@@ -260,18 +267,21 @@ function walk(root, kind, from, given) {
 		const line = past =>
 			h(
 				'li',
-				h('p', when(+past.load)),
+				h('p', join([when(+past.load), past.author])),
 				h(
 					'p',
-					join([contentsOf(past), past.author], '. '),
+					past.council ? [h('b', past.council.step), `: ${decidedText(past.council)}.`] : `${contentsOf(past)}.`,
 					!past.finished &&
-						h('b.warn', ` Не закончена: ${past.decisions ? 'запишите итоги года' : 'загрузите тот же файл'} ещё раз.`)
+						h('b.warn', ` Не закончена: ${past.council ? 'запишите итоги года' : 'загрузите тот же файл'} ещё раз.`)
 				),
-				button('Отменить загрузку', () => undo(past.load), 'button.small')
+				button(undoText, () => undo(past.load), 'button.small')
 			);
 		try {
-			const {loads} = await ask('loads', {});
-			fill(box, loads.length ? h('ul.notes', loads, line) : h('p.dim', 'Загрузок ещё не было.'));
+			/** @type {{loads: PastLoad[]}} */
+			const {loads} = await ask('loads', {}),
+				shown = loads.filter(past => !given || past.council?.year === given.answers.year),
+				none = given ? 'Решений за этот год ещё не записывали.' : 'Загрузок ещё не было.';
+			fill(box, shown.length ? h('ul.notes', shown, line) : h('p.dim', none));
 		} catch (error) {
 			fill(box, h('p.bad', /** @type {Error} */ (error).message));
 		}
@@ -515,9 +525,9 @@ function walk(root, kind, from, given) {
 				'p.choice',
 				onward(),
 				kind.answers.kind === 'people' && p.new.length > 0 && button('Напечатать коды входа', () => go('codes')),
-				button('Отменить загрузку', () => undo(p.load))
+				button(undoText, () => undo(p.load))
 			),
-			h('p.note', `Отменить можно и позже: «${given ? 'Итоги года' : 'Загрузить список'}», «Прежние загрузки».`)
+			h('p.note', `Отменить можно и позже: ${given ? '«Итоги года», «Записанные решения»' : '«Загрузить список», «Прежние загрузки»'}.`)
 		);
 	}
 	/** @param {Note} note */
@@ -533,25 +543,19 @@ function walk(root, kind, from, given) {
 	}
 	function drawUndo() {
 		const p = preview;
-		frame.show(PREVIEW, `отмена загрузки: ${when(+takeBack)}`, [
-			h('p.lede', p.events ? 'Отменить загрузку? Отмена останется в истории.' : 'Отменять нечего.'),
+		frame.show(PREVIEW, `отмена ${given ? 'записи' : 'загрузки'}: ${when(+takeBack)}`, [
+			h('p.lede', p.events ? `${undoText}? Отмена останется в истории.` : 'Отменять нечего.'),
 			group('Не получится', p.faults, talk(), {look: '.faulty'}),
 			group('Не отменится', byPerson(p.kept), talk(), {look: '.waiting'}),
 			group('Нужен завуч или директор', p.deputy, talk(), {look: '.waiting'}),
 			group('Отменим', byPerson(p.changed), talk()),
 			group('Потеряют доступ к дневнику', p.access, talk()),
-			confirmBar(
-				'Пока ничего не отменено.',
-				toFirstStep,
-				'Отменить загрузку',
-				p.ready && p.events > 0 && confirm,
-				'Оставить как есть'
-			)
+			confirmBar('Пока ничего не отменено.', toFirstStep, undoText, p.ready && p.events > 0 && confirm, 'Оставить как есть')
 		]);
 	}
 	function drawUndone() {
 		result(
-			h('h2', '✓ Загрузка отменена'),
+			h('h2', given ? '✓ Запись отменена' : '✓ Загрузка отменена'),
 			h(
 				'dl.facts',
 				fact('Отменено', preview.changed),

@@ -5,6 +5,7 @@ import {monday, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {inYear, me, readYear, refresh, school, schoolDays, yearDay} from '../lib/me.js';
 import {form as makeForm} from '../lib/form.js';
+import {isTurning} from '../lib/years.js';
 import calendarSteps from '../setup/calendar.js';
 import classSteps from '../setup/classes.js';
 import periodSteps from '../setup/periods.js';
@@ -35,7 +36,9 @@ export default async function start(root, asked) {
 	if (!addressYear() && !asked && school.year?.lastDay < today() && newest.firstDay > today())
 		return redirect(inYear(newest.year, '#/start'));
 	const list = h('ol.steps'),
-		lead = h('p');
+		lead = h('p'),
+		// Only the checklist of the summer asks for this form.
+		toChecklist = asked === 'year';
 
 	async function steps() {
 		await refresh();
@@ -76,7 +79,7 @@ export default async function start(root, asked) {
 				),
 			sum = key => there.reduce((n, c) => n + +c[key], 0),
 			inside = teachers.filter(p => p.hasPassword && staff.has(p.person)).length,
-			setup = {before, there, draw},
+			setup = {before, there, draw, toChecklist},
 			parts = await Promise.all([periodSteps, calendarSteps, classSteps, teachingSteps].map(part => part(setup)));
 		const own = [
 			{key: 'secretary', title: 'Кто записывает людей', done: secretary && 'Есть секретарь', form: secretaryForm},
@@ -209,5 +212,6 @@ export default async function start(root, asked) {
 
 	const leaving = me.role === 'ROLE_HEAD' && h('p.then', h('a', {href: '#/export'}, 'Выгрузить школу'));
 	column(root, school.name || 'Новая школа', lead, list, leaving);
+	if (toChecklist || isTurning()) root.lastChild.prepend(h('a', {href: '#/year'}, '‹ Все шаги'));
 	await draw();
 }

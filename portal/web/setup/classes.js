@@ -72,6 +72,7 @@ function classesForm({before, there, draw}, behind) {
 	const remove = c => ['Класс', {day: c.day, entryVoided: {ref: c.ref, reason: 'CORRECTION_REASON_SLIP'}}];
 	say();
 	return [
+		behind.some(isWaiting) && promotion(before?.year.year, behind),
 		!before && h('p', loadLink('pupils', 'Загрузить список учеников'), ': классы появятся из него.'),
 		unused.length > 0 &&
 			h(

@@ -50,13 +50,13 @@ function calendar({year, periods, classes}) {
 
 /** @type {(ending: Year, coming: School, old: Pupil[], pupils: Person[], newcomers: number) => State} */
 function classesAndPupils(ending, {year, classes}, old, pupils, newcomers) {
-	const form = ['Записать классы', inYear(year.year, '#/start/classes')],
+	const form = [classes.length || !old.length ? 'Записать классы' : 'Записать заранее', inYear(year.year, '#/start/classes')],
 		list = ['Загрузить новых учеников', inYear(year.year, '#/load/pupils/year')],
 		move = ['Перевести учеников', inYear(ending.year, '#/council/moves')],
 		waiting = old.filter(isWaiting).length,
 		text = classes.length
 			? `${many(classes.length, 'класс', 'класса', 'классов')}, ${pupilCount(pupils.length)}, из них новых: ${newcomers}`
-			: 'Классы появятся при переводе, с прежними буквами и сменами';
+			: 'Классы появятся сами при переводе учеников, с прежними буквами и сменами';
 	if (waiting) return {text, lack: `Ждут перевода: ${pupilCount(waiting)}`, links: [move]};
 	if (!classes.length) return {text, links: [form]};
 	const lack =

@@ -2,7 +2,7 @@
 import {addDays, spanText, today} from '../lib/dates.js';
 import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
-import {dayField, fill, h, join, select, words} from '../lib/ui.js';
+import {dayField, fill, go, h, join, select, words} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
 import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './calendar.js';
 import {stepForm} from './step.js';
@@ -36,8 +36,8 @@ const newPeriod = (year, kind, number, [firstDay, lastDay], [firstGrade, lastGra
 /** @param {string} kind */
 const periodsOfKind = kind => school.periods.filter(p => p.periodKind === `PERIOD_KIND_${kind}`);
 
-/** Opens the year after the last, unless the chosen one has no periods yet. @param {() => unknown} draw */
-function yearForm(draw) {
+/** Opens the year after the last, unless the chosen one has no periods yet. @param {import('./step.js').Setup} setup */
+function yearForm({draw, toChecklist}) {
 	const isOpen = !school.periods.length && school.year?.lastDay >= today(),
 		newest = isOpen ? school.year : school.years.at(-1),
 		id = isOpen ? newest.year : newNumber(),
@@ -52,8 +52,10 @@ function yearForm(draw) {
 		week = select(Object.entries({5: 'пять дней', 6: 'шесть дней'}), {}, String(newest?.weekDays));
 	/** @type {ReturnType<typeof dayField>[][]} */
 	let days = [];
+	/** @type {(day: number) => number} */
+	const schoolDayUpTo = day => (newest ? weekdaysIn(addDays(day, -2), day, newest.weekDays).at(-1) : 0) || day;
 	function drawTerms() {
-		days = TERMS[kind.value].map(pair => pair.map(d => dayField(y * 10000 + d)));
+		days = TERMS[kind.value].map(([first, last]) => [y * 10000 + first, schoolDayUpTo(y * 10000 + last)].map(d => dayField(d)));
 		fill(
 			terms,
 			days.map(([a, b], i) => h('p.line.term', h('b', ['I', 'II', 'III', 'IV'][i]), a.el, '–', b.el)),
@@ -84,6 +86,7 @@ function yearForm(draw) {
 		];
 	}
 	async function showYear() {
+		if (toChecklist && newest) return go('year');
 		if (isOpen || !newest) return draw();
 		await refresh();
 		return location.assign(inYear(id, '#/start'));
@@ -230,8 +233,9 @@ function examsText() {
 }
 
 /** @param {import('./step.js').Setup} setup @returns {import('./step.js').Step[]} */
-export default function periodSteps({draw}) {
-	const {year, years, periods} = school,
+export default function periodSteps(setup) {
+	const {draw} = setup,
+		{year, years, periods} = school,
 		newest = years.at(-1),
 		terms = periods.filter(p => /QUARTER|TRIMESTER/.test(p.periodKind));
 	return [
@@ -239,7 +243,7 @@ export default function periodSteps({draw}) {
 			key: 'year',
 			title: 'Учебный год',
 			done: newest?.lastDay >= today() && (periods.length || year.lastDay < today()) && year.label,
-			form: () => yearForm(draw),
+			form: () => yearForm(setup),
 			more: newest?.lastDay < addDays(today(), 90) && 'Открыть следующий'
 		},
 		{

@@ -12,7 +12,7 @@ import {CONDITIONAL, keepsDecisions, KEPT, PARENTS_CHOICES, readPaper} from './r
  * @typedef {import('./results.js').Pupil} Pupil
  * @typedef {import('./choices.js').Choices & {redraw: () => void, reload: () => Promise<void>,
  *   load: (pupils: Pupil[], answers?: Record<string, string>) => void}} Meeting
- *   load() opens the preview for these pupils; for none, the list of earlier loads.
+ *   load() opens the preview for these pupils; for none, the list of recorded decisions.
  */
 
 // Classes are recorded one after the other under the same protocol. An older one is of another meeting.
@@ -44,7 +44,7 @@ export async function openMeeting(root, stage, draw) {
 		fill(root);
 		scrollTo(0, 0);
 		loadTable(root, {
-			title: stage.title,
+			title: pupils.length ? stage.title : 'Записанные решения',
 			text: pupils.length ? tableOf(pupils.map(meeting.row)) : '',
 			answers: {year, ...answers},
 			back: reload,
@@ -60,7 +60,7 @@ export const decisionText = decision => YEAR_DECISION[decision]?.name || '';
 export const nextText = next => LEAVING_REASON[next]?.name || next;
 export const allSteps = () => h('a', {href: '#/year'}, '‹ Все шаги');
 /** @param {Meeting} m */
-export const pastButton = m => button('Прежние загрузки', () => m.load([]));
+export const pastButton = m => button('Записанные решения', () => m.load([]));
 export const levelLine = () =>
 	!keepsDecisions() &&
 	h(
