@@ -103,14 +103,9 @@ const TODAY = 20261116;
 			'a club misses nobody, has no marks, makes nobody absent, and keeps a pupil who changes the class',
 			async () => {
 				needs('after the first lesson');
-				await school.go(deputy, 'groups');
-				await fillIn(deputy, {
-					Название: 'Шахматы',
-					Классы: '5-7',
-					'По желанию': true,
-					'Без отметок': true,
-					Учитель: 'Котова Женя'
-				});
+				await school.go(deputy, 'groups/club');
+				assert.equal(await deputy.innerText('h1'), 'Новый кружок');
+				await fillIn(deputy, {Название: 'Шахматы', Классы: '5-7', Учитель: 'Котова Женя'});
 				await sends('Создать группы');
 				await choose(deputy, 'Дудаев', 'Шахматы');
 				await sends('Записать состав');

@@ -43,6 +43,8 @@ import {actForm, checkDay, recordAll} from '../teaching/recording.js';
 
 /** In place of a group: the pupil learns none of the division's subjects. */
 const NONE = 'none';
+/** In place of an id: only the form for a new club is shown. */
+const CLUB = 'club';
 const pupilsText = (/** @type {number} */ n) => many(n, 'ученик', 'ученика', 'учеников');
 /** @param {Part} part @param {Member} member @returns {string} a group, NONE, or '' if the pupil needs one or is in a wrong one */
 function recordedChoice(part, member) {
@@ -62,7 +64,7 @@ function onkeydown(e) {
 	/** @type {HTMLElement | null} */ (rows[rows.indexOf(row) + 1]?.querySelector('input:enabled'))?.focus();
 }
 
-/** @param {HTMLElement} root @param {string} [id] a group or a class */
+/** @param {HTMLElement} root @param {string} [id] a group, a class, or CLUB */
 export default async function groups(root, id = '') {
 	await refresh();
 	if (!school.classes.length) {
@@ -198,7 +200,7 @@ export default async function groups(root, id = '') {
 			shown = group;
 			return save(() => [events]);
 		};
-		fill(panel, h('div.cap', h('h2', heading)), form({year, staff, save: write, back: () => drawPanel()}));
+		fill(panel, h('div.cap', h('h2', heading)), form({year, staff, save: write, back: () => drawPanel(), isClub: shown === CLUB}));
 		if (form !== newDivision) panel.querySelector('input').focus();
 	}
 	/** @param {Part} part @param {number} begun */
@@ -411,10 +413,13 @@ export default async function groups(root, id = '') {
 	function draw() {
 		const ofClass = parts.filter(p => p.classIds.includes(shown)),
 			near = ofClass.length ? ofClass : parts,
-			part = parts.find(p => p.groups.some(g => g.group === shown)) || near.find(p => missingIn(year, p).length) || near[0],
-			carried = () => (before ? parts.flatMap(p => carrying(year, p, before)) : []),
+			isClub = shown === CLUB,
+			part = isClub
+				? undefined
+				: parts.find(p => p.groups.some(g => g.group === shown)) || near.find(p => missingIn(year, p).length) || near[0],
+			carried = () => (before && !isClub ? parts.flatMap(p => carrying(year, p, before)) : []),
 			count = distinct(carried().map((/** @type {any[]} */ [event]) => event.groupJoined.pupil)).length;
-		fill(title, h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'), !part && h('h1', 'Учебные группы'));
+		fill(title, h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'), !part && h('h1', isClub ? 'Новый кружок' : 'Учебные группы'));
 		fill(
 			offer,
 			count > 0 &&
@@ -428,6 +433,7 @@ export default async function groups(root, id = '') {
 		shown = (!count && part?.groups[0].group) || shown;
 		bar.hidden = list.hidden = !part;
 		if (part) drawPart(part);
+		else if (isClub) fill(sheet, h('p.card', 'Впишите название кружка, классы и учителя. Учеников вы отметите на следующем шаге.'));
 		else
 			fill(
 				sheet,
@@ -446,7 +452,7 @@ export default async function groups(root, id = '') {
 				[...groupBy(parts, p => p.division).values()].map(own => divisionLine(own, part))
 			)
 		);
-		drawPanel();
+		drawPanel(isClub ? 'Кружок' : undefined);
 	}
 
 	await take(first);

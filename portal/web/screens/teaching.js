@@ -215,7 +215,7 @@ export default async function teaching(root, id) {
 				h('i.pencil', 'Курсив'),
 				': ещё не записано. ',
 				stage === CLUBS
-					? h('a', {href: '#/groups'}, 'Добавить кружок')
+					? h('a', {href: '#/groups/club'}, 'Добавить кружок')
 					: [
 							'Две строки: две группы. Пустая клетка: предмета нет. ',
 							showsAllSubjects

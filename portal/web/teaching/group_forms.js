@@ -25,7 +25,8 @@ import {actForm} from './recording.js';
  * @typedef {import('./facts.js').Year} Year
  * @typedef {import('./facts.js').Group} Group
  * @typedef {import('./divisions.js').Part} Part
- * @typedef {{year: Year, staff: string[][], save: (events: object[], shown?: string) => Promise<void>, back: () => void}} Screen
+ * @typedef {{year: Year, staff: string[][], save: (events: object[], shown?: string) => Promise<void>, back: () => void,
+ *   isClub?: boolean}} Screen
  */
 
 const subjects = () => /** @type {{subject: string, name: string, marked?: boolean}[]} */ (school.subjects);
@@ -85,7 +86,7 @@ function opening(year, groups, name, teacher, isUnmarked) {
 
 /** @param {Screen} screen */
 export function newDivision(screen) {
-	const {year, save} = screen,
+	const {year, save, isClub} = screen,
 		[name, classes, subject, teacher] = [
 			words(60),
 			words(200, {placeholder: '7А, 7Б или 5–7'}),
@@ -93,10 +94,11 @@ export function newDivision(screen) {
 			teacherField(screen)
 		],
 		[together, apart] = [true, false].map(checked => h('input', {type: 'radio', name: 'together', checked})),
-		[optional, unmarked] = [tick(), tick()],
-		labels = h('input', {maxlength: 200, placeholder: 'группа 1, группа 2'});
+		[optional, unmarked] = [tick(isClub), tick(isClub)],
+		usual = () => (optional.checked ? 'одна группа' : 'группа 1, группа 2'),
+		labels = h('input', {maxlength: 200, placeholder: usual()});
 	optional.addEventListener('change', () => {
-		labels.placeholder = optional.checked ? 'одна группа' : 'группа 1, группа 2';
+		labels.placeholder = usual();
 	});
 	function create() {
 		const ids = readClasses(year, classes.value),
