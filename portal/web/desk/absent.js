@@ -3,7 +3,7 @@ import {button, dialog, h, initials, join, many, region, fullName} from '../lib/
 import {addDays, dayInput, dayText, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {holds} from '../lib/me.js';
-import {letter} from '../lib/form.js';
+import {letter} from '../lib/letter.js';
 import {bars} from './charts.js';
 import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
 

@@ -1,8 +1,6 @@
 // Forms that record something in the journal.
 import {h, fill, button, field} from './ui.js';
 import {about, record} from './store.js';
-import * as drafts from './drafts.js';
-import {me} from './me.js';
 
 export const alert = () => h('p.bad', {role: 'alert'});
 
@@ -53,44 +51,6 @@ export const form = ({title, fields = {}, kids, build, then, go = 'Записа�
 	);
 // A button that records something.
 export const press = (text, build, then) => shortForm('form', build, then, h('button.small', text));
-
-// A button, and in its place the message to write. to: whom it is for, or a function that gives a list of such. A text to
-// begin with opens it. more: fields before the text.
-export function letter(title, to, then = () => {}, value = '', more = {}) {
-	const box = h('div.write'),
-		key = `message/${title}/${to.call ? '' : JSON.stringify(to)}`,
-		close = () => fill(box, button(title, open));
-	function open() {
-		const [before = value, ...chosen] = drafts.get(key)?.value || [],
-			text = h('textarea', {rows: 3, required: true, maxlength: 2000, value: before}),
-			fields = [text, ...Object.values(more)],
-			drop = () => drafts.remove(key),
-			keep = () =>
-				text.value.trim()
-					? drafts.set(key, {value: fields.map(f => f.value), what: 'сообщение', href: location.hash, text: text.value})
-					: drop(),
-			back = () => {
-				drop();
-				close();
-			},
-			build = async (...said) => [
-				'Сообщение',
-				...(to.call ? await to() : [to]).map(x => {
-					const [child = me.person, ...others] = x.pupils || [];
-					return {messageSent: {...x, textPart: about(others.length ? me.person : child, said.at(-1))}};
-				})
-			],
-			sent = () => then(fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open)));
-		const el = form({fields: {...more, [title]: text}, build, then: sent, go: 'Отправить', back, draft: {drop, keep}});
-		chosen.forEach((x, i) => fields[i + 1] && Object.assign(fields[i + 1], {value: x}));
-		el.addEventListener('input', keep);
-		fill(box, el);
-		text.focus();
-	}
-	close();
-	if (value || drafts.get(key)) open();
-	return box;
-}
 
 // A line of fields beside what it is about. Escape takes it away.
 export function line(fields, go, build, then) {

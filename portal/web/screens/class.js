@@ -3,7 +3,7 @@ import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui
 import {dayText} from '../lib/dates.js';
 import {call, whole} from '../lib/api.js';
 import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
-import {letter} from '../lib/form.js';
+import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
 import {DEBT, FAILING, FAIR, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';

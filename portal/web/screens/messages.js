@@ -4,7 +4,7 @@ import {dayText, today, when} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {append} from '../lib/store.js';
 import {classOf, grantsOf, holds, me, school} from '../lib/me.js';
-import {letter} from '../lib/form.js';
+import {letter} from '../lib/letter.js';
 import {children, dot} from '../lib/family.js';
 import {hideLink} from '../lib/hide_link.js';
 import {isSame} from '../lib/overlay.js';

@@ -1,6 +1,6 @@
 // The table of «Итоги года», of the admission to exams and of graduation. Exceptions come first.
 import {dayText, today} from '../lib/dates.js';
-import {letter} from '../lib/form.js';
+import {letter} from '../lib/letter.js';
 import {markText} from '../lib/marks.js';
 import {classOf, overallOf, paper, school} from '../lib/me.js';
 import {button, chooser, dialog, go, h, heads, initials, join, many, region, small} from '../lib/ui.js';
