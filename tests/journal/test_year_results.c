@@ -190,6 +190,7 @@ static void a_debt_is_retaken_in_a_closed_year(void **state)
     assert_int_equal(read_as(f, OTHER_TEACHER, 0)->pupils[0]->debts[0]->open_to_day, OCTOBER + 3);
     assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 2), 0);
     assert_false(row_of(f, BORIS)->debts[0]->settled);
+    assert_int_equal(read_as(f, DEPUTY, 0)->changed_marks, 0);
     assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 4), 0);
     assert_int_equal(correct(f, OTHER_TEACHER, &mark, SLIP, 3), 0);
     assert_int_equal(

@@ -89,6 +89,17 @@ static bool add_attempts(struct source *source, struct fact_list list, const str
     return source->arena->status == STATUS_OK;
 }
 
+/* A failed retake repeats the mark, and so changes nothing. */
+static bool has_changed(struct fact_list list, const struct fact *mark, const struct fact *closed)
+{
+    const struct fact *then = mark;
+    while (then != NULL && then->index > closed->index) {
+        then = corrected_by(list, then);
+    }
+    return then == NULL || then->final.mark_kind != mark->final.mark_kind ||
+        then->final.number != mark->final.number;
+}
+
 /* ---- debts ---- */
 
 static uint32_t open_to_day(const struct debts_year *year, const struct fact *mark)
@@ -177,7 +188,8 @@ static bool add_of_subject(struct debts_year *year, const struct period_list *pe
         if (mark == NULL) {
             continue;
         }
-        year->changed_marks += year->closed != NULL && mark->index > year->closed->index ? 1 : 0;
+        year->changed_marks +=
+            year->closed != NULL && has_changed(list, mark, year->closed) ? 1 : 0;
         if (!marks_period_has_debts(period) ||
             (!marks_is_failing(mark) && attempt_before(source, list, mark, &retake) == NULL) ||
             (own_pages &&

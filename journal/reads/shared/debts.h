@@ -11,7 +11,7 @@ struct debts_year {
     struct reading *reading;
     const struct fact *opened; /* Its SchoolYearOpened. */
     const struct fact *closed; /* Its YearClosed, or NULL. */
-    uint32_t changed_marks;    /* debts_add() counts the marks that were set after `closed`. */
+    uint32_t changed_marks; /* debts_add() counts the marks that differ from those at `closed`. */
 };
 
 /* Both need `pupil` and `grade` of the row, and return false where there is no memory. */
