@@ -14,6 +14,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define PLACE(name) ZHURNAL__V1__PUPIL_PLACE__PUPIL_PLACE_##name
 
@@ -129,31 +130,123 @@ static Zhurnal__V1__YearDecided *decision_of(struct source *source, const struct
     return event != NULL && event->kind_case == KIND(YEAR_DECIDED) ? event->year_decided : NULL;
 }
 
-static void put_decisions(struct response *r, Zhurnal__V1__PupilYear *row)
+static bool is_decision(struct source *source, const struct fact *fact)
+{
+    return fact->kind == KIND(YEAR_DECIDED) && source_holds(source, fact);
+}
+
+static const char *protocol_of(struct source *source, const struct fact *fact)
+{
+    const Zhurnal__V1__YearDecided *decided = decision_of(source, fact);
+    return decided != NULL ? decided->protocol_number : "";
+}
+
+static bool is_later(const struct fact *a, const struct fact *b)
+{
+    if (a->day != b->day) {
+        return a->day > b->day;
+    }
+    return a->index != b->index ? a->index > b->index : a->event > b->event;
+}
+
+/* Whether no later decision is about the same matter: the exams of that year, or its end. With
+ * in_protocol, only those of the same protocol count. */
+static bool is_last_word(
+    struct source *source, struct fact_list list, const struct fact *fact, bool in_protocol)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *other = &list.at[i];
+        if (is_decision(source, other) && other->decided.year == fact->decided.year &&
+            promotion_is_admission(other->decided.decision) ==
+                promotion_is_admission(fact->decided.decision) &&
+            is_later(other, fact) &&
+            (!in_protocol || strcmp(protocol_of(source, other), protocol_of(source, fact)) == 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool put_decisions(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, row->pupil, 0);
-    const struct fact *admission = NULL;
-    const struct fact *decided = NULL;
     bool has_condition = false;
-    for (size_t i = 0; i < list.count; i++) {
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(YEAR_DECIDED) || fact->decided.year != r->asked->year ||
-            !source_holds(r->source, fact)) {
+        if (!is_decision(r->source, fact) || fact->decided.year != r->asked->year) {
             continue;
         }
-        const struct fact **last =
-            promotion_is_admission(fact->decided.decision) ? &admission : &decided;
-        if (*last == NULL || fact->day > (*last)->day ||
-            (fact->day == (*last)->day && fact->index >= (*last)->index)) {
-            *last = fact;
+        Zhurnal__V1__YearDecided *decided = decision_of(r->source, fact);
+        if (is_last_word(r->source, list, fact, false)) {
+            *(promotion_is_admission(fact->decided.decision) ? &row->admission : &row->decided) =
+                decided;
+        } else if (protocol_of(r->source, fact)[0] != '\0' &&
+            is_last_word(r->source, list, fact, true)) {
+            ok = SOURCE_ADD(r->source, row, superseded, decided);
         }
         has_condition = has_condition || fact->decided.decision == YEAR_DECISION(CONDITIONAL);
     }
-    row->admission = decision_of(r->source, admission);
-    row->decided = decision_of(r->source, decided);
-    row->was_conditional =
-        has_condition && decided != NULL && decided->decided.decision != YEAR_DECISION(CONDITIONAL);
+    row->was_conditional = has_condition && row->decided != NULL &&
+        row->decided->decision != YEAR_DECISION(CONDITIONAL);
+    return ok;
 }
+
+/* ---- debts of earlier years ---- */
+
+static bool add_debts_of(struct response *r, const struct fact *opened, Zhurnal__V1__PupilYear *row)
+{
+    struct facts *facts = &r->source->facts;
+    struct response then = *r;
+    then.year.opened = opened;
+    then.year.closed = locks_find_closing(facts, opened->year.year);
+    const struct fact *move = find_way(&then, row->pupil).own;
+    const struct fact *formed =
+        move != NULL ? facts_first(facts, ROW_CLASS, move->move.to, KIND(CLASS_FORMED)) : NULL;
+    if (formed == NULL) {
+        return true;
+    }
+    Zhurnal__V1__PupilYear old = {.pupil = row->pupil, .grade = formed->class_formed.grade};
+    bool ok = debts_add(&then.year, &old, r->own_pages);
+    for (size_t i = 0; ok && i < old.n_debts; i++) {
+        const Zhurnal__V1__Event *event = source_event(r->source, opened);
+        old.debts[i]->year = opened->year.year;
+        if (event->kind_case == KIND(SCHOOL_YEAR_OPENED)) {
+            old.debts[i]->year_label = event->school_year_opened->label;
+        }
+        ok = SOURCE_ADD(r->source, row, earlier_debts, old.debts[i]);
+    }
+    return ok;
+}
+
+static bool add_earlier_debts(struct response *r, Zhurnal__V1__PupilYear *row)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, row->pupil, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (!is_decision(r->source, fact) || fact->decided.decision != YEAR_DECISION(CONDITIONAL) ||
+            !is_last_word(r->source, list, fact, false)) {
+            continue;
+        }
+        const struct fact *opened = find_year(r->source, fact->decided.year);
+        if (opened != NULL && opened->year.first_day < r->year.opened->year.first_day) {
+            ok = add_debts_of(r, opened, row);
+        }
+    }
+    return ok;
+}
+
+static bool has_earlier_debt(const Zhurnal__V1__PupilYear *row)
+{
+    bool found = false;
+    for (size_t i = 0; i < row->n_earlier_debts; i++) {
+        found = found || !row->earlier_debts[i]->settled;
+    }
+    return found;
+}
+
+/* ---- the proposal ---- */
 
 static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__PupilYear *row)
 {
@@ -173,7 +266,7 @@ static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__
             name, sizeof name, "%" PRIu32 "%s", row->grade + 1, event->class_formed->letter);
         row->proposed_class = source_copy(r->source, words_cut(name));
     }
-    if (row->n_missing > 0) {
+    if (row->n_missing > 0 || has_earlier_debt(row)) {
         return;
     }
     if (row->final_grade) {
@@ -203,13 +296,12 @@ static bool read_pupil(
     row->pupil = pupil;
     row->class_id = formed->class_formed.class_id;
     row->grade = formed->class_formed.grade;
-    bool ok = debts_add(&r->year, row, r->own_pages);
-    if (!r->own_pages) {
-        put_decisions(r, row);
-    }
+    bool ok = debts_add(&r->year, row, r->own_pages) && add_earlier_debts(r, row) &&
+        (r->own_pages || put_decisions(r, row));
     const bool is_conditional =
         row->decided != NULL && row->decided->decision == YEAR_DECISION(CONDITIONAL);
-    if ((r->own_pages || r->asked->debts_only) && row->n_debts == 0 && !is_conditional) {
+    if ((r->own_pages || r->asked->debts_only) && row->n_debts + row->n_earlier_debts == 0 &&
+        !is_conditional) {
         row->pupil = 0;
         return ok;
     }

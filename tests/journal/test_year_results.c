@@ -253,6 +253,57 @@ static void a_decision_is_made_by_today_about_a_pupil_of_its_year(void **state)
         RULE_NOT_IN_CLASS);
 }
 
+static void a_debt_follows_the_pupil_into_the_next_may(void **state)
+{
+    enum { NEXT_MAY = MAY + 10000 };
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__GetYearResultsRequest request = ZHURNAL__V1__GET_YEAR_RESULTS_REQUEST__INIT;
+    request.year = NEXT_YEAR;
+    request.debts_only = true;
+    struct rules_event mark = end_lessons(f);
+    STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(CONDITIONAL), "6А");
+    close_year(f);
+    promote_boris(f);
+    rules_wait_until(f, NEXT_MAY, AT(9, 0));
+    const Zhurnal__V1__GetYearResultsResponse *results =
+        views_read_as(f, DEPUTY, 0, RESULTS, &request);
+    assert_int_equal(results->n_pupils, 1);
+    assert_int_equal(results->pupils[0]->n_debts, 0);
+    assert_int_equal(results->pupils[0]->earlier_debts[0]->year, YEAR);
+    assert_int_equal(results->pupils[0]->proposal, 0);
+    assert_int_equal(row_of(f, BORIS)->n_earlier_debts, 0);
+
+    STORY(f, DEPUTY, NEXT_MAY,
+        "{'teaching_assigned': {'teacher': 22, 'page': 130, 'from_day': %d, 'to_day': %d}}," UNLOCK,
+        NEXT_MAY, NEXT_MAY, PAGE, WHOLE, NEXT_MAY);
+    results = views_read_as(f, OTHER_TEACHER, 0, RESULTS, &request);
+    assert_int_equal(results->pupils[0]->earlier_debts[0]->open_to_day, NEXT_MAY);
+    assert_int_equal(correct(f, OTHER_TEACHER, &mark, REASSESSED, 3), 0);
+    results = views_read_as(f, DEPUTY, 0, RESULTS, &request);
+    assert_true(results->pupils[0]->earlier_debts[0]->settled);
+    assert_int_equal(results->pupils[0]->proposal, YEAR_DECISION(PROMOTED));
+    STORY(f, DEPUTY, NEXT_MAY, DECIDED, BORIS, YEAR_DECISION(PROMOTED), "6А");
+    results = views_read_as(f, DEPUTY, 0, RESULTS, &request);
+    assert_int_equal(results->n_pupils, 0);
+}
+
+static void each_protocol_keeps_its_last_word(void **state)
+{
+    static const int said[][2] = {{7, YEAR_DECISION(ADMITTED)}, {7, YEAR_DECISION(KEPT)},
+        {7, YEAR_DECISION(CONDITIONAL)}, {2, YEAR_DECISION(KEPT)}, {2, YEAR_DECISION(PROMOTED)}};
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MAY, AT(9, 0));
+    STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(KEPT), "");
+    for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
+        STORY(f, DEPUTY, MAY,
+            "{'year_decided': {'pupil': 42, 'year': 100, 'protocol_number': '%d', 'decision': %d}}",
+            said[i][0], said[i][1]);
+    }
+    const Zhurnal__V1__PupilYear *row = row_of(f, BORIS);
+    assert_int_equal(row->n_superseded, 1);
+    assert_int_equal(row->superseded[0]->decision, YEAR_DECISION(CONDITIONAL));
+}
+
 static void level_10_keeps_its_verdicts(void **state)
 {
     struct rules_fixture *f = *state;
@@ -350,6 +401,8 @@ int main(void)
         TEST(a_debt_is_retaken_in_a_closed_year),
         TEST(a_deputy_unlocks_only_a_page_with_a_debt),
         TEST(a_decision_is_made_by_today_about_a_pupil_of_its_year),
+        TEST(a_debt_follows_the_pupil_into_the_next_may),
+        TEST(each_protocol_keeps_its_last_word),
         cmocka_unit_test_setup_teardown(
             level_10_keeps_its_verdicts, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_closed_year_opens_a_period_that_nobody_signed),
