@@ -216,7 +216,7 @@ static void write_decision(struct html *html, const Zhurnal__V1__PupilYear *pupi
     write_number(html, "Приказ", decided->order_number);
     html_end(html, "p");
     html_begin(html, "p", NULL);
-    decision_write_debts(html, pupil);
+    decision_write_debts(html, pupil, NULL);
     html_end(html, "p");
     html_end(html, "div");
 }

@@ -5,13 +5,15 @@
 
 #include <stdlib.h>
 
-/* A pupil of a last grade has two lines: his admission to the exams, and the end of his year. */
+/* A pupil has a line for each decision about him, also for one that a later protocol has changed.
+ */
 struct line {
     const Zhurnal__V1__PupilYear *pupil;
     size_t number; /* In the answer, which is sorted by class and name. */
     enum { DECIDED, PROPOSED, OPEN } state;
     Zhurnal__V1__YearDecision decision;
     const char *protocol;
+    const Zhurnal__V1__YearDecided *decided; /* NULL in a draft. */
 };
 
 /* 0: both stand in one list. */
@@ -37,17 +39,18 @@ static size_t fill_lines(const Zhurnal__V1__GetYearResultsResponse *results, str
     for (size_t i = 0; i < results->n_pupils; i++) {
         const Zhurnal__V1__PupilYear *pupil = results->pupils[i];
         const Zhurnal__V1__YearDecided *both[] = {pupil->admission, pupil->decided};
-        for (size_t k = 0; k < 2; k++) {
-            if (both[k] != NULL) {
+        for (size_t k = 0; k < 2 + pupil->n_superseded; k++) {
+            const Zhurnal__V1__YearDecided *one = k < 2 ? both[k] : pupil->superseded[k - 2];
+            if (one != NULL) {
                 lines[count++] =
-                    (struct line){pupil, i, DECIDED, both[k]->decision, both[k]->protocol_number};
+                    (struct line){pupil, i, DECIDED, one->decision, one->protocol_number, one};
             }
         }
         /* No draft promises a certificate: the lists of May are printed before the exams. */
         const Zhurnal__V1__YearDecision next =
             pupil->final_grade ? pupil->proposed_admission : pupil->proposal;
         if (decision_last(pupil) == NULL) {
-            lines[count++] = (struct line){pupil, i, next != 0 ? PROPOSED : OPEN, next, ""};
+            lines[count++] = (struct line){pupil, i, next != 0 ? PROPOSED : OPEN, next, "", NULL};
         }
     }
     return count;
@@ -56,18 +59,20 @@ static size_t fill_lines(const Zhurnal__V1__GetYearResultsResponse *results, str
 static bool has_remark(const struct line *line)
 {
     return line->decision != YEAR_DECISION(ADMITTED) &&
-        (decision_has_debts(line->pupil) || (line->state == OPEN && line->pupil->n_missing > 0));
+        (decision_has_debts(line->pupil, line->decided) ||
+            (line->state == OPEN && line->pupil->n_missing > 0));
 }
 
-static void write_remark(struct html *html, const Zhurnal__V1__PupilYear *pupil)
+static void write_remark(struct html *html, const struct line *line)
 {
+    const Zhurnal__V1__PupilYear *pupil = line->pupil;
     html_text(html, ". ");
     for (size_t i = 0; i < pupil->n_missing; i++) {
         html_text(html, i == 0 ? "Нет годовой отметки: " : "");
         html_text(html, pupil->missing[i]->subject_name);
         html_text(html, i + 1 < pupil->n_missing ? ", " : ". ");
     }
-    decision_write_debts(html, pupil);
+    decision_write_debts(html, pupil, line->decided);
 }
 
 /* Pupils of a class share a row, unless there is more to say about one. Returns how many do. */
@@ -86,7 +91,7 @@ static size_t write_row(struct html *html, const struct line *lines, size_t left
         html_text(html, lines[i].pupil->name);
     }
     if (has_remark(lines)) {
-        write_remark(html, lines->pupil);
+        write_remark(html, lines);
     }
     html_end(html, "td");
     html_begin(html, "td", NULL);
@@ -121,7 +126,12 @@ static int take_results(struct paper *paper, const ProtobufCMessage *reply, stru
     const Zhurnal__V1__GetYearResultsResponse *results = (const void *)reply;
     const Zhurnal__V1__SchoolYearOpened *year = paper_school_year(paper, paper->options.id);
     struct html *html = &paper->html;
-    struct line *lines = arena_alloc(&paper->replies, (2 * results->n_pupils + 1) * sizeof *lines);
+    size_t superseded = 0;
+    for (size_t i = 0; i < results->n_pupils; i++) {
+        superseded += results->pupils[i]->n_superseded;
+    }
+    struct line *lines =
+        arena_alloc(&paper->replies, (2 * results->n_pupils + superseded + 1) * sizeof *lines);
     if (lines == NULL) {
         return STATUS_NO_MEMORY;
     }
@@ -133,6 +143,11 @@ static int take_results(struct paper *paper, const ProtobufCMessage *reply, stru
     html_begin(html, "p", NULL);
     html_text(html, year->label);
     html_format(html, " учебный год. Учеников на конец года: %zu.", results->n_pupils);
+    if (superseded > 0) {
+        html_text(html,
+            " Под каждым протоколом стоит то, что решили тогда. Если об ученике решали снова, "
+            "действует последнее решение.");
+    }
     html_end(html, "p");
     for (size_t first = 0, i = 1; i <= count; i++) {
         if (i == count || by_list(&lines[first], &lines[i]) != 0) {

@@ -35,31 +35,50 @@ void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint3
     html_text(html, is_conditional ? " условно" : "");
 }
 
-bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil)
+/* The earlier debts come first. NULL: the paper does not name this one. */
+static const Zhurnal__V1__AcademicDebt *named_debt(
+    const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of, size_t i)
+{
+    if (i < pupil->n_earlier_debts) {
+        return pupil->earlier_debts[i]->settled ? NULL : pupil->earlier_debts[i];
+    }
+    const Zhurnal__V1__AcademicDebt *debt = pupil->debts[i - pupil->n_earlier_debts];
+    const bool is_ground = of != NULL &&
+        (of->decision == YEAR_DECISION(CONDITIONAL) ||
+            of->decision == YEAR_DECISION(NOT_ADMITTED) ||
+            of->decision == YEAR_DECISION(EXAMS_IN_SEPTEMBER));
+    return !debt->settled || is_ground ? debt : NULL;
+}
+
+bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of)
 {
     bool found = false;
-    for (size_t i = 0; i < pupil->n_debts; i++) {
-        found = found || !pupil->debts[i]->settled;
+    for (size_t i = 0; i < pupil->n_earlier_debts + pupil->n_debts; i++) {
+        found = found || named_debt(pupil, of, i) != NULL;
     }
     return found;
 }
 
-void decision_write_debts(struct html *html, const Zhurnal__V1__PupilYear *pupil)
+void decision_write_debts(
+    struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of)
 {
-    const Zhurnal__V1__YearDecided *decided = pupil->decided;
+    const Zhurnal__V1__YearDecided *decided = of != NULL ? of : pupil->decided;
     const char *before = "Академическая задолженность: ";
     char day[WORDS_SIZE];
-    if (!decision_has_debts(pupil)) {
+    if (!decision_has_debts(pupil, of)) {
         return;
     }
-    for (size_t i = 0; i < pupil->n_debts; i++) {
-        const Zhurnal__V1__AcademicDebt *debt = pupil->debts[i];
-        if (!debt->settled && debt->page != NULL) {
+    for (size_t i = 0; i < pupil->n_earlier_debts + pupil->n_debts; i++) {
+        const Zhurnal__V1__AcademicDebt *debt = named_debt(pupil, of, i);
+        if (debt != NULL && debt->page != NULL) {
             html_text(html, before);
             html_text(html, debt->page->subject_name);
+            html_text(html, debt->year != 0 ? " за " : "");
+            html_text(html, debt->year_label);
             html_text(html,
                 debt->period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_EXAM ? " (экзамен)"
                                                                                 : "");
+            html_text(html, debt->settled ? " (пересдано)" : "");
             before = ", ";
         }
     }

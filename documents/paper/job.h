@@ -119,9 +119,10 @@ int decision_ask(
 const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
 /* «перевести в 8 класс условно». grade: the pupil's present one; 0: any. */
 void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
-/* Debts that are settled do not count. */
-bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil);
-void decision_write_debts(struct html *html, const Zhurnal__V1__PupilYear *pupil);
+/* The open debts. With a decision in `of`, also the settled ones for which it was made. */
+bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
+void decision_write_debts(
+    struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
 
 /* ---- one file each ---- */
 

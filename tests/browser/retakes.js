@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {open, run, needs} = require('./lib.js');
 const {textOf, press, choose, chosen, decide, whereabouts, looksRight} = require('./year_lib.js');
+const {printed} = require('./summer_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
