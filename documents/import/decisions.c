@@ -231,6 +231,13 @@ void decisions_plan(struct lists *l)
         }
     }
     plan_join(l, false);
+    if (d.backdated > 0) {
+        job_warn(l, NOWHERE,
+            SAY(l, "pupils who move from a day in the past: %zu. The answer 'from' names another",
+                "Новый год уже идёт, и перевод запишется задним числом: %zu чел. Другой день можно "
+                "указать в «Итогах года»"),
+            d.backdated);
+    }
     if (d.waiting > 0) {
         (void)job_note(l, SECTION_KEPT, NOWHERE,
             SAY(l, "pupils who wait for their move: %zu. Open the next year, and load this again",

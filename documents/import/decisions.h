@@ -24,10 +24,11 @@ struct decisions {
     struct lists *l;
     const Zhurnal__V1__SchoolYearOpened *year, *next_year; /* The second may be NULL. */
     uint32_t top_grade;
-    uint32_t leaving_day, retake_day, commission_day;
+    uint32_t leaving_day, moving_day, retake_day, commission_day;
     struct decision_row *rows;
     size_t count, room;
-    size_t waiting; /* Pupils who cannot be moved, because the next year is not opened. */
+    size_t waiting;   /* Pupils who cannot be moved, because the next year is not opened. */
+    size_t backdated; /* Pupils whose new decision moves them from a past day that nobody named. */
     struct lookup lookup;
 };
 

@@ -141,7 +141,10 @@ static void enter(
     struct lists *l = d->l;
     const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), class_id, 0);
     const bool has_begun = is_later_class(d, from.of) || holdings_has_lessons(l, class_id);
-    uint32_t day = later_day(d->next_year->first_day, has_begun ? l->today : 0);
+    /* A move that has only waited for its class was ordered earlier than the named day. */
+    const uint32_t named = row->is_repeated ? 0 : d->moving_day;
+    const uint32_t usual = has_begun ? l->today : 0;
+    uint32_t day = later_day(d->next_year->first_day, named != 0 ? named : usual);
     day = later_day(day, from.has_left ? holdings_day_after(from.to, 1) : from.from);
     if (closed != NULL && held_event(closed)->day < day) {
         (void)decisions_note(l, SECTION_FAULTS, row,
@@ -149,6 +152,7 @@ static void enter(
                 "Новый класс закрыт: выберите другой"));
         return;
     }
+    d->backdated += named == 0 && !row->is_repeated && day < l->today ? 1 : 0;
     struct planned *item;
     if (from.has_left) {
         item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_enrolled, PUPIL_ENROLLED);

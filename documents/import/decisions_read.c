@@ -298,12 +298,24 @@ void decisions_read(struct decisions *d)
         return;
     }
     d->leaving_day = answered_day(l, "day");
+    d->moving_day = answered_day(l, "from");
+    if (d->next_year != NULL && d->moving_day > d->next_year->last_day) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l, "the first day in the new class is after the end of its year: check that day",
+                "Первый день в новом классе позже конца учебного года: проверьте дату"));
+    }
     d->retake_day = answered_day(l, "retake");
     d->commission_day = answered_day(l, "commission");
     if (d->commission_day != 0 && d->commission_day < d->retake_day) {
         job_fault(l, NOWHERE, "%s",
             SAY(l, "the commission comes before the first retake: check both days",
                 "Пересдача с комиссией назначена раньше первой: проверьте оба срока"));
+    }
+    if (d->retake_day != 0 && d->retake_day < l->today) {
+        job_warn(l, NOWHERE,
+            SAY(l, "the deadline of the retake, %s, has passed: set a new one",
+                "Срок пересдачи %s уже прошёл: назначьте новый"),
+            job_day(l, d->retake_day));
     }
     list_names(d);
     list_classes(d);

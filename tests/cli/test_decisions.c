@@ -74,6 +74,7 @@ static void teach(struct rules_fixture *f, uint64_t class_id, uint32_t day)
 struct run {
     const char *table; /* NULL: the newest load is taken back. */
     const char *year;
+    const char *key, *answer; /* One more answer, or NULL. */
     bool is_cut;
     size_t cut_after; /* Entries. */
 };
@@ -97,6 +98,9 @@ static int run(struct rules_fixture *f, struct run how)
 {
     json_t *answers =
         json_pack("{s:s, s:s}", "protocol", "7", "year", how.year != NULL ? how.year : "");
+    if (how.key != NULL) {
+        json_object_set_new(answers, how.key, json_string(how.answer));
+    }
     struct lists *l = lists_new(&(struct lists_options){.school = LEDGER_SCHOOL,
         .person = DEPUTY,
         .role = ZHURNAL__V1__ROLE__ROLE_DEPUTY,
@@ -224,6 +228,30 @@ static void keeping_a_pupil_voids_the_move_until_lessons_begin(void **state)
     teach(f, results_of(f, YEAR, BORIS)->pupils[0]->next_class_id, OCTOBER);
     LOAD(f, "42;KEPT\n");
     assert_int_equal(movements(f, "13.10.2027 | Бакаев | переведён | 6А | 5А"), 1);
+}
+
+static void a_late_decision_moves_from_the_day_that_is_named(void **state)
+{
+    struct rules_fixture *f = *state;
+    prepare(f);
+    LOAD(f, "41;PROMOTED\n");
+    open_year(f, NEXT_YEAR);
+    rules_wait_until(f, OCTOBER, AT(9, 0));
+    struct run late = {
+        .table = HEADER "41;;;;\n43;PROMOTED\n", .key = "from", .answer = "2027-09-15"};
+    run(f, late);
+    assert_int_equal(results_of(f, YEAR, ANNA)->pupils[0]->day, SEPTEMBER);
+    assert_int_equal(results_of(f, YEAR, VERA)->pupils[0]->day, 20270915);
+    assert_null(strstr(preview, "год уже идёт"));
+    teach(f, results_of(f, YEAR, ANNA)->pupils[0]->next_class_id, OCTOBER);
+    late.table = HEADER "44;PROMOTED\n42;PROMOTED\n";
+    run(f, late);
+    assert_int_equal(results_of(f, YEAR, BORIS)->pupils[0]->day, 20270915);
+
+    run(f,
+        (struct run){.table = HEADER "45;CONDITIONAL\n", .key = "retake", .answer = "2027-09-20"});
+    assert_non_null(strstr(preview, "год уже идёт"));
+    assert_non_null(strstr(preview, "20.09.2027 уже прошёл"));
 }
 
 static void loads_are_taken_back_one_after_the_other(void **state)
@@ -559,6 +587,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_summer_leaves_nobody_behind),
         TEST(keeping_a_pupil_voids_the_move_until_lessons_begin),
+        TEST(a_late_decision_moves_from_the_day_that_is_named),
         TEST(loads_are_taken_back_one_after_the_other),
         TEST(an_old_table_brings_nobody_back),
         TEST(a_merged_pupil_is_kept_like_any_other),
