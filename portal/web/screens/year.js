@@ -5,9 +5,9 @@ import {button, h, many, redirect} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, desk, twoColumns} from '../desk/parts.js';
 import {sentence} from '../load/preview.js';
-import {comingSteps, READY_BY} from '../setup/coming.js';
+import {comingSteps} from '../setup/coming.js';
 import {autumn, endingSteps, whereabouts} from '../year/ending.js';
-import {endingYear, readResults} from '../year/results.js';
+import {endingYear, readResults, READY_BY} from '../year/results.js';
 
 /** @typedef {import('../year/ending.js').Step} Step */
 

@@ -8,7 +8,7 @@ import {summerDay} from '../lib/years.js';
 import {hasBells} from './bells.js';
 import {lackOf} from './step.js';
 import {teachingState} from '../teaching/state.js';
-import {firstOf, isWaiting, pupilCount} from '../year/results.js';
+import {firstOf, isWaiting, pupilCount, READY_BY} from '../year/results.js';
 
 /**
  * @typedef {import('../lib/me.js').School} School
@@ -18,8 +18,6 @@ import {firstOf, isWaiting, pupilCount} from '../year/results.js';
  * @typedef {{person: string, hasPassword?: boolean, grants: {role: string, classId?: string, pupil?: string}[]}} Person
  */
 
-// The regulation's day, as month * 100 + day. The other days are advice.
-export const READY_BY = 905;
 /** Each step's key, title and day, and what it says while it cannot begin. @type {[string, string, number, string][]} */
 const STEPS = [
 	['calendar', 'Календарь и звонки', 816, ''],

@@ -3,10 +3,11 @@ import {addDays, dayInput, parseDay, today} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {button, dayField, fill, h, join, many, select} from '../lib/ui.js';
 import {LEAVING_REASON, YEAR_DECISION} from '../lib/words.js';
+import {summerDay} from '../lib/years.js';
 import {twoNames} from '../desk/parts.js';
 import {loadTable} from '../load/list.js';
 import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL} from './choices.js';
-import {CONDITIONAL, keepsDecisions, KEPT, PARENTS_CHOICES, readPaper} from './results.js';
+import {CONDITIONAL, keepsDecisions, KEPT, MOVED, PARENTS_CHOICES, readPaper, READY_BY} from './results.js';
 
 /**
  * @typedef {import('./results.js').Pupil} Pupil
@@ -170,6 +171,16 @@ function paperFields(m, name, title) {
 	);
 }
 
+/** Once the next year has begun, a move may hold from a later day than its first. @param {Meeting} m @param {Pupil[]} ordered */
+function movingDay(m, ordered) {
+	const moving = ordered.filter(p => m.of(p).next && !isLeaving(m.of(p).next)),
+		firstDay = m.coming?.year.firstDay || Infinity,
+		// Until the regulation's day a school is still recording the orders of its summer.
+		isLate = today() > summerDay(school.year, READY_BY) || moving.some(p => p.place === MOVED),
+		label = 'В новом классе с';
+	return moving.length > 0 && today() > firstDay && h('div.line', label, draftDay(m, 'from', label, isLate ? today() : firstDay));
+}
+
 /** @param {HTMLFormElement} form @returns {Record<string, string>} */
 function answersOf(form) {
 	const typed = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form))),
@@ -180,6 +191,7 @@ function answersOf(form) {
 			protocol: paper('protocol'),
 			order: paper('order'),
 			day: iso('orderDay'),
+			from: iso('from'),
 			retake: iso('retake'),
 			commission: iso('commission')
 		};
@@ -196,7 +208,7 @@ function answersOf(form) {
 export function recordBar(m, pupils, said, more) {
 	const pending = pupils.filter(m.isPending),
 		decisions = pending.flatMap(p => (m.of(p).decision === m.recorded(p).decision ? [] : m.of(p).decision)),
-		needsOrder = pending.some(p => m.of(p).next !== m.recorded(p).next);
+		ordered = pending.filter(p => m.of(p).next !== m.recorded(p).next);
 	/** @param {SubmitEvent} e */
 	function onsubmit(e) {
 		e.preventDefault();
@@ -212,7 +224,8 @@ export function recordBar(m, pupils, said, more) {
 				h('label.line', h('input', {type: 'checkbox', required: true}), 'Заявление родителей есть')
 		),
 		decisions.length > 0 && keepsDecisions() && paperFields(m, 'protocol', 'Протокол'),
-		needsOrder && paperFields(m, 'order', 'Приказ'),
+		ordered.length > 0 && paperFields(m, 'order', 'Приказ'),
+		movingDay(m, ordered),
 		more,
 		pending.length
 			? h('button.go', `Записать ${many(pending.length, 'решение', 'решения', 'решений')}`)

@@ -43,12 +43,17 @@ export const RETAKES_MAX = 2,
 const LEVEL_OF_DECISIONS = 11,
 	NAMED_MAX = 3;
 
+// The regulation's day for the new year, as month * 100 + day. The other days of the summer are advice.
+export const READY_BY = 905;
+
 export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_DECISIONS;
 
-/** @param {string} year @returns {Promise<Results>} */
-export async function readResults(year, debtsOnly = false) {
-	const {pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', {year, debtsOnly}, /** @type {any} */ (me.role));
-	return {...rest, closedAtMs: +closedAtMs, pupils: pupils.map((/** @type {object} */ p) => ({debts: [], missing: [], ...p}))};
+/** @param {string} year @param {boolean} [debtsOnly] @param {string} [pupil] @returns {Promise<Results>} */
+export async function readResults(year, debtsOnly = false, pupil = undefined) {
+	const request = {year, debtsOnly, pupil},
+		{pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', request, /** @type {any} */ (me.role)),
+		whole = (/** @type {object} */ p) => ({debts: [], earlierDebts: [], missing: [], ...p});
+	return {...rest, closedAtMs: +closedAtMs, pupils: pupils.map(whole)};
 }
 
 /** The day of the last archive since the year was closed, or 0. @param {Year} year @param {Results} results */
