@@ -8,9 +8,9 @@ import {csv, save, table} from '../lib/table.js';
 const NAMES = {from: 'с', to: 'по', day: 'на', class: 'класс', period: 'период', person: 'кто'};
 // The kind of a parameter is all that is known of it. Each gives [element, () => value].
 const FIELDS = {
-	PARAMETER_KIND_DAY(p, change) {
+	PARAMETER_KIND_DAY(p, change, named) {
 		const start = periodAt(5, shownDay())?.firstDay || addDays(shownDay(), -30),
-			f = dayField(p.name === 'from' ? start : shownDay(), change);
+			f = dayField(named || (p.name === 'from' ? start : shownDay()), change);
 		return [f.el, () => f.day];
 	},
 	PARAMETER_KIND_CLASS: (p, change) => pick(classes(), change),
@@ -27,7 +27,8 @@ function pick(options, change, value) {
 	return [el, () => el.value];
 }
 
-export default async function report(root, name) {
+// The address may name the days: #/report/movements/20270526/20270930.
+export default async function report(root, name, ...days) {
 	const reports = (await send('ReportService/ListReports', {actor: {role: me.role}})).reports || [];
 	const now = reports.find(r => r.name === name) || reports[0];
 	const box = h('div'),
@@ -39,8 +40,8 @@ export default async function report(root, name) {
 	let shown = null,
 		turn = 0;
 	const fields = await Promise.all(
-		(now.parameters || []).map(async p => {
-			const [el, value] = await FIELDS[p.parameterKind](p, () => run());
+		(now.parameters || []).map(async (p, i) => {
+			const [el, value] = await FIELDS[p.parameterKind](p, () => run(), +days[i]);
 			return {
 				el: h('label.line', NAMES[p.name] || p.name, el),
 				name: p.name,

@@ -65,7 +65,7 @@ export default async function checklist(root) {
 		],
 		['Списки к протоколу и табели', inYear(year.year, '#/papers')],
 		['Итоговые отметки выпускников', inYear(year.year, '#/overall')],
-		['Движение учеников', inYear(year.year, '#/report/movements')],
+		['Движение учеников', inYear(year.year, `#/report/movements/${year.lastDay}/${summerDay(year, 930)}`)],
 		['Готовность журнала к 5 сентября', inYear(newest, '#/report/readiness')]
 	];
 	return desk(

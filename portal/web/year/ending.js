@@ -128,7 +128,7 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		due: year.lastDay,
 		isDone: !unmarked.length,
 		isBegun: pupils.some(p => p.decided),
-		text: `Все отметки есть у ${pupils.length - unmarked.length} из ${many(pupils.length, 'ученика', 'учеников', 'учеников')}`,
+		text: `Все отметки есть у ${pupils.filter(p => !p.missing.length).length} из ${many(pupils.length, 'ученика', 'учеников', 'учеников')}`,
 		lack: unmarked.length > 0 && `Не хватает: ${namesOf(unmarked)}`,
 		links: [['Открыть', signoff]]
 	};
