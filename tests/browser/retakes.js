@@ -20,6 +20,21 @@ const {printed} = require('./summer_lib.js');
 	}
 	const tests = [
 		[
+			'an open debt stands on the first screen of the family, and in the results of the next year',
+			async () => {
+				const pupil = await visit('pupil');
+				assert.match(await textOf(pupil, '.owed'), /условный: задолженность за 2026\/27 год Математика: 2\. Пересдача до 20 октября/);
+				await looksRight(pupil, 'family');
+				const {body} = await school.ask(deputy, 'GetYearResults', {year: '2026', pupil: '712'});
+				await go(deputy, `council?year=${body.nextYear}`);
+				assert.match(await textOf(deputy, row('Белкин')), /Математика за 2026\/27: 2/);
+				assert.equal(await chosen(deputy, 'Решение: Белкин'), 'Решить позже');
+				await deputy.click(`${row('Белкин')} >> text=К пересдачам`);
+				await deputy.waitForSelector(`${row('Белкин')} >> text=Открыть учителю`);
+				await go(deputy, 'control');
+			}
+		],
+		[
 			'«Сегодня» leads to the debts of last year, and the deputy opens their pages',
 			async () => {
 				assert.equal(await deputy.getAttribute('nav >> text=Школа', 'href'), '#/start');
@@ -104,6 +119,8 @@ const {printed} = require('./summer_lib.js');
 				await press(deputy, 'Ещё один десятый класс');
 				await choose(deputy, 'Куда: Юсупова', '10Б');
 				await press(deputy, 'Остальные: в колледж');
+				assert.equal(await deputy.getByLabel('В новом классе с').inputValue(), '13.10.2027');
+				await deputy.getByLabel('В новом классе с').fill('11.10.2027');
 				await decide(deputy, {Приказ: '121'});
 				assert.deepEqual(await whereabouts(deputy), {
 					'В следующем классе': 7,
@@ -112,6 +129,15 @@ const {printed} = require('./summer_lib.js');
 					'Окончили и выбыли': 4
 				});
 				await school.state(deputy, 'Всё записано');
+				const {body} = await school.ask(deputy, 'GetYearResults', {year: '2026', pupil: '922'});
+				assert.equal(body.pupils[0].day, 20271011);
+				await go(deputy, 'year');
+				await deputy.click('text=Движение учеников');
+				await deputy.waitForSelector('tr:has-text("Осипова"):has-text("выбыл")');
+				await go(deputy, 'council');
+				const lists = await printed(deputy, 'Списки к протоколу');
+				assert.match(lists, /№ 8 от 25.06.2027. Решили: [а-я ]*условно \(3 чел.\) 7А Белкин Егор.{40,60}пересдано.* до 20.09.2027/);
+				assert.match(lists, /№ 9 от 25.06.2027. Решили: [а-я ]*сентябре \(1 чел.\) 9А Гусев/);
 			}
 		]
 	];

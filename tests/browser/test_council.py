@@ -10,7 +10,7 @@ from alone import Node
 from test_import import enrol, year_of
 from test_portal import Portal
 
-TEACHER, COLLEAGUE = 201, 202
+TEACHER, COLLEAGUE, DEBTOR = 201, 202, 712
 CLASSES = {
     41: ("4А", "Агеева Мария", "Баранов Кирилл"),
     71: ("7А", "Алиева Луиза", "Белкин Егор", "Жуков Илья", "Ким Артём", "Рогов Марк"),
@@ -64,7 +64,7 @@ def main():
             set_clock(AUTUMN.replace(2027, month, day))
             with Node(f"{directory}/data", empty=True) as node, Portal(node, directory) as portal:
                 people = office(node, "head", "deputy")
-                if run(script, directory, portal, teacher=TEACHER, colleague=COLLEAGUE, **people):
+                if run(script, directory, portal, teacher=TEACHER, colleague=COLLEAGUE, pupil=DEBTOR, **people):
                     return 1
     return 0
 

@@ -11,6 +11,7 @@ import {hasTick, isParentOf, lessonList, startText} from '../diary/lesson.js';
 import {diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {isDone} from '../diary/ticks.js';
+import {retakesOf} from '../year/later.js';
 
 /**
  * @typedef {import('../diary/hours.js').Hour} Hour
@@ -148,7 +149,8 @@ export default async function home(root, id) {
 	const messages = lookForUnread();
 	/** @type {[Child[], Week[]]} */
 	const [all, opened] = await Promise.all([children(), readWeeks(pupil)]);
-	const child = all.find(c => c.id === pupil) || all[0];
+	const child = all.find(c => c.id === pupil) || all[0],
+		debts = retakesOf('forFamily', undefined, child.id);
 	let weeks = opened,
 		readMs = now(),
 		isUnfolded = false,
@@ -190,6 +192,7 @@ export default async function home(root, id) {
 			newsPart(),
 			h(
 				'div.ahead',
+				debts,
 				holidayPart(weeks, days),
 				days.map(day => dayPart(day, hoursOn(hours, day), {child, since: visit.since})),
 				next && h('p.calm', h('a.press', {href: `#/week/${pupil}/${next}`}, `Задания на ${dayText(next)}`))

@@ -7,12 +7,17 @@ import {isClosed, turnBegins} from '../lib/years.js';
 
 /**
  * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
- * @param {'forHead' | 'forTeacher' | 'outdated'} part
+ * @param {'forHead' | 'forTeacher' | 'forFamily' | 'outdated'} part
  * @param {import('../lib/years.js').Year} [year]
+ * @param {string} [pupil]
  */
-export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today())) {
+export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today()), pupil = undefined) {
 	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
 	const box = h('div');
-	import('./retakes.js').then(async retakes => fill(box, await retakes[part](year))).catch(() => {});
+	import('./retakes.js')
+		.then(async retakes =>
+			fill(box, await (part === 'outdated' ? retakes.outdated(year) : retakes.eachYear(retakes[part], year, pupil)))
+		)
+		.catch(() => {});
 	return box;
 }

@@ -14,10 +14,11 @@ import {rowsOf, twoNames} from '../desk/parts.js';
  *   teachers?: {person: string, name: string}[]}} Page
  * @typedef {{mark: Mark, recordedAtMs: string}} Retake
  * @typedef {{page: Page, period: string, periodKind: string, mark: Mark, retakes?: Retake[], settled?: boolean, ref: object,
- *   day: number, openToDay?: number, periodMarks?: Mark[], absences?: number, authorName?: string}} Debt
+ *   day: number, openToDay?: number, periodMarks?: Mark[], absences?: number, authorName?: string,
+ *   year?: string, yearLabel?: string}} Debt
  * @typedef {{decision: string, protocolNumber?: string, orderNumber?: string, nextClass?: string, retakeDay?: number,
  *   commissionDay?: number}} Decided
- * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean,
+ * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean, earlierDebts: Debt[],
  *   debts: Debt[], missing: Page[], proposal?: string, proposedClass?: string, proposedAdmission?: string, admission?: Decided,
  *   decided?: Decided, wasConditional?: boolean, place: string, nextClassName?: string, day?: number, leavingReason?: string,
  *   destination?: string, classNameToday?: string, lacksOverall?: boolean}} Pupil
@@ -77,6 +78,10 @@ export async function turnsToEndingYear() {
 
 /** @param {Pupil} p */
 export const openDebts = p => p.debts.filter(debt => !debt.settled);
+/** With those of earlier years that still stand at a conditional promotion. @param {Pupil} p */
+export const allDebts = p => [...p.earlierDebts, ...p.debts];
+/** @param {Pupil} p */
+export const allOpenDebts = p => allDebts(p).filter(debt => !debt.settled);
 /** @param {Pupil} p */
 export const isConditional = p => p.decided?.decision === CONDITIONAL;
 /** Who has left, or whose parents have chosen another way, retakes nothing. @param {Pupil} p */
@@ -90,7 +95,8 @@ export const isLeftBehind = p => p.place === WAITING || p.place === UNDECIDED;
 export const isWaiting = p => p.place === WAITING;
 
 /** @param {Debt} debt */
-export const debtSubject = debt => join([debt.page.subjectName, debt.periodKind === 'PERIOD_KIND_EXAM' && 'экзамен']);
+export const debtSubject = debt =>
+	join([debt.page.subjectName + (debt.year ? ` за ${debt.yearLabel}` : ''), debt.periodKind === 'PERIOD_KIND_EXAM' && 'экзамен']);
 /** @param {Debt} debt */
 export const debtText = debt => `${debtSubject(debt)}: ${markText(debt.mark)}`;
 /** @param {Pupil} p */

@@ -1,14 +1,41 @@
-// What other screens say of retakes: a line for the head, the teacher's form, and that figures have changed.
-import {dayOf, dayText} from '../lib/dates.js';
+// What other screens say of retakes: a line for the head and the family, the teacher's form, and that figures have changed.
+import {dayOf, dayText, today} from '../lib/dates.js';
 import {shortForm} from '../lib/form.js';
 import {FAILED, markOf, markText, NOT_ASSESSED, numbersOf, PASSED, scaleOf} from '../lib/marks.js';
-import {inYear, me, subjectOf, WHOLE} from '../lib/me.js';
+import {inYear, me, school, subjectOf, WHOLE} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {fill, h, many, select} from '../lib/ui.js';
 import {twoNames} from '../desk/parts.js';
-import {archivedOn, debtorCount, debtText, mayLift, mustRetake, pupilCount, readResults, RETAKES_MAX} from './results.js';
+import {
+	archivedOn,
+	debtorCount,
+	debtText,
+	isConditional,
+	mayLift,
+	mustRetake,
+	openDebts,
+	pupilCount,
+	readResults,
+	RETAKES_MAX
+} from './results.js';
 
-/** @typedef {import('./results.js').Year} Year */
+/**
+ * @typedef {import('./results.js').Year} Year
+ * @typedef {import('./results.js').Pupil} Pupil
+ */
+
+/**
+ * Tells of the debtors of a year, and first of each earlier year whose debts they still have.
+ * @param {(year: Year, debtors: Pupil[]) => unknown} tell
+ * @param {Year} year
+ * @param {string} [pupil]
+ */
+export async function eachYear(tell, year, pupil) {
+	const read = async (/** @type {Year} */ y) => (await readResults(y.year, true, pupil)).pupils,
+		debtors = await read(year),
+		earlier = school.years.filter(y => debtors.some(p => p.earlierDebts.some(debt => debt.year === y.year)));
+	return [await Promise.all(earlier.map(async y => tell(y, await read(y)))), tell(year, debtors)];
+}
 
 /** @param {Year} year */
 export async function outdated(year) {
@@ -24,17 +51,34 @@ export async function outdated(year) {
 	return h(
 		isRenewed ? 'p.dim.reminder' : 'p.due.reminder',
 		h('b', `После закрытия года исправили ${many(results.changedMarks, 'отметку', 'отметки', 'отметок')}.`),
-		' Архив и отчёты, сделанные до этого, устарели. ',
+		` ${archived ? 'Архив и отчёты' : 'Отчёты'}, сделанные до этого, устарели. `,
 		last && `Последняя пересдача была ${dayText(last)}. `,
 		archived > 0 && `Архив собран ${dayText(archived)}. `,
-		!isRenewed && !location.hash.startsWith('#/genuine') && renew
+		archived > 0 && !isRenewed && !location.hash.startsWith('#/genuine') && renew
 	);
 }
 
-/** @param {Year} year */
-export async function forHead({year, label}) {
-	const {pupils} = await readResults(year, true),
-		open = debtorCount(pupils),
+/** @param {Year} year @param {Pupil[]} pupils the child, if it has or had a debt */
+export function forFamily({label}, [p]) {
+	if (!p || !isConditional(p) || !mustRetake(p)) return false;
+	const {retakeDay = 0, commissionDay = 0} = p.decided || {};
+	/** @param {import('./results.js').Debt} debt */
+	function deadline({retakes = []}) {
+		const day = retakes.length || retakeDay < today() ? commissionDay || retakeDay : retakeDay;
+		if (retakes.length >= RETAKES_MAX) return 'Пересдать не удалось: обратитесь к завучу.';
+		if (!day) return 'Срок пересдачи назначит школа.';
+		return day < today() ? `Срок пересдачи прошёл ${dayText(day)}: обратитесь к завучу.` : `Пересдача до ${dayText(day)}.`;
+	}
+	return h(
+		'section.due.owed',
+		h('b', `Перевод условный: задолженность за ${label} год`),
+		openDebts(p).map(debt => h('p', `${debtText(debt)}. ${deadline(debt)}`))
+	);
+}
+
+/** @param {Year} year @param {Pupil[]} pupils */
+export function forHead({year, label}, pupils) {
+	const open = debtorCount(pupils),
 		passed = pupils.filter(mayLift).length;
 	return (
 		(open || passed > 0) &&
@@ -47,7 +91,7 @@ export async function forHead({year, label}) {
 	);
 }
 
-/** A failed retake repeats the mark, which a page's table cannot do. @param {import('./results.js').Pupil} p @param {import('./results.js').Debt} debt */
+/** A failed retake repeats the mark, which a page's table cannot do. @param {Pupil} p @param {import('./results.js').Debt} debt */
 function retakeForm({pupil, name}, {page, period, day, ref}) {
 	const numbers = numbersOf(scaleOf(subjectOf(page.subject))),
 		marks = [...(numbers.length ? numbers : [PASSED, FAILED]), NOT_ASSESSED].map(text => [text, text]),
@@ -66,9 +110,9 @@ function retakeForm({pupil, name}, {page, period, day, ref}) {
 	return fill(box, shortForm('form.choice', build, then, mark, h('button', 'Записать пересдачу')));
 }
 
-/** The retakes for which a page is open now. @param {Year} year */
-export async function forTeacher({year, label}) {
-	const lines = (await readResults(year, true)).pupils.filter(mustRetake).flatMap(p =>
+/** The retakes for which a page is open now. @param {Year} year @param {Pupil[]} pupils */
+export function forTeacher({year, label}, pupils) {
+	const lines = pupils.filter(mustRetake).flatMap(p =>
 		p.debts
 			.filter(debt => debt.openToDay && !debt.settled && (debt.retakes || []).length < RETAKES_MAX)
 			.map(debt =>

@@ -2,7 +2,7 @@
 import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/letter.js';
 import {markText} from '../lib/marks.js';
-import {classOf, overallOf, paper, school} from '../lib/me.js';
+import {classOf, inYear, overallOf, paper, school} from '../lib/me.js';
 import {button, chooser, dialog, go, h, heads, initials, join, many, region, small} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped, twoColumns, twoNames} from '../desk/parts.js';
@@ -20,6 +20,8 @@ import {
 	setsCondition
 } from './meeting.js';
 import {
+	allDebts,
+	allOpenDebts,
 	CONDITIONAL,
 	debtText,
 	firstOf,
@@ -51,7 +53,9 @@ const isOpen = (m, p) => !m.of(p).decision && p.place !== LEFT;
 function isSpecial(m, p) {
 	const {decision, next} = m.of(p);
 	return (
-		p.debts.length + p.missing.length > 0 || decision !== m.stage.decisions(p)[0] || (!p.finalGrade && next !== p.proposedClass)
+		allDebts(p).length + p.missing.length > 0 ||
+		decision !== m.stage.decisions(p)[0] ||
+		(!p.finalGrade && next !== p.proposedClass)
 	);
 }
 /** A row keeps its place while the deputy changes it. @type {WeakMap<Meeting, Pupil[]>} */
@@ -72,22 +76,24 @@ function missingMarks(p) {
 }
 /** @param {import('./results.js').Debt} debt */
 function debtLines(debt) {
-	if (debt.settled) return h('p.dim', `${debtText(debt)}, пересдано`);
+	const back = debt.year && [' ', h('a', {href: inYear(debt.year, '#/debts')}, debt.settled ? 'Снять условие' : 'К пересдачам')];
+	if (debt.settled) return h('p.dim', `${debtText(debt)}, пересдано`, back);
 	const marks = join((debt.periodMarks || []).map(markText));
 	return h(
 		'p',
 		h('b', debtText(debt)),
+		back,
 		h('small', join([marks && `по периодам ${marks}`, debt.absences && `пропущено уроков: ${debt.absences}`], '; '))
 	);
 }
 /** @param {Meeting} m @param {Pupil} p @param {boolean} withClass */
 function row(m, p, withClass) {
-	const hasNotes = p.debts.length + p.missing.length > 0,
+	const hasNotes = allDebts(p).length + p.missing.length > 0,
 		decisions = [...m.stage.decisions(p), m.recorded(p).decision];
 	return h(
 		join(['tr', hasNotes && 'tall', isOpen(m, p) && 'open'], '.'),
 		h('th', {scope: 'row', title: p.name}, twoNames(p.name), withClass && h('span.dim', `, ${p.className}`)),
-		h('td', hasNotes ? [p.debts.map(debtLines), p.missing.length > 0 && missingMarks(p)] : h('span.dim', 'нет')),
+		h('td', hasNotes ? [allDebts(p).map(debtLines), p.missing.length > 0 && missingMarks(p)] : h('span.dim', 'нет')),
 		h(
 			'td',
 			picker(m, p, 'decision', decisions, decision => decisionText(decision) || 'Решить позже'),
@@ -116,7 +122,9 @@ function classRow(m, pupils) {
 function table(m, pupils, isAll) {
 	const special =
 			exceptions.get(m) ||
-			pupils.filter(p => isSpecial(m, p)).sort((a, b) => +isOpen(m, b) - +isOpen(m, a) || b.debts.length - a.debts.length),
+			pupils
+				.filter(p => isSpecial(m, p))
+				.sort((a, b) => +isOpen(m, b) - +isOpen(m, a) || allDebts(b).length - allDebts(a).length),
 		others = pupils.filter(p => !special.includes(p)),
 		titles = ['Ученик', 'Академическая задолженность', 'Решение педсовета'];
 	exceptions.set(m, special);
@@ -186,7 +194,7 @@ function deadlines(m) {
 
 /** Choices for many pupils at once. @param {Meeting} m @param {Pupil[]} pupils @param {boolean} isAll */
 function forMany(m, pupils, isAll) {
-	const unmarked = pupils.filter(p => isOpen(m, p) && p.missing.length && !openDebts(p).length),
+	const unmarked = pupils.filter(p => isOpen(m, p) && p.missing.length && !allOpenDebts(p).length),
 		rising = pupils.filter(p => [PROMOTED, CONDITIONAL].includes(m.of(p).decision) && p.place !== LEFT);
 	function decide() {
 		for (const p of unmarked) m.set(p, m.withNext(p, m.stage.decisions(p)[0]));

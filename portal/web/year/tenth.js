@@ -5,7 +5,7 @@ import {caption, grouped, twoNames} from '../desk/parts.js';
 import {ELSEWHERE, isLeaving, TO_COLLEGE, TO_SCHOOL} from './choices.js';
 import {gradeIn, LETTERS} from './classes.js';
 import {allSteps, decisionText, destinationField, levelLine, nextText, pastButton, picker, recordBar} from './meeting.js';
-import {debtText, GRADUATED, IN_SEPTEMBER, keepsDecisions, lackText, namesOf, openDebts, pupilCount} from './results.js';
+import {allOpenDebts, debtText, GRADUATED, IN_SEPTEMBER, keepsDecisions, lackText, namesOf, pupilCount} from './results.js';
 
 /**
  * @typedef {import('./results.js').Pupil} Pupil
@@ -33,7 +33,7 @@ function row(m, p, tenths) {
 		return h(
 			was.decision || next ? 'tr' : 'tr.open',
 			name,
-			h('td.rest', h('b', join(openDebts(p).map(debtText), '; ') || (!decision && lackText(p)))),
+			h('td.rest', h('b', join(allOpenDebts(p).map(debtText), '; ') || (!decision && lackText(p)))),
 			hasTick && h('td.c.none', '–'),
 			h('td.none', h('a', {href: `#/council/${p.classId}`}, join([decisionText(was.decision), nextText(was.next)]) || 'Решить'))
 		);
