@@ -26,7 +26,7 @@ def open_next_year(school):
     first = year.last_day // 10000 * 10000 + 901
     school.as_head({"day": first, "school_year_opened": {"year": 5, "label": "next", "first_day": first,
                                                          "last_day": year.last_day + 10000, "week_days": 5}})
-    return {"year": year.label, "protocol": "7", "order": "77"}
+    return {"year": year.label, "protocol": "7", "order": "77", "from": f"{first // 10000}-09-01"}
 
 
 def exported_decisions(school):
