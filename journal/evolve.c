@@ -9,6 +9,7 @@
 #include "journal/facts/people.h"
 #include "journal/files/file_rows.h"
 #include "journal/rules/judge.h"
+#include "journal/rules/loads.h"
 #include "proto/codec/wire.h"
 
 #include <assert.h>
@@ -99,7 +100,8 @@ static void write_other_rows(struct evolution *e)
 
 void evolve_end(struct evolution *e, struct bytes *places)
 {
-    /* This allocates, so it is first: if it fails, nothing is written. */
+    /* These allocate, so they are first: if they fail, nothing is written. */
+    loads_note_entry(e->facts, e->entry->draft, e->index);
     if (!verdicts_encode_places(e->places, e->place_count, e->arena, places)) {
         txn_fail(e->txn, e->arena->status);
     }

@@ -26,7 +26,7 @@ static const char *const NEWS[] = {
             "      the longer time to mark a composition is for grades 10 and 11 only"),
     [11] = ("a school year has at most 500 days, and texts on a pupil's own page can be erased;\n"
             "      a secretary gives no code to a future member of the office;\n"
-            "      a former teacher writes no letters;\n"
+            "      a former teacher writes no letters, and two loads at once double nobody;\n"
             "      the council's decisions, retakes, dismissals, divisions and overall marks"),
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };

@@ -57,6 +57,7 @@ enum fact_row_kind {
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
+    ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
     ROW_KINDS,
 };
 
@@ -390,7 +391,7 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
     return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
-        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK;
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_LOAD;
 }
 
 /* Whether rows of this kind are told apart by a and b, and not by a alone. */

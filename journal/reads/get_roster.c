@@ -7,6 +7,7 @@
 #include "journal/reads/roster_marks.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/rules/imports.h"
+#include "journal/rules/loads.h"
 #include "journal/rules/records.h"
 
 #include <inttypes.h>
@@ -399,6 +400,16 @@ static bool read_token(const char *token, size_t *number, uint64_t *from)
     return *end == '\0' && *number < COUNT(parts);
 }
 
+static bool add_last_load(struct roster_answer *a)
+{
+    uint8_t *id = arena_alloc(a->source->arena, ENTRY_ID_SIZE);
+    if (id != NULL && a->out->level >= LEVEL_OF_SECOND_YEAR) {
+        loads_last_entry(&a->source->facts, id);
+        a->out->last_load = (ProtobufCBinaryData){.data = id, .len = ENTRY_ID_SIZE};
+    }
+    return id != NULL;
+}
+
 int reads_get_roster(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetRosterRequest *asked = request;
@@ -420,7 +431,8 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
         a.of_year = facts_of(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
     }
     a.kept_from = imports_kept_from(&a.source->facts);
-    bool ok = !asked->with_records || asked->token[0] != '\0' || add_records(&a);
+    bool ok =
+        add_last_load(&a) && (!asked->with_records || asked->token[0] != '\0' || add_records(&a));
     for (; ok && number < COUNT(parts) && a.out->next_token[0] == '\0'; number++, from = 0) {
         const bool is_of_marks = parts[number].row == ROW_LESSON || parts[number].row == ROW_FINALS;
         ok = (is_of_marks && !a.with_old_marks) || add_part(&a, number, from);

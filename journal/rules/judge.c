@@ -8,6 +8,7 @@
 #include "journal/rules/corrections.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
+#include "journal/rules/loads.h"
 #include "journal/rules/rights.h"
 
 #include <assert.h>
@@ -69,7 +70,8 @@ bool judge_entry(struct judgement *j)
 {
     j->number = 0;
     j->today = deadlines_day_at(j->facts, j->entry->recorded_at_ms);
-    return check_school(j) && rights_check_actor(j) && check_actor_is_kept(j) && check_mix(j);
+    return check_school(j) && rights_check_actor(j) && check_actor_is_kept(j) &&
+        loads_check_turn(j) && check_mix(j);
 }
 
 /* ---- one event ---- */

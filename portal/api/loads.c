@@ -30,8 +30,9 @@ static struct load *at_work[LOADS_MAX];
 
 /* ---- places ---- */
 
-/* Two loads of one list would both find that its people are new. So a school records one at a time,
- * and the second one then sees what the first has recorded. */
+/* A school records one list at a time, and the second one then sees what the first has recorded.
+ * Otherwise the nodes would stop one of them (journal/rules/loads.h), or below level 11 take both.
+ */
 static bool take_place(struct load *load)
 {
     struct load **place = NULL;

@@ -197,6 +197,53 @@ static void families_get_no_notice_of_old_marks(void **state)
     assert_int_equal(reply->notices[0]->day, MONDAY);
 }
 
+/* The head or the teacher records something, in an entry that names the last one of a load. */
+static enum rule load_after(struct rules_fixture *f, uint64_t person, struct rules_event last)
+{
+    struct school_draft *draft = rules_begin(f, person,
+        person == HEAD ? ZHURNAL__V1__ROLE__ROLE_HEAD : ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER,
+        MONDAY);
+    if (person == HEAD) {
+        Zhurnal__V1__PersonRegistered *added =
+            DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
+        added->person = OLD + f->ledger.last;
+    } else {
+        rules_set_homework(draft, "№ 1", 0);
+    }
+    draft->draft.last_load = (ProtobufCBinaryData){.data = last.entry_id, .len = ENTRY_ID_SIZE};
+    return rules_end(f);
+}
+
+static ProtobufCBinaryData last_load(struct rules_fixture *f)
+{
+    Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
+    const Zhurnal__V1__GetRosterResponse *roster =
+        views_read_as(f, HEAD, 0, VIEWS_CALL(get_roster, reads_get_roster), &request);
+    return roster->last_load;
+}
+
+static void loads_take_turns_from_level_11_on(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event none = {0};
+    rules_raise_level(f, 10);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    assert_int_equal(last_load(f).len, 0);
+    assert_int_equal(load_after(f, HEAD, none), 0);
+    assert_int_equal(load_after(f, HEAD, none), 0);
+    rules_raise_level(f, 11);
+    assert_int_equal(last_load(f).len, ENTRY_ID_SIZE);
+    assert_int_equal(load_after(f, TEACHER, none), RULE_ROLE_MAY_NOT);
+    assert_int_equal(load_after(f, HEAD, none), 0);
+    const struct rules_event first = rules_event(f, 1);
+    assert_int_equal(load_after(f, HEAD, none), RULE_LOAD_OUTDATED);
+    /* Neither a refused entry nor one of no load takes a turn. */
+    STORY(f, HEAD, MONDAY, "{'person_registered': {'person': 900}}");
+    assert_memory_equal(last_load(f).data, first.entry_id, ENTRY_ID_SIZE);
+    assert_int_equal(load_after(f, HEAD, first), 0);
+    assert_int_equal(load_after(f, HEAD, first), RULE_LOAD_OUTDATED);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
 int main(void)
@@ -210,6 +257,8 @@ int main(void)
         TEST(the_final_mark_of_the_running_period_is_the_teachers_from_the_first_lesson_on),
         TEST(earlier_days_count_against_nobody),
         TEST(families_get_no_notice_of_old_marks),
+        cmocka_unit_test_setup_teardown(
+            loads_take_turns_from_level_11_on, rules_set_up_at_level_4, rules_tear_down),
     };
     return cmocka_run_group_tests_name("journal/rules/imports", tests, NULL, NULL);
 }

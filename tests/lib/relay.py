@@ -17,7 +17,7 @@ class Relay(grpc.GenericRpcHandler):
         own = node.data / "tls"
         self.node, self.data, self.school, self.tls = node, node.data, node.school, tls or getattr(node, "tls", own)
         self.asked, self.lock = collections.Counter(), threading.Lock()
-        self.last_append, self.is_holding = None, False
+        self.last_append, self.is_holding, self.overtakers = None, False, {}
         self.connect()
         self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(32), handlers=[self])
         credentials = grpc.ssl_server_credentials([((own / "node.key").read_bytes(), (own / "node.pem").read_bytes())])
@@ -37,6 +37,10 @@ class Relay(grpc.GenericRpcHandler):
         """So many more entries reach the node, and the client never gets the answer to the last one."""
         self.last_append = self.asked["Append"] + appends
 
+    def overtake_after(self, calls, action, name="Append"):
+        """So many more calls of this method reach the node, and the next one only when action() has returned."""
+        self.overtakers[name, self.asked[name] + calls + 1] = action
+
     def service(self, handler_call_details):
         return grpc.unary_stream_rpc_method_handler(lambda *each: self.answer(handler_call_details.method, *each))
 
@@ -45,6 +49,8 @@ class Relay(grpc.GenericRpcHandler):
         with self.lock:
             self.asked[name] += 1
             number = self.asked[name]
+        if (name, number) in self.overtakers:
+            self.overtakers[name, number]()
         if name != "Append" or self.last_append is None or number < self.last_append:
             yield from self.pass_on(method, request, context)
             return

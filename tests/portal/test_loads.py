@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
-"""/api/lists/: who may load a list, what is refused, and that a load is recorded once although the portal dies."""
+"""/api/lists/: who may load a list, what is refused, and that a load is recorded once although the portal dies,
+or another one records it at the same time."""
 import http.client
 import itertools
 import json
 import pathlib
+import subprocess
 import sys
 import tempfile
 
@@ -51,6 +53,23 @@ def preview(browser, content, **more):
 def drafts_after(node, index):
     return [entry_pb2.Draft.FromString(entry_pb2.Entry.FromString(record.entry).draft)
             for record in node.replay(from_index=index + 1)]
+
+
+def registered_after(node, index):
+    """How many people the accepted entries have registered."""
+    return sum(event.HasField("person_registered")
+               for record in node.replay(from_index=index + 1) if record.verdict.outcome == entry_pb2.OUTCOME_ACCEPTED
+               for event in entry_pb2.Draft.FromString(entry_pb2.Entry.FromString(record.entry).draft).events)
+
+
+def record_list(browser, content, **more):
+    """Returns the last line of the progress."""
+    answer = send(browser, "record", content, digest=preview(browser, content, **more)["digest"], **more)
+    return json.loads(answer.read().splitlines()[-1])
+
+
+def has_lost(line, recorded):
+    return line.get("recorded") == recorded and "другой список" in line.get("error", {}).get("ru", "")
 
 
 def who_may(count, portal, secretary, class_name):
@@ -122,11 +141,62 @@ def interrupted(count, node, directory, class_name):
         # The browser leaves at once.
         send(secretary, "record", text, digest=rest["digest"]).close()
         wait_for(lambda: send(secretary, "record", text, digest=rest["digest"]).status != 429)
-        registered = sum(event.HasField("person_registered")
-                         for draft in drafts_after(node, before) for event in draft.events)
+        registered = registered_after(node, before)
         count.expect("the load goes on, and everybody is recorded once", registered == 3 * pupils, registered)
         loads = json.load(send(secretary, "loads"))["loads"]
         count.expect("both parts are one load", loads[0]["finished"] and loads[0]["persons"] == 3 * pupils, loads)
+
+
+def overtaken(count, node, directory, fast, class_name):
+    """The slow portal, or `import`, has compared its list when another portal records one."""
+    def pupils(number, start):
+        return as_text(many_pupils([class_name], number, 4000 + start))
+    with Relay(node) as relay, Portal(relay, directory) as portal:
+        slow = portal.signed_in(HEAD, "head")
+        head = {"role": "ROLE_HEAD"}
+        before = node.last_index()
+        relay.overtake_after(0, lambda: record_list(fast, pupils(2, 0)))
+        line = record_list(slow, pupils(3, 0), **head)
+        count.expect("the portal that comes second is told why it records nothing", has_lost(line, 0), line)
+        line = record_list(slow, pupils(3, 0), **head)
+        count.expect("its repetition records only who is missing", registered_after(node, before) == 3 * 3,
+                     registered_after(node, before))
+
+        relay.overtake_after(0, lambda: record_list(fast, pupils(4, 0)))
+        line = record_list(slow, b"", takeBack=line["load"], **head)
+        count.expect("a load is not taken back by an outdated preview", has_lost(line, 0), line)
+
+        before = node.last_index()
+        relay.overtake_after(1, lambda: record_list(fast, pupils(100, 100)))
+        line = record_list(slow, pupils(100, 100), **head)
+        count.expect("a load stops where another portal goes on with it", has_lost(line, 1), line)
+        newest = json.load(send(fast, "loads"))["loads"][0]
+        count.expect("both parts are one load, with everybody once",
+                     newest["finished"] and newest["persons"] == registered_after(node, before) == 3 * 100, newest)
+
+        before, path = node.last_index(), pathlib.Path(directory, "list.csv")
+        path.write_bytes(pupils(2, 300))
+        command = ["zhurnalctl", "--endpoint", f"127.0.0.1:{relay.port}", "--tls", relay.tls, "--as", "frontend",
+                   "import", path, "--school", str(node.school)]
+        relay.overtake_after(0, lambda: record_list(fast, pupils(1, 300)))
+        first, again = (subprocess.run(command, capture_output=True, text=True, check=False) for _ in range(2))
+        count.expect("`import` is told so too", first.returncode == 1 and "another list" in first.stderr, first)
+        count.expect("and a second run adds the rest",
+                     again.returncode == 0 and registered_after(node, before) == 3 * 2, again)
+
+
+def overtaken_while_reading(count, node, directory, class_name):
+    """The school is so large by now that its roster comes in several answers. The last one may show only a part of what
+    another load has just recorded."""
+    text, staff = as_text(many_pupils([class_name], 1, 5000)), "ФИО\nЩеглов Эдуард Юрьевич".encode()
+    with Portal(node, directory) as other, Relay(node) as relay, Portal(relay, directory) as portal:
+        fast, slow = other.signed_in(SECRETARY, "secretary"), portal.signed_in(HEAD, "head")
+        digest = preview(slow, text, role="ROLE_HEAD")["digest"]
+        answers = relay.asked["GetRoster"]
+        assert answers > 1
+        relay.overtake_after(answers - 1, lambda: record_list(fast, staff, answers={"role": "teacher"}), "GetRoster")
+        line = json.loads(send(slow, "record", text, "ROLE_HEAD", digest=digest).read().splitlines()[-1])
+        count.expect("a load between two answers of the roster counts as unknown", has_lost(line, 0), line)
 
 
 def main():
@@ -140,7 +210,9 @@ def main():
             who_may(count, portal, secretary, class_name)
             refusals(count, secretary)
             changed_meanwhile(count, node, portal, secretary, class_name)
+            overtaken(count, node, directory, secretary, class_name)
         interrupted(count, node, directory, class_name)
+        overtaken_while_reading(count, node, directory, class_name)
     return count.end()
 
 

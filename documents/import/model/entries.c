@@ -82,7 +82,23 @@ static Zhurnal__V1__Actor *actor_of(struct lists *l, enum plan_rank rank)
     return actor;
 }
 
-static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run)
+/* Each entry raises the journal's index, so a load that goes on repeats no number. But two that go
+ * on with it at once do, and the later one is refused for its id. Where the nodes let loads take
+ * turns, the numbers begin at random, so that the refusal names the true reason. */
+static uint32_t first_number(const struct lists *l)
+{
+    return (uint32_t)(l->holdings->last_load.len > 0 ? random_id() : l->holdings->index);
+}
+
+static ProtobufCBinaryData entry_before(const struct lists *l)
+{
+    const struct list_plan *plan = l->plan;
+    return plan->entry_count > 0 && l->holdings->last_load.len > 0
+        ? plan->entries[plan->entry_count - 1].request->draft->entry_id
+        : l->holdings->last_load;
+}
+
+static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run, uint32_t number)
 {
     Zhurnal__V1__Draft *draft = JOB_MESSAGE(l, draft);
     uint8_t *id = job_array(l, UUID_SIZE, 1);
@@ -96,22 +112,22 @@ static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run)
         return draft;
     }
     draft->actor = actor_of(l, run->rank);
-    /* Each entry raises the journal's index, so a load that goes on repeats no number. */
+    draft->last_load = entry_before(l);
     load_id_write(&(struct load_id){.load = l->plan->load,
                       .input = l->input_mark,
-                      .number = (uint32_t)(l->holdings->index + l->plan->entry_count),
+                      .number = number,
                       .is_last = run->end == NULL,
                       .takes_back = l->plan->takes_back},
         id);
     return draft;
 }
 
-static void add_entry(struct lists *l, const struct run *run)
+static void add_entry(struct lists *l, const struct run *run, uint32_t number)
 {
     struct list_plan *plan = l->plan;
     Zhurnal__V1__AppendRequest *request = JOB_MESSAGE(l, append_request);
     const char **places = job_array(l, run->events, sizeof *places);
-    Zhurnal__V1__Draft *draft = draft_of(l, run);
+    Zhurnal__V1__Draft *draft = draft_of(l, run, number);
     request->draft = draft;
     request->personal = job_array(l, run->parts, sizeof *request->personal);
     for (const struct planned *item = run->first; item != run->end; item = item->next) {
@@ -131,6 +147,7 @@ static void add_entry(struct lists *l, const struct run *run)
 
 void plan_cut(struct lists *l)
 {
+    uint32_t number = first_number(l);
     for (struct planned *next = l->plan->first; next != NULL;) {
         struct run run = joined_from(next);
         while (run.end != NULL && !run.ends_entry) {
@@ -145,7 +162,7 @@ void plan_cut(struct lists *l)
             run.parts += more.parts;
             run.bytes += more.bytes;
         }
-        add_entry(l, &run);
+        add_entry(l, &run, number++);
         next = run.end;
     }
 }

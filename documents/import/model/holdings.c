@@ -162,6 +162,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
             l, &h->lookup, LOOKUP_KEY(RECORDS, copy->records[i]->person, 0), copy->records[i]);
     }
     l->today = civil_day_exists(copy->today) ? copy->today : l->today;
+    h->last_load = h->index == 0 ? copy->last_load : h->last_load;
     h->index = copy->index;
     h->level = copy->level;
     h->request.token = copy->next_token;

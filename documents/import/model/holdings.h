@@ -35,6 +35,8 @@ struct holdings {
     bool is_whole;
     uint64_t index;
     uint32_t level;
+    /* Of the first answer, since the later ones may show only a part of a newer load. */
+    ProtobufCBinaryData last_load;
     const held_fact **facts; /* All of them. */
     size_t fact_count, fact_room;
     const Zhurnal__V1__Person **persons; /* Also the ids that a merge has dropped. */
