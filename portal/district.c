@@ -19,8 +19,9 @@ struct visited {
     bool is_busy;                   /* A call is under way. */
     enum nodes_reach reach;
     char why[NODES_WHY_SIZE];
-    uint64_t node;         /* 0: it has never answered. */
-    struct buffer refuses; /* Texts, each with its NUL. */
+    uint64_t node;                /* 0: it has never answered. */
+    struct buffer refuses;        /* Texts, each with its NUL. */
+    struct buffer sent_by_others; /* The schools of has_other_sender, each a uint64_t. */
     bool needs_attention;
     bool has_complained; /* The log has the failure of its last exchange. */
     struct order_exchange exchange;
@@ -215,6 +216,11 @@ static void on_orders(struct rpc_stream *stream, const ProtobufCMessage *message
     const Zhurnal__V1__ExchangeOrdersResponse *response = (const void *)message;
     (void)raw;
     visited->needs_attention = response->needs_attention;
+    buffer_clear(&visited->sent_by_others);
+    for (size_t i = 0; i < response->n_has_other_sender; i++) {
+        (void)buffer_append(
+            &visited->sent_by_others, &response->has_other_sender[i], sizeof(uint64_t));
+    }
     (void)order_exchange_take(&visited->exchange, response, &visited->err);
 }
 
@@ -233,6 +239,9 @@ static void on_exchanged(struct rpc_stream *stream, const struct rpc_result *res
         (void)fprintf(stderr, "zhurnal-portal: orders cannot be exchanged with %s: %s\n",
             visited->address,
             visited->err.status != STATUS_OK ? visited->err.text : result->sentence);
+    }
+    if (result->code != GRPC_OK) {
+        buffer_clear(&visited->sent_by_others);
     }
     visited->has_complained = has_failed;
     visited->district->said.has_orders |= result->answered;
@@ -337,6 +346,7 @@ static void forget_gone(struct district *district)
         if (!visited->is_busy &&
             !node_addresses_have(&district->said.addresses, visited->address)) {
             buffer_deinit(&visited->refuses);
+            buffer_deinit(&visited->sent_by_others);
             *visited = (struct visited){0};
         }
     }
@@ -371,6 +381,21 @@ static void on_time(uv_timer_t *timer)
 void district_hurry(struct district *district)
 {
     district->asked_ms = 0;
+}
+
+bool district_has_other_sender(const struct district *district, uint64_t school)
+{
+    for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
+        const struct visited *visited = &district->visited[i];
+        const struct bytes schools = buffer_bytes(&visited->sent_by_others);
+        for (size_t at = 0; visited->reach == NODES_FRESH && at < schools.size;
+             at += sizeof school) {
+            if (memcmp(schools.data + at, &school, sizeof school) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 enum nodes_reach district_reach(const struct district *district, char why[NODES_WHY_SIZE])
@@ -456,6 +481,7 @@ void district_free(struct district *district)
     }
     for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
         buffer_deinit(&district->visited[i].refuses);
+        buffer_deinit(&district->visited[i].sent_by_others);
     }
     contacts_destroy(district->contacts);
     free(district);

@@ -43,6 +43,8 @@ int district_renew(struct district *district, struct certificate *own, struct er
 void district_hurry(struct district *district);
 
 const struct district_said *district_said(const struct district *district);
+/* Whether a node has just heard another portal that can send this school's notices. */
+bool district_has_other_sender(const struct district *district, uint64_t school);
 /* As nodes_reach(), by the last answers to Status. Never NODES_OLD. */
 enum nodes_reach district_reach(const struct district *district, char why[NODES_WHY_SIZE]);
 /* For calls that name no school. */

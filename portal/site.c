@@ -7,7 +7,7 @@
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
 #include "portal/metrics.h"
-#include "portal/notices/courier.h"
+#include "portal/notices/notices.h"
 #include "portal/portal.h"
 #include "portal/site_routes.h"
 #include "proto/codec/guard.h"
@@ -161,6 +161,11 @@ static void on_answered(void *arg)
     const struct district_said *said = district_said(site->district);
     site->shared.has_orders = said->has_orders;
     site->shared.level = said->level;
+    struct site_school *school;
+    TAILQ_FOREACH (school, &site->schools, link) {
+        notices_set_other_sender(school->portal.notices,
+            district_has_other_sender(site->district, school->portal.config.school));
+    }
     bool cannot_save = trust_save(site->shared.trust, &err) != STATUS_OK;
     if (cannot_save && !site->cannot_save) {
         (void)fprintf(stderr, "zhurnal-portal: the orders are not saved: %s\n", err.text);
@@ -190,6 +195,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
         zhurnal__v1__portal_school__init(one);
         one->school = school->portal.config.school;
         one->fault = faults[school->health.fault];
+        notices_report(school->portal.notices, one);
         site->reports[report->n_schools++] = one;
     }
 }

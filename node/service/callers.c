@@ -132,13 +132,19 @@ void callers_note_expired(
 
 /* ---- reports ---- */
 
+static bool is_same_school(const Zhurnal__V1__PortalSchool *a, const Zhurnal__V1__PortalSchool *b)
+{
+    return a->school == b->school && a->fault == b->fault && a->channels == b->channels &&
+        a->paused_channels == b->paused_channels && a->stuck_channels == b->stuck_channels &&
+        a->waiting_notices == b->waiting_notices;
+}
+
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
 {
     bool same = a != NULL && strcmp(a->version, b->version) == 0 &&
         a->https_ends_ms == b->https_ends_ms && a->n_schools == b->n_schools;
     for (size_t i = 0; same && i < a->n_schools; i++) {
-        same = a->schools[i]->school == b->schools[i]->school &&
-            a->schools[i]->fault == b->schools[i]->fault;
+        same = is_same_school(a->schools[i], b->schools[i]);
     }
     return same;
 }
@@ -182,6 +188,54 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
     }
     caller->reported_ms = caller->portal != NULL ? now_ms : 0;
     return STATUS_OK;
+}
+
+/* ---- senders of notices ---- */
+
+/* A portal of all schools reports by one certificate, and has another for each school. Without this
+ * check a portal of one school could hold up the notices of all others. */
+static bool is_certified(const struct callers *callers, const char *name, uint64_t school)
+{
+    for (size_t i = 0; i < callers->count; i++) {
+        const Zhurnal__V1__Principal *principal = callers->list[i]->principal;
+        for (size_t k = 0; k < principal->n_schools; k++) {
+            if (principal->schools[k] == school && is_frontend(callers->list[i]) &&
+                strcmp(principal->name, name) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A portal that lacks a channel gives its notices up. */
+static bool can_send(
+    const Zhurnal__V1__PortalReport *report, const Zhurnal__V1__PortalSchool *wanted)
+{
+    for (size_t i = 0; i < report->n_schools; i++) {
+        const Zhurnal__V1__PortalSchool *at = report->schools[i];
+        if (at->school == wanted->school) {
+            return at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED &&
+                at->paused_channels == 0 && (wanted->channels & ~at->channels) == 0;
+        }
+    }
+    return false;
+}
+
+bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
+    const Zhurnal__V1__PortalSchool *wanted, int64_t now_ms)
+{
+    const size_t own = find(callers, portal, NULL);
+    for (size_t i = 0; wanted->channels != 0 && i < callers->count; i++) {
+        const caller_status *other = callers->list[i];
+        if (i != own && other->connected && other->portal != NULL &&
+            other->reported_ms > now_ms - CALLERS_REPORT_FRESH_MS &&
+            can_send(other->portal, wanted) &&
+            is_certified(callers, other->principal->name, wanted->school)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void callers_refresh(struct callers *callers, int64_t now_ms)

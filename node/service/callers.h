@@ -12,6 +12,7 @@ enum {
     CALLERS_MAX = 512, /* Then the one that has been away for the longest time is forgotten. */
     CALLERS_REPORT_SCHOOLS_MAX = 256,
     CALLERS_REPORT_VERSION_MAX = 64,
+    CALLERS_REPORT_FRESH_MS = 30000, /* A portal reports every ten seconds. */
 };
 
 /* Zeroed at first. */
@@ -33,6 +34,11 @@ void callers_note_expired(
 /* Returns STATUS_INVALID with a sentence for a report above the limits. */
 int callers_note_report(struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms, struct error *err);
+
+/* Whether a portal other than this one has just reported that it sends the school's notices, on all
+ * of these channels and without a pause. */
+bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
+    const Zhurnal__V1__PortalSchool *wanted, int64_t now_ms);
 
 /* Sets last_ms of all that are connected. Call it before reading the list. */
 void callers_refresh(struct callers *callers, int64_t now_ms);

@@ -18,6 +18,7 @@ struct exchanging {
     struct rpc_call *call;
     struct arena arena;
     Zhurnal__V1__ExchangeOrdersResponse response;
+    uint64_t schools[CALLERS_REPORT_SCHOOLS_MAX]; /* For the response. */
 };
 
 static void on_saved(struct order_store_wait *wait)
@@ -51,6 +52,19 @@ static int take_report(struct service *service, const struct identity *caller,
         &service->order_store->callers, caller, report, wall_clock_ms(), err);
 }
 
+static void name_other_senders(const struct service *service, const struct identity *caller,
+    const Zhurnal__V1__PortalReport *report, struct exchanging *exchanging)
+{
+    Zhurnal__V1__ExchangeOrdersResponse *response = &exchanging->response;
+    response->has_other_sender = exchanging->schools;
+    for (size_t i = 0; i < report->n_schools; i++) {
+        if (callers_have_other_sender(
+                &service->order_store->callers, caller, report->schools[i], wall_clock_ms())) {
+            exchanging->schools[response->n_has_other_sender++] = report->schools[i]->school;
+        }
+    }
+}
+
 static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRequest *request,
     struct exchanging *exchanging, struct error *err)
 {
@@ -67,6 +81,9 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
     if (status == STATUS_OK && request->portal != NULL) {
         status = take_report(service, caller, request->portal, err);
         exchanging->response.needs_attention = service->needs_attention;
+        if (status == STATUS_OK) {
+            name_other_senders(service, caller, request->portal, exchanging);
+        }
     }
     if (status == STATUS_OK && caller->kind == IDENTITY_OPERATOR) {
         group_hurry_orders(service->group);

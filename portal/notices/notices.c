@@ -19,6 +19,7 @@ enum {
     /* A server that takes nothing is left alone for so long, and then twice as long each time. */
     PAUSE_MS = 1000,
     PAUSE_MAX_MS = 600000,
+    STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
     /* So does a notice that was not taken, from `retry` on: at last 64 times as long, an hour. */
     DOUBLINGS_MAX = 6,
     REFUSALS_MAX = 3, /* A server that refuses so many new notices in a row takes nothing. */
@@ -44,7 +45,11 @@ struct notices {
         size_t open;                 /* Notices that wait, in all batches. */
         uint64_t until_ms, pause_ms; /* If the server took nothing. */
         unsigned refusals; /* Of new notices in a row, and not for certain for their addresses. */
+        _Atomic uint64_t paused_at_ms; /* Since when notices wait for that server. 0: none do. */
     } channels[COURIER_CHANNELS];
+    /* The atomic members are shared with the loop's thread. */
+    _Atomic uint32_t waiting;
+    atomic_bool cannot_take, has_other_sender;
 };
 
 static bool is_stopped(const struct notices *n)
@@ -79,14 +84,24 @@ static void end_if_finished(struct notices *n, struct batch *batch)
     }
 }
 
+/* Meanwhile no other portal may count on this one. */
+static void wait_unable(struct notices *n)
+{
+    atomic_store(&n->cannot_take, true);
+    (void)nodes_blocking_wait(&n->unsent.caller, PAUSE_MAX_MS);
+    atomic_store(&n->cannot_take, false);
+}
+
 /* The journal has refused a NoticeProgress. Each refusal stands in its log, so do not hurry. */
 static void wait_after_refusal(struct notices *n, enum grpc_code code)
 {
-    if (code != GRPC_ABORTED) {
-        (void)fprintf(stderr, "zhurnal-portal: notices wait, the journal has refused them: %s\n",
-            n->unsent.caller.sentence);
+    if (code == GRPC_ABORTED) {
+        (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+        return;
     }
-    (void)nodes_blocking_wait(&n->unsent.caller, code == GRPC_ABORTED ? POLL_MS : PAUSE_MAX_MS);
+    (void)fprintf(stderr, "zhurnal-portal: notices wait, the journal has refused them: %s\n",
+        n->unsent.caller.sentence);
+    wait_unable(n);
 }
 
 /* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
@@ -127,6 +142,55 @@ static void resume(void *arg, const struct spool_batch *spool)
     begin_batch(arg, spool, true);
 }
 
+/* ---- what the nodes hear ---- */
+
+/* Only a notice that is sent ends a pause. So a pause without notices does not count: the portal
+ * would never take one again. */
+static bool is_paused(const struct notices *n, int channel)
+{
+    return n->channels[channel].pause_ms != 0 && n->channels[channel].open > 0;
+}
+
+static void publish(struct notices *n)
+{
+    size_t waiting = 0;
+    for (int i = 0; i < COURIER_CHANNELS; i++) {
+        waiting += n->channels[i].open;
+        if (!is_paused(n, i)) {
+            atomic_store(&n->channels[i].paused_at_ms, 0);
+        } else if (atomic_load(&n->channels[i].paused_at_ms) == 0) {
+            atomic_store(&n->channels[i].paused_at_ms, steady_clock_ms());
+        }
+    }
+    atomic_store(&n->waiting, (uint32_t)waiting);
+}
+
+void notices_report(const struct notices *n, Zhurnal__V1__PortalSchool *report)
+{
+    if (n == NULL) {
+        return;
+    }
+    const bool cannot_take = atomic_load(&n->cannot_take);
+    report->waiting_notices = atomic_load(&n->waiting);
+    for (int i = COURIER_EMAIL; i < COURIER_CHANNELS; i++) {
+        const uint64_t paused_at_ms = atomic_load(&n->channels[i].paused_at_ms);
+        const uint32_t bit = courier_has(n->config, (enum courier_channel)i) ? 1U << i : 0;
+        report->channels |= bit;
+        if (cannot_take || paused_at_ms != 0) {
+            report->paused_channels |= bit;
+            report->stuck_channels |=
+                cannot_take || steady_clock_ms() - paused_at_ms >= STUCK_MS ? bit : 0;
+        }
+    }
+}
+
+void notices_set_other_sender(struct notices *n, bool exists)
+{
+    if (n != NULL) {
+        atomic_store(&n->has_other_sender, exists);
+    }
+}
+
 /* ---- looking for more ---- */
 
 static void take(struct notices *n, uint64_t from, uint64_t through)
@@ -140,15 +204,19 @@ static void take(struct notices *n, uint64_t from, uint64_t through)
         begin_batch(n, &spool, false);
     } else {
         (void)fprintf(stderr, "zhurnal-portal: notices wait: the spool cannot be written\n");
-        (void)nodes_blocking_wait(&n->unsent.caller, PAUSE_MAX_MS);
+        wait_unable(n);
     }
 }
 
-static bool has_room(const struct notices *n)
+/* A batch has notices of all channels, so one pause is enough to leave it to another portal. */
+static bool may_take(const struct notices *n)
 {
     size_t all = 0;
     size_t working = 0;
     for (int i = 0; i < COURIER_CHANNELS; i++) {
+        if (is_paused(n, i) && atomic_load(&n->has_other_sender)) {
+            return false;
+        }
         all += n->channels[i].open;
         working += n->channels[i].pause_ms == 0 ? n->channels[i].open : 0;
     }
@@ -161,7 +229,7 @@ static bool look_for_more(struct notices *n)
     struct arena arena;
     const void *message;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    if (!has_room(n) || unsent_list(&n->unsent, n->seen_index, &arena, &message) != GRPC_OK) {
+    if (!may_take(n) || unsent_list(&n->unsent, n->seen_index, &arena, &message) != GRPC_OK) {
         arena_reset(&arena);
         return false;
     }
@@ -351,6 +419,7 @@ static void run(void *arg)
     while (!is_stopped(n)) {
         struct batch *batch;
         struct item *item = find_due(n, &batch);
+        publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
         } else if (item != NULL) {

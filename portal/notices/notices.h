@@ -4,12 +4,14 @@
  * other. Any number of portals may do so side by side: each takes the notices of some entries over
  * by a NoticeProgress, and sends those alone. What is taken over stands in the spool until it was
  * handed over, so a portal that was killed goes on where it was. Only a message whose hand-over was
- * cut off is sent again, under the same Message-ID. */
+ * cut off is sent again, under the same Message-ID. A portal whose server takes nothing leaves new
+ * notices to another one, if the nodes know of any that can send. */
 #ifndef PORTAL_NOTICES_NOTICES_H
 #define PORTAL_NOTICES_NOTICES_H
 
 #include "portal/notices/courier.h"
 #include "proto/credentials/keys.h"
+#include <zhurnal/v1/order.pb-c.h>
 
 struct notices;
 
@@ -19,5 +21,11 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     struct error *err);
 /* Waits at most some seconds for the message that is being handed over. May be NULL. */
 void notices_stop(struct notices *notices);
+
+/* These two are for the thread that has started the notices, and take NULL. */
+/* Fills in the channels, and what waits. */
+void notices_report(const struct notices *notices, Zhurnal__V1__PortalSchool *report);
+/* Whether another portal sends this school's notices, without a pause. */
+void notices_set_other_sender(struct notices *notices, bool exists);
 
 #endif

@@ -18,6 +18,7 @@ enum {
     IN_USE_DAYS = 7,
     FORGOTTEN_DAYS = 30, /* Then a silent portal that was not paired counts as taken down. */
     WHO_SIZE = IDENTITY_NAME_SIZE + 64,
+    WAITING_SIZE = 64,
 };
 
 typedef Zhurnal__V1__CallerStatus caller_status;
@@ -259,6 +260,37 @@ static void judge_school(
     }
 }
 
+static uint64_t count_waiting(const Zhurnal__V1__PortalReport *report)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < report->n_schools; i++) {
+        count += report->schools[i]->waiting_notices;
+    }
+    return count;
+}
+
+/* All schools of a portal have the same servers, so there is one line for each channel. */
+static void judge_channels(
+    struct health *health, const char *name, const Zhurnal__V1__PortalReport *report)
+{
+    static const char *const channels[] = {
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL] = "e-mail",
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS] = "SMS",
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP] = "app"};
+    uint32_t stuck = 0;
+    for (size_t i = 0; i < report->n_schools; i++) {
+        stuck |= report->schools[i]->stuck_channels;
+    }
+    for (unsigned i = 1; i < sizeof channels / sizeof *channels; i++) {
+        if ((stuck & 1U << i) != 0) {
+            health_add(health, HEALTH_WARNING,
+                "the portal %s cannot send notices by %s, and has %" PRIu64
+                " waiting: read its log, and try zhurnal-portal notice there",
+                name, channels[i], count_waiting(report));
+        }
+    }
+}
+
 static void judge_report(struct health *health, const char *name,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms)
 {
@@ -266,6 +298,7 @@ static void judge_report(struct health *health, const char *name,
     for (size_t i = 0; i < report->n_schools; i++) {
         judge_school(health, name, report->schools[i]);
     }
+    judge_channels(health, name, report);
     if (report->https_ends_ms != 0 &&
         report->https_ends_ms < now_ms + HTTPS_WARNING_DAYS * (int64_t)MS_IN_DAY) {
         bool is_over = report->https_ends_ms <= now_ms;
@@ -293,10 +326,15 @@ static void judge_portal(
         judge_report(health, short_name, portal->report, view->now_ms);
     } else if (!is_older && can_tell_silence(view) &&
         (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
+        char waiting[WAITING_SIZE] = "";
+        if (count_waiting(portal->report) > 0) {
+            (void)snprintf(waiting, sizeof waiting, ", with %" PRIu64 " of its notices unsent",
+                count_waiting(portal->report));
+        }
         problem(health,
-            "the portal %s has been silent for %s: start it, or read its log. If it is gone for "
+            "the portal %s has been silent for %s%s: start it, or read its log. If it is gone for "
             "good: zhurnalctl cert revoke frontend %s",
-            short_name, duration_text(silent_ms, since), portal->caller->principal->name);
+            short_name, duration_text(silent_ms, since), waiting, portal->caller->principal->name);
     }
 }
 

@@ -256,6 +256,20 @@ static void what_a_portal_reports_is_named_until_it_is_mended(void **state)
     assert_well();
 }
 
+static void a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_named(void **state)
+{
+    (void)state;
+    struct caller *portal = reporting(seen_at(0, certificate("portal", SCHOOL, 700), 0));
+    portal->school.waiting_notices = 12;
+    portal->school.paused_channels = 1 << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
+    assert_well();
+    portal->school.stuck_channels = portal->school.paused_channels;
+    assert_line("cannot send notices by SMS, and has 12 waiting", HEALTH_WARNING);
+    portal->status.connected = false;
+    portal->status.last_ms = portal->status.reported_ms = NOW_MS - 5 * MINUTE_MS;
+    assert_line("silent for 5 min, with 12 of its notices unsent: start it", HEALTH_PROBLEM);
+}
+
 /* ---- orders ---- */
 
 static void a_node_that_lacks_a_revocation_is_named(void **state)
@@ -317,6 +331,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_wrong_clock_of_a_node_silences_no_portal),
         TEST_WITH_FIXTURE(a_paired_portal_must_report),
         TEST_WITH_FIXTURE(what_a_portal_reports_is_named_until_it_is_mended),
+        TEST_WITH_FIXTURE(a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_named),
         TEST_WITH_FIXTURE(a_node_that_lacks_a_revocation_is_named),
         TEST_WITH_FIXTURE(a_removed_node_is_a_warning_only_with_a_long_certificate),
         TEST_WITH_FIXTURE(an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_key),
