@@ -75,33 +75,78 @@ void cookies_repeat(
     }
 }
 
-bool cookies_issue(struct portal *portal, struct http_request *request,
-    struct portal_session *session, char text[TICKET_TEXT_SIZE])
+/* `said` is a copy of the session, with the former issuers of the new ticket. */
+static bool sign(struct portal *portal, struct http_request *request,
+    struct portal_session *session, struct portal_session *said, char text[TICKET_TEXT_SIZE])
 {
     uint8_t hash[SHA256_SIZE];
     struct ticket_signature signature;
-    struct portal_session said = *session;
     int64_t life_ms = stays(session) ? (int64_t)SESSION_FAMILY_MS : SESSION_IDLE_MS;
-    said.ends_ms = wall_clock_ms() + life_ms;
-    memcpy(said.issuer, trust_own_issuer(portal->shared->trust), sizeof said.issuer);
-    ticket_hash(&said, hash);
+    said->ends_ms = wall_clock_ms() + life_ms;
+    memcpy(said->issuer, trust_own_issuer(portal->shared->trust), sizeof said->issuer);
+    ticket_hash(said, hash);
     signature.size = trust_sign(portal->shared->trust, hash, signature.bytes);
     if (signature.size == 0) {
         return false;
     }
-    session->ends_ms = said.ends_ms;
-    memcpy(session->issuer, said.issuer, sizeof said.issuer);
-    ticket_write(&said, &signature, text);
+    *session = *said;
+    ticket_write(session, &signature, text);
     cookies_set(portal, request, COOKIE_SESSION, text, age_of(portal, request, session, life_ms));
     return true;
 }
 
-static struct bytes issuer_of(const struct portal *portal, const struct portal_session *session)
+bool cookies_issue(struct portal *portal, struct http_request *request,
+    struct portal_session *session, char text[TICKET_TEXT_SIZE])
 {
-    return trust_issuer(portal->shared->trust, session->issuer, portal->config.school);
+    struct portal_session said = *session;
+    said.former_count = 0;
+    return sign(portal, request, session, &said, text);
 }
 
-bool cookies_trust_issuer(const struct portal *portal, const struct portal_session *session)
+/* Puts the issuer among the former ones, and takes this portal out of them. False: no room. */
+static bool list_issuer(struct portal_session *session, const uint8_t own[SESSION_ISSUER_SIZE])
+{
+    size_t at = 0;
+    while (at < session->former_count &&
+        memcmp(session->former_issuers[at], own, SESSION_ISSUER_SIZE) != 0) {
+        at++;
+    }
+    if (at == SESSION_FORMER_ISSUERS_MAX) {
+        return false;
+    }
+    memcpy(session->former_issuers[at], session->issuer, SESSION_ISSUER_SIZE);
+    if (at == session->former_count) {
+        session->former_count++;
+    }
+    return true;
+}
+
+/* Without the list, a cookie from a stolen portal could become one that outlives the revocation. */
+void cookies_renew(
+    struct portal *portal, struct http_request *request, struct portal_session *session)
+{
+    char text[TICKET_TEXT_SIZE];
+    const uint8_t *own = trust_own_issuer(portal->shared->trust);
+    struct portal_session said = *session;
+    if (session->ends_ms == 0 || memcmp(session->issuer, own, SESSION_ISSUER_SIZE) == 0 ||
+        (portal->shared->level >= PORTAL_LEVEL_OF_FORMER_ISSUERS && list_issuer(&said, own))) {
+        (void)sign(portal, request, session, &said, text);
+    }
+}
+
+/* The certificate of the portal that has signed last. Empty: one of the issuers has none. */
+static struct bytes issuer_of(const struct portal *portal, const struct portal_session *session)
+{
+    const struct trust *trust = portal->shared->trust;
+    for (size_t i = 0; i < session->former_count; i++) {
+        if (trust_issuer(trust, session->former_issuers[i], portal->config.school).size == 0) {
+            return bytes_of(NULL, 0);
+        }
+    }
+    return trust_issuer(trust, session->issuer, portal->config.school);
+}
+
+bool cookies_trust_issuers(const struct portal *portal, const struct portal_session *session)
 {
     return issuer_of(portal, session).size > 0;
 }

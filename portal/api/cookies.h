@@ -19,18 +19,21 @@ const char *cookies_get(
 void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
     const char *value, int64_t age_s);
 
-/* Gives the session a new end, signs its ticket into text, and lets the answer set it. False: out
- * of memory, and nothing has changed. */
+/* For a person who has just shown a password or a code. Gives the session a new end, signs its
+ * ticket into text, and lets the answer set it. False: out of memory, and nothing has changed. */
 bool cookies_issue(struct portal *portal, struct http_request *request,
     struct portal_session *session, char text[TICKET_TEXT_SIZE]);
+/* The same on the strength of the old ticket, whose issuers the new one names. Does nothing if it
+ * cannot name them all. */
+void cookies_renew(
+    struct portal *portal, struct http_request *request, struct portal_session *session);
 
 /* Lets the answer set the request's ticket again, with the age that COOKIE_OWN asks for. */
 void cookies_repeat(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
-/* Whether the portal that has signed the session's ticket may still sign people in at this school.
- */
-bool cookies_trust_issuer(const struct portal *portal, const struct portal_session *session);
+/* Whether all portals that the session's ticket names may still sign people in at this school. */
+bool cookies_trust_issuers(const struct portal *portal, const struct portal_session *session);
 
 /* The session of the request's cookie. If only the ticket knows it, it is put into memory, and is
  * not confirmed yet. Without a session, *why is GRPC_UNAUTHENTICATED, or another code if the portal

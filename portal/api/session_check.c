@@ -53,7 +53,7 @@ static bool holds(const struct portal *portal, const struct portal_session *sess
     }
     /* An ordinary session outlives its cookie while it is in use. */
     bool needs_ticket = !session->is_confirmed || session->family_role != 0;
-    return cookies_trust_issuer(portal, session) &&
+    return cookies_trust_issuers(portal, session) &&
         (!needs_ticket || wall_clock_ms() < session->ends_ms) &&
         (found->epoch == session->epoch ||
             (session->is_confirmed && is_just_restored(portal, session)));

@@ -16,21 +16,16 @@ struct waiting {
 };
 
 /* So whoever is at work has a cookie that outlives a restart. Only a fresh check allows it, or an
- * ended session could live on from cookie to cookie. Only the issuer does it, or a cookie from a
- * stolen portal could become one that outlives the revocation. */
+ * ended session could live on from cookie to cookie. */
 static void renew(
     struct portal *portal, struct http_request *request, struct portal_session *session)
 {
-    char text[TICKET_TEXT_SIZE];
     if (session == NULL) {
         return;
     }
-    bool is_own = session->ends_ms == 0 ||
-        memcmp(session->issuer, trust_own_issuer(portal->shared->trust), TRUST_ISSUER_SIZE) == 0;
-    if (session->may_be_renewed && is_own && session->family_role == 0 &&
-        !session->needs_password &&
+    if (session->may_be_renewed && session->family_role == 0 && !session->needs_password &&
         session->ends_ms - wall_clock_ms() <= SESSION_IDLE_MS - RENEW_MS) {
-        (void)cookies_issue(portal, request, session, text);
+        cookies_renew(portal, request, session);
     }
     session->may_be_renewed = false;
 }

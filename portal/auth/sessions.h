@@ -21,6 +21,7 @@ enum {
     SESSION_ADDRESS_SIZE = 46,
     SESSION_IDLE_MS = 12 * 3600 * 1000, /* It ends when nothing came for so long. */
     SESSION_ISSUER_SIZE = 16,
+    SESSION_FORMER_ISSUERS_MAX = 7,
     SESSIONS_MAX = 100000,
     SESSIONS_OF_PERSON_MAX = 20, /* The one that was silent for longest ends. */
     SESSIONS_BUCKETS = 4096,
@@ -46,6 +47,9 @@ struct portal_session {
     int64_t ends_ms;
     uint64_t epoch;
     uint8_t issuer[SESSION_ISSUER_SIZE];
+    /* The other portals that have signed a ticket from which this one was renewed. */
+    uint8_t former_issuers[SESSION_FORMER_ISSUERS_MAX][SESSION_ISSUER_SIZE];
+    uint8_t former_count;
     bool is_confirmed;   /* The journal was asked about it. Before that it opens nothing. */
     bool may_be_renewed; /* The last check allows a new ticket. */
     /* Of the password or code that opened it. When the journal has another one, the session ends.

@@ -8,10 +8,12 @@
 
 enum {
     VERSION = 1,
+    VERSION_WITH_FORMER = 2, /* Only where it is needed, since 0.2.0 does not read it. */
     NUMBERS = 6,
     /* Version, flags, family role, the login's length, numbers, credential, issuer. */
     HEAD_SIZE = 4 + NUMBERS * sizeof(uint64_t) + SHA256_SIZE + SESSION_ISSUER_SIZE,
-    BODY_MAX = HEAD_SIZE + SESSION_LOGIN_SIZE - 1,
+    BODY_MAX =
+        HEAD_SIZE + SESSION_LOGIN_SIZE - 1 + 1 + SESSION_FORMER_ISSUERS_MAX * SESSION_ISSUER_SIZE,
     NEEDS_PASSWORD = 1,
     BY_PROXY = 2,
     BY_MAIL = 4,
@@ -31,7 +33,7 @@ static size_t write_body(const struct portal_session *session, uint8_t body[BODY
         session->epoch, (uint64_t)session->began_ms, (uint64_t)session->ends_ms};
     size_t length = strnlen(session->login, SESSION_LOGIN_SIZE - 1);
     uint8_t *at = body;
-    *at++ = VERSION;
+    *at++ = session->former_count > 0 ? VERSION_WITH_FORMER : VERSION;
     *at++ = (uint8_t)((session->needs_password ? NEEDS_PASSWORD : 0) |
         (session->by_proxy ? BY_PROXY : 0) | (session->by_mail ? BY_MAIL : 0));
     *at++ = session->family_role;
@@ -41,7 +43,12 @@ static size_t write_body(const struct portal_session *session, uint8_t body[BODY
     }
     at = put(at, session->credential, SHA256_SIZE);
     at = put(at, session->issuer, SESSION_ISSUER_SIZE);
-    return (size_t)(put(at, session->login, length) - body);
+    at = put(at, session->login, length);
+    if (session->former_count > 0) {
+        *at++ = session->former_count;
+        at = put(at, session->former_issuers, (size_t)session->former_count * SESSION_ISSUER_SIZE);
+    }
+    return (size_t)(at - body);
 }
 
 /* The prefix keeps these signatures apart from all others by the same key, such as TLS makes. */
@@ -99,14 +106,22 @@ bool ticket_read(
         return false;
     }
     size_t length = all[3];
-    if (length >= SESSION_LOGIN_SIZE || size <= HEAD_SIZE + length ||
-        size - HEAD_SIZE - length > TICKET_SIGNATURE_MAX) {
+    size_t at = HEAD_SIZE + length;
+    if (length >= SESSION_LOGIN_SIZE || size <= at) {
+        return false;
+    }
+    const uint8_t former_count = all[0] == VERSION_WITH_FORMER ? all[at++] : 0;
+    const size_t body_size = at + (size_t)former_count * SESSION_ISSUER_SIZE;
+    if (former_count > SESSION_FORMER_ISSUERS_MAX || size <= body_size ||
+        size - body_size > TICKET_SIGNATURE_MAX) {
         return false;
     }
     read_head(all, session);
     memcpy(session->login, all + HEAD_SIZE, length);
-    signature->size = size - HEAD_SIZE - length;
-    memcpy(signature->bytes, all + HEAD_SIZE + length, signature->size);
+    session->former_count = former_count;
+    memcpy(session->former_issuers, all + at, body_size - at);
+    signature->size = size - body_size;
+    memcpy(signature->bytes, all + body_size, signature->size);
     /* This refuses another version, unknown flags, and every other spelling of the same ticket. */
     ticket_write(session, signature, again);
     return strcmp(again, text) == 0;

@@ -11,6 +11,7 @@ static void read_text(const char *text)
     if (ticket_read(text, &session, &signature)) {
         expect(!session.is_confirmed && session.login[SESSION_LOGIN_SIZE - 1] == '\0');
         expect(signature.size > 0 && signature.size <= TICKET_SIGNATURE_MAX);
+        expect(session.former_count <= SESSION_FORMER_ISSUERS_MAX);
         ticket_hash(&session, hash);
     }
 }

@@ -274,13 +274,26 @@ class Browser:
         return wait_for(once)
 
 
-def signed_again(ticket, key, issuer=None, school=None):
-    """The ticket with a signature of this key.
-    It names the issuer with that key, and that school, if they are given."""
+def issuer_of(key):
+    return hashlib.sha256(openssl("pkey", "-in", key, "-pubout", "-outform", "DER")).digest()[:16]
+
+
+def issuers_of(ticket):
+    """All that the ticket names, with its signer first."""
+    raw = base64.b64decode(ticket + "==")
+    at = 100 + raw[3]
+    return [raw[84:100], *(raw[at + 1 + 16 * i:][:16] for i in range(raw[at] if raw[0] == 2 else 0))]
+
+
+def signed_again(ticket, key, issuer=None, school=None, former=()):
+    """The ticket, which has no former issuers, with a signature of this key.
+    It names the issuer with that key, that school, and former issuers with those keys, if they are given."""
     raw = base64.b64decode(ticket + "==")
     body = bytearray(raw[:100 + raw[3]])
     if issuer:
-        body[84:100] = hashlib.sha256(openssl("pkey", "-in", issuer, "-pubout", "-outform", "DER")).digest()[:16]
+        body[84:100] = issuer_of(issuer)
+    if former:
+        body = bytearray([2, *body[1:], len(former)]) + b"".join(map(issuer_of, former))
     if school:
         body[12:20] = struct.pack(">Q", school)
     signature = openssl("dgst", "-sha256", "-sign", key, given=b"zhurnal session\0" + body)

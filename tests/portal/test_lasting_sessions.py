@@ -8,9 +8,10 @@ import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import YEAR_BEGINS, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, Count, entry_pb2  # noqa: E402
-from cluster import agree, await_leader, found, kill_all, wait_for  # noqa: E402
+from cluster import agree, await_leader, ctl, found, kill_all, wait_for  # noqa: E402
 from partition import Wires  # noqa: E402
-from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, link_parent, signed_again  # noqa: E402
+from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, link_parent  # noqa: E402
+from portals import issuer_of, issuers_of, signed_again  # noqa: E402
 from restores import restore, save  # noqa: E402
 
 count = Count()
@@ -38,6 +39,33 @@ def restarts(portal):
     portal.start().await_health()
 
 
+def renewals(district, portal, second, own):
+    """Raises the level to 11. Returns a browser whose cookie `second` has signed, and `portal` has renewed."""
+    browser = second.sign_in(77, "teacher").at(portal)
+    first, key = browser.ticket, second.signing_key
+    portal.move_clock(HOUR)
+    count.expect("below level 11 a cookie stays one that 0.2.0 reads",
+                 browser.status() == 200 and browser.ticket == first)
+    ctl("--endpoint", f"127.0.0.1:{district.node.port}", "--tls", district.tls, "level", "raise")
+    portal.restart()
+    wait_for(lambda: browser.status() == 200)
+    ours, seconds, owns = (issuer_of(each.signing_key) for each in (portal, second, own))
+    count.expect("then any portal renews it, and names its issuer", issuers_of(browser.ticket) == [ours, seconds])
+    count.expect("the others take the new cookie", [browser.at(each).status() for each in (second, own)] == [200, 200])
+
+    def renewed(*former):
+        copy = Browser(portal, 77, signed_again(first, key, None, None, [each.signing_key for each in former]))
+        assert copy.status() == 200
+        return issuers_of(copy.ticket)
+    count.expect("it names each issuer once", renewed(portal, own) == [ours, seconds, owns])
+    count.expect("a cookie that has no room for one more is not renewed", renewed(*[own] * 7) == [seconds] + [owns] * 7)
+    portal.move_clock(HOUR)
+    before = browser.ticket
+    count.expect("a portal that renews its own cookie keeps the others",
+                 browser.status() == 200 and browser.ticket != before and issuers_of(browser.ticket) == [ours, seconds])
+    return browser
+
+
 def forgeries(district, portal, second, own):
     """own is the portal of school 77 alone. All schools have the same persons, logins and passwords."""
     portal.give_password(78, TEACHER, "teacher")
@@ -57,15 +85,18 @@ def forgeries(district, portal, second, own):
     named = signed_again(there.ticket, portal.signing_key, None, 77)
     count.expect("a cookie is refused where it names another school", Browser(portal, 78, named).status() == 401)
 
-    used, unused = second.sign_in(77, "teacher"), second.sign_in(77, "teacher")
-    used = used.at(portal)
-    portal.move_clock(HOUR)  # A cookie of its own would be replaced by now.
-    assert used.status() == 200
+    count.expect("a former issuer must serve the school too",
+                 forged(there, portal.signing_key, None, None, [own.signing_key]) == 401)
+
+    unused = second.sign_in(77, "teacher")
+    used = renewals(district, portal, second, own)
+    renewed = signed_again(own.sign_in(77, "teacher").ticket, own.signing_key, None, None, [second.signing_key])
     orders = (portal.directory / "orders").read_text()
     district.give(district.revocation(entry_pb2.PRINCIPAL_KIND_FRONTEND, second.name))
     portal.reload()
     wait_for(lambda: (portal.directory / "orders").read_text() != orders)
     count.expect("ISSUER: the cookie of a revoked portal is refused", unused.at(portal).status() == 401)
+    count.expect("also if another portal has renewed it", Browser(portal, 77, renewed).status() == 401)
     portal.move_clock(MINUTE)
     count.expect("also where it was in use, and others stay", (used.status(), here.status()) == (401, 200))
 
@@ -164,7 +195,7 @@ def a_restore(district):
 
 
 def one_node(here):
-    nodes = found(here, ids=("a1",))
+    nodes = found(here, ids=("a1",), level=10)
     with await_leader(nodes):
         district = District(here, nodes)
         school = district.found_school(77, "Первая")

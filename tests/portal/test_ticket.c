@@ -30,6 +30,8 @@ static void make(struct random_stream *random, struct portal_session *session,
     session->family_role = (uint8_t)random_next(random);
     fill(random, session->credential, sizeof session->credential);
     fill(random, session->issuer, sizeof session->issuer);
+    session->former_count = (uint8_t)random_below(random, SESSION_FORMER_ISSUERS_MAX + 1);
+    fill(random, session->former_issuers, (size_t)session->former_count * SESSION_ISSUER_SIZE);
     fill(random, session->login, random_below(random, SESSION_LOGIN_SIZE));
     signature->size = 1 + random_below(random, TICKET_SIGNATURE_MAX);
     fill(random, signature->bytes, signature->size);
@@ -55,6 +57,9 @@ static void what_was_written_is_read(void **state)
         assert_string_equal(read.login, written.login);
         assert_memory_equal(read.credential, written.credential, sizeof read.credential);
         assert_memory_equal(read.issuer, written.issuer, sizeof read.issuer);
+        assert_int_equal(read.former_count, written.former_count);
+        assert_memory_equal(
+            read.former_issuers, written.former_issuers, sizeof read.former_issuers);
         assert_int_equal(found.size, signature.size);
         assert_memory_equal(found.bytes, signature.bytes, found.size);
     }
