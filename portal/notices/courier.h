@@ -6,8 +6,8 @@
 #ifndef PORTAL_NOTICES_COURIER_H
 #define PORTAL_NOTICES_COURIER_H
 
+#include "base/mail_address.h"
 #include "portal/common/config.h"
-#include "portal/notices/mail_address.h"
 
 #include <stdatomic.h>
 

@@ -1,7 +1,7 @@
 /* An address that a parent has typed, a link of the configuration, and a mail server's answer. What
  * is accepted cannot end a command of SMTP or a header. */
+#include "base/mail_address.h"
 #include "portal/notices/email.h"
-#include "portal/notices/mail_address.h"
 #include "tests/fuzz/input.h"
 
 static void expect_harmless(const char *text)

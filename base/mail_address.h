@@ -1,8 +1,8 @@
 /* Addresses of e-mail and of the portal, in the ASCII form that mail servers take. Pure; any
  * thread.
  */
-#ifndef PORTAL_NOTICES_MAIL_ADDRESS_H
-#define PORTAL_NOTICES_MAIL_ADDRESS_H
+#ifndef BASE_MAIL_ADDRESS_H
+#define BASE_MAIL_ADDRESS_H
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "portal/notices/mail_address.h"
+#include "base/mail_address.h"
 
 #include <idn2.h>
 #include <stdio.h>
