@@ -11,13 +11,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 enum { LINE_SIZE = COURIER_ID_SIZE + COURIER_PROVIDER_ID_SIZE + 16 };
 
 /* ---- the directory ---- */
+
+/* The orders may lie in the same directory, and saving them waits for its flock(). So this lock is
+ * one of fcntl(). A directory takes only a shared one, so the portal looks for a second holder. */
+static bool is_only_user(int directory)
+{
+    struct flock own = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
+    struct flock other = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+    return fcntl(directory, F_OFD_SETLK, &own) == 0 && fcntl(directory, F_OFD_GETLK, &other) == 0 &&
+        other.l_type == F_UNLCK;
+}
 
 int spool_open(struct spool *spool, const char *path, struct error *err)
 {
@@ -29,7 +38,7 @@ int spool_open(struct spool *spool, const char *path, struct error *err)
             "[notices]): %s",
             path, strerrordesc_np(errno));
     }
-    if (flock(spool->directory, LOCK_EX | LOCK_NB) != 0) {
+    if (!is_only_user(spool->directory)) {
         spool_close(spool);
         return error_set(err, STATUS_BUSY,
             "another portal uses the directory %s: give each its own spool under [notices]", path);
