@@ -258,6 +258,7 @@ static void exchange(struct visited *visited)
     zhurnal__v1__portal_report__init(&visited->report);
     events->report(events->arg, &visited->report);
     visited->exchange.request.portal = &visited->report;
+    order_exchange_tell(&visited->exchange, visited->district->config->configured);
     visited->err.status = STATUS_OK;
     call(visited, &options, &visited->exchange.request.base);
 }
@@ -274,6 +275,7 @@ static void take_members(
     if (epoch > members->epoch || group->level > district->said.level) {
         district->said.level = group->level;
     }
+    district->said.epoch = epoch;
     *members = (struct membership){.epoch = epoch, .index = group->membership_index};
     for (; members->count < group->n_members && members->count < CONTACTS_NODES_MAX;
          members->count++) {

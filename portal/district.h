@@ -25,6 +25,7 @@ struct district_said {
     bool has_orders;                 /* An exchange has ended, or the node knows no orders. */
     bool needs_attention;
     uint32_t level;
+    uint64_t epoch; /* The newest. 0: no node has answered yet. */
 };
 
 /* Reads the members that were learnt before. config and trust are borrowed. NULL: out of memory. */

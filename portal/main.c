@@ -5,8 +5,11 @@
 #include "base/version.h"
 #include "portal/api/accounts.h"
 #include "portal/check.h"
+#include "portal/notices/cluster_mail.h"
 #include "portal/notices/courier.h"
 #include "portal/site.h"
+#include "rpc/orders/orders_file.h"
+#include "rpc/orders/settings.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -127,7 +130,9 @@ static int hand_over(const struct portal_config *config, const char *address, st
     if (!courier_has(config, message.channel) ||
         !courier_address_is_valid(message.channel, address)) {
         return error_set(err, STATUS_INVALID,
-            "%s is no address, or [notices] has no server for such addresses", address);
+            "%s is no address, or [notices] has no server for such addresses. Nor has the "
+            "cluster's setting mail, as far as this portal has got it",
+            address);
     }
     struct courier *courier = courier_open(config, NULL);
     if (courier == NULL) {
@@ -141,11 +146,29 @@ static int hand_over(const struct portal_config *config, const char *address, st
                                           : error_set(err, STATUS_DENIED, "%s", answer.sentence);
 }
 
+/* By the file of orders, as the running portal has saved it. */
+static int add_cluster_mail(struct portal_config *config, struct error *err)
+{
+    struct orders *orders;
+    if (config->orders[0] == '\0' || settings_overridden(config->configured, SETTING_MAIL)) {
+        return STATUS_OK;
+    }
+    int status = orders_create_for(&orders, config->authority, err);
+    status = status == STATUS_OK ? orders_load(orders, config->orders, NULL, err) : status;
+    status = status == STATUS_OK ? cluster_mail_take(config, orders, 0, err) : status;
+    orders_destroy(orders);
+    return status;
+}
+
 /* Sends a test message at once, and says what the server answers. */
 static int send_notice(const struct invocation *asked)
 {
+    static struct portal_config config;
     struct error err = {0};
-    if (hand_over(asked->config, asked->operands[0], &err) != STATUS_OK) {
+    config = *asked->config;
+    tls_library_init();
+    if (add_cluster_mail(&config, &err) != STATUS_OK ||
+        hand_over(&config, asked->operands[0], &err) != STATUS_OK) {
         return fail(&err);
     }
     printf("the server has taken the message\n");

@@ -43,7 +43,11 @@ static void copy_for_notices(
     memcpy(to->netrc, from->netrc, sizeof to->netrc);
     memcpy(to->spool, from->spool, sizeof to->spool);
     memcpy(to->address, from->address, sizeof to->address);
+    memcpy(to->login, from->login, sizeof to->login);
+    memcpy(to->password, from->password, sizeof to->password);
     to->retry_s = from->retry_s;
+    to->needs_confirmation = from->needs_confirmation;
+    to->confirmed_epoch = from->confirmed_epoch;
     if (from->school == 0 && from->spool[0] != '\0') {
         (void)snprintf(to->spool, sizeof to->spool, "%s/%" PRIu64, from->spool, school);
     }

@@ -7,10 +7,13 @@
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
 #include "portal/metrics.h"
+#include "portal/notices/cluster_mail.h"
+#include "portal/notices/courier.h"
 #include "portal/notices/notices.h"
 #include "portal/portal.h"
 #include "portal/site_routes.h"
 #include "proto/codec/guard.h"
+#include "rpc/orders/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>
@@ -129,7 +132,60 @@ static void add_new_schools(struct site *site)
     }
 }
 
+static void reload_school(struct site *site, struct site_school *school)
+{
+    struct error err;
+    struct portal *portal = &school->portal;
+    int status = STATUS_OK;
+    if (school->is_open) {
+        status = portal_reload(portal, &site->config, &err);
+    } else if (portal->cluster == NULL) { /* Nothing of it is on the loop. */
+        portal_free(portal);
+        status = open_school(site, school, portal->config.school, &err);
+    }
+    school->health.sampled_ms = 0;
+    if (status != STATUS_OK) {
+        say_of_school(school, err.text, "");
+    }
+}
+
 /* ---- following the orders and the members ---- */
+
+static void take_mail(struct site *site)
+{
+    struct error err;
+    const struct orders *orders = trust_orders(site->shared.trust);
+    site->mail = settings_held(orders, SETTING_MAIL);
+    site->mail_epoch = district_said(site->district)->epoch;
+    site->is_mail_confirmed = settings_confirm_mail(orders, site->mail_epoch);
+    site->is_mail_unusable =
+        cluster_mail_take(&site->config, orders, site->mail_epoch, &err) != STATUS_OK;
+    if (site->is_mail_unusable) {
+        (void)fprintf(stderr, "zhurnal-portal: %s\n", err.text);
+    } else if (site->mail != NULL && site->mail_epoch != 0 && !site->is_mail_confirmed &&
+        site->config.needs_confirmation) {
+        (void)fputs(
+            "zhurnal-portal: notices to families wait for zhurnalctl set mail --confirm\n", stderr);
+    }
+}
+
+static void follow_mail(struct site *site)
+{
+    struct site_school *school;
+    const struct orders *orders = trust_orders(site->shared.trust);
+    const uint64_t epoch = district_said(site->district)->epoch;
+    if (site->mail == settings_held(orders, SETTING_MAIL) &&
+        (site->mail == NULL ||
+            (site->mail_epoch == epoch &&
+                site->is_mail_confirmed == settings_confirm_mail(orders, epoch)))) {
+        return;
+    }
+    take_mail(site);
+    TAILQ_FOREACH (school, &site->schools, link) {
+        reload_school(site, school);
+    }
+    district_hurry(site->district);
+}
 
 static void renew(struct site *site)
 {
@@ -171,6 +227,7 @@ static void on_answered(void *arg)
         (void)fprintf(stderr, "zhurnal-portal: the orders are not saved: %s\n", err.text);
     }
     site->cannot_save = cannot_save;
+    follow_mail(site);
     if (site->order_count != orders_count(trust_orders(site->shared.trust)) ||
         memcmp(&site->addresses, &said->addresses, sizeof site->addresses) != 0 ||
         uv_now(&site->loop) - site->renewed_ms >= RENEW_EVERY_MS) {
@@ -189,6 +246,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
     const struct site_school *school;
     report->version = (char *)(uintptr_t)zhurnal_version;
     report->https_ends_ms = http_certificate_ends_ms(site->http);
+    report->mail_unusable = site->is_mail_unusable;
     report->schools = site->reports;
     TAILQ_FOREACH (school, &site->schools, link) {
         Zhurnal__V1__PortalSchool *one = &site->reported[report->n_schools];
@@ -430,23 +488,6 @@ static int take_config(struct site *site, const struct portal_config *config, st
     return status;
 }
 
-static void reload_school(struct site *site, struct site_school *school)
-{
-    struct error err;
-    struct portal *portal = &school->portal;
-    int status = STATUS_OK;
-    if (school->is_open) {
-        status = portal_reload(portal, &site->config, &err);
-    } else if (portal->cluster == NULL) { /* Nothing of it is on the loop. */
-        portal_free(portal);
-        status = open_school(site, school, portal->config.school, &err);
-    }
-    school->health.sampled_ms = 0;
-    if (status != STATUS_OK) {
-        say_of_school(school, err.text, "");
-    }
-}
-
 static void reload(struct site *site)
 {
     struct config_file file = {
@@ -466,6 +507,7 @@ static void reload(struct site *site)
         return;
     }
     free(config);
+    take_mail(site);
     TAILQ_FOREACH (school, &site->schools, link) {
         reload_school(site, school);
     }
@@ -582,6 +624,7 @@ static int start(struct site *site, struct error *err)
 {
     const struct district_events events = {
         .report = on_report, .answered = on_answered, .arg = site};
+    take_mail(site);
     int status = open_listeners(site, err);
     if (status == STATUS_OK && site->config.school != 0) {
         status = add_school(site, site->config.school, err);

@@ -36,6 +36,10 @@ struct site {
     size_t order_count;
     struct node_addresses addresses;
     uint64_t renewed_ms;
+    /* What the mail of the configuration was last made from, and whether that has failed. */
+    const struct order *mail;
+    uint64_t mail_epoch;
+    bool is_mail_confirmed, is_mail_unusable;
     Zhurnal__V1__PortalSchool reported[CONFIG_SCHOOLS_MAX], *reports[CONFIG_SCHOOLS_MAX];
 };
 

@@ -384,6 +384,21 @@ static void take_lines(struct config_file *file, const struct ini *ini, void *co
     }
 }
 
+/* Of a key that stands twice, the last line holds. */
+static void list_keys(struct config_file *file, const struct ini *ini)
+{
+    file->configured[0] = '\0';
+    for (size_t i = 0; file->is_read && i < ini->count; i++) {
+        const struct ini_line *line = &ini->lines[i];
+        const struct config_key *key =
+            line->kind == INI_SETTING ? find(file->keys, line->section, line->name) : NULL;
+        if (key != NULL && file->lines[key - file->keys] == line->number) {
+            config_keys_add(file->configured, key->section, key->name != NULL ? key->name : "ID",
+                key->is_secret || key->most > 0 ? NULL : line->value);
+        }
+    }
+}
+
 void config_file_read(struct config_file *file, const struct config_key *keys, void *config)
 {
     struct ini ini;
@@ -395,6 +410,7 @@ void config_file_read(struct config_file *file, const struct config_key *keys, v
     } else {
         config_fault(file, 0, "%s", err.text);
     }
+    list_keys(file, &ini);
     ini_close(&ini);
     for (const struct config_key *key = keys; file->is_read && key->section != NULL; key++) {
         if (key->is_required && file->lines[key - keys] == 0) {

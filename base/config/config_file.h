@@ -7,6 +7,7 @@
 #ifndef BASE_CONFIG_CONFIG_FILE_H
 #define BASE_CONFIG_CONFIG_FILE_H
 
+#include "base/config/config_keys.h"
 #include "base/config/ini.h"
 
 #include <stdio.h>
@@ -31,6 +32,7 @@ struct config_key {
     size_t count_offset; /* Of the `unsigned` that counts the values of a list. */
     unsigned most;       /* A list has at most so many values. 0: the key is no list. */
     bool is_required;
+    bool is_secret;        /* The value may hold a password, so it never leaves the machine. */
     const char *otherwise; /* The default, as a file would say it. A list has none. */
     uint64_t low, high;
     uint64_t unit; /* The field holds the number times this. 0 is 1. */
@@ -53,7 +55,8 @@ struct config_file {
     unsigned faults, warnings;
     bool is_read; /* False: the file could not be read at all. */
     const struct config_key *keys;
-    int lines[CONFIG_KEYS_MAX]; /* For each key, the last line that names it, or 0. */
+    int lines[CONFIG_KEYS_MAX];        /* For each key, the last line that names it, or 0. */
+    char configured[CONFIG_KEYS_SIZE]; /* See config_keys.h. A list has no values there. */
 };
 
 /* Sets the fields that have a default. The last row of keys is {0}. */

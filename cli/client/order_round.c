@@ -21,13 +21,18 @@ static void ask(struct order_round *round)
     }
 }
 
+void order_round_ask_again(struct order_round *round)
+{
+    forget_answers(round);
+    ask(round);
+}
+
 static int exchange(struct order_round *round)
 {
     if (!round->is_online) {
         return district_orders_save(&round->district);
     }
-    forget_answers(round);
-    ask(round);
+    order_round_ask_again(round);
     session_add_members(&round->context, round->status, round->asked);
     int code = district_orders_exchange(&round->district, &round->session);
     ask(round);

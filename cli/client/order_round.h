@@ -28,6 +28,9 @@ void order_round_close(struct order_round *round);
  * Returns EXIT_UNREACHABLE if no node has them, and EXIT_REFUSED if a node is too old for them. */
 int order_round_spread(struct order_round *round);
 
+/* Asks all nodes for their status anew, to see what the orders have changed. */
+void order_round_ask_again(struct order_round *round);
+
 /* How many nodes the cluster has, as far as the answers tell. */
 unsigned order_round_count_nodes(const struct order_round *round);
 

@@ -149,6 +149,10 @@ static json_t *order_to_json(const struct order_round *round, const struct order
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key), "number",
             (json_int_t)order->number, "why", json_out_text(order->why), "holds",
             order == orders_recipient(round->district.orders));
+    case ORDER_SETTING:
+        return json_pack("{ss ss sI so sb}", "order", "setting", "key", order->key, "number",
+            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
+            order == orders_setting(round->district.orders, order->key));
     case ORDER_UNKNOWN:
         break;
     }

@@ -58,6 +58,7 @@ struct command {
     ROW(cert, SET_UP)    \
     ROW(init, SET_UP)    \
     ROW(member, SET_UP)  \
+    ROW(set, SET_UP)     \
     ROW(level, SET_UP)   \
     ROW(status, WATCH)   \
     ROW(check, WATCH)    \

@@ -6,6 +6,7 @@
 #include "journal/rules/decide.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
+#include "rpc/orders/settings.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 
@@ -184,7 +185,11 @@ static void add_node_config(const struct writing *w, struct buffer *text)
         text_buffer_add(text, "listen = 0.0.0.0:%d\n", PAIRING_PORT);
         text_buffer_add(text, "%slisten = [::]:%d\n", machine->has_ipv6 ? "" : "#", PAIRING_PORT);
     }
-    text_buffer_add(text, "%slinks = slow\n", message->node->slow_links ? "" : "#");
+    /* The line would win over the cluster's setting for good. */
+    if (message->node->slow_links &&
+        orders_setting(w->assignment->orders, settings[SETTING_LINKS].key) == NULL) {
+        text_buffer_add(text, "links = slow\n");
+    }
     bool is_new = !message->node->founds && !founding_stands(machine->node.state);
     for (size_t i = 0; is_new && i < message->n_members; i++) {
         if (strcmp(message->members[i], message->node->address) != 0) {

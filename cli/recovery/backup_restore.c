@@ -17,6 +17,7 @@
 #include "cli/recovery/new_epoch.h"
 #include "cli/recovery/restored_orders.h"
 #include "journal/entry/entry.h"
+#include "rpc/orders/settings.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 
@@ -303,6 +304,22 @@ static void warn_of_erasures(const struct backup_head *head)
     }
 }
 
+/* A backup holds no configuration file, so this cannot tell which portals have that section. */
+static void warn_of_notices(void)
+{
+    const struct orders *orders = restore.orders.district.orders;
+    FILE *out = restore.context->json ? stderr : stdout;
+    if (restore.options->look) {
+        return;
+    }
+    if (orders != NULL && settings_held(orders, SETTING_MAIL) != NULL) {
+        (void)fputs("Notices by the setting mail wait for zhurnalctl set mail --confirm.\n", out);
+    }
+    (void)fputs("A portal with [notices] in its file writes to real families at once. For a\n"
+                "rehearsal, remove that section first.\n",
+        out);
+}
+
 static int report(const struct backup_head *head)
 {
     char id[HEX_ID_SIZE];
@@ -311,6 +328,7 @@ static int report(const struct backup_head *head)
     (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
     if (restore.context->json) {
         warn_of_erasures(head);
+        warn_of_notices();
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
             (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
             json_out_decimal(restore.alone.epoch), "certain_index",
@@ -328,6 +346,7 @@ static int report(const struct backup_head *head)
     backup_files_print(&restore.files);
     restored_orders_print(&restore.orders);
     warn_of_erasures(head);
+    warn_of_notices();
     if (restore.options->look) {
         printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
                "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "cli/common/options.h"
 #include "rpc/cluster_health/health.h"
 
@@ -179,7 +180,7 @@ int district_share(struct district_directory *district)
     return code;
 }
 
-void district_advise_links(struct district_directory *district)
+void district_advise(struct district_directory *district)
 {
     static struct health health;
     const struct context members = context_of_members(district);
@@ -193,12 +194,17 @@ void district_advise_links(struct district_directory *district)
         nodes[i] = (struct health_node){
             .endpoint = members.endpoints[i], .status = session_status(&session, i, &answers[i])};
     }
+    health.now_ms = wall_clock_ms();
     health_notice(&health, nodes, members.endpoint_count);
     (void)fflush(stdout);
     for (unsigned i = 0; i < health.notice_count; i++) {
-        if (health.notices[i].is_of_links) {
+        if (health.notices[i].is_of_links || health.notices[i].is_of_settings) {
             say("%s", health.notices[i].text);
         }
+    }
+    const Zhurnal__V1__OrdersStatus *orders = district->cluster.status->orders;
+    if (orders != NULL && orders->mail_waits) {
+        say(HEALTH_MAIL_WAITS);
     }
     for (unsigned i = 0; i < members.endpoint_count; i++) {
         rpc_answer_deinit(&answers[i]);
@@ -212,5 +218,9 @@ int district_connect(struct district_directory *district)
     district->context.as = "operator";
     int code = leader_open(&district->cluster, &district->context);
     district->is_connected = code == EXIT_OK;
-    return code == EXIT_OK ? district_share(district) : code;
+    code = code == EXIT_OK ? district_share(district) : code;
+    if (code == EXIT_OK) {
+        district_learn_portals(district);
+    }
+    return code;
 }

@@ -39,20 +39,26 @@ bool district_has(const struct district_directory *district, const char *name);
 /* Writes the orders and the inventory. */
 int district_save(struct district_directory *district);
 
-/* Opens `cluster`, and calls district_share(). */
+/* Opens `cluster`, and calls district_share() and district_learn_portals(). */
 int district_connect(struct district_directory *district);
 /* Gets the leader's status anew. It waits for a leader as long as --timeout says. */
 int district_await_leader(struct district_directory *district);
 /* Brings `endpoints` up to date, saves, and exchanges the orders with all members that answer. */
 int district_share(struct district_directory *district);
-/* Asks all members for their round trips, and says which settings these call for, if any. */
-void district_advise_links(struct district_directory *district);
+/* Asks all members, and says which settings their round trips call for, and which do not hold. */
+void district_advise(struct district_directory *district);
 
 /* From now on only this node is called, until it names others. */
 int district_begin_at(struct district_directory *district, const char *address);
 
 /* Writes the members of the last leader_look() to DIR/endpoints. */
 int district_note_members(const struct leader_search *cluster, const char *dir);
+
+/* ---- district_portals.c ---- */
+
+/* Another copy of the directory may have paired or revoked portals. This brings the inventory up to
+ * what the leader knows of them. */
+void district_learn_portals(struct district_directory *district);
 
 /* ---- district_keys.c ---- */
 

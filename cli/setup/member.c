@@ -59,6 +59,9 @@ static int take_member(const char *text, uint64_t *node)
 static int follow(uint64_t node, uint64_t replaced)
 {
     int code = member_follow(&member.cluster, node, replaced);
+    if (code == EXIT_OK && replaced != 0) {
+        member_say_configured(&member.cluster, replaced, "");
+    }
     if (code == EXIT_OK) {
         member_settle(&member.cluster, replaced, true, member.why);
     }

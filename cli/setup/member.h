@@ -23,6 +23,10 @@ int member_await(struct leader_search *cluster, uint64_t node, uint64_t replaced
 int member_await_files(struct leader_search *cluster, uint64_t node);
 int member_await_files_to_replace(struct leader_search *cluster, uint64_t node, uint64_t successor);
 
+/* Says which keys the files of a replaced node had, and those of the portal on its machine, as far
+ * as the leader has heard them. portal is one more name that this portal may have, or "". */
+void member_say_configured(const struct leader_search *cluster, uint64_t node, const char *portal);
+
 /* Sends the change until the leader takes or refuses it. The leader may be new, or busy with the
  * change before. Returns the exit code. */
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request);

@@ -86,17 +86,20 @@ static int find_replaced(const char *text, uint64_t *node)
 /* ---- add and replace ---- */
 
 /* The new machine takes over the portal of the old one, also if an earlier attempt has revoked it.
- */
-static void inherit_portal(struct newcomer_plan *plan)
+ * Returns the name of that portal, or "". */
+static const char *inherit_portal(struct newcomer_plan *plan)
 {
+    const char *name = "";
     for (size_t i = 0; plan->replaces != 0 && i < district.inventory.machine_count; i++) {
         const struct paired_machine *old = &district.inventory.machines[i];
         if (old->site[0] != '\0' &&
             (old->node == plan->replaces || old->beside == plan->replaces)) {
             plan->site = old->site;
             plan->school = old->school;
+            name = old->portal;
         }
     }
+    return name;
 }
 
 /* An earlier attempt may have left a node that never came. It would stand in the way. */
@@ -153,7 +156,8 @@ static int change_members(const char *replaced, const char *why)
         code = find_replaced(replaced, &plan.replaces);
         code = code == EXIT_OK ? drop_stuck(plan.replaces, why) : code;
     }
-    inherit_portal(&plan);
+    char old_portal[IDENTITY_NAME_SIZE];
+    (void)snprintf(old_portal, sizeof old_portal, "%s", inherit_portal(&plan));
     code = code == EXIT_OK ? newcomer_check(&district, &machine, plan.replaces) : code;
     if (code == EXIT_OK && plan.replaces != 0) {
         code = member_await_files_to_replace(
@@ -173,6 +177,9 @@ static int change_members(const char *replaced, const char *why)
     code = code == EXIT_OK ? district_share(&district) : code;
     if (code == EXIT_OK) {
         report(replaced);
+    }
+    if (code == EXIT_OK && plan.replaces != 0) {
+        member_say_configured(&district.cluster, plan.replaces, old_portal);
     }
     return code;
 }

@@ -36,7 +36,6 @@ struct newcomer {
 /* What a machine is to become. */
 struct newcomer_plan {
     bool has_node, founds;
-    bool slow_links; /* Otherwise the node gets the setting of the leader, if there is one. */
     uint64_t replaces;
     const char *site; /* The host name of its portal. NULL: it gets none. */
     uint64_t school;  /* The only school of the portal. 0: all. */

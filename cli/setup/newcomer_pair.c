@@ -1,7 +1,9 @@
 /* Decides who a machine is, signs its keys, and sends it the one message. */
+#include "base/links.h"
 #include "cli/common/text.h"
 #include "cli/setup/newcomer.h"
 #include "proto/codec/guard.h"
+#include "rpc/orders/settings.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -313,6 +315,14 @@ static int deliver(
     return district_save(district);
 }
 
+/* An older join knows no settings, and a cluster may have the key only in its files. */
+static bool has_slow_links(const struct district_directory *district)
+{
+    const struct order *set = orders_setting(district->orders.orders, settings[SETTING_LINKS].key);
+    return set != NULL ? strcmp(set->value, links_timers(true)->name) == 0
+                       : district->is_connected && district->cluster.status->slow_links;
+}
+
 static int assign(struct district_directory *district, struct newcomer *newcomer,
     const struct newcomer_plan *plan)
 {
@@ -321,8 +331,7 @@ static int assign(struct district_directory *district, struct newcomer *newcomer
     int code = make_record(district, newcomer, plan);
     if (code == EXIT_OK && plan->has_node && !newcomer->offer->node_runs) {
         code = add_node(&letter, district, newcomer);
-        letter.node.slow_links =
-            plan->slow_links || (district->is_connected && district->cluster.status->slow_links);
+        letter.node.slow_links = has_slow_links(district);
     }
     if (code == EXIT_OK && plan->site != NULL) {
         code = add_portal(&letter, district, newcomer);

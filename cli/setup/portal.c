@@ -56,10 +56,10 @@ static int add(void)
 {
     struct district_directory *district = &portal.district;
     const struct newcomer_plan plan = {.site = portal.site, .school = portal.school};
-    int code = choose_site();
-    code = code == EXIT_OK ? newcomers_reach(district, &portal.machine, 1) : code;
+    int code = newcomers_reach(district, &portal.machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
+    code = code == EXIT_OK ? choose_site() : code;
     code = code == EXIT_OK ? check_school() : code;
     code = code == EXIT_OK ? newcomer_pair(district, &portal.machine, &plan) : code;
     code = code == EXIT_OK ? district_share(district) : code;

@@ -1,7 +1,7 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
-#include "base/links.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/newcomer.h"
+#include "rpc/orders/settings.h"
 
 #include <jansson.h>
 
@@ -12,7 +12,6 @@ enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 
 
 static struct setup {
     const char *portal, *links;
-    bool slow_links;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
@@ -47,13 +46,12 @@ static int read_machines(const char *const *words, size_t count)
         code = newcomer_parse(machine, words, count, &used);
         code = code == EXIT_OK ? check_unique(machine) : code;
     }
-    if (code == EXIT_OK && setup.links != NULL && !links_parse(setup.links, &setup.slow_links)) {
+    if (code == EXIT_OK && setup.links != NULL && !settings[SETTING_LINKS].is_valid(setup.links)) {
         say("--links takes slow or fast");
         return EXIT_WRONG_USE;
     }
     if (code == EXIT_OK && setup.links != NULL && setup.count == 0) {
-        say("--links is for new machines. For a cluster that runs, write links = %s under [node] "
-            "in the configuration of each node",
+        say("--links is for new machines. For a cluster that runs: zhurnalctl set links %s",
             setup.links);
         return EXIT_WRONG_USE;
     }
@@ -69,11 +67,25 @@ static int read_machines(const char *const *words, size_t count)
 
 /* ---- the first node ---- */
 
+/* Each machine gets it with its orders. The directory may be old, so this is done once more when it
+ * has those of the cluster. */
+static int set_links(void)
+{
+    struct district_orders *orders = &setup.district.orders;
+    const struct order *held = settings_held(orders->orders, SETTING_LINKS);
+    struct error err;
+    if (setup.links == NULL || (held != NULL && strcmp(held->value, setup.links) == 0)) {
+        return EXIT_OK;
+    }
+    int status = orders_set(district_orders_signer(orders, "zhurnalctl setup"),
+        settings[SETTING_LINKS].key, setup.links, bytes_of(NULL, 0), &err);
+    return status == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
 static int pair(struct newcomer *machine, bool founds)
 {
     const struct newcomer_plan plan = {.has_node = true,
         .founds = founds,
-        .slow_links = setup.slow_links,
         .site = machine == setup.machines && setup.portal != NULL ? setup.site : NULL,
         .fellows = setup.machines,
         .fellow_count = setup.count};
@@ -96,6 +108,7 @@ static int found(void)
 {
     struct newcomer *first = setup.first = find_founder();
     int code = district_encrypt(&setup.district, true);
+    code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
         code = district_begin_at(&setup.district, first->address);
     }
@@ -177,6 +190,7 @@ static int resume(void)
     }
     setup.first = restored;
     int code = district_encrypt(&setup.district, false);
+    code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
         code = district_begin_at(&setup.district, restored->address);
     }
@@ -299,18 +313,6 @@ static void report(void)
     }
 }
 
-/* A repeated command pairs no machine again, so its --links reaches no configuration. */
-static void say_if_links_differ(void)
-{
-    const bool is_slow = setup.district.cluster.status->slow_links;
-    if (setup.links != NULL && setup.slow_links != is_slow) {
-        (void)fflush(stdout);
-        say("the leader has links = %s, and --links changes no node that runs: write links = %s "
-            "under [node] in the configuration of each node, and restart them one after another",
-            links_timers(is_slow)->name, setup.links);
-    }
-}
-
 static int set_up(void)
 {
     struct district_directory *district = &setup.district;
@@ -326,13 +328,13 @@ static int set_up(void)
         code = district->inventory.may_found ? found() : resume();
     }
     code = code == EXIT_OK ? connect_and_encrypt() : code;
+    code = code == EXIT_OK ? set_links() : code;
     code = code == EXIT_OK ? add_others() : code;
     code = code == EXIT_OK ? revoke_lost() : code;
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {
         report();
-        say_if_links_differ();
-        district_advise_links(district);
+        district_advise(district);
     }
     return code;
 }

@@ -79,8 +79,7 @@ const struct event_row event_order_recorded = {
     .by = BY_NODE,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_OF_CLUSTER | EVENT_LEAVES_NO_FACT,
     .needs = "",
-    .meaning =
-        "a certificate, a revocation or the recipient of backups, as the authority has signed "
-        "it; school 0",
+    .meaning = "a certificate, revocation, setting or recipient of backups that the authority has "
+               "signed; school 0",
     .russian = "Распоряжение о сертификатах",
 };

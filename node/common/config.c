@@ -186,6 +186,7 @@ void node_config_read(struct node_config *config, struct config_file *file)
     config->from_file = true;
     config->path = file->path;
     config_file_read(file, node_config_keys, config);
+    memcpy(config->configured, file->configured, sizeof config->configured);
     merge_peers(config, file);
     warn_of_example_key(&config->backup, file);
 }

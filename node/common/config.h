@@ -49,7 +49,8 @@ struct config_backup {
 struct node_config {
     /* There is a configuration file. Such a node never founds a cluster at its start. */
     bool from_file;
-    const char *path; /* Of that file; borrowed. */
+    const char *path;                  /* Of that file; borrowed. */
+    char configured[CONFIG_KEYS_SIZE]; /* What that file set at the start: see config_keys.h. */
     char data[DIRECTORY_PATH_SIZE];
     struct config_listen listen[CONFIG_LISTEN_MAX];
     unsigned listen_count;
@@ -73,7 +74,8 @@ struct node_config {
     uint64_t log_map, views_map; /* Bytes of address space. */
     uint64_t reports_disk;       /* Bytes for the tables of reports, of all schools. */
     uint64_t copy_rate;          /* Bytes a second, for fetching entries in bulk. */
-    uint64_t file_quota;         /* Bytes of the files of homework, for each school. */
+    /* Bytes of the files of homework, for each school. A setting changes it while threads read. */
+    _Atomic uint64_t file_quota;
     struct config_backup backup;
 };
 

@@ -201,6 +201,8 @@ bool driver_mend(struct driver *driver, uint64_t index);
  * changes, or two election time-outs have passed, driver_submit() refuses. */
 void driver_transfer(struct driver *driver, uint64_t node);
 
+/* Changes the option `prefer`. The time of prefer_after_ms begins anew. */
+void driver_prefer(struct driver *driver, uint64_t node);
 /* While this node is unwell, it does not offer to lead as the preferred member. */
 void driver_tell_unwell(struct driver *driver, bool unwell);
 

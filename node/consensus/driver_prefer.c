@@ -11,6 +11,12 @@ void driver_tell_unwell(struct driver *d, bool unwell)
     d->unwell = unwell;
 }
 
+void driver_prefer(struct driver *d, uint64_t node)
+{
+    d->options.prefer = node;
+    d->preferred = (struct driver_preferred){0};
+}
+
 uint32_t driver_offer(const struct driver *d)
 {
     if (d->options.prefer != d->options.node || d->unwell || d->in_doubt || d->install.active ||

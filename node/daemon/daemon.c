@@ -22,6 +22,9 @@ static int open_store(struct daemon *d, struct error *err)
     const struct node_config *config = d->config;
     const struct store_options options = {
         .log_map = config->log_map, .views_map = config->views_map};
+    if (join_is_due(config)) {
+        daemon_preview_settings(d);
+    }
     int status = join_is_due(config) ? join_take(&d->store, config, err)
                                      : single_node_take(&d->store, config, err);
     if (status == STATUS_OK) {
@@ -404,6 +407,7 @@ static int start(struct daemon *d, struct error *err)
     log_differs_open(&d->log_differs, d->store.path);
     int status = open_certificates(d, err);
     if (status == STATUS_OK) {
+        daemon_follow_settings(d);
         status = open_loop(d, err);
     }
     if (status == STATUS_OK) {

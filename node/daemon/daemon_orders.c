@@ -53,6 +53,7 @@ void daemon_follow_orders(struct daemon *d, uint64_t now_ms)
         d->orders_look_ms = now_ms + LOOK_AGAIN_MS;
         rpc_server_recheck(d->server);
         follow_recipient(d);
+        daemon_follow_settings(d);
         follow_certificate(d);
         d->woken = true;
     }

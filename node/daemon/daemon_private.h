@@ -72,7 +72,7 @@ enum daemon_stage {
 };
 
 struct daemon {
-    struct node_config *config; /* SIGHUP changes refuse and recipient. */
+    struct node_config *config; /* SIGHUP and the cluster's settings change parts of it. */
     uv_loop_t loop;
     bool loop_open;
     struct store store;
@@ -148,6 +148,11 @@ const char *daemon_refusal(const struct daemon *daemon, const struct identity *i
 /* Call it first in each turn of the loop. So the connections of a revoked caller end before the
  * group applies what was recorded after the revocation. */
 void daemon_follow_orders(struct daemon *daemon, uint64_t now_ms);
+/* Puts the cluster's settings into the configuration, where its file is silent. Before the group is
+ * made it takes all of them, and later those that need no restart. */
+void daemon_follow_settings(struct daemon *daemon);
+/* The same for a new node that has no data yet, by the orders that pairing has brought. */
+void daemon_preview_settings(struct daemon *daemon);
 /* Logs each `refuse` of the configuration that matches no known certificate. */
 void daemon_warn_of_refusals(const struct daemon *daemon);
 /* For SIGHUP: reads refuse and recipient, and the orders beside the authority's certificate. */

@@ -190,7 +190,7 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
     if (is_stranger && !logged->prefers_stranger &&
         driver_fresh(group_driver(d->group)).applied > 0) {
         log_warn("the configuration prefers %" PRIx64 ", which is no member, so any voter leads: "
-                 "set prefer under [node] to an id of zhurnalctl member list",
+                 "set prefer to an id of zhurnalctl member list",
             prefer);
         logged->prefers_stranger = true;
     }

@@ -434,6 +434,13 @@ void group_set_full(struct group *g, int why)
     pass_leadership_on(g);
 }
 
+void group_prefer(struct group *g, uint64_t node)
+{
+    g->options.driver.prefer = node;
+    driver_prefer(g->driver, node);
+    tell_unwell(g);
+}
+
 void group_set_unwell(struct group *g, bool unwell)
 {
     g->unwell = unwell;

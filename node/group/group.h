@@ -135,6 +135,8 @@ void group_set_full(struct group *group, int why);
 /* The node has a trouble that the group does not see. It is then not handed the lead as the
  * preferred member. */
 void group_set_unwell(struct group *group, bool unwell);
+/* As driver_prefer(). */
+void group_prefer(struct group *group, uint64_t node);
 /* The highest feature level that the software of every member knows. An entry that raises the level
  * further is refused with STATUS_PRECONDITION, because some member could not apply what follows. */
 void group_set_level_max(struct group *group, uint32_t level);
@@ -150,10 +152,10 @@ void group_note_commit(struct group *group);
 /* Orders are recorded in the name of this node. Call it before the first turn, and after a renewal.
  */
 void group_set_identity(struct group *group, const struct identity *self);
-/* A leader records revocations and recipients at once. After this call it does so with the
+/* A leader records statements at once. After this call it does so with the
  * certificates too that it has now. */
 void group_hurry_orders(struct group *group);
-/* How many revocations and recipients are not in the log, as far as it is applied. */
+/* How many revocations, recipients and settings are not in the log, as far as it is applied. */
 size_t group_unrecorded_statements(const struct group *group);
 
 /* ---- waiting for apply ---- */

@@ -1,5 +1,6 @@
 #include "node/service/callers.h"
 
+#include "base/config/config_keys.h"
 #include "base/time/time_units.h"
 #include "node/service/access.h"
 #include "proto/codec/guard.h"
@@ -142,7 +143,8 @@ static bool is_same_school(const Zhurnal__V1__PortalSchool *a, const Zhurnal__V1
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
 {
     bool same = a != NULL && strcmp(a->version, b->version) == 0 &&
-        a->https_ends_ms == b->https_ends_ms && a->n_schools == b->n_schools;
+        a->mail_unusable == b->mail_unusable && a->https_ends_ms == b->https_ends_ms &&
+        a->n_schools == b->n_schools;
     for (size_t i = 0; same && i < a->n_schools; i++) {
         same = is_same_school(a->schools[i], b->schools[i]);
     }
@@ -238,6 +240,33 @@ bool callers_have_other_sender(const struct callers *callers, const struct ident
     return false;
 }
 
+int callers_note_configured(struct callers *callers, const struct identity *identity,
+    const Zhurnal__V1__Configured *configured, int64_t now_ms, struct error *err)
+{
+    Zhurnal__V1__Configured known = ZHURNAL__V1__CONFIGURED__INIT;
+    if (configured != NULL && strlen(configured->keys) >= CONFIG_KEYS_SIZE) {
+        return error_set(err, STATUS_INVALID, "the keys of a configuration take less than %d bytes",
+            CONFIG_KEYS_SIZE);
+    }
+    if (identity->kind == IDENTITY_NODE) { /* The connections of nodes are not noted. */
+        struct certificate shown = {.identity = *identity};
+        memcpy(shown.signed_sha256, identity->certificate_sha256, SHA256_SIZE);
+        callers_note(callers, &shown, false, now_ms);
+    }
+    size_t at = find(callers, identity, NULL);
+    Zhurnal__V1__Configured **kept = at < callers->count ? &callers->list[at]->configured : NULL;
+    if (kept == NULL ||
+        (*kept != NULL && configured != NULL ? strcmp((*kept)->keys, configured->keys) == 0
+                                             : *kept == configured)) {
+        return STATUS_OK;
+    }
+    zhurnal__v1__configured__free_unpacked(*kept, NULL);
+    known.keys = configured != NULL ? configured->keys : known.keys;
+    *kept = configured != NULL ? (void *)copy_of(&known.base) : NULL;
+    callers->has_news = true;
+    return STATUS_OK;
+}
+
 void callers_refresh(struct callers *callers, int64_t now_ms)
 {
     for (size_t i = 0; i < callers->count; i++) {
@@ -249,14 +278,19 @@ void callers_refresh(struct callers *callers, int64_t now_ms)
 
 /* ---- the file: a StatusResponse that has only its callers ---- */
 
+static bool is_kept(const caller_status *caller)
+{
+    return is_frontend(caller) || caller->configured != NULL;
+}
+
 int callers_encode(const struct callers *callers, struct buffer *out)
 {
-    caller_status *frontends[CALLERS_MAX];
+    caller_status *kept[CALLERS_MAX];
     Zhurnal__V1__StatusResponse file = ZHURNAL__V1__STATUS_RESPONSE__INIT;
-    file.callers = frontends;
+    file.callers = kept;
     for (size_t i = 0; i < callers->count; i++) {
-        if (is_frontend(callers->list[i])) {
-            frontends[file.n_callers++] = callers->list[i];
+        if (is_kept(callers->list[i])) {
+            kept[file.n_callers++] = callers->list[i];
         }
     }
     uint8_t *room = buffer_reserve(out, zhurnal__v1__status_response__get_packed_size(&file) + 1);
@@ -276,7 +310,7 @@ void callers_decode(struct callers *callers, struct bytes encoded)
     for (size_t i = 0; file != NULL && i < file->n_callers; i++) {
         caller_status caller = *file->callers[i];
         caller.connected = false;
-        if (caller.principal != NULL && is_frontend(&caller) &&
+        if (caller.principal != NULL && is_kept(&caller) &&
             identity_name_is_valid(caller.principal->name) && caller.order.len == ORDER_ID_SIZE) {
             (void)add(callers, &caller);
         }

@@ -19,7 +19,7 @@ enum {
 struct callers {
     Zhurnal__V1__CallerStatus *list[CALLERS_MAX]; /* Owned. */
     size_t count;
-    bool has_news; /* Something of a front end has changed, beside its times. */
+    bool has_news; /* Something of a front end or a node has changed, beside its times. */
     unsigned connections[CALLERS_MAX];
 };
 
@@ -43,8 +43,13 @@ bool callers_have_other_sender(const struct callers *callers, const struct ident
 /* Sets last_ms of all that are connected. Call it before reading the list. */
 void callers_refresh(struct callers *callers, int64_t now_ms);
 
-/* The front ends outlive a restart in a file. What does not decode is left out. callers_encode()
- * appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Keeps what the file of a node or a portal sets. NULL: its version does not tell. Returns
+ * STATUS_INVALID with a sentence if that is too long. */
+int callers_note_configured(struct callers *callers, const struct identity *identity,
+    const Zhurnal__V1__Configured *configured, int64_t now_ms, struct error *err);
+
+/* The front ends and the other nodes outlive a restart in a file. What does not decode is left out.
+ * callers_encode() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
 int callers_encode(const struct callers *callers, struct buffer *out);
 void callers_decode(struct callers *callers, struct bytes encoded);
 

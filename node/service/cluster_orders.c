@@ -1,6 +1,7 @@
 #include "node/service/cluster_orders.h"
 
 #include "base/time/time_units.h"
+#include "rpc/orders/settings.h"
 #include "storage/members.h"
 
 #include <stdio.h>
@@ -104,6 +105,54 @@ static void look_at_configuration(struct filling *f, const struct node_config *c
     }
 }
 
+/* The memory that the status points to. */
+struct settings_status {
+    Zhurnal__V1__Setting all[SETTING_COUNT], *list[SETTING_COUNT];
+    Zhurnal__V1__Configured configured;
+};
+
+/* The casts are safe: the message is only encoded. */
+static void look_at_settings(struct filling *f, const struct service *service, uint64_t epoch)
+{
+    Zhurnal__V1__OrdersStatus *out = f->out;
+    struct settings_status *room = arena_alloc(f->arena, sizeof *room);
+    if (room == NULL) {
+        return;
+    }
+    out->settings = room->list;
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        const struct order *order = settings_held(f->orders, id);
+        if (order != NULL) {
+            zhurnal__v1__setting__init(&room->all[id]);
+            room->all[id].key = (char *)order->key;
+            room->all[id].value = (char *)order->value;
+            room->list[out->n_settings++] = &room->all[id];
+        }
+    }
+    zhurnal__v1__configured__init(&room->configured);
+    room->configured.keys = (char *)service->config->configured;
+    out->configured = &room->configured;
+    out->needs_restart = service->needs_restart;
+    out->mail_waits =
+        settings_held(f->orders, SETTING_MAIL) != NULL && !settings_confirm_mail(f->orders, epoch);
+}
+
+/* Programs count on it that `callers` has no node that only exchanges orders. */
+static void look_at_callers(
+    struct filling *f, const struct callers *callers, Zhurnal__V1__StatusResponse *out)
+{
+    out->callers = arena_alloc(f->arena, (callers->count + 1) * sizeof(caller_status *));
+    f->out->nodes = arena_alloc(f->arena, (callers->count + 1) * sizeof(caller_status *));
+    for (size_t i = 0; out->callers != NULL && f->out->nodes != NULL && i < callers->count; i++) {
+        caller_status *caller = callers->list[i];
+        if ((int)caller->principal->kind == IDENTITY_NODE && caller->configured != NULL) {
+            f->out->nodes[f->out->n_nodes++] = caller;
+        } else {
+            out->callers[out->n_callers++] = caller;
+        }
+    }
+}
+
 static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
 {
     Zhurnal__V1__OrdersStatus *out = arena_alloc(arena, sizeof *out);
@@ -139,6 +188,7 @@ bool cluster_fill_orders(
     orders_digest(f.orders, f.out->digest.data);
     look_at_orders(&f);
     look_at_configuration(&f, service->config);
+    look_at_settings(&f, service, out->epoch);
     const struct order *recipient = orders_recipient(f.orders);
     if (recipient != NULL) {
         f.out->recipient = (ProtobufCBinaryData){
@@ -148,7 +198,6 @@ bool cluster_fill_orders(
     f.out->failure = order_store->failure.text;
     callers_refresh(&order_store->callers, f.now_ms);
     out->orders = f.out;
-    out->callers = order_store->callers.list;
-    out->n_callers = order_store->callers.count;
+    look_at_callers(&f, &order_store->callers, out);
     return arena->status == STATUS_OK;
 }

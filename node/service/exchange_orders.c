@@ -85,6 +85,13 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
             name_other_senders(service, caller, request->portal, exchanging);
         }
     }
+    /* zhurnalctl may call with a node's certificate, and then says nothing of its file. */
+    if (status == STATUS_OK &&
+        (request->portal != NULL ||
+            (caller->kind == IDENTITY_NODE && request->configured != NULL))) {
+        status = callers_note_configured(
+            &service->order_store->callers, caller, request->configured, wall_clock_ms(), err);
+    }
     if (status == STATUS_OK && caller->kind == IDENTITY_OPERATOR) {
         group_hurry_orders(service->group);
     }

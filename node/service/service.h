@@ -102,8 +102,9 @@ struct service {
     struct order_store *order_store;
     struct certificate certificate, authority; /* Those that the node uses. */
     bool is_look_only;                         /* See struct group_options. */
-    uint64_t portal_asked_ms;  /* The time of uv_now() when a portal last reported. 0: never. */
-    bool needs_attention;      /* zhurnalctl check would not say OK. */
+    uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
+    bool needs_restart;   /* The setting `links` is not the one with which the node has started. */
+    bool needs_attention; /* zhurnalctl check would not say OK. */
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
     struct pool_stuck stuck;   /* A job of the pool, or apply. */
     struct disk_space disk;

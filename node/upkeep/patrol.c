@@ -133,6 +133,7 @@ static void exchange(struct patrol_visit *visit)
         .on_message = on_orders,
         .on_status = on_exchange_end};
     visit->is_taken = false;
+    order_exchange_tell(&visit->exchange, visit->patrol->service->config->configured);
     call(visit, options, &visit->exchange.request.base);
 }
 

@@ -93,10 +93,10 @@ const struct config_key portal_config_keys[] = {
     {"metrics", "listen", CONFIG_PARSED, FIELD(metrics), .parse = parse_listen,
         .needs = "an address and a port, such as 127.0.0.1:8081"},
 
-    {"notices", "smtp", CONFIG_TEXT, FIELD(smtp)},
+    {"notices", "smtp", CONFIG_TEXT, FIELD(smtp), .is_secret = true},
     {"notices", "sender", CONFIG_TEXT, FIELD(sender)},
-    {"notices", "sms", CONFIG_TEXT, FIELD(sms)},
-    {"notices", "app", CONFIG_TEXT, FIELD(app)},
+    {"notices", "sms", CONFIG_TEXT, FIELD(sms), .is_secret = true},
+    {"notices", "app", CONFIG_TEXT, FIELD(app), .is_secret = true},
     {"notices", "netrc", CONFIG_PATH, FIELD(netrc)},
     {"notices", "spool", CONFIG_PATH, FIELD(spool)},
     {"notices", "retry", CONFIG_NUMBER, FIELD(retry_s), .low = 1, .high = 3600, .otherwise = "60"},
@@ -196,6 +196,7 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
     *config = (struct portal_config){0};
     config_set_defaults(portal_config_keys, config);
     config_file_read(file, portal_config_keys, config);
+    memcpy(config->configured, file->configured, sizeof config->configured);
     check_schools(config, file);
     check_safety(config, file);
     check_header(file, "address_header", config->address_header);

@@ -3,6 +3,7 @@
 #define PORTAL_COMMON_CONFIG_H
 
 #include "base/config/config_file.h"
+#include "proto/credentials/mail_setting.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -55,6 +56,10 @@ struct portal_config {
     char netrc[CONFIG_TEXT_SIZE];  /* A file with names and passwords for these servers, or "". */
     char spool[CONFIG_TEXT_SIZE];  /* A directory: notices that are taken over. */
     uint64_t retry_s;              /* Before a notice that was not taken is tried again. */
+    /* These come from no file: see cluster_mail.h. */
+    char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp, or "". */
+    bool needs_confirmation;  /* Notices go only while the cluster is in confirmed_epoch. */
+    uint64_t confirmed_epoch; /* 0: none. */
 
     char nodes[CONFIG_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */
     unsigned node_count;
@@ -63,6 +68,7 @@ struct portal_config {
         certificate_key[CONFIG_TEXT_SIZE];
     /* The file of orders. The portal keeps its other files beside it. Empty: it keeps none. */
     char orders[CONFIG_TEXT_SIZE];
+    char configured[CONFIG_KEYS_SIZE]; /* What the file sets: see config_keys.h. */
 };
 
 extern const struct config_key portal_config_keys[];

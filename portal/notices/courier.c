@@ -182,7 +182,9 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
     if (courier->command[0] == '\0') {
         what = "no connection to the mail server";
     } else if (code == CURLE_LOGIN_DENIED || is(courier, "AUTH")) {
-        what = "the mail server refused the name and password of the file netrc";
+        what = courier->config->login[0] != '\0'
+            ? "the mail server refused the login and password of the setting mail"
+            : "the mail server refused the name and password of the file netrc";
     } else if (is(courier, "MAIL")) {
         what = "the mail server refused the sender";
     } else if (!is_closing && answer->code != 0 && email_is_wrong_address(courier->reply)) {
@@ -246,6 +248,10 @@ static CURLcode send_email(struct courier *courier, const struct courier_message
     /* A server of another machine must encrypt. */
     curl_easy_setopt(
         courier->curl, CURLOPT_USE_SSL, (long)(url.is_local ? CURLUSESSL_NONE : CURLUSESSL_ALL));
+    if (config->login[0] != '\0') {
+        curl_easy_setopt(courier->curl, CURLOPT_USERNAME, config->login);
+        curl_easy_setopt(courier->curl, CURLOPT_PASSWORD, config->password);
+    }
     curl_easy_setopt(courier->curl, CURLOPT_MAIL_FROM, sender);
     curl_easy_setopt(courier->curl, CURLOPT_MAIL_RCPT, to);
     curl_easy_setopt(courier->curl, CURLOPT_UPLOAD, 1L);

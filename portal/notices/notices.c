@@ -412,6 +412,13 @@ static void begin_anew(struct notices *n)
     spool_each(&n->spool, resume, n);
 }
 
+/* A restored cluster may be a rehearsal, which must not write to real families. The epoch is that
+ * of this thread's own connections, because they may reach a restored node first. */
+static bool is_held_back(const struct notices *n)
+{
+    return n->config->needs_confirmation && n->unsent.epoch != n->config->confirmed_epoch;
+}
+
 static void run(void *arg)
 {
     struct notices *n = arg;
@@ -422,9 +429,9 @@ static void run(void *arg)
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
-        } else if (item != NULL) {
+        } else if (item != NULL && !is_held_back(n)) {
             hand_over(n, batch, item);
-        } else if (!look_for_more(n)) {
+        } else if (is_held_back(n) || !look_for_more(n)) {
             (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
         }
     }
@@ -441,7 +448,7 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     struct error *err)
 {
     *out = NULL;
-    if (!is_wanted(config)) {
+    if (!is_wanted(config) || (config->needs_confirmation && config->confirmed_epoch == 0)) {
         return STATUS_OK;
     }
     struct notices *n = calloc(1, sizeof *n);

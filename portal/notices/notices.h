@@ -15,8 +15,8 @@
 
 struct notices;
 
-/* Does nothing where the configuration has no server to send to: *out is NULL then. config and
- * vault are borrowed. */
+/* Does nothing where the configuration has no server to send to, or notices wait for a
+ * confirmation: *out is NULL then. config and keys are borrowed. */
 int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,
     struct error *err);
 /* Waits at most some seconds for the message that is being handed over. May be NULL. */

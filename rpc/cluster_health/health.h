@@ -13,6 +13,11 @@ enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 32 };
  * versions send these words too, so they must not change. */
 #define HEALTH_LOST_READS "a day of reads is damaged or lost"
 
+#define HEALTH_MAIL_WAITS                                                                       \
+    "since the restore or recovery, notices to families wait. Unless this is a rehearsal, let " \
+    "them "                                                                                     \
+    "go: zhurnalctl set mail --confirm"
+
 struct health_node {
     const char *endpoint;
     const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */
@@ -30,8 +35,9 @@ enum health_level {
 
 /* Worth knowing, but no fault: it changes no exit code. */
 struct health_notice {
-    const char *kind; /* For programs: "mixed-versions". */
-    bool is_of_links; /* It advises on the keys `links` and `prefer`. */
+    const char *kind;    /* For programs: "mixed-versions". */
+    bool is_of_links;    /* It advises on the keys `links` and `prefer`. */
+    bool is_of_settings; /* It says where a setting of the cluster does not hold. */
     char text[HEALTH_LINE_SIZE];
 };
 

@@ -28,6 +28,7 @@ struct sighting {
     const caller_status *caller;
     int64_t last_ms, expired_ms, reported_ms;
     const Zhurnal__V1__PortalReport *report; /* The newest. NULL: this is no portal. */
+    const Zhurnal__V1__Configured *configured;
 };
 
 /* Goes through the callers of all nodes. Zeroed at first. */
@@ -58,7 +59,8 @@ static bool walk_on(const struct health_view *view, struct caller_walk *walk)
                     caller->connected ? view->now_ms : our_time(view, status, caller->last_ms),
                 .expired_ms = our_time(view, status, caller->expired_ms),
                 .reported_ms = our_time(view, status, caller->reported_ms),
-                .report = caller->portal};
+                .report = caller->portal,
+                .configured = caller->configured};
             return true;
         }
     }
@@ -95,6 +97,10 @@ static bool join(const struct health_view *view, struct sighting *seen)
         }
         seen->last_ms = later_of(seen->last_ms, walk.at.last_ms);
         seen->expired_ms = later_of(seen->expired_ms, walk.at.expired_ms);
+        if (walk.at.configured != NULL &&
+            (seen->configured == NULL || walk.at.reported_ms > seen->reported_ms)) {
+            seen->configured = walk.at.configured;
+        }
         if (walk.at.report != NULL && walk.at.reported_ms > seen->reported_ms) {
             seen->reported_ms = walk.at.reported_ms;
             seen->report = walk.at.report;
@@ -299,6 +305,12 @@ static void judge_report(struct health *health, const char *name,
         judge_school(health, name, report->schools[i]);
     }
     judge_channels(health, name, report);
+    if (report->mail_unusable) {
+        warning(health,
+            "the portal %s cannot use the setting mail, so it sends no notices and no codes: its "
+            "log says why",
+            name);
+    }
     if (report->https_ends_ms != 0 &&
         report->https_ends_ms < now_ms + HTTPS_WARNING_DAYS * (int64_t)MS_IN_DAY) {
         bool is_over = report->https_ends_ms <= now_ms;
@@ -353,6 +365,24 @@ static void judge_expected(
                 name, name);
         }
     }
+}
+
+bool health_next_portal(const struct health_view *view, struct health_portal *portal)
+{
+    for (struct caller_walk walk = {.node = portal->node, .next = portal->next};
+         walk_on(view, &walk);) {
+        struct sighting seen = walk.at;
+        if (is_frontend(seen.caller) && join(view, &seen) && seen.report != NULL &&
+            !is_refused(view, seen.caller) && !has_reported(view, &seen, seen.reported_ms) &&
+            view->now_ms - seen.reported_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY) {
+            *portal = (struct health_portal){.name = seen.caller->principal->name,
+                .configured = seen.configured,
+                .node = walk.node,
+                .next = walk.next};
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- all callers ---- */

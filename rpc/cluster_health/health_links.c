@@ -56,8 +56,8 @@ void health_notice_slow_links(struct health_notice *notice, const struct health_
     if (longest.us / US_IN_MS >= SLOW_TRIP_MS && !is_any_slow(view, true)) {
         (void)snprintf(notice->text, sizeof notice->text,
             "a round trip from %s to %s takes %" PRIu64
-            " ms. On such links a short stall causes a needless election. Write links = slow under "
-            "[node] in the configuration of each node, and restart them one after another",
+            " ms. On such links a short stall causes a needless election. Run zhurnalctl set links "
+            "slow, and restart the nodes one after another",
             node_name(longest.from, from), node_name(longest.to, to), longest.us / US_IN_MS);
     }
 }
@@ -123,8 +123,7 @@ void health_notice_far_voter(struct health_notice *notice, const struct health_v
     if (far_ms >= 2 * near_ms + SLOW_TRIP_MS) {
         (void)snprintf(notice->text, sizeof notice->text,
             "a write waits %" PRIu64 " ms for a majority while %s leads, but %" PRIu64
-            " ms while %s leads. Write prefer = %" PRIx64
-            " under [node] in the configuration of each node, and restart them one after another",
+            " ms while %s leads. Run zhurnalctl set prefer %" PRIx64,
             far_ms, node_name(far->node, far_name), near_ms, node_name(near->node, near_name),
             near->node);
     }
@@ -151,9 +150,9 @@ void health_notice_unknown_prefer(struct health_notice *notice, const struct hea
         const node_status *status = status_of(view, i);
         if (status != NULL && status->prefer != 0 && !is_any_member(view, status->prefer)) {
             (void)snprintf(notice->text, sizeof notice->text,
-                "%s prefers %" PRIx64 ", which is no member, so any voter leads. Set prefer under "
-                "[node] to an id of zhurnalctl member list on each node, and restart them one "
-                "after another",
+                "%s prefers %" PRIx64
+                ", which is no member, so any voter leads. Run zhurnalctl set "
+                "prefer with an id of zhurnalctl member list",
                 node_name(status->node, name), status->prefer);
             return;
         }

@@ -208,7 +208,7 @@ static void unrecorded_reads(struct health_notice *notice, const struct health_v
 static const struct {
     const char *kind;
     void (*find)(struct health_notice *notice, const struct health_view *view);
-    bool is_of_links;
+    bool is_of_links, is_of_settings;
 } NOTICES[] = {
     {"mixed-versions", .find = mixed_versions},
     {"low-level", .find = low_level},
@@ -230,6 +230,8 @@ static const struct {
     {"far-voter", .find = health_notice_far_voter, .is_of_links = true},
     {"unknown-prefer", .find = health_notice_unknown_prefer, .is_of_links = true},
     {"mixed-prefer", .find = health_notice_mixed_prefer, .is_of_links = true},
+    {"overridden-settings", .find = health_notice_overridden, .is_of_settings = true},
+    {"pending-settings", .find = health_notice_pending, .is_of_settings = true},
 };
 static_assert(sizeof NOTICES / sizeof NOTICES[0] <= HEALTH_NOTICES_MAX, "all notices have room");
 
@@ -239,8 +241,9 @@ void health_notice(struct health *health, const struct health_node *nodes, unsig
     health->notice_count = 0;
     for (size_t i = 0; i < sizeof NOTICES / sizeof NOTICES[0]; i++) {
         struct health_notice *notice = &health->notices[health->notice_count];
-        *notice =
-            (struct health_notice){.kind = NOTICES[i].kind, .is_of_links = NOTICES[i].is_of_links};
+        *notice = (struct health_notice){.kind = NOTICES[i].kind,
+            .is_of_links = NOTICES[i].is_of_links,
+            .is_of_settings = NOTICES[i].is_of_settings};
         NOTICES[i].find(notice, &view);
         health->notice_count += notice->text[0] != '\0';
     }

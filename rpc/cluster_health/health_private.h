@@ -78,6 +78,20 @@ void health_judge_erasure(
 void health_judge_callers(struct health *health, const struct health_view *view);
 void health_notice_people(struct health_notice *notice, const struct health_view *view);
 
+/* Goes through the portals that are in use. Zeroed at first. */
+struct health_portal {
+    const char *name;
+    const Zhurnal__V1__Configured *configured; /* NULL: no node knows it. */
+    unsigned node;                             /* Private, like the next field. */
+    size_t next;
+};
+bool health_next_portal(const struct health_view *view, struct health_portal *portal);
+
+/* health_settings.c */
+void health_judge_settings(struct health *health, const struct health_view *view);
+void health_notice_overridden(struct health_notice *notice, const struct health_view *view);
+void health_notice_pending(struct health_notice *notice, const struct health_view *view);
+
 /* health_orders.c */
 /* caller is like "operator duty". The node refuses him by its configuration or by an order. */
 bool health_refuses(const node_status *status, const char *caller);

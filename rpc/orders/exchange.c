@@ -37,6 +37,13 @@ void order_exchange_begin(struct order_exchange *exchange, struct orders *orders
     exchange->request.wanted = exchange->wanted;
 }
 
+void order_exchange_tell(struct order_exchange *exchange, const char *configured)
+{
+    zhurnal__v1__configured__init(&exchange->configured);
+    exchange->configured.keys = (char *)configured; /* The message is only encoded. */
+    exchange->request.configured = &exchange->configured;
+}
+
 static int compare_ids(const void *id, const void *field)
 {
     return memcmp(id, ((const ProtobufCBinaryData *)field)->data, ORDER_ID_SIZE);

@@ -32,6 +32,7 @@ struct order_exchange {
     /* Private. */
     struct orders *orders;
     unsigned calls;
+    Zhurnal__V1__Configured configured;
     uint8_t digest[SHA256_SIZE];
     Zhurnal__V1__Order *given[ORDER_EXCHANGE_BATCH];
     ProtobufCBinaryData wanted[ORDER_EXCHANGE_BATCH];
@@ -39,6 +40,8 @@ struct order_exchange {
 };
 
 void order_exchange_begin(struct order_exchange *exchange, struct orders *orders);
+/* A node or a portal also tells what its file sets (config_keys.h). The text is borrowed. */
+void order_exchange_tell(struct order_exchange *exchange, const char *configured);
 
 /* Adds the orders of the answer, and prepares the next request. Returns the errors of orders_add(),
  * and STATUS_MALFORMED with a sentence if the node does not send or keep what it should. */

@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-enum { STATEMENT_MAX = 2048, SIGNATURE_MAX = 160 };
+enum { SIGNATURE_MAX = 160 };
 
 struct order_verifier {
     mbedtls_x509_crt roots; /* ca.pem may hold several. */
@@ -64,8 +64,33 @@ static bool read_revoked(struct identity *identity, const Zhurnal__V1__Principal
             strcmp(hex_id(identity->node, digits), revoked->name) == 0);
 }
 
-static int read_fields(
-    struct order *order, const Zhurnal__V1__OrderStatement *statement, struct error *err)
+/* Copies the field to *room, and moves *room behind it. */
+static ProtobufCBinaryData copy_field(ProtobufCBinaryData field, uint8_t **room)
+{
+    const ProtobufCBinaryData copy = {.data = *room, .len = field.len};
+    if (field.len > 0) {
+        memcpy(*room, field.data, field.len);
+    }
+    *room += field.len;
+    return copy;
+}
+
+static const char *copy_text(char *text, uint8_t **room)
+{
+    const ProtobufCBinaryData with_nul = {.data = (uint8_t *)text, .len = strlen(text) + 1};
+    return (const char *)copy_field(with_nul, room).data;
+}
+
+static bool is_key(const char *key)
+{
+    size_t size = strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789_-");
+    return size > 0 && size < ORDER_KEY_SIZE && key[size] == '\0';
+}
+
+/* room is as large as the encoded statement. The setting fits, because its cluster alone takes more
+ * there than two NULs. */
+static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *statement,
+    uint8_t *room, struct error *err)
 {
     struct identity *identity = &order->certificate.identity;
     if (statement->cluster.len != UUID_SIZE || strlen(statement->why) > ORDER_WHY_MAX) {
@@ -80,19 +105,24 @@ static int read_fields(
     } else if (statement->revoked == NULL && statement->recipient.len == ORDER_RECIPIENT_SIZE) {
         order->kind = ORDER_RECIPIENT;
         memcpy(order->recipient, statement->recipient.data, ORDER_RECIPIENT_SIZE);
+    } else if (statement->setting != NULL && is_key(statement->setting->key)) {
+        order->kind = ORDER_SETTING;
+        order->key = copy_text(statement->setting->key, &room);
+        order->value = copy_text(statement->setting->value, &room);
+        order->sealed = bytes_of_field(copy_field(statement->setting->sealed, &room));
     }
     memcpy(identity->cluster, statement->cluster.data, UUID_SIZE);
     return STATUS_OK;
 }
 
-static int read_statement(struct order *order, struct error *err)
+static int read_statement(struct order *order, uint8_t *room, struct error *err)
 {
     const struct bytes encoded = bytes_of_field(order->message.statement);
     struct arena arena;
-    arena_init(&arena, guard_arena_limit(STATEMENT_MAX));
+    arena_init(&arena, guard_arena_limit(ORDER_STATEMENT_MAX));
     const ProtobufCMessage *statement =
         guard_decode(&zhurnal__v1__order_statement__descriptor, encoded, &arena, err);
-    int status = statement != NULL         ? read_fields(order, (const void *)statement, err)
+    int status = statement != NULL         ? read_fields(order, (const void *)statement, room, err)
         : arena.status == STATUS_NO_MEMORY ? no_memory(err)
                                            : error_wrap(err, STATUS_INVALID, "an order");
     arena_reset(&arena);
@@ -106,19 +136,8 @@ static bool has_form(const Zhurnal__V1__Order *message)
         return message->certificate.len <= IDENTITY_DER_MAX && message->statement.len == 0 &&
             message->signature.len == 0;
     }
-    return message->statement.len > 0 && message->statement.len <= STATEMENT_MAX &&
+    return message->statement.len > 0 && message->statement.len <= ORDER_STATEMENT_MAX &&
         message->signature.len > 0 && message->signature.len <= SIGNATURE_MAX;
-}
-
-/* Copies the field to *room, and moves *room behind it. */
-static ProtobufCBinaryData copy_field(ProtobufCBinaryData field, uint8_t **room)
-{
-    const ProtobufCBinaryData copy = {.data = *room, .len = field.len};
-    if (field.len > 0) {
-        memcpy(*room, field.data, field.len);
-    }
-    *room += field.len;
-    return copy;
 }
 
 int order_parse(struct order **order, const Zhurnal__V1__Order *message, struct error *err)
@@ -129,7 +148,7 @@ int order_parse(struct order **order, const Zhurnal__V1__Order *message, struct 
             "an order is either a certificate, or a statement with its signature");
     }
     size_t size = message->certificate.len + message->statement.len + message->signature.len;
-    struct order *made = calloc(1, sizeof *made + size);
+    struct order *made = calloc(1, sizeof *made + size + message->statement.len);
     if (made == NULL) {
         return no_memory(err);
     }
@@ -138,8 +157,8 @@ int order_parse(struct order **order, const Zhurnal__V1__Order *message, struct 
     made->message.certificate = copy_field(message->certificate, &room);
     made->message.statement = copy_field(message->statement, &room);
     made->message.signature = copy_field(message->signature, &room);
-    int status =
-        message->certificate.len > 0 ? read_certificate(made, err) : read_statement(made, err);
+    int status = message->certificate.len > 0 ? read_certificate(made, err)
+                                              : read_statement(made, room, err);
     if (status != STATUS_OK) {
         free(made);
         return status;

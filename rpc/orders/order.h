@@ -12,8 +12,10 @@
 enum {
     ORDER_ID_SIZE = SHA256_SIZE,
     ORDER_RECIPIENT_SIZE = 32,
-    ORDERS_LEVEL = 10,   /* From this feature level on the log keeps orders. */
-    ORDER_WHY_MAX = 500, /* In bytes. */
+    ORDERS_LEVEL = 10,          /* From this feature level on the log keeps orders. */
+    ORDER_WHY_MAX = 500,        /* In bytes. */
+    ORDER_KEY_SIZE = 48,        /* Of a setting, with its NUL. */
+    ORDER_STATEMENT_MAX = 2048, /* Older versions refuse a larger one. */
     ORDER_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* Of a zhurnal.v1.Order. */
 };
 
@@ -22,6 +24,7 @@ enum order_kind {
     ORDER_AUTHORITY,   /* A certificate of the authority itself, with its name and key. */
     ORDER_REVOCATION,
     ORDER_RECIPIENT,
+    ORDER_SETTING,
     ORDER_UNKNOWN, /* A statement of a later version. It is kept and passed on. */
 };
 
@@ -41,6 +44,9 @@ struct order {
     uint64_t number;
     char why[ORDER_WHY_MAX + 1]; /* Text from people: escape it. */
     uint8_t recipient[ORDER_RECIPIENT_SIZE];
+    /* Of ORDER_SETTING. With an empty value and nothing sealed, it unsets the key. */
+    const char *key, *value; /* Escape the value. */
+    struct bytes sealed;
 };
 
 struct order_verifier;

@@ -171,7 +171,8 @@ static int check_room(const struct orders *orders, const struct order *order, st
     }
     if (order_der(order).size == 0 &&
         orders->count - orders->certificate_count == ORDERS_STATEMENTS_MAX) {
-        return error_set(err, STATUS_FULL, "the orders hold at most %d revocations and recipients",
+        return error_set(err, STATUS_FULL,
+            "the orders hold at most %d revocations, recipients and settings",
             ORDERS_STATEMENTS_MAX);
     }
     return STATUS_OK;
@@ -254,6 +255,19 @@ struct order_verifier *orders_verifier(struct orders *orders)
 const struct order *orders_recipient(const struct orders *orders)
 {
     return orders->recipient;
+}
+
+const struct order *orders_setting(const struct orders *orders, const char *key)
+{
+    const struct order *last = NULL;
+    for (size_t i = 0; i < orders->count; i++) {
+        const struct order *order = orders->all[i];
+        if (order->kind == ORDER_SETTING && strcmp(order->key, key) == 0 &&
+            (last == NULL || is_later(order, last))) {
+            last = order;
+        }
+    }
+    return last;
 }
 
 const struct order *orders_longest(

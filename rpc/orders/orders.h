@@ -67,6 +67,10 @@ bool orders_certify(const struct orders *orders, enum identity_kind kind, const 
 /* The recipient with the highest number. NULL: there is none. */
 const struct order *orders_recipient(const struct orders *orders);
 
+/* Of the orders about this setting, the one with the highest number. It may be one that unsets the
+ * key. NULL: there is none. */
+const struct order *orders_setting(const struct orders *orders, const char *key);
+
 /* Of the certificates with the key, the identity and the hosts of `own` that have begun at now_s,
  * the one that lasts longest. own may be the authority's. NULL: none lasts longer than own. */
 const struct order *orders_longest(

@@ -1,10 +1,9 @@
 #include "rpc/orders/orders_sign.h"
 
 #include "proto/codec/guard.h"
+#include "rpc/orders/settings.h"
 
 #include <stdio.h>
-
-enum { STATEMENT_SIZE = 1024 };
 
 /* The time, so that a copy of the directory that lacks newer orders still wins with a later one.
  * Above all known numbers, so that a clock that is behind does no harm. */
@@ -31,8 +30,11 @@ static int sign(
     statement->cluster.len = UUID_SIZE;
     statement->number = next_number(signer);
     statement->why = (char *)why;
+    if (zhurnal__v1__order_statement__get_packed_size(statement) > ORDER_STATEMENT_MAX) {
+        return error_set(err, STATUS_INVALID, "an order has at most %d bytes", ORDER_STATEMENT_MAX);
+    }
 
-    uint8_t encoded[STATEMENT_SIZE];
+    uint8_t encoded[ORDER_STATEMENT_MAX];
     uint8_t id[ORDER_ID_SIZE];
     struct buffer signature = {0};
     Zhurnal__V1__Order order = ZHURNAL__V1__ORDER__INIT;
@@ -99,4 +101,34 @@ int orders_set_recipient(const struct orders_signer *signer,
     statement.recipient.data = (uint8_t *)recipient;
     statement.recipient.len = ORDER_RECIPIENT_SIZE;
     return sign(signer, &statement, err);
+}
+
+int orders_set(const struct orders_signer *signer, const char *key, const char *value,
+    struct bytes sealed, struct error *err)
+{
+    Zhurnal__V1__OrderStatement statement = ZHURNAL__V1__ORDER_STATEMENT__INIT;
+    Zhurnal__V1__Setting setting = ZHURNAL__V1__SETTING__INIT;
+    size_t count = 0;
+    for (size_t i = 0; i < orders_count(signer->orders); i++) {
+        count += orders_at(signer->orders, i)->kind == ORDER_SETTING;
+    }
+    if (count >= SETTINGS_CHANGES_MAX) {
+        return error_set(err, STATUS_FULL,
+            "the settings were changed %d times, and the other orders are kept for revocations: "
+            "use the configuration files",
+            SETTINGS_CHANGES_MAX);
+    }
+    setting.key = (char *)key;
+    setting.value = (char *)value;
+    setting.sealed = (ProtobufCBinaryData){.data = (uint8_t *)sealed.data, .len = sealed.size};
+    statement.setting = &setting;
+    return sign(signer, &statement, err);
+}
+
+int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, struct error *err)
+{
+    char key[ORDER_KEY_SIZE];
+    return settings_confirm_mail(signer->orders, epoch)
+        ? STATUS_OK
+        : orders_set(signer, settings_confirmation_key(epoch, key), "yes", bytes_of(NULL, 0), err);
 }

@@ -30,4 +30,12 @@ int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, str
 int orders_set_recipient(const struct orders_signer *signer,
     const uint8_t recipient[ORDER_RECIPIENT_SIZE], struct error *err);
 
+/* Sets a key of settings.h, or unsets it if value and sealed are empty. It signs also what seems to
+ * hold already, because the set may lack a later order. */
+int orders_set(const struct orders_signer *signer, const char *key, const char *value,
+    struct bytes sealed, struct error *err);
+
+/* Lets notices go by the setting `mail` in this epoch. Does nothing if they do already. */
+int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, struct error *err);
+
 #endif

@@ -1,9 +1,12 @@
 #!/usr/bin/env python3
 """The life of a district that pairs its machines: from nothing to the head's sign-in, a dead machine, and a fire."""
+import configparser
 import json
+import os
 import pathlib
 import re
 import shutil
+import signal
 import sys
 import tempfile
 
@@ -13,6 +16,7 @@ from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, fre
 from waits import wait_for  # noqa: E402
 
 count = Count()
+MAIL = "smtp = smtp://127.0.0.1:1\nsender = journal@school.example\n"
 NEW_SCHOOL = ["school", "add", "--name", " Школа  № 12", "--zone", "МСК+2", "--head", "Исаева Малика Юсуповна"]
 
 
@@ -31,8 +35,10 @@ def set_up(district, machines):
     count.expect("  and the nodes have measured their round trips", wait_for(
         lambda: district("status", "-o", "json").out.count("roundTripUs") == 6))
     count.says("--links knows two values", district(*command, "--links", "thin"), 2, "slow or fast")
-    count.says("  and says that it changes no node that runs", district(*command, "--links", "slow"), 0,
-               "the leader has links = fast", "write links = slow")
+    count.says("  and names the nodes that must restart for it", district(*command, "--links", "slow"), 0,
+               *(f"restart {node}" for node in members.values()))
+    back = district("set", "links", "--unset")
+    count.expect("  until it is unset", back.code == 0 and "restart" not in back.said, back)
     count.expect("only the owner reads the keys", all(
         key.stat().st_mode & 0o77 == 0 for path in (district.path, machines[0].path) for key in path.rglob("*.key")))
     key = (district.path / "log.pub").read_text()
@@ -146,6 +152,34 @@ def own_portal(here, district):
     machine.power_off()
 
 
+def settings_of(district):
+    lines = map(json.loads, district("set", "-o", "json").out.splitlines())
+    return {line["key"]: line["value"] or "sealed" for line in lines if line["set"]}
+
+
+def offers_mail(machine):
+    return wait_for(lambda: Browser(machine.portal_port, "/s/77").ask("/api/school")[1].get("codeByMail"))
+
+
+def change_settings(here, district):
+    stale = District(shutil.copytree(district.path, here / "stale"))
+    for words in ["linx", "slow"], ["links"], ["links", "thin"], ["quota_mib", "0"], ["links", "slow", "--unset"]:
+        count.says(f"set {' '.join(words)} is wrong use", district("set", *words), 2)
+    for wrong in district("set", "mail", "тайна"), district("set", "mail", "--from", "-", input="тайна"):
+        count.expect("a misplaced secret is refused, and not shown",
+                     wrong.code == 2 and "тайна" not in wrong.said, wrong)
+    count.says("only a member is preferred", district("set", "prefer", "b7"), 1, "member list")
+    count.says("nothing is set without a node", district("set", "links", "slow", "--endpoint", "127.0.0.1:1"), 3)
+    count.says("a setting reaches all nodes", district("set", "quota_mib", "700", "--why", "диски малы"), 0,
+               "диски малы", "3 of 3 nodes")
+    count.expect("an old copy of the directory lists what the cluster has", settings_of(stale) == {"quota_mib": "700"})
+    district("set", "quota_mib", "800")
+    count.says("  and sets again what it takes to hold", stale("set", "quota_mib", "700"), 0)
+    count.says("the nodes take it up as they run", district("files"), 0, "may have 700 MiB")
+    count.says("mail is set", district("set", "mail", "--from", "-", input=MAIL), 0, "(sealed)")
+    return stale
+
+
 def portal_is_refused(machine, node):
     keys = machine.path / "portal"
     result = run("zhurnalctl", "--ca", keys / "ca.pem", "--cert", keys / "frontend.pem", "--key", keys / "frontend.key",
@@ -157,7 +191,15 @@ def is_revoked(district, node):
     return any(node in line and "revoked" in line for line in district("cert", "list").out.splitlines())
 
 
-def replace(here, district, a, b):
+def portals_of(district):
+    """The name, the node and the site of each portal in the inventory."""
+    inventory = configparser.ConfigParser()
+    inventory.read(district.path / "inventory")
+    return {(each["portal"], each.get("node") or each.get("beside") if each["portal"][0] == "p" else each["school"],
+             each["site"]) for each in inventory.values() if "portal" in each and each["state"] != "gone"}
+
+
+def replace(here, district, stale, a, b):
     d = Machine(here / "d")
     dead = district.members()[a.address]
     a.power_off()
@@ -170,6 +212,7 @@ def replace(here, district, a, b):
     count.expect("  and its node",
                  is_revoked(district, dead) and not is_revoked(district, district.members()[b.address]))
     count.expect("the new machine runs the portal", Browser(d.portal_port, "/s/77").sign_in("director", PASSWORD))
+    count.expect("  with the cluster's mail", offers_mail(d))
     count.expect("the directory knows the new members",
                  set((district.path / "endpoints").read_text().split()) == set(district.members()) and
                  a.address not in district.members())
@@ -179,6 +222,10 @@ def replace(here, district, a, b):
     count.expect("  which serves them", Browser(b.portal_port, "/s/12").sign_in("director", PASSWORD))
 
     before = district.members()
+    with open(b.path / "portal.conf", "a") as config:
+        config.write("[notices]\nsms = https://u:sesame@127.0.0.1:1/\nretry = 7\n" f"spool = {b.path}/spool\n")
+    os.kill(b.pid_of("zhurnal-portal"), signal.SIGHUP)
+    wait_for(lambda: district("status", "-o", "json").out.count("retry = 7") == 3)
     b.power_off()
     shutil.rmtree(b.path / "data")
     b.join()
@@ -188,9 +235,16 @@ def replace(here, district, a, b):
     count.says("a node that never starts is named",
                district("member", "replace", b.address, "--with", b, "--timeout", "10"), 3, "does not answer")
     b.join()
-    count.says("the machine replaces itself, and keeps its portal",
-               district("member", "replace", b.address, "--with", b), 0, "votes.", "It runs the portal now")
+    replaced = district("member", "replace", b.address, "--with", b)
+    count.says("the machine replaces itself, and keeps its portal", replaced, 0, "votes.", "It runs the portal now")
     count.expect("  under a new id", district.members().keys() == before.keys() and district.members() != before)
+    count.says("  what its files had set is named", replaced, 0,
+               f"[backup] directory = {b.path}", "[notices] sms\n", "[notices] retry = 7")
+    count.expect("  but no secret, and nothing that join writes",
+                 not re.search("sesame|\\[tls|keep =", replaced.said), replaced)
+    added = stale("school", "add", SCHOOL_FILE, "--endpoint", d.address)
+    count.expect("an old copy of the directory learns the portals from the cluster",
+                 added.code == 0 and portals_of(stale) == portals_of(district), portals_of(stale), added)
     return d
 
 
@@ -200,16 +254,19 @@ def fire(here, district, burned):
     machines[1].path.mkdir()
     count.says("the backup is restored",
                district("backup", "restore", here / "journal.backup", "--data", machines[1].path / "data",
-                        "--node", "a1", "--address", "127.0.0.1:1"), 0)
+                        "--node", "a1", "--address", "127.0.0.1:1"), 0, "set mail --confirm", "[notices]")
     command = ["setup", *(machine.join() for machine in machines), "--portal", "journal.example", "--links", "slow"]
     count.says("a restored node does not start beside the old cluster", district(*command), 1, "still runs")
     for machine in burned:
         machine.power_off()
     count.says("setup founds no second cluster", district("setup", machines[0], machines[2]), 3, "backup restore")
     for name in "setup brings the cluster back", "  and that can be repeated":
-        count.says(name, district(*command), 0, "3 of 3 nodes vote. Backups are encrypted.")
+        count.says(name, district(*command), 0, "3 of 3 nodes vote. Backups are encrypted.", "set mail --confirm")
     count.expect("the new machines are its members", set(district.members()) == {each.address for each in machines})
     count.expect("the head signs in as before", Browser(machines[0].portal_port, "/s/77").sign_in("director", PASSWORD))
+    count.expect("the settings are back", offers_mail(machines[0])
+                 and settings_of(district) == {"links": "slow", "quota_mib": "700", "mail": "sealed"})
+    count.says("  and the mail is confirmed", district("set", "mail", "--confirm"), 0)
     count.expect("the burned machines are revoked", all(is_revoked(district, node) for node in old.values()))
     nodes = json.loads(district("setup", "-o", "json").out)["nodes"]
     count.expect("the restored node has kept its id", {"node": "a1", "address": machines[1].address} in nodes, nodes)
@@ -217,6 +274,8 @@ def fire(here, district, burned):
     count.says("one more machine is added", district("member", "add", machines[-1]), 0, "votes.")
     count.expect("  and has links = slow, as the others have from setup",
                  district("status", "-o", "json").out.count('"slowLinks":true') == 4)
+    count.expect("  by no line of a file",
+                 not any("links" in (each.path / "zhurnald.conf").read_text() for each in machines))
     count.expect("all is well again", wait_for(lambda: district("status").code == 0), district("status"))
     for machine in machines:
         machine.power_off()
@@ -229,8 +288,9 @@ def main(here):
     add_schools(here, district, a)
     equip_callers(here, district)
     change_heads(district, a)
+    stale = change_settings(here, district)
     own_portal(here, district)
-    d = replace(here, district, a, b)
+    d = replace(here, district, stale, a, b)
     fire(here, district, [b, c, d])
 
 

@@ -57,6 +57,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     portal_config_read(&portal, &of_portal);
     expect(of_portal.faults > 0 ||
         (portal.school > 0 && portal.listen.port > 0 && portal.node_count > 0));
+    char value[CONFIG_NAME_SIZE];
+    expect(!config_keys_value(portal.configured, "notices", "smtp", value, sizeof value));
+    char *told = strndup((const char *)data, size); /* As another machine might tell it. */
+    expect(told != NULL);
+    expect(!config_keys_value(told, "portal", "address", value, sizeof value) ||
+        config_keys_have(told, "portal", "address"));
+    free(told);
     expect(fclose(messages) == 0);
     check_messages(
         said, said_size, of_node.faults + of_node.warnings + of_portal.faults + of_portal.warnings);

@@ -112,10 +112,10 @@ def handed_over(nodes, preferred):
     return times() > before
 
 
-def notices(nodes):
+def notices(nodes, *command):
     endpoints = ",".join(f"127.0.0.1:{node.port}" for node in nodes)
-    done = subprocess.run(["zhurnalctl", "--endpoint", endpoints, "--tls", nodes[0].tls, "status"], text=True,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=WAIT_S, check=False)
+    done = subprocess.run(["zhurnalctl", "--endpoint", endpoints, "--tls", nodes[0].tls, *(command or ["status"])],
+                          text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=WAIT_S, check=False)
     return " ".join(done.stdout.split())
 
 
@@ -139,6 +139,16 @@ def kills_and_preference(count, here):
                  wait_for(lambda: nodes[0].said("the configuration prefers b7, which is no member")))
     count.expect("so does status", wait_for(lambda: "a1 prefers b7, which is no member" in notices(nodes)))
     count.expect("no node warns of a member", not any(node.said("prefers a2, which") for node in nodes))
+    said = notices(nodes, "--as", "operator", "set", "prefer", "a3")
+    count.expect("a file wins over the cluster's setting, and set names it",
+                 "zhurnald.conf of a2 has prefer" in said and nodes[1].status().prefer == 0xa2, said)
+    for node in nodes:
+        node.stop()
+        node.config.write_text(re.sub(r"prefer = \w+", "", node.config.read_text()))
+        node.start()
+    count.expect("without that key the setting holds", wait_for(lambda: leader_of(nodes) is nodes[2]))
+    notices(nodes, "--as", "operator", "set", "prefer", "a1")
+    count.expect("  and changes without a restart", wait_for(lambda: leader_of(nodes) is nodes[0]))
     for node in nodes:
         node.__exit__()
 

@@ -56,7 +56,7 @@ def write_many(nodes):
 
 
 def change_one_by_one(count, wire, nodes):
-    count.expect("status advises the setting", wait_for(lambda: "Write links = slow" in status(nodes)))
+    count.expect("status advises the setting", wait_for(lambda: "zhurnalctl set links slow" in status(nodes)))
     wire.shape.bits_a_second = 2e6
     for changed in nodes:
         changed.stop()

@@ -317,6 +317,34 @@ static void orders_that_the_level_keeps_out_of_the_log_are_a_notice(void **state
     assert_only_notice("unrecorded-orders");
 }
 
+/* ---- settings ---- */
+
+static void older_programs_and_files_are_named_only_where_a_setting_suffers(void **state)
+{
+    Zhurnal__V1__Configured file = ZHURNAL__V1__CONFIGURED__INIT;
+    Zhurnal__V1__Setting setting = ZHURNAL__V1__SETTING__INIT, *list = &setting;
+    (void)state;
+    struct caller *portal = reporting(seen_at(0, certificate("portal", SCHOOL, 700), 0));
+    file.keys = (char *)"[node] prefer_after = 1 s\n[notices] spool = /a\n";
+    c.orders[0].configured = &file;
+    assert_well();
+    assert_int_equal(c.health.notice_count, 0);
+    setting.key = (char *)"prefer";
+    c.orders[0].settings = &list;
+    c.orders[0].n_settings = 1;
+    assert_only_notice("pending-settings");
+    assert_non_null(strstr(c.health.notices[0].text, ": upgrade a2"));
+    c.orders[1].configured = &file;
+    setting.key = (char *)"mail";
+    assert_only_notice("pending-settings");
+    assert_non_null(strstr(c.health.notices[0].text, ": upgrade the portal portal"));
+    portal->status.configured = &file;
+    assert_well();
+    assert_int_equal(c.health.notice_count, 0);
+    file.keys = (char *)"[notices] netrc = /a\n";
+    assert_only_notice("overridden-settings");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -336,6 +364,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_removed_node_is_a_warning_only_with_a_long_certificate),
         TEST_WITH_FIXTURE(an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_key),
         TEST_WITH_FIXTURE(orders_that_the_level_keeps_out_of_the_log_are_a_notice),
+        TEST_WITH_FIXTURE(older_programs_and_files_are_named_only_where_a_setting_suffers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -78,8 +78,8 @@ static void a_far_voter_calls_for_a_preferred_leader(void **state)
     (void)state;
     build(5, (unsigned[]){20, 250, 5, 10, 60});
     assert_non_null(strstr(notice("far-voter"),
-        "waits 260 ms for a majority while a2 leads, but 25 ms while a3 leads. Write prefer = "
-        "a3 "));
+        "waits 260 ms for a majority while a2 leads, but 25 ms while a3 leads. Run zhurnalctl set "
+        "prefer a3"));
     c.status[4].prefer = FIRST;
     assert_string_equal(notice("far-voter"), "");
 }

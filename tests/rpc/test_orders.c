@@ -1,11 +1,13 @@
 /* The set of orders, its file and its exchange. The capitals name rules of
  * rpc/orders/README.md.
  */
+#include "proto/credentials/mail_setting.h"
 #include "rpc/certs/mbed.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/orders_sign.h"
 #include "rpc/orders/orders_tls.h"
+#include "rpc/orders/settings.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -395,6 +397,57 @@ static void a_renewed_authority_lasts_thirty_years_and_is_chosen(void **state)
     orders_choice_deinit(&choice);
 }
 
+/* ---- settings ---- */
+
+static void the_last_order_of_each_key_holds_whatever_the_clock_and_the_way(void **state)
+{
+    enum { CHANGES = 24 };
+    static const char *const VALUES[] = {"", "1", "2"};
+    struct fixture *f = *state;
+    struct random_stream random = {.state = 1};
+    const char *last[SETTING_COUNT] = {"", "", "", ""};
+    for (int i = 0; i < CHANGES; i++) {
+        const unsigned id = random_below(&random, SETTING_COUNT);
+        last[id] = VALUES[random_below(&random, 3)];
+        f->signer.now_ms = random_below(&random, NOW_MS);
+        assert_int_equal(
+            orders_set(&f->signer, settings[id].key, last[id], bytes_of(NULL, 0), NULL), STATUS_OK);
+    }
+    for (size_t i = orders_count(f->orders); i > 0; i--) {
+        assert_int_equal(
+            orders_add(f->other, &orders_at(f->orders, i - 1)->message, NULL), STATUS_OK);
+    }
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        const struct order *held = settings_held(f->other, id);
+        assert_string_equal(held != NULL ? held->value : "unset", last[id][0] ? last[id] : "unset");
+    }
+}
+
+/* Older versions refuse a larger statement, and then exchange no orders at all. */
+static void the_largest_setting_passes_an_older_node(void **state)
+{
+    static const uint8_t sealed[ORDER_STATEMENT_MAX];
+    struct fixture *f = *state;
+    char why[ORDER_WHY_MAX + 1] = "";
+    f->signer.why = memset(why, 'a', ORDER_WHY_MAX);
+    assert_int_equal(ORDER_STATEMENT_MAX, 2048);
+    assert_int_equal(
+        orders_set(&f->signer, "mail", "", bytes_of(sealed, MAIL_SETTING_SEALED_SIZE), NULL),
+        STATUS_OK);
+    assert_int_equal(
+        orders_set(&f->signer, "mail", "", bytes_of(sealed, sizeof sealed), NULL), STATUS_INVALID);
+}
+
+static void a_confirmation_holds_for_its_epoch_and_ends_no_other(void **state)
+{
+    struct fixture *f = *state;
+    assert_int_equal(orders_confirm_mail(&f->signer, 1, NULL), STATUS_OK);
+    assert_false(settings_confirm_mail(f->orders, UINT64_MAX));
+    assert_int_equal(orders_confirm_mail(&f->signer, UINT64_MAX, NULL), STATUS_OK);
+    assert_true(
+        settings_confirm_mail(f->orders, UINT64_MAX) && settings_confirm_mail(f->orders, 1));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -411,6 +464,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_machine_takes_only_a_longer_certificate_for_its_key_that_has_begun),
         TEST_WITH_FIXTURE(the_same_key_for_another_school_or_host_is_no_renewal),
         TEST_WITH_FIXTURE(a_renewed_authority_lasts_thirty_years_and_is_chosen),
+        TEST_WITH_FIXTURE(the_last_order_of_each_key_holds_whatever_the_clock_and_the_way),
+        TEST_WITH_FIXTURE(the_largest_setting_passes_an_older_node),
+        TEST_WITH_FIXTURE(a_confirmation_holds_for_its_epoch_and_ends_no_other),
     };
     tls_library_init();
     return cmocka_run_group_tests(tests, NULL, NULL);

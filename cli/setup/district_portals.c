@@ -1,0 +1,93 @@
+/* The portals that the cluster knows, for an inventory that may be old. */
+#include "base/config/config_keys.h"
+#include "cli/setup/district.h"
+
+#include <assert.h>
+#include <stdio.h>
+
+static bool is_noted(const struct inventory *inventory, const char *name)
+{
+    for (size_t i = 0; i < inventory->machine_count; i++) {
+        if (strcmp(inventory->machines[i].portal, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The leader lists the paired portals that are not revoked. */
+static bool is_paired(const Zhurnal__V1__OrdersStatus *orders, const char *name)
+{
+    for (size_t i = 0; orders != NULL && i < orders->n_portals; i++) {
+        const Zhurnal__V1__Principal *principal = orders->portals[i]->principal;
+        if (principal != NULL && strcmp(principal->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* join has written the name into the portal's file, as https://NAME. */
+static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
+{
+    static const char SCHEME[] = "https://";
+    char address[sizeof SCHEME + ASSIGNMENT_NAME_SIZE];
+    if (!config_keys_value(configured, "portal", "address", address, sizeof address) ||
+        strncmp(address, SCHEME, strlen(SCHEME)) != 0) {
+        return false;
+    }
+    const char *name = address + strlen(SCHEME);
+    (void)snprintf(site, ASSIGNMENT_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
+    return assignment_name_is_valid(site);
+}
+
+/* The code of its pairing is not known, so the hash of its name stands for the pin. */
+static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
+{
+    const Zhurnal__V1__Principal *principal = caller->principal;
+    const char *dash = strchr(principal->name, '-');
+    struct paired_machine portal = {.state = MACHINE_PAIRED};
+    uint8_t hash[SHA256_SIZE];
+    struct sha256 sha;
+    if (dash == NULL || !identity_name_is_valid(principal->name) ||
+        !hex_parse_id(dash + 1, &portal.beside) ||
+        !read_site(caller->configured->keys, portal.site)) {
+        return;
+    }
+    static_assert((int)PAIRING_PIN_SIZE <= (int)SHA256_SIZE, "a hash fills a pin");
+    sha256_init(&sha);
+    sha256_update(&sha, principal->name, strlen(principal->name));
+    sha256_final(&sha, hash);
+    memcpy(portal.pin, hash, sizeof portal.pin);
+    (void)snprintf(portal.portal, sizeof portal.portal, "%s", principal->name);
+    if (strncmp(principal->name, "school-", strlen("school-")) == 0 && principal->n_schools > 0) {
+        portal.school = principal->schools[0];
+    }
+    struct paired_machine *record = inventory_add_machine(inventory, portal.pin);
+    if (record != NULL) {
+        *record = portal;
+    }
+}
+
+void district_learn_portals(struct district_directory *district)
+{
+    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
+    const struct orders *orders = district->orders.orders;
+    struct inventory *inventory = &district->inventory;
+    for (size_t i = 0; i < inventory->machine_count; i++) {
+        struct paired_machine *machine = &inventory->machines[i];
+        if (machine_has_portal(machine) &&
+            orders_revocation(orders, IDENTITY_FRONTEND, machine->portal) != NULL) {
+            machine->portal[0] = '\0';
+        }
+    }
+    for (size_t i = 0; i < status->n_callers; i++) {
+        const Zhurnal__V1__CallerStatus *caller = status->callers[i];
+        const char *name = caller->principal != NULL ? caller->principal->name : "";
+        if (caller->principal != NULL && caller->portal != NULL && caller->configured != NULL &&
+            is_paired(status->orders, name) && !is_noted(inventory, name) &&
+            orders_revocation(orders, IDENTITY_FRONTEND, name) == NULL) {
+            learn(inventory, caller);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+/* member replace: what the old machine had set in its files, which no new machine gets. */
+#include "base/hex.h"
+#include "cli/common/text.h"
+#include "cli/setup/member.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+/* What every machine has of its own, and what join writes. A row without a value stands for any. */
+static const char *const USUAL[] = {"[node] data", "[node] listen", "[node] join",
+    "[tls] authority", "[tls] certificate", "[tls] key", "[metrics] listen = 127.0.0.1:7401",
+    "[backup] directory = /var/lib/zhurnal-backup", "[backup] full_every = 30 d",
+    "[backup] keep = 2", "[portal] school", "[portal] listen", "[portal] address", "[portal] key",
+    "[school N] key", "[cluster] node", "[cluster] authority", "[cluster] certificate",
+    "[cluster] key", "[cluster] orders", "[proxy] address_header = X-Forwarded-For"};
+
+static bool is_usual(const char *line)
+{
+    for (size_t i = 0; i < sizeof USUAL / sizeof *USUAL; i++) {
+        const size_t size = strlen(USUAL[i]);
+        if (strncmp(line, USUAL[i], size) == 0 && strchr(" \n", line[size]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void say_keys(const char *file, const char *line)
+{
+    bool is_first = true;
+    while (line[0] != '\0') {
+        const size_t size = strcspn(line, "\n");
+        if (!is_usual(line)) {
+            if (is_first) {
+                say("the old machine had these keys in %s. The new one does not get them:", file);
+            }
+            is_first = false;
+            (void)fputs("    ", stderr);
+            text_write(line, size, stderr);
+            (void)fputc('\n', stderr);
+        }
+        line += size + (line[size] == '\n');
+    }
+}
+
+/* Of those whose name has the id, or is the other name, the one that was heard last. NULL: none has
+ * told its keys. */
+static const Zhurnal__V1__CallerStatus *find(
+    Zhurnal__V1__CallerStatus *const *list, size_t count, const char *id, const char *other)
+{
+    const Zhurnal__V1__CallerStatus *found = NULL;
+    for (size_t i = 0; i < count; i++) {
+        const Zhurnal__V1__Principal *principal = list[i]->principal;
+        if (principal != NULL && list[i]->configured != NULL &&
+            (strstr(principal->name, id) != NULL || strcmp(principal->name, other) == 0) &&
+            (found == NULL || list[i]->last_ms > found->last_ms)) {
+            found = list[i];
+        }
+    }
+    return found;
+}
+
+void member_say_configured(const struct leader_search *cluster, uint64_t node, const char *portal)
+{
+    const Zhurnal__V1__StatusResponse *status = cluster->status;
+    const Zhurnal__V1__CallerStatus *of_node = NULL, *of_portal = NULL;
+    char id[HEX_ID_SIZE];
+    if (status != NULL && status->orders != NULL) {
+        of_node = find(status->orders->nodes, status->orders->n_nodes, hex_id(node, id), "");
+        of_portal = find(status->callers, status->n_callers, id, portal);
+    }
+    (void)fflush(stdout);
+    if (of_node != NULL) {
+        say_keys("zhurnald.conf", of_node->configured->keys);
+    }
+    if (of_portal != NULL) {
+        say_keys("portal.conf", of_portal->configured->keys);
+    }
+    if (of_node == NULL || (of_portal == NULL && portal[0] != '\0')) {
+        say("the leader has not heard all that the machine of %" PRIx64
+            " had set in its files. Look whether the new one lacks a key, such as [notices]",
+            node);
+    }
+}

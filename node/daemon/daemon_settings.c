@@ -1,0 +1,70 @@
+/* The settings of the cluster, as a node takes them up. */
+#include "base/links.h"
+#include "node/daemon/daemon_private.h"
+#include "rpc/orders/settings.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* Whether the cluster decides this key. Then wanted has its value, or the default if it is unset or
+ * has a value of a later version. */
+static bool take(const struct daemon *d, enum setting_id id, struct node_config *wanted)
+{
+    const struct order *order = orders_setting(d->order_store.orders, settings[id].key);
+    if (order == NULL || settings_overridden(d->config->configured, id)) {
+        return false;
+    }
+    const struct ini_line line = {
+        .section = settings[id].section, .name = order->key, .value = order->value};
+    (void)config_set(node_config_keys, &line, wanted, NULL);
+    return true;
+}
+
+/* Connections and timers are made by it, so it cannot change while the node runs. */
+static void follow_links(struct daemon *d, bool slow)
+{
+    if (d->group == NULL) {
+        d->config->slow_links = slow;
+    }
+    if (slow != d->config->slow_links && !d->service.needs_restart) {
+        log_info(
+            "the cluster's setting holds here after a restart: links=%s", links_timers(slow)->name);
+    }
+    d->service.needs_restart = slow != d->config->slow_links;
+}
+
+void daemon_follow_settings(struct daemon *d)
+{
+    struct node_config *config = d->config;
+    struct node_config *wanted = malloc(sizeof *wanted);
+    if (wanted == NULL) {
+        return; /* The orders are looked at again within a minute. */
+    }
+    config_init(wanted);
+    if (take(d, SETTING_LINKS, wanted)) {
+        follow_links(d, wanted->slow_links);
+    }
+    if (take(d, SETTING_PREFER, wanted) && wanted->prefer != config->prefer) {
+        config->prefer = wanted->prefer;
+        log_info("the node takes the cluster's setting: prefer=%" PRIx64, config->prefer);
+        if (d->group != NULL) {
+            group_prefer(d->group, config->prefer);
+        }
+    }
+    if (take(d, SETTING_QUOTA, wanted) && wanted->file_quota != config->file_quota) {
+        const uint64_t bytes = wanted->file_quota;
+        config->file_quota = bytes;
+        log_info("the node takes the cluster's setting: quota_bytes=%" PRIu64, bytes);
+    }
+    free(wanted);
+}
+
+void daemon_preview_settings(struct daemon *d)
+{
+    /* The start reports a failure later. */
+    if (orders_create_for(&d->order_store.orders, d->config->authority, NULL) == STATUS_OK) {
+        order_store_import(&d->order_store, d->config->authority);
+        daemon_follow_settings(d);
+    }
+    order_store_close(&d->order_store);
+}

@@ -1,0 +1,181 @@
+#include "proto/credentials/mail_setting.h"
+
+#include "base/mail_address.h"
+#include "proto/codec/guard.h"
+
+#include <sodium.h>
+
+#include <assert.h>
+#include <stdio.h>
+
+enum { NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES };
+static_assert(MAIL_SETTING_SEALED_SIZE ==
+        NONCE_SIZE + MAIL_SETTING_TEXT_SIZE + crypto_aead_xchacha20poly1305_ietf_ABYTES,
+    "a sealed text has its nonce and its tag");
+
+#define ROW(field)                                   \
+    {                                                \
+#field, offsetof(struct mail_setting, field) \
+    }
+
+static const struct {
+    const char *name;
+    size_t offset;
+} FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app)};
+enum { FIELD_COUNT = sizeof FIELDS / sizeof *FIELDS };
+
+/* ---- the text ---- */
+
+static bool is_blank(uint8_t byte)
+{
+    return byte == ' ' || byte == '\t' || byte == '\r';
+}
+
+static struct bytes trim(const uint8_t *data, size_t size)
+{
+    for (; size > 0 && is_blank(data[0]); size--) {
+        data++;
+    }
+    while (size > 0 && is_blank(data[size - 1])) {
+        size--;
+    }
+    return bytes_of(data, size);
+}
+
+/* Returns what is wrong with the line. NULL: nothing. */
+static const char *take_line(struct mail_setting *mail, struct bytes line)
+{
+    if (line.size == 0 || line.data[0] == '#') {
+        return NULL;
+    }
+    const uint8_t *sign = memchr(line.data, '=', line.size);
+    const size_t before = sign != NULL ? (size_t)(sign - line.data) : 0;
+    const struct bytes name = trim(line.data, before);
+    const struct bytes value = trim(line.data + before + 1, line.size - before - 1);
+    for (size_t i = 0; i < FIELD_COUNT; i++) {
+        char *field = (char *)mail + FIELDS[i].offset;
+        if (!bytes_equal(name, bytes_of(FIELDS[i].name, strlen(FIELDS[i].name)))) {
+            continue;
+        }
+        if (field[0] != '\0') {
+            return "repeats a key: remove one of the two";
+        }
+        if (value.size == 0 || value.size >= MAIL_SETTING_VALUE_SIZE ||
+            memchr(value.data, '\r', value.size) != NULL) {
+            return "needs a value of 1 to 255 bytes";
+        }
+        memcpy(field, value.data, value.size);
+        return NULL;
+    }
+    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app";
+}
+
+/* Whether the URL has this beginning, more behind it, and no space. */
+static bool is_url(const char *url, const char *beginning)
+{
+    return strncmp(url, beginning, strlen(beginning)) == 0 && url[strlen(beginning)] != '\0' &&
+        strpbrk(url, " \t") == NULL;
+}
+
+static bool is_provider(const char *url)
+{
+    return url[0] == '\0' || is_url(url, "https://") || is_url(url, "http://127.") ||
+        is_url(url, "http://localhost") || is_url(url, "http://[::1]");
+}
+
+/* Returns what is wrong. NULL: nothing. A portal also asks libcurl whether it takes the URLs. */
+static const char *fault_of(const struct mail_setting *mail)
+{
+    char ascii[MAIL_ADDRESS_SIZE];
+    if (!is_provider(mail->sms) || !is_provider(mail->app)) {
+        return "sms and app need a URL that begins with https://";
+    }
+    if ((mail->login[0] == '\0') != (mail->password[0] == '\0')) {
+        return "give both login and password, or neither";
+    }
+    if (mail->smtp[0] == '\0') {
+        bool has_provider = mail->sms[0] != '\0' || mail->app[0] != '\0';
+        return has_provider && mail->sender[0] == '\0' && mail->login[0] == '\0'
+            ? NULL
+            : "name the mail server, such as smtp = smtp://mail.school.example:587";
+    }
+    if (!is_url(mail->smtp, "smtp://") && !is_url(mail->smtp, "smtps://")) {
+        return "smtp needs a URL that begins with smtp:// or smtps://";
+    }
+    return mail_address_to_ascii(mail->sender, ascii)
+        ? NULL
+        : "sender needs the address from which e-mails come, such as journal@school.example";
+}
+
+int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err)
+{
+    static const char MARK[] = "\xef\xbb\xbf"; /* Editors of Windows begin a file with it. */
+    *mail = (struct mail_setting){0};
+    if (!guard_is_text(text)) {
+        return error_set(err, STATUS_INVALID, "this is no text in UTF-8: save it as such");
+    }
+    bool has_mark = text.size >= strlen(MARK) && memcmp(text.data, MARK, strlen(MARK)) == 0;
+    size_t at = has_mark ? strlen(MARK) : 0;
+    for (unsigned number = 1; at < text.size; number++) {
+        const uint8_t *end = memchr(text.data + at, '\n', text.size - at);
+        size_t size = end != NULL ? (size_t)(end - text.data) - at : text.size - at;
+        const char *fault = take_line(mail, trim(text.data + at, size));
+        if (fault != NULL) {
+            return error_set(err, STATUS_INVALID, "line %u %s", number, fault);
+        }
+        at += size + 1;
+    }
+    const char *fault = fault_of(mail);
+    return fault == NULL ? STATUS_OK : error_set(err, STATUS_INVALID, "%s", fault);
+}
+
+/* ---- the seal ---- */
+
+static void derive(const uint8_t district[KEYS_KEY_SIZE], uint8_t key[KEYS_KEY_SIZE])
+{
+    int started = sodium_init();
+    assert(started >= 0); /* It fails only if a mutex cannot be locked. */
+    (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, 1, "zhsettin", district);
+}
+
+int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
+    uint8_t sealed[MAIL_SETTING_SEALED_SIZE], struct error *err)
+{
+    char text[MAIL_SETTING_TEXT_SIZE] = "";
+    uint8_t key[KEYS_KEY_SIZE];
+    size_t size = 0;
+    for (size_t i = 0; i < FIELD_COUNT && size < sizeof text; i++) {
+        const char *value = (const char *)mail + FIELDS[i].offset;
+        if (value[0] != '\0') {
+            size +=
+                (size_t)snprintf(text + size, sizeof text - size, "%s=%s\n", FIELDS[i].name, value);
+        }
+    }
+    derive(district, key);
+    randombytes_buf(sealed, NONCE_SIZE);
+    (void)crypto_aead_xchacha20poly1305_ietf_encrypt(
+        sealed + NONCE_SIZE, NULL, (const uint8_t *)text, sizeof text, NULL, 0, NULL, sealed, key);
+    sodium_memzero(key, sizeof key);
+    sodium_memzero(text, sizeof text);
+    return size < sizeof text
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID, "the lines have %d bytes or more together: shorten one",
+              MAIL_SETTING_TEXT_SIZE);
+}
+
+int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
+    struct bytes sealed, struct error *err)
+{
+    char text[MAIL_SETTING_TEXT_SIZE];
+    uint8_t key[KEYS_KEY_SIZE];
+    *mail = (struct mail_setting){0};
+    derive(district, key);
+    bool opens = sealed.size == MAIL_SETTING_SEALED_SIZE &&
+        crypto_aead_xchacha20poly1305_ietf_decrypt((uint8_t *)text, NULL, NULL,
+            sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE, NULL, 0, sealed.data, key) == 0;
+    int status = opens ? mail_setting_parse(mail, bytes_of(text, strnlen(text, sizeof text)), err)
+                       : error_set(err, STATUS_DENIED, "it was sealed under another portal.key");
+    sodium_memzero(key, sizeof key);
+    sodium_memzero(text, sizeof text);
+    return status;
+}

@@ -1,0 +1,37 @@
+/* The setting `mail`: where notices and codes go. It is one value, so that a password never meets
+ * another server than its own. It is sealed under a key that is derived from the district's
+ * portal.key, so nodes, auditors and the portal of one school cannot open it.
+ *
+ * No error quotes the text. Wipe a struct and a text after use. Threads: any. */
+#ifndef PROTO_CREDENTIALS_MAIL_SETTING_H
+#define PROTO_CREDENTIALS_MAIL_SETTING_H
+
+#include "base/bytes.h"
+#include "proto/credentials/keys.h"
+
+enum {
+    MAIL_SETTING_VALUE_SIZE = 256,
+    MAIL_SETTING_TEXT_SIZE = 1280, /* Each text is padded to this, so the size tells nothing. */
+    MAIL_SETTING_SEALED_SIZE = 24 + MAIL_SETTING_TEXT_SIZE + 16,
+};
+
+/* A value that is not given is empty. */
+struct mail_setting {
+    char smtp[MAIL_SETTING_VALUE_SIZE], sender[MAIL_SETTING_VALUE_SIZE];
+    char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp alone. */
+    char sms[MAIL_SETTING_VALUE_SIZE], app[MAIL_SETTING_VALUE_SIZE];
+};
+
+/* Reads lines "name = value". Unlike in a configuration file, only a whole line can be a remark,
+ * because a password may have any sign. Returns STATUS_INVALID with a sentence. */
+int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err);
+
+/* district: the key of a portal for all schools. Returns STATUS_INVALID if the values are too long
+ * together. */
+int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
+    uint8_t sealed[MAIL_SETTING_SEALED_SIZE], struct error *err);
+/* STATUS_DENIED: it was sealed under another key. STATUS_INVALID: it is of a later version. */
+int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
+    struct bytes sealed, struct error *err);
+
+#endif

@@ -1,0 +1,89 @@
+/* Where the settings of the cluster do not hold: a file wins, or a program has not taken them up.
+ */
+#include "base/node_name.h"
+#include "rpc/cluster_health/health_private.h"
+#include "rpc/orders/settings.h"
+
+/* A node that is behind may lack an order, so the word of any node counts. */
+static bool is_set(const struct health_view *view, enum setting_id id)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        for (size_t k = 0; orders != NULL && k < orders->n_settings; k++) {
+            if (strcmp(orders->settings[k]->key, settings[id].key) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* NULL: the node does not answer, or its version knows no settings. */
+static const Zhurnal__V1__Configured *configured_of(const struct health_node *node)
+{
+    return orders_of(node) != NULL ? orders_of(node)->configured : NULL;
+}
+
+void health_judge_settings(struct health *health, const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        if (orders_of(&view->nodes[i]) != NULL && orders_of(&view->nodes[i])->mail_waits) {
+            warning(health, HEALTH_MAIL_WAITS);
+        }
+    }
+}
+
+static void list_overridden(struct health_notice *notice, const struct health_view *view,
+    const char *name, const Zhurnal__V1__Configured *configured)
+{
+    for (enum setting_id id = 0; configured != NULL && id < SETTING_COUNT; id++) {
+        if (settings_overridden(configured->keys, id) && is_set(view, id)) {
+            health_notice_list(notice,
+                "these files win over the cluster's settings. Remove the keys, and restart the "
+                "program:",
+                "%s of %s has %s", id == SETTING_MAIL ? "portal.conf" : "zhurnald.conf", name,
+                id == SETTING_MAIL ? "[notices]" : settings[id].key);
+        }
+    }
+}
+
+void health_notice_overridden(struct health_notice *notice, const struct health_view *view)
+{
+    char name[NODE_NAME_SIZE];
+    for (unsigned i = 0; i < view->count; i++) {
+        if (configured_of(&view->nodes[i]) != NULL) {
+            list_overridden(notice, view, node_name(view->nodes[i].status->node, name),
+                configured_of(&view->nodes[i]));
+        }
+    }
+    for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
+        list_overridden(notice, view, portal.name, portal.configured);
+    }
+}
+
+void health_notice_pending(struct health_notice *notice, const struct health_view *view)
+{
+    static const char HEAD[] =
+        "the cluster's settings do not hold everywhere yet. One after another:";
+    char name[NODE_NAME_SIZE];
+    bool is_for_nodes = false;
+    bool all_know = true;
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        is_for_nodes = is_for_nodes || (id != SETTING_MAIL && is_set(view, id));
+    }
+    for (unsigned i = 0; i < view->count; i++) {
+        const struct health_node *node = &view->nodes[i];
+        const bool is_older = group_of(node) != NULL && configured_of(node) == NULL;
+        all_know = all_know && !is_older;
+        if (is_older ? is_for_nodes : orders_of(node) != NULL && orders_of(node)->needs_restart) {
+            health_notice_list(notice, HEAD, "%s %s", is_older ? "upgrade" : "restart",
+                node_name(node->status->node, name));
+        }
+    }
+    /* An older node does not keep what a portal says of its file. */
+    for (struct health_portal portal = {0}; all_know && health_next_portal(view, &portal);) {
+        if (portal.configured == NULL && is_set(view, SETTING_MAIL)) {
+            health_notice_list(notice, HEAD, "upgrade the portal %s", portal.name);
+        }
+    }
+}

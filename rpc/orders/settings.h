@@ -1,0 +1,38 @@
+/* The settings that live in the cluster, as orders: their keys, and which keys of a configuration
+ * file win over them. No verdict on an entry may depend on a setting.
+ *
+ * Threads: any for the table, and otherwise the set's. */
+#ifndef RPC_ORDERS_SETTINGS_H
+#define RPC_ORDERS_SETTINGS_H
+
+#include "rpc/orders/orders.h"
+
+enum setting_id { SETTING_LINKS, SETTING_PREFER, SETTING_QUOTA, SETTING_MAIL, SETTING_COUNT };
+
+enum {
+    SETTINGS_CHANGES_MAX = 2048, /* The other statements are for revocations. */
+    SETTINGS_QUOTA_MIB_MAX = 10000000,
+};
+
+struct setting {
+    const char *key;
+    const char *section;                 /* Of the file in which a key wins over it. */
+    bool (*is_valid)(const char *value); /* NULL: the value is sealed, and is for portals. */
+    const char *needs;                   /* It completes the sentence "links needs …". */
+};
+
+extern const struct setting settings[SETTING_COUNT];
+
+/* The order that gives the setting its value. NULL: it is not set. */
+const struct order *settings_held(const struct orders *orders, enum setting_id id);
+
+/* Whether a file with these keys (config_keys.h) wins over the setting. */
+bool settings_overridden(const char *configured, enum setting_id id);
+
+/* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,
+ * so that of a rehearsal takes nothing from the real cluster. */
+const char *settings_confirmation_key(uint64_t epoch, char key[ORDER_KEY_SIZE]);
+/* Whether notices may go by the setting `mail` in this epoch. */
+bool settings_confirm_mail(const struct orders *orders, uint64_t epoch);
+
+#endif
