@@ -54,6 +54,31 @@ static int read_operands(int argc, char **argv)
     return EXIT_WRONG_USE;
 }
 
+/* A file replaces the whole setting, and portals give up the notices of a channel that is gone. */
+static int check_replacement(
+    const struct mail_setting *mail, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
+{
+    const struct order *order = settings_held(set.round.district.orders, SETTING_MAIL);
+    struct mail_setting old = {0};
+    int status = order != NULL ? mail_setting_open(&old, key, order->sealed, NULL) : STATUS_OK;
+    const char *lost = old.smtp[0] != '\0' && mail->smtp[0] == '\0' ? "smtp"
+        : old.sms[0] != '\0' && mail->sms[0] == '\0'                ? "sms"
+        : old.app[0] != '\0' && mail->app[0] == '\0'                ? "app"
+                                                                    : NULL;
+    explicit_bzero(&old, sizeof old);
+    if (status == STATUS_DENIED) {
+        return error_set(err, status,
+            "today's mail is sealed under another portal.key than this directory's. Copy that of "
+            "the portals here. If they have got a new one, run set mail --unset first");
+    }
+    return lost == NULL
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID,
+              "the file replaces the whole setting, and has no %s, so those notices would be "
+              "given up. Add its lines, or run set mail --unset first",
+              lost);
+}
+
 static int seal(const char *directory, const struct mail_setting *mail)
 {
     char path[CLI_PATH_SIZE];
@@ -68,6 +93,7 @@ static int seal(const char *directory, const struct mail_setting *mail)
     }
     say_if_key_is_open(path);
     int status = keys_read_any_mode(path, key, &err);
+    status = status == STATUS_OK ? check_replacement(mail, key, &err) : status;
     status = status == STATUS_OK ? mail_setting_seal(mail, key, set.sealed, &err) : status;
     explicit_bzero(key, sizeof key);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 enum { NONCE_SIZE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES };
 static_assert(MAIL_SETTING_SEALED_SIZE ==
@@ -64,10 +65,31 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
             memchr(value.data, '\r', value.size) != NULL) {
             return "needs a value of 1 to 255 bytes";
         }
+        if (value.size > 1 && (value.data[0] == '"' || value.data[0] == '\'') &&
+            value.data[value.size - 1] == value.data[0]) {
+            return "has quotes, which would become a part of the value: remove them";
+        }
         memcpy(field, value.data, value.size);
         return NULL;
     }
     return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app";
+}
+
+/* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */
+static bool has_wrong_port(const char *url)
+{
+    enum { DECIMAL = 10 };
+    const char *host = strstr(url, "://");
+    const char *end = host != NULL ? host + strlen("://") : url;
+    const char *colon = NULL;
+    for (; *end != '\0' && strchr("/?#", *end) == NULL; end++) {
+        colon = *end == ':' ? end : *end == '@' || *end == ']' ? NULL : colon;
+    }
+    if (colon == NULL) {
+        return false;
+    }
+    const unsigned long port = strtoul(colon + 1, NULL, DECIMAL);
+    return colon + 1 + strspn(colon + 1, "0123456789") != end || port == 0 || port > UINT16_MAX;
 }
 
 /* Whether the URL has this beginning, more behind it, and no space. */
@@ -89,6 +111,9 @@ static const char *fault_of(const struct mail_setting *mail)
     char ascii[MAIL_ADDRESS_SIZE];
     if (!is_provider(mail->sms) || !is_provider(mail->app)) {
         return "sms and app need a URL that begins with https://";
+    }
+    if (has_wrong_port(mail->smtp) || has_wrong_port(mail->sms) || has_wrong_port(mail->app)) {
+        return "the port of a URL is a number from 1 to 65535";
     }
     if ((mail->login[0] == '\0') != (mail->password[0] == '\0')) {
         return "give both login and password, or neither";

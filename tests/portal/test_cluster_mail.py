@@ -78,6 +78,13 @@ def taken_up(node, portal, mail, here):
     done = set_mail(node, mail)
     hurry(portal)
     count.expect("a running portal takes the setting up", wait_for(lambda: offers_mail(portal)), done)
+    sms_alone = ctl(node, "set", "mail", "--from", "-", text="sms = https://sms.example/send\n")
+    count.expect("  which no file without its server replaces by the way",
+                 sms_alone.returncode == 1 and "has no smtp" in sms_alone.stdout, sms_alone)
+    (node.tls / "portal.key").unlink()
+    subprocess.run(["zhurnal-portal", "init", node.tls / "portal.key"], check=True, capture_output=True)
+    count.expect("  and none under another key", "another portal.key" in set_mail(node, mail).stdout)
+    shutil.copy(here / "portal.key", node.tls)
     subscribed(node, portal, mail)
     mark(node, 5)
     count.expect("  and sends with its password",

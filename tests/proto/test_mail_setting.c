@@ -20,6 +20,8 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
         SERVER "password=SECRET", SERVER "login=SECRET", SERVER "sms=", SERVER "smtp=smtp://SECRET",
         SERVER "sms=http://SECRET.example", SERVER "app=https://a SECRET", SERVER "#\xff",
         "smtp=https://SECRET\nsender=a@b.example", "smtp=smtp://m\nsender=SECRET",
+        SERVER "login=a\npassword=\"SECRET\"", SERVER "login=a\npassword='SECRET'",
+        "smtp=smtp://SECRET:76500\nsender=a@b.example", "sms=https://SECRET:x/send",
         "sms=https://m\nlogin=a\npassword=SECRET"};
     struct mail_setting mail;
     struct error err;
@@ -28,6 +30,8 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
         assert_int_equal(parse(&mail, wrong[i], &err), STATUS_INVALID);
         assert_null(strstr(err.text, "SECRET"));
     }
+    assert_int_equal(
+        parse(&mail, "sms=https://a:b@[::1]/x:y\napp=https://[::1]:443?a:b", NULL), STATUS_OK);
     assert_int_equal(
         parse(&mail, "\xef\xbb\xbf# SMS\r\n\r\n sms = https://m\r\n", NULL), STATUS_OK);
     assert_string_equal(mail.sms, "https://m");
