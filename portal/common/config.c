@@ -46,6 +46,15 @@ static bool parse_address(const struct ini_line *line, void *field)
     return is_valid;
 }
 
+/* It stands in headers and pages as it is. Browsers send host names in lower case. */
+static bool parse_sub_name(const struct ini_line *line, void *field)
+{
+    const char *text = line->value;
+    return text[0] != '\0' &&
+        text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-.:")] == '\0' &&
+        snprintf(field, CONFIG_NAME_SIZE, "%s", text) < CONFIG_NAME_SIZE;
+}
+
 static bool parse_school_key(const struct ini_line *line, void *field)
 {
     struct school_key key = {.school = config_section_number(line->section)};
@@ -69,6 +78,10 @@ const struct config_key portal_config_keys[] = {
     {"portal", "key", CONFIG_PATH, FIELD(key), .is_required = true},
     {"portal", "address", CONFIG_PARSED, FIELD(address), .parse = parse_address,
         .needs = "the address at which people find the portal, such as https://journal.example"},
+    {"portal", "sub_name", CONFIG_PARSED, LIST(sub_names, sub_name_count), .parse = parse_sub_name,
+        .needs = "one host name in lower case, such as a.journal.example"},
+    {"portal", "own_sub_name", CONFIG_PARSED, FIELD(own_sub_name), .parse = parse_sub_name,
+        .needs = "one host name in lower case, such as a.journal.example"},
     {"portal", "web", CONFIG_PATH, FIELD(web)},
 
     {"school N", "key", CONFIG_PARSED, LIST(school_keys, school_key_count),

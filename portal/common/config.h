@@ -37,7 +37,12 @@ struct portal_config {
     /* Where people find the portal: "https://journal.example/". In the copy that a school has, it
      * is that school's address, with a slash at its end. Empty: it is not known. */
     char address[CONFIG_TEXT_SIZE];
-    char key[CONFIG_TEXT_SIZE]; /* The file of `zhurnal-portal init`. */
+    /* If several machines serve that name, each has a name of its own below it, perhaps with a
+     * port: "a.journal.example". None: only one address serves the name. */
+    char sub_names[CONFIG_NODES_MAX][CONFIG_NAME_SIZE];
+    unsigned sub_name_count;
+    char own_sub_name[CONFIG_NAME_SIZE]; /* One of them, or "". */
+    char key[CONFIG_TEXT_SIZE];          /* The file of `zhurnal-portal init`. */
     /* The keys of schools that had a portal of their own before. */
     struct school_key school_keys[CONFIG_SCHOOLS_MAX];
     unsigned school_key_count;
