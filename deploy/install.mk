@@ -18,6 +18,7 @@ install:
 install-files: install-docs
 	$(INSTALL) -D -t $(DESTDIR)$(PREFIX)/bin $(addprefix $(BUILT)/,$(notdir $(PROGRAMS)))
 	$(INSTALL) -D -m 644 deploy/zhurnal.sysusers $(DESTDIR)$(SYSTEMD)/sysusers.d/zhurnal.conf
+	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/zhurnal deploy/caddy-with-portal.conf
 	for unit in $(notdir $(wildcard deploy/*.service deploy/*.timer)); do \
 	    sed 's|/usr/bin/|$(PREFIX)/bin/|' deploy/$$unit | \
 	        $(INSTALL) -D -m 644 /dev/stdin $(DESTDIR)$(SYSTEMD)/systemd/system/$$unit || exit 1; done

@@ -1,6 +1,7 @@
 #include "cli/pairing/assignment.h"
 
 #include "cli/pairing/pairing_wire.h"
+#include "cli/pairing/sub_name.h"
 #include "proto/codec/guard.h"
 #include "storage/founding.h"
 
@@ -127,6 +128,23 @@ static bool has_valid_keys(const Zhurnal__Pairing__V1__PortalAssignment *portal)
     return valid;
 }
 
+/* The name decides all of them but the letters, so no other host gets cookies or challenges. */
+static bool has_valid_sub_names(const Zhurnal__Pairing__V1__PortalAssignment *portal)
+{
+    char before = '\0';
+    bool has_own = false;
+    for (size_t i = 0; i < portal->n_sub_names; i++) {
+        const char letter = sub_name_letter(portal->sub_names[i], portal->name);
+        if (letter <= before) {
+            return false;
+        }
+        before = letter;
+        has_own = has_own || strcmp(portal->sub_names[i], portal->own_sub_name) == 0;
+    }
+    return portal->n_sub_names == 0 ? portal->own_sub_name[0] == '\0'
+                                    : has_own && sub_name_fits_below(portal->name);
+}
+
 static int read_portal(
     struct assignment *assignment, const Zhurnal__Pairing__V1__Offer *offer, struct error *err)
 {
@@ -139,6 +157,9 @@ static int read_portal(
     }
     if (!assignment_name_is_valid(portal->name)) {
         return error_set(err, STATUS_INVALID, "the name of the portal is no host name");
+    }
+    if (!has_valid_sub_names(portal) || (portal->n_sub_names > 0 && identity.school_count > 0)) {
+        return error_set(err, STATUS_INVALID, "the sub-names do not fit the portal");
     }
     if (!has_valid_keys(portal) || identity.school_count > 1 ||
         (identity.school_count == 1 && portal->n_school_keys > 0)) {

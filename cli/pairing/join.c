@@ -23,9 +23,7 @@ static struct join {
     struct tls_context *context;
     int listener; /* -1: the code is used up. */
     char listen[ENDPOINT_SIZE];
-} join = {.machine.portal_listen = "127.0.0.1:8080",
-    .offer = ZHURNAL__PAIRING__V1__OFFER__INIT,
-    .listener = -1};
+} join = {.offer = ZHURNAL__PAIRING__V1__OFFER__INIT, .listener = -1};
 
 /* ---- before the code is shown ---- */
 
@@ -138,7 +136,7 @@ static int carry_out(const struct assignment *assignment, struct error *err)
         status = status == STATUS_OK ? join_start(machine, &machine->portal, err) : status;
     }
     if (status == STATUS_OK && portal != NULL) {
-        join_caddy(machine, portal->name);
+        join_caddy(machine, portal);
     }
     return status;
 }
@@ -246,6 +244,10 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     join.machine.starts = !join.no_start;
+    join.machine.chooses_portal_listen = join.machine.portal_listen == NULL;
+    if (join.machine.chooses_portal_listen) {
+        join.machine.portal_listen = JOIN_PORTAL_LISTEN;
+    }
     int status = prepare(context, &err);
     if (status == STATUS_OK) {
         status = wait_and_join(wait_ms, context->json, &err);
@@ -278,7 +280,8 @@ const struct command join_command = {
             "                     the programs run in the background\n"
             "  --listen IP:PORT   where join waits, and the node then listens\n"
             "  --portal-listen IP:PORT\n"
-            "                     where the portal listens (127.0.0.1:8080)\n"
+            "                     where the portal listens (127.0.0.1:8080). For setup --name,\n"
+            "                     a portal keeps its port, and --dir takes the next free one\n"
             "  --wait TIME        how long the code holds, such as 10min (1h)\n"
             "  --no-start         only writes the files\n",
     .options = options,

@@ -1,12 +1,20 @@
 /* HTTPS for the portal by Debian's caddy. Its file is replaced only if nobody has changed it. */
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
+#include "cli/pairing/caddyfile.h"
 #include "cli/pairing/join_machine.h"
 #include "rpc/certs/pem_file.h"
 
+#include <errno.h>
 #include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #define CADDYFILE "/etc/caddy/Caddyfile"
+#define OF_CADDY  "/etc/systemd/system/caddy.service.d"
+#define OF_PORTAL "/etc/systemd/system/zhurnal-portal.service.d"
+#define DROP_IN   "/zhurnal-join.conf"
+#define BINDING   "/share/zhurnal/caddy-with-portal.conf"
 /* The hash of the other lines follows it. */
 #define HEAD "# Written by zhurnalctl join, which replaces this file only while it is unchanged: "
 
@@ -79,27 +87,96 @@ static const char *install(struct bytes lines)
     return why;
 }
 
+/* ---- caddy's unit ---- */
+
+static bool make_public(const char *directory)
+{
+    const mode_t mode = S_IRWXU | S_IRGRP | S_IXGRP | S_IROTH | S_IXOTH;
+    return mkdir(directory, mode) == 0 ? chmod(directory, mode) == 0 : errno == EEXIST;
+}
+
+/* A link, because a unit that is bound to a missing one cannot start: it leads nowhere once zhurnal
+ * is removed. */
+static bool bind_to_portal(void)
+{
+    static const char *const PLACES[] = {"/usr" BINDING, "/usr/local" BINDING};
+    static const char WANTS[] = "# Written by zhurnalctl join.\n[Unit]\nWants=caddy.service\n";
+    for (size_t i = 0; i < sizeof PLACES / sizeof *PLACES; i++) {
+        if (access(PLACES[i], R_OK) == 0) {
+            return make_public(OF_CADDY) && make_public(OF_PORTAL) &&
+                file_replace_if_changed(OF_PORTAL DROP_IN, bytes_of(WANTS, strlen(WANTS)),
+                    FILE_PUBLIC, NULL) == STATUS_OK &&
+                file_remove(OF_CADDY DROP_IN, NULL) == STATUS_OK &&
+                symlink(PLACES[i], OF_CADDY DROP_IN) == 0;
+        }
+    }
+    return false;
+}
+
+/* Other sites of a changed file must not depend on the portal. */
+static void set_binding(struct join_machine *machine, bool is_bound)
+{
+    bool has_changed = is_bound;
+    if (is_bound && !bind_to_portal()) {
+        join_remark(machine,
+            "join cannot link " OF_CADDY DROP_IN " to /usr" BINDING
+            ". So caddy answers 502 while the portal is down, and first visits fail.");
+    } else if (!is_bound) {
+        has_changed = unlink(OF_CADDY DROP_IN) == 0;
+        has_changed = unlink(OF_PORTAL DROP_IN) == 0 || has_changed;
+    }
+    if (has_changed) {
+        (void)join_run((const char *[]){"systemctl", "daemon-reload", NULL}, NULL);
+    }
+}
+
+/* The portal may have begun to start caddy, with the old file. `start` waits for that. */
 static bool reload(void)
 {
+    (void)join_run((const char *[]){"systemctl", "start", "caddy", NULL}, NULL);
     return join_run((const char *[]){"systemctl", "enable", "--quiet", "caddy", NULL}, NULL) == 0 &&
         join_run((const char *[]){"systemctl", "reload-or-restart", "caddy", NULL}, NULL) == 0;
 }
 
-void join_caddy(struct join_machine *machine, const char *name)
+/* ---- all of it ---- */
+
+/* These lines are too many for a remark. */
+static void offer_file(struct join_machine *machine, struct bytes lines, const char *why)
 {
-    char lines[JOIN_REMARK_SIZE];
-    (void)snprintf(lines, sizeof lines, SITE("", "\t") "\n", name, machine->portal_listen);
+    char path[CLI_PATH_SIZE];
+    struct error err;
+    (void)snprintf(path, sizeof path, "%s/Caddyfile", machine->home);
+    const bool is_written = file_replace_if_changed(path, lines, FILE_PUBLIC, &err) == STATUS_OK;
+    join_remark(machine, "The portal on %s has no HTTPS yet: %s, and reload caddy: %s",
+        machine->portal_listen, why, is_written ? path : err.text);
+}
+
+void join_caddy(struct join_machine *machine, const Zhurnal__Pairing__V1__PortalAssignment *portal)
+{
+    const bool is_shared = portal->n_sub_names > 0;
+    struct buffer lines = {0};
+    if (is_shared) {
+        caddyfile_add(&lines, portal, machine->portal_listen);
+    } else {
+        text_buffer_add(&lines, SITE("", "\t") "\n", portal->name, machine->portal_listen);
+    }
     const char *why = machine->is_system
-        ? install(bytes_of(lines, strlen(lines)))
+        ? install(buffer_bytes(&lines))
         : "with --dir, join leaves caddy alone. Give it these lines";
-    if (why != NULL) {
+    if (machine->has_systemd) {
+        set_binding(machine, is_shared && why == NULL);
+    }
+    if (why != NULL && is_shared) {
+        offer_file(machine, buffer_bytes(&lines), why);
+    } else if (why != NULL) {
         join_remark(machine,
-            "The portal has no HTTPS yet: %s, and reload caddy:\n" SITE("    ", "    "), why, name,
-            machine->portal_listen);
+            "The portal has no HTTPS yet: %s, and reload caddy:\n" SITE("    ", "    "), why,
+            portal->name, machine->portal_listen);
     } else if (!machine->has_systemd || !machine->starts) {
         join_remark(machine, CADDYFILE " is written. Start caddy, or reload it.");
     } else if (!reload()) {
         join_remark(machine,
             "The portal has no HTTPS yet: caddy does not start. journalctl -u caddy says why.");
     }
+    buffer_deinit(&lines);
 }

@@ -14,6 +14,7 @@
 #include <ftw.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum { OLD_MAX = 1000, OPEN_DIRECTORIES = 16, NAME_SIZE = 64 };
@@ -76,17 +77,37 @@ static void put_vault_key(struct writing *w, const char *name, const uint8_t *ke
     explicit_bzero(line, sizeof line);
 }
 
-static void put_config(struct writing *w, struct buffer *text)
+/* Keys of the old file may have come along, with their passwords. So nobody new may read them. */
+static int replace_as_private_as_before(const char *path, struct bytes text, struct error *err)
+{
+    struct stat old;
+    if (stat(path, &old) != 0 || (old.st_mode & S_IROTH) != 0) {
+        return file_replace_if_changed(path, text, FILE_PUBLIC, err);
+    }
+    int status = file_replace(path, text, FILE_PRIVATE, err);
+    return status != STATUS_OK ||
+            (chown(path, old.st_uid, old.st_gid) == 0 &&
+                chmod(path, old.st_mode & ACCESSPERMS) == 0)
+        ? status
+        : file_error(err, "set the owner of", path);
+}
+
+static void put_config(struct writing *w, struct buffer *text, bool keeps_keys)
 {
     const char *path = w->program->config;
+    if (keeps_keys) {
+        join_keep_keys(w->machine, text);
+    }
     unsigned old = w->status == STATUS_OK ? keep_old(w, path, buffer_bytes(text)) : 0;
     if (w->status == STATUS_OK) {
-        w->status = file_replace_if_changed(path, buffer_bytes(text), FILE_PUBLIC, w->err);
+        w->status = keeps_keys
+            ? replace_as_private_as_before(path, buffer_bytes(text), w->err)
+            : file_replace_if_changed(path, buffer_bytes(text), FILE_PUBLIC, w->err);
     }
     if (old > 0) {
         join_remark(w->machine, "The configuration that was there is kept as %s.old%u.", path, old);
     }
-    buffer_deinit(text);
+    buffer_wipe(text);
 }
 
 static void put_orders(struct writing *w, const char *directory)
@@ -233,7 +254,7 @@ int join_write_node(
     put_orders(&w, node->keys);
     make_directory(&w, machine->backups);
     add_node_config(&w, &config);
-    put_config(&w, &config);
+    put_config(&w, &config, false);
     if (w.status == STATUS_OK && assignment->message->node->founds) {
         w.status = found(assignment, node->state, err);
     }
@@ -256,8 +277,15 @@ static void add_portal_config(const struct writing *w, struct buffer *text)
     if (w->assignment->school != 0) {
         text_buffer_add(text, "school = %" PRIu64 "\n", w->assignment->school);
     }
-    text_buffer_add(text, "listen = %s\naddress = https://%s\nkey = %s/portal.key\n\n[cluster]\n",
+    text_buffer_add(text, "listen = %s\naddress = https://%s\nkey = %s/portal.key\n",
         machine->portal_listen, message->portal->name, keys);
+    for (size_t i = 0; i < message->portal->n_sub_names; i++) {
+        text_buffer_add(text, "sub_name = %s\n", message->portal->sub_names[i]);
+    }
+    if (message->portal->n_sub_names > 0) {
+        text_buffer_add(text, "own_sub_name = %s\n", message->portal->own_sub_name);
+    }
+    text_buffer_add(text, "\n[cluster]\n");
     for (size_t i = 0; i < message->n_members; i++) {
         text_buffer_add(text, "node = %s\n", message->members[i]);
     }
@@ -287,7 +315,7 @@ int join_write_portal(
         text_buffer_add(
             &config, "\n[school %" PRIu64 "]\nkey = %s/%s\n", school, portal->keys, name);
     }
-    put_config(&w, &config);
+    put_config(&w, &config, given->n_sub_names > 0 && machine->old_portal.identity.name[0] != '\0');
     give_away(&w, portal->keys);
     give_away(&w, portal->state);
     return w.status;

@@ -1,12 +1,12 @@
 #include "cli/pairing/join_machine.h"
 
-#include "base/config/ini.h"
 #include "base/endpoint.h"
 #include "cli/pairing/join_door.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <pwd.h>
 #include <stdarg.h>
@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { NAME_ROOM = 32, READABLE = 0755 };
+enum { NAME_ROOM = 32, READABLE = 0755, PORTS_TRIED = 100 };
 
 void join_remark(struct join_machine *machine, const char *format, ...)
 {
@@ -133,7 +133,11 @@ int join_machine_offer(
     if (directory_join(path, machine->portal.keys, "frontend.pem") == STATUS_OK &&
         certificate_describe(path, &machine->old_portal, NULL) == STATUS_OK) {
         offer->portal = machine->old_portal.identity.name;
+        (void)join_portal_has(
+            machine, "portal", "own_sub_name", machine->old_sub_name, sizeof machine->old_sub_name);
+        offer->own_sub_name = machine->old_sub_name;
     }
+    offer->knows_sub_names = true;
     if (!founding_stands(data)) {
         /* A node that has waited to be added may have left the list of the members. */
         return founding_check(data, "members.told", err) == STATUS_OK
@@ -163,17 +167,11 @@ int join_machine_offer(
 static bool is_own_port(const struct join_machine *machine, int port)
 {
     char host[ENDPOINT_SIZE];
-    struct ini config;
+    char listen[ENDPOINT_SIZE];
     int own = 0;
-    const bool has_config = ini_load(&config, machine->portal.config, NULL) == STATUS_OK;
-    for (size_t i = 0; has_config && i < config.count; i++) {
-        const struct ini_line *line = &config.lines[i];
-        if (line->kind == INI_SETTING && strcmp(line->section, "portal") == 0 &&
-            strcmp(line->name, "listen") == 0) {
-            (void)endpoint_split(line->value, host, sizeof host, &own);
-        }
+    if (join_portal_has(machine, "portal", "listen", listen, sizeof listen)) {
+        (void)endpoint_split(listen, host, sizeof host, &own);
     }
-    ini_close(&config);
     return own == port && (!machine->starts || join_is_running(machine, &machine->portal));
 }
 
@@ -198,6 +196,34 @@ static int check_portal_port(const struct join_machine *machine, struct error *e
             machine->portal_listen);
     }
     return STATUS_OK;
+}
+
+/* A portal keeps its port on loopback. With --dir, the portals of one name share a computer. */
+static void choose_portal_port(struct join_machine *machine)
+{
+    char *chosen = machine->chosen_listen;
+    char host[ENDPOINT_SIZE] = "";
+    struct in_addr address;
+    int first = 0;
+    machine->portal_listen = JOIN_PORTAL_LISTEN;
+    if (join_portal_has(machine, "portal", "listen", chosen, sizeof machine->chosen_listen) &&
+        endpoint_split(chosen, host, sizeof host, &first) &&
+        (strcmp(host, "::1") == 0 ||
+            (inet_pton(AF_INET, host, &address) == 1 &&
+                ntohl(address.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET))) {
+        machine->portal_listen = chosen;
+        return;
+    }
+    (void)endpoint_split(machine->portal_listen, host, sizeof host, &first);
+    for (int port = first; !machine->is_system && port < first + PORTS_TRIED; port++) {
+        int listener;
+        if (join_door_listen(host, &port, &listener, NULL) == STATUS_OK) {
+            (void)close(listener);
+            (void)snprintf(chosen, sizeof machine->chosen_listen, "%.15s:%d", host, port);
+            machine->portal_listen = chosen;
+            return;
+        }
+    }
 }
 
 /* ---- whose machine it is ---- */
@@ -225,7 +251,7 @@ static bool has_signed_data(const struct join_machine *machine, const struct ass
     return has;
 }
 
-int join_machine_admit(const struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
+int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const struct assignment *assignment, struct error *err)
 {
     if (offer->node != 0 && !has_authority(&machine->node, assignment) &&
@@ -241,5 +267,9 @@ int join_machine_admit(const struct join_machine *machine, const Zhurnal__Pairin
             "the machine has a portal of another authority. To give it up, move %s away",
             machine->portal.keys);
     }
-    return assignment->message->portal != NULL ? check_portal_port(machine, err) : STATUS_OK;
+    const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
+    if (portal != NULL && portal->n_sub_names > 0 && machine->chooses_portal_listen) {
+        choose_portal_port(machine);
+    }
+    return portal != NULL ? check_portal_port(machine, err) : STATUS_OK;
 }

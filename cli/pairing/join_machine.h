@@ -9,7 +9,9 @@
 
 #include <sys/types.h>
 
-enum { JOIN_REMARKS_MAX = 8, JOIN_REMARK_SIZE = 1024, JOIN_PATH_SIZE = CLI_PATH_SIZE / 4 };
+#define JOIN_PORTAL_LISTEN "127.0.0.1:8080"
+
+enum { JOIN_REMARKS_MAX = 12, JOIN_REMARK_SIZE = 1024, JOIN_PATH_SIZE = CLI_PATH_SIZE / 4 };
 
 /* The node or the portal. All paths are absolute. */
 struct join_program {
@@ -36,9 +38,12 @@ struct join_machine {
     const char *listen; /* Of the node. NULL: the usual port on all addresses. */
     bool has_ipv6;
     const char *portal_listen;
+    bool chooses_portal_listen; /* No option has named it. */
+    char chosen_listen[ASSIGNMENT_NAME_SIZE];
     /* What the machine has already. The Offer points here. */
     uint8_t cluster[UUID_SIZE];
     struct certificate old_portal;
+    char old_sub_name[ASSIGNMENT_NAME_SIZE];
     /* What is left to do by hand. A remark may have several lines. */
     char remarks[JOIN_REMARKS_MAX][JOIN_REMARK_SIZE];
     unsigned remark_count;
@@ -56,7 +61,7 @@ int join_machine_offer(
  * of a cluster is no proof of that, because anybody can write it into an authority of his own.
  * It takes a portal only if that can have its port, because caddy publishes whatever listens there.
  */
-int join_machine_admit(const struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
+int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const struct assignment *assignment, struct error *err);
 void join_remark(struct join_machine *machine, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
@@ -68,6 +73,15 @@ int join_write_node(
     struct join_machine *machine, const struct assignment *assignment, struct error *err);
 int join_write_portal(
     struct join_machine *machine, const struct assignment *assignment, struct error *err);
+
+/* ---- join_kept.c ---- */
+
+/* Copies a value of the portal's present configuration. False: there is none, and out is empty. */
+bool join_portal_has(const struct join_machine *machine, const char *section, const char *name,
+    char *out, size_t size);
+/* Adds the administrator's own keys of that configuration to the text of the new one. Remarks name
+ * them, and those that cannot stay. */
+void join_keep_keys(struct join_machine *machine, struct buffer *text);
 
 /* ---- join_services.c ---- */
 
@@ -81,8 +95,8 @@ int join_start(struct join_machine *machine, const struct join_program *program,
 
 /* ---- join_caddy.c ---- */
 
-/* Lets Debian's caddy serve the portal under this name. Where that cannot be done, a remark has the
+/* Lets Debian's caddy serve the portal under its names. Where that cannot be done, a remark has the
  * lines for the web server. */
-void join_caddy(struct join_machine *machine, const char *name);
+void join_caddy(struct join_machine *machine, const Zhurnal__Pairing__V1__PortalAssignment *portal);
 
 #endif

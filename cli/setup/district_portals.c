@@ -1,18 +1,19 @@
 /* The portals that the cluster knows, for an inventory that may be old. */
 #include "base/config/config_keys.h"
+#include "cli/pairing/sub_name.h"
 #include "cli/setup/district.h"
 
 #include <assert.h>
 #include <stdio.h>
 
-static bool is_noted(const struct inventory *inventory, const char *name)
+static struct paired_machine *find_noted(struct inventory *inventory, const char *name)
 {
     for (size_t i = 0; i < inventory->machine_count; i++) {
         if (strcmp(inventory->machines[i].portal, name) == 0) {
-            return true;
+            return &inventory->machines[i];
         }
     }
-    return false;
+    return NULL;
 }
 
 /* The leader lists the paired portals that are not revoked. */
@@ -41,6 +42,27 @@ static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
     return assignment_name_is_valid(site);
 }
 
+/* The portal's file may have been changed since the pairing, so its word wins. */
+static void read_sub_names(const char *configured, struct paired_machine *portal)
+{
+    char site[ASSIGNMENT_NAME_SIZE];
+    char name[ASSIGNMENT_NAME_SIZE];
+    char line[ASSIGNMENT_NAME_SIZE + sizeof "[portal] sub_name = \n"];
+    if (!read_site(configured, site) ||
+        !config_keys_value(configured, "portal", "own_sub_name", name, sizeof name) ||
+        sub_name_letter(name, site) == '\0') {
+        return;
+    }
+    memcpy(portal->site, site, sizeof site);
+    portal->letter = name[0];
+    portal->letters = sub_name_bit(portal->letter);
+    for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
+        (void)snprintf(
+            line, sizeof line, "[portal] sub_name = %s\n", sub_name_of(letter, site, name));
+        portal->letters |= strstr(configured, line) != NULL ? sub_name_bit(letter) : 0;
+    }
+}
+
 /* The code of its pairing is not known, so the hash of its name stands for the pin. */
 static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
 {
@@ -54,6 +76,7 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
         !read_site(caller->configured->keys, portal.site)) {
         return;
     }
+    portal.beside = orders_portal_node(portal.beside);
     static_assert((int)PAIRING_PIN_SIZE <= (int)SHA256_SIZE, "a hash fills a pin");
     sha256_init(&sha);
     sha256_update(&sha, principal->name, strlen(principal->name));
@@ -84,10 +107,17 @@ void district_learn_portals(struct district_directory *district)
     for (size_t i = 0; i < status->n_callers; i++) {
         const Zhurnal__V1__CallerStatus *caller = status->callers[i];
         const char *name = caller->principal != NULL ? caller->principal->name : "";
-        if (caller->principal != NULL && caller->portal != NULL && caller->configured != NULL &&
-            is_paired(status->orders, name) && !is_noted(inventory, name) &&
-            orders_revocation(orders, IDENTITY_FRONTEND, name) == NULL) {
+        if (caller->principal == NULL || caller->portal == NULL || caller->configured == NULL ||
+            !is_paired(status->orders, name) ||
+            orders_revocation(orders, IDENTITY_FRONTEND, name) != NULL) {
+            continue;
+        }
+        if (find_noted(inventory, name) == NULL) {
             learn(inventory, caller);
+        }
+        struct paired_machine *portal = find_noted(inventory, name);
+        if (portal != NULL) {
+            read_sub_names(caller->configured->keys, portal);
         }
     }
 }

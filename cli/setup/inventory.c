@@ -4,6 +4,7 @@
 #include "base/config/option_rows.h"
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
+#include "cli/pairing/sub_name.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -93,6 +94,18 @@ static bool take_flag(const struct ini_line *line, const char *name, bool *out)
     return fits;
 }
 
+/* The machine's own letter stands first. */
+static bool take_letters(const struct ini_line *line, struct paired_machine *machine)
+{
+    bool fits = strcmp(line->name, "sub_names") == 0 && line->value[0] != '\0';
+    for (const char *at = line->value; fits && *at != '\0'; at++) {
+        machine->letter = line->value[0];
+        machine->letters |= sub_name_bit(*at);
+        fits = sub_name_bit(*at) != 0;
+    }
+    return fits;
+}
+
 /* -1: the line names no state. */
 static int state_in(const struct ini_line *line, const char *const *states)
 {
@@ -123,7 +136,8 @@ static bool take_of_machine(
         take_node(line, "replaces", &m->replaces) || take_flag(line, "founds", &m->founds) ||
         take_text(line, "portal", m->portal, sizeof m->portal) ||
         take_text(line, "old_portal", m->old_portal, sizeof m->old_portal) ||
-        take_text(line, "site", m->site, sizeof m->site) || take_number(line, "school", &m->school);
+        take_text(line, "site", m->site, sizeof m->site) ||
+        take_number(line, "school", &m->school) || take_letters(line, m);
 }
 
 static bool take_of_school(struct inventory *inventory, const char *of, const struct ini_line *line)
@@ -197,6 +211,18 @@ static void add_number(struct buffer *text, const char *name, uint64_t number)
     }
 }
 
+static void add_letters(struct buffer *text, const struct paired_machine *machine)
+{
+    char letters[SUB_NAMES_MAX + 1] = {machine->letter};
+    size_t count = 1;
+    for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
+        if (letter != machine->letter && (machine->letters & sub_name_bit(letter)) != 0) {
+            letters[count++] = letter;
+        }
+    }
+    add_text(text, "sub_names", letters);
+}
+
 static void add_machine(struct buffer *text, const struct paired_machine *machine)
 {
     char pin[2 * PAIRING_PIN_SIZE + 1];
@@ -211,6 +237,7 @@ static void add_machine(struct buffer *text, const struct paired_machine *machin
     add_text(text, "old_portal", machine->old_portal);
     add_text(text, "site", machine->site);
     add_number(text, "school", machine->school);
+    add_letters(text, machine);
 }
 
 int inventory_write(const struct inventory *inventory, const char *path, struct error *err)

@@ -35,6 +35,10 @@ struct paired_machine {
     char site[ASSIGNMENT_NAME_SIZE];     /* The host name by which browsers come to it. */
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
     uint64_t school;                     /* The only one that the portal serves. 0: all. */
+    /* If machines share the site: the letter of its sub-name, and the set of all that it knows
+     * (cli/pairing/sub_name.h). Otherwise 0. */
+    char letter;
+    unsigned letters;
 };
 
 enum school_state {
@@ -74,6 +78,12 @@ const struct paired_machine *inventory_portal(const struct inventory *inventory,
 struct paired_machine *inventory_add_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_add_school(struct inventory *inventory, uint64_t id);
+
+/* The node on the machine. 0: none. */
+static inline uint64_t machine_node(const struct paired_machine *machine)
+{
+    return machine->node != 0 ? machine->node : machine->beside;
+}
 
 static inline bool machine_has_portal(const struct paired_machine *machine)
 {

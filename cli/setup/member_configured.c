@@ -11,8 +11,9 @@ static const char *const USUAL[] = {"[node] data", "[node] listen", "[node] join
     "[tls] authority", "[tls] certificate", "[tls] key", "[metrics] listen = 127.0.0.1:7401",
     "[backup] directory = /var/lib/zhurnal-backup", "[backup] full_every = 30 d",
     "[backup] keep = 2", "[portal] school", "[portal] listen", "[portal] address", "[portal] key",
-    "[school N] key", "[cluster] node", "[cluster] authority", "[cluster] certificate",
-    "[cluster] key", "[cluster] orders", "[proxy] address_header = X-Forwarded-For"};
+    "[portal] sub_name", "[portal] own_sub_name", "[school N] key", "[cluster] node",
+    "[cluster] authority", "[cluster] certificate", "[cluster] key", "[cluster] orders",
+    "[proxy] address_header = X-Forwarded-For"};
 
 static bool is_usual(const char *line)
 {

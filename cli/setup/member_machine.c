@@ -3,7 +3,7 @@
 #include "base/endpoint.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/member.h"
-#include "cli/setup/newcomer.h"
+#include "cli/setup/shared_name.h"
 #include "storage/members.h"
 
 #include <inttypes.h>
@@ -128,8 +128,9 @@ static void report(const char *replaced)
 {
     const struct paired_machine *record = machine.record;
     if (district.context.json) {
-        (void)json_out_print(json_pack("{so so}", "node", json_out_node(record->node), "address",
-            json_out_text(record->address)));
+        (void)json_out_print(
+            json_pack("{so so so*}", "node", json_out_node(record->node), "address",
+                json_out_text(record->address), "records", shared_name_records(&district, record)));
         return;
     }
     if (replaced != NULL) {
@@ -137,7 +138,10 @@ static void report(const char *replaced)
             replaced);
     }
     printf("%s votes.\n", machine.name);
-    if (machine_has_portal(record)) {
+    if (machine_has_portal(record) && record->letter != '\0') {
+        printf("It serves %s now, as %c.%s.\n", record->site, record->letter, record->site);
+        (void)shared_name_records(&district, record);
+    } else if (machine_has_portal(record)) {
         printf("It runs the portal now: let the name %s point to it.\n", record->site);
     }
     if (replaced != NULL) {
@@ -158,6 +162,7 @@ static int change_members(const char *replaced, const char *why)
     }
     char old_portal[IDENTITY_NAME_SIZE];
     (void)snprintf(old_portal, sizeof old_portal, "%s", inherit_portal(&plan));
+    code = code == EXIT_OK ? shared_name_inherit(&district, &machine, &plan) : code;
     code = code == EXIT_OK ? newcomer_check(&district, &machine, plan.replaces) : code;
     if (code == EXIT_OK && plan.replaces != 0) {
         code = member_await_files_to_replace(
@@ -177,6 +182,8 @@ static int change_members(const char *replaced, const char *why)
     code = code == EXIT_OK ? district_share(&district) : code;
     if (code == EXIT_OK) {
         report(replaced);
+        shared_name_advise(&district);
+        shared_name_check_records(&district);
     }
     if (code == EXIT_OK && plan.replaces != 0) {
         member_say_configured(&district.cluster, plan.replaces, old_portal);

@@ -39,6 +39,8 @@ struct newcomer_plan {
     uint64_t replaces;
     const char *site; /* The host name of its portal. NULL: it gets none. */
     uint64_t school;  /* The only school of the portal. 0: all. */
+    char letter;      /* Of its sub-name below the site. 0: it shares the site with nobody. */
+    unsigned letters; /* The set of all machines' letters. */
     /* The machines that become nodes by the same command. Their addresses are passed on too. */
     const struct newcomer *fellows;
     size_t fellow_count;

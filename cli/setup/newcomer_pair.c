@@ -1,6 +1,7 @@
 /* Decides who a machine is, signs its keys, and sends it the one message. */
 #include "base/links.h"
 #include "cli/common/text.h"
+#include "cli/pairing/sub_name.h"
 #include "cli/setup/newcomer.h"
 #include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
@@ -22,6 +23,7 @@ struct letter {
     Zhurnal__Pairing__V1__SchoolKey school_keys[ASSIGNMENT_SCHOOL_KEYS_MAX];
     Zhurnal__Pairing__V1__SchoolKey *school_key_list[ASSIGNMENT_SCHOOL_KEYS_MAX];
     uint8_t older_keys[ASSIGNMENT_SCHOOL_KEYS_MAX][KEYS_KEY_SIZE];
+    char sub_names[SUB_NAMES_MAX][ASSIGNMENT_NAME_SIZE], *sub_name_list[SUB_NAMES_MAX];
     struct log_keys log_keys;
     char log_key[NOTE_KEY_TEXT_SIZE];
     char log_public_keys[NOTE_KEYS_MAX][NOTE_KEY_TEXT_SIZE], *log_public_key_list[NOTE_KEYS_MAX];
@@ -60,12 +62,12 @@ static uint64_t new_id(const struct district_directory *district)
 static void name_portal(const struct district_directory *district, struct paired_machine *record)
 {
     char digits[HEX_ID_SIZE];
-    uint64_t id = record->node != 0 ? record->node : record->beside;
+    unsigned earlier = 0;
     do {
+        const uint64_t id = orders_portal_id(machine_node(record), earlier++);
         (void)snprintf(record->portal, sizeof record->portal, "%s-%s",
             record->school != 0 ? "school" : "portal",
             hex_id(id != 0 ? id : new_id(district), digits));
-        id = 0;
     } while (is_taken(district, record->portal));
 }
 
@@ -95,6 +97,8 @@ static int make_record(struct district_directory *district, struct newcomer *new
     (void)snprintf(record->site, sizeof record->site, "%s", plan->site != NULL ? plan->site : "");
     bool keeps_name = record->portal[0] != '\0' && record->school == plan->school;
     record->school = plan->school;
+    record->letter = plan->letter;
+    record->letters = plan->letters;
     if (plan->site == NULL) {
         record->portal[0] = '\0';
     } else if (!keeps_name) {
@@ -179,6 +183,19 @@ static int add_older_key(
     return district_vault_key(district, school, letter->older_keys[at]);
 }
 
+static void add_sub_names(struct letter *letter, const struct paired_machine *record)
+{
+    Zhurnal__Pairing__V1__PortalAssignment *portal = &letter->portal;
+    portal->sub_names = letter->sub_name_list;
+    for (char each = 'a'; sub_name_bit(each) != 0; each++) {
+        if ((record->letters & sub_name_bit(each)) != 0) {
+            char *name = sub_name_of(each, record->site, letter->sub_names[portal->n_sub_names]);
+            portal->sub_names[portal->n_sub_names++] = name;
+            portal->own_sub_name = each == record->letter ? name : portal->own_sub_name;
+        }
+    }
+}
+
 static int add_portal(
     struct letter *letter, struct district_directory *district, struct newcomer *newcomer)
 {
@@ -202,6 +219,7 @@ static int add_portal(
     letter->portal.certificate = field_of(&letter->portal_certificate);
     letter->portal.key = (ProtobufCBinaryData){.data = letter->key, .len = sizeof letter->key};
     letter->portal.name = record->site;
+    add_sub_names(letter, record);
     letter->message.portal = &letter->portal;
     return code;
 }
@@ -359,7 +377,7 @@ static int retire_portal(struct district_directory *district, struct paired_mach
     const struct paired_machine *new)
 {
     struct error err;
-    uint64_t node = old->node != 0 ? old->node : old->beside;
+    uint64_t node = machine_node(old);
     bool is_there = strcmp(old->portal, new->old_portal) == 0;
     bool is_in_its_place = strcmp(old->address, new->address) == 0 ||
         (node != 0 && (node == new->node || node == new->beside));

@@ -1,6 +1,6 @@
 /* zhurnalctl portal add: adds a machine that serves the journal to browsers. */
 #include "cli/common/json_out.h"
-#include "cli/setup/newcomer.h"
+#include "cli/setup/shared_name.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -30,21 +30,25 @@ static int choose_site(void)
     if (portal.name != NULL) {
         return EXIT_OK;
     }
+    const char *shared = portal.school == 0 ? shared_name(&portal.district) : NULL;
     const char *name = other != NULL && portal.school == 0 ? other->site : portal.machine.host;
+    name = shared != NULL ? shared : name;
     return newcomer_site(name, portal.site) ? EXIT_OK : EXIT_WRONG_USE;
 }
 
 static void report(const struct paired_machine *record)
 {
     if (portal.district.context.json) {
-        (void)json_out_print(json_pack("{so ss++}", "portal", json_out_text(record->portal),
-            "address", "https://", record->site, "/"));
+        (void)json_out_print(json_pack("{so ss++ so*}", "portal", json_out_text(record->portal),
+            "address", "https://", record->site, "/", "records",
+            shared_name_records(&portal.district, record)));
     } else if (record->school != 0) {
         printf("%s serves school %" PRIu64 ". The portal is https://%s/\n", portal.machine.name,
             record->school, record->site);
     } else {
         printf("%s serves all schools. The portal is https://%s/\n", portal.machine.name,
             record->site);
+        (void)shared_name_records(&portal.district, record);
     }
     if (record->state == MACHINE_SENT) {
         say("%s has not confirmed this. If its portal does not run, run join there again",
@@ -55,12 +59,13 @@ static void report(const struct paired_machine *record)
 static int add(void)
 {
     struct district_directory *district = &portal.district;
-    const struct newcomer_plan plan = {.site = portal.site, .school = portal.school};
+    struct newcomer_plan plan = {.site = portal.site, .school = portal.school};
     int code = newcomers_reach(district, &portal.machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
     code = code == EXIT_OK ? choose_site() : code;
     code = code == EXIT_OK ? check_school() : code;
+    code = code == EXIT_OK ? shared_name_admit(district, &portal.machine, &plan) : code;
     code = code == EXIT_OK ? newcomer_pair(district, &portal.machine, &plan) : code;
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {

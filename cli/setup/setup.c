@@ -1,6 +1,7 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
 #include "cli/common/json_out.h"
-#include "cli/setup/newcomer.h"
+#include "cli/pairing/sub_name.h"
+#include "cli/setup/shared_name.h"
 #include "rpc/orders/settings.h"
 
 #include <jansson.h>
@@ -11,7 +12,7 @@
 enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 };
 
 static struct setup {
-    const char *portal, *links;
+    const char *portal, *name, *links;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
@@ -30,6 +31,22 @@ static int check_unique(const struct newcomer *last)
                 same_code ? "code" : "address");
             return EXIT_WRONG_USE;
         }
+    }
+    return EXIT_OK;
+}
+
+static int read_name(void)
+{
+    if (setup.portal != NULL) {
+        say("give --name, so that all machines serve it, or --portal for the first one alone");
+        return EXIT_WRONG_USE;
+    }
+    if (!newcomer_site(setup.name, setup.site)) {
+        return EXIT_WRONG_USE;
+    }
+    if (!sub_name_fits_below(setup.site)) {
+        say("--name takes a host name, such as journal.example, below which a.NAME can stand");
+        return EXIT_WRONG_USE;
     }
     return EXIT_OK;
 }
@@ -60,6 +77,7 @@ static int read_machines(const char *const *words, size_t count)
             "zhurnalctl portal add");
         return EXIT_WRONG_USE;
     }
+    code = code == EXIT_OK && setup.name != NULL ? read_name() : code;
     return code == EXIT_OK && setup.portal != NULL && !newcomer_site(setup.portal, setup.site)
         ? EXIT_WRONG_USE
         : code;
@@ -84,12 +102,27 @@ static int set_links(void)
 
 static int pair(struct newcomer *machine, bool founds)
 {
-    const struct newcomer_plan plan = {.has_node = true,
+    struct newcomer_plan plan = {.has_node = true,
         .founds = founds,
-        .site = machine == setup.machines && setup.portal != NULL ? setup.site : NULL,
+        .site = setup.name != NULL || (machine == setup.machines && setup.portal != NULL)
+            ? setup.site
+            : NULL,
         .fellows = setup.machines,
         .fellow_count = setup.count};
-    return newcomer_pair(&setup.district, machine, &plan);
+    int code = setup.name != NULL ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
+    return code == EXIT_OK ? newcomer_pair(&setup.district, machine, &plan) : code;
+}
+
+static int check_name(void)
+{
+    int code = setup.name != NULL
+        ? shared_name_check(&setup.district, setup.site, setup.machines, setup.count)
+        : EXIT_OK;
+    if (code == EXIT_OK && setup.district.is_connected && setup.site[0] != '\0' &&
+        setup.count > 0) {
+        shared_name_warn_of_change(&setup.district, setup.site);
+    }
+    return code;
 }
 
 /* A founding whose receipt has not come may have happened. */
@@ -273,6 +306,7 @@ static void report_json(unsigned voters, bool is_encrypted, const char *site)
         hex_encode(authority_cluster(setup.district.orders.authority), UUID_SIZE, cluster), "nodes",
         nodes, "voters", (int)voters, "encrypted", is_encrypted, "portal",
         site != NULL ? json_sprintf("https://%s/", site) : NULL);
+    (void)json_object_set_new(all, "records", shared_name_records(&setup.district, NULL));
     (void)json_out_print(all);
 }
 
@@ -305,6 +339,7 @@ static void report(void)
             district->context.tls);
     }
     printf(" Keep it offline, with a copy in another building.\n");
+    (void)shared_name_records(district, NULL);
     if (portal == NULL) {
         printf("To pair a portal for all schools: zhurnalctl portal add HOST=CODE --name NAME\n");
     }
@@ -322,12 +357,14 @@ static int set_up(void)
         return EXIT_WRONG_USE;
     }
     int code = newcomers_reach(district, setup.machines, setup.count);
+    code = code == EXIT_OK ? check_name() : code;
     code = code == EXIT_OK ? district_make(district) : code;
     code = code == EXIT_OK ? district_complete(district) : code;
     if (code == EXIT_OK) {
         code = district->inventory.may_found ? found() : resume();
     }
     code = code == EXIT_OK ? connect_and_encrypt() : code;
+    code = code == EXIT_OK ? check_name() : code;
     code = code == EXIT_OK ? set_links() : code;
     code = code == EXIT_OK ? add_others() : code;
     code = code == EXIT_OK ? revoke_lost() : code;
@@ -335,6 +372,8 @@ static int set_up(void)
     if (code == EXIT_OK) {
         report();
         district_advise(district);
+        shared_name_advise(district);
+        shared_name_check_records(district);
     }
     return code;
 }
@@ -354,6 +393,7 @@ static int run(const struct context *context, int argc, char **argv)
 }
 
 static const struct option_row options[] = {
+    {"name", .text = &setup.name},
     {"portal", .text = &setup.portal},
     {"links", .text = &setup.links},
     {0},
@@ -362,7 +402,8 @@ static const struct option_row options[] = {
 const struct command setup_command = {
     .name = "setup",
     .summary = "makes a cluster of the machines on which you have started join",
-    .help = "zhurnalctl setup HOST=CODE... --tls DIR [--portal NAME] [--links slow]\n"
+    .help = "zhurnalctl setup HOST=CODE... --tls DIR [--name NAME | --portal NAME]\n"
+            "                 [--links slow]\n"
             "    First calls all machines and compares their clocks. Then makes DIR with all\n"
             "    keys, founds the cluster, adds the other nodes, and has the backups\n"
             "    encrypted. CODE is what zhurnalctl join has printed on HOST. If it is\n"
@@ -370,7 +411,10 @@ const struct command setup_command = {
             "    nodes call for other settings.\n"
             "    After a fire, one machine holds the data of backup restore. Then the same\n"
             "    command brings the cluster back.\n"
-            "  --portal NAME   the first machine also serves https://NAME/\n"
+            "  --name NAME     every machine serves https://NAME/, so any one may fail.\n"
+            "                  setup prints the records for DNS, and checks them. Also for\n"
+            "                  machines that run already: start join on each\n"
+            "  --portal NAME   only the first machine serves it: for one public address\n"
             "  --links slow    the nodes wait longer for each other: for radio links,\n"
             "                  mobile modems and thin lines\n"
             "  HOST:PORT=CODE  for another port than 7400\n"

@@ -210,6 +210,10 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
     config_set_defaults(portal_config_keys, config);
     config_file_read(file, portal_config_keys, config);
     memcpy(config->configured, file->configured, sizeof config->configured);
+    /* A list comes without its values, but a machine that replaces another one needs these. */
+    for (unsigned i = 0; i < config->sub_name_count; i++) {
+        config_keys_add(config->configured, "portal", "sub_name", config->sub_names[i]);
+    }
     check_schools(config, file);
     check_safety(config, file);
     check_header(file, "address_header", config->address_header);

@@ -75,6 +75,19 @@ int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, c
     return sign(signer, &statement, err);
 }
 
+enum { NODE_BITS = 32, EARLIER_MAX = 15 };
+
+uint64_t orders_portal_id(uint64_t node, unsigned earlier)
+{
+    const bool fits = earlier == 0 || (node != 0 && node <= UINT32_MAX && earlier <= EARLIER_MAX);
+    return fits ? (uint64_t)earlier << NODE_BITS | node : 0;
+}
+
+uint64_t orders_portal_node(uint64_t id)
+{
+    return id >> NODE_BITS <= EARLIER_MAX ? id & UINT32_MAX : id;
+}
+
 int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, struct error *err)
 {
     static const char *const PORTALS[] = {"portal", "school"};
@@ -82,9 +95,13 @@ int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, str
     int status = orders_revoke(signer, IDENTITY_NODE, hex_id(node, digits), err);
     for (size_t i = 0; i < sizeof PORTALS / sizeof *PORTALS && status == STATUS_OK; i++) {
         char name[IDENTITY_NAME_SIZE];
-        (void)snprintf(name, sizeof name, "%s-%s", PORTALS[i], digits);
-        if (orders_certify(signer->orders, IDENTITY_FRONTEND, name)) {
-            status = orders_revoke(signer, IDENTITY_FRONTEND, name, err);
+        for (unsigned earlier = 0; orders_portal_id(node, earlier) != 0 && status == STATUS_OK;
+             earlier++) {
+            (void)snprintf(name, sizeof name, "%s-%s", PORTALS[i],
+                hex_id(orders_portal_id(node, earlier), digits));
+            if (orders_certify(signer->orders, IDENTITY_FRONTEND, name)) {
+                status = orders_revoke(signer, IDENTITY_FRONTEND, name, err);
+            }
         }
     }
     return status;

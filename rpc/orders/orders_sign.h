@@ -26,6 +26,11 @@ int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, c
  * machine has both keys. */
 int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, struct error *err);
 
+/* The id in the name of a portal is that of the node on its machine. If the machine has had earlier
+ * portals, their number stands before it, as a ninth digit. 0: there is no such id. */
+uint64_t orders_portal_id(uint64_t node, unsigned earlier);
+uint64_t orders_portal_node(uint64_t id);
+
 /* Names the public key for which backups are encrypted. Does nothing if it holds already. */
 int orders_set_recipient(const struct orders_signer *signer,
     const uint8_t recipient[ORDER_RECIPIENT_SIZE], struct error *err);

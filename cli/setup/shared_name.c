@@ -1,0 +1,325 @@
+#include "cli/setup/shared_name.h"
+
+#include "cli/pairing/sub_name.h"
+
+#include <stdio.h>
+
+#define PAIR_ALL \
+    "run zhurnalctl join on all machines, and then zhurnalctl setup HOST=CODE... --name"
+
+/* ---- who serves the name ---- */
+
+/* `member remove` revokes a node and leaves its portal. A restore or a recovery revokes nobody. */
+static bool is_lost(const struct district_directory *district, const struct paired_machine *portal)
+{
+    char id[HEX_ID_SIZE];
+    const struct orders *orders = district->orders.orders;
+    const uint64_t node = machine_node(portal);
+    return node != 0 && orders_certify(orders, IDENTITY_NODE, hex_id(node, id)) &&
+        orders_revocation(orders, IDENTITY_NODE, id) == NULL &&
+        (!district->is_connected || leader_member(&district->cluster, node) == NULL);
+}
+
+bool shared_name_is_served(const struct district_directory *district, const char *name,
+    const struct paired_machine *portal)
+{
+    return machine_has_portal(portal) && portal->letter != '\0' &&
+        strcmp(portal->site, name) == 0 && !is_lost(district, portal);
+}
+
+const char *shared_name(const struct district_directory *district)
+{
+    for (size_t i = district->inventory.machine_count; i-- > 0;) {
+        const struct paired_machine *portal = &district->inventory.machines[i];
+        if (shared_name_is_served(district, portal->site, portal)) {
+            return portal->site;
+        }
+    }
+    return NULL;
+}
+
+/* Whether the pairing of this machine will end that portal, or has made it. */
+static bool is_on(const struct paired_machine *portal, const struct newcomer *machine)
+{
+    const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
+    return portal == machine->record ||
+        (portal->state == MACHINE_SENT && strcmp(portal->address, machine->address) == 0) ||
+        (offer != NULL &&
+            ((offer->portal[0] != '\0' && strcmp(offer->portal, portal->portal) == 0) ||
+                (offer->node != 0 && offer->node == machine_node(portal))));
+}
+
+/* ---- who gets which letter ---- */
+
+struct dealing {
+    const struct district_directory *district;
+    const struct newcomer_plan *plan;
+    unsigned taken;
+    unsigned known; /* To the portals that stay as they are. */
+    char letters[NEWCOMERS_MAX];
+};
+
+static void look_at_others(struct dealing *dealing)
+{
+    const struct inventory *inventory = &dealing->district->inventory;
+    const struct newcomer_plan *plan = dealing->plan;
+    for (size_t i = 0; i < inventory->machine_count; i++) {
+        const struct paired_machine *portal = &inventory->machines[i];
+        bool stays = shared_name_is_served(dealing->district, plan->site, portal) &&
+            (plan->replaces == 0 || machine_node(portal) != plan->replaces);
+        for (size_t k = 0; k < plan->fellow_count; k++) {
+            stays = stays && !is_on(portal, &plan->fellows[k]);
+        }
+        dealing->taken |= stays ? sub_name_bit(portal->letter) : 0;
+        dealing->known |= stays ? portal->letters : 0;
+    }
+}
+
+/* Reasons to give a machine a letter, the best one first. The fewer records must change, the
+ * better. */
+enum claim { PAIRED, REPLACES, CONFIGURED, SAME_PLACE, KNOWN, ANY, CLAIM_COUNT };
+
+static unsigned claimed(
+    const struct dealing *dealing, const struct newcomer *machine, enum claim claim)
+{
+    const struct inventory *inventory = &dealing->district->inventory;
+    const struct newcomer_plan *plan = dealing->plan;
+    unsigned letters = 0;
+    for (size_t i = 0; i < inventory->machine_count; i++) {
+        const struct paired_machine *portal = &inventory->machines[i];
+        const bool fits = (claim == PAIRED && portal == machine->record) ||
+            (claim == REPLACES && plan->replaces != 0 && machine_node(portal) == plan->replaces) ||
+            (claim == SAME_PLACE &&
+                (is_on(portal, machine) || strcmp(portal->address, machine->address) == 0));
+        letters = fits && portal->letter != '\0' ? sub_name_bit(portal->letter) : letters;
+    }
+    if (claim == CONFIGURED && machine->offer != NULL) {
+        letters = sub_name_bit(sub_name_letter(machine->offer->own_sub_name, plan->site));
+    }
+    return claim == KNOWN ? dealing->known : claim == ANY ? ~0U : letters;
+}
+
+static void deal(struct dealing *dealing)
+{
+    const struct newcomer_plan *plan = dealing->plan;
+    look_at_others(dealing);
+    for (enum claim claim = PAIRED; claim < CLAIM_COUNT; claim++) {
+        for (size_t i = 0; i < plan->fellow_count; i++) {
+            const unsigned open = claimed(dealing, &plan->fellows[i], claim) & ~dealing->taken;
+            for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
+                if (dealing->letters[i] == '\0' && (open & sub_name_bit(letter)) != 0) {
+                    dealing->letters[i] = letter;
+                    dealing->taken |= sub_name_bit(letter);
+                }
+            }
+        }
+    }
+}
+
+int shared_name_plan(const struct district_directory *district, const struct newcomer *machine,
+    struct newcomer_plan *plan)
+{
+    struct dealing dealing = {.district = district, .plan = plan};
+    deal(&dealing);
+    plan->letter = dealing.letters[machine - plan->fellows];
+    plan->letters = dealing.taken | dealing.known;
+    if (plan->letter == '\0') {
+        say("%s: at most %d machines serve one name", machine->name, SUB_NAMES_MAX);
+        return EXIT_REFUSED;
+    }
+    return EXIT_OK;
+}
+
+/* ---- setup --name ---- */
+
+static int check_join(const struct newcomer *machine)
+{
+    if (machine->offer != NULL && !machine->offer->knows_sub_names) {
+        say("%s has an older zhurnal, which cannot share a name with other machines. Upgrade it, "
+            "and run zhurnalctl join there again",
+            machine->name);
+        return EXIT_REFUSED;
+    }
+    return EXIT_OK;
+}
+
+static int check_machine(
+    const struct district_directory *district, const char *name, const struct newcomer *machine)
+{
+    const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
+    if (offer == NULL) {
+        if (machine->record->letter != '\0' && strcmp(machine->record->site, name) == 0) {
+            return EXIT_OK;
+        }
+        say("%s: this code was used already, and not for --name %s. Run zhurnalctl join there "
+            "again",
+            machine->name, name);
+        return EXIT_REFUSED;
+    }
+    const Zhurnal__V1__MemberStatus *member = district->is_connected && offer->node_runs
+        ? leader_member(&district->cluster, offer->node)
+        : NULL;
+    /* setup would move the member to an address for which it has no certificate. */
+    if (member != NULL && strcmp(member->address, machine->address) != 0) {
+        say("%s runs the member at %s. Name it by that address. If join waits at another one, add "
+            "it after the code, as @HOST:PORT",
+            machine->name, member->address);
+        return EXIT_REFUSED;
+    }
+    return check_join(machine);
+}
+
+static int refuse_below(const char *site, const char *name)
+{
+    say("a portal at %s would get the cookies of all who use %s. Give it a name that is not below "
+        "that one",
+        site, name);
+    return EXIT_REFUSED;
+}
+
+int shared_name_check(const struct district_directory *district, const char *name,
+    const struct newcomer *machines, size_t count)
+{
+    int code = EXIT_OK;
+    for (size_t i = 0; i < count && code == EXIT_OK; i++) {
+        code = check_machine(district, name, &machines[i]);
+    }
+    const char *present = district->is_connected ? shared_name(district) : NULL;
+    if (district->is_connected && count == 0 && (present == NULL || strcmp(present, name) != 0)) {
+        say("the machines do not share this name yet: " PAIR_ALL " %s", name);
+        return EXIT_REFUSED;
+    }
+    for (size_t i = 0;
+         district->is_connected && i < district->inventory.machine_count && code == EXIT_OK; i++) {
+        const struct paired_machine *portal = &district->inventory.machines[i];
+        bool stays = machine_has_portal(portal) && !is_lost(district, portal);
+        for (size_t k = 0; k < count; k++) {
+            stays = stays && !is_on(portal, &machines[k]);
+        }
+        code = stays && sub_name_is_below(portal->site, name) ? refuse_below(portal->site, name)
+                                                              : EXIT_OK;
+    }
+    return code;
+}
+
+/* ---- one more machine ---- */
+
+int shared_name_inherit(const struct district_directory *district, const struct newcomer *machine,
+    struct newcomer_plan *plan)
+{
+    struct newcomer_plan shared = *plan;
+    shared.site = plan->site != NULL ? plan->site : shared_name(district);
+    shared.fellows = machine;
+    shared.fellow_count = 1;
+    if (shared.site == NULL || plan->school != 0 ||
+        (machine->offer == NULL && machine->record->letter == '\0')) {
+        return EXIT_OK;
+    }
+    struct dealing dealing = {.district = district, .plan = &shared};
+    deal(&dealing);
+    const unsigned own = claimed(&dealing, machine, PAIRED) | claimed(&dealing, machine, REPLACES) |
+        claimed(&dealing, machine, CONFIGURED);
+    const unsigned bit = sub_name_bit(dealing.letters[0]);
+    /* A portal that the machine has for another purpose stays, unless one was asked for. */
+    const bool is_free =
+        plan->site != NULL || machine->offer == NULL || machine->offer->portal[0] == '\0';
+    if ((bit & own) == 0 && (!is_free || (bit & dealing.known) == 0)) {
+        return EXIT_OK;
+    }
+    plan->site = shared.site;
+    plan->letter = dealing.letters[0];
+    plan->letters = dealing.taken | dealing.known;
+    return check_join(machine);
+}
+
+int shared_name_admit(const struct district_directory *district, const struct newcomer *machine,
+    struct newcomer_plan *plan)
+{
+    const char *name = shared_name(district);
+    if (name == NULL) {
+        return EXIT_OK;
+    }
+    if (sub_name_is_below(plan->site, name)) {
+        return refuse_below(plan->site, name);
+    }
+    if (strcmp(plan->site, name) == 0) {
+        int code = shared_name_inherit(district, machine, plan);
+        if (code != EXIT_OK || plan->letter != '\0') {
+            return code;
+        }
+        say("the machines that share %s must all know a further one: " PAIR_ALL " %s. Or give this "
+            "portal another --name",
+            name, name);
+        return EXIT_REFUSED;
+    }
+    for (size_t i = 0; machine->offer != NULL && i < district->inventory.machine_count; i++) {
+        const struct paired_machine *portal = &district->inventory.machines[i];
+        if (shared_name_is_served(district, name, portal) && is_on(portal, machine)) {
+            say("%s serves %s, and a machine has only one portal. Take another machine. To change "
+                "the name, " PAIR_ALL " NAME",
+                machine->name, name);
+            return EXIT_REFUSED;
+        }
+    }
+    return EXIT_OK;
+}
+
+/* ---- advice ---- */
+
+void shared_name_warn_of_change(const struct district_directory *district, const char *name)
+{
+    const char *old = NULL;
+    for (size_t i = 0; i < district->inventory.machine_count; i++) {
+        const struct paired_machine *portal = &district->inventory.machines[i];
+        if (machine_has_portal(portal) && portal->school == 0 && strcmp(portal->site, name) != 0) {
+            old = portal->site;
+        }
+    }
+    if (old != NULL) {
+        say("people have used https://%s/ so far. Entries that wait in their browsers are sent "
+            "only "
+            "under that name, and never under %s. If some wait, serve the old name until they are "
+            "sent",
+            old, name);
+    }
+}
+
+void shared_name_advise(const struct district_directory *district)
+{
+    const struct inventory *inventory = &district->inventory;
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    const char *name = shared_name(district);
+    unsigned served = 0;
+    unsigned known = 0;
+    unsigned known_to_all = ~0U;
+    if (name == NULL) {
+        return;
+    }
+    (void)fflush(stdout);
+    for (size_t k = 0; k < group->n_members; k++) {
+        bool serves = false;
+        for (size_t i = 0; i < inventory->machine_count; i++) {
+            const struct paired_machine *portal = &inventory->machines[i];
+            if (shared_name_is_served(district, name, portal)) {
+                served |= sub_name_bit(portal->letter);
+                known |= portal->letters;
+                known_to_all &= portal->letters;
+                serves = serves || machine_node(portal) == group->members[k]->node;
+            }
+        }
+        if (!serves) {
+            say("%s does not serve %s. If it shall, " PAIR_ALL " %s", group->members[k]->address,
+                name, name);
+        }
+    }
+    for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
+        if ((known & ~served & sub_name_bit(letter)) != 0) {
+            say("no machine has %c.%s. Remove its records from DNS, also its address of %s. The "
+                "next machine of member add takes it",
+                letter, name, name);
+        } else if ((served & ~known_to_all & sub_name_bit(letter)) != 0) {
+            say("not all machines know %c.%s, so it may get no certificate: " PAIR_ALL " %s",
+                letter, name, name);
+        }
+    }
+}
