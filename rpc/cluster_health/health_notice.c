@@ -225,6 +225,7 @@ static const struct {
     {"no-recipient", .find = no_recipient},
     {"clear-disk", .find = clear_disk},
     {"unrecorded-reads", .find = unrecorded_reads},
+    {"one-portal", .find = health_notice_one_portal},
     {"slow-links", .find = health_notice_slow_links, .is_of_links = true},
     {"mixed-links", .find = health_notice_mixed_links, .is_of_links = true},
     {"far-voter", .find = health_notice_far_voter, .is_of_links = true},

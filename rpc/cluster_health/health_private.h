@@ -113,6 +113,9 @@ void health_notice_far_voter(struct health_notice *notice, const struct health_v
 void health_notice_unknown_prefer(struct health_notice *notice, const struct health_view *view);
 void health_notice_mixed_prefer(struct health_notice *notice, const struct health_view *view);
 
+/* health_names.c */
+void health_notice_one_portal(struct health_notice *notice, const struct health_view *view);
+
 /* health_notice.c */
 /* Adds an item to a list, as far as there is room. The first item gets the head before it. */
 void health_notice_list(struct health_notice *notice, const char *head, const char *format, ...)

@@ -1,0 +1,45 @@
+/* The name by which people come, and how many machines serve it. */
+#include "base/config/config_keys.h"
+#include "rpc/cluster_health/health_private.h"
+
+#include <string.h>
+
+enum { ADDRESS_SIZE = 100 };
+
+/* False: the portal is that of one school, or its address is not known. */
+static bool name_of(const struct health_portal *portal, char name[ADDRESS_SIZE])
+{
+    char address[ADDRESS_SIZE];
+    const char *keys = portal->configured != NULL ? portal->configured->keys : "";
+    if (config_keys_have(keys, "portal", "school") ||
+        !config_keys_value(keys, "portal", "address", address, sizeof address)) {
+        return false;
+    }
+    const char *scheme_end = strstr(address, "://");
+    const char *host = scheme_end != NULL ? scheme_end + strlen("://") : address;
+    const size_t size =
+        strspn(host, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._:");
+    memcpy(name, host, size);
+    name[size] = '\0';
+    return size > 0;
+}
+
+void health_notice_one_portal(struct health_notice *notice, const struct health_view *view)
+{
+    char name[ADDRESS_SIZE];
+    char others[ADDRESS_SIZE];
+    for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
+        bool is_alone = name_of(&portal, name);
+        for (struct health_portal other = {0}; is_alone && health_next_portal(view, &other);) {
+            is_alone = strcmp(other.name, portal.name) == 0 || !name_of(&other, others) ||
+                strcmp(others, name) != 0;
+        }
+        if (is_alone) {
+            health_notice_list(notice,
+                "if one machine fails, no school can sign in. To let all machines serve the name, "
+                "run zhurnalctl join on each, and then zhurnalctl setup HOST=CODE... --name NAME. "
+                "Only one machine serves",
+                "%s", name);
+        }
+    }
+}
