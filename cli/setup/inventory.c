@@ -38,8 +38,10 @@ const struct paired_machine *inventory_portal(const struct inventory *inventory,
     const struct paired_machine *found = NULL;
     for (size_t i = 0; i < inventory->machine_count; i++) {
         const struct paired_machine *machine = &inventory->machines[i];
-        bool may_be_shared = machine->school == 0 && (found == NULL || found->school == 0);
-        if (machine_has_portal(machine) && (machine->school == school || may_be_shared)) {
+        bool may_be_shared = machine->school == 0 &&
+            (found == NULL || (found->school == 0 && (machine->letter != 0 || found->letter == 0)));
+        if (machine_has_portal(machine) &&
+            ((school != 0 && machine->school == school) || may_be_shared)) {
             found = machine;
         }
     }

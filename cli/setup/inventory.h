@@ -71,7 +71,8 @@ int inventory_write(const struct inventory *inventory, const char *path, struct 
 struct paired_machine *inventory_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_school(struct inventory *inventory, uint64_t id);
-/* The newest portal of this school alone, or else the newest one of all schools. */
+/* The newest portal of this school alone, or else the newest one of all schools. Of those, one with
+ * a sub-name comes first. */
 const struct paired_machine *inventory_portal(const struct inventory *inventory, uint64_t school);
 
 /* NULL: there is no room. */

@@ -30,9 +30,7 @@ static int choose_site(void)
     if (portal.name != NULL) {
         return EXIT_OK;
     }
-    const char *shared = portal.school == 0 ? shared_name(&portal.district) : NULL;
     const char *name = other != NULL && portal.school == 0 ? other->site : portal.machine.host;
-    name = shared != NULL ? shared : name;
     return newcomer_site(name, portal.site) ? EXIT_OK : EXIT_WRONG_USE;
 }
 
@@ -66,6 +64,9 @@ static int add(void)
     code = code == EXIT_OK ? choose_site() : code;
     code = code == EXIT_OK ? check_school() : code;
     code = code == EXIT_OK ? shared_name_admit(district, &portal.machine, &plan) : code;
+    if (code == EXIT_OK) {
+        shared_name_warn_of_change(district, portal.site, &portal.machine, 1);
+    }
     code = code == EXIT_OK ? newcomer_pair(district, &portal.machine, &plan) : code;
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {

@@ -120,7 +120,7 @@ static int check_name(void)
         : EXIT_OK;
     if (code == EXIT_OK && setup.district.is_connected && setup.site[0] != '\0' &&
         setup.count > 0) {
-        shared_name_warn_of_change(&setup.district, setup.site);
+        shared_name_warn_of_change(&setup.district, setup.site, setup.machines, setup.count);
     }
     return code;
 }

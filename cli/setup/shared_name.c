@@ -49,6 +49,18 @@ static bool is_on(const struct paired_machine *portal, const struct newcomer *ma
                 (offer->node != 0 && offer->node == machine_node(portal))));
 }
 
+/* Whether the portal goes on as it is when these machines are paired. */
+static bool stays(const struct district_directory *district, const struct paired_machine *portal,
+    const struct newcomer *machines, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (is_on(portal, &machines[i])) {
+            return false;
+        }
+    }
+    return machine_has_portal(portal) && !is_lost(district, portal);
+}
+
 /* ---- who gets which letter ---- */
 
 struct dealing {
@@ -65,13 +77,12 @@ static void look_at_others(struct dealing *dealing)
     const struct newcomer_plan *plan = dealing->plan;
     for (size_t i = 0; i < inventory->machine_count; i++) {
         const struct paired_machine *portal = &inventory->machines[i];
-        bool stays = shared_name_is_served(dealing->district, plan->site, portal) &&
-            (plan->replaces == 0 || machine_node(portal) != plan->replaces);
-        for (size_t k = 0; k < plan->fellow_count; k++) {
-            stays = stays && !is_on(portal, &plan->fellows[k]);
+        if (shared_name_is_served(dealing->district, plan->site, portal) &&
+            stays(dealing->district, portal, plan->fellows, plan->fellow_count) &&
+            (plan->replaces == 0 || machine_node(portal) != plan->replaces)) {
+            dealing->taken |= sub_name_bit(portal->letter);
+            dealing->known |= portal->letters;
         }
-        dealing->taken |= stays ? sub_name_bit(portal->letter) : 0;
-        dealing->known |= stays ? portal->letters : 0;
     }
 }
 
@@ -192,12 +203,9 @@ int shared_name_check(const struct district_directory *district, const char *nam
     for (size_t i = 0;
          district->is_connected && i < district->inventory.machine_count && code == EXIT_OK; i++) {
         const struct paired_machine *portal = &district->inventory.machines[i];
-        bool stays = machine_has_portal(portal) && !is_lost(district, portal);
-        for (size_t k = 0; k < count; k++) {
-            stays = stays && !is_on(portal, &machines[k]);
+        if (stays(district, portal, machines, count) && sub_name_is_below(portal->site, name)) {
+            code = refuse_below(portal->site, name);
         }
-        code = stays && sub_name_is_below(portal->site, name) ? refuse_below(portal->site, name)
-                                                              : EXIT_OK;
     }
     return code;
 }
@@ -266,12 +274,14 @@ int shared_name_admit(const struct district_directory *district, const struct ne
 
 /* ---- advice ---- */
 
-void shared_name_warn_of_change(const struct district_directory *district, const char *name)
+void shared_name_warn_of_change(const struct district_directory *district, const char *name,
+    const struct newcomer *machines, size_t count)
 {
     const char *old = NULL;
     for (size_t i = 0; i < district->inventory.machine_count; i++) {
         const struct paired_machine *portal = &district->inventory.machines[i];
-        if (machine_has_portal(portal) && portal->school == 0 && strcmp(portal->site, name) != 0) {
+        if (machine_has_portal(portal) && strcmp(portal->site, name) != 0 &&
+            !stays(district, portal, machines, count)) {
             old = portal->site;
         }
     }

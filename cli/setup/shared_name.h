@@ -36,8 +36,9 @@ int shared_name_inherit(const struct district_directory *district, const struct 
 int shared_name_admit(const struct district_directory *district, const struct newcomer *machine,
     struct newcomer_plan *plan);
 
-/* Warns if the portals of all schools have had another name. */
-void shared_name_warn_of_change(const struct district_directory *district, const char *name);
+/* Warns if a portal that is lost, or that ends on these machines, has had another name. */
+void shared_name_warn_of_change(const struct district_directory *district, const char *name,
+    const struct newcomer *machines, size_t count);
 
 /* Names the members that do not serve the shared name, or do not know all who do. */
 void shared_name_advise(const struct district_directory *district);

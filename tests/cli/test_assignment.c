@@ -159,6 +159,31 @@ static void a_journal_stays_with_its_cluster_and_its_id(void **state)
     assert_read("holds the data");
 }
 
+static void sub_names_are_letters_before_the_name(void **state)
+{
+    static const char *const wrong[] = {"", "j.example", "b.other.example", "bb.j.example",
+        "B.j.example", "z.j.example", "a.j.example", "b.j.example:1", "b.j.example {",
+        "*.j.example"};
+    static char *list[] = {(char *)"a.j.example", (char *)"c.j.example"};
+    (void)state;
+    f.portal.name = (char *)"j.example";
+    f.portal.own_sub_name = (char *)"a.j.example";
+    assert_read("sub-names");
+    f.portal.sub_names = list;
+    f.portal.n_sub_names = 2;
+    assert_read(NULL);
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        list[1] = (char *)wrong[i];
+        assert_read("sub-names");
+    }
+    f.portal.n_sub_names = 1;
+    f.portal.own_sub_name = (char *)"c.j.example";
+    assert_read("sub-names");
+    f.portal.name = (char *)"10.0.0.1";
+    f.portal.own_sub_name = list[0] = (char *)"a.10.0.0.1";
+    assert_read("sub-names");
+}
+
 static void a_short_key_is_refused(void **state)
 {
     (void)state;
@@ -236,6 +261,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_revoked_name_is_refused),
         TEST_WITH_FIXTURE(a_journal_stays_with_its_cluster_and_its_id),
         TEST_WITH_FIXTURE(a_short_key_is_refused),
+        TEST_WITH_FIXTURE(sub_names_are_letters_before_the_name),
         cmocka_unit_test(zones_are_read_as_people_name_them),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -9,6 +9,7 @@
 enum kind { CODE, FRAMES, MESSAGE, CHANGED_BYTES, CHANGED_TEXTS, KIND_COUNT };
 
 static struct pairing_fixture fixture;
+static char *sub_names[] = {(char *)"a.j.example", (char *)"b.j.example"};
 
 static void read_code(struct bytes text)
 {
@@ -44,6 +45,10 @@ static void read_message(struct bytes encoded)
         if (message->portal != NULL) {
             expect(message->portal->key.len == ASSIGNMENT_KEY_SIZE);
             expect_harmless(message->portal->name);
+            for (size_t i = 0; i < message->portal->n_sub_names; i++) {
+                expect_harmless(message->portal->sub_names[i]);
+                expect(strcmp(message->portal->sub_names[i] + 2, message->portal->name) == 0);
+            }
         }
     }
     assignment_deinit(&assignment);
@@ -78,7 +83,8 @@ static void change_bytes(struct input *input)
 
 static void change_text(struct input *input)
 {
-    char **const places[] = {&fixture.members[0], &fixture.node.address, &fixture.portal.name};
+    char **const places[] = {&fixture.members[0], &fixture.node.address, &fixture.portal.name,
+        &sub_names[1], &fixture.portal.own_sub_name};
     char **place = places[input_byte(input) % (sizeof places / sizeof *places)];
     char *valid = *place;
     struct buffer encoded = {0};
@@ -97,7 +103,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct bytes rest = bytes_of(input.at, (size_t)(input.end - input.at));
     if (fixture.authority == NULL) {
         pairing_fixture_init(&fixture);
+        fixture.portal.name = (char *)"j.example";
+        fixture.portal.sub_names = sub_names;
     }
+    fixture.portal.n_sub_names = size % 2 == 0 ? 2 : 0;
+    fixture.portal.own_sub_name = size % 2 == 0 ? sub_names[0] : (char *)"";
     if (kind == CODE) {
         read_code(rest);
     } else if (kind == FRAMES) {

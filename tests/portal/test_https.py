@@ -36,12 +36,13 @@ def self_signed(path, name=f"DNS:{HOST}"):
 class Visitor:
     """Asks for HOST at a port of loopback, and trusts one certificate."""
 
-    def __init__(self, port, trusted):
+    def __init__(self, port, trusted, address="127.0.0.1"):
+        self.address = address
         self.port, self.context, self.cookie = port, ssl.create_default_context(cafile=trusted), ""
 
     def open(self, method, path, body=None, lines=()):
         connection = http.client.HTTPConnection(HOST, self.port, timeout=WAIT_S)
-        plain = socket.create_connection(("127.0.0.1", self.port), WAIT_S, source_address=("127.0.0.5", 0))
+        plain = socket.create_connection((self.address, self.port), WAIT_S, source_address=("127.0.0.5", 0))
         connection.sock = self.context.wrap_socket(plain, server_hostname=HOST)
         is_file = isinstance(body, bytes)
         text = body if is_file else json.dumps(body).encode() if body is not None else b""
@@ -144,11 +145,11 @@ class Servers(contextlib.ExitStack):
             sys.exit(unpacked.returncode)
         self.here, self.root = here, unpacked.stdout.strip()
 
-    def start(self, program, *arguments, **variables):
+    def start(self, program, *arguments, log=None, **variables):
         environment = {"HOME": str(self.here), **variables,
                        "LD_LIBRARY_PATH": ":".join(glob.glob(f"{self.root}/usr/lib/*-linux-*") +
                                                    [f"{self.root}/usr/lib"])}
-        log = self.enter_context((self.here / f"{pathlib.Path(program).name}.log").open("w"))
+        log = self.enter_context((self.here / f"{log or pathlib.Path(program).name}.log").open("w"))
         process = subprocess.Popen([f"{self.root}/usr/{program}", *map(str, arguments)], env=environment, stdout=log,
                                    stderr=log, cwd=self.here)
         self.callback(lambda: (process.kill(), process.wait()))
@@ -175,8 +176,11 @@ def behind_haproxy(servers, school, portal):
     every_way("HAProxy", visitor, school, "/s/77")
 
 
-def behind_caddy(servers, school, portal):
-    here, (plain, secure, acme, management, dns, dns_management, nowhere) = servers.here, free_ports(7)
+def start_pebble(servers, plain, secure, hosts=()):
+    """hosts has pairs of a name and its address; other names lead to 127.0.0.1.
+
+    Writes acme.pem and root.pem, and returns the URL of its directory."""
+    here, (acme, management, dns, dns_management) = servers.here, free_ports(4)
     trusted = self_signed(here / "acme", "IP:127.0.0.1")
     (here / "pebble.json").write_text(json.dumps({"pebble": {
         "listenAddress": f"127.0.0.1:{acme}", "managementListenAddress": f"127.0.0.1:{management}",
@@ -194,12 +198,27 @@ def behind_caddy(servers, school, portal):
             connection.request("GET", "/roots/0")
             return connection.getresponse().read()
         return None
+
+    def add_record(name, address):
+        with contextlib.suppress(OSError), contextlib.closing(
+                http.client.HTTPConnection("127.0.0.1", dns_management, timeout=WAIT_S)) as connection:
+            connection.request("POST", "/add-a", json.dumps({"host": name, "addresses": [address]}))
+            return connection.getresponse().status == 200
+        return False
+    for host in hosts:
+        assert wait_for(lambda: add_record(*host))
     (here / "root.pem").write_bytes(wait_for(root))
+    return f"https://127.0.0.1:{acme}/dir"
+
+
+def behind_caddy(servers, school, portal):
+    here, (plain, secure, nowhere) = servers.here, free_ports(3)
+    acme = start_pebble(servers, plain, secure)
     # cert_issuer takes the place of both default authorities. Any other host would be asked through a closed port.
     (here / "Caddyfile").write_text(
         f"{{\n admin off\n default_bind 127.0.0.1\n http_port {plain}\n https_port {secure}\n ocsp_stapling off\n"
-        f" skip_install_trust\n cert_issuer acme {{\n  dir https://127.0.0.1:{acme}/dir\n"
-        f"  test_dir https://127.0.0.1:{acme}/dir\n  trusted_roots acme.pem\n }}\n}}\n" +
+        f" skip_install_trust\n cert_issuer acme {{\n  dir {acme}\n"
+        f"  test_dir {acme}\n  trusted_roots acme.pem\n }}\n}}\n" +
         example("Caddyfile", {"127.0.0.1:8080": f"127.0.0.1:{portal.port}"}))
     closed = f"http://127.0.0.1:{nowhere}"
     servers.start("bin/caddy", "run", "--config", "Caddyfile", HTTPS_PROXY=closed, HTTP_PROXY=closed)
