@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { SUBJECT_SIZE = 128, EARLY_S = 60 * 60, DAYS_MAX = 36500 };
+enum { SUBJECT_SIZE = 128, DAYS_MAX = 36500 };
 
 struct authority {
     uint8_t cluster[UUID_SIZE];
@@ -112,7 +112,7 @@ static int write_self(const uint8_t cluster[UUID_SIZE], mbedtls_pk_context *key,
         .issuer = subject,
         .subject_key = key,
         .issuer_key = key,
-        .not_before_s = now_s - EARLY_S,
+        .not_before_s = now_s - CERTIFICATE_EARLY_S,
         .not_after_s = now_s + (int64_t)AUTHORITY_DAYS * S_IN_DAY,
         .names = &names,
         .authority = true,
@@ -410,7 +410,7 @@ static int set_validity(struct certificate_draft *draft, const struct authority 
             err, STATUS_PRECONDITION, "the authority itself has expired, or the clock is wrong");
     }
     int64_t wanted = now_s + (int64_t)(days == 0 ? CERTIFICATE_DAYS : days) * S_IN_DAY;
-    draft->not_before_s = now_s - EARLY_S;
+    draft->not_before_s = now_s - CERTIFICATE_EARLY_S;
     draft->not_after_s = wanted < to ? wanted : to;
     return STATUS_OK;
 }
@@ -517,26 +517,60 @@ int authority_certify(const struct authority *authority, const struct certificat
     return status;
 }
 
+/* Reads der into crt, and takes over its identity and names. */
+static int copy_contents(struct contents *contents, const struct authority *authority,
+    mbedtls_x509_crt *crt, struct bytes der, int64_t now_s, struct error *err)
+{
+    int status = mbed_parse_der(crt, der, err);
+    status = status == STATUS_OK ? identity_from_der(&contents->identity, der, err) : status;
+    certificate_names_init(&contents->names);
+    const mbedtls_x509_sequence *name = &crt->subject_alt_names;
+    for (; status == STATUS_OK && name != NULL && name->buf.p != NULL; name = name->next) {
+        certificate_names_add(&contents->names, (enum certificate_name)name->buf.tag,
+            bytes_of(name->buf.p, name->buf.len));
+    }
+    return status == STATUS_OK
+        ? set_validity(&contents->draft, authority, AUTHORITY_DAYS, now_s, err)
+        : status;
+}
+
 int authority_certify_again(const struct authority *authority, struct bytes der, int64_t now_s,
     struct buffer *out, struct error *err)
 {
     struct contents contents = {0};
     mbedtls_x509_crt crt;
     mbedtls_x509_crt_init(&crt);
-    int status = mbed_parse_der(&crt, der, err);
+    int status = copy_contents(&contents, authority, &crt, der, now_s, err);
     if (status == STATUS_OK) {
-        status = identity_from_der(&contents.identity, der, err);
+        status = sign_key(authority, &contents, &crt.pk, out, err);
     }
-    if (status == STATUS_OK) {
-        status = set_validity(&contents.draft, authority, AUTHORITY_DAYS, now_s, err);
+    mbedtls_x509_crt_free(&crt);
+    return status;
+}
+
+/* A new name is written before the others, with its tag and length. So it can be searched there. */
+static int add_new_host(struct certificate_names *names, const char *host, struct error *err)
+{
+    const size_t old = names->begin;
+    int status = add_host(names, host, err);
+    if (status == STATUS_OK && !names->full &&
+        memmem(names->bytes + old, sizeof names->bytes - old, names->bytes + names->begin,
+            old - names->begin) != NULL) {
+        return error_set(err, STATUS_EXISTS, "the certificate names %s already", host);
     }
+    return status;
+}
+
+int authority_certify_host(const struct authority *authority, struct bytes der, const char *host,
+    int64_t now_s, struct buffer *out, struct error *err)
+{
+    struct contents contents = {0};
+    mbedtls_x509_crt crt;
+    mbedtls_x509_crt_init(&crt);
+    int status = copy_contents(&contents, authority, &crt, der, now_s, err);
+    status = status == STATUS_OK ? add_new_host(&contents.names, host, err) : status;
     if (status == STATUS_OK) {
-        certificate_names_init(&contents.names);
-        const mbedtls_x509_sequence *name = &crt.subject_alt_names;
-        for (; name != NULL && name->buf.p != NULL; name = name->next) {
-            certificate_names_add(&contents.names, (enum certificate_name)name->buf.tag,
-                bytes_of(name->buf.p, name->buf.len));
-        }
+        contents.draft.not_after_s = mbed_seconds(&crt.valid_to);
         status = sign_key(authority, &contents, &crt.pk, out, err);
     }
     mbedtls_x509_crt_free(&crt);

@@ -75,6 +75,11 @@ int authority_certify(const struct authority *authority, const struct certificat
 int authority_certify_again(const struct authority *authority, struct bytes der, int64_t now_s,
     struct buffer *out, struct error *err);
 
+/* The same for a node that has moved: the new certificate names one more host, and ends when der
+ * ends. So a key that was given up gains no time. STATUS_EXISTS: der names that host. */
+int authority_certify_host(const struct authority *authority, struct bytes der, const char *host,
+    int64_t now_s, struct buffer *out, struct error *err);
+
 /* Gives the authority a new certificate of AUTHORITY_DAYS, with the same name and key. So all that
  * it has signed stays valid. Only the memory changes. */
 int authority_renew(struct authority *authority, int64_t now_s, struct error *err);

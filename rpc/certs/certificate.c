@@ -8,8 +8,10 @@
 
 #include <mbedtls/pem.h>
 
-static void hash_hosts(const mbedtls_x509_crt *crt, uint8_t hash[SHA256_SIZE])
+/* Returns their number. */
+static unsigned hash_hosts(const mbedtls_x509_crt *crt, uint8_t hash[SHA256_SIZE])
 {
+    unsigned count = 0;
     struct sha256 sha;
     uint8_t one[SHA256_SIZE];
     memset(hash, 0, SHA256_SIZE);
@@ -26,7 +28,9 @@ static void hash_hosts(const mbedtls_x509_crt *crt, uint8_t hash[SHA256_SIZE])
         for (size_t i = 0; i < SHA256_SIZE; i++) {
             hash[i] = (uint8_t)(hash[i] + one[i]);
         }
+        count++;
     }
+    return count;
 }
 
 static int describe(const mbedtls_x509_crt *crt, struct certificate *certificate, struct error *err)
@@ -37,7 +41,7 @@ static int describe(const mbedtls_x509_crt *crt, struct certificate *certificate
     certificate->not_after_s = mbed_seconds(&crt->valid_to);
     sha256_of(bytes_of(crt->pk_raw.p, crt->pk_raw.len), certificate->key_sha256);
     sha256_of(bytes_of(crt->tbs.p, crt->tbs.len), certificate->signed_sha256);
-    hash_hosts(crt, certificate->hosts_sha256);
+    certificate->host_count = hash_hosts(crt, certificate->hosts_sha256);
     certificate->authority = identity_authority_from_der(der, cluster, NULL) == STATUS_OK;
     return certificate->authority ? STATUS_OK : identity_from_der(&certificate->identity, der, err);
 }
@@ -114,7 +118,14 @@ bool certificate_can_replace(const struct certificate *a, const struct certifica
 {
     return a->authority == b->authority && identity_equal(&a->identity, &b->identity) &&
         memcmp(a->key_sha256, b->key_sha256, SHA256_SIZE) == 0 &&
-        memcmp(a->hosts_sha256, b->hosts_sha256, SHA256_SIZE) == 0;
+        (memcmp(a->hosts_sha256, b->hosts_sha256, SHA256_SIZE) == 0 ||
+            a->host_count > b->host_count);
+}
+
+bool certificate_life_is_long(int64_t life_s)
+{
+    enum { ISSUED_DAYS_MAX = 3651 }; /* zhurnalctl cert issue makes no longer certificate. */
+    return life_s > ISSUED_DAYS_MAX * (int64_t)S_IN_DAY;
 }
 
 int64_t certificate_warning_s(int64_t not_before_s, int64_t not_after_s)

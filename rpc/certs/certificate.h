@@ -5,6 +5,8 @@
 #include "base/buffer.h"
 #include "rpc/certs/identity.h"
 
+enum { CERTIFICATE_EARLY_S = 3600 }; /* It begins so long before it is signed: clocks differ. */
+
 struct certificate {
     bool authority; /* Of an authority, only identity.cluster is set. */
     struct identity identity;
@@ -13,6 +15,7 @@ struct certificate {
     uint8_t key_sha256[SHA256_SIZE];    /* Of the public key, as SubjectPublicKeyInfo in DER. */
     uint8_t hosts_sha256[SHA256_SIZE];  /* Of the DNS names and addresses. */
     uint8_t signed_sha256[SHA256_SIZE]; /* Of the part that the authority has signed. */
+    unsigned host_count;
 };
 
 /* Reads the first certificate of a PEM file. Returns STATUS_UNAUTHENTICATED if it contains no
@@ -28,8 +31,12 @@ int certificate_parse_der(struct bytes der, struct certificate *certificate, str
 int certificate_to_der(struct bytes pem, struct buffer *out, struct error *err);
 int certificate_to_pem(struct bytes der, struct buffer *out, struct error *err);
 
-/* True if both have the same key, identity and hosts, so that only their dates differ. */
+/* True if both have the same key and identity, and a has the hosts of b or more hosts. A key gets
+ * more hosts only by authority_certify_host(), which keeps the earlier ones. */
 bool certificate_can_replace(const struct certificate *a, const struct certificate *b);
+
+/* True for a life that only pairing and `cert renew` give. */
+bool certificate_life_is_long(int64_t life_s);
 
 /* How long before its end a certificate should be renewed, in seconds: a fifth of its life, but at
  * least 30 and at most 180 days. So the warning comes before a summer's holidays. */

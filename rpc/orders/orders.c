@@ -274,13 +274,15 @@ const struct order *orders_longest(
     const struct orders *orders, const struct certificate *own, int64_t now_s)
 {
     const struct order *longest = NULL;
-    int64_t ends_s = own->not_after_s;
+    const struct certificate *best = own;
     for (size_t i = 0; i < orders->count; i++) {
         const struct certificate *other = &orders->all[i]->certificate;
-        if (order_der(orders->all[i]).size > 0 && other->not_after_s > ends_s &&
-            other->not_before_s <= now_s && certificate_can_replace(other, own)) {
+        const bool is_better = other->not_after_s > best->not_after_s ||
+            (other->not_after_s == best->not_after_s && other->host_count > best->host_count);
+        if (order_der(orders->all[i]).size > 0 && is_better && other->not_before_s <= now_s &&
+            certificate_can_replace(other, own)) {
             longest = orders->all[i];
-            ends_s = other->not_after_s;
+            best = other;
         }
     }
     return longest;

@@ -72,7 +72,8 @@ const struct order *orders_recipient(const struct orders *orders);
 const struct order *orders_setting(const struct orders *orders, const char *key);
 
 /* Of the certificates with the key, the identity and the hosts of `own` that have begun at now_s,
- * the one that lasts longest. own may be the authority's. NULL: none lasts longer than own. */
+ * the one that lasts longest, and of those the one with most hosts. own may be the authority's.
+ * NULL: none is better than own. */
 const struct order *orders_longest(
     const struct orders *orders, const struct certificate *own, int64_t now_s);
 

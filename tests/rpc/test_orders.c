@@ -382,6 +382,31 @@ static void the_same_key_for_another_school_or_host_is_no_renewal(void **state)
     }
 }
 
+static void a_moved_node_takes_one_more_host_and_gains_no_time(void **state)
+{
+    static const char *const hosts[] = {"b.example", "192.0.2.7", "b.example.example"};
+    struct fixture *f = *state;
+    const struct certificate own = certify(&f->signer, certificates_node(0xa1));
+    const struct order *last = orders_find(f->orders, bytes_of(own.signed_sha256, SHA256_SIZE));
+    for (unsigned i = 0; i < sizeof hosts / sizeof *hosts; i++) {
+        struct buffer pem = {0};
+        assert_int_equal(
+            authority_certify_host(f->authority, order_der(last), hosts[i], f->now_s, &pem, NULL),
+            STATUS_OK);
+        assert_int_equal(orders_add_pem(f->orders, buffer_bytes(&pem), NULL), STATUS_OK);
+        last = orders_longest(f->orders, &own, f->now_s);
+        assert_non_null(last);
+        assert_int_equal(last->certificate.host_count, own.host_count + i + 1);
+        assert_int_equal(last->certificate.not_after_s, own.not_after_s);
+        assert_int_equal(
+            authority_certify_host(f->authority, order_der(last), hosts[0], f->now_s, &pem, NULL),
+            STATUS_EXISTS);
+        buffer_deinit(&pem);
+    }
+    const struct order *renewed = renew(f, &last->certificate, f->now_s);
+    assert_ptr_equal(orders_longest(f->orders, &own, f->now_s), renewed);
+}
+
 static void a_renewed_authority_lasts_thirty_years_and_is_chosen(void **state)
 {
     struct fixture *f = *state;
@@ -463,6 +488,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_node_that_holds_back_does_not_keep_its_caller),
         TEST_WITH_FIXTURE(a_machine_takes_only_a_longer_certificate_for_its_key_that_has_begun),
         TEST_WITH_FIXTURE(the_same_key_for_another_school_or_host_is_no_renewal),
+        TEST_WITH_FIXTURE(a_moved_node_takes_one_more_host_and_gains_no_time),
         TEST_WITH_FIXTURE(a_renewed_authority_lasts_thirty_years_and_is_chosen),
         TEST_WITH_FIXTURE(the_last_order_of_each_key_holds_whatever_the_clock_and_the_way),
         TEST_WITH_FIXTURE(the_largest_setting_passes_an_older_node),
