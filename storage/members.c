@@ -43,6 +43,11 @@ static unsigned count_voters(const Zhurnal__Peer__V1__Membership *m)
     return voters;
 }
 
+bool members_have(const Zhurnal__Peer__V1__Membership *membership, uint64_t node)
+{
+    return find(membership, node) < membership->n_members;
+}
+
 bool members_was_removed(const Zhurnal__Peer__V1__Membership *membership, uint64_t node)
 {
     for (size_t i = 0; i < membership->n_removed; i++) {

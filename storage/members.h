@@ -55,6 +55,10 @@ struct members_change {
 int members_next(struct bytes present, const struct members_change *change, uint8_t **payload,
     size_t *size, struct error *err);
 
+/* The number of a later epoch is the time of its beginning in milliseconds, and then so many random
+ * bits. Release 0.1.0 drew all bits at random. */
+enum { MEMBERS_FIRST_EPOCH = 1, MEMBERS_EPOCH_RANDOM_BITS = 16 };
+
 /* One node that goes on alone: after a restore, or when most of the others are lost. */
 struct members_alone {
     uint64_t node;
@@ -76,6 +80,9 @@ int members_alone(struct bytes present, const struct members_alone *alone, uint8
  * caller to set. */
 bool members_due(const Zhurnal__Peer__V1__Membership *membership,
     bool (*keeps_up)(void *arg, uint64_t node), void *arg, struct members_change *change);
+
+/* True if the node is a member. */
+bool members_have(const Zhurnal__Peer__V1__Membership *membership, uint64_t node);
 
 /* True if the node was a voter, and was removed. */
 bool members_was_removed(const Zhurnal__Peer__V1__Membership *membership, uint64_t node);

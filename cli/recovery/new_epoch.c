@@ -14,7 +14,7 @@ enum { MEMBERSHIP_EPOCH = 2, MEMBERSHIP_CERTAIN_INDEX = 8 }; /* zhurnal.peer.v1.
 
 uint64_t new_epoch_number(uint64_t before, int64_t now_ms)
 {
-    enum { RANDOM_BITS = 16 };
+    enum { RANDOM_BITS = MEMBERS_EPOCH_RANDOM_BITS };
     uint64_t some = random_id();
     uint64_t epoch = (uint64_t)now_ms << RANDOM_BITS | some >> (64 - RANDOM_BITS);
     /* The clock may be wrong, and older versions drew any number. */

@@ -59,6 +59,19 @@ static bool is_paired_portal(const struct identity *identity)
         hex_parse_id(name + PREFIX_SIZE, &id);
 }
 
+/* A recovery or a restore leaves all other nodes behind, also those that joined after the backup.
+ * So the log cannot name them, but their certificates are older than the epoch. That rests on a
+ * clock. Pairing makes a member at once, so its certificates count whatever their age. */
+static bool is_left_behind(
+    const Zhurnal__Peer__V1__Membership *membership, const struct certificate *of_node)
+{
+    const int64_t epoch_s = (int64_t)(membership->epoch >> MEMBERS_EPOCH_RANDOM_BITS) / MS_IN_S;
+    return membership->epoch != MEMBERS_FIRST_EPOCH &&
+        !members_have(membership, of_node->identity.node) &&
+        (of_node->not_before_s + CERTIFICATE_EARLY_S < epoch_s ||
+            certificate_life_is_long(of_node->not_after_s - of_node->not_before_s));
+}
+
 static void look_at_certificate(struct filling *f, const struct certificate *certificate)
 {
     const struct identity *identity = &certificate->identity;
@@ -72,7 +85,8 @@ static void look_at_certificate(struct filling *f, const struct certificate *cer
             callers_describe(certificate, oldest, oldest->principal);
         }
     } else if (identity->kind == IDENTITY_NODE && f->membership != NULL &&
-        members_was_removed(f->membership, identity->node)) {
+        (members_was_removed(f->membership, identity->node) ||
+            is_left_behind(f->membership, certificate))) {
         caller_status *longest = find_or_add(f->arena, out->removed, &out->n_removed, certificate);
         if (longest != NULL && certificate->not_after_s * MS_IN_S > longest->ends_ms) {
             callers_describe(certificate, longest, longest->principal);

@@ -2,15 +2,13 @@
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time/time_units.h"
+#include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/orders/order.h"
 
 #include <stdio.h>
 
-enum {
-    ISSUED_DAYS_MAX = 3651, /* zhurnalctl cert issue makes no longer certificate. */
-    CALLER_SIZE = 32,
-};
+enum { CALLER_SIZE = 32 };
 
 static bool is_in(char *const *list, size_t count, const char *caller)
 {
@@ -59,11 +57,11 @@ void health_compare_refusals(
     }
 }
 
-/* Pairing and cert renew make such certificates. With them a removed node can deceive portals for
- * decades. */
+/* With such a certificate a removed node can deceive portals for decades. */
 static bool is_long(const Zhurnal__V1__CallerStatus *certificate)
 {
-    return certificate->ends_ms > certificate->begins_ms + ISSUED_DAYS_MAX * (int64_t)MS_IN_DAY;
+    return certificate_life_is_long(
+        certificate->ends_ms / MS_IN_S - certificate->begins_ms / MS_IN_S);
 }
 
 static void judge_members(
