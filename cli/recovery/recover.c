@@ -224,8 +224,8 @@ static int report(
     } else {
         puts("");
         new_epoch_explain(alone);
-        printf("Node %" PRIx64 " is the only member now. Start it, and then add others: zhurnalctl "
-               "member add\n",
+        printf("Node %" PRIx64 " is the only member now. Start it. Then name new machines to "
+               "zhurnalctl setup, which also revokes the lost ones.\n",
             node);
     }
     return EXIT_OK;

@@ -147,6 +147,7 @@ static int run_move(const char *operand)
     int code = run_change(&request);
     if (code == EXIT_OK) {
         printf("the others now call %s at %s\n", node_name(request.node, name), address);
+        code = member_certify_address(&member.cluster, request.node, address);
         member_settle(&member.cluster, 0, false, member.why);
     }
     return code;
@@ -227,7 +228,8 @@ const struct command member_command = {
             "    again. At least three voters must remain. If the node runs, this waits until\n"
             "    a majority of the others has all files of homework.\n"
             "zhurnalctl member move ID=HOST:PORT [--why TEXT]\n"
-            "    The node has another address. It may be off meanwhile.\n"
+            "    The node has another address. It may be off meanwhile. With the directory\n"
+            "    that has the authority, its certificate gets the new host too.\n"
             "zhurnalctl member replace ID --with ID=HOST:PORT [--why TEXT]\n"
             "zhurnalctl member add ID=HOST:PORT [--why TEXT]\n"
             "    The same for a node that has its certificate from cert issue. Start it on\n"

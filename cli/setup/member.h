@@ -35,14 +35,31 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
  * code. */
 int member_find(const struct leader_search *cluster, const char *text, uint64_t *node);
 
+/* Whether text is this address, or its host. */
+bool member_is_at(const char *address, const char *text);
+
+/* Pairs a machine that was reached, and adds its node to the district, which is connected. replaced
+ * is as for member_find(); NULL: none. Returns the exit code. */
+struct district_directory;
+struct newcomer;
+int member_admit_machine(struct district_directory *district, struct newcomer *machine,
+    const char *replaced, const char *why);
+
 /* Pairs the machine that the words name as HOST=CODE, and adds its node. replaced is as for
  * member_find(); NULL: none. Returns the exit code. */
 int member_pair(const struct context *context, const char *replaced, const char *const *words,
     size_t count, const char *why);
 
+/* Whether the directory of --tls has this file. */
+bool member_has_file(const struct context *context, const char *name);
+
 /* After a change by ids: brings `endpoints` up to date, if the directory has that file. If it has
  * ca.key, revokes the node that is gone (0: none). */
 void member_settle(struct leader_search *cluster, uint64_t gone, bool with_portal, const char *why);
+
+/* After a move: lets the node's certificates name the host of its address, by orders. A directory
+ * without ca.key cannot, so this then says what to do. Returns the exit code. */
+int member_certify_address(struct leader_search *cluster, uint64_t node, const char *address);
 
 /* Prints "Members: a1 a2 a4". */
 void member_print_all(const struct leader_search *cluster);

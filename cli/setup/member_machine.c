@@ -11,12 +11,9 @@
 #include <strings.h>
 #include <unistd.h>
 
-static struct district_directory district;
-static struct newcomer machine;
-
 /* ---- which member ---- */
 
-static bool is_at(const char *address, const char *text)
+bool member_is_at(const char *address, const char *text)
 {
     char host[ENDPOINT_SIZE];
     int port;
@@ -36,8 +33,8 @@ int member_find(const struct leader_search *cluster, const char *text, uint64_t 
         /* A node that comes to replace another one may have the same address. */
         const Zhurnal__V1__MemberStatus *replaced =
             leader_member(cluster, group->members[i]->replaces);
-        if (is_at(group->members[i]->address, text) &&
-            (replaced == NULL || !is_at(replaced->address, text))) {
+        if (member_is_at(group->members[i]->address, text) &&
+            (replaced == NULL || !member_is_at(replaced->address, text))) {
             *node = group->members[i]->node;
             count++;
         }
@@ -53,27 +50,29 @@ int member_find(const struct leader_search *cluster, const char *text, uint64_t 
 }
 
 /* When the command is repeated, the old member may be gone, or the new one have its address. */
-static int find_replaced(const char *text, uint64_t *node)
+static int find_replaced(struct district_directory *district, const struct newcomer *machine,
+    const char *text, uint64_t *node)
 {
-    const struct paired_machine *record = machine.record;
+    const struct paired_machine *record = machine->record;
     if (record != NULL && record->replaces != 0) {
         *node = record->replaces;
         return EXIT_OK;
     }
-    int code = member_find(&district.cluster, text, node);
+    int code = member_find(&district->cluster, text, node);
     if (code != EXIT_OK) {
         return code;
     }
-    const Zhurnal__V1__GroupStatus *group = leader_group(&district.cluster);
-    const Zhurnal__V1__MemberStatus *member = leader_member(&district.cluster, *node);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, *node);
     size_t voters = 0;
     for (size_t i = 0; i < group->n_members; i++) {
         voters += group->members[i]->voter ? 1 : 0;
     }
     if (member == NULL) {
         say("%s is no member: zhurnalctl member list shows who is", text);
-    } else if (machine.offer == NULL) {
-        say("%s: this code was used already. Run zhurnalctl join on the new machine", machine.name);
+    } else if (machine->offer == NULL) {
+        say("%s: this code was used already. Run zhurnalctl join on the new machine",
+            machine->name);
     } else if (member->voter && voters < MEMBERS_VOTERS_MIN) {
         say("fewer than %d nodes vote. Add nodes by member add first, and then replace %s",
             MEMBERS_VOTERS_MIN, text);
@@ -87,11 +86,12 @@ static int find_replaced(const char *text, uint64_t *node)
 
 /* The new machine takes over the portal of the old one, also if an earlier attempt has revoked it.
  * Returns the name of that portal, or "". */
-static const char *inherit_portal(struct newcomer_plan *plan)
+static const char *inherit_portal(
+    const struct district_directory *district, struct newcomer_plan *plan)
 {
     const char *name = "";
-    for (size_t i = 0; plan->replaces != 0 && i < district.inventory.machine_count; i++) {
-        const struct paired_machine *old = &district.inventory.machines[i];
+    for (size_t i = 0; plan->replaces != 0 && i < district->inventory.machine_count; i++) {
+        const struct paired_machine *old = &district->inventory.machines[i];
         if (old->site[0] != '\0' &&
             (old->node == plan->replaces || old->beside == plan->replaces)) {
             plan->site = old->site;
@@ -103,90 +103,101 @@ static const char *inherit_portal(struct newcomer_plan *plan)
 }
 
 /* An earlier attempt may have left a node that never came. It would stand in the way. */
-static int drop_stuck(uint64_t replaces, const char *why)
+static int drop_stuck(struct district_directory *district, const struct newcomer *machine,
+    uint64_t replaces, const char *why)
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(&district.cluster);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
     Zhurnal__V1__ChangeMemberRequest request = ZHURNAL__V1__CHANGE_MEMBER_REQUEST__INIT;
     request.change = ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE;
     request.why = (char *)why;
-    for (size_t i = 0; machine.offer != NULL && i < group->n_members; i++) {
+    for (size_t i = 0; machine->offer != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
-        bool is_in_the_way = strcmp(member->address, machine.address) == 0 ||
+        bool is_in_the_way = strcmp(member->address, machine->address) == 0 ||
             (replaces != 0 && member->replaces == replaces);
-        if (!member->voter && is_in_the_way && member->node != machine.offer->node) {
+        if (!member->voter && is_in_the_way && member->node != machine->offer->node) {
             request.node = member->node;
         }
     }
-    int code = request.node != 0 ? member_change(&district.cluster, &request) : EXIT_OK;
+    int code = request.node != 0 ? member_change(&district->cluster, &request) : EXIT_OK;
     if (code == EXIT_OK && request.node != 0) {
-        code = district_revoke_machine(&district, request.node, "it never came to vote");
+        code = district_revoke_machine(district, request.node, "it never came to vote");
     }
-    return code == EXIT_OK ? district_await_leader(&district) : code;
+    return code == EXIT_OK ? district_await_leader(district) : code;
 }
 
-static void report(const char *replaced)
+static void report(
+    struct district_directory *district, const struct newcomer *machine, const char *replaced)
 {
-    const struct paired_machine *record = machine.record;
-    if (district.context.json) {
+    const struct paired_machine *record = machine->record;
+    if (district->context.json) {
         (void)json_out_print(
             json_pack("{so so so*}", "node", json_out_node(record->node), "address",
-                json_out_text(record->address), "records", shared_name_records(&district, record)));
+                json_out_text(record->address), "records", shared_name_records(district, record)));
         return;
     }
     if (replaced != NULL) {
-        printf("%s%s is revoked. ", is_at(machine.address, replaced) ? "The old node on " : "",
-            replaced);
+        printf("%s%s is revoked. ",
+            member_is_at(machine->address, replaced) ? "The old node on " : "", replaced);
     }
-    printf("%s votes.\n", machine.name);
+    printf("%s votes.\n", machine->name);
     if (machine_has_portal(record) && record->letter != '\0') {
         printf("It serves %s now, as %c.%s.\n", record->site, record->letter, record->site);
-        (void)shared_name_records(&district, record);
+        (void)shared_name_records(district, record);
     } else if (machine_has_portal(record)) {
         printf("It runs the portal now: let the name %s point to it.\n", record->site);
     }
     if (replaced != NULL) {
-        printf("Renew your copy of %s, so that it has the revocation too.\n", district.context.tls);
+        printf(
+            "Renew your copy of %s, so that it has the revocation too.\n", district->context.tls);
     }
 }
 
-static int change_members(const char *replaced, const char *why)
+int member_admit_machine(struct district_directory *district, struct newcomer *machine,
+    const char *replaced, const char *why)
 {
-    struct newcomer_plan plan = {.has_node = true, .fellows = &machine, .fellow_count = 1};
-    int code = newcomers_reach(&district, &machine, 1);
-    code = code == EXIT_OK ? district_complete(&district) : code;
-    code = code == EXIT_OK ? district_connect(&district) : code;
-    code = code == EXIT_OK ? drop_stuck(0, why) : code;
+    struct newcomer_plan plan = {.has_node = true, .fellows = machine, .fellow_count = 1};
+    int code = drop_stuck(district, machine, 0, why);
     if (code == EXIT_OK && replaced != NULL) {
-        code = find_replaced(replaced, &plan.replaces);
-        code = code == EXIT_OK ? drop_stuck(plan.replaces, why) : code;
+        code = find_replaced(district, machine, replaced, &plan.replaces);
+        code = code == EXIT_OK ? drop_stuck(district, machine, plan.replaces, why) : code;
     }
     char old_portal[IDENTITY_NAME_SIZE];
-    (void)snprintf(old_portal, sizeof old_portal, "%s", inherit_portal(&plan));
-    code = code == EXIT_OK ? shared_name_inherit(&district, &machine, &plan) : code;
-    code = code == EXIT_OK ? newcomer_check(&district, &machine, plan.replaces) : code;
+    (void)snprintf(old_portal, sizeof old_portal, "%s", inherit_portal(district, &plan));
+    code = code == EXIT_OK ? shared_name_inherit(district, machine, &plan) : code;
+    code = code == EXIT_OK ? newcomer_check(district, machine, plan.replaces) : code;
     if (code == EXIT_OK && plan.replaces != 0) {
         code = member_await_files_to_replace(
-            &district.cluster, plan.replaces, machine.record != NULL ? machine.record->node : 0);
+            &district->cluster, plan.replaces, machine->record != NULL ? machine->record->node : 0);
     }
-    code = code == EXIT_OK ? newcomer_pair(&district, &machine, &plan) : code;
+    code = code == EXIT_OK ? newcomer_pair(district, machine, &plan) : code;
     /* The old portal ends as soon as the new one is there. The old node may be needed for a
      * majority until the new one votes. */
-    if (code == EXIT_OK && plan.replaces != 0 && machine.record->state != MACHINE_SENT) {
-        code = district_revoke_portals(&district, plan.replaces, why);
-        code = code == EXIT_OK ? district_share(&district) : code;
+    if (code == EXIT_OK && plan.replaces != 0 && machine->record->state != MACHINE_SENT) {
+        code = district_revoke_portals(district, plan.replaces, why);
+        code = code == EXIT_OK ? district_share(district) : code;
     }
-    code = code == EXIT_OK ? newcomer_enrol(&district, &machine, why) : code;
+    code = code == EXIT_OK ? newcomer_enrol(district, machine, why) : code;
     if (code == EXIT_OK && plan.replaces != 0) {
-        code = district_revoke_machine(&district, plan.replaces, why);
+        code = district_revoke_machine(district, plan.replaces, why);
     }
-    code = code == EXIT_OK ? district_share(&district) : code;
+    code = code == EXIT_OK ? district_share(district) : code;
+    if (code == EXIT_OK && plan.replaces != 0) {
+        member_say_configured(&district->cluster, plan.replaces, old_portal);
+    }
+    return code;
+}
+
+static int change_members(struct district_directory *district, struct newcomer *machine,
+    const char *replaced, const char *why)
+{
+    int code = newcomers_reach(district, machine, 1);
+    code = code == EXIT_OK ? district_complete(district) : code;
+    code = code == EXIT_OK ? district_connect(district) : code;
+    code = code == EXIT_OK ? member_admit_machine(district, machine, replaced, why) : code;
     if (code == EXIT_OK) {
-        report(replaced);
-        shared_name_advise(&district);
-        shared_name_check_records(&district);
-    }
-    if (code == EXIT_OK && plan.replaces != 0) {
-        member_say_configured(&district.cluster, plan.replaces, old_portal);
+        report(district, machine, replaced);
+        shared_name_advise(district);
+        shared_name_check_records(district);
     }
     return code;
 }
@@ -194,6 +205,8 @@ static int change_members(const char *replaced, const char *why)
 int member_pair(const struct context *context, const char *replaced, const char *const *words,
     size_t count, const char *why)
 {
+    static struct district_directory district;
+    static struct newcomer machine;
     size_t used = 0;
     int code = newcomer_parse(&machine, words, count, &used);
     if (code == EXIT_OK && used < count) {
@@ -206,7 +219,7 @@ int member_pair(const struct context *context, const char *replaced, const char 
     }
     if (code == EXIT_OK) {
         code = district_enter(&district, context, false);
-        code = code == EXIT_OK ? change_members(replaced, why) : code;
+        code = code == EXIT_OK ? change_members(&district, &machine, replaced, why) : code;
         district_leave(&district);
     }
     newcomer_close(&machine);
@@ -215,7 +228,7 @@ int member_pair(const struct context *context, const char *replaced, const char 
 
 /* ---- after a change by ids ---- */
 
-static bool has_file(const struct context *context, const char *name)
+bool member_has_file(const struct context *context, const char *name)
 {
     char path[CLI_PATH_SIZE];
     (void)snprintf(path, sizeof path, "%s/%s", context->tls != NULL ? context->tls : "", name);
@@ -223,19 +236,19 @@ static bool has_file(const struct context *context, const char *name)
 }
 
 /* A portal stays on a machine whose node is only removed. */
-static int revoke_node(uint64_t node, const char *why)
+static int revoke_node(struct district_directory *district, uint64_t node, const char *why)
 {
     char name[HEX_ID_SIZE];
     struct error err;
-    for (size_t i = 0; i < district.inventory.machine_count; i++) {
-        struct paired_machine *record = &district.inventory.machines[i];
+    for (size_t i = 0; i < district->inventory.machine_count; i++) {
+        struct paired_machine *record = &district->inventory.machines[i];
         if (record->node == node) {
             record->beside = node;
             record->node = 0;
             record->state = machine_has_portal(record) ? MACHINE_PAIRED : MACHINE_GONE;
         }
     }
-    return orders_revoke(district_orders_signer(&district.orders, why), IDENTITY_NODE,
+    return orders_revoke(district_orders_signer(&district->orders, why), IDENTITY_NODE,
                hex_id(node, name), &err) == STATUS_OK
         ? EXIT_OK
         : say_error(&err);
@@ -243,16 +256,18 @@ static int revoke_node(uint64_t node, const char *why)
 
 void member_settle(struct leader_search *cluster, uint64_t gone, bool with_portal, const char *why)
 {
+    static struct district_directory district;
     const struct context *context = &cluster->context;
-    if (has_file(context, ENDPOINTS_FILE) && leader_look(cluster)) {
+    if (member_has_file(context, ENDPOINTS_FILE) && leader_look(cluster)) {
         (void)district_note_members(cluster, context->tls);
     }
-    if (gone == 0 || !has_file(context, "ca.key")) {
+    if (gone == 0 || !member_has_file(context, "ca.key")) {
         return;
     }
     int code = district_enter(&district, context, false);
     if (code == EXIT_OK) {
-        code = with_portal ? district_revoke_machine(&district, gone, why) : revoke_node(gone, why);
+        code = with_portal ? district_revoke_machine(&district, gone, why)
+                           : revoke_node(&district, gone, why);
     }
     if (code == EXIT_OK && district.has_inventory) {
         code = district_save(&district);

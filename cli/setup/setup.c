@@ -1,6 +1,7 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
 #include "cli/common/json_out.h"
 #include "cli/pairing/sub_name.h"
+#include "cli/setup/lost_machines.h"
 #include "cli/setup/shared_name.h"
 #include "rpc/orders/settings.h"
 
@@ -12,7 +13,7 @@
 enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 };
 
 static struct setup {
-    const char *portal, *name, *links;
+    const char *portal, *name, *links, *lost;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
@@ -241,6 +242,9 @@ static int connect_and_encrypt(void)
             "configuration, run join there again, and repeat this command with the new code",
             setup.first->name);
     }
+    if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost != NULL) {
+        say("if most nodes are lost for good, first run zhurnalctl recover on one that is left");
+    }
     /* A new backup.key would not open the backups of nodes that name a recipient themselves. */
     return code == EXIT_OK ? district_encrypt(district, !district->cluster.status->backup_encrypted)
                            : code;
@@ -266,24 +270,6 @@ static int add_others(void)
         if (code == EXIT_OK && !district->context.json) {
             printf("%s is node %" PRIx64 ", and votes.\n", machine->name, machine->record->node);
             (void)fflush(stdout);
-        }
-    }
-    return code;
-}
-
-/* After a restore, the machines of before are no members any more. Their disks may be found. */
-static int revoke_lost(void)
-{
-    struct district_directory *district = &setup.district;
-    int code = district_await_leader(district);
-    for (size_t i = 0; i < district->inventory.machine_count && code == EXIT_OK; i++) {
-        const struct paired_machine *machine = &district->inventory.machines[i];
-        bool was_node = machine->state == MACHINE_MEMBER || machine->founds;
-        if (was_node && machine->state != MACHINE_GONE && machine->node != 0 &&
-            leader_member(&district->cluster, machine->node) == NULL) {
-            code = district_revoke_machine(district, machine->node, "it is no member any more");
-            say("the old node %" PRIx64 " at %s is no member any more, and is revoked",
-                machine->node, machine->address);
         }
     }
     return code;
@@ -366,8 +352,11 @@ static int set_up(void)
     code = code == EXIT_OK ? connect_and_encrypt() : code;
     code = code == EXIT_OK ? check_name() : code;
     code = code == EXIT_OK ? set_links() : code;
+    if (code == EXIT_OK && setup.lost != NULL) {
+        code = lost_machines_replace(district, setup.lost, setup.machines, setup.count);
+    }
     code = code == EXIT_OK ? add_others() : code;
-    code = code == EXIT_OK ? revoke_lost() : code;
+    code = code == EXIT_OK ? lost_machines_revoke(district) : code;
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {
         report();
@@ -395,6 +384,7 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"name", .text = &setup.name},
     {"portal", .text = &setup.portal},
+    {"lost", .text = &setup.lost},
     {"links", .text = &setup.links},
     {0},
 };
@@ -403,14 +393,16 @@ const struct command setup_command = {
     .name = "setup",
     .summary = "makes a cluster of the machines on which you have started join",
     .help = "zhurnalctl setup HOST=CODE... --tls DIR [--name NAME | --portal NAME]\n"
-            "                 [--links slow]\n"
+            "                 [--links slow] [--lost HOST,...]\n"
             "    First calls all machines and compares their clocks. Then makes DIR with all\n"
             "    keys, founds the cluster, adds the other nodes, and has the backups\n"
             "    encrypted. CODE is what zhurnalctl join has printed on HOST. If it is\n"
             "    interrupted, repeat it. At the end it says if the round trips between the\n"
             "    nodes call for other settings.\n"
-            "    After a fire, one machine holds the data of backup restore. Then the same\n"
-            "    command brings the cluster back.\n"
+            "    After a loss, name a new machine for each lost one. If most are lost, run\n"
+            "    recover on one that is left. If all are, give one new machine the data of\n"
+            "    backup restore. setup then revokes the lost machines.\n"
+            "  --lost HOST,... the machines that are lost for good\n"
             "  --name NAME     every machine serves https://NAME/, so any one may fail.\n"
             "                  setup prints the records for DNS, and checks them. Also for\n"
             "                  machines that run already: start join on each\n"

@@ -110,6 +110,15 @@ class Machine:
         kind, *_, pid = struct.unpack("hhqqi4x", lock)
         return 0 if kind == fcntl.F_UNLCK else pid
 
+    def start(self, program, config):
+        """As after a reboot. Like join, it locks the program's file, by which pid_of() finds it."""
+        def lock():
+            fcntl.lockf(file, fcntl.LOCK_EX)
+
+        with open(self.path / f"{program}.pid", "w") as file, open(self.path / f"{program}.log", "a") as log:
+            subprocess.Popen([program, "--config", self.path / config], stdout=log, stderr=log, preexec_fn=lock,
+                             pass_fds=[file.fileno()])
+
     def kill(self, program):
         if pid := self.pid_of(program):
             os.kill(pid, signal.SIGKILL)

@@ -227,7 +227,7 @@ for i in 1 2 3; do
 done
 endpoints new1.example new2.example new3.example
 await_well 'the moved nodes do not work'
-for i in 1 2 3; do run office 'zhurnalctl member move a2=' "s/a2=new/a$i=new$i/"; done
+for i in 1 2 3; do run office 'member move a2=' "s/--tls ca //; s/a2=new/a$i=new$i/"; done
 for i in 1 2 3; do
     cp "$home/a$i.conf" "$home/a$i/zhurnal/zhurnald.conf"
     on "a$i" systemctl restart zhurnald
@@ -273,7 +273,7 @@ pass 'a node goes on when its disk has room again'
 
 printf '\n---- a node moves while it is off ----\n'
 power_off a2
-run office 'member move a2=new.example'
+run office 'member move a2=new.example' 's/--tls ca //'
 address a2 9
 ip link set a2 up
 on a2 systemctl start zhurnald

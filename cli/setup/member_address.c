@@ -1,0 +1,94 @@
+/* The certificate of a node that has moved. Our programs check only a node's id, but the gRPC
+ * libraries of front ends check the host. */
+#include "base/endpoint.h"
+#include "base/node_name.h"
+#include "cli/client/district_orders.h"
+#include "cli/setup/member.h"
+
+#include <stdio.h>
+#include <time.h>
+
+/* The best certificate of one of the node's keys. The node may be off, so nobody knows which key it
+ * has, and each gets the host. */
+static bool is_usable(
+    const struct orders *orders, const struct order *order, uint64_t node, int64_t now_s)
+{
+    const struct certificate *certificate = &order->certificate;
+    return order->kind == ORDER_CERTIFICATE && certificate->identity.kind == IDENTITY_NODE &&
+        certificate->identity.node == node && certificate->not_after_s > now_s &&
+        orders_longest(orders, certificate, now_s) == NULL;
+}
+
+/* STATUS_NOT_FOUND: the orders have no certificate of the node. */
+static int add_host(
+    struct district_orders *district, uint64_t node, const char *host, struct error *err)
+{
+    const int64_t now_s = (int64_t)time(NULL);
+    int status = STATUS_NOT_FOUND;
+    for (size_t i = 0; i < orders_count(district->orders); i++) {
+        const struct order *order = orders_at(district->orders, i);
+        if (!is_usable(district->orders, order, node, now_s)) {
+            continue;
+        }
+        /* The set grows meanwhile. That moves orders only to later places, so none is missed. */
+        struct buffer pem = {0};
+        status =
+            authority_certify_host(district->authority, order_der(order), host, now_s, &pem, err);
+        if (status == STATUS_OK) {
+            status = orders_add_pem(district->orders, buffer_bytes(&pem), err);
+        }
+        buffer_deinit(&pem);
+        if (status != STATUS_OK && status != STATUS_EXISTS) {
+            return status;
+        }
+    }
+    return status == STATUS_EXISTS ? STATUS_OK : status;
+}
+
+static int sign_and_spread(struct district_orders *district, struct leader_search *cluster,
+    uint64_t node, const char *host)
+{
+    char name[NODE_NAME_SIZE];
+    struct error err;
+    int code = district_orders_exchange(district, &cluster->session);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    int status = add_host(district, node, host, &err);
+    if (status == STATUS_NOT_FOUND) {
+        say("no certificate of %s is known. If it does not name %s, issue one: zhurnalctl cert "
+            "issue --node",
+            node_name(node, name), host);
+        return EXIT_OK;
+    }
+    code = status == STATUS_OK ? district_orders_exchange(district, &cluster->session)
+                               : say_error(&err);
+    if (code == EXIT_OK && district->reached == 0) {
+        say("no node has taken the new certificate: repeat this command");
+        return EXIT_UNREACHABLE;
+    }
+    if (code == EXIT_OK) {
+        printf("Its certificate names %s. It gets that from the other nodes, so copy nothing.\n",
+            host);
+    }
+    return code;
+}
+
+int member_certify_address(struct leader_search *cluster, uint64_t node, const char *address)
+{
+    static struct district_orders district;
+    char host[ENDPOINT_SIZE] = "";
+    int port;
+    (void)endpoint_split(address, host, sizeof host, &port);
+    if (!member_has_file(&cluster->context, "ca.key")) {
+        say("other gRPC programs refuse the node unless its certificate names %s. For that, repeat "
+            "this "
+            "command with the authority's directory: --tls district",
+            host);
+        return EXIT_OK;
+    }
+    int code = district_orders_open(&district, &cluster->context, true);
+    code = code == EXIT_OK ? sign_and_spread(&district, cluster, node, host) : code;
+    district_orders_close(&district);
+    return code;
+}
