@@ -1,145 +1,25 @@
-"""A district installs zhurnal by the commands of docs/operating/install.md: make test-district.
+"""A district with one public address installs zhurnal by the commands of the manual: make test-district.
 
-The machines are empty, and have real systemd. caddy gets its certificate by ACME from pebble, which plays the public
-authority. The commands and what they print are kept in build/dist/transcript.txt."""
+The commands and what they print are kept in build/dist/transcript.txt."""
 import base64
 import glob
-import hashlib
 import json
 import os
 import pathlib
 import re
 import shutil
-import ssl
-import subprocess
 import sys
-import tempfile
 import time
-import urllib.request
 
-import machines
-from machines import ROOT, Machine, Network, run, wait_for
+from machines import ROOT, run, wait_for
+from trial import COMMANDS_MAX, CTL, DEB, run_trial
 
-DEB, BUNDLE = (pathlib.Path(os.environ[name]) for name in ("ZHURNAL_DEB", "ZHURNAL_BUNDLE"))
+BUNDLE = pathlib.Path(os.environ["ZHURNAL_BUNDLE"])
 BUILD = pathlib.Path(os.environ["ZHURNAL_BUILD"])
 NAMES = [("a.example", "journal.example"), *((f"{name}.example",) for name in ("b", "c", "d", "e", "f", "office"))]
-CTL = "zhurnalctl --tls district"
 UNITS = "zhurnald.service zhurnal-portal.service"
-COMMANDS_MAX = 9
 # The machines have no curl.
 HEALTH = r"exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3"
-
-
-class Failed(Exception):
-    pass
-
-
-class Trial:
-    def __init__(self, home):
-        self.network = Network(home, NAMES)
-        self.machines, self.transcript, self.commands, self.passed = {}, [], 0, 0
-        self.start_authority()
-
-    def expect(self, name, good, *what):
-        """Each step builds on the one before, so the first failure ends the test."""
-        if not good:
-            raise Failed(name, *what)
-        self.passed += 1
-        print("ok  ", name, flush=True)
-
-    def note(self, text):
-        self.transcript.append(text.rstrip("\n"))
-        print(text.rstrip("\n"), flush=True)
-
-    def start_authority(self):
-        home = self.network.home
-        run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", home / "acme.key", "-out",
-            home / "acme.pem", "-subj", "/CN=acme", "-addext", "subjectAltName=DNS:internet.example",
-            stderr=subprocess.DEVNULL)
-        (home / "pebble.json").write_text(json.dumps({"pebble": {
-            "listenAddress": ":14000", "managementListenAddress": ":15000", "certificate": "acme.pem",
-            "privateKey": "acme.key", "httpPort": 80, "tlsPort": 443}}))
-        subprocess.Popen([self.network.packages / "usr/bin/pebble", "-config", "pebble.json"], cwd=home,
-                         env={"PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "0"}, stdout=subprocess.DEVNULL)
-        own = ssl.create_default_context(cafile=home / "acme.pem")
-        root = wait_for("pebble", lambda: get("https://internet.example:15000/roots/0", own))
-        self.trust = ssl.create_default_context(cadata=root)
-        issuer = get("https://internet.example:15000/intermediates/0", own)
-        key = run("openssl", "x509", "-pubkey", "-noout", input=issuer)
-        self.key_hash = base64.b64encode(hashlib.sha256(base64.b64decode(key.split("-----")[2])).digest()).decode()
-
-    def machine(self, name):
-        """Its caddy, if it gets one, will ask pebble. That is all in which it differs from an empty Debian."""
-        machine = self.machines[name] = Machine(self.network, f"{name}.example")
-        shutil.copy(DEB, machine.path("/root/zhurnal.deb"))
-        machine.write("/srv/acme.pem", (self.network.home / "acme.pem").read_text())
-        machine.write("/srv/Caddyfile",
-                      "{\n acme_ca https://internet.example:14000/dir\n acme_ca_root /srv/acme.pem\n}\n"
-                      "import /etc/caddy/Caddyfile\n")
-        machine.write("/etc/systemd/system/caddy.service.d/pebble.conf",
-                      "[Service]\nExecStart=\nExecStart=/usr/bin/caddy run --config /srv/Caddyfile\n"
-                      "ExecReload=\nExecReload=/usr/bin/caddy reload --config /srv/Caddyfile --force\n")
-        return machine.boot()
-
-    def type(self, machine, command):
-        """A command of the administrator. Of apt's many lines the transcript keeps the sum."""
-        self.commands += 1
-        self.note(f"root@{machine.name}# {command}")
-        done = machine.run(command)
-        lines = done.stdout.splitlines()
-        if command.startswith("apt") and done.returncode == 0:
-            lines = [line for line in lines if "newly installed" in line or "Setting up zhurnal" in line]
-        for line in lines:
-            self.note(f"    {line}")
-        if done.returncode != 0:
-            raise Failed(command, done.returncode)
-        return done.stdout
-
-    def join(self, machine):
-        """Returns HOST=CODE, and leaves the command waiting."""
-        self.commands += 1
-        self.note(f"root@{machine.name}# zhurnalctl join")
-        machine.joining = machine.start("zhurnalctl join")
-        for line in machine.joining.stdout:
-            self.note(f"    {line}")
-            if code := re.search(r"(\w{5}-){7}\w{5}", line):
-                return f"{machine.host}={code[0]}"
-        raise Failed("join printed no code")
-
-    def joined(self, machine):
-        said = machine.joining.stdout.read()
-        self.note(f"root@{machine.name}: join goes on\n" + "".join(f"    {line}\n" for line in said.splitlines()))
-        self.expect(f"join has ended well on {machine.name}", machine.joining.wait() == 0)
-
-    def add_school(self, words):
-        said = self.type(self.machines["office"], f"{CTL} school add {words}")
-        found = re.search(r"(https://\S+/)\s+login (\S+), code ([\d-]+)", said)
-        self.expect("school add prints the head's address, login and code", found, said)
-        began = time.monotonic()
-        wait_for("the school's page over HTTPS", lambda: get(found[1], self.trust))
-        self.note(f"# {found[1]} is served after {time.monotonic() - began:.0f} s, with a certificate from ACME.")
-        return found.groups()
-
-    def sign_in(self, address, login, code):
-        seen = json.loads(run("node", ROOT / "tests/deploy/sign_in.js", address, login, code, self.key_hash))
-        self.note(f"# Chromium: {login} signs in at {address}, chooses a password, and sees: {', '.join(seen['menu'])}")
-        self.expect("the head is in his school", seen["url"].startswith(address) and "Люди" in seen["menu"], seen)
-        self.expect("his cookie goes over HTTPS alone", all(cookie["secure"] for cookie in seen["cookies"]), seen)
-        cookies = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in seen["cookies"])
-        return lambda: login in get(f"{address}api/session", self.trust, {"Cookie": cookies})
-
-    def check(self, machine, name, command, wanted=""):
-        done = machine.run(command)
-        self.expect(name, done.returncode == 0 and re.search(wanted, done.stdout), command, done.stdout)
-
-
-def get(url, context, headers=None):
-    """The text of a good answer, or ""."""
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
-    try:
-        return opener.open(urllib.request.Request(url, headers=headers or {}), timeout=30).read().decode()
-    except OSError:
-        return ""
 
 
 def from_nothing(trial):
@@ -330,28 +210,16 @@ def other_ways(trial):
     trial.check(trial.machines["b"], "so it is with a purge", f"apt-get -y purge zhurnal && {gone}")
 
 
-def main():
-    machines.enter(DEB)
-    trial = Trial(tempfile.mkdtemp())
-    try:
-        is_signed_in = from_nothing(trial)
-        later(trial)
-        (DEB.parent / "transcript.txt").write_text("\n".join(trial.transcript) + "\n")
-        under_systemd(trial, is_signed_in)
-        backup_disk(trial)
-        taken_port(trial, is_signed_in)
-        nightly_scrub(trial)
-        other_ways(trial)
-    except (Failed, TimeoutError, subprocess.SubprocessError) as error:
-        for machine in trial.machines.values():
-            if machine.process.poll() is None:
-                said = machine.run("journalctl --no-pager -n 25 -u 'zhurnal*'; journalctl --no-pager -n 5 -u caddy")
-                print(f"---- {machine.name}\n{said.stdout}")
-        print("FAILED", *error.args, f"\n{trial.passed} passed, 1 failed")
-        return 1
-    print(f"{trial.passed} passed, 0 failed")
-    return 0
+def main(trial):
+    is_signed_in = from_nothing(trial)
+    later(trial)
+    trial.save("transcript.txt")
+    under_systemd(trial, is_signed_in)
+    backup_disk(trial)
+    taken_port(trial, is_signed_in)
+    nightly_scrub(trial)
+    other_ways(trial)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(run_trial(NAMES, main))

@@ -92,12 +92,25 @@ class Network:
         rows = [(f"{NETWORK}.{number}", each) for number, each in enumerate([("internet.example",), *names], 1)]
         self.addresses = {each[0]: address for address, each in rows}
         self.hosts = "127.0.0.1 localhost\n" + "".join(f"{address} {' '.join(each)}\n" for address, each in rows)
-        (self.home / "hosts").write_text(self.hosts)
-        run("mount", "--bind", self.home / "hosts", "/etc/hosts")
+        for name, text in ("hosts", self.hosts), ("host.conf", "multi on\n"):
+            (self.home / name).write_text(text)
+            run("mount", "--bind", self.home / name, f"/etc/{name}")
         run("mount", "-t", "tmpfs", "none", "/run")
-        run("ip", "-batch", "-", input="link set lo up\nlink add switch type bridge\n"
-            f"address add {NETWORK}.1/24 dev switch\nlink set switch up\n")
+        run("ip", "-batch", "-", input="link add switch type bridge\n" + self.commands_for("internet.example", "switch"))
         assert "default" not in run("ip", "route")
+
+    def commands_for(self, host, device):
+        """Everybody knows the others' hardware addresses. Otherwise ARP would tell that a machine is gone, which it
+        cannot across the internet."""
+        hardware = {address: f"02:00:00:00:00:{int(address.split('.')[3]):02x}" for address in self.addresses.values()}
+        own = self.addresses[host]
+        return (f"link set lo up\nlink set {device} address {hardware.pop(own)} up\naddress add {own}/24 dev {device}\n" +
+                "".join(f"neighbour add {address} lladdr {each} dev {device}\n" for address, each in hardware.items()))
+
+    def put_first(self, machine):
+        """Where a name has several addresses, programs of the test try this machine's first."""
+        lines = sorted(self.hosts.splitlines(keepends=True), key=lambda line: machine.host not in line.split())
+        (self.home / "hosts").write_text("".join(lines))
 
 
 class Machine:
@@ -116,8 +129,7 @@ class Machine:
         name = self.name
         run("ip", "-batch", "-", input=f"netns add {name}\nlink add to-{name} type veth peer name eth0 netns {name}\n"
             f"link set to-{name} master switch up\n")
-        run("ip", "-n", name, "-batch", "-", input=f"link set lo up\nlink set eth0 up\n"
-            f"address add {network.addresses[host]}/24 dev eth0\n")
+        run("ip", "-n", name, "-batch", "-", input=network.commands_for(host, "eth0"))
         self.boots = 0
 
     def path(self, inside):
@@ -154,8 +166,12 @@ class Machine:
         found = subprocess.run(["pgrep", "-P", str(self.process.pid), "-x", "systemd"], stdout=subprocess.PIPE)
         return int(found.stdout or 0)
 
+    def plug(self, is_in):
+        run("ip", "link", "set", f"to-{self.name}", *(("master", "switch") if is_in else ("nomaster",)))
+
     def cut_power(self):
-        """The kernel ends all processes of a namespace with its first one."""
+        """The kernel ends all processes of a namespace with its first one. While the machine is plugged in, its
+        address then refuses."""
         os.kill(self.init, 9)
         self.process.wait(PATIENCE_S)
 

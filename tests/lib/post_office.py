@@ -16,7 +16,7 @@ class MailServer:
     """answer(command, argument) may give another reply than usual: "450 4.2.0 greylisted". None is the usual one.
     Messages are parsed; each has .to, .text and ["Message-ID"]."""
 
-    def __init__(self, port=0):
+    def __init__(self, port=0, host="127.0.0.1", tls=None):
         self.messages, self.answer = [], lambda command, argument: None
         self.connections = []
         office = self
@@ -29,7 +29,9 @@ class MailServer:
         class Server(socketserver.ThreadingTCPServer):
             allow_reuse_address, daemon_threads = True, True
 
-        self.server = Server(("127.0.0.1", port or free_port()), Session)
+        self.server = Server((host, port or free_port()), Session)
+        if tls:
+            self.server.socket = tls.wrap_socket(self.server.socket, server_side=True, do_handshake_on_connect=False)
         self.port = self.server.server_address[1]
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
 

@@ -1,0 +1,116 @@
+// The people of a school while a machine is lost: node loss.js ADDRESS KEY_HASH [LOGIN CODE].
+//
+// With the head's login and code, it gives the teacher and the guardian their passwords, and ends. Otherwise it opens their
+// windows, prints a line, and waits for a line that says that the machine is lost. Its last line has what came then, as JSON.
+const assert = require('node:assert/strict');
+const {once} = require('node:events');
+const {chromium} = require('playwright-core');
+const {PROGRAM, QUIET} = require('../browser/windows.js');
+
+const PASSWORD = 'длинный пароль';
+const PATIENCE_MS = 200000;
+const SURNAMES = {teacher: 'Магомадова', guardian: 'Дадаева'};
+const [address, keyHash, headLogin, headCode] = process.argv.slice(2);
+
+async function signIn(p, login, secret = PASSWORD) {
+	await p.fill('#n', login);
+	await p.fill('#s', secret);
+	await p.click('button[type=submit]');
+	if (secret !== PASSWORD) {
+		await p.waitForSelector('text=Придумайте пароль');
+		await p.fill('#s', PASSWORD);
+		await p.fill('#a', PASSWORD);
+		await p.click('button[type=submit]');
+	}
+	await p.waitForSelector('header.bar nav a');
+}
+
+async function openWindow(browser) {
+	const p = await browser.newPage();
+	p.setDefaultTimeout(PATIENCE_MS);
+	await p.goto(address);
+	return p;
+}
+
+// Calls a function of the app's lib/api.js, so the call goes where the app's own calls go.
+const ask = (p, name, ...words) =>
+	p.evaluate(
+		async ([called, given]) =>
+			(await import(new URL('lib/api.js', document.querySelector('script[type=module]').src)))[called](...given),
+		[name, words]
+	);
+
+async function givePasswords(browser) {
+	const head = await openWindow(browser);
+	await signIn(head, headLogin, headCode);
+	const {persons} = await ask(head, 'call', 'ListPersons', {limit: 100});
+	for (const [login, surname] of Object.entries(SURNAMES)) {
+		const {person} = persons.find(each => each.surname === surname),
+			{code} = await ask(head, 'newCode', person, login);
+		await signIn(await openWindow(browser), login, code);
+	}
+}
+
+const countMarks = async (p, page) => JSON.stringify(await ask(p, 'call', 'GetPage', {page})).split('MARK_KIND_NUMBER').length - 1;
+
+// Opens a new lesson of today, and puts the cursor into its first cell.
+async function beginLesson(teacher) {
+	const [{page}] = (await ask(teacher, 'call', 'ListPages')).pages,
+		{lessons = []} = await ask(teacher, 'call', 'GetPage', {page});
+	await teacher.goto(`${address}#/page/${page}`);
+	await teacher.waitForSelector('.panel');
+	if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
+	await teacher.selectOption('[aria-label="Номер урока"]', String(lessons.length + 1));
+	await teacher.click('text=Начать урок');
+	await teacher.waitForSelector('td.here');
+	return page;
+}
+
+async function secondsOf(act) {
+	const began = performance.now();
+	await act();
+	return Math.round((performance.now() - began) / 100) / 10;
+}
+
+async function liveThroughLoss(browser) {
+	const teacher = await openWindow(browser),
+		known = await openWindow(browser);
+	await signIn(teacher, 'teacher');
+	const page = await beginLesson(teacher),
+		before = await countMarks(teacher, page);
+	await Promise.all([teacher, known].map(p => p.evaluate(() => navigator.serviceWorker.ready)));
+	await known.goto('about:blank');
+	console.log('ready');
+	await once(process.stdin, 'data');
+	const [mark, guardian, firstVisit] = await Promise.all([
+		secondsOf(async () => {
+			const recorded = teacher.waitForResponse(answer => answer.url().endsWith('/Append') && answer.status() === 200);
+			await teacher.keyboard.press('5');
+			await teacher.keyboard.press('Enter');
+			await recorded;
+		}),
+		secondsOf(async () => {
+			await known.goto(address);
+			await signIn(known, 'guardian');
+		}),
+		secondsOf(async () => signIn(await openWindow(browser), 'guardian'))
+	]);
+	await teacher.waitForSelector('.state >> text=Всё записано');
+	assert.equal((await countMarks(teacher, page)) - before, 1, 'the mark is recorded once');
+	console.log(JSON.stringify({mark, guardian, firstVisit, browser: `Chromium ${browser.version()}`}));
+}
+
+(async () => {
+	// Chromium's own resolver takes only one address of a name from /etc/hosts.
+	const args = [...QUIET, '--no-proxy-server', '--disable-features=AsyncDns', `--ignore-certificate-errors-spki-list=${keyHash}`],
+		browser = await chromium.launch({executablePath: PROGRAM, args, timeout: PATIENCE_MS});
+	try {
+		await (headLogin ? givePasswords : liveThroughLoss)(browser);
+	} finally {
+		await browser.close();
+		process.stdin.destroy();
+	}
+})().catch(error => {
+	console.error(error);
+	process.exitCode = 1;
+});
