@@ -3,6 +3,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 
@@ -85,7 +86,7 @@ static bool rule_lesson_moved(struct judgement *j)
     if (moved->to_day < j->today) {
         return judge_refuse(j, moved->to_day == 0 ? RULE_DAY_MISSING : RULE_IN_PAST);
     }
-    return true;
+    return closing_check_day(j, moved->to_day);
 }
 
 static void derive_lesson_moved(struct derivation *d)

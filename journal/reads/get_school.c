@@ -2,6 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/quote.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
 
@@ -130,6 +131,8 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
         quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
         quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out);
     out->kept_from_day = imports_kept_from(facts);
+    const struct fact *closed = closing_find(facts);
+    out->closed_day = closed != NULL ? closed->day : 0;
     out->facts = r.facts.at;
     out->n_facts = r.facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

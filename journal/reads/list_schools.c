@@ -1,7 +1,23 @@
-/* ListSchools: the id and the name of each school. */
+/* ListSchools: the id and the name of each school, and whether it is closed. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "journal/rules/closing.h"
+#include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>
+
+static void add_closing(struct source *source, Zhurnal__V1__ListedSchool *school)
+{
+    const struct fact *closed = closing_find(&source->facts);
+    if (closed == NULL) {
+        return;
+    }
+    const Zhurnal__V1__Event *event = source_event(source, closed);
+    school->closed_day = closed->day;
+    school->closed = closed->day <= school->today;
+    if (event->kind_case == KIND(SCHOOL_CLOSED)) {
+        school->closed_reason = event->school_closed->reason;
+    }
+}
 
 /* Adds nothing for an id under which entries were only refused. False: out of memory. */
 static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchoolsResponse *out)
@@ -22,6 +38,8 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) {
         school->name = event->school_registered->name;
     }
+    school->today = deadlines_day_at(&source.facts, all->reader->now_ms);
+    add_closing(&source, school);
     return true;
 }
 

@@ -234,7 +234,7 @@ static const struct table_row tables[] = {
         .add = add_teaching},
     {.name = "planned",
         .kinds = "'school_year_opened', 'page_opened', 'journal_started', 'class_formed', "
-                 "'person_removed', 'persons_merged'",
+                 "'person_removed', 'persons_merged', 'school_closed', 'school_reopened'",
         .changed_from = "replan",
         .values = "VALUES (?, ?, ?, nullif(?, 0), nullif(?, 0))",
         .of = ROW_PAGE,

@@ -7,6 +7,7 @@
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "proto/words/collate.h"
 #include "proto/words/scales.h"
@@ -239,7 +240,7 @@ static void on_checked_day(sqlite3_context *context, int count, sqlite3_value **
 
 static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_value **values)
 {
-    const struct deadline_question question = {
+    struct deadline_question question = {
         .limit = (enum event_limit)event_table_find(KIND(LESSON_HELD))->limit,
         .page = (uint64_t)sqlite3_value_int64(values[0]),
         .day = (uint32_t)sqlite3_value_int64(values[1]),
@@ -248,6 +249,7 @@ static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_va
     struct event_verdict verdict = {0};
     (void)count;
     if (civil_day_exists(question.day)) {
+        question.possible_since_ms = closing_undone_at_ms(&source_of(context)->facts, question.day);
         deadlines_judge(&source_of(context)->facts, &question, &verdict);
         sqlite3_result_int(context, verdict.timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE);
     }

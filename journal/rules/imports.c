@@ -52,12 +52,13 @@ static bool was_imported(struct fact_list list, const struct fact *held)
     return false;
 }
 
-static bool has_taught_lesson(struct fact_list list, uint32_t first_day, uint32_t last_day)
+static bool has_lesson(
+    struct fact_list list, uint32_t first_day, uint32_t last_day, bool with_copied)
 {
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->day >= first_day &&
-            fact->day <= last_day && !was_imported(list, fact)) {
+            fact->day <= last_day && (with_copied || !was_imported(list, fact))) {
             return true;
         }
     }
@@ -72,13 +73,14 @@ bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, u
     bool found = false;
     days_open(&days, facts, page, first_day, last_day);
     while (!found && days_next(&days, &day, &list)) {
-        found = has_taught_lesson(list, day, day);
+        found = has_lesson(list, day, day, false);
     }
     days_close(&days);
     return found;
 }
 
-bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t last_day)
+static bool has_any_lesson(
+    struct facts *facts, uint32_t first_day, uint32_t last_day, bool with_copied)
 {
     struct facts_walk walk;
     struct fact_row row = {
@@ -88,9 +90,19 @@ bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t las
     facts_walk_open(&walk, facts, ROW_DAYS, 0, 0);
     bool has_row = facts_walk_seek(&walk, &row) && facts_walk_read(&walk, &list);
     while (has_row && !found && row.a <= fact_ten_days(last_day)) {
-        found = has_taught_lesson(list, first_day, last_day);
+        found = has_lesson(list, first_day, last_day, with_copied);
         has_row = facts_walk_next(&walk, &row, &list);
     }
     facts_walk_close(&walk);
     return found;
+}
+
+bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t last_day)
+{
+    return has_any_lesson(facts, first_day, last_day, false);
+}
+
+bool imports_is_any_held(struct facts *facts, uint32_t first_day, uint32_t last_day)
+{
+    return has_any_lesson(facts, first_day, last_day, true);
 }

@@ -26,5 +26,7 @@ bool imports_check(struct judgement *j);
 bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day);
 /* The same for any page of the school. */
 bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t last_day);
+/* The same, but lessons that the office has copied count too. */
+bool imports_is_any_held(struct facts *facts, uint32_t first_day, uint32_t last_day);
 
 #endif

@@ -5,6 +5,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/corrections.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
@@ -55,6 +56,9 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
     if (day > j->today) {
         return judge_refuse(j, RULE_IN_FUTURE);
     }
+    if (!closing_check_day(j, day)) {
+        return false;
+    }
     if (!is_in_year(j, place->page->page.year, day)) {
         return judge_refuse_about(j, RULE_OUTSIDE_YEAR, place->page->page.year);
     }
@@ -71,6 +75,10 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
     place->is_opened = lock == LOCK_OPENED;
     place->until_limit = grant.until_limit;
     place->possible_since_ms = later(grant.since_ms, rights_since_ms(j, place->page, day));
+    if (j->level >= LEVEL_OF_SECOND_YEAR) {
+        place->possible_since_ms =
+            later(place->possible_since_ms, closing_undone_at_ms(j->facts, day));
+    }
     j->found->place = *place;
     j->found->place_changes = j->facts->changes + 1;
     return true;

@@ -52,6 +52,7 @@ struct random_school {
     unsigned count;
     unsigned round, first_rounds[KINDS_MAX]; /* By the number of the example. */
     bool has_kind[KINDS_MAX];
+    uint32_t closed_day; /* 0: the school is open. */
 };
 
 static Zhurnal__V1__Event *examples[KINDS_MAX];
@@ -247,6 +248,22 @@ static bool would_be_recorded(struct random_school *s)
                entry.request, &s->f->arena, &submission, &err) == STATUS_OK;
 }
 
+/* No accepted entry has anything of a lesson after the school's last day. */
+static void follow_closing(struct random_school *s, const struct school_draft *draft)
+{
+    for (size_t i = 0; i < draft->draft.n_events; i++) {
+        const Zhurnal__V1__Event *event = draft->events[i];
+        const int kind = (int)event->kind_case;
+        if (kind == KIND(SCHOOL_CLOSED) || kind == KIND(SCHOOL_REOPENED)) {
+            s->closed_day = kind == KIND(SCHOOL_CLOSED) ? event->day : 0;
+        } else if (s->closed_day != 0 &&
+            (kind == KIND(LESSON_HELD) || kind == KIND(MARK_SET) || kind == KIND(WORK_SET) ||
+                kind == KIND(ATTENDANCE_TAKEN) || kind == KIND(HOMEWORK_SET))) {
+            assert_in_range(event->day, 0, s->closed_day);
+        }
+    }
+}
+
 static void record_entry(struct random_school *s, const struct recorded *model)
 {
     static const Zhurnal__V1__Principal *const certificates[] = {
@@ -270,6 +287,7 @@ static void record_entry(struct random_school *s, const struct recorded *model)
     if (rules_end_as(
             s->f, is_person ? &ledger_front_end : certificates[next.by - ROLE(SYSTEM) - 1]) == 0) {
         begin_step("accepted", NULL);
+        follow_closing(s, draft);
         accepted_of_kind[next.event->kind_case]++;
         s->has_kind[next.event->kind_case] = true;
         corrections += next.event->replaces != NULL;

@@ -319,6 +319,15 @@ static void ask_and_block(struct school *s)
     rules_wait_until(s->f, MONDAY + 4, AT(9, 0));
 }
 
+/* What SchoolReopened takes back. */
+static void plan_closing(struct rules_fixture *f)
+{
+    struct school_draft *draft = ledger_begin(&f->ledger, WEDNESDAY);
+    Zhurnal__V1__SchoolClosed *closed = DRAFT_ADD(draft, school_closed, SCHOOL_CLOSED);
+    closed->reason = draft_text(draft, "Приказ № 41");
+    assert_int_equal(rules_end_as(f, &ledger_founder), 0);
+}
+
 static void open_school(struct school *s, int kind)
 {
     void *state;
@@ -335,6 +344,9 @@ static void open_school(struct school *s, int kind)
     }
     if (kind == KIND(REQUEST_ANSWERED) || kind == KIND(TEXTS_ERASED)) {
         ask_and_block(s);
+    }
+    if (kind == KIND(SCHOOL_REOPENED)) {
+        plan_closing(s->f);
     }
     if (kind == KIND(YEAR_CLOSED)) {
         sign_year_off(s);

@@ -4,6 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/imports.h"
@@ -106,6 +107,9 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
     struct source *source = schedule->source;
     const struct fact_list list = days_on(&source->facts, schedule->opened->page.page, day);
     *lessons = (struct schedule_day){0};
+    if (closing_is_before(&source->facts, day)) {
+        return true;
+    }
     bool ok = add_planned(schedule, day, lessons);
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = !source_holds(source, &list.at[i]) || apply_change(source, lessons, day, &list.at[i]);
@@ -183,7 +187,9 @@ static int64_t possible_since_ms(struct facts *facts, const struct schedule_duty
         : people_teaching(facts, duty->person, page, duty->day);
     int64_t page_ms = rights_since_ms(&j, duty->page, duty->day);
     int64_t right_ms = right != NULL ? rights_since_ms(&j, right, duty->day) : 0;
-    return right_ms > page_ms ? right_ms : page_ms;
+    int64_t open_ms = closing_undone_at_ms(facts, duty->day);
+    int64_t since_ms = right_ms > page_ms ? right_ms : page_ms;
+    return open_ms > since_ms ? open_ms : since_ms;
 }
 
 int64_t schedule_due_at_ms(struct facts *facts, const struct schedule_duty *duty, int64_t now_ms)

@@ -1,0 +1,61 @@
+/* The founder closes a school, or takes that back. rules/closing.h says what follows. */
+#include "journal/rules/closing.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/rules/imports.h"
+#include "journal/rules/known.h"
+
+/* A closing never hides a lesson that stands in the journal, or freezes its marks. Only the days
+ * until today count: a wrong clock may have left lessons far ahead, and today must always work. */
+static bool rule_school_closed(struct judgement *j)
+{
+    const uint32_t day = j->event->day;
+    if (!civil_day_exists(day)) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    return known_value(j, known_is_text(j->event->school_closed->reason)) &&
+        (day >= j->today || !imports_is_any_held(j->facts, day + 1, j->today) ||
+            judge_refuse(j, RULE_LATER_LESSONS));
+}
+
+static void rows_of_closing(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+const struct event_row event_school_closed = {
+    .kind = KIND(SCHOOL_CLOSED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_FOUNDER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "no lesson after `day`",
+    .meaning = "the school closes on `day` (закрытие школы), and takes no later lessons. The "
+               "newest holds",
+    .russian = "Закрытие школы",
+    .rule = rule_school_closed,
+    .derive = derive_add,
+    .stored_in = rows_of_closing,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_school_reopened(struct judgement *j)
+{
+    return known_to_end(j, closing_find(j->facts), j->facts->school);
+}
+
+const struct event_row event_school_reopened = {
+    .kind = KIND(SCHOOL_REOPENED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_FOUNDER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the closing",
+    .meaning = "the closing is taken back (отмена закрытия)",
+    .russian = "Отмена закрытия школы",
+    .rule = rule_school_reopened,
+    .derive = derive_add,
+    .stored_in = rows_of_closing,
+    .scope = event_scope_of_school,
+};
