@@ -16,6 +16,7 @@
 #include "portal/api/signin.h"
 #include "portal/api/subscriptions.h"
 #include "portal/calendar/calendar_feed.h"
+#include "portal/closed_notice.h"
 #include "portal/http/files.h"
 
 #include <assert.h>
@@ -137,7 +138,9 @@ void routes_take(struct portal *portal, struct http_request *request)
     request->epoch = nodes_epoch(portal->cluster);
     const struct route *route = find(request);
     if (route == NULL) {
-        files_take(request, portal->config.web);
+        if (!closed_notice_take(portal, request)) {
+            files_take(request, portal->config.web);
+        }
     } else if (route->users == FOR_ANYBODY) {
         take_confirmed(portal, request);
     } else {

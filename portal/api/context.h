@@ -53,6 +53,7 @@ struct portal {
     char prefix[PORTAL_PREFIX_SIZE]; /* Of all its paths: "/s/77". Empty in a portal of one school.
                                       */
     char name[PORTAL_NAME_SIZE];     /* Empty: not known yet. */
+    uint32_t closed_day;             /* 0: the school is open today. */
     struct keys keys;
     struct certificate certificate; /* The one that it shows to the nodes. */
     struct nodes *cluster;

@@ -87,6 +87,9 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     json_t *object = json_pack("{s:s, s:s, s:b, s:b}", "school", school, "name", portal->name,
         "mayStay", shared->level >= PORTAL_LEVEL_OF_SESSIONS, "codeByMail",
         courier_has(&portal->config, COURIER_EMAIL));
+    if (portal->closed_day != 0) {
+        (void)json_object_set_new(object, "closedDay", json_integer(portal->closed_day));
+    }
     /* A head's browser asks every minute. That must not keep the session from its idle end. */
     const struct portal_session *session =
         sessions_peek(&portal->sessions, cookies_get(portal, request, COOKIE_SESSION));

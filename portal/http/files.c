@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -86,6 +87,16 @@ static void answer_missing(struct http_request *request)
 
 /* ---- from the program ---- */
 
+static const struct files_embedded *find_embedded(const char *path)
+{
+    for (size_t i = 0; i < files_embedded_count; i++) {
+        if (strcmp(files_embedded[i].path, path) == 0) {
+            return &files_embedded[i];
+        }
+    }
+    return NULL;
+}
+
 static void answer_embedded(struct http_request *request, const struct files_embedded *file)
 {
     const char *known = http_header(request, "If-None-Match");
@@ -106,15 +117,20 @@ static void answer_embedded(struct http_request *request, const struct files_emb
 
 /* ---- from a directory ---- */
 
-/* Returns false, and does not answer, if the file cannot be read. */
-static bool answer_read(struct http_request *request, const char *directory, const char *path)
+static bool read_file(const char *directory, const char *path, struct buffer *body)
 {
     char name[PATH_SIZE];
     struct stat file;
-    struct buffer body = {0};
     int size = snprintf(name, sizeof name, "%s%s", directory, path);
-    const bool is_read = size < PATH_SIZE && strstr(path, "/.") == NULL && stat(name, &file) == 0 &&
-        S_ISREG(file.st_mode) && file_read(name, FILE_MAX, &body, NULL) == STATUS_OK;
+    return size < PATH_SIZE && strstr(path, "/.") == NULL && stat(name, &file) == 0 &&
+        S_ISREG(file.st_mode) && file_read(name, FILE_MAX, body, NULL) == STATUS_OK;
+}
+
+/* Returns false, and does not answer, if the file cannot be read. */
+static bool answer_read(struct http_request *request, const char *directory, const char *path)
+{
+    struct buffer body = {0};
+    const bool is_read = read_file(directory, path, &body);
     if (is_read) {
         answer(
             request, path, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&body)});
@@ -136,11 +152,33 @@ void files_take(struct http_request *request, const char *directory)
     if (directory[0] != '\0' && answer_read(request, directory, path)) {
         return;
     }
-    for (size_t i = 0; i < files_embedded_count; i++) {
-        if (strcmp(files_embedded[i].path, path) == 0) {
-            answer_embedded(request, &files_embedded[i]);
-            return;
-        }
+    const struct files_embedded *file = find_embedded(path);
+    if (file != NULL) {
+        answer_embedded(request, file);
+    } else {
+        answer_missing(request);
     }
-    answer_missing(request);
+}
+
+bool files_take_first_page(struct http_request *request, const char *directory, const char *html)
+{
+    static const char PATH[] = "/index.html", BODY[] = "<body>";
+    const struct files_embedded *file = find_embedded(PATH);
+    assert(file != NULL);
+
+    struct buffer read = {0}, out = {0};
+    const struct bytes page = directory[0] != '\0' && read_file(directory, PATH, &read)
+        ? buffer_bytes(&read)
+        : bytes_of(file->start, (size_t)(file->end - file->start));
+    const uint8_t *tag = memmem(page.data, page.size, BODY, strlen(BODY));
+    const size_t head = tag != NULL ? (size_t)(tag - page.data) + strlen(BODY) : page.size;
+    const bool is_made = buffer_append(&out, page.data, head) == STATUS_OK &&
+        buffer_append(&out, html, strlen(html)) == STATUS_OK &&
+        buffer_append(&out, page.data + head, page.size - head) == STATUS_OK;
+    if (is_made) {
+        answer(request, PATH, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&out)});
+    }
+    buffer_deinit(&read);
+    buffer_deinit(&out);
+    return is_made;
 }

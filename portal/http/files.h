@@ -9,6 +9,9 @@
 /* directory "": from the program. A path that ends with / is answered by its index.html. That names
  * the others as "/@VERSION/app.js": a browser keeps them, and asks again only after an upgrade. */
 void files_take(struct http_request *request, const char *directory);
+/* Answers with /index.html, and puts this HTML at the start of its body. Returns false, and does
+ * not answer, if that fails. */
+bool files_take_first_page(struct http_request *request, const char *directory, const char *html);
 
 /* ---- what the program holds; embed makes it ---- */
 
