@@ -1,5 +1,6 @@
 #include "cli/common/moment.h"
 
+#include "base/civil_day.h"
 #include "base/time/time_units.h"
 
 #include <stdio.h>
@@ -73,4 +74,17 @@ bool moment_parse(const char *text, int64_t *unix_ms)
         return true;
     }
     return false;
+}
+
+bool moment_parse_day(const char *text, uint32_t *day)
+{
+    const bool has_dashes = strchr(text, '-') != NULL;
+    int year, month, of_month;
+    if (!take_number(&text, 4, &year) || (has_dashes && *text++ != '-') ||
+        !take_number(&text, 2, &month) || (has_dashes && *text++ != '-') ||
+        !take_number(&text, 2, &of_month) || *text != '\0') {
+        return false;
+    }
+    *day = (uint32_t)((year * 100 + month) * 100 + of_month);
+    return civil_day_exists(*day);
 }

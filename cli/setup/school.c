@@ -1,8 +1,9 @@
 /* zhurnalctl school: brings a school into the journal and into the portals, or gives it a new head.
- */
+ * It also reads the command line of school list, close and reopen. */
 #include "cli/setup/school.h"
 
 #include "cli/common/json_out.h"
+#include "cli/common/moment.h"
 #include "cli/common/options.h"
 #include "cli/common/text.h"
 #include "cli/import/import.h"
@@ -21,7 +22,7 @@ enum { ANSWERS_MAX = 64, LOGINS_MAX = 100 };
 static const char USUAL_LOGIN[] = "director";
 
 static struct adding {
-    const char *name, *zone, *head, *login, *portal_key;
+    const char *name, *zone, *head, *login, *portal_key, *day, *why;
     char numbered_login[SCHOOL_TEXT_SIZE];
     bool new_code;
     struct import_request import; /* .path NULL: there is no file. */
@@ -113,19 +114,9 @@ static const Zhurnal__V1__ListedSchool *find_listed(uint64_t id, const char *nam
 
 static int list_schools(void)
 {
-    struct leader_search *cluster = &adding.district.cluster;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/ListSchools",
-        .response = &zhurnal__v1__list_schools_response__descriptor};
-    Zhurnal__V1__ListSchoolsRequest request = ZHURNAL__V1__LIST_SCHOOLS_REQUEST__INIT;
-    request.min_index = leader_group(cluster)->committed_index;
-    cluster->session.current = cluster->leader;
-    if (session_call(&cluster->session, &call, &request.base, &adding.listing) != GRPC_OK) {
-        int code = say_failure(adding.listing.code, adding.listing.sentence);
-        rpc_answer_deinit(&adding.listing);
-        return code;
-    }
-    adding.schools = (const void *)adding.listing.message;
-    return EXIT_OK;
+    int code = school_list_all(&adding.district, &adding.listing);
+    adding.schools = code == EXIT_OK ? (const void *)adding.listing.message : NULL;
+    return code;
 }
 
 /* The first number in its name, as in «Школа № 12», unless that is taken. Else the lowest free one.
@@ -401,18 +392,12 @@ static int give_code(bool *holds)
 static void report(bool has_code)
 {
     const struct added_school *school = adding.school;
-    const struct paired_machine *portal = inventory_portal(&adding.district.inventory, school->id);
-    char address[2 * ASSIGNMENT_NAME_SIZE] = "";
-    if (portal != NULL && portal->school != 0) {
-        (void)snprintf(address, sizeof address, "https://%s/", portal->site);
-    } else if (portal != NULL) {
-        (void)snprintf(
-            address, sizeof address, "https://%s/s/%" PRIu64 "/", portal->site, school->id);
-    }
+    char address[SCHOOL_ADDRESS_SIZE] = "";
+    const char *portal = school_address(&adding.district, school->id, address);
     if (adding.district.context.json) {
         json_t *all = json_pack("{soss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id),
-            "address", portal != NULL ? address : NULL, "login", has_code ? adding.login : NULL,
-            "code", has_code ? school->code : NULL);
+            "address", portal, "login", has_code ? adding.login : NULL, "code",
+            has_code ? school->code : NULL);
         (void)json_out_print(all);
         return;
     }
@@ -519,10 +504,60 @@ static int run_head(const struct context *context, int argc)
     return code;
 }
 
+static bool read_closing(struct school_closing *wish, char reason[SCHOOL_TEXT_SIZE])
+{
+    if (adding.day != NULL && !moment_parse_day(adding.day, &wish->day)) {
+        say("--day is the last day of lessons, such as 2027-06-30, not '%s'", adding.day);
+        return false;
+    }
+    if (take_words(adding.why, SIZE_MAX, reason) == NULL || reason[0] == '\0') {
+        say("--why is the reason in UTF-8, of at most %d bytes", SCHOOL_TEXT_SIZE - 2);
+        return false;
+    }
+    wish->reason = reason;
+    return true;
+}
+
+/* list, close and reopen. */
+static int run_for_listed(const struct context *context, int argc, const char *verb)
+{
+    const bool lists = strcmp(verb, "list") == 0, closes = strcmp(verb, "close") == 0;
+    struct school_closing wish = {.school = adding.import.school};
+    char reason[SCHOOL_TEXT_SIZE];
+    if (argc > 1 || adding.name != NULL || adding.zone != NULL || adding.head != NULL ||
+        adding.login != USUAL_LOGIN || adding.new_code || adding.portal_key != NULL ||
+        adding.import.answer_count > 0 || lists != (wish.school == 0) ||
+        closes != (adding.why != NULL) || (!closes && adding.day != NULL)) {
+        say("use it like this: school %s%s%s", verb, lists ? "" : " --school ID",
+            closes ? " [--day DAY] --why TEXT" : "");
+        return EXIT_WRONG_USE;
+    }
+    if (closes && !read_closing(&wish, reason)) {
+        return EXIT_WRONG_USE;
+    }
+    struct district_directory *district = &adding.district;
+    int code = district_enter(district, context, false);
+    code = code == EXIT_OK ? district_complete(district) : code;
+    code = code == EXIT_OK ? district_connect(district) : code;
+    if (code == EXIT_OK) {
+        code = lists ? school_list(district) : school_close(district, &wish);
+    }
+    district_leave(district);
+    return code;
+}
+
 static int run(const struct context *context, int argc, char **argv)
 {
     char name[IMPORT_NAME_SIZE] = "";
     uint64_t id = 0;
+    const char *verb = argc > 0 ? argv[0] : "";
+    if (strcmp(verb, "list") == 0 || strcmp(verb, "close") == 0 || strcmp(verb, "reopen") == 0) {
+        return run_for_listed(context, argc, verb);
+    }
+    if (adding.day != NULL || adding.why != NULL) {
+        say("--day and --why belong to school close");
+        return EXIT_WRONG_USE;
+    }
     if (argc > 0 && strcmp(argv[0], "head") == 0) {
         return run_head(context, argc);
     }
@@ -570,12 +605,14 @@ static const struct option_row options[] = {
     {"new-code", .flag = &adding.new_code},
     {"portal-key", .text = &adding.portal_key},
     {"answer", .take = take_answer},
+    {"day", .text = &adding.day},
+    {"why", .text = &adding.why},
     {0},
 };
 
 const struct command school_command = {
     .name = "school",
-    .summary = "adds a school, or gives it a new head",
+    .summary = "adds, lists or closes schools, or gives one a new head",
     .help = "zhurnalctl school add FILE --tls DIR\n"
             "zhurnalctl school add [FILE] --tls DIR --name NAME --zone ZONE --head NAME\n"
             "    Registers the school and its head, imports FILE as zhurnalctl import does,\n"
@@ -585,6 +622,13 @@ const struct command school_command = {
             "zhurnalctl school head --tls DIR --school ID --head NAME\n"
             "    Makes this person the head from today, ends the role of the former one,\n"
             "    and prints the login and the one-time code. You may repeat it.\n"
+            "zhurnalctl school list --tls DIR\n"
+            "    Lists the schools, with their addresses, heads and days of closing.\n"
+            "zhurnalctl school close --tls DIR --school ID [--day DAY] --why TEXT\n"
+            "    From that day on the portal's public list leaves the school out. It takes\n"
+            "    no lessons of later days. Its address works, and nothing is deleted.\n"
+            "zhurnalctl school reopen --tls DIR --school ID\n"
+            "    Takes the closing back. You may repeat both commands.\n"
             "  --name NAME        of the school\n"
             "  --zone ZONE        such as +03:00, MSK+2 or Europe/Moscow; also --time-zone\n"
             "  --head NAME        \"Исаева Малика Юсуповна\", or the id of a person\n"
@@ -593,7 +637,9 @@ const struct command school_command = {
             "  --login LOGIN      of the head (director)\n"
             "  --new-code         gives the head a new code, which ends the password\n"
             "  --portal-key FILE  the portal.key of a school that has its own portal\n"
-            "  --answer KEY=VALUE answers a question of the import\n",
+            "  --answer KEY=VALUE answers a question of the import\n"
+            "  --day DAY          the last day of lessons, such as 2027-06-30 (today)\n"
+            "  --why TEXT         the reason. It stays in the journal, so name no person\n",
     .options = options,
     .operands_max = 2,
     .run = run,

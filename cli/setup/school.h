@@ -50,6 +50,28 @@ int school_check_code(struct district_directory *district, const struct added_sc
 int school_login_holder(
     struct district_directory *district, uint64_t school, const char *login, uint64_t *person);
 
+/* ---- school_list.c ---- */
+
+enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
+
+/* Calls ListSchools at the leader. The caller has the answer only with EXIT_OK. */
+int school_list_all(struct district_directory *district, struct rpc_answer *answer);
+/* Returns address, or NULL if there is no portal. */
+const char *school_address(
+    const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE]);
+int school_list(struct district_directory *district);
+
+/* ---- school_close.c ---- */
+
+struct school_closing {
+    uint64_t school;
+    uint32_t day;       /* 0: today, unless the school is closed already. */
+    const char *reason; /* NULL: the school is reopened. */
+};
+
+/* Records nothing if that holds already. */
+int school_close(struct district_directory *district, const struct school_closing *wish);
+
 /* ---- school_head.c ---- */
 
 struct new_head {

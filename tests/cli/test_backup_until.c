@@ -1,4 +1,5 @@
 /* Times as operators type them, and the record with which a restored journal ends. */
+#include "base/civil_day.h"
 #include "cli/common/moment.h"
 #include "cli/recovery/backup_until.h"
 #include "tests/lib/test.h"
@@ -39,6 +40,24 @@ static void a_moment_is_read_in_all_its_forms(void **state)
         print_message("%s\n", wrong[i]);
         assert_false(moment_parse(wrong[i], &ms));
     }
+}
+
+static void a_day_is_read_whole_or_not_at_all(void **state)
+{
+    static const char *const wrong[] = {"", "27-06-30", "2027-6-30", "2027-0630", "202706-30",
+        "2027-02-29", "20271301", "0000-01-01", "2027-06-30 ", "2027-06-30T12:00", "30.06.2027"};
+    char text[CIVIL_DAY_TEXT_SIZE];
+    uint32_t day = 0;
+    (void)state;
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        assert_false(moment_parse_day(wrong[i], &day));
+    }
+    for (int64_t n = civil_day_number(20270101); n <= civil_day_number(20281231); n++) {
+        assert_true(moment_parse_day(civil_day_text(civil_day_of_number(n), text), &day));
+        assert_int_equal(day, civil_day_of_number(n));
+    }
+    assert_true(moment_parse_day("20270630", &day));
+    assert_int_equal(day, 20270630);
 }
 
 /* Looks at entries of these minutes after noon, each with a barrier behind it. */
@@ -88,6 +107,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_moment_is_read_in_all_its_forms),
+        cmocka_unit_test(a_day_is_read_whole_or_not_at_all),
         cmocka_unit_test(a_time_names_the_last_record_before_it),
         cmocka_unit_test(a_time_before_and_after_a_clock_reset_has_two_places),
     };

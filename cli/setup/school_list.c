@@ -1,0 +1,133 @@
+/* zhurnalctl school list, and what the other commands need to know of all schools. */
+#include "base/civil_day.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/setup/school.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+int school_list_all(struct district_directory *district, struct rpc_answer *answer)
+{
+    struct leader_search *cluster = &district->cluster;
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/ListSchools",
+        .response = &zhurnal__v1__list_schools_response__descriptor};
+    Zhurnal__V1__ListSchoolsRequest request = ZHURNAL__V1__LIST_SCHOOLS_REQUEST__INIT;
+    request.min_index = leader_group(cluster)->committed_index;
+    cluster->session.current = cluster->leader;
+    if (session_call(&cluster->session, &call, &request.base, answer) != GRPC_OK) {
+        int code = say_failure(answer->code, answer->sentence);
+        rpc_answer_deinit(answer);
+        return code;
+    }
+    return EXIT_OK;
+}
+
+const char *school_address(
+    const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE])
+{
+    const struct paired_machine *portal = inventory_portal(&district->inventory, school);
+    if (portal != NULL && portal->school != 0) {
+        (void)snprintf(address, SCHOOL_ADDRESS_SIZE, "https://%s/", portal->site);
+    } else if (portal != NULL) {
+        (void)snprintf(
+            address, SCHOOL_ADDRESS_SIZE, "https://%s/s/%" PRIu64 "/", portal->site, school);
+    }
+    return portal != NULL ? address : NULL;
+}
+
+/* Today's heads and acting heads, with commas between them. Empty: no name is known. */
+static int read_heads(
+    const struct district_directory *district, uint64_t school, char names[SCHOOL_TEXT_SIZE])
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
+        .response = &zhurnal__v1__list_persons_response__descriptor};
+    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
+    struct rpc_answer answer;
+    request.school = school;
+    request.min_index = leader_group(&district->cluster)->committed_index;
+    request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
+    int code = school_call(district, "auditor", &call, &request.base, GRPC_OK, &answer);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const Zhurnal__V1__ListPersonsResponse *heads = (const void *)answer.message;
+    names[0] = '\0';
+    for (size_t i = 0; i < heads->n_persons; i++) {
+        const Zhurnal__V1__Person *p = heads->persons[i];
+        const char *const words[] = {p->surname, p->given_name, p->patronymic};
+        const char *gap = ", ";
+        for (size_t k = 0; k < SCHOOL_HEAD_NAMES; k++) {
+            const size_t used = strlen(names);
+            if (words[k][0] != '\0') {
+                (void)snprintf(
+                    names + used, SCHOOL_TEXT_SIZE - used, "%s%s", used > 0 ? gap : "", words[k]);
+                gap = " ";
+            }
+        }
+    }
+    rpc_answer_deinit(&answer);
+    return EXIT_OK;
+}
+
+/* A tab would begin the next cell. */
+static const char *as_cell(char *text)
+{
+    for (char *tab = strchr(text, '\t'); tab != NULL; tab = strchr(tab, '\t')) {
+        *tab = ' ';
+    }
+    return text[0] != '\0' ? text : "-";
+}
+
+static int show(const struct district_directory *district, const Zhurnal__V1__ListedSchool *listed,
+    struct cli_table *table)
+{
+    char heads[SCHOOL_TEXT_SIZE], place[SCHOOL_ADDRESS_SIZE], date[CIVIL_DAY_TEXT_SIZE];
+    int code = read_heads(district, listed->school, heads);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    /* Portals serve only the schools that school add has brought. */
+    const char *address = district_has_school(district, listed->school)
+        ? school_address(district, listed->school, place)
+        : NULL;
+    const char *day = listed->closed_day != 0 ? civil_day_text(listed->closed_day, date) : NULL;
+    if (district->context.json) {
+        return json_out_print(json_pack("{so so ss* so* sb ss* so*}", "school",
+            json_out_decimal(listed->school), "name", json_out_text(listed->name), "address",
+            address, "head", heads[0] != '\0' ? json_out_text(heads) : NULL, "closed",
+            listed->closed, "closedDay", day, "closedReason",
+            day != NULL ? json_out_text(listed->closed_reason) : NULL));
+    }
+    table_add(table, "%" PRIu64 "\t%s\t%s\t%s\t%s\t%s", listed->school, as_cell(listed->name),
+        address != NULL ? address : "-", as_cell(heads), day != NULL ? day : "-",
+        as_cell(listed->closed_reason));
+    return EXIT_OK;
+}
+
+int school_list(struct district_directory *district)
+{
+    struct rpc_answer answer;
+    struct cli_table table;
+    int code = school_list_all(district, &answer);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const Zhurnal__V1__ListSchoolsResponse *all = (const void *)answer.message;
+    table_init(&table, ">school\tname\taddress\thead\tclosed from\twhy");
+    for (size_t i = 0; i < all->n_schools && code == EXIT_OK; i++) {
+        code = show(district, all->schools[i], &table);
+    }
+    if (code == EXIT_OK && !district->context.json) {
+        if (all->n_schools == 0) {
+            printf("There is no school yet. To add one: zhurnalctl school add\n");
+        } else if (table_write(&table, stdout) == STATUS_NO_MEMORY) {
+            say("out of memory");
+            code = EXIT_REFUSED;
+        }
+    }
+    table_deinit(&table);
+    rpc_answer_deinit(&answer);
+    return code;
+}
