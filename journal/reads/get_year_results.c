@@ -4,6 +4,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/proposals.h"
 #include "journal/reads/shared/debts.h"
 #include "journal/rules/locks.h"
 #include "proto/codec/encode.h"
@@ -248,7 +249,56 @@ static bool has_earlier_debt(const Zhurnal__V1__PupilYear *row)
 
 /* ---- the proposal ---- */
 
-static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__PupilYear *row)
+/* The marks that GetOverallMarks shows with a page, and without a recorded mark. */
+static bool add_missing_overall(struct response *r, Zhurnal__V1__PupilYear *row)
+{
+    const uint64_t year = r->year.opened->year.year;
+    const uint32_t today = r->year.reading->access.today;
+    struct period_list periods = {0};
+    struct subject_list subjects = {0};
+    struct overall_pupil way;
+    struct overall overall;
+    bool ok = results_periods(
+        r->source, (struct day_span){0, READING_LAST_DAY}, year, (uint8_t)row->grade, &periods);
+    const struct fact *period = ok ? proposals_period(&periods) : NULL;
+    if (period == NULL) {
+        return ok;
+    }
+    const uint32_t day = period->period.last_day < today ? period->period.last_day : today;
+    overall_open(&way, &r->source->facts, row->pupil, year, (uint8_t)row->grade);
+    ok = proposals_subjects(r->source, &subjects);
+    for (size_t i = 0; ok && i < subjects.n_at; i++) {
+        const uint64_t subject = subjects.at[i]->subject.subject;
+        const struct fact *opened =
+            pages_find(r->source, overall_page_of(&way, subject, way.grade));
+        if (opened == NULL || overall_carrier(way.courses, subject) != subject ||
+            overall_final(&way, subject, period->period.period) != NULL) {
+            continue;
+        }
+        overall_propose(&way, subject, &overall);
+        if (overall.term_count > 0) {
+            Zhurnal__V1__PageSummary *page =
+                pages_summary(r->source, opened, (struct day_span){day, day});
+            ok = SOURCE_ADD(r->source, row, missing_overall, page);
+        }
+    }
+    pages_sort(row->missing_overall, ok ? row->n_missing_overall : 0);
+    return ok;
+}
+
+/* A certificate needs all overall marks. But whoever has a decision or a place waits for none. */
+static bool propose_graduation(struct response *r, Zhurnal__V1__PupilYear *row)
+{
+    const bool waits =
+        row->place == PLACE(EXAMS) || (row->place == PLACE(UNDECIDED) && row->decided == NULL);
+    const bool ok = !waits || add_missing_overall(r, row);
+    if (row->n_missing_overall == 0) {
+        row->proposal = YEAR_DECISION(GRADUATED);
+    }
+    return ok;
+}
+
+static bool propose(struct response *r, const struct fact *formed, Zhurnal__V1__PupilYear *row)
 {
     const Zhurnal__V1__Event *event = source_event(r->source, formed);
     bool has_debt = false;
@@ -267,20 +317,23 @@ static void propose(struct response *r, const struct fact *formed, Zhurnal__V1__
         row->proposed_class = source_copy(r->source, words_cut(name));
     }
     if (row->n_missing > 0 || has_earlier_debt(row)) {
-        return;
+        return true;
     }
     if (row->final_grade) {
         row->proposed_admission =
             fails_year ? YEAR_DECISION(NOT_ADMITTED) : YEAR_DECISION(ADMITTED);
         const bool is_barred =
             row->admission != NULL && row->admission->decision == YEAR_DECISION(NOT_ADMITTED);
-        row->proposal =
-            has_debt || is_barred ? YEAR_DECISION(EXAMS_IN_SEPTEMBER) : YEAR_DECISION(GRADUATED);
+        if (!has_debt && !is_barred) {
+            return propose_graduation(r, row);
+        }
+        row->proposal = YEAR_DECISION(EXAMS_IN_SEPTEMBER);
     } else if (!has_debt) {
         row->proposal = YEAR_DECISION(PROMOTED);
     } else if (promotion_may_be_conditional(row->grade, r->top_grade)) {
         row->proposal = YEAR_DECISION(CONDITIONAL);
     }
+    return true;
 }
 
 /* ---- pupils ---- */
@@ -307,9 +360,8 @@ static bool read_pupil(
     }
     row->class_name = source_class_name(r->source, row->class_id);
     if (ok && !r->own_pages) {
-        ok = debts_add_missing(&r->year, row);
-        propose(r, formed, row);
         put_place(r, way, row);
+        ok = debts_add_missing(&r->year, row) && propose(r, formed, row);
     }
     return ok && r->source->arena->status == STATUS_OK;
 }

@@ -138,6 +138,38 @@ static void who_was_not_admitted_is_proposed_no_certificate(void **state)
     assert_int_equal(row_of(f, ANNA)->proposal, YEAR_DECISION(GRADUATED));
 }
 
+static void graduation_waits_for_the_overall_marks(void **state)
+{
+    enum { NINTH = 3000, NINTH_PAGE };
+    static const char FINAL[] = "{'final_mark_set': {'pupil': %d, 'page': %d, 'period': %d, "
+                                "'mark': {'mark_kind': 1, 'number': 5}}}";
+    struct rules_fixture *f = *state;
+    (void)end_lessons(f);
+    STORY(f, DEPUTY, MAY,
+        "{'class_formed': {'class_id': 3000, 'year': 100, 'grade': 9, 'letter': 'А'}},"
+        "{'page_opened': {'page': 3001, 'class_id': 3000, 'subject': 120, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 3001, 'from_day': %d}}",
+        SET_UP_DAY);
+    rules_move_pupil(f, ANNA, CLASS, NINTH, MAY);
+    rules_move_pupil(f, VERA, CLASS, NINTH, MAY);
+    STORY(f, TEACHER, MAY, FINAL, VERA, NINTH_PAGE, WHOLE);
+    const Zhurnal__V1__PupilYear *row = row_of(f, ANNA);
+    assert_int_equal(row->proposal, 0);
+    assert_int_equal(row->proposed_admission, YEAR_DECISION(ADMITTED));
+    assert_int_equal(row->n_missing, 0);
+    assert_int_equal(row->n_missing_overall, 1);
+    assert_int_equal(row->missing_overall[0]->page, NINTH_PAGE);
+
+    rules_wait_until(f, JUNE, AT(9, 0));
+    STORY(f, TEACHER, JUNE, FINAL, ANNA, NINTH_PAGE, OVERALL);
+    assert_int_equal(row_of(f, ANNA)->proposal, YEAR_DECISION(GRADUATED));
+    assert_int_equal(row_of(f, ANNA)->n_missing_overall, 0);
+    STORY(f, DEPUTY, JUNE, DECIDED, VERA, YEAR_DECISION(EXAMS_IN_SEPTEMBER), "");
+    assert_int_equal(row_of(f, VERA)->n_missing_overall, 1);
+    STORY(f, DEPUTY, JUNE, DECIDED, VERA, YEAR_DECISION(GRADUATED), "");
+    assert_int_equal(row_of(f, VERA)->n_missing_overall, 0);
+}
+
 static void each_reads_only_the_own_pupils(void **state)
 {
     static const struct {
@@ -397,6 +429,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(proposals_follow_from_the_marks),
         TEST(who_was_not_admitted_is_proposed_no_certificate),
+        TEST(graduation_waits_for_the_overall_marks),
         TEST(each_reads_only_the_own_pupils),
         TEST(a_debt_is_retaken_in_a_closed_year),
         TEST(a_deputy_unlocks_only_a_page_with_a_debt),

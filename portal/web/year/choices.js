@@ -1,11 +1,9 @@
 // For each pupil: what is recorded, what is proposed, and what the deputy has chosen instead. Her choices are a draft.
-import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
-import {inYear, overallOf, readYear, school} from '../lib/me.js';
+import {inYear, readYear, school} from '../lib/me.js';
 import {gradeIn, letterIn, successors} from './classes.js';
 import {
 	ADMITTED,
-	AT_EXAMS,
 	CONDITIONAL,
 	GRADUATED,
 	IN_SEPTEMBER,
@@ -19,7 +17,6 @@ import {
 	PARENTS_CHOICES,
 	PROMOTED,
 	readResults,
-	UNDECIDED,
 	WAITING
 } from './results.js';
 
@@ -93,20 +90,6 @@ export const tableOf = rows =>
 		.map(row => `${row.map(cell => `"${cell.replaceAll('"', '""')}"`).join(';')}\n`)
 		.join('');
 
-/** The node proposes graduation by the year's marks alone. A missing overall mark takes that back. @param {Pupil[]} pupils */
-async function awaitOverallMarks(pupils) {
-	const due = pupils.filter(
-		p => p.proposal === GRADUATED && overallOf(p.grade) && (p.place === AT_EXAMS || (p.place === UNDECIDED && !p.decided))
-	);
-	/** @type {{marks?: {pupil: string, page?: string, finalMark?: object}[], pages?: Pupil['missing']}[]} */
-	const answers = await Promise.all([...new Set(due.map(p => p.classId))].map(classId => call('GetOverallMarks', {classId})));
-	for (const {marks = [], pages = []} of answers)
-		for (const {pupil, page} of marks.filter(mark => mark.page && !mark.finalMark)) {
-			const p = due.find(x => x.pupil === pupil);
-			if (p) Object.assign(p, {proposal: undefined, lacksOverall: true, missing: p.missing.concat(pages.filter(x => x.page === page))});
-		}
-}
-
 /** Reads the chosen year. @param {Stage} stage */
 export async function readChoices(stage) {
 	const {year, classes} = school,
@@ -115,7 +98,9 @@ export async function readChoices(stage) {
 		coming = results.nextYear ? await readYear(results.nextYear) : null,
 		pupils = results.pupils.filter(stage.has),
 		key = `council/${year.year}/${stage.key}`;
-	if (stage === GRADUATION || stage === TENTH) await awaitOverallMarks(pupils);
+	// The admission to exams comes before the overall marks, so only the later meetings show which are missing.
+	if (stage === GRADUATION || stage === TENTH)
+		for (const p of pupils) if (p.missingOverall) Object.assign(p, {lacksOverall: true, missing: p.missingOverall});
 	/** @type {{chosen: Record<string, Choice>, typed: Record<string, string>}} */
 	const {chosen, typed} = drafts.get(key)?.value || {chosen: {}, typed: {}};
 	/** @param {Pupil} p */

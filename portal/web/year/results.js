@@ -21,8 +21,8 @@ import {rowsOf, twoNames} from '../desk/parts.js';
  * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean, earlierDebts: Debt[],
  *   debts: Debt[], missing: Page[], proposal?: string, proposedClass?: string, proposedAdmission?: string, admission?: Decided,
  *   decided?: Decided, wasConditional?: boolean, place: string, nextClassName?: string, day?: number, leavingReason?: string,
- *   destination?: string, classNameToday?: string, lacksOverall?: boolean}} Pupil
- *   lacksOverall: the missing marks are overall ones; choices.js finds that out.
+ *   destination?: string, classNameToday?: string, missingOverall?: Page[], lacksOverall?: boolean}} Pupil
+ *   lacksOverall: choices.js has put missingOverall in the place of missing.
  * @typedef {{pupils: Pupil[], nextYear?: string, closedAtMs: number, changedMarks?: number}} Results
  */
 
