@@ -1,10 +1,10 @@
 #include "documents/import/undo_council.h"
 
+#include "proto/words/promotion.h"
+
 #include <inttypes.h>
 
-#define DECISION(name) ZHURNAL__V1__YEAR_DECISION__YEAR_DECISION_##name
-
-enum { GRADE_BEFORE_TENTH = 9 };
+#define STEP(name) (1U << COUNCIL_##name)
 
 static void note(struct lists *l, struct undo_council *council, enum council_step step,
     uint64_t year, uint64_t pupil, const char *order)
@@ -25,16 +25,33 @@ static void note(struct lists *l, struct undo_council *council, enum council_ste
 static enum council_step step_of(const Zhurnal__V1__YearDecided *decided)
 {
     switch ((int)decided->decision) {
-    case DECISION(ADMITTED):
-    case DECISION(NOT_ADMITTED):
+    case YEAR_DECISION(ADMITTED):
+    case YEAR_DECISION(NOT_ADMITTED):
         return COUNCIL_ADMISSION;
-    case DECISION(GRADUATED):
+    case YEAR_DECISION(GRADUATED):
         return decided->next_class[0] != '\0' ? COUNCIL_TENTH : COUNCIL_GRADUATION;
-    case DECISION(EXAMS_IN_SEPTEMBER):
+    case YEAR_DECISION(EXAMS_IN_SEPTEMBER):
         return COUNCIL_GRADUATION;
     default:
         return COUNCIL_PROMOTION;
     }
+}
+
+/* A pupil of any grade may be kept, but only the results of the year promote one. */
+static unsigned steps_without(const Zhurnal__V1__YearDecided *decided)
+{
+    if (promotion_is_admission(decided->decision)) {
+        return ~STEP(ADMISSION);
+    }
+    return decided->decision == YEAR_DECISION(PROMOTED) ||
+            decided->decision == YEAR_DECISION(CONDITIONAL)
+        ? ~STEP(PROMOTION)
+        : STEP(ADMISSION);
+}
+
+static unsigned steps_without_move(const Zhurnal__V1__ClassFormed *from)
+{
+    return from->grade == PROMOTION_BASIC ? STEP(ADMISSION) : STEP(ADMISSION) | STEP(TENTH);
 }
 
 static void add_move(
@@ -44,6 +61,7 @@ static void add_move(
     const Zhurnal__V1__ClassFormed *to = holdings_class(l, e->to_class);
     if (from != NULL && to != NULL && from->year != to->year) {
         note(l, council, COUNCIL_MOVES, from->year, e->pupil, e->order_number);
+        council->ruled_out |= steps_without_move(from);
     }
 }
 
@@ -53,8 +71,9 @@ static void add_leaving(
 {
     const Zhurnal__V1__ClassFormed *from = holdings_class(l, e->class_id);
     if (from != NULL && (e->leaving_reason != 0 || !holdings_is_of_level_11(l))) {
-        note(l, council, from->grade == GRADE_BEFORE_TENTH ? COUNCIL_TENTH : COUNCIL_MOVES,
-            from->year, e->pupil, e->order_number);
+        note(l, council, from->grade == PROMOTION_BASIC ? COUNCIL_TENTH : COUNCIL_MOVES, from->year,
+            e->pupil, e->order_number);
+        council->ruled_out |= steps_without_move(from);
     }
 }
 
@@ -65,6 +84,7 @@ void undo_council_add(struct lists *l, struct undo_council *council, const held_
     case EVENT_KIND(YEAR_DECIDED):
         note(l, council, step_of(e->year_decided), e->year_decided->year, e->year_decided->pupil,
             e->year_decided->order_number);
+        council->ruled_out |= steps_without(e->year_decided);
         council->protocol = e->year_decided->protocol_number;
         break;
     case EVENT_KIND(PUPIL_MOVED):
@@ -82,9 +102,12 @@ void undo_council_add(struct lists *l, struct undo_council *council, const held_
     }
 }
 
-static const char *step_name(const struct lists *l, enum council_step step)
+static const char *step_name(const struct lists *l, const struct undo_council *council)
 {
-    switch ((int)step) {
+    if ((council->ruled_out & 1U << council->step) != 0) {
+        return SAY(l, "decisions of the council", "Решения педсовета");
+    }
+    switch ((int)council->step) {
     case COUNCIL_PROMOTION:
         return SAY(l, "results of the year", "Итоги года");
     case COUNCIL_ADMISSION:
@@ -106,7 +129,7 @@ json_t *undo_council_json(struct lists *l, const struct undo_council *council)
     const char *year = job_format(l, "%" PRIu64, council->year);
     const char *name = holdings_person_name(l, council->pupil);
     json_t *object = json_pack("{s:s, s:s, s:s, s:s, s:I, s:s}", "year", year, "step",
-        step_name(l, council->step), "protocol", council->protocol != NULL ? council->protocol : "",
+        step_name(l, council), "protocol", council->protocol != NULL ? council->protocol : "",
         "order", council->order != NULL ? council->order : "", "pupils",
         (json_int_t)council->pupils, "name", name);
     if (object == NULL) {

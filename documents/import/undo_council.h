@@ -6,7 +6,8 @@
 
 #include "documents/import/model/holdings.h"
 
-/* If the facts of a load speak of several steps, the last of these names it. */
+/* If the facts of a load speak of several steps, the last of these names it, unless the table of
+ * that step cannot have them all. */
 enum council_step {
     COUNCIL_NONE,
     COUNCIL_MOVES,
@@ -19,6 +20,7 @@ enum council_step {
 /* It begins as zeros. */
 struct undo_council {
     enum council_step step;
+    unsigned ruled_out;   /* Bits, 1 << step: their tables cannot have one of the facts. */
     bool has_other_facts; /* No table of decisions records those. */
     uint64_t year, pupil;
     const char *protocol, *order;

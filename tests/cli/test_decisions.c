@@ -80,6 +80,20 @@ struct run {
 };
 
 static char preview[4 * TEXT_SIZE];
+static char load_names[TEXT_SIZE]; /* The steps of the loads that the last run has found. */
+
+static void note_loads(struct lists *l)
+{
+    json_t *loads = lists_loads(l);
+    load_names[0] = '\0';
+    for (size_t i = 0; i < json_array_size(loads); i++) {
+        const json_t *council = json_object_get(json_array_get(loads, i), "council");
+        if (council != NULL) {
+            ADD(load_names, "%s;", json_string_value(json_object_get(council, "step")));
+        }
+    }
+    json_decref(loads);
+}
 
 static void append(struct rules_fixture *f, const struct lists_entry *entry)
 {
@@ -117,6 +131,9 @@ static int run(struct rules_fixture *f, struct run how)
             lists_take_read(
                 l, views_read_as(f, 0, 0, VIEWS_CALL(get_roster, reads_get_roster), request)),
             STATUS_OK);
+    }
+    if (how.table == NULL) {
+        note_loads(l);
     }
     assert_int_equal(how.table != NULL ? lists_compare(l) : lists_take_back(l, 0), STATUS_OK);
     json_t *json = lists_preview(l);
@@ -268,6 +285,29 @@ static void loads_are_taken_back_one_after_the_other(void **state)
         assert_string_equal(places(f, 46), before[i]);
     }
     assert_int_equal(UNDO(f), -1);
+}
+
+static void a_load_is_named_by_a_step_only_if_all_of_it_fits_there(void **state)
+{
+    static const char *const cases[][2] = {
+        {HEADER "41;PROMOTED;6А\n42;KEPT;5А\n", "Итоги года;"},
+        {HEADER "46;ADMITTED\n50;NOT_ADMITTED\n", "Допуск к экзаменам;"},
+        {HEADER "46;GRADUATED\n47;KEPT;9А\n50;GRADUATED\n", "Выпуск;"},
+        {HEADER "46;GRADUATED;10А\n47;GRADUATED;;COLLEGE\n48;GRADUATED\n", "Приём в 10-й класс;"},
+        {HEADER "41;PROMOTED;6А\n46;GRADUATED;10А\n", "Решения педсовета;"},
+        {HEADER "50;GRADUATED\n46;GRADUATED;10А\n", "Решения педсовета;"},
+        {HEADER "46;ADMITTED\n42;KEPT;5А\n", "Решения педсовета;"},
+        {HEADER "46;ADMITTED\n50;GRADUATED\n", "Решения педсовета;"},
+    };
+    struct rules_fixture *f = *state;
+    prepare(f);
+    open_year(f, NEXT_YEAR);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        print_message("%s", cases[i][0]);
+        assert_true(run(f, (struct run){.table = cases[i][0]}) > 0);
+        assert_true(UNDO(f) > 0);
+        assert_string_equal(load_names, cases[i][1]);
+    }
 }
 
 static void an_old_table_brings_nobody_back(void **state)
@@ -589,6 +629,7 @@ int main(void)
         TEST(keeping_a_pupil_voids_the_move_until_lessons_begin),
         TEST(a_late_decision_moves_from_the_day_that_is_named),
         TEST(loads_are_taken_back_one_after_the_other),
+        TEST(a_load_is_named_by_a_step_only_if_all_of_it_fits_there),
         TEST(an_old_table_brings_nobody_back),
         TEST(a_merged_pupil_is_kept_like_any_other),
         TEST(a_faulty_table_records_nothing),
