@@ -260,6 +260,34 @@ static void timetables_and_reports_follow_a_dismissal(void **state)
     assert_int_equal(report_count(report_run(f, &gaps), "Магомадов"), 2);
 }
 
+/* The lesson goes back to whom the substitute stood in for, and stays there if he is hired again.
+ */
+static void a_dismissed_substitute_holds_lessons_until_his_last_day(void **state)
+{
+    enum { THIRD_MONDAY = 20261207 };
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, SET_UP_DAY, 1);
+    struct school_draft *draft = begin_as(f, DEPUTY);
+    rules_substitute(draft, TEACHER, CLASS_TEACHER, MONDAY)->to_day = 0;
+    Zhurnal__V1__SubstitutionSet *second =
+        rules_substitute(draft, CLASS_TEACHER, OTHER_TEACHER, MONDAY);
+    second->to_day = 0;
+    second->page = PAGE;
+    assert_int_equal(rules_end_at(f, MONDAY, AT(7, 0)), 0);
+    assert_int_equal(planned_on(f, NEXT_MONDAY)->substitute, OTHER_TEACHER);
+
+    const struct rules_event dismissal = dismiss(f, OTHER_TEACHER, MONDAY);
+    assert_int_equal(planned_on(f, MONDAY)->substitute, OTHER_TEACHER);
+    assert_int_equal(planned_on(f, NEXT_MONDAY)->substitute, CLASS_TEACHER);
+    assert_int_equal(take_back(f, HEAD, &dismissal), 0);
+    assert_int_equal(planned_on(f, NEXT_MONDAY)->substitute, OTHER_TEACHER);
+
+    add_dismissal(begin_as(f, HEAD), CLASS_TEACHER, MONDAY)->back_day = THIRD_MONDAY;
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(planned_on(f, NEXT_MONDAY)->substitute, 0);
+    assert_int_equal(planned_on(f, THIRD_MONDAY)->substitute, 0);
+}
+
 static void only_the_office_lists_the_staff(void **state)
 {
     struct rules_fixture *f = *state;
@@ -353,6 +381,7 @@ int main(void)
         TEST(a_dismissed_parent_reads_no_letters_of_his_work),
         TEST(the_office_is_the_heads_and_the_head_is_the_founders),
         TEST(timetables_and_reports_follow_a_dismissal),
+        TEST(a_dismissed_substitute_holds_lessons_until_his_last_day),
         TEST(only_the_office_lists_the_staff),
         cmocka_unit_test_setup_teardown(
             level_10_knows_no_dismissal, rules_set_up_at_level_4, rules_tear_down),
