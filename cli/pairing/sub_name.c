@@ -44,10 +44,10 @@ bool sub_name_is_below(const char *text, const char *name)
     return before > 0 && text[before - 1] == '.' && strncmp(text + before, name, (size_t)size) == 0;
 }
 
-bool sub_name_is_local(const char *name)
+bool sub_name_is_local(const char *text)
 {
     static const char LOCAL[] = "localhost";
-    return sub_name_is_below(name, LOCAL) ||
-        (sub_name_host_size(name) == (int)strlen(LOCAL) &&
-            strncmp(name, LOCAL, strlen(LOCAL)) == 0);
+    return sub_name_is_below(text, LOCAL) ||
+        (sub_name_host_size(text) == (int)strlen(LOCAL) &&
+            strncmp(text, LOCAL, strlen(LOCAL)) == 0);
 }

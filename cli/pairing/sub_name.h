@@ -32,6 +32,6 @@ static inline int sub_name_host_size(const char *name)
 bool sub_name_is_below(const char *text, const char *name);
 
 /* localhost, or a name below it. It needs no record in DNS, and no public authority signs it. */
-bool sub_name_is_local(const char *name);
+bool sub_name_is_local(const char *text);
 
 #endif

@@ -45,6 +45,11 @@ static int read_name(void)
     if (!newcomer_site(setup.name, setup.site)) {
         return EXIT_WRONG_USE;
     }
+    /* Browsers leave this port out, so no origin would match it. */
+    char *port = setup.site + sub_name_host_size(setup.site);
+    if (strcmp(port, ":443") == 0) {
+        *port = '\0';
+    }
     if (!sub_name_fits_below(setup.site)) {
         say("--name takes a host name, such as journal.example, below which a.NAME can stand");
         return EXIT_WRONG_USE;

@@ -110,6 +110,17 @@ static unsigned claimed(
     return claim == KNOWN ? dealing->known : claim == ANY ? ~0U : letters;
 }
 
+/* 0: the set is empty. */
+static char first_of(unsigned letters)
+{
+    for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
+        if ((letters & sub_name_bit(letter)) != 0) {
+            return letter;
+        }
+    }
+    return '\0';
+}
+
 static void deal(struct dealing *dealing)
 {
     const struct newcomer_plan *plan = dealing->plan;
@@ -117,11 +128,9 @@ static void deal(struct dealing *dealing)
     for (enum claim claim = PAIRED; claim < CLAIM_COUNT; claim++) {
         for (size_t i = 0; i < plan->fellow_count; i++) {
             const unsigned open = claimed(dealing, &plan->fellows[i], claim) & ~dealing->taken;
-            for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
-                if (dealing->letters[i] == '\0' && (open & sub_name_bit(letter)) != 0) {
-                    dealing->letters[i] = letter;
-                    dealing->taken |= sub_name_bit(letter);
-                }
+            if (dealing->letters[i] == '\0') {
+                dealing->letters[i] = first_of(open);
+                dealing->taken |= sub_name_bit(dealing->letters[i]);
             }
         }
     }

@@ -45,7 +45,8 @@ def await_reports(district, portals):
 def begin_with_one_portal(district, machines):
     a = machines[0]
     for wrong in ["127.0.0.1"], ["my_journal.example"], [HOST, "--portal", HOST]:
-        count.says(f"--name {' '.join(wrong)} is wrong use", district("setup", *machines, "--name", *wrong), 2, "--name")
+        count.says(f"--name {' '.join(wrong)} is wrong use",
+                   district("setup", *machines, "--name", *wrong), 2, "--name")
     count.says("a district has one portal", district("setup", *machines, "--portal", HOST), 0)
     code = district("school", "add", SCHOOL_FILE, "-o", "json").json()["code"]
     assert Browser(a.portal_port, "/s/77").choose_password("director", code)
@@ -82,7 +83,7 @@ def share_the_name(district, machines):
     count.expect("  and kept, as private as they were", "sesame" not in done.said and
                  config.stat().st_mode & 0o777 == 0o640 and
                  all(line in config.read_text() for line in OWN_KEYS.format(a.path).splitlines()))
-    records = district(*command, "-o", "json").json().get("records", [])
+    records = district(*command[:-1], f"https://{HOST}:443/", "-o", "json").json().get("records", [])
     count.expect("setup can be repeated, and has the records in JSON",
                  [(each["name"], each["type"], each["address"]) for each in records] ==
                  [(name + HOST, "A", "127.0.0.1") for name in ("", "", "", "a.", "b.", "c.")], records)
@@ -128,7 +129,8 @@ def get_certificates(here, machines):
             with asked.getresponse() as answer:
                 count.expect(name, answer.status == status, answer.status, answer.read())
         machines[0].kill("zhurnal-portal")
-        count.expect("caddy logs no address of a calendar", visitor.ask("GET", "/s/77/calendar/SECRET.ics")[0] == 502 and
+        count.expect("caddy logs no address of a calendar",
+                     visitor.ask("GET", "/s/77/calendar/SECRET.ics")[0] == 502 and
                      "SECRET" not in (here / "caddy1.log").read_text())
 
 
@@ -149,7 +151,8 @@ def replace(here, district, stale, machines):
     count.says("no portal comes below the name", district("portal", "add", e, "--name", f"s77.{HOST}"), 1, "cookies")
     count.says("  and none that the others do not know", district("portal", "add", e), 1, "join on all machines")
     count.says("  and none in the place of a machine's own",
-               district("portal", "add", join_beside(b), "--school", "77", "--name", "s77.example"), 1, "only one portal")
+               district("portal", "add", join_beside(b), "--school", "77", "--name", "s77.example"), 1,
+               "only one portal")
     count.says("a machine that is paired anew", district("portal", "add", b), 0, f"b.{HOST}  A")
     count.expect("  keeps its sub-name", letters(b) == ("b", "abc"))
     count.says("one more member is told how to serve the name", district("member", "add", e), 0,
