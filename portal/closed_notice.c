@@ -1,12 +1,9 @@
 #include "portal/closed_notice.h"
 
-#include "portal/http/files.h"
 #include "proto/words/words.h"
 
 #include <stdio.h>
 #include <string.h>
-
-enum { NOTICE_SIZE = 512 };
 
 /* The service worker fetches the page too, and keeps it for a whole release. It must not keep the
  * notice, because the school may be reopened. Only a window asks for text/html. */
@@ -17,17 +14,16 @@ static bool opens_page(const struct http_request *request)
         accepted != NULL && strstr(accepted, "text/html") != NULL;
 }
 
-bool closed_notice_take(const struct portal *portal, struct http_request *request)
+const char *closed_notice_for(const struct portal *portal, const struct http_request *request,
+    char notice[CLOSED_NOTICE_SIZE])
 {
-    char notice[NOTICE_SIZE];
     char date[WORDS_SIZE];
     if (portal->closed_day == 0 || !opens_page(request)) {
-        return false;
+        return "";
     }
-    (void)snprintf(notice, sizeof notice,
-        "<aside class=\"due\" aria-label=\"Школа закрыта\"><b>Школа закрыта %s.</b> После этого "
-        "дня "
-        "уроков нет. Прежние записи можно читать и печатать.</aside>\n",
+    (void)snprintf(notice, CLOSED_NOTICE_SIZE,
+        "<aside class=\"due\" aria-label=\"Школа закрыта\"><b>Школа закрыта %s.</b> "
+        "После этого дня уроков нет. Прежние записи можно читать и печатать.</aside>\n",
         words_date(portal->closed_day, date));
-    return files_take_first_page(request, portal->config.web, notice);
+    return notice;
 }

@@ -5,7 +5,10 @@
 
 #include "portal/api/context.h"
 
-/* Returns false, and does not answer, if the request is for no page with a notice. */
-bool closed_notice_take(const struct portal *portal, struct http_request *request);
+enum { CLOSED_NOTICE_SIZE = 512 };
+
+/* Returns notice, which is HTML, or "" if the request is for no page with a notice. */
+const char *closed_notice_for(const struct portal *portal, const struct http_request *request,
+    char notice[CLOSED_NOTICE_SIZE]);
 
 #endif

@@ -80,6 +80,8 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
         memcpy(own->address_header, config->address_header, sizeof own->address_header);
         memcpy(own->login_header, config->login_header, sizeof own->login_header);
         memcpy(own->web, config->web, sizeof own->web);
+        memcpy(own->sub_names, config->sub_names, sizeof own->sub_names);
+        own->sub_name_count = config->sub_name_count;
         own->old_data_ms = config->old_data_ms;
         nodes_take_old_data(portal->cluster, own);
         memcpy(wanted, own, sizeof *wanted);

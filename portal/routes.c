@@ -17,6 +17,7 @@
 #include "portal/api/subscriptions.h"
 #include "portal/calendar/calendar_feed.h"
 #include "portal/closed_notice.h"
+#include "portal/common/sub_names.h"
 #include "portal/http/files.h"
 
 #include <assert.h>
@@ -133,14 +134,24 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
     }
 }
 
+/* The sub-names take calls only from a page of the main name. */
+static void take_file(const struct portal *portal, struct http_request *request)
+{
+    char origins[SUB_NAMES_ORIGINS_SIZE], notice[CLOSED_NOTICE_SIZE];
+    const struct portal_config *config = &portal->config;
+    const bool is_main = sub_names_kind(config, http_header(request, "Host")) == NAME_MAIN;
+    const struct files_additions additions = {
+        .origins = is_main ? sub_names_origins(config, origins) : "",
+        .notice = closed_notice_for(portal, request, notice)};
+    files_take(request, config->web, &additions);
+}
+
 void routes_take(struct portal *portal, struct http_request *request)
 {
     request->epoch = nodes_epoch(portal->cluster);
     const struct route *route = find(request);
     if (route == NULL) {
-        if (!closed_notice_take(portal, request)) {
-            files_take(request, portal->config.web);
-        }
+        take_file(portal, request);
     } else if (route->users == FOR_ANYBODY) {
         take_confirmed(portal, request);
     } else {

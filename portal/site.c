@@ -585,6 +585,7 @@ static int open_listeners(struct site *site, struct error *err)
         .handle = site_routes_take,
         .admit_large = site_routes_admit_large,
         .refuse = answer_refused_body,
+        .add_headers = site_routes_add_headers,
         .arg = site};
     const struct http_options metrics = {.host = config->metrics.host,
         .port = config->metrics.port,

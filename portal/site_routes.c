@@ -2,6 +2,7 @@
 
 #include "portal/api/answer.h"
 #include "portal/api/school_list.h"
+#include "portal/cross_origin.h"
 #include "portal/http/files.h"
 #include "portal/routes.h"
 
@@ -124,7 +125,7 @@ static void take_without_school(const struct site *site, struct http_request *re
     } else if (strcmp(path, "/api/schools") == 0) {
         take_list(site, request, SCHOOL_LIST_JSON);
     } else {
-        files_take(request, site->config.web);
+        files_take(request, site->config.web, &(struct files_additions){"", ""});
     }
 }
 
@@ -132,6 +133,9 @@ void site_routes_take(void *arg, struct http_request *request)
 {
     const struct site *site = arg;
     struct site_school *school = school_of(site, request);
+    if (cross_origin_take(&site->config, request)) {
+        return;
+    }
     if (strcmp(request->whole_path, "/health") == 0) {
         site_routes_take_health(site, request);
     } else if (school == NULL) {
@@ -145,6 +149,13 @@ void site_routes_take(void *arg, struct http_request *request)
     } else {
         routes_take(&school->portal, request);
     }
+}
+
+void site_routes_add_headers(
+    void *arg, const struct http_request *request, struct http_field out[HTTP_HEADERS_MAX])
+{
+    const struct site *site = arg;
+    cross_origin_headers(&site->config, request, out);
 }
 
 unsigned site_routes_admit_large(void *arg, struct http_request *request)

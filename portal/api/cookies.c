@@ -3,22 +3,32 @@
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "portal/api/sign_out.h"
+#include "portal/common/sub_names.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { NAME_SIZE = 32, AGE_SIZE = 32, LINE_SIZE = TICKET_TEXT_SIZE + 160 };
+enum {
+    NAME_SIZE = 32,
+    AGE_SIZE = 32,
+    LINE_SIZE = TICKET_TEXT_SIZE + CONFIG_NAME_SIZE + 160,
+    YEAR_S = 365 * 24 * 3600,
+};
+
+static const char HOST_SIGNS[] = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 
 static_assert((int)SESSION_ISSUER_SIZE == (int)TRUST_ISSUER_SIZE, "a ticket names its issuer");
+static_assert(2 * COOKIE_KINDS <= HTTP_COOKIES, "each is deleted and set");
 static_assert((int)SIGNER_SIGNATURE_MAX <= (int)TICKET_SIGNATURE_MAX, "a signature fits");
 
 /* Browsers keep cookies apart by host and path, and not by port. So the name has the school too: a
  * portal of one school on the same host sets its cookie for all paths. */
 static const char *name_of(const struct portal *portal, enum cookie_kind kind, char out[NAME_SIZE])
 {
-    const char *name = kind == COOKIE_SESSION ? "session" : kind == COOKIE_MARK ? "mark" : "own";
+    static const char *const names[COOKIE_KINDS] = {"session", "mark", "own", "domain"};
+    const char *name = names[kind];
     (void)snprintf(out, NAME_SIZE, "%s-%" PRIu64, name, portal->config.school);
     return portal->prefix[0] != '\0' ? out : name;
 }
@@ -30,19 +40,81 @@ const char *cookies_get(
     return http_cookie(request, name_of(portal, kind, name));
 }
 
+struct cookie {
+    enum cookie_kind kind;
+    const char *value;
+    int64_t age_s;
+    const char *domain; /* "": it goes only to the request's host. */
+};
+
 /* Browsers send a cookie that is marked Secure only by HTTPS. */
-void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
-    const char *value, int64_t age_s)
+static void put(const struct portal *portal, struct http_request *request, unsigned number,
+    const struct cookie *cookie)
 {
     char name[NAME_SIZE], age[AGE_SIZE] = "", line[LINE_SIZE];
     bool is_secure =
         portal->config.https_key[0] != '\0' || portal->config.address_header[0] != '\0';
-    if (age_s >= 0) {
-        (void)snprintf(age, sizeof age, "; Max-Age=%" PRId64, age_s);
+    if (cookie->age_s >= 0) {
+        (void)snprintf(age, sizeof age, "; Max-Age=%" PRId64, cookie->age_s);
     }
-    (void)snprintf(line, sizeof line, "%s=%s; Path=%s/; HttpOnly; SameSite=Strict%s%s",
-        name_of(portal, kind, name), value, portal->prefix, is_secure ? "; Secure" : "", age);
-    http_set_cookie(request, kind, line);
+    (void)snprintf(line, sizeof line, "%s=%s; Path=%s/%s; SameSite=Strict%s%s%s%s",
+        name_of(portal, cookie->kind, name), cookie->value, portal->prefix,
+        cookie->kind != COOKIE_OWN ? "; HttpOnly" : "", is_secure ? "; Secure" : "", age,
+        cookie->domain[0] != '\0' ? "; Domain=" : "", cookie->domain);
+    http_set_cookie(request, number, line);
+}
+
+/* Under any other name a browser would refuse a cookie with Domain. */
+static bool needs_domain(const struct portal *portal, const struct http_request *request)
+{
+    return sub_names_kind(&portal->config, http_header(request, "Host")) != NAME_OTHER;
+}
+
+static bool has_domain(const struct portal *portal, const struct http_request *request)
+{
+    return cookies_get(portal, request, COOKIE_DOMAIN) != NULL;
+}
+
+/* A browser keeps a cookie with Domain beside one without, and sends the older one first. So the
+ * other form is deleted. That comes first, because some browsers take the two for one. */
+static void replace(const struct portal *portal, struct http_request *request,
+    enum cookie_kind kind, const char *value, int64_t age_s)
+{
+    char domain[CONFIG_NAME_SIZE] = "", former[CONFIG_NAME_SIZE] = "";
+    const char *host = http_header(request, "Host");
+    if (needs_domain(portal, request)) {
+        (void)sub_names_main_host(&portal->config, domain);
+    } else if (has_domain(portal, request) && host != NULL) {
+        (void)snprintf(former, sizeof former, "%.*s", (int)strspn(host, HOST_SIGNS), host);
+    }
+    if (strcmp(domain, former) != 0 && cookies_get(portal, request, kind) != NULL) {
+        put(portal, request, kind, &(struct cookie){kind, "", 0, former});
+    }
+    put(portal, request, COOKIE_KINDS + kind, &(struct cookie){kind, value, age_s, domain});
+}
+
+static void replace_if_sent(
+    const struct portal *portal, struct http_request *request, enum cookie_kind kind)
+{
+    const char *value = cookies_get(portal, request, kind);
+    if (value != NULL && strlen(value) < KEYS_MARK_SIZE && strpbrk(value, "; ") == NULL) {
+        replace(portal, request, kind, value, YEAR_S);
+    }
+}
+
+/* All cookies change their form together with that of the session. */
+void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
+    const char *value, int64_t age_s)
+{
+    const bool is_needed = needs_domain(portal, request);
+    replace(portal, request, kind, value, age_s);
+    if (kind == COOKIE_SESSION && is_needed != has_domain(portal, request)) {
+        replace_if_sent(portal, request, COOKIE_MARK);
+        replace_if_sent(portal, request, COOKIE_OWN);
+    }
+    if (kind == COOKIE_SESSION && (is_needed || has_domain(portal, request))) {
+        replace(portal, request, COOKIE_DOMAIN, is_needed ? "1" : "", is_needed ? YEAR_S : 0);
+    }
 }
 
 /* ---- tickets ---- */
@@ -72,6 +144,14 @@ void cookies_repeat(
     if (text != NULL && life_ms > 0) {
         cookies_set(
             portal, request, COOKIE_SESSION, text, age_of(portal, request, session, life_ms));
+    }
+}
+
+void cookies_move(
+    const struct portal *portal, struct http_request *request, const struct portal_session *session)
+{
+    if (needs_domain(portal, request) != has_domain(portal, request)) {
+        cookies_repeat(portal, request, session);
     }
 }
 

@@ -8,8 +8,10 @@
 
 enum cookie_kind {
     COOKIE_SESSION,
-    COOKIE_MARK, /* It proves that somebody has signed in in this browser: keys_mark(). */
-    COOKIE_OWN,  /* The page sets it to the id of a session on the person's own device. */
+    COOKIE_MARK,   /* It proves that somebody has signed in in this browser: keys_mark(). */
+    COOKIE_OWN,    /* The page sets it to the id of a session on the person's own device. */
+    COOKIE_DOMAIN, /* The others have Domain. A request does not show that otherwise. */
+    COOKIE_KINDS,
 };
 
 /* NULL: the request has none. */
@@ -30,6 +32,11 @@ void cookies_renew(
 
 /* Lets the answer set the request's ticket again, with the age that COOKIE_OWN asks for. */
 void cookies_repeat(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session);
+
+/* Sets the request's cookies again if they are from before the portal has got its sub-names, or has
+ * lost them. */
+void cookies_move(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
 /* Whether all portals that the session's ticket names may still sign people in at this school. */

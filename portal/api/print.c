@@ -10,6 +10,7 @@
 #include "portal/api/document_job.h"
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
+#include "portal/common/sub_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -166,11 +167,14 @@ static void on_done(void *arg, const struct nodes_answer *refusal)
     }
 }
 
-/* Browsers name the site that a request comes from. The cookie does not come from others either. */
-static bool is_of_other_site(const struct http_request *request)
+/* Browsers name the site that a request comes from. The cookie does not come from others either.
+ * The app sends its form to a sub-name when it has left its machine. */
+static bool is_of_other_site(const struct portal *portal, const struct http_request *request)
 {
     const char *site = http_header(request, "Sec-Fetch-Site");
-    return strcmp(request->method, "POST") == 0 && site != NULL && strcmp(site, "same-origin") != 0;
+    return strcmp(request->method, "POST") == 0 && site != NULL &&
+        strcmp(site, "same-origin") != 0 &&
+        !sub_names_is_main_origin(&portal->config, http_header(request, "Origin"));
 }
 
 void print_take(struct portal *portal, struct http_request *request)
@@ -188,7 +192,7 @@ void print_take(struct portal *portal, struct http_request *request)
         refusal.code = GRPC_UNAUTHENTICATED;
     } else if (!calls_admit(portal, request, session, SHARE_OF_PRINT)) {
         refusal.code = GRPC_RESOURCE_EXHAUSTED;
-    } else if (is_of_other_site(request)) {
+    } else if (is_of_other_site(portal, request)) {
         refusal.code = GRPC_PERMISSION_DENIED;
     } else if (!read_order(print, request->path + strlen(PREFIX))) {
         refusal.code = GRPC_NOT_FOUND;

@@ -1,6 +1,7 @@
 #include "portal/common/config.h"
 
 #include "base/endpoint.h"
+#include "portal/common/sub_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -216,6 +217,7 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
     }
     check_schools(config, file);
     check_safety(config, file);
+    sub_names_check(config, file);
     check_header(file, "address_header", config->address_header);
     check_header(file, "login_header", config->login_header);
 }

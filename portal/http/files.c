@@ -2,7 +2,6 @@
 
 #include "base/file.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,14 +13,15 @@ enum {
     FILE_MAX = 8 << 20,
     HTTP_OK = 200,
     HTTP_NOT_MODIFIED = 304,
-    HTTP_NOT_FOUND = 404
+    HTTP_NOT_FOUND = 404,
+    HTTP_UNAVAILABLE = 503
 };
 
 /* Nothing from other hosts, no inline script or style, and no page of others around ours. */
-static const char POLICY[] =
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "
-    "font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; "
-    "form-action 'self'; frame-ancestors 'none'";
+#define POLICY(MORE)                                                                        \
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "       \
+    "font-src 'self'; connect-src 'self'" MORE "; manifest-src 'self'; worker-src 'self'; " \
+    "base-uri 'none'; form-action 'self'" MORE "; frame-ancestors 'none'"
 
 static const char *type_of(const char *path)
 {
@@ -66,15 +66,21 @@ static const char *caching_of(const struct http_request *request, unsigned statu
     return is_version && status != HTTP_NOT_FOUND ? "max-age=31536000, immutable" : "no-cache";
 }
 
-static void answer(struct http_request *request, const char *path, const struct http_answer *file)
+static void answer_with(struct http_request *request, const char *path,
+    const struct http_answer *file, const char *policy, const char *referrer)
 {
     struct http_answer answer = *file;
     const struct http_field headers[HTTP_HEADERS_MAX] = {{"Content-Type", type_of(path)},
-        {"Content-Security-Policy", POLICY}, {"X-Content-Type-Options", "nosniff"},
-        {"Referrer-Policy", "no-referrer"}, {"Cross-Origin-Opener-Policy", "same-origin"},
+        {"Content-Security-Policy", policy}, {"X-Content-Type-Options", "nosniff"},
+        {"Referrer-Policy", referrer}, {"Cross-Origin-Opener-Policy", "same-origin"},
         {"Cache-Control", caching_of(request, file->status)}, file->headers[0], file->headers[1]};
     memcpy(answer.headers, headers, sizeof headers);
     http_answer(request, &answer);
+}
+
+static void answer(struct http_request *request, const char *path, const struct http_answer *file)
+{
+    answer_with(request, path, file, POLICY(""), "no-referrer");
 }
 
 static void answer_missing(struct http_request *request)
@@ -83,6 +89,44 @@ static void answer_missing(struct http_request *request)
     const struct http_answer file = {
         .status = HTTP_NOT_FOUND, .body = bytes_of(text, sizeof text - 1), .is_static = true};
     answer(request, ".txt", &file);
+}
+
+/* The place after the tag, or the end of the page. */
+static int place_after(struct bytes page, const char *tag)
+{
+    const uint8_t *at = page.size > 0 ? memmem(page.data, page.size, tag, strlen(tag)) : NULL;
+    return (int)(at != NULL ? (size_t)(at - page.data) + strlen(tag) : page.size);
+}
+
+/* It has no tag, because the additions may change within a release. Under "no-referrer" the page's
+ * forms could not tell the other origins where they come from. */
+static void answer_app(
+    struct http_request *request, struct bytes page, const struct files_additions *additions)
+{
+    const char *text = page.size > 0 ? (const char *)page.data : "";
+    const char *origins = additions->origins;
+    const bool has_origins = origins[0] != '\0';
+    const int body = place_after(page, "<body>");
+    const int head = place_after(bytes_of(page.data, (size_t)body), "</title>");
+    char *policy, *whole;
+    if (asprintf(&policy, POLICY(" %s"), origins, origins) < 0) {
+        policy = NULL;
+    }
+    if (asprintf(&whole, "%.*s%s%s%s%.*s%s%.*s", head, text,
+            has_origins ? "\n<meta name=\"sub-names\" content=\"" : "", origins,
+            has_origins ? "\">" : "", body - head, text + head, additions->notice,
+            (int)page.size - body, text + body) < 0) {
+        whole = NULL;
+    }
+    if (policy == NULL || whole == NULL) {
+        http_answer(request, &(struct http_answer){.status = HTTP_UNAVAILABLE});
+    } else {
+        const struct http_answer file = {.status = HTTP_OK, .body = bytes_of(whole, strlen(whole))};
+        answer_with(request, ".html", &file, has_origins ? policy : POLICY(""),
+            has_origins ? "strict-origin" : "no-referrer");
+    }
+    free(policy);
+    free(whole);
 }
 
 /* ---- from the program ---- */
@@ -117,7 +161,7 @@ static void answer_embedded(struct http_request *request, const struct files_emb
 
 /* ---- from a directory ---- */
 
-static bool read_file(const char *directory, const char *path, struct buffer *body)
+static bool read_from(const char *directory, const char *path, struct buffer *body)
 {
     char name[PATH_SIZE];
     struct stat file;
@@ -126,21 +170,10 @@ static bool read_file(const char *directory, const char *path, struct buffer *bo
         S_ISREG(file.st_mode) && file_read(name, FILE_MAX, body, NULL) == STATUS_OK;
 }
 
-/* Returns false, and does not answer, if the file cannot be read. */
-static bool answer_read(struct http_request *request, const char *directory, const char *path)
+void files_take(
+    struct http_request *request, const char *directory, const struct files_additions *additions)
 {
     struct buffer body = {0};
-    const bool is_read = read_file(directory, path, &body);
-    if (is_read) {
-        answer(
-            request, path, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&body)});
-    }
-    buffer_deinit(&body);
-    return is_read;
-}
-
-void files_take(struct http_request *request, const char *directory)
-{
     char path[PATH_SIZE];
     const char *name = name_of(request->path);
     size_t size = strlen(name);
@@ -149,36 +182,21 @@ void files_take(struct http_request *request, const char *directory)
         answer_missing(request);
         return;
     }
-    if (directory[0] != '\0' && answer_read(request, directory, path)) {
-        return;
-    }
+    const bool is_read = directory[0] != '\0' && read_from(directory, path, &body);
     const struct files_embedded *file = find_embedded(path);
-    if (file != NULL) {
-        answer_embedded(request, file);
-    } else {
+    if (!is_read && file == NULL) {
         answer_missing(request);
+    } else if ((additions->origins[0] != '\0' || additions->notice[0] != '\0') &&
+        strcmp(path, "/index.html") == 0) {
+        answer_app(request,
+            is_read ? buffer_bytes(&body)
+                    : bytes_of(file->start, (size_t)(file->end - file->start)),
+            additions);
+    } else if (is_read) {
+        answer(
+            request, path, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&body)});
+    } else {
+        answer_embedded(request, file);
     }
-}
-
-bool files_take_first_page(struct http_request *request, const char *directory, const char *html)
-{
-    static const char PATH[] = "/index.html", BODY[] = "<body>";
-    const struct files_embedded *file = find_embedded(PATH);
-    assert(file != NULL);
-
-    struct buffer read = {0}, out = {0};
-    const struct bytes page = directory[0] != '\0' && read_file(directory, PATH, &read)
-        ? buffer_bytes(&read)
-        : bytes_of(file->start, (size_t)(file->end - file->start));
-    const uint8_t *tag = memmem(page.data, page.size, BODY, strlen(BODY));
-    const size_t head = tag != NULL ? (size_t)(tag - page.data) + strlen(BODY) : page.size;
-    const bool is_made = buffer_append(&out, page.data, head) == STATUS_OK &&
-        buffer_append(&out, html, strlen(html)) == STATUS_OK &&
-        buffer_append(&out, page.data + head, page.size - head) == STATUS_OK;
-    if (is_made) {
-        answer(request, PATH, &(struct http_answer){.status = HTTP_OK, .body = buffer_bytes(&out)});
-    }
-    buffer_deinit(&read);
-    buffer_deinit(&out);
-    return is_made;
+    buffer_deinit(&body);
 }

@@ -6,12 +6,16 @@
 
 #include "portal/http/http.h"
 
+/* What the app's page gets. Each stands in it as it is, and may be "". */
+struct files_additions {
+    const char *origins; /* Those that the app may call beside its own, with spaces between them. */
+    const char *notice;  /* HTML for the start of its body. */
+};
+
 /* directory "": from the program. A path that ends with / is answered by its index.html. That names
  * the others as "/@VERSION/app.js": a browser keeps them, and asks again only after an upgrade. */
-void files_take(struct http_request *request, const char *directory);
-/* Answers with /index.html, and puts this HTML at the start of its body. Returns false, and does
- * not answer, if that fails. */
-bool files_take_first_page(struct http_request *request, const char *directory, const char *html);
+void files_take(
+    struct http_request *request, const char *directory, const struct files_additions *additions);
 
 /* ---- what the program holds; embed makes it ---- */
 

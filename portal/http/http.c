@@ -361,13 +361,28 @@ static void resume(struct exchange *exchange)
     }
 }
 
+static void add_headers(
+    struct exchange *exchange, const struct http_field headers[HTTP_HEADERS_MAX])
+{
+    for (size_t i = 0; i < HTTP_HEADERS_MAX; i++) {
+        if (headers[i].value != NULL) {
+            (void)MHD_add_response_header(exchange->response, headers[i].name, headers[i].value);
+        }
+    }
+}
+
 /* Browsers heed Strict-Transport-Security only if it comes by HTTPS. So it does no harm if one of
  * them names the protocol itself. */
 static void add_own_headers(struct exchange *exchange)
 {
     const char *protocol = http_last_header(&exchange->request, "X-Forwarded-Proto");
-    if (exchange->http->options.key != NULL ||
-        (protocol != NULL && strcasecmp(protocol, "https") == 0)) {
+    const struct http_options *options = &exchange->http->options;
+    if (options->add_headers != NULL) {
+        struct http_field more[HTTP_HEADERS_MAX] = {0};
+        options->add_headers(options->arg, &exchange->request, more);
+        add_headers(exchange, more);
+    }
+    if (options->key != NULL || (protocol != NULL && strcasecmp(protocol, "https") == 0)) {
         (void)MHD_add_response_header(
             exchange->response, "Strict-Transport-Security", "max-age=31536000");
     }
@@ -394,11 +409,7 @@ static void put_response(struct exchange *exchange, unsigned status, struct MHD_
         exchange->response = MHD_create_response_from_buffer(0, nothing, MHD_RESPMEM_PERSISTENT);
         exchange->status = MHD_HTTP_SERVICE_UNAVAILABLE;
     }
-    for (size_t i = 0; i < HTTP_HEADERS_MAX; i++) {
-        if (headers[i].value != NULL) {
-            (void)MHD_add_response_header(exchange->response, headers[i].name, headers[i].value);
-        }
-    }
+    add_headers(exchange, headers);
     add_own_headers(exchange);
     exchange->http->answers[exchange->status / STATUSES_IN_CLASS % HTTP_STATUS_CLASSES]++;
     resume(exchange);

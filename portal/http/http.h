@@ -19,7 +19,7 @@ enum {
     HTTP_BODY_MAX = 4 << 20,    /* The largest entry, 2 MiB, as JSON. */
     HTTP_BODY_SMALL = 16 << 10, /* Anybody may send so much. */
     HTTP_OVERS_MAX = 2,
-    HTTP_COOKIES = 2, /* That one answer sets. */
+    HTTP_COOKIES = 8, /* That one answer sets or deletes. */
     HTTP_STATUS_CLASSES = 6,
     HTTP_HEADERS_MAX = 10,
     HTTP_CONNECTIONS_MAX = 4000,
@@ -44,7 +44,7 @@ const char *http_header(const struct http_request *request, const char *name);
 const char *http_last_header(const struct http_request *request, const char *name);
 const char *http_cookie(const struct http_request *request, const char *name);
 /* The answer gets this line as Set-Cookie, in the place of an earlier one of the same number.
- * number < HTTP_COOKIES. The line is copied. */
+ * They are sent by ascending number, which is below HTTP_COOKIES. The line is copied. */
 void http_set_cookie(struct http_request *request, unsigned number, const char *line);
 /* Calls over once, when the answer was sent or the browser has gone. For at most HTTP_OVERS_MAX. */
 void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg);
@@ -97,6 +97,9 @@ struct http_options {
     unsigned (*admit_large)(void *arg, struct http_request *request);
     /* Answers a request whose body was refused with this status. NULL: the status is all. */
     void (*refuse)(struct http_request *request, unsigned status);
+    /* Asked for each answer: it may put further headers into out, which is zeroed. NULL: none. */
+    void (*add_headers)(
+        void *arg, const struct http_request *request, struct http_field out[HTTP_HEADERS_MAX]);
     void *arg;
 };
 

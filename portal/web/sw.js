@@ -46,10 +46,17 @@ async function activate() {
 	await worker.clients.claim();
 }
 
-/** The network comes first, because it may have a new release. @param {Request} request */
-async function start(request) {
-	const asking = fetch(request),
-		late = new Promise(done => setTimeout(done, PATIENCE_MS)),
+/** The page lists the machines of its name, which may change within a release. @param {Response} answer */
+async function keepPage(answer) {
+	const page = answer.clone();
+	if (page.ok && (await page.clone().text()).includes(FOLDER)) await (await caches.open(CACHE)).put(SCOPE, page);
+}
+
+/** The network comes first, because it may have a new release. @param {any} event */
+async function start(event) {
+	const asking = fetch(event.request);
+	event.waitUntil(asking.then(keepPage).catch(() => {}));
+	const late = new Promise(done => setTimeout(done, PATIENCE_MS)),
 		answer = await Promise.race([asking, late]).catch(() => {});
 	if (answer instanceof Response && answer.status < 500) return answer;
 	return (await caches.match(SCOPE, {cacheName: CACHE})) || asking;
@@ -69,6 +76,6 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 	const {request} = event,
 		path = request.url.startsWith(SCOPE) ? request.url.slice(SCOPE.length) : 'elsewhere';
 	if (request.method !== 'GET') return;
-	if (request.mode === 'navigate' && /^(index\.html)?([?#]|$)/.test(path)) event.respondWith(start(request));
+	if (request.mode === 'navigate' && /^(index\.html)?([?#]|$)/.test(path)) event.respondWith(start(event));
 	else if (/^@\w+\//.test(path)) event.respondWith(file(request));
 });

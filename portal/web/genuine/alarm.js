@@ -4,13 +4,13 @@ import {dayText} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {alert, attempt} from '../lib/form.js';
 import {markText} from '../lib/marks.js';
+import {GRAVEST_FIRST} from './gravest.js';
 import {at, digits, entries, onDay} from './report.js';
 import {bar} from './verdict.js';
 
 /** @typedef {import('./report.js').Report} Report */
 /** @typedef {import('./report.js').Case} Case */
 
-const GRAVEST_FIRST = ['changed', 'lost', 'behind'];
 const PAST = {changed: 'запись изменена', lost: 'пропали записи', behind: 'журнал отстал'};
 /** @type {Record<string, string>} */
 const KINDS = {

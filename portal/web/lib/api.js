@@ -68,7 +68,7 @@ const NEEDS_NO_SESSION = /^api\/(school|session|session\/code)$/;
 addEventListener('unhandledrejection', e => {
 	if (e.reason instanceof Failure && (e.reason.code === 16 || e.reason.offline)) e.preventDefault();
 });
-function either(a, b) {
+export function either(a, b) {
 	if (AbortSignal.any) return AbortSignal.any([a, b]);
 	const both = new AbortController();
 	for (const signal of [a, b])
@@ -81,6 +81,15 @@ function refused() {
 	setLink({isRefused: true});
 }
 
+// The other machines of this name. turn.js leaves one that is lost. It comes after a first page, unless that is stored.
+export const subNames = () => document.querySelector('[name=sub-names]')?.content.split(' ') || [];
+let turning;
+export const loadTurn = async () => subNames()[0] && (turning ||= await import('./turn.js').catch(() => {}));
+export async function reach(path, options) {
+	if (globalThis.navigator?.serviceWorker?.controller) await loadTurn();
+	return (turning?.request || fetch)(path, options);
+}
+
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
 export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {
@@ -89,7 +98,7 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 	try {
 		ours?.throwIfAborted();
 		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
-		answer = await fetch(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
+		answer = await reach(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
 	} catch (error) {
 		if (ours?.aborted) throw new Failure({code: 16, message: 'Войдите снова.'}, true);
 		if (error.name !== 'AbortError') setLink({state: 'offline'});
@@ -185,7 +194,7 @@ export const session = {
 		const cookie = `${storeName('own')}=${id}`;
 		if (document.cookie.split('; ').includes(cookie) === isOwn) return;
 		const set = isOn => {
-			document.cookie = `${cookie}; Path=${new URL('.', location.href).pathname}; SameSite=Strict; Max-Age=${isOn ? 31536000 : 0}`;
+			document.cookie = `${cookie}; Path=${new URL('.', location.href).pathname}; SameSite=Strict; Max-Age=${isOn ? 31536000 : 0}${subNames()[0] ? `; Domain=${location.hostname}` : ''}`;
 		};
 		set(isOwn);
 		await send('session/device', {}).catch(() => set(!isOwn));
@@ -309,6 +318,7 @@ export function watch(request, f) {
 			f(0);
 		}
 		listening = new AbortController();
+		await loadTurn();
 		const text = JSON.stringify({...request, epoch: epoch || 0}),
 			answer = await post('api/JournalService/WatchChanges', text, 'POST', listening.signal);
 		if (!answer.ok) await read(answer);

@@ -1,6 +1,7 @@
 // The browser as a small witness. It keeps one checkpoint a week, and asks for the proof that the journal continues them.
 // They hold no personal data, so they stay when a person signs out.
 import {showAlarm} from './alarm.js';
+import {reach} from './api.js';
 import {now} from './dates.js';
 import isConsistent from './merkle.js';
 import {storeName} from './place.js';
@@ -52,7 +53,7 @@ function store(memory) {
 /** It fails if the portal has no fresh answer. @param {number} oldSize @returns {Promise<Kept & {proof: string[]}>} */
 async function ask(oldSize) {
 	const request = {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({oldSize})},
-		answer = await fetch('api/genuine/proof', {...request, signal: AbortSignal.timeout(ASK_MS)}),
+		answer = await reach('api/genuine/proof', {...request, signal: AbortSignal.timeout(ASK_MS)}),
 		{checkpoint, recoveries = [], consistency = []} = await answer.json();
 	if (!checkpoint) throw Error('no checkpoint');
 	return {note: checkpoint, at: seconds(), recoveries, proof: consistency};

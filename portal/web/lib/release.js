@@ -1,4 +1,5 @@
 // The service worker, and the change from one release of the portal to the next.
+import {loadTurn} from './api.js';
 
 /** The version in the address of this window's files. It is empty while the portal reads them from a directory. */
 const VERSION = /\/@(\w*)\//.exec(import.meta.url)?.[1] ?? '';
@@ -22,6 +23,7 @@ export async function askIfOld() {
 let isStarted = false;
 /** Starts the worker, which fetches all files of the release. So it is called when the first screen is drawn. */
 export async function startWorker() {
+	loadTurn();
 	if (isStarted || !VERSION || !navigator.serviceWorker) return;
 	isStarted = true;
 	const register = () => navigator.serviceWorker.register('sw.js').catch(() => undefined);

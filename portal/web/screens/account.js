@@ -5,10 +5,25 @@ import {session} from '../lib/api.js';
 import {isOwn} from '../lib/device.js';
 import {alert} from '../lib/form.js';
 import {markDevice} from '../lib/me.js';
+import {askEach, silentLines} from '../lib/portals.js';
 import {ownPassword} from './signin.js';
+
+/** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {any[]} lists */
+function merged(lists) {
+	const all = lists.flatMap(({sessions = []}) => sessions),
+		newest = id => all.filter(s => s.id === id).reduce((a, b) => (b.seenMs > a.seenMs ? b : a));
+	return [...new Set(all.map(s => s.id))].map(newest);
+}
+/** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {any[]} answers @param {string} id */
+async function closeAt(answers, id) {
+	const knowing = answers.filter(({body}) => body.sessions.some(s => s.id === id)).map(({at}) => at),
+		closed = await askEach('DELETE', `sessions/${id}`, undefined, knowing);
+	if (!closed.answers.length) await session.close(id);
+}
 
 export default async function account(root) {
 	const list = h('ul.talks'),
+		lacking = h('div'),
 		note = h('output');
 	const changed = () => {
 		fill(note, 'Пароль изменён. В других браузерах нужно войти заново.');
@@ -20,10 +35,11 @@ export default async function account(root) {
 			/(Android|iPhone|iPad|Windows|Mac OS|Linux)/.exec(agent)?.[1]
 		]) || 'Браузер';
 	async function draw() {
-		const {sessions = []} = await session.list();
-		fill(list, sessions, s => {
+		const [own, {answers, silent}] = await Promise.all([session.list(), askEach('GET', 'sessions')]);
+		fill(lacking, silentLines(silent, 'Входы, о которых знает только он, не показаны. Новый пароль закроет и их.'));
+		fill(list, merged([own, ...answers.map(answer => answer.body)]), s => {
 			const seen = s.isThis ? 'Этот браузер' : `Был здесь ${when(s.seenMs)}`,
-				close = small('Закрыть', () => session.close(s.id).then(draw));
+				close = small('Закрыть', () => closeAt(answers, s.id).then(draw));
 			return h(
 				'li',
 				h('div', h('b', browser(s.agent)), h('small', s.address)),
@@ -32,7 +48,7 @@ export default async function account(root) {
 			);
 		});
 	}
-	column(root, 'Вход и пароль', ownPassword(changed, password('o')), note, h('h2', 'Без сети'), ownDevice(), h('h2', 'Где вы вошли'), list);
+	column(root, 'Вход и пароль', ownPassword(changed, password('o')), note, h('h2', 'Без сети'), ownDevice(), h('h2', 'Где вы вошли'), list, lacking);
 	await draw();
 }
 

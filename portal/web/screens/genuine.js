@@ -4,10 +4,12 @@ import {dayInput, today} from '../lib/dates.js';
 import {post, read, send} from '../lib/api.js';
 import {knowsErasure} from '../lib/hide_link.js';
 import {me, school} from '../lib/me.js';
+import {askEach, silentLines} from '../lib/portals.js';
 import {showAlarm} from '../lib/alarm.js';
 import * as checkpoints from '../lib/checkpoints.js';
 import {alarmBoxes, entryInWords, openCases, pastCases, whatToDo} from '../genuine/alarm.js';
 import archive from '../genuine/archive.js';
+import gravest from '../genuine/gravest.js';
 import verdict from '../genuine/verdict.js';
 import witnesses from '../genuine/witnesses.js';
 import {countOpen} from '../requests/lists.js';
@@ -60,12 +62,22 @@ function evidence(report) {
 export default async function genuine(root) {
 	const isHead = /** @type {string[]} */ (me.roles).includes('ROLE_HEAD'),
 		leaving = new AbortController(),
-		[stamp, top, beside, below] = [h('p.stamp'), h('div.stack'), h('div'), h('div.stack')],
-		load = async () => draw(await read(await post('api/genuine', undefined, 'GET')));
+		[stamp, top, beside, below] = [h('p.stamp'), h('div.stack'), h('div'), h('div.stack')];
+	// Of several portals: an outcome goes only to those whose alarms the head has seen.
+	let /** @type {string[]} */ heard = [],
+		/** @type {string[]} */ unheard = [];
+
+	async function load() {
+		const {answers, silent} = await askEach('GET', 'genuine');
+		[heard, unheard] = [answers.map(answer => answer.at), silent];
+		await draw(heard.length ? gravest(answers.map(answer => answer.body)) : await read(await post('api/genuine', undefined, 'GET')));
+	}
 
 	/** @param {string} text */
 	async function recordOutcome(text) {
-		const report = await send('genuine/outcome', {text});
+		const {answers, silent} = await askEach('POST', 'genuine/outcome', {text}, heard),
+			report = answers.length ? gravest(answers.map(answer => answer.body)) : await send('genuine/outcome', {text});
+		[heard, unheard] = [answers.map(answer => answer.at), [...unheard, ...silent]];
 		await checkpoints.accept();
 		await draw(report);
 	}
@@ -82,7 +94,7 @@ export default async function genuine(root) {
 			);
 		showAlarm('portal', said.word);
 		fill(stamp, `${school.name}. ${isAlarm ? 'Протокол сверки' : 'Справка о сверке'}. Сегодня ${dayInput(today())}.`);
-		fill(top, isAlarm ? alarmBoxes(report, inWords) : verdict(report, acts));
+		fill(top, silentLines(unheard, 'Если у него есть тревога, здесь её не видно.'), isAlarm ? alarmBoxes(report, inWords) : verdict(report, acts));
 		fill(below, witnesses(report, isHead ? load : null), pastCases(report), troubles(report), evidence(report));
 		fill(beside, isAlarm ? whatToDo(report, isHead ? recordOutcome : null) : meaning());
 	}

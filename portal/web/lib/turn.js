@@ -1,0 +1,158 @@
+// Several machines serve the page's name, and a browser stays for minutes with one that is lost. So when its machine refuses
+// or is silent, the app turns to another, by that one's own name. Page, service worker and stores stay where they are.
+import {either, subNames} from './api.js';
+
+// What a machine says of itself. A portal that is cut off from the journal may still have old data.
+const LOST = 0,
+	CUT_OFF = 1,
+	WELL = 2;
+// So long a request may be silent before its machine is asked whether it lives, and so long that question.
+const PATIENCE_MS = 2000,
+	SLOW_PATIENCE_MS = 6000;
+// The portal sends a line to each watch every 25 seconds.
+const WATCH_SILENCE_MS = 35000;
+const PROBE_MS = 15000;
+const BAD_GATEWAY = 502,
+	UNAVAILABLE = 503;
+// Besides each GET and DELETE, these do no harm if they arrive twice. An entry is sent again by store.js, which must know
+// that there was an attempt before.
+const REPEATABLE =
+	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/device|calendar|genuine\/(proof|printout)|lists\/(preview|loads|topics))$)/;
+
+let origin = location.origin,
+	// It ends all requests to a machine that was left.
+	stay = new AbortController(),
+	patienceMs = PATIENCE_MS,
+	// When the machine has last answered, and when a search has last found no better one.
+	heardAt = -Infinity,
+	inVainAt = -Infinity;
+/** @type {?Promise<void>} */
+let looking = null;
+
+/** @param {string} at an origin @param {string} path relative to the page */
+export const addressAt = (at, path) => at + new URL(path, location.href).pathname;
+/** @param {number} ms @returns {Promise<undefined>} */
+const after = ms => new Promise(done => setTimeout(done, ms));
+
+/** With cookies, because a browser has other connections for requests without. @param {string} at an origin */
+async function probe(at, ms = PROBE_MS) {
+	const asking = fetch(addressAt(at, 'health'), {cache: 'no-store', credentials: 'include', signal: AbortSignal.timeout(ms)}),
+		answer = await asking.catch(() => null);
+	return answer?.ok ? WELL : answer?.status === UNAVAILABLE ? CUT_OFF : LOST;
+}
+/** @param {string} at an origin */
+export const isWell = async at => (await probe(at, SLOW_PATIENCE_MS)) === WELL;
+
+/** The first other machine that is well, or else one that is cut off. */
+function findOther() {
+	/** @param {string} at */
+	async function offer(at) {
+		const state = await probe(at);
+		if (state === LOST) throw Error(`${at} does not answer`);
+		if (state === CUT_OFF) await after(patienceMs);
+		return {at, state};
+	}
+	const others = subNames().filter((/** @type {string} */ at) => at !== origin);
+	return Promise.any(others.map(offer)).catch(() => null);
+}
+
+/** A machine that is well gets one question, and the others none. */
+async function choose() {
+	const began = performance.now(),
+		own = probe(origin);
+	own.then(state => {
+		if (state !== WELL) return;
+		heardAt = performance.now();
+		patienceMs = heardAt - began > PATIENCE_MS / 2 ? SLOW_PATIENCE_MS : PATIENCE_MS;
+	});
+	if ((await Promise.race([own, after(patienceMs)])) === WELL) return;
+	const asked = performance.now(),
+		found = findOther(),
+		other = await Promise.race([found, own.then(state => (state === WELL ? null : found))]);
+	// On a slow link all answer late. So the own machine gets as long again as the other has needed.
+	if (other && other.state > ((await Promise.race([own, after(performance.now() - asked)])) ?? LOST)) {
+		const left = stay;
+		origin = other.at;
+		stay = new AbortController();
+		heardAt = performance.now();
+		left.abort();
+	} else inVainAt = performance.now();
+}
+/** Turns to another machine if that one is better. All requests share one search. */
+async function look() {
+	if (!navigator.onLine || performance.now() - inVainAt < PATIENCE_MS) return;
+	await (looking ||= choose().finally(() => (looking = null)));
+}
+
+/**
+ * While it waits, the machine is asked less and less often: an export may take minutes.
+ * @template T
+ * @param {Promise<T>} coming
+ */
+async function patiently(coming) {
+	let timer = 0;
+	/** @param {number} nextMs */
+	function remind(nextMs) {
+		const restMs = heardAt + patienceMs - performance.now();
+		if (restMs <= 0) look();
+		timer = restMs > 0 ? setTimeout(remind, restMs, nextMs) : setTimeout(remind, nextMs, Math.min(nextMs * 2, PROBE_MS));
+	}
+	timer = setTimeout(remind, patienceMs, patienceMs * 2);
+	return coming.finally(() => clearTimeout(timer));
+}
+
+/**
+ * A machine may be lost in the middle of an answer. A silent watch ends in any case, and api.js begins it again.
+ * @param {Response} answer
+ * @param {boolean} isWatch
+ */
+function guarded(answer, isWatch) {
+	const reader = answer.body?.getReader();
+	if (!reader) return answer;
+	/** @param {ReadableStreamDefaultController} out */
+	const pull = async out => {
+		const timer = isWatch ? setTimeout(() => look().then(() => reader.cancel().catch(() => {})), WATCH_SILENCE_MS) : 0,
+			piece = await (isWatch ? reader.read() : patiently(reader.read())).finally(() => clearTimeout(timer));
+		if (piece.done) return out.close();
+		heardAt = performance.now();
+		return out.enqueue(piece.value);
+	};
+	return new Response(new ReadableStream({pull, cancel: why => reader.cancel(why)}, {highWaterMark: 0}), answer);
+}
+
+/**
+ * As fetch(). A request that was ended by a turn, and is not repeated, fails with an AbortError: the network is not at fault.
+ * @param {string} path relative to the page
+ * @param {RequestInit & {signal: AbortSignal}} options
+ * @returns {Promise<Response>}
+ */
+export async function request(path, options) {
+	const mayRepeat = options.method !== 'POST' || REPEATABLE.test(path);
+	// What nobody will repeat is not sent to a machine that may be lost.
+	if (!mayRepeat && !path.endsWith('/Append') && performance.now() - heardAt >= patienceMs) await look();
+	// Machines that fail in turns must not keep a request for ever.
+	for (let turns = subNames().length; ; turns--) {
+		const {signal: left} = stay,
+			signal = either(options.signal, left),
+			isMain = origin === location.origin,
+			asking = isMain ? fetch(path, {...options, signal}) : fetch(addressAt(origin, path), {...options, signal, credentials: 'include'}),
+			answer = await patiently(asking).catch((/** @type {Error} */ error) => error),
+			isAnswer = answer instanceof Response;
+		if (isAnswer && answer.status < BAD_GATEWAY) heardAt = performance.now();
+		else if (!signal.aborted) await look();
+		if (!left.aborted && isAnswer) return guarded(answer, path.endsWith('/WatchChanges'));
+		if (!left.aborted || options.signal.aborted) throw isAnswer ? options.signal.reason : answer;
+		if (!mayRepeat || turns === 0) throw left.reason;
+	}
+}
+
+// A paper opens in a window of its own, from the machine that is in use at that moment.
+/** @param {Event} event */
+function leadPaper({target}) {
+	const element = target instanceof Element ? target.closest('a[href*="paper/"], form[action*="paper/"]') : null,
+		name = element?.tagName === 'A' ? 'href' : 'action';
+	if (!(element instanceof HTMLElement)) return;
+	const path = (element.dataset.paper ||= element.getAttribute(name) ?? '');
+	if (path.startsWith('paper/')) element.setAttribute(name, addressAt(origin, path));
+}
+for (const kind of ['click', 'auxclick', 'contextmenu', 'submit']) addEventListener(kind, leadPaper, true);
