@@ -1,5 +1,6 @@
 /* What a configuration must say, and what would be unsafe. */
 #include "portal/common/config.h"
+#include "portal/common/sub_names.h"
 #include "portal/notices/courier.h"
 #include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
@@ -93,6 +94,46 @@ static void what_is_missing_or_wrong_is_named(void **state)
         assert_int_not_equal(read_text(cases[i].text), 0);
         config_fixture_expect(&f, cases[i].line, cases[i].words);
     }
+}
+
+#define NAMED(address) PORTAL("127.0.0.1:8080") CLUSTER "[portal]\naddress = " address "\n"
+
+static void sub_names_lie_below_the_address(void **state)
+{
+#define SUB(name) NAMED("https://j.example") "sub_name = " name "\n"
+    static const struct {
+        const char *text, *line, *words;
+    } cases[] = {
+        {PORTAL("127.0.0.1:8080") "sub_name = a.j.example\n" CLUSTER, ":5:", "set address"},
+        {SUB("j.example"), ":13:", "such as a.j.example"},
+        {SUB("aj.example"), ":13:", "no name below"},
+        {SUB(".j.example"), ":13:", "no name below"},
+        {SUB("a.j.example.org"), ":13:", "no name below"},
+        {SUB("a.j.example:x"), ":13:", "no name below"},
+        {SUB("a.j.example") "sub_name = a.j.example\n", ":", "stands twice"},
+        {SUB("a.j.example") "own_sub_name = b.j.example\n", ":14:", "not among"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_int_equal(read_text(cases[i].text), 1);
+        config_fixture_expect(&f, cases[i].line, cases[i].words);
+    }
+}
+
+static void the_main_origin_is_spelt_as_browsers_do(void **state)
+{
+    (void)state;
+    assert_int_equal(read_text(NAMED("https://J.example:443/x") "sub_name = a.j.example\n"), 0);
+    assert_true(sub_names_is_main_origin(&config, "https://j.example"));
+    assert_int_equal(sub_names_kind(&config, "j.example:443"), NAME_MAIN);
+    assert_int_equal(sub_names_kind(&config, "B.j.example"), NAME_BELOW);
+    assert_int_equal(sub_names_kind(&config, "example"), NAME_OTHER);
+    assert_int_equal(read_text(NAMED("http://j.example:443") "sub_name = a.j.example:1\n"), 0);
+    assert_true(sub_names_is_main_origin(&config, "http://j.example:443"));
+    assert_false(sub_names_is_main_origin(&config, "http://j.example"));
+    assert_int_equal(read_text(NAMED("https://j.example")), 0);
+    assert_false(sub_names_is_main_origin(&config, "https://j.example"));
+    assert_int_equal(sub_names_kind(&config, "a.j.example"), NAME_OTHER);
 }
 
 #define ALL_SCHOOLS "[portal]\nkey = key\nlisten = 127.0.0.1:8080\n" CLUSTER "orders = orders\n"
@@ -197,6 +238,8 @@ int main(void)
         TEST_WITH_FIXTURE(what_is_missing_or_wrong_is_named),
         TEST_WITH_FIXTURE(a_school_may_have_a_key_of_its_own),
         TEST_WITH_FIXTURE(the_address_is_one_that_an_email_can_name),
+        TEST_WITH_FIXTURE(sub_names_lie_below_the_address),
+        TEST_WITH_FIXTURE(the_main_origin_is_spelt_as_browsers_do),
         TEST_WITH_FIXTURE(a_url_keeps_its_signs),
         TEST_WITH_FIXTURE(the_examples_of_today_and_of_each_release_are_read),
         TEST_WITH_FIXTURE(an_indented_key_does_not_replace_the_value_above_it),

@@ -34,20 +34,28 @@ export const addressAt = (at, path) => at + new URL(path, location.href).pathnam
 /** @param {number} ms @returns {Promise<undefined>} */
 const after = ms => new Promise(done => setTimeout(done, ms));
 
-/** With cookies, because a browser has other connections for requests without. @param {string} at an origin */
-async function probe(at, ms = PROBE_MS) {
-	const asking = fetch(addressAt(at, 'health'), {cache: 'no-store', credentials: 'include', signal: AbortSignal.timeout(ms)}),
-		answer = await asking.catch(() => null);
-	return answer?.ok ? WELL : answer?.status === UNAVAILABLE ? CUT_OFF : LOST;
+/**
+ * With cookies, because a browser has other connections for requests without.
+ * @param {string} at an origin
+ * @param {AbortSignal} signal
+ */
+async function probe(at, signal) {
+	try {
+		const answer = await fetch(addressAt(at, 'health'), {cache: 'no-store', credentials: 'include', signal});
+		await answer.text();
+		return answer.ok ? WELL : answer.status === UNAVAILABLE ? CUT_OFF : LOST;
+	} catch {
+		return LOST;
+	}
 }
 /** @param {string} at an origin */
-export const isWell = async at => (await probe(at, SLOW_PATIENCE_MS)) === WELL;
+export const isWell = async at => (await probe(at, AbortSignal.timeout(SLOW_PATIENCE_MS))) === WELL;
 
-/** The first other machine that is well, or else one that is cut off. */
-function findOther() {
+/** The first other machine that is well, or else one that is cut off. @param {AbortSignal} signal */
+function findOther(signal) {
 	/** @param {string} at */
 	async function offer(at) {
-		const state = await probe(at);
+		const state = await probe(at, signal);
 		if (state === LOST) throw Error(`${at} does not answer`);
 		if (state === CUT_OFF) await after(patienceMs);
 		return {at, state};
@@ -56,10 +64,10 @@ function findOther() {
 	return Promise.any(others.map(offer)).catch(() => null);
 }
 
-/** A machine that is well gets one question, and the others none. */
-async function choose() {
+/** A machine that is well gets one question, and the others none. @param {AbortSignal} signal ends the questions */
+async function choose(signal) {
 	const began = performance.now(),
-		own = probe(origin);
+		own = probe(origin, signal);
 	own.then(state => {
 		if (state !== WELL) return;
 		heardAt = performance.now();
@@ -67,7 +75,7 @@ async function choose() {
 	});
 	if ((await Promise.race([own, after(patienceMs)])) === WELL) return;
 	const asked = performance.now(),
-		found = findOther(),
+		found = findOther(signal),
 		other = await Promise.race([found, own.then(state => (state === WELL ? null : found))]);
 	// On a slow link all answer late. So the own machine gets as long again as the other has needed.
 	if (other && other.state > ((await Promise.race([own, after(performance.now() - asked)])) ?? LOST)) {
@@ -81,7 +89,11 @@ async function choose() {
 /** Turns to another machine if that one is better. All requests share one search. */
 async function look() {
 	if (!navigator.onLine || performance.now() - inVainAt < PATIENCE_MS) return;
-	await (looking ||= choose().finally(() => (looking = null)));
+	const over = new AbortController();
+	await (looking ||= choose(either(over.signal, AbortSignal.timeout(PROBE_MS))).finally(() => {
+		looking = null;
+		over.abort();
+	}));
 }
 
 /**
