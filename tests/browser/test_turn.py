@@ -33,7 +33,8 @@ def main():
                 """Refused entries count too."""
                 log = subprocess.check_output(["zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", node.tls,
                                                "--as", "auditor", "replay", "-o", "json"])
-                events = (event for line in log.splitlines() for event in (json.loads(line)["draft"] or {}).get("events", []))
+                drafts = (json.loads(line)["draft"] or {} for line in log.splitlines())
+                events = (event for draft in drafts for event in draft.get("events", []))
                 return sum(event.get("markSet", {}).get("lesson") == lesson for event in events)
 
             def forge_unseen_by(*machines):

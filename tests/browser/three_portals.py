@@ -1,4 +1,4 @@
-"""Three portals under the name journal.localhost, and a script in a browser before them. switchboard.js stands between."""
+"""Three portals under one name, and a script in a browser before them. switchboard.js stands between."""
 import contextlib
 import json
 import pathlib

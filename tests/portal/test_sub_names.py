@@ -60,7 +60,7 @@ def cookies(count, head):
 
     count.expect("under another name a cookie stays as it is", lines("GET", {}) == [])
     ticket, (deleted, moved) = head.ticket, lines("GET", {"Host": MAIN})
-    count.expect("a cookie from before the sub-names gets Domain", "Max-Age=0" in deleted and "Domain" not in deleted and
+    count.expect("a cookie from before gets Domain", "Max-Age=0" in deleted and "Domain" not in deleted and
                  f"={ticket};" in moved and f"Domain={MAIN}" in moved and "HttpOnly; SameSite=Strict" in moved, moved)
     marked = {"Host": MAIN, "Cookie": f"session-77={ticket}; domain-77=1"}
     count.expect("only once", lines("GET", marked) == [])
