@@ -73,6 +73,20 @@ unsigned order_round_count_nodes(const struct order_round *round)
     return count > 0 ? (unsigned)count : round->context.endpoint_count;
 }
 
+bool order_round_has_member(const struct order_round *round, uint64_t node)
+{
+    for (unsigned i = 0; i < round->asked; i++) {
+        const Zhurnal__V1__StatusResponse *status = round->status[i];
+        size_t count = status != NULL && status->n_groups > 0 ? status->groups[0]->n_members : 0;
+        for (size_t j = 0; j < count; j++) {
+            if (status->groups[0]->members[j]->node == node) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static bool is_level_too_low(const struct order_round *round)
 {
     for (unsigned i = 0; i < round->asked; i++) {

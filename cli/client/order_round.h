@@ -34,6 +34,9 @@ void order_round_ask_again(struct order_round *round);
 /* How many nodes the cluster has, as far as the answers tell. */
 unsigned order_round_count_nodes(const struct order_round *round);
 
+/* Whether a node that has answered names this one as a member. */
+bool order_round_has_member(const struct order_round *round, uint64_t node);
+
 /* Prints how many nodes have the orders: as a sentence, or as the last line of JSON. */
 void order_round_print(const struct order_round *round);
 

@@ -66,20 +66,6 @@ static int check_not_own(const struct order_round *round, const struct identity 
     return EXIT_REFUSED;
 }
 
-static bool is_member(const struct order_round *round, uint64_t node)
-{
-    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
-        const Zhurnal__V1__StatusResponse *status = round->status[i];
-        size_t count = status != NULL && status->n_groups > 0 ? status->groups[0]->n_members : 0;
-        for (size_t j = 0; j < count; j++) {
-            if (status->groups[0]->members[j]->node == node) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* A node takes the portal of its machine with it. That portal's name ends with the node's id. */
 static bool is_meant(const struct identity *revoked, const struct identity *named)
 {
@@ -172,7 +158,8 @@ static int sign_and_spread(
     }
     /* Once it is revoked, this tool cannot call it any more, even if it leads. */
     if (code == EXIT_OK && !revoking->anyway && named->kind == IDENTITY_NODE &&
-        is_member(round, named->node) && !orders_revoked(round->district.orders, named)) {
+        order_round_has_member(round, named->node) &&
+        !orders_revoked(round->district.orders, named)) {
         say("this node is still a member. Replace or remove it first: zhurnalctl member replace "
             "and member remove also revoke it. Nothing was revoked");
         code = EXIT_REFUSED;
@@ -192,7 +179,7 @@ static int sign_and_spread(
         print_revoked(round, named);
         order_round_print(round);
     }
-    if (named->kind == IDENTITY_NODE && is_member(round, named->node)) {
+    if (named->kind == IDENTITY_NODE && order_round_has_member(round, named->node)) {
         say("the node is still a member, and gets the whole journal until you remove it: "
             "zhurnalctl "
             "member replace, or member remove");

@@ -135,22 +135,6 @@ static const Zhurnal__V1__StatusResponse *newest_status(void)
     return newest;
 }
 
-static bool is_member(const char *id)
-{
-    uint64_t node = 0;
-    (void)hex_parse_id(id, &node);
-    for (unsigned i = 0; i < set.round.context.endpoint_count; i++) {
-        const Zhurnal__V1__StatusResponse *status = set.round.status[i];
-        size_t count = status != NULL && status->n_groups > 0 ? status->groups[0]->n_members : 0;
-        for (size_t m = 0; m < count; m++) {
-            if (status->groups[0]->members[m]->node == node) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 static void say_where_they_do_not_hold(void)
 {
     static struct health health;
@@ -240,7 +224,9 @@ static int change(uint64_t epoch)
 {
     struct error err;
     const struct orders_signer *signer = district_orders_signer(&set.round.district, set.why);
-    if (set.id == SETTING_PREFER && !set.unset && !is_member(set.value)) {
+    uint64_t node;
+    if (set.id == SETTING_PREFER && !set.unset &&
+        !(hex_parse_id(set.value, &node) && order_round_has_member(&set.round, node))) {
         say("%s is no member: zhurnalctl member list shows their ids", set.value);
         return EXIT_REFUSED;
     }
