@@ -89,6 +89,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "No portal reports to the nodes any more"}
+      - alert: ZhurnalSchoolWithoutAddress
+        expr: min(zhurnal_schools_without_address) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A school has no working address: zhurnalctl check names it"}
       - alert: ZhurnalNeedsAttention
         expr: max(zhurnal_needs_attention) == 1
         for: 10m

@@ -31,6 +31,8 @@ static void write_portal(FILE *out, const struct site *site)
     (void)fprintf(out, "zhurnal_portal_info{version=\"%s\"} 1\n", zhurnal_version);
     begin(out, "healthy", "gauge", "1 if /health answers 200.");
     (void)fprintf(out, "zhurnal_portal_healthy %d\n", site_routes_is_healthy(site));
+    begin(out, "address_works", "gauge", "1 if the portal reaches its public address.");
+    probe_write_metric(site->probe, "zhurnal_portal_address_works", out);
     begin(out, "certificate_end_seconds", "gauge", "When a certificate expires, since 1970.");
     (void)fprintf(
         out, "zhurnal_portal_certificate_end_seconds{use=\"cluster\"} %" PRId64 "\n", ends_s);

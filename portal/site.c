@@ -248,6 +248,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
     report->https_ends_ms = http_certificate_ends_ms(site->http);
     report->mail_unusable = site->is_mail_unusable;
     report->schools = site->reports;
+    probe_report(site->probe, report);
     TAILQ_FOREACH (school, &site->schools, link) {
         Zhurnal__V1__PortalSchool *one = &site->reported[report->n_schools];
         zhurnal__v1__portal_school__init(one);
@@ -377,6 +378,9 @@ static void on_look_time(uv_timer_t *timer)
     site->shared.needs_attention = district_said(site->district)->needs_attention ||
         has_own_fault || health_is_of_cluster(site->fault);
     list_if_due(site);
+    if (probe_tick(site->probe, trust_orders(site->shared.trust), uv_now(&site->loop))) {
+        district_hurry(site->district);
+    }
 }
 
 /* ---- HTTPS ---- */
@@ -514,6 +518,7 @@ static void reload(struct site *site)
         reload_school(site, school);
     }
     renew(site);
+    probe_configure(site->probe, &site->config, site->certificate.identity.name);
     district_hurry(site->district);
     (void)fputs("zhurnal-portal: the configuration and the certificates were read again\n", stderr);
 }
@@ -538,7 +543,8 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     }
     site->has_loop = uv_loop_init(&site->loop) == 0;
     site->district = district_create(&site->config, site->shared.trust);
-    return site->has_loop && site->district != NULL
+    site->probe = probe_create();
+    return site->has_loop && site->district != NULL && site->probe != NULL
         ? district_renew(site->district, &site->certificate, err)
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
@@ -569,6 +575,7 @@ void site_close(struct site *site)
         free(school);
     }
     district_free(site->district);
+    probe_destroy(site->probe);
     trust_close(site->shared.trust);
 }
 
@@ -628,6 +635,7 @@ static int start(struct site *site, struct error *err)
     const struct district_events events = {
         .report = on_report, .answered = on_answered, .arg = site};
     take_mail(site);
+    probe_configure(site->probe, &site->config, site->certificate.identity.name);
     int status = open_listeners(site, err);
     if (status == STATUS_OK && site->config.school != 0) {
         status = add_school(site, site->config.school, err);

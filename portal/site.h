@@ -6,6 +6,7 @@
 
 #include "portal/district.h"
 #include "portal/health.h"
+#include "portal/probe.h"
 
 enum { SITE_SIGNALS = 3 };
 
@@ -21,6 +22,7 @@ struct site {
     struct portal_config config;
     struct portal_shared shared;
     struct district *district;
+    struct probe *probe;
     struct certificate certificate;                /* The portal's own, as it is in use. */
     TAILQ_HEAD(site_schools, site_school) schools; /* By ascending number. */
     struct http *http, *metrics;

@@ -17,13 +17,20 @@ static const char PREFIX[] = "/s/";
 
 /* ---- /health ---- */
 
-static void answer_plain(struct http_request *request, enum grpc_code code, const char *text)
+/* proof may be NULL. */
+static void answer_with_proof(
+    struct http_request *request, enum grpc_code code, const char *text, const char *proof)
 {
     const struct http_answer answer = {.status = answer_status(code),
         .body = bytes_of(text, strlen(text)),
         .headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"Cache-Control", "no-store"},
-            {"X-Content-Type-Options", "nosniff"}}};
+            {"X-Content-Type-Options", "nosniff"}, {PROBE_HEADER, proof}}};
     http_answer(request, &answer);
+}
+
+static void answer_plain(struct http_request *request, enum grpc_code code, const char *text)
+{
+    answer_with_proof(request, code, text, NULL);
 }
 
 bool site_routes_is_healthy(const struct site *site)
@@ -55,7 +62,9 @@ void site_routes_take_health(const struct site *site, struct http_request *reque
         }
         (void)fclose(out);
     }
-    answer_plain(request, is_healthy ? GRPC_OK : GRPC_UNAVAILABLE, text != NULL ? text : "");
+    char proof[PROBE_PROOF_SIZE];
+    answer_with_proof(request, is_healthy ? GRPC_OK : GRPC_UNAVAILABLE, text != NULL ? text : "",
+        probe_answer(site->probe, http_header(request, PROBE_HEADER), proof));
     free(text);
 }
 

@@ -140,6 +140,34 @@ static bool is_same_school(const Zhurnal__V1__PortalSchool *a, const Zhurnal__V1
         a->waiting_notices == b->waiting_notices;
 }
 
+static bool are_same_probes(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
+{
+    bool same = strcmp(a->address, b->address) == 0 && strcmp(a->sub_name, b->sub_name) == 0 &&
+        a->n_probes == b->n_probes;
+    for (size_t i = 0; same && i < a->n_probes; i++) {
+        const Zhurnal__V1__PortalProbe *x = a->probes[i], *y = b->probes[i];
+        same = x->result == y->result && strcmp(x->sub_name, y->sub_name) == 0 &&
+            strcmp(x->ip, y->ip) == 0 && strcmp(x->failure, y->failure) == 0;
+    }
+    return same;
+}
+
+static bool is_short(const char *text)
+{
+    return strlen(text) < CALLERS_REPORT_TEXT_SIZE;
+}
+
+static bool do_probes_fit(const Zhurnal__V1__PortalReport *report)
+{
+    bool fit = report->n_probes <= CALLERS_REPORT_PROBES_MAX && is_short(report->address) &&
+        is_short(report->sub_name);
+    for (size_t i = 0; fit && i < report->n_probes; i++) {
+        const Zhurnal__V1__PortalProbe *probe = report->probes[i];
+        fit = is_short(probe->sub_name) && is_short(probe->ip) && is_short(probe->failure);
+    }
+    return fit;
+}
+
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
 {
     bool same = a != NULL && strcmp(a->version, b->version) == 0 &&
@@ -148,7 +176,7 @@ static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1
     for (size_t i = 0; same && i < a->n_schools; i++) {
         same = is_same_school(a->schools[i], b->schools[i]);
     }
-    return same;
+    return same && are_same_probes(a, b);
 }
 
 /* Without the fields that this version does not know, whose size has no limit. */
@@ -164,6 +192,14 @@ static Zhurnal__V1__PortalReport *copy_report(const Zhurnal__V1__PortalReport *r
         schools[i].base.n_unknown_fields = 0;
         list[i] = &schools[i];
     }
+    Zhurnal__V1__PortalProbe probes[CALLERS_REPORT_PROBES_MAX];
+    Zhurnal__V1__PortalProbe *probe_list[CALLERS_REPORT_PROBES_MAX];
+    known.probes = probe_list;
+    for (size_t i = 0; i < report->n_probes; i++) {
+        probes[i] = *report->probes[i];
+        probes[i].base.n_unknown_fields = 0;
+        probe_list[i] = &probes[i];
+    }
     return (void *)copy_of(&known.base);
 }
 
@@ -175,6 +211,11 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
         return error_set(err, STATUS_INVALID,
             "a portal reports at most %d schools, and a version of at most %d bytes",
             CALLERS_REPORT_SCHOOLS_MAX, CALLERS_REPORT_VERSION_MAX);
+    }
+    if (!do_probes_fit(report)) {
+        return error_set(err, STATUS_INVALID,
+            "a portal reports at most %d probes, and addresses of less than %d bytes",
+            CALLERS_REPORT_PROBES_MAX, CALLERS_REPORT_TEXT_SIZE);
     }
     size_t at = find(callers, portal, NULL);
     if (at == callers->count) {

@@ -12,6 +12,8 @@ enum {
     CALLERS_MAX = 512, /* Then the one that has been away for the longest time is forgotten. */
     CALLERS_REPORT_SCHOOLS_MAX = 256,
     CALLERS_REPORT_VERSION_MAX = 64,
+    CALLERS_REPORT_PROBES_MAX = 16,
+    CALLERS_REPORT_TEXT_SIZE = 300,  /* Of an address, and of each text of a probe. */
     CALLERS_REPORT_FRESH_MS = 30000, /* A portal reports every ten seconds. */
 };
 

@@ -94,11 +94,68 @@ static void look_at_certificate(struct filling *f, const struct certificate *cer
     }
 }
 
+/* Also revoked and expired certificates count: they say that a school has had a portal. */
+static void list_schools(struct filling *f, Zhurnal__V1__PortalOrders *portal)
+{
+    struct buffer schools = {0};
+    for (size_t i = 0; i < orders_count(f->orders); i++) {
+        const struct certificate *certificate = &orders_at(f->orders, i)->certificate;
+        const struct identity *identity = &certificate->identity;
+        if (orders_at(f->orders, i)->kind != ORDER_CERTIFICATE ||
+            identity->kind != IDENTITY_FRONTEND || strcmp(identity->name, portal->name) != 0) {
+            continue;
+        }
+        if (certificate->not_before_s * MS_IN_S > portal->newest_begins_ms) {
+            portal->newest_begins_ms = certificate->not_before_s * MS_IN_S;
+        }
+        for (size_t k = 0; k < identity->school_count; k++) {
+            (void)buffer_append(&schools, &identity->schools[k], sizeof(uint64_t));
+        }
+    }
+    portal->schools = schools.size > 0 ? arena_alloc(f->arena, schools.size) : NULL;
+    if (portal->schools != NULL) {
+        memcpy(portal->schools, buffer_bytes(&schools).data, schools.size);
+        portal->n_schools = schools.size / sizeof(uint64_t);
+    }
+    buffer_deinit(&schools);
+}
+
+/* The cast is safe: the message is only encoded. */
+static void look_at_portal(struct filling *f, const struct identity *identity)
+{
+    Zhurnal__V1__OrdersStatus *out = f->out;
+    for (size_t i = 0; i < out->n_portal_orders; i++) {
+        if (strcmp(out->portal_orders[i]->name, identity->name) == 0) {
+            return;
+        }
+    }
+    Zhurnal__V1__PortalOrders *portal = arena_alloc(f->arena, sizeof *portal);
+    if (portal == NULL) {
+        return;
+    }
+    const struct order *removal = orders_removal(f->orders, identity->name);
+    const struct order *end =
+        removal != NULL ? removal : orders_revocation(f->orders, identity->kind, identity->name);
+    zhurnal__v1__portal_orders__init(portal);
+    portal->name = (char *)identity->name;
+    portal->paired = is_paired_portal(identity);
+    portal->ended_number = end != NULL ? end->number : 0;
+    portal->removed = removal != NULL;
+    if (portal->paired) {
+        list_schools(f, portal);
+    }
+    out->portal_orders[out->n_portal_orders++] = portal;
+}
+
 static void look_at_orders(struct filling *f)
 {
     for (size_t i = 0; i < orders_count(f->orders); i++) {
         const struct order *order = orders_at(f->orders, i);
         const struct identity *identity = &order->certificate.identity;
+        if (is_paired_portal(identity) ||
+            (order->kind == ORDER_REVOCATION && identity->kind == IDENTITY_FRONTEND)) {
+            look_at_portal(f, identity);
+        }
         if (order->kind == ORDER_CERTIFICATE) {
             look_at_certificate(f, &order->certificate);
         } else if (order == orders_revocation(f->orders, identity->kind, identity->name)) {
@@ -180,6 +237,7 @@ static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
     out->revoked = arena_alloc(arena, (count + 1) * sizeof(char *));
     out->refuses_unknown = arena_alloc(arena, CONFIG_REFUSED_MAX * sizeof(char *));
     out->portals = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
+    out->portal_orders = arena_alloc(arena, (count + 1) * sizeof(Zhurnal__V1__PortalOrders *));
     out->removed = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
     return arena->status == STATUS_OK ? out : NULL;
 }

@@ -2,7 +2,7 @@
 
 #include "base/version.h"
 #include "journal/scan.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster_health/served.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -197,6 +197,8 @@ static void write_callers(FILE *out, const struct service *service)
         : NULL;
     if (status != NULL) {
         found = health_count_callers(status);
+        gauge(out, "schools_without_address",
+            "schools that had a portal, and have no working address", served_count_out(status));
     }
     zhurnal__v1__status_response__free_unpacked(status, NULL);
     buffer_deinit(&encoded);

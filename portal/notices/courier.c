@@ -1,5 +1,6 @@
 #include "portal/notices/courier.h"
 
+#include "portal/notices/courier_get.h"
 #include "portal/notices/email.h"
 
 #include <jansson.h>
@@ -370,7 +371,7 @@ static int on_progress(
 
 /* The bundle has Debian's libcurl, which looks for the system's authorities only where Debian keeps
  * them. The other files are those of RED OS and of ALT. */
-static void find_authorities(CURL *curl)
+void courier_find_authorities(void *curl)
 {
     static const char *const others[] = {
         "/etc/pki/tls/certs/ca-bundle.crt", "/usr/share/ca-certificates/ca-bundle.crt"};
@@ -414,7 +415,7 @@ void courier_send(
     long status = 0;
     *answer = (struct courier_answer){.outcome = COURIER_SENT};
     curl_easy_reset(courier->curl);
-    find_authorities(courier->curl);
+    courier_find_authorities(courier->curl);
     curl_easy_setopt(courier->curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(courier->curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S);
     curl_easy_setopt(courier->curl, CURLOPT_TIMEOUT, (long)SEND_S);

@@ -24,9 +24,12 @@ void health_add(struct health *health, enum health_level level, const char *form
         }
     }
     health->problems += level > HEALTH_WARNING;
-    if (health->line_count < HEALTH_LINES_MAX) {
-        health->levels[health->line_count] = level;
-        memcpy(health->lines[health->line_count++], line, sizeof line);
+    /* The lines decide the verdict, so without room a worse one takes the place of the last. */
+    const bool is_full = health->line_count == HEALTH_LINES_MAX;
+    const unsigned at = is_full ? HEALTH_LINES_MAX - 1 : health->line_count++;
+    if (!is_full || level > health->levels[at]) {
+        health->levels[at] = level;
+        memcpy(health->lines[at], line, sizeof line);
     }
 }
 
@@ -457,6 +460,7 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
         }
     }
     if (!is_copy(nodes, count)) {
+        health_judge_served(health, &view);
         health_judge_callers(health, &view);
         health_judge_settings(health, &view);
     }

@@ -5,6 +5,7 @@
 #include "base/time/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
+#include "rpc/cluster_health/served.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -212,7 +213,8 @@ static bool can_tell_silence(const struct health_view *view)
     for (unsigned i = 0; i < view->count; i++) {
         const group_status *group = group_of(&view->nodes[i]);
         if (group != NULL &&
-            (view->nodes[i].status->uptime_ms <= SILENT_MS || group->n_members > view->count)) {
+            (view->nodes[i].status->uptime_ms <= SILENT_MS ||
+                (group->n_members > view->count && !view->is_of_one_node))) {
             return false;
         }
     }
@@ -345,7 +347,7 @@ static void judge_portal(
         }
         problem(health,
             "the portal %s has been silent for %s%s: start it, or read its log. If it is gone for "
-            "good: zhurnalctl cert revoke frontend %s",
+            "good: zhurnalctl portal remove %s",
             short_name, duration_text(silent_ms, since), waiting, portal->caller->principal->name);
     }
 }
@@ -361,7 +363,7 @@ static void judge_expected(
             const char *name = portal.caller->principal->name;
             problem(health,
                 "the portal %s has not reported to these nodes: start it, or read its log. If it "
-                "is gone for good: zhurnalctl cert revoke frontend %s",
+                "is gone for good: zhurnalctl portal remove %s",
                 name, name);
         }
     }
@@ -383,6 +385,120 @@ bool health_next_portal(const struct health_view *view, struct health_portal *po
         }
     }
     return false;
+}
+
+/* ---- the list of served.h ---- */
+
+bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms)
+{
+    return orders != NULL && orders->newest_begins_ms >= now_ms - FIRST_REPORT_MS;
+}
+
+/* Orders only grow, so the node that knows the most is right. NULL: none knows the name. */
+static const Zhurnal__V1__PortalOrders *orders_about(
+    const struct health_view *view, const char *name)
+{
+    const Zhurnal__V1__PortalOrders *best = NULL;
+    uint32_t most = 0;
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        for (size_t k = 0; orders != NULL && k < orders->n_portal_orders; k++) {
+            if (strcmp(orders->portal_orders[k]->name, name) == 0 &&
+                (best == NULL || orders->count > most)) {
+                best = orders->portal_orders[k];
+                most = orders->count;
+            }
+        }
+    }
+    return best;
+}
+
+/* A node of release 0.2.0 does not say whether a revocation was by `portal remove`. It also says
+ * nothing of its file. */
+static bool can_tell_removal(const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        if (orders_of(&view->nodes[i]) != NULL && orders_of(&view->nodes[i])->configured != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* portal has the state that it would have without the orders. */
+static void add_portal(
+    const struct health_view *view, struct served *served, struct served_portal portal)
+{
+    if (portal.orders != NULL && portal.orders->ended_number != 0) {
+        portal.state = portal.orders->removed ? SERVED_REMOVED : SERVED_REVOKED;
+    } else if (portal.state == SERVED_SILENT && !can_tell_silence(view)) {
+        portal.state = SERVED_AWAITED;
+    }
+    if (served->count < SERVED_PORTALS_MAX) {
+        served->portals[served->count++] = portal;
+    }
+}
+
+static void add_reporting(
+    const struct health_view *view, struct served *served, const struct sighting *seen)
+{
+    const int64_t silent_ms = view->now_ms - seen->reported_ms;
+    struct served_portal portal = {.name = seen->caller->principal->name,
+        .state = silent_ms <= SILENT_MS ? SERVED_REPORTS : SERVED_SILENT,
+        .report = seen->report,
+        .reported_ms = seen->reported_ms,
+        .orders = orders_about(view, seen->caller->principal->name)};
+    const bool is_current = !has_reported(view, seen, seen->reported_ms) ||
+        (silent_ms <= SILENT_MS && seen->last_ms == view->now_ms);
+    const bool is_kept = silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY ||
+        is_paired(view, seen->caller) || (portal.orders != NULL && portal.orders->paired);
+    if (is_refused(view, seen->caller)) {
+        portal.state = SERVED_REVOKED;
+    }
+    if (is_current && is_kept && (portal.state != SERVED_REVOKED || can_tell_removal(view))) {
+        add_portal(view, served, portal);
+    }
+}
+
+/* Nodes that were restored have no reports, but the orders name each portal that was paired. */
+static void add_paired(const struct health_view *view, struct served *served, const char *name)
+{
+    const Zhurnal__V1__PortalOrders *orders = orders_about(view, name);
+    for (size_t i = 0; i < served->count; i++) {
+        if (strcmp(served->portals[i].name, name) == 0) {
+            return;
+        }
+    }
+    add_portal(view, served,
+        (struct served_portal){.name = name,
+            .state =
+                health_is_just_certified(orders, view->now_ms) ? SERVED_AWAITED : SERVED_SILENT,
+            .orders = orders});
+}
+
+void health_list_portals(const struct health_view *view, struct served *served)
+{
+    served->count = 0;
+    served->now_ms = view->now_ms;
+    for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
+        struct sighting seen = walk.at;
+        if (is_frontend(seen.caller) && join(view, &seen) && seen.report != NULL) {
+            add_reporting(view, served, &seen);
+        }
+    }
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        for (size_t k = 0; orders != NULL && k < orders->n_portal_orders; k++) {
+            if (orders->portal_orders[k]->paired) {
+                add_paired(view, served, orders->portal_orders[k]->name);
+            }
+        }
+        for (size_t k = 0; orders != NULL && k < orders->n_portals; k++) { /* Of older nodes. */
+            if (orders->portals[k]->principal != NULL) {
+                add_paired(view, served, orders->portals[k]->principal->name);
+            }
+        }
+    }
 }
 
 /* ---- all callers ---- */

@@ -219,6 +219,7 @@ static const struct {
     {"mixed-recipients", .find = health_notice_recipients},
     {"clear-backups", .find = health_notice_clear_backups},
     {"left-backups", .find = left_backups},
+    {"unproven-address", .find = health_notice_unproven},
     {"ending-certificates", .find = health_notice_people},
     {"no-log-key", .find = no_log_key},
     {"mixed-log-keys", .find = mixed_log_keys},

@@ -31,6 +31,8 @@ struct health_view {
     const struct health_node *nodes;
     unsigned count;
     int64_t now_ms;
+    bool
+        is_of_one_node; /* What it knows of portals is believed, although there are more members. */
 };
 
 /* The node may have lost the last entries that it confirmed. group->doubt says why. */
@@ -86,6 +88,16 @@ struct health_portal {
     size_t next;
 };
 bool health_next_portal(const struct health_view *view, struct health_portal *portal);
+
+struct served;
+/* Fills all but the probes. */
+void health_list_portals(const struct health_view *view, struct served *served);
+/* Whether a portal may not have taken up its newest certificate yet. orders may be NULL. */
+bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms);
+
+/* served.c */
+void health_judge_served(struct health *health, const struct health_view *view);
+void health_notice_unproven(struct health_notice *notice, const struct health_view *view);
 
 /* health_settings.c */
 void health_judge_settings(struct health *health, const struct health_view *view);

@@ -102,6 +102,7 @@ static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *s
     order->kind = ORDER_UNKNOWN;
     if (statement->revoked != NULL && read_revoked(identity, statement->revoked)) {
         order->kind = ORDER_REVOCATION;
+        order->is_removal = statement->portal_removed;
     } else if (statement->revoked == NULL && statement->recipient.len == ORDER_RECIPIENT_SIZE) {
         order->kind = ORDER_RECIPIENT;
         memcpy(order->recipient, statement->recipient.data, ORDER_RECIPIENT_SIZE);

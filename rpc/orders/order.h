@@ -43,6 +43,7 @@ struct order {
     /* Of statements. */
     uint64_t number;
     char why[ORDER_WHY_MAX + 1]; /* Text from people: escape it. */
+    bool is_removal;             /* Of ORDER_REVOCATION: no portal is expected in its place. */
     uint8_t recipient[ORDER_RECIPIENT_SIZE];
     /* Of ORDER_SETTING. With an empty value and nothing sealed, it unsets the key. */
     const char *key, *value; /* Escape the value. */

@@ -121,6 +121,17 @@ const struct order *orders_revocation(
     return found ? orders->revocations[at] : NULL;
 }
 
+const struct order *orders_removal(const struct orders *orders, const char *name)
+{
+    for (size_t i = 0; i < orders->count; i++) {
+        if (orders->all[i]->is_removal &&
+            compare_name(orders->all[i], IDENTITY_FRONTEND, name) == 0) {
+            return orders->all[i];
+        }
+    }
+    return NULL;
+}
+
 /* ---- adding ---- */
 
 /* Two copies of the authority's directory may choose the same number. Then the id decides, so that

@@ -61,6 +61,9 @@ static inline bool orders_revoked(const struct orders *orders, const struct iden
     return orders_revocation(orders, identity->kind, identity->name) != NULL;
 }
 
+/* The order by which `portal remove` has revoked this front end. NULL: there is none. */
+const struct order *orders_removal(const struct orders *orders, const char *name);
+
 /* Whether the set has a certificate of this kind and name. */
 bool orders_certify(const struct orders *orders, enum identity_kind kind, const char *name);
 

@@ -51,8 +51,8 @@ static int sign(
     return status;
 }
 
-int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, const char *name,
-    struct error *err)
+static int revoke_name(const struct orders_signer *signer, enum identity_kind kind,
+    const char *name, bool is_removal, struct error *err)
 {
     Zhurnal__V1__OrderStatement statement = ZHURNAL__V1__ORDER_STATEMENT__INIT;
     Zhurnal__V1__Principal revoked = ZHURNAL__V1__PRINCIPAL__INIT;
@@ -66,12 +66,14 @@ int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, c
         return error_set(err, STATUS_INVALID,
             "a name is 1 to %d of the characters A-Z a-z 0-9 . _ -", IDENTITY_NAME_SIZE - 1);
     }
-    if (orders_revocation(signer->orders, kind, name) != NULL) {
+    if (is_removal ? orders_removal(signer->orders, name) != NULL
+                   : orders_revocation(signer->orders, kind, name) != NULL) {
         return STATUS_OK;
     }
     revoked.kind = (Zhurnal__V1__PrincipalKind)kind;
     revoked.name = (char *)name;
     statement.revoked = &revoked;
+    statement.portal_removed = is_removal;
     return sign(signer, &statement, err);
 }
 
@@ -86,6 +88,17 @@ uint64_t orders_portal_id(uint64_t node, unsigned earlier)
 uint64_t orders_portal_node(uint64_t id)
 {
     return id >> NODE_BITS <= EARLIER_MAX ? id & UINT32_MAX : id;
+}
+
+int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, const char *name,
+    struct error *err)
+{
+    return revoke_name(signer, kind, name, false, err);
+}
+
+int orders_remove_portal(const struct orders_signer *signer, const char *name, struct error *err)
+{
+    return revoke_name(signer, IDENTITY_FRONTEND, name, true, err);
 }
 
 int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, struct error *err)

@@ -31,6 +31,10 @@ int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, str
 uint64_t orders_portal_id(uint64_t node, unsigned earlier);
 uint64_t orders_portal_node(uint64_t id);
 
+/* Revokes a front end, and notes that no portal is expected in its place. It also signs for a name
+ * that is revoked already, unless that was noted. */
+int orders_remove_portal(const struct orders_signer *signer, const char *name, struct error *err);
+
 /* Names the public key for which backups are encrypted. Does nothing if it holds already. */
 int orders_set_recipient(const struct orders_signer *signer,
     const uint8_t recipient[ORDER_RECIPIENT_SIZE], struct error *err);

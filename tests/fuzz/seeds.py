@@ -316,6 +316,7 @@ def write_files(node):
     write("evidence", b"c2sp.org/tlog-proof@v1\nextra " + b"A" * 103 + b"=\nindex 0\n\nzhurnal/" + b"ab" * 16 + b"/1/1\n1\n")
     write("evidence", bytes(11) + b"\x06\x0a\x04\x22\x02\x08\x01" + bytes(3) + b"\x45\x01" + bytes(68))
     write("range", b"\x64bytes=10-20")
+    write("probe", b"portal/a.journal.example/" + b"0f" * 32)
     write("ticket", bytes([1, 0, 0, 4]) + bytes(96) + b"head" + bytes(70))
     write("ticket", bytes([2, 0, 0, 4]) + bytes(96) + b"head" + bytes([2]) + bytes(32 + 70))
     write("read_line", b"1798310000000\tfrontend/portal\t77\t30\tguardian\t0\tGetDiary\tperson:9\t12\tOK\n" * 2)

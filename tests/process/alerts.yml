@@ -112,6 +112,19 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: "No portal reports to the nodes any more"}
 
+  - name: a school loses its address
+    interval: 1m
+    input_series:
+      - {series: 'zhurnal_schools_without_address{instance="a1"}', values: 1x20}
+      - {series: 'zhurnal_schools_without_address{instance="a2"}', values: 0x9 1x10}
+    alert_rule_test:
+      - {eval_time: 8m, alertname: ZhurnalSchoolWithoutAddress} # One node is only cut off from the portal.
+      - eval_time: 13m
+        alertname: ZhurnalSchoolWithoutAddress
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "A school has no working address: zhurnalctl check names it"}
+
   - name: an erasure has not reached one node
     interval: 1m
     input_series:

@@ -116,6 +116,17 @@ static void assert_line(const char *words, enum health_level level)
     assert_true(words == NULL || c.health.levels[0] == level);
 }
 
+/* The first line says that this school is out, and the second one why. */
+static void assert_out_because(const char *school, const char *words)
+{
+    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    assert_int_equal(c.health.line_count, 2);
+    assert_non_null(strstr(c.health.lines[0], school));
+    assert_int_equal(c.health.levels[0], HEALTH_CRITICAL);
+    assert_non_null(strstr(c.health.lines[1], words));
+    assert_int_equal(c.health.levels[1], HEALTH_PROBLEM);
+}
+
 static void assert_well(void)
 {
     assert_line(NULL, HEALTH_WARNING);
@@ -191,7 +202,7 @@ static void a_silent_portal_is_named_until_it_is_revoked(void **state)
     (void)state;
     (void)reporting(seen_at(0, certificate("portal", SCHOOL, 700), 5 * MINUTE_MS));
     (void)reporting(seen_at(0, certificate("portal", SCHOOL + 1, 700), 0));
-    assert_line("the portal portal (school 77) has been silent for 5 min", HEALTH_PROBLEM);
+    assert_out_because("school 77 has", "the portal portal (school 77) has been silent for 5 min");
     for (unsigned i = 0; i < NODES; i++) {
         c.orders[i].revoked = list;
         c.orders[i].n_revoked = 1;
@@ -246,10 +257,10 @@ static void what_a_portal_reports_is_named_until_it_is_mended(void **state)
     assert_line("shows to browsers expires on 2026-12-30", HEALTH_PROBLEM);
     portal->report.https_ends_ms = 0;
     portal->school.fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY;
-    assert_line("wrong portal.key for school 78", HEALTH_PROBLEM);
+    assert_out_because("school 78 has", "wrong portal.key for school 78");
     portal->school.school = SCHOOL;
     portal->school.fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_SCHOOL;
-    assert_line("should serve school 77, but its certificate is not for", HEALTH_PROBLEM);
+    assert_out_because("school 77 has", "should serve school 77, but its certificate is not for");
     portal->status.connected = false;
     portal->status.last_ms = portal->status.reported_ms = NOW_MS - 1;
     (void)reporting(seen_at(0, certificate("portal", SCHOOL, 700), 0));
@@ -267,7 +278,8 @@ static void a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_nam
     assert_line("cannot send notices by SMS, and has 12 waiting", HEALTH_WARNING);
     portal->status.connected = false;
     portal->status.last_ms = portal->status.reported_ms = NOW_MS - 5 * MINUTE_MS;
-    assert_line("silent for 5 min, with 12 of its notices unsent: start it", HEALTH_PROBLEM);
+    assert_out_because(
+        "school 77 has", "silent for 5 min, with 12 of its notices unsent: start it");
 }
 
 /* ---- orders ---- */

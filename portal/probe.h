@@ -1,0 +1,36 @@
+/* Watches whether the portal's public address works, at its name and at each sub-name. A thread
+ * fetches, so the loop never waits. The file ORDERS.reached keeps which have ever worked, and their
+ * IP addresses. Threads: the loop's. */
+#ifndef PORTAL_PROBE_H
+#define PORTAL_PROBE_H
+
+#include "portal/common/config.h"
+#include "portal/probe_fetch.h"
+#include "rpc/orders/orders.h"
+
+#include <stdio.h>
+
+struct probe;
+
+/* NULL: out of memory. It does nothing until it is configured. */
+struct probe *probe_create(void);
+/* NULL is allowed. */
+void probe_destroy(struct probe *probe);
+
+/* At the start and after a reload. Both are copied. name is that of the portal's certificate. The
+ * next round is due at once. */
+void probe_configure(struct probe *probe, const struct portal_config *config, const char *name);
+
+/* Call it several times a second. Returns true if a result has changed. */
+bool probe_tick(struct probe *probe, const struct orders *orders, uint64_t now_ms);
+
+/* The report points into the probe. */
+void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report);
+/* Writes a line of this metric for each address that has ever worked. */
+void probe_write_metric(const struct probe *probe, const char *metric, FILE *out);
+
+/* What this portal answers to another one's challenge. NULL: nothing, as for a NULL challenge. */
+const char *probe_answer(
+    const struct probe *probe, const char *challenge, char proof[PROBE_PROOF_SIZE]);
+
+#endif

@@ -1,0 +1,317 @@
+#include "rpc/cluster_health/served.h"
+
+#include "rpc/cluster_health/health_private.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+enum { SCHOOLS_SIZE = 140, ONE_SCHOOL_SIZE = 24 };
+
+typedef Zhurnal__V1__PortalProbe portal_probe;
+
+static const Zhurnal__V1__ProbeResult WORKS = ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_WORKS;
+static const Zhurnal__V1__ProbeResult FAILS = ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_FAILS;
+static const Zhurnal__V1__ProbeResult NEVER = ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_NEVER_WORKED;
+
+/* ---- addresses ---- */
+
+static bool share_address(const struct served_portal *a, const struct served_portal *b)
+{
+    return a->report != NULL && b->report != NULL &&
+        strcmp(a->report->address, b->report->address) == 0;
+}
+
+static const portal_probe *probe_by(const struct served_portal *prober, const char *sub_name)
+{
+    for (size_t i = 0; i < prober->report->n_probes; i++) {
+        if (strcmp(prober->report->probes[i]->sub_name, sub_name) == 0) {
+            return prober->report->probes[i];
+        }
+    }
+    return NULL;
+}
+
+/* One success is enough, because a failure may be that of the prober's own network. But a machine
+ * may reach itself while its building is closed to others, so their word counts first. */
+static int weight_of(const portal_probe *probe, bool is_of_itself)
+{
+    if (probe == NULL || (probe->result != WORKS && probe->result != FAILS)) {
+        return probe != NULL && probe->result == NEVER;
+    }
+    return 2 + (probe->result == WORKS) + (is_of_itself ? 0 : 2);
+}
+
+/* What the portals with the same address have found at this sub-name, or with "" at the name. */
+static const portal_probe *best_probe(
+    const struct served *served, const struct served_portal *portal, const char *sub_name)
+{
+    const portal_probe *best = NULL;
+    int best_weight = 0;
+    for (const struct served_portal *at = served->portals; at < served->portals + served->count;
+         at++) {
+        const portal_probe *probe = at->state == SERVED_REPORTS && share_address(at, portal)
+            ? probe_by(at, sub_name)
+            : NULL;
+        int weight = weight_of(probe,
+            probe != NULL && sub_name[0] != '\0' && strcmp(at->report->sub_name, sub_name) == 0);
+        best = weight > best_weight ? probe : best;
+        best_weight = weight > best_weight ? weight : best_weight;
+    }
+    return best;
+}
+
+/* Then a failure under the shared name may be that machine's alone. */
+static bool is_a_machine_out(const struct served *served, const struct served_portal *portal)
+{
+    for (size_t i = 0; i < portal->report->n_probes; i++) {
+        const char *sub_name = portal->report->probes[i]->sub_name;
+        const portal_probe *best = best_probe(served, portal, sub_name);
+        if (sub_name[0] != '\0' && (best == NULL || best->result == FAILS)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const portal_probe *find_probe(
+    const struct served *served, const struct served_portal *portal)
+{
+    const portal_probe *of_name = best_probe(served, portal, "");
+    if (portal->report->sub_name[0] == '\0' ||
+        (of_name != NULL && of_name->result == FAILS && !is_a_machine_out(served, portal))) {
+        return of_name;
+    }
+    return best_probe(served, portal, portal->report->sub_name);
+}
+
+static void find(struct served *served, const struct health_view *view)
+{
+    health_list_portals(view, served);
+    for (size_t i = 0; i < served->count; i++) {
+        struct served_portal *portal = &served->portals[i];
+        portal->probe = portal->report != NULL ? find_probe(served, portal) : NULL;
+    }
+}
+
+void served_find(struct served *served, struct health_node *nodes, unsigned count, int64_t now_ms)
+{
+    health_find_old(nodes, count);
+    find(served, &(struct health_view){.nodes = nodes, .count = count, .now_ms = now_ms});
+}
+
+/* A machine may know its own name by an address that only its own network uses. */
+const char *served_ip(const struct served *served, const struct served_portal *portal)
+{
+    const char *ip = "";
+    for (const struct served_portal *at = served->portals; at < served->portals + served->count;
+         at++) {
+        const portal_probe *probe = share_address(at, portal) && portal->report->sub_name[0] != '\0'
+            ? probe_by(at, portal->report->sub_name)
+            : NULL;
+        if (probe != NULL && probe->ip[0] != '\0' &&
+            (ip[0] == '\0' || (at != portal && at->state == SERVED_REPORTS))) {
+            ip = probe->ip;
+        }
+    }
+    return ip;
+}
+
+const char *served_host(const char *address, char host[HEALTH_LINE_SIZE])
+{
+    const char *scheme_end = strstr(address, "://");
+    const char *name = scheme_end != NULL ? scheme_end + strlen("://") : address;
+    (void)snprintf(host, HEALTH_LINE_SIZE, "%.*s", (int)strcspn(name, ":/"), name);
+    return host;
+}
+
+/* ---- schools ---- */
+
+static const Zhurnal__V1__PortalSchool *reported(const struct served_portal *portal, uint64_t id)
+{
+    for (size_t i = 0; portal->report != NULL && i < portal->report->n_schools; i++) {
+        if (portal->report->schools[i]->school == id) {
+            return portal->report->schools[i];
+        }
+    }
+    return NULL;
+}
+
+static uint64_t lower_of(uint64_t least, uint64_t school, uint64_t after)
+{
+    return school > after && (least == 0 || school < least) ? school : least;
+}
+
+uint64_t served_next_school(const struct served_portal *portal, uint64_t after)
+{
+    uint64_t least = 0;
+    for (size_t i = 0; portal->report != NULL && i < portal->report->n_schools; i++) {
+        least = lower_of(least, portal->report->schools[i]->school, after);
+    }
+    for (size_t i = 0; portal->orders != NULL && i < portal->orders->n_schools; i++) {
+        least = lower_of(least, portal->orders->schools[i], after);
+    }
+    return least;
+}
+
+bool served_works(const struct served *served, const struct served_portal *portal, uint64_t school)
+{
+    const Zhurnal__V1__PortalSchool *at = reported(portal, school);
+    if (served_next_school(portal, school - 1) != school || served_address_fails(portal)) {
+        return false;
+    }
+    if (portal->state != SERVED_REPORTS) {
+        return portal->state == SERVED_AWAITED;
+    }
+    return at != NULL ? at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED
+                      : health_is_just_certified(portal->orders, served->now_ms);
+}
+
+/* When all its portals have ended, the last of them tells whether that was meant. A school that the
+ * journal lacks has no people who could miss it. */
+static bool is_out(const struct served *served, uint64_t school)
+{
+    bool has_portal = false, was_lost = false;
+    uint64_t last_number = 0;
+    for (const struct served_portal *portal = served->portals;
+         portal < served->portals + served->count; portal++) {
+        const Zhurnal__V1__PortalSchool *at = reported(portal, school);
+        if (served_next_school(portal, school - 1) != school ||
+            (at != NULL && at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL)) {
+            continue;
+        }
+        if (served_works(served, portal, school)) {
+            return false;
+        }
+        const uint64_t number = portal->orders != NULL ? portal->orders->ended_number : 0;
+        has_portal = has_portal || !served_has_ended(portal);
+        if (served_has_ended(portal) && number >= last_number) {
+            last_number = number;
+            was_lost = portal->state == SERVED_REVOKED;
+        }
+    }
+    return has_portal || was_lost;
+}
+
+/* The lowest school above `after` that has no working address. 0: there is none. */
+static uint64_t next_out(const struct served *served, uint64_t after)
+{
+    for (;;) {
+        uint64_t least = 0;
+        for (size_t i = 0; i < served->count; i++) {
+            least = lower_of(least, served_next_school(&served->portals[i], after), after);
+        }
+        if (least == 0 || is_out(served, least)) {
+            return least;
+        }
+        after = least;
+    }
+}
+
+unsigned served_count_out(const Zhurnal__V1__StatusResponse *status)
+{
+    const struct health_node node = {.status = status};
+    const struct health_view view = {
+        .nodes = &node, .count = 1, .now_ms = status->machine_clock_ms, .is_of_one_node = true};
+    struct served served;
+    unsigned count = 0;
+    find(&served, &view);
+    for (uint64_t school = 0; !status->look_only && (school = next_out(&served, school)) != 0;) {
+        count++;
+    }
+    return count;
+}
+
+/* ---- the lines ---- */
+
+static void judge_schools(struct health *health, const struct served *served)
+{
+    char list[SCHOOLS_SIZE + 2 * ONE_SCHOOL_SIZE] = "";
+    size_t used = 0;
+    unsigned count = 0, listed = 0;
+    for (uint64_t school = 0; (school = next_out(served, school)) != 0; count++) {
+        if (used < SCHOOLS_SIZE) {
+            used += (size_t)snprintf(
+                list + used, sizeof list - used, "%s%" PRIu64, listed++ > 0 ? ", " : "", school);
+        }
+    }
+    if (count > listed) {
+        (void)snprintf(list + used, sizeof list - used, " and %u more", count - listed);
+    }
+    if (count > 0) {
+        critical(health,
+            "%s %s %s no working address: zhurnalctl portal list shows why. Mend a portal, or add "
+            "one by zhurnalctl portal add. If none is wanted: zhurnalctl portal remove NAME "
+            "--anyway",
+            count > 1 ? "schools" : "school", list, count > 1 ? "have" : "has");
+    }
+}
+
+/* A replacement takes over the sub-name. */
+static bool has_heir(const struct served *served, const struct served_portal *portal)
+{
+    for (const struct served_portal *at = served->portals; at < served->portals + served->count;
+         at++) {
+        if (!served_has_ended(at) && at->reported_ms > portal->reported_ms &&
+            share_address(at, portal) &&
+            strcmp(at->report->sub_name, portal->report->sub_name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Browsers that come for the first time may try the dead address first, and wait for minutes. */
+static void judge_record(
+    struct health *health, const struct served *served, const struct served_portal *portal)
+{
+    char name[HEALTH_LINE_SIZE], sub_name[HEALTH_LINE_SIZE];
+    const char *ip = served_ip(served, portal);
+    warning(health, "until %s is back, remove its %s record of %s from the DNS%s%s",
+        served_host(portal->report->sub_name, sub_name), strchr(ip, ':') != NULL ? "AAAA" : "A",
+        served_host(portal->report->address, name), ip[0] != '\0' ? ": " : "", ip);
+}
+
+void health_judge_served(struct health *health, const struct health_view *view)
+{
+    struct served served;
+    find(&served, view);
+    judge_schools(health, &served);
+    for (const struct served_portal *portal = served.portals;
+         portal < served.portals + served.count; portal++) {
+        const bool fails = served_address_fails(portal);
+        const char *at = fails ? portal->probe->sub_name : "";
+        if (fails && portal->state == SERVED_REPORTS) {
+            problem(health,
+                "the address %s does not work%s%s (%s): look at caddy or your proxy, the router "
+                "and the DNS",
+                portal->report->address, at[0] != '\0' ? " at " : "", at, portal->probe->failure);
+        }
+        if (portal->report != NULL && portal->report->sub_name[0] != '\0' &&
+            portal->state != SERVED_REMOVED && (at[0] != '\0' || portal->state == SERVED_SILENT) &&
+            !has_heir(&served, portal)) {
+            judge_record(health, &served, portal);
+        }
+    }
+}
+
+void health_notice_unproven(struct health_notice *notice, const struct health_view *view)
+{
+    struct served served;
+    find(&served, view);
+    for (const struct served_portal *portal = served.portals;
+         portal < served.portals + served.count; portal++) {
+        char item[HEALTH_LINE_SIZE];
+        const portal_probe *probe = portal->probe;
+        if (portal->state != SERVED_REPORTS || probe == NULL || probe->result != NEVER) {
+            continue;
+        }
+        (void)snprintf(item, sizeof item, " %s (",
+            probe->sub_name[0] != '\0' ? probe->sub_name : portal->report->address);
+        if (strstr(notice->text, item) == NULL) {
+            health_notice_list(notice,
+                "check cannot watch these addresses, because no portal has ever reached them. "
+                "Some routers forbid that. Try them from outside:",
+                "%s%s)", item + 1, probe->failure);
+        }
+    }
+}

@@ -1,0 +1,319 @@
+/* When check says that a school has no working address, and which records it names. */
+#include "rpc/cluster_health/served.h"
+#include "tests/lib/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { NODES = 3, PORTALS = 3, A = 0, B = 1, C = 2, NAME = PORTALS, SCHOOLS = 60, SIZE = 32 };
+
+#define WORKS ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_WORKS
+#define FAILS ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_FAILS
+#define NEVER ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_NEVER_WORKED
+#define OUT   "schools 77, 78 have no working address"
+
+static const int64_t NOW_MS = INT64_C(1797465600000);
+static const int64_t MINUTE_MS = 60000, DAY_MS = INT64_C(86400000);
+
+struct portal {
+    Zhurnal__V1__CallerStatus status;
+    Zhurnal__V1__Principal principal;
+    Zhurnal__V1__PortalReport report;
+    Zhurnal__V1__PortalSchool school[2], *schools[2];
+    Zhurnal__V1__PortalProbe probe[PORTALS + 1], *probes[PORTALS + 1];
+    Zhurnal__V1__PortalOrders orders;
+    char name[SIZE], caller[SIZE], sub_name[SIZE], ip[SIZE];
+};
+
+/* Three nodes, and three paired portals that serve the schools 77 and 78 under one name. */
+static struct cluster {
+    Zhurnal__V1__StatusResponse status[NODES];
+    Zhurnal__V1__OrdersStatus orders;
+    Zhurnal__V1__Configured configured;
+    Zhurnal__V1__GroupStatus group, *groups;
+    Zhurnal__V1__MemberStatus member[NODES], *members[NODES];
+    struct portal portal[PORTALS];
+    Zhurnal__V1__CallerStatus *callers[PORTALS];
+    Zhurnal__V1__PortalOrders *portal_orders[PORTALS];
+    uint64_t schools[SCHOOLS];
+    char *revoked[SIZE];
+    struct health_node nodes[NODES];
+    struct health health;
+} c;
+
+static void make_portal(unsigned i)
+{
+    struct portal *p = &c.portal[i];
+    *p = (struct portal){.status = ZHURNAL__V1__CALLER_STATUS__INIT,
+        .principal = ZHURNAL__V1__PRINCIPAL__INIT,
+        .report = ZHURNAL__V1__PORTAL_REPORT__INIT,
+        .orders = ZHURNAL__V1__PORTAL_ORDERS__INIT};
+    (void)snprintf(p->name, SIZE, "portal-%c", 'a' + i);
+    (void)snprintf(p->sub_name, SIZE, "%c.journal.example:8443", 'a' + i);
+    (void)snprintf(p->ip, SIZE, "192.0.2.%u", i + 1);
+    p->principal.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND;
+    p->principal.name = p->orders.name = p->name;
+    p->principal.certificate_sha256 =
+        (ProtobufCBinaryData){.data = (uint8_t *)p->name, .len = SIZE};
+    p->status.principal = &p->principal;
+    p->status.portal = &p->report;
+    p->status.reported_ms = p->status.last_ms = NOW_MS - 1;
+    p->status.ends_ms = NOW_MS + 9000 * DAY_MS;
+    p->report.address = (char *)"https://journal.example:8443/";
+    p->report.sub_name = p->sub_name;
+    p->report.schools = p->schools;
+    p->report.probes = p->probes;
+    for (size_t k = 0; k < 2; k++) {
+        zhurnal__v1__portal_school__init(p->schools[p->report.n_schools++] = &p->school[k]);
+        p->school[k].school = c.schools[k];
+    }
+    for (size_t k = 0; k <= PORTALS; k++) {
+        zhurnal__v1__portal_probe__init(p->probes[p->report.n_probes++] = &p->probe[k]);
+        p->probe[k].sub_name = k != NAME ? c.portal[k].sub_name : (char *)"";
+        p->probe[k].ip = k != NAME && k != i ? c.portal[k].ip : (char *)"127.0.0.1";
+        p->probe[k].result = WORKS;
+    }
+    p->orders.paired = true;
+    p->orders.schools = c.schools;
+    p->orders.n_schools = 2;
+    c.callers[i] = &p->status;
+    c.portal_orders[i] = &p->orders;
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    c = (struct cluster){.group = ZHURNAL__V1__GROUP_STATUS__INIT,
+        .groups = &c.group,
+        .orders = ZHURNAL__V1__ORDERS_STATUS__INIT,
+        .configured = ZHURNAL__V1__CONFIGURED__INIT};
+    for (unsigned i = 0; i < SCHOOLS; i++) {
+        c.schools[i] = 77 + i;
+    }
+    c.group.leader = 0xa1;
+    c.group.level = 10;
+    c.group.n_members = NODES;
+    c.group.members = c.members;
+    c.orders.revoked = c.revoked;
+    c.orders.configured = &c.configured;
+    c.orders.portal_orders = c.portal_orders;
+    c.orders.n_portal_orders = PORTALS;
+    for (unsigned i = 0; i < NODES; i++) {
+        make_portal(i);
+        zhurnal__v1__member_status__init(c.members[i] = &c.member[i]);
+        zhurnal__v1__status_response__init(&c.status[i]);
+        c.member[i].node = c.status[i].node = 0xa1 + i;
+        c.status[i].n_groups = 1;
+        c.status[i].groups = &c.groups;
+        c.status[i].orders = &c.orders;
+        c.status[i].callers = c.callers;
+        c.status[i].n_callers = PORTALS;
+        c.status[i].uptime_ms = DAY_MS;
+        c.status[i].machine_clock_ms = NOW_MS;
+        c.nodes[i] =
+            (struct health_node){.endpoint = "a:7400", .status = &c.status[i], .error = "silent"};
+    }
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    return 0;
+}
+
+static bool says(const char *words)
+{
+    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    for (unsigned i = 0; i < c.health.line_count; i++) {
+        if (strstr(c.health.lines[i], words) != NULL) {
+            assert_true(
+                (c.health.levels[i] == HEALTH_CRITICAL) == (strstr(words, "no working") != NULL));
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_well(void)
+{
+    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_notice(&c.health, c.nodes, NODES);
+    return c.health.line_count == 0;
+}
+
+static void silence(unsigned i)
+{
+    c.portal[i].status.reported_ms = c.portal[i].status.last_ms = NOW_MS - 5 * MINUTE_MS;
+}
+
+static void end(unsigned i, uint64_t number, bool removed)
+{
+    c.portal[i].orders.ended_number = number;
+    c.portal[i].orders.removed = removed;
+    (void)snprintf(c.portal[i].caller, SIZE, "frontend portal-%c", 'a' + i);
+    c.revoked[c.orders.n_revoked++] = c.portal[i].caller;
+}
+
+static void all_find(unsigned target, Zhurnal__V1__ProbeResult result)
+{
+    for (unsigned i = 0; i < PORTALS; i++) {
+        c.portal[i].probe[target].result = result;
+    }
+}
+
+static void forget_reports(void)
+{
+    for (unsigned i = 0; i < NODES; i++) {
+        c.status[i].n_callers = 0;
+    }
+}
+
+static void schools_are_out_only_with_their_last_portal(void **state)
+{
+    (void)state;
+    assert_true(is_well());
+    silence(A);
+    assert_true(says("until a.journal.example is back, remove its A record of journal.example from "
+                     "the DNS: 192.0.2.1"));
+    all_find(B, FAILS);
+    assert_true(says("does not work at b.journal.example:8443") && says(": 192.0.2.2"));
+    assert_false(says("no working") || says("until c."));
+    c.portal[C].school[1].fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY;
+    assert_true(says("school 78 has no working address"));
+    silence(C);
+    assert_true(says(OUT));
+}
+
+static void a_node_alone_says_it_too(void **state)
+{
+    (void)state;
+    c.nodes[1].status = c.nodes[2].status = NULL;
+    c.group.leader = 0;
+    silence(A);
+    silence(B);
+    assert_true(says(": 192.0.2.1") && says(": 192.0.2.2") && !says("no working"));
+    assert_int_equal(served_count_out(&c.status[0]), 0);
+    silence(C);
+    assert_true(says(OUT));
+    assert_int_equal(served_count_out(&c.status[0]), 2);
+}
+
+static void a_restart_or_a_new_certificate_is_no_outage(void **state)
+{
+    (void)state;
+    c.orders.n_portal_orders = 1;
+    c.portal[A].orders.n_schools = 3;
+    assert_true(says("school 79 has no working address"));
+    c.portal[A].orders.newest_begins_ms = NOW_MS - 61 * MINUTE_MS;
+    assert_true(is_well());
+    forget_reports();
+    assert_true(is_well());
+    c.portal[A].orders.newest_begins_ms = NOW_MS - DAY_MS;
+    assert_true(says("schools 77, 78, 79 have no working address"));
+    c.status[1].uptime_ms = MINUTE_MS / 2;
+    assert_true(is_well());
+}
+
+static void the_last_portal_to_end_tells_whether_that_was_meant(void **state)
+{
+    (void)state;
+    for (int is_restored = 0; is_restored < 2; is_restored++, forget_reports()) {
+        end(A, 1, false);
+        end(B, 2, true);
+        end(C, 3, false);
+        assert_true(says(OUT));
+        end(C, 4, true);
+        assert_true(is_well());
+        end(A, 5, false);
+        assert_true(says(OUT));
+    }
+}
+
+static void a_record_is_named_until_its_machine_is_replaced_or_removed(void **state)
+{
+    (void)state;
+    silence(A);
+    end(A, 1, false);
+    all_find(A, FAILS);
+    assert_true(says(": 192.0.2.1"));
+    end(A, 2, true);
+    assert_true(is_well());
+    end(A, 1, false);
+    c.portal[C].report.sub_name = c.portal[A].sub_name;
+    assert_true(says(": 192.0.2.1"));
+    all_find(A, WORKS);
+    assert_true(is_well());
+}
+
+static void the_word_of_the_other_machines_counts_first(void **state)
+{
+    (void)state;
+    c.portal[A].probe[A].result = c.portal[B].probe[A].result = FAILS;
+    assert_true(is_well());
+    all_find(A, FAILS);
+    c.portal[A].probe[A].result = WORKS;
+    assert_true(says("does not work at a."));
+    c.portal[B].probe[A].result = c.portal[C].probe[A].result = NEVER;
+    assert_true(is_well());
+}
+
+static void the_shared_name_fails_for_all_only_if_no_machine_explains_it(void **state)
+{
+    (void)state;
+    all_find(NAME, FAILS);
+    assert_true(says(OUT) && says("the address https://journal.example:8443/ does not work ("));
+    assert_false(says("record"));
+    all_find(A, FAILS);
+    assert_false(says("no working"));
+}
+
+static void an_address_that_has_never_worked_is_a_notice(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < PORTALS; i++) {
+        c.portal[i].report.sub_name = (char *)"";
+    }
+    all_find(NAME, NEVER);
+    assert_true(is_well());
+    assert_int_equal(c.health.notice_count, 1);
+    assert_string_equal(c.health.notices[0].kind, "unproven-address");
+    assert_string_equal(
+        strstr(c.health.notices[0].text, "https"), "https://journal.example:8443/ ()");
+    c.portal[B].probe[NAME].result = FAILS;
+    assert_true(says(OUT));
+}
+
+static void a_school_that_does_not_exist_misses_nothing(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < PORTALS; i++) {
+        c.portal[i].school[0].fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL;
+    }
+    assert_true(says("no such school") && !says("no working"));
+}
+
+static void many_schools_fit_into_the_line(void **state)
+{
+    (void)state;
+    c.portal[A].orders.n_schools = SCHOOLS;
+    assert_true(says(" more have no working address: zhurnalctl portal list"));
+    assert_non_null(strstr(c.health.lines[0], "NAME --anyway"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(schools_are_out_only_with_their_last_portal),
+        TEST_WITH_FIXTURE(a_node_alone_says_it_too),
+        TEST_WITH_FIXTURE(a_restart_or_a_new_certificate_is_no_outage),
+        TEST_WITH_FIXTURE(the_last_portal_to_end_tells_whether_that_was_meant),
+        TEST_WITH_FIXTURE(a_record_is_named_until_its_machine_is_replaced_or_removed),
+        TEST_WITH_FIXTURE(the_word_of_the_other_machines_counts_first),
+        TEST_WITH_FIXTURE(the_shared_name_fails_for_all_only_if_no_machine_explains_it),
+        TEST_WITH_FIXTURE(an_address_that_has_never_worked_is_a_notice),
+        TEST_WITH_FIXTURE(a_school_that_does_not_exist_misses_nothing),
+        TEST_WITH_FIXTURE(many_schools_fit_into_the_line),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
