@@ -3,8 +3,9 @@
 #define CLI_CLUSTER_CERT_H
 
 #include "cli/client/order_round.h"
+#include "cli/common/text.h"
 
-enum { CERT_DATE_SIZE = 16, CERT_SCHOOLS_SIZE = 48 };
+enum { CERT_DATE_SIZE = 16 };
 
 struct cert_revoking {
     const char *kind, *name;
@@ -33,7 +34,5 @@ struct cert_use cert_use_of(const struct order_round *round, const struct order 
 
 /* "2026-12-17". Returns date. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);
-/* "77, 78", cut with "…" if there are many. Returns text. */
-const char *cert_schools(const uint64_t *schools, size_t count, char text[CERT_SCHOOLS_SIZE]);
 
 #endif

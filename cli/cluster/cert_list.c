@@ -21,25 +21,6 @@ const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
     return date;
 }
 
-const char *cert_schools(const uint64_t *schools, size_t count, char text[CERT_SCHOOLS_SIZE])
-{
-    enum { WIDTH = 20 };
-    size_t used = 0;
-    text[0] = '\0';
-    for (size_t i = 0; i < count; i++) {
-        char one[CERT_SCHOOLS_SIZE];
-        size_t size =
-            (size_t)snprintf(one, sizeof one, "%s%" PRIu64, i > 0 ? ", " : "", schools[i]);
-        if (used + size > WIDTH) {
-            (void)snprintf(text + used, CERT_SCHOOLS_SIZE - used, ", … (%zu)", count);
-            break;
-        }
-        memcpy(text + used, one, size + 1);
-        used += size;
-    }
-    return text;
-}
-
 static bool is_order(ProtobufCBinaryData id, const struct order *order)
 {
     return bytes_equal(bytes_of(id.data, id.len), bytes_of(order->id, ORDER_ID_SIZE));
@@ -199,14 +180,14 @@ static size_t add_row(struct cli_table *table, const struct order_round *round,
         int64_t seen_ms = cert_use_of(round, sorted[taken]).last_ms;
         last_ms = seen_ms > last_ms ? seen_ms : last_ms;
     }
-    char listed[CERT_SCHOOLS_SIZE];
+    char listed[TEXT_SCHOOLS_SIZE];
     char key[2 * KEY_SHOWN + 1];
     char until[CERT_DATE_SIZE];
     char seen[CERT_DATE_SIZE];
     const char *state = state_of(round, sorted[0]);
     if (strcmp(state, "renewed") != 0) {
         table_add(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s", kind_of(sorted[0]),
-            certificate->identity.name, cert_schools(schools, school_count, listed),
+            certificate->identity.name, text_schools(schools, school_count, listed),
             hex_encode(certificate->key_sha256, KEY_SHOWN, key),
             cert_date(certificate->not_after_s, until), state,
             last_ms != 0 ? cert_date(last_ms / MS_IN_S, seen) : "");

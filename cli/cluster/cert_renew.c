@@ -26,7 +26,7 @@ struct renewal {
 static void add_row(struct renewal *renewal, const char *kind, const struct identity *identity,
     int64_t ends_s, const char *result)
 {
-    char schools[CERT_SCHOOLS_SIZE];
+    char schools[TEXT_SCHOOLS_SIZE];
     char until[CERT_DATE_SIZE];
     if (renewal->round.context.json) {
         (void)json_out_print(
@@ -34,7 +34,7 @@ static void add_row(struct renewal *renewal, const char *kind, const struct iden
                 "ends_ms", (json_int_t)ends_s * MS_IN_S, "result", json_out_text(result)));
     } else {
         table_add(&renewal->table, "%s\t%s\t%s\t%s\t%s", kind, identity->name,
-            cert_schools(identity->schools, identity->school_count, schools),
+            text_schools(identity->schools, identity->school_count, schools),
             cert_date(ends_s, until), result);
     }
 }

@@ -2,7 +2,9 @@
 
 #include "base/control_chars.h"
 
+#include <inttypes.h>
 #include <stdbool.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -69,4 +71,23 @@ void text_wrap(const char *line, size_t size, size_t hang, size_t width, FILE *o
         at += gap + word;
     }
     (void)fputc('\n', out);
+}
+
+const char *text_schools(const uint64_t *schools, size_t count, char text[TEXT_SCHOOLS_SIZE])
+{
+    enum { WIDTH = 20 };
+    size_t used = 0;
+    text[0] = '\0';
+    for (size_t i = 0; i < count; i++) {
+        char one[TEXT_SCHOOLS_SIZE];
+        size_t size =
+            (size_t)snprintf(one, sizeof one, "%s%" PRIu64, i > 0 ? ", " : "", schools[i]);
+        if (used + size > WIDTH) {
+            (void)snprintf(text + used, TEXT_SCHOOLS_SIZE - used, ", … (%zu)", count);
+            break;
+        }
+        memcpy(text + used, one, size + 1);
+        used += size;
+    }
+    return text;
 }

@@ -3,6 +3,7 @@
 #define CLI_COMMON_TEXT_H
 
 #include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 
 /* Returns how many columns a text takes. Combining accents take none. */
@@ -17,5 +18,9 @@ void text_write(const char *text, size_t size, FILE *out);
 /* Writes a line and breaks it between words where it exceeds width. hang: the indent of the lines
  * that follow. */
 void text_wrap(const char *line, size_t size, size_t hang, size_t width, FILE *out);
+
+enum { TEXT_SCHOOLS_SIZE = 48 };
+/* "77, 78", cut with "…" if there are many. Returns text. */
+const char *text_schools(const uint64_t *schools, size_t count, char text[TEXT_SCHOOLS_SIZE]);
 
 #endif

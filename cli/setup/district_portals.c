@@ -70,7 +70,6 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
     const char *dash = strchr(principal->name, '-');
     struct paired_machine portal = {.state = MACHINE_PAIRED};
     uint8_t hash[SHA256_SIZE];
-    struct sha256 sha;
     if (dash == NULL || !identity_name_is_valid(principal->name) ||
         !hex_parse_id(dash + 1, &portal.beside) ||
         !read_site(caller->configured->keys, portal.site)) {
@@ -78,9 +77,7 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
     }
     portal.beside = orders_portal_node(portal.beside);
     static_assert((int)PAIRING_PIN_SIZE <= (int)SHA256_SIZE, "a hash fills a pin");
-    sha256_init(&sha);
-    sha256_update(&sha, principal->name, strlen(principal->name));
-    sha256_final(&sha, hash);
+    sha256_of(bytes_of(principal->name, strlen(principal->name)), hash);
     memcpy(portal.pin, hash, sizeof portal.pin);
     (void)snprintf(portal.portal, sizeof portal.portal, "%s", principal->name);
     if (strncmp(principal->name, "school-", strlen("school-")) == 0 && principal->n_schools > 0) {
@@ -101,6 +98,9 @@ void district_learn_portals(struct district_directory *district)
         struct paired_machine *machine = &inventory->machines[i];
         if (machine_has_portal(machine) &&
             orders_revocation(orders, IDENTITY_FRONTEND, machine->portal) != NULL) {
+            if (orders_removal(orders, machine->portal) != NULL) {
+                machine->site[0] = '\0'; /* So a replacement of the machine gets no portal. */
+            }
             machine->portal[0] = '\0';
         }
     }

@@ -1,12 +1,14 @@
-/* zhurnalctl portal add: adds a machine that serves the journal to browsers. */
+/* zhurnalctl portal: its command line, and `add`, which pairs a machine that serves browsers. */
 #include "cli/common/json_out.h"
+#include "cli/setup/portal_known.h"
 #include "cli/setup/shared_name.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 static struct {
-    const char *name;
+    const char *name, *why;
+    bool anyway;
     uint64_t school;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
@@ -78,8 +80,17 @@ static int add(void)
 static int run(const struct context *context, int argc, char **argv)
 {
     size_t used = 0;
-    if (argc < 2 || strcmp(argv[0], "add") != 0) {
-        say("use it like this: portal add HOST=CODE [--name NAME] [--school ID]");
+    const bool adds = portal.name != NULL || portal.school != 0;
+    const bool removes = portal.why != NULL || portal.anyway;
+    if (argc == 1 && strcmp(argv[0], "list") == 0 && !adds && !removes) {
+        return portal_list(context);
+    }
+    if (argc == 2 && strcmp(argv[0], "remove") == 0 && !adds) {
+        return portal_remove(context, argv[1], portal.why, portal.anyway);
+    }
+    if (argc < 2 || strcmp(argv[0], "add") != 0 || removes) {
+        say("use it like this: portal add HOST=CODE [--name NAME] [--school ID], portal list, or "
+            "portal remove NAME [--why TEXT] [--anyway]");
         return EXIT_WRONG_USE;
     }
     if (portal.name != NULL && !newcomer_site(portal.name, portal.site)) {
@@ -103,18 +114,27 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"name", .text = &portal.name},
     {"school", .number = &portal.school, .low = 1, .high = IDENTITY_SCHOOL_MAX},
+    {"why", .text = &portal.why},
+    {"anyway", .flag = &portal.anyway},
     {0},
 };
 
 const struct command portal_command = {
     .name = "portal",
-    .summary = "adds a machine that serves the journal to browsers",
+    .summary = "adds, lists or removes the machines that serve browsers",
     .help = "zhurnalctl portal add HOST=CODE --tls DIR [--name NAME] [--school ID]\n"
             "    The machine serves all schools, also those that are added later. It may be\n"
             "    a node too. CODE is what zhurnalctl join has printed on HOST.\n"
             "  --name NAME   browsers come to https://NAME/. Without it: the name of the\n"
             "                district's portal, or else HOST\n"
-            "  --school ID   it serves only this school, and gets no key of another one\n",
+            "  --school ID   it serves only this school, and gets no key of another one\n"
+            "zhurnalctl portal list\n"
+            "    Shows each portal that the cluster knows, with its schools and its state.\n"
+            "zhurnalctl portal remove NAME --tls DIR [--why TEXT] [--anyway]\n"
+            "    Revokes the portal for good, and check expects none in its place. Says what\n"
+            "    to do on the machine and in the DNS. NAME is as portal list shows it.\n"
+            "  --why TEXT    the reason. Every holder of a certificate can read it\n"
+            "  --anyway      also the last portal of a school\n",
     .options = options,
     .operands_max = PAIRING_CODE_DIGITS + 2,
     .run = run,
