@@ -1,6 +1,7 @@
 #include "portal/district.h"
 
 #include "base/file.h"
+#include "base/time/steady_clock.h"
 #include "rpc/client.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
@@ -23,6 +24,7 @@ struct visited {
     struct buffer refuses;        /* Texts, each with its NUL. */
     struct buffer sent_by_others; /* The schools of has_other_sender, each a uint64_t. */
     bool needs_attention;
+    struct alert_heard alerts;
     bool has_complained; /* The log has the failure of its last exchange. */
     struct order_exchange exchange;
     Zhurnal__V1__PortalReport report;
@@ -160,6 +162,7 @@ static bool is_member(const struct district *district, uint64_t node)
 static void sum_up(struct district *district)
 {
     district->said.needs_attention = false;
+    district->said.alerts = (struct alert_heard){0};
     trust_forget_refused(district->trust);
     for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
         const struct visited *visited = &district->visited[i];
@@ -168,6 +171,9 @@ static void sum_up(struct district *district)
             continue;
         }
         district->said.needs_attention |= visited->reach == NODES_FRESH && visited->needs_attention;
+        if (visited->reach == NODES_FRESH) {
+            alert_heard_join(&district->said.alerts, &visited->alerts);
+        }
         for (size_t at = 0; at < texts.size; at += strlen((const char *)texts.data + at) + 1) {
             trust_refuse(district->trust, (const char *)texts.data + at);
         }
@@ -216,6 +222,7 @@ static void on_orders(struct rpc_stream *stream, const ProtobufCMessage *message
     const Zhurnal__V1__ExchangeOrdersResponse *response = (const void *)message;
     (void)raw;
     visited->needs_attention = response->needs_attention;
+    alert_heard_take(&visited->alerts, visited->node, response, (int64_t)steady_clock_ms());
     buffer_clear(&visited->sent_by_others);
     for (size_t i = 0; i < response->n_has_other_sender; i++) {
         (void)buffer_append(
@@ -242,6 +249,7 @@ static void on_exchanged(struct rpc_stream *stream, const struct rpc_result *res
     }
     if (result->code != GRPC_OK) {
         buffer_clear(&visited->sent_by_others);
+        alert_heard_take(&visited->alerts, visited->node, NULL, 0);
     }
     visited->has_complained = has_failed;
     visited->district->said.has_orders |= result->answered;
@@ -258,6 +266,7 @@ static void exchange(struct visited *visited)
     zhurnal__v1__portal_report__init(&visited->report);
     events->report(events->arg, &visited->report);
     visited->exchange.request.portal = &visited->report;
+    visited->exchange.request.alerts = events->report_alerts(events->arg);
     order_exchange_tell(&visited->exchange, visited->district->config->configured);
     visited->err.status = STATUS_OK;
     call(visited, &options, &visited->exchange.request.base);
@@ -354,6 +363,13 @@ static void forget_gone(struct district *district)
     }
 }
 
+/* A portal must hear of another one's alert before its own turn comes. */
+static uint64_t round_ms(const struct district *district)
+{
+    const uint64_t for_alerts_ms = (uint64_t)district->config->alert_wait_ms / 4;
+    return for_alerts_ms < DISTRICT_EVERY_MS ? for_alerts_ms : DISTRICT_EVERY_MS;
+}
+
 /* While no node answers, each is asked every second. */
 static void on_time(uv_timer_t *timer)
 {
@@ -366,7 +382,7 @@ static void on_time(uv_timer_t *timer)
     char why[NODES_WHY_SIZE];
     if (district->asked_ms != 0 && district->said.has_orders &&
         district_reach(district, why) == NODES_FRESH &&
-        uv_now(timer->loop) - district->asked_ms < DISTRICT_EVERY_MS - RETRY_MS / 2) {
+        uv_now(timer->loop) - district->asked_ms + RETRY_MS / 2 < round_ms(district)) {
         return;
     }
     district->asked_ms = uv_now(timer->loop);

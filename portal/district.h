@@ -6,6 +6,7 @@
 
 #include "portal/common/nodes.h"
 #include "portal/common/trust.h"
+#include "portal/notices/alert_heard.h"
 
 enum { DISTRICT_EVERY_MS = 10000 };
 
@@ -14,6 +15,7 @@ struct district;
 struct district_events {
     /* Fills a report. It may point to memory that stays until this is called again. */
     void (*report)(void *arg, Zhurnal__V1__PortalReport *report);
+    Zhurnal__V1__AlertReport *(*report_alerts)(void *arg); /* The same. It may return NULL. */
     /* A node has answered. The orders may have grown, and all that district_said() has. */
     void (*answered)(void *arg);
     void *arg;
@@ -24,6 +26,7 @@ struct district_said {
     struct node_addresses addresses; /* Those of the configuration, and the further members. */
     bool has_orders;                 /* An exchange has ended, or the node knows no orders. */
     bool needs_attention;
+    struct alert_heard alerts;
     uint32_t level;
     uint64_t epoch; /* The newest. 0: no node has answered yet. */
 };

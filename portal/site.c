@@ -259,6 +259,11 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
     }
 }
 
+static Zhurnal__V1__AlertReport *on_report_alerts(void *arg)
+{
+    return alerts_report(((struct site *)arg)->alerts);
+}
+
 /* ---- the names of the schools ---- */
 
 static void take_name(struct site_school *school, const Zhurnal__V1__ListSchoolsResponse *reply)
@@ -378,7 +383,9 @@ static void on_look_time(uv_timer_t *timer)
     site->shared.needs_attention = district_said(site->district)->needs_attention ||
         has_own_fault || health_is_of_cluster(site->fault);
     list_if_due(site);
-    if (probe_tick(site->probe, trust_orders(site->shared.trust), uv_now(&site->loop))) {
+    const bool has_probed =
+        probe_tick(site->probe, trust_orders(site->shared.trust), uv_now(&site->loop));
+    if (alerts_turn(site->alerts, &district_said(site->district)->alerts) || has_probed) {
         district_hurry(site->district);
     }
 }
@@ -544,7 +551,9 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     site->has_loop = uv_loop_init(&site->loop) == 0;
     site->district = district_create(&site->config, site->shared.trust);
     site->probe = probe_create();
-    return site->has_loop && site->district != NULL && site->probe != NULL
+    site->alerts =
+        alerts_create(&site->loop, &site->config, site->shared.trust, &site->certificate);
+    return site->has_loop && site->district != NULL && site->probe != NULL && site->alerts != NULL
         ? district_renew(site->district, &site->certificate, err)
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
@@ -558,6 +567,7 @@ void site_close(struct site *site)
     if (site->metrics != NULL) {
         http_close(site->metrics);
     }
+    alerts_close(site->alerts);
     send_code_cancel(&site->shared);
     district_close(site->district);
     TAILQ_FOREACH (school, &site->schools, link) {
@@ -574,6 +584,7 @@ void site_close(struct site *site)
         portal_free(&school->portal);
         free(school);
     }
+    alerts_free(site->alerts);
     district_free(site->district);
     probe_destroy(site->probe);
     trust_close(site->shared.trust);
@@ -632,8 +643,10 @@ static void greet(const struct portal_config *config)
 
 static int start(struct site *site, struct error *err)
 {
-    const struct district_events events = {
-        .report = on_report, .answered = on_answered, .arg = site};
+    const struct district_events events = {.report = on_report,
+        .report_alerts = on_report_alerts,
+        .answered = on_answered,
+        .arg = site};
     take_mail(site);
     probe_configure(site->probe, &site->config, site->certificate.identity.name);
     int status = open_listeners(site, err);

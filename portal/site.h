@@ -6,6 +6,7 @@
 
 #include "portal/district.h"
 #include "portal/health.h"
+#include "portal/notices/alerts.h"
 #include "portal/probe.h"
 
 enum { SITE_SIGNALS = 3 };
@@ -30,6 +31,7 @@ struct site {
 
     /* Private to site.c. */
     const char *config_path;
+    struct alerts *alerts;
     bool has_loop, is_serving, is_listing, cannot_save;
     uv_signal_t signals[SITE_SIGNALS];
     uv_timer_t timer;

@@ -2,6 +2,7 @@
 #include "base/node_name.h"
 #include "cli/cluster/survey.h"
 #include "cli/common/text.h"
+#include "rpc/orders/check_result.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -41,10 +42,9 @@ static int report(const struct survey *survey)
     char leader[NODE_NAME_SIZE];
     bool leaderless = health->leader == 0 && health->leads == 0;
     if (health->answers == 0) {
-        printf("CRITICAL: no node answers\n");
+        printf("CRITICAL: " CHECK_NO_NODE "\n");
     } else if (leaderless) {
-        printf("CRITICAL: no node leads, and writes are refused: start the nodes that are off, or "
-               "repair their network\n");
+        printf("CRITICAL: " CHECK_NO_LEADER "\n");
     }
     print_lines(health, HEALTH_CRITICAL, "CRITICAL: ");
     print_lines(health, HEALTH_PROBLEM, "WARNING: ");

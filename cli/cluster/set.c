@@ -3,17 +3,16 @@
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "cli/client/order_round.h"
+#include "cli/client/sealed_settings.h"
 #include "cli/cluster/cert.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
-#include "proto/credentials/mail_setting.h"
 #include "rpc/cluster_health/health.h"
 #include "rpc/orders/settings.h"
 
 #include <stdio.h>
-#include <unistd.h>
 
-enum { MAIL_FILE_MAX = 16 << 10 };
+enum { MAIL_FILE_MAX = 16 << 10, SHOWN_SIZE = 80 };
 
 static struct {
     const char *from, *why;
@@ -39,13 +38,15 @@ static int read_operands(int argc, char **argv)
         return EXIT_OK;
     }
     if (set.id == SETTING_COUNT) {
-        say("which setting? They are links, prefer, quota_mib and mail: see 'zhurnalctl set "
+        say("which setting? They are links, prefer, quota_mib, mail and admin: see 'zhurnalctl set "
             "--help'");
     } else if (set.id == SETTING_MAIL && (ways != 1 || argc > 1)) {
         say("mail has secrets, which must not stand in a command line: give one of --from FILE, "
             "--confirm and --unset");
     } else if (set.id != SETTING_MAIL && (ways != 1 || set.from != NULL || set.confirm)) {
         say("use it like this: set %s VALUE, or set %s --unset", argv[0], argv[0]);
+    } else if (argc > 1 && set.id == SETTING_ADMIN) {
+        return sealed_settings_is_address(set.value) ? EXIT_OK : EXIT_WRONG_USE;
     } else if (argc > 1 && !settings[set.id].is_valid(set.value)) {
         say("%s needs %s", argv[0], settings[set.id].needs);
     } else {
@@ -81,19 +82,13 @@ static int check_replacement(
 
 static int seal(const char *directory, const struct mail_setting *mail)
 {
-    char path[CLI_PATH_SIZE];
     uint8_t key[KEYS_KEY_SIZE];
     struct error err;
-    (void)snprintf(path, sizeof path, "%s/portal.key", directory);
-    if (access(path, F_OK) != 0) {
-        say("mail is sealed under %s, which is missing: copy it from /etc/zhurnal/portal on a "
-            "portal for all schools",
-            path);
-        return EXIT_REFUSED;
+    const int code = sealed_settings_key(directory, key);
+    if (code != EXIT_OK) {
+        return code;
     }
-    say_if_key_is_open(path);
-    int status = keys_read_any_mode(path, key, &err);
-    status = status == STATUS_OK ? check_replacement(mail, key, &err) : status;
+    int status = check_replacement(mail, key, &err);
     status = status == STATUS_OK ? mail_setting_seal(mail, key, set.sealed, &err) : status;
     explicit_bzero(key, sizeof key);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
@@ -164,26 +159,55 @@ static bool waits(enum setting_id id, uint64_t epoch)
         !settings_confirm_mail(orders, epoch);
 }
 
+/* The keys of `mail` that name a server. NULL: this directory cannot open the setting. */
+static json_t *channels_of(enum setting_id id)
+{
+    struct mail_setting mail;
+    if (id != SETTING_MAIL ||
+        !sealed_settings_mail(set.round.district.orders, set.round.context.tls, &mail)) {
+        return NULL;
+    }
+    json_t *channels = json_pack("[s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
+        mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL);
+    explicit_bzero(&mail, sizeof mail);
+    return channels;
+}
+
 static int print_json(enum setting_id id, uint64_t epoch)
 {
     const struct order *order = settings_held(set.round.district.orders, id);
     return json_out_print(
-        json_pack("{ss sb so sb sI so}", "key", settings[id].key, "set", order != NULL, "value",
-            json_out_text(order != NULL && id != SETTING_MAIL ? order->value : NULL), "waits",
+        json_pack("{ss sb so sb sI so so?}", "key", settings[id].key, "set", order != NULL, "value",
+            json_out_text(order != NULL && !settings_is_sealed(id) ? order->value : NULL), "waits",
             waits(id, epoch), "number", (json_int_t)(order != NULL ? order->number : 0), "why",
-            json_out_text(order != NULL ? order->why : "")));
+            json_out_text(order != NULL ? order->why : ""), "channels", channels_of(id)));
+}
+
+static const char *sealed_text(enum setting_id id, uint64_t epoch, char text[SHOWN_SIZE])
+{
+    json_t *channels = channels_of(id);
+    size_t size = 0;
+    for (size_t i = 0; i < json_array_size(channels); i++) {
+        size += (size_t)snprintf(
+            text + size, SHOWN_SIZE - size, "%s ", json_string_value(json_array_get(channels, i)));
+    }
+    (void)snprintf(text + size, SHOWN_SIZE - size, "(sealed%s)",
+        waits(id, epoch) ? "; notices wait for --confirm" : "");
+    json_decref(channels);
+    return text;
 }
 
 static void add_row(struct cli_table *table, enum setting_id id, uint64_t epoch)
 {
     const struct order *order = settings_held(set.round.district.orders, id);
     char date[CERT_DATE_SIZE];
+    char sealed[SHOWN_SIZE];
     if (order == NULL) {
         table_add(table, "%s\t(not set)", settings[id].key);
         return;
     }
-    const char *sealed = waits(id, epoch) ? "(sealed; notices wait for --confirm)" : "(sealed)";
-    table_add(table, "%s\t%s\t%s\t%s", order->key, id == SETTING_MAIL ? sealed : order->value,
+    table_add(table, "%s\t%s\t%s\t%s", order->key,
+        settings_is_sealed(id) ? sealed_text(id, epoch, sealed) : order->value,
         cert_date((int64_t)(order->number / MS_IN_S), date), order->why);
 }
 
@@ -233,6 +257,10 @@ static int change(uint64_t epoch)
     if (set.confirm && settings_held(signer->orders, SETTING_MAIL) == NULL) {
         say("mail is not set, so there is nothing to confirm: zhurnalctl set mail --from FILE");
         return EXIT_REFUSED;
+    }
+    if (set.id == SETTING_ADMIN && !set.unset) {
+        int code = sealed_settings_set_admin(signer, set.round.context.tls, set.value, true);
+        return code == EXIT_OK ? order_round_spread(&set.round) : code;
     }
     int status = set.confirm || holds_already()
         ? STATUS_OK
@@ -299,6 +327,8 @@ const struct command set_command = {
             "    links      fast or slow. Then restart the nodes, one after another\n"
             "    prefer     the id of the node that should lead\n"
             "    quota_mib  MiB for the files of homework of each school\n"
+            "zhurnalctl set admin ADDRESS --tls DIR\n"
+            "    Gets an e-mail when the verdict of check changes, and a first one soon.\n"
             "zhurnalctl set mail --from FILE --tls DIR\n"
             "    Where notices and codes go. Only portals for all schools can read it.\n"
             "  --from FILE  has lines KEY = VALUE: smtp, sender, login and password for\n"
@@ -306,8 +336,8 @@ const struct command set_command = {
             "  --confirm    instead: after a restore, lets the notices to families go\n"
             "  --unset      instead of a value: the default holds again\n"
             "  --why TEXT   the reason. Every holder of a certificate can read it\n"
-            "  -o json      a line for each setting: key, set, value, waits, number, why.\n"
-            "               After a change, a last line has nodes and reached\n",
+            "  -o json      a line for each setting: key, set, value, waits, number, why,\n"
+            "               channels. After a change, a last line has nodes and reached\n",
     .options = options,
     .operands_max = 2,
     .run = run,

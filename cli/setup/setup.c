@@ -1,4 +1,5 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
+#include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"
 #include "cli/pairing/sub_name.h"
 #include "cli/setup/lost_machines.h"
@@ -13,7 +14,7 @@
 enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 };
 
 static struct setup {
-    const char *portal, *name, *links, *lost;
+    const char *portal, *name, *links, *lost, *admin;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
@@ -362,6 +363,11 @@ static int set_up(void)
     }
     code = code == EXIT_OK ? add_others() : code;
     code = code == EXIT_OK ? lost_machines_revoke(district) : code;
+    if (code == EXIT_OK && setup.admin != NULL) {
+        code =
+            sealed_settings_set_admin(district_orders_signer(&district->orders, "zhurnalctl setup"),
+                district->context.tls, setup.admin, false);
+    }
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {
         report();
@@ -374,6 +380,9 @@ static int set_up(void)
 
 static int run(const struct context *context, int argc, char **argv)
 {
+    if (setup.admin != NULL && !sealed_settings_is_address(setup.admin)) {
+        return EXIT_WRONG_USE;
+    }
     int code = read_machines((const char *const *)argv, (size_t)argc);
     if (code == EXIT_OK) {
         code = district_enter(&setup.district, context, true);
@@ -391,6 +400,7 @@ static const struct option_row options[] = {
     {"portal", .text = &setup.portal},
     {"lost", .text = &setup.lost},
     {"links", .text = &setup.links},
+    {"admin", .text = &setup.admin},
     {0},
 };
 
@@ -414,6 +424,8 @@ const struct command setup_command = {
             "  --portal NAME   only the first machine serves it: for one public address\n"
             "  --links slow    the nodes wait longer for each other: for radio links,\n"
             "                  mobile modems and thin lines\n"
+            "  --admin ADDRESS gets an e-mail when check finds a fault. It needs a mail\n"
+            "                  server too: zhurnalctl set mail\n"
             "  HOST:PORT=CODE  for another port than 7400\n"
             "  HOST=CODE@127.0.0.1:17400\n"
             "                  calls join through a tunnel of ssh -L\n"

@@ -180,6 +180,7 @@ static void look_at_configuration(struct filling *f, const struct node_config *c
 struct settings_status {
     Zhurnal__V1__Setting all[SETTING_COUNT], *list[SETTING_COUNT];
     Zhurnal__V1__Configured configured;
+    Zhurnal__V1__AlertsStatus alerts;
 };
 
 /* The casts are safe: the message is only encoded. */
@@ -203,6 +204,10 @@ static void look_at_settings(struct filling *f, const struct service *service, u
     zhurnal__v1__configured__init(&room->configured);
     room->configured.keys = (char *)service->config->configured;
     out->configured = &room->configured;
+    zhurnal__v1__alerts_status__init(&room->alerts);
+    room->alerts.senders =
+        alert_board_senders(&service->alerts, f->orders, (int64_t)uv_now(service->loop));
+    out->alerts = &room->alerts;
     out->needs_restart = service->needs_restart;
     out->mail_waits =
         settings_held(f->orders, SETTING_MAIL) != NULL && !settings_confirm_mail(f->orders, epoch);

@@ -19,6 +19,7 @@ struct exchanging {
     struct arena arena;
     Zhurnal__V1__ExchangeOrdersResponse response;
     uint64_t schools[CALLERS_REPORT_SCHOOLS_MAX]; /* For the response. */
+    struct alert_board_answer alerts;
 };
 
 static void on_saved(struct order_store_wait *wait)
@@ -84,6 +85,13 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
         if (status == STATUS_OK) {
             name_other_senders(service, caller, request->portal, exchanging);
         }
+    }
+    /* The portal of one school must neither read the lines of `check` nor silence the alerts. */
+    if (status == STATUS_OK && request->portal != NULL && request->alerts != NULL &&
+        caller->school_count == 0) {
+        alert_board_exchange(&service->alerts, service->order_store->orders, caller->name,
+            request->alerts, (int64_t)uv_now(service->loop), &exchanging->alerts);
+        exchanging->response.alerts = &exchanging->alerts.message;
     }
     /* zhurnalctl may call with a node's certificate, and then says nothing of its file. */
     if (status == STATUS_OK &&

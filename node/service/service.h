@@ -34,6 +34,7 @@
 #include "node/service/statements.h"
 #include "node/service/write_queue.h"
 #include "node/threads/pool.h"
+#include "rpc/orders/alert_board.h"
 #include "rpc/server.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -105,6 +106,7 @@ struct service {
     uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
     bool needs_restart;   /* The setting `links` is not the one with which the node has started. */
     bool needs_attention; /* zhurnalctl check would not say OK. */
+    struct alert_board alerts;
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
     struct pool_stuck stuck;   /* A job of the pool, or apply. */
     struct disk_space disk;

@@ -3,7 +3,7 @@
 #include "base/links.h"
 #include "base/time/wall_clock.h"
 #include "proto/codec/guard.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster_health/health_result.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,6 +11,7 @@
 enum {
     PAUSE_MS = 100,   /* Between two rounds, however fast new orders come. */
     ASKED_MS = 60000, /* So long after a portal's call the cluster is still judged. */
+    CONFIRM_MS = 2000,
     JUDGING_ARENA = 64 << 20,
 };
 
@@ -33,6 +34,22 @@ static bool is_well(struct patrol *patrol, struct health *health, struct arena *
     return health->problems == 0 && health->line_count == 0;
 }
 
+/* A verdict stands until the next round, which may be longer than an alert waits. So a worse one
+ * counts only if an extra round confirms it, and the next round is not one of the rare ones. */
+static void pass_on(struct patrol *patrol, const struct health *health)
+{
+    struct check_result result;
+    struct check_result *passed = &patrol->service->alerts.result;
+    health_result(&result, health);
+    const bool is_worse = result.level > CHECK_LEVEL_OK && result.level > passed->level;
+    patrol->has_missed = patrol->has_missed || is_worse;
+    if (is_worse && !patrol->confirms) {
+        patrol->confirm_ms = uv_now(patrol->service->loop) + CONFIRM_MS;
+    } else {
+        *passed = result;
+    }
+}
+
 /* One bad round may be an election or a restart, which is nothing for the head of a school. */
 static void judge(struct patrol *patrol)
 {
@@ -43,8 +60,11 @@ static void judge(struct patrol *patrol)
     }
     arena_init(&arena, JUDGING_ARENA);
     bool is_bad = !is_well(patrol, health, &arena);
-    patrol->service->needs_attention = is_bad && patrol->was_bad;
-    patrol->was_bad = is_bad;
+    if (!patrol->confirms) {
+        patrol->service->needs_attention = is_bad && patrol->was_bad;
+        patrol->was_bad = is_bad;
+    }
+    pass_on(patrol, health);
     arena_reset(&arena);
     free(health);
 }
@@ -171,15 +191,20 @@ void patrol_turn(struct patrol *patrol, uint64_t now_ms)
     /* A revocation must not wait for the rare rounds of slow links. */
     unsigned every_ms = links_timers(service->config->slow_links && !patrol->has_missed)->patrol_ms;
     bool is_due = patrol->began_ms == 0 || now_ms >= patrol->began_ms + every_ms;
+    bool confirms = patrol->confirm_ms != 0 && now_ms >= patrol->confirm_ms;
     if (patrol->open_calls > 0 || now_ms < patrol->pause_until_ms ||
-        (!is_due && count == patrol->told_count)) {
+        (!is_due && !confirms && count == patrol->told_count)) {
         return;
     }
     bool is_asked = service->portal_asked_ms != 0 && now_ms < service->portal_asked_ms + ASKED_MS;
     if (!is_asked) {
         service->needs_attention = patrol->was_bad = false;
+        service->alerts.result.level = CHECK_LEVEL_UNKNOWN;
     }
-    patrol->judges = is_due && is_asked;
+    is_due = is_due && !confirms;
+    patrol->judges = (is_due || confirms) && is_asked;
+    patrol->confirms = confirms;
+    patrol->confirm_ms = confirms ? 0 : patrol->confirm_ms;
     patrol->began_ms = is_due ? now_ms : patrol->began_ms;
     patrol->pause_until_ms = now_ms + PAUSE_MS;
     patrol->told_count = count;

@@ -5,7 +5,7 @@
  * records it, and orders travel also while there is no leader or the feature level is too low.
  *
  * While portals ask, it also judges the cluster as `zhurnalctl check` does, and sets
- * service->needs_attention for them.
+ * service->needs_attention and service->alerts.result for them.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_PATROL_H
@@ -32,10 +32,12 @@ struct patrol {
     struct patrol_visit visits[DRIVER_MEMBERS_MAX];
     unsigned count, open_calls;
     bool judges, was_bad;
-    bool has_missed;   /* The last round has not exchanged orders with every member. */
+    bool has_missed;   /* The last round has missed a member, or its verdict was worse. */
     uint64_t began_ms; /* Of the last round that was due. 0: there was none. */
     uint64_t pause_until_ms;
-    size_t told_count; /* The number of orders when the last round began. */
+    uint64_t confirm_ms; /* Then an extra round judges again. 0: none is wanted. */
+    bool confirms;       /* This is that round. */
+    size_t told_count;   /* The number of orders when the last round began. */
 };
 
 /* For each turn of the loop while the node runs. */

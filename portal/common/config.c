@@ -114,6 +114,8 @@ const struct config_key portal_config_keys[] = {
     {"notices", "netrc", CONFIG_PATH, FIELD(netrc)},
     {"notices", "spool", CONFIG_PATH, FIELD(spool)},
     {"notices", "retry", CONFIG_NUMBER, FIELD(retry_s), .low = 1, .high = 3600, .otherwise = "60"},
+
+    {"alerts", "wait", CONFIG_DURATION, FIELD(alert_wait_ms), .low = 1, .otherwise = "2 min"},
     {0},
 };
 

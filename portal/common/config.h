@@ -66,6 +66,8 @@ struct portal_config {
     bool needs_confirmation;  /* Notices go only while the cluster is in confirmed_epoch. */
     uint64_t confirmed_epoch; /* 0: none. */
 
+    int64_t alert_wait_ms; /* All times of the e-mails to the administrator are multiples of it. */
+
     char nodes[CONFIG_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */
     unsigned node_count;
     int64_t old_data_ms; /* So long it reads from nodes that are cut off. 0: not at all. */

@@ -200,6 +200,7 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
         answer->russian =
             "Почтовый сервер не принял письмо. Проверьте адрес. Если он верный, попробуйте позже.";
     }
+    answer->reason = what;
     snprintf(answer->sentence, sizeof answer->sentence, "%s: %s", what,
         answer->code != 0 ? courier->reply : curl_easy_strerror(code));
 }
@@ -253,6 +254,7 @@ static CURLcode send_email(struct courier *courier, const struct courier_message
         curl_easy_setopt(courier->curl, CURLOPT_USERNAME, config->login);
         curl_easy_setopt(courier->curl, CURLOPT_PASSWORD, config->password);
     }
+    curl_easy_setopt(courier->curl, CURLOPT_CONNECT_ONLY, (long)message->only_connects);
     curl_easy_setopt(courier->curl, CURLOPT_MAIL_FROM, sender);
     curl_easy_setopt(courier->curl, CURLOPT_MAIL_RCPT, to);
     curl_easy_setopt(courier->curl, CURLOPT_UPLOAD, 1L);

@@ -24,11 +24,12 @@ enum courier_channel { COURIER_EMAIL = 1, COURIER_SMS = 2, COURIER_APP = 3, COUR
 struct courier_message {
     enum courier_channel channel;
     const char *address;
-    const char *subject; /* At most 20 letters. Of e-mails alone. */
+    const char *subject; /* Of e-mails alone. At most 20 letters, or 300 if all are ASCII. */
     const char *text;
     /* Of e-mails alone: the page that ends the subscription. NULL or "": there is none. */
     const char *unsubscribe;
     char id[COURIER_ID_SIZE]; /* The same each time that this message is sent. */
+    bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
 };
 
 enum courier_outcome {
@@ -44,6 +45,7 @@ struct courier_answer {
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
     /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
     char sentence[COURIER_SENTENCE_SIZE];
+    const char *reason; /* Of a failed e-mail, for the log: it quotes nothing. Otherwise NULL. */
     const char *russian;
 };
 

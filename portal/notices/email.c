@@ -50,14 +50,29 @@ static void add_date(struct email *email)
         months[t.tm_mon], t.tm_year + CENTURY, t.tm_hour, t.tm_min, t.tm_sec);
 }
 
+/* An encoded word has room for few letters, and filters of mail read plain text best. */
+static void add_subject(struct email *email, const char *subject)
+{
+    enum { PLAIN_MAX = 300 };
+    char line[LINE_SIZE];
+    bool is_plain = strstr(subject, "=?") == NULL;
+    for (const char *at = subject; *at != '\0'; at++) {
+        is_plain = is_plain && *at >= ' ' && *at <= '~';
+    }
+    if (is_plain) {
+        add(email, "Subject: %.*s\r\n", PLAIN_MAX, subject);
+    } else {
+        add(email, "Subject: =?UTF-8?B?%s?=\r\n",
+            encode(subject, strnlen(subject, LINE_BYTES), line));
+    }
+}
+
 void email_write(struct email *email, const char *sender, const struct courier_message *message)
 {
-    char subject[LINE_SIZE];
     char link[MAIL_LINK_SIZE];
-    size_t size = strnlen(message->subject, LINE_BYTES);
     email->size = email->sent = 0;
     add(email, "From: <%s>\r\nTo: <%s>\r\n", sender, message->address);
-    add(email, "Subject: =?UTF-8?B?%s?=\r\n", encode(message->subject, size, subject));
+    add_subject(email, message->subject);
     add_date(email);
     add(email, "Message-ID: <%s%s>\r\n", message->id, strchr(sender, '@'));
     if (message->unsubscribe != NULL && mail_link_to_ascii(message->unsubscribe, link)) {

@@ -6,6 +6,7 @@
 #include "portal/notices/unsent.h"
 #include "portal/notices/weekly.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -305,6 +306,13 @@ static void note_answer(
     int channel = (int)item->notice->ref->channel;
     uint64_t before = n->channels[channel].pause_ms;
     uint64_t pause = before != 0 ? 2 * before : PAUSE_MS;
+    if (answer->reason != NULL &&
+        (answer->outcome == COURIER_REFUSED ||
+            (answer->outcome == COURIER_LATER && !item->was_refused))) {
+        (void)fprintf(stderr, "zhurnal-portal: school %" PRIu64 ": an e-mail %s: %s (answer %u)\n",
+            n->config->school, answer->outcome == COURIER_LATER ? "waits" : "is given up",
+            answer->reason, answer->code);
+    }
     if (answer->outcome == COURIER_SENT || answer->outcome == COURIER_REFUSED) {
         n->channels[channel].pause_ms = 0;
         n->channels[channel].refusals = 0;

@@ -156,18 +156,47 @@ int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct erro
 
 /* ---- the seal ---- */
 
-static void derive(const uint8_t district[KEYS_KEY_SIZE], uint8_t key[KEYS_KEY_SIZE])
+/* Each setting has a key of its own, so that none can pass for another. */
+enum subkey { OF_MAIL = 1, OF_ADMIN = 2 };
+
+static void derive(
+    const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey, uint8_t key[KEYS_KEY_SIZE])
 {
     int started = sodium_init();
     assert(started >= 0); /* It fails only if a mutex cannot be locked. */
-    (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, 1, "zhsettin", district);
+    (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, subkey, "zhsettin", district);
+}
+
+/* It wipes the text. */
+static void seal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey,
+    uint8_t *sealed)
+{
+    uint8_t key[KEYS_KEY_SIZE];
+    derive(district, subkey, key);
+    randombytes_buf(sealed, NONCE_SIZE);
+    (void)crypto_aead_xchacha20poly1305_ietf_encrypt(
+        sealed + NONCE_SIZE, NULL, (const uint8_t *)text, size, NULL, 0, NULL, sealed, key);
+    sodium_memzero(key, sizeof key);
+    sodium_memzero(text, size);
+}
+
+static int unseal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE],
+    enum subkey subkey, struct bytes sealed, struct error *err)
+{
+    uint8_t key[KEYS_KEY_SIZE];
+    derive(district, subkey, key);
+    bool opens = sealed.size == NONCE_SIZE + size + crypto_aead_xchacha20poly1305_ietf_ABYTES &&
+        crypto_aead_xchacha20poly1305_ietf_decrypt((uint8_t *)text, NULL, NULL,
+            sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE, NULL, 0, sealed.data, key) == 0;
+    sodium_memzero(key, sizeof key);
+    return opens ? STATUS_OK
+                 : error_set(err, STATUS_DENIED, "it was sealed under another portal.key");
 }
 
 int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_SEALED_SIZE], struct error *err)
 {
     char text[MAIL_SETTING_TEXT_SIZE] = "";
-    uint8_t key[KEYS_KEY_SIZE];
     size_t size = 0;
     for (size_t i = 0; i < FIELD_COUNT && size < sizeof text; i++) {
         const char *value = (const char *)mail + FIELDS[i].offset;
@@ -176,12 +205,7 @@ int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KE
                 (size_t)snprintf(text + size, sizeof text - size, "%s=%s\n", FIELDS[i].name, value);
         }
     }
-    derive(district, key);
-    randombytes_buf(sealed, NONCE_SIZE);
-    (void)crypto_aead_xchacha20poly1305_ietf_encrypt(
-        sealed + NONCE_SIZE, NULL, (const uint8_t *)text, sizeof text, NULL, 0, NULL, sealed, key);
-    sodium_memzero(key, sizeof key);
-    sodium_memzero(text, sizeof text);
+    seal(text, sizeof text, district, OF_MAIL, sealed);
     return size < sizeof text
         ? STATUS_OK
         : error_set(err, STATUS_INVALID, "the lines have %d bytes or more together: shorten one",
@@ -192,15 +216,37 @@ int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY
     struct bytes sealed, struct error *err)
 {
     char text[MAIL_SETTING_TEXT_SIZE];
-    uint8_t key[KEYS_KEY_SIZE];
     *mail = (struct mail_setting){0};
-    derive(district, key);
-    bool opens = sealed.size == MAIL_SETTING_SEALED_SIZE &&
-        crypto_aead_xchacha20poly1305_ietf_decrypt((uint8_t *)text, NULL, NULL,
-            sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE, NULL, 0, sealed.data, key) == 0;
-    int status = opens ? mail_setting_parse(mail, bytes_of(text, strnlen(text, sizeof text)), err)
-                       : error_set(err, STATUS_DENIED, "it was sealed under another portal.key");
-    sodium_memzero(key, sizeof key);
+    int status = unseal(text, sizeof text, district, OF_MAIL, sealed, err);
+    if (status == STATUS_OK) {
+        status = mail_setting_parse(mail, bytes_of(text, strnlen(text, sizeof text)), err);
+    }
     sodium_memzero(text, sizeof text);
+    return status;
+}
+
+int mail_setting_seal_admin(const char *address, const uint8_t district[KEYS_KEY_SIZE],
+    uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err)
+{
+    char text[MAIL_SETTING_VALUE_SIZE] = "";
+    char ascii[MAIL_ADDRESS_SIZE];
+    if (!mail_address_to_ascii(address, ascii)) {
+        return error_set(err, STATUS_INVALID, "this is no e-mail address");
+    }
+    (void)snprintf(text, sizeof text, "%s", ascii);
+    seal(text, sizeof text, district, OF_ADMIN, sealed);
+    return STATUS_OK;
+}
+
+int mail_setting_open_admin(char address[MAIL_SETTING_VALUE_SIZE],
+    const uint8_t district[KEYS_KEY_SIZE], struct bytes sealed, struct error *err)
+{
+    char ascii[MAIL_ADDRESS_SIZE];
+    int status = unseal(address, MAIL_SETTING_VALUE_SIZE, district, OF_ADMIN, sealed, err);
+    address[status == STATUS_OK ? MAIL_SETTING_VALUE_SIZE - 1 : 0] = '\0';
+    if (status == STATUS_OK && !mail_address_to_ascii(address, ascii)) {
+        address[0] = '\0';
+        return error_set(err, STATUS_INVALID, "it is no e-mail address");
+    }
     return status;
 }

@@ -13,6 +13,7 @@ enum {
     MAIL_SETTING_VALUE_SIZE = 256,
     MAIL_SETTING_TEXT_SIZE = 1280, /* Each text is padded to this, so the size tells nothing. */
     MAIL_SETTING_SEALED_SIZE = 24 + MAIL_SETTING_TEXT_SIZE + 16,
+    MAIL_SETTING_ADMIN_SEALED_SIZE = 24 + MAIL_SETTING_VALUE_SIZE + 16,
 };
 
 /* A value that is not given is empty. */
@@ -33,5 +34,11 @@ int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KE
 /* STATUS_DENIED: it was sealed under another key. STATUS_INVALID: it is of a later version. */
 int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
     struct bytes sealed, struct error *err);
+
+/* The setting `admin`, which is the address that gets the alerts. Errors are as above. */
+int mail_setting_seal_admin(const char *address, const uint8_t district[KEYS_KEY_SIZE],
+    uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err);
+int mail_setting_open_admin(char address[MAIL_SETTING_VALUE_SIZE],
+    const uint8_t district[KEYS_KEY_SIZE], struct bytes sealed, struct error *err);
 
 #endif

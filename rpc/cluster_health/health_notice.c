@@ -227,6 +227,7 @@ static const struct {
     {"clear-disk", .find = clear_disk},
     {"unrecorded-reads", .find = unrecorded_reads},
     {"one-portal", .find = health_notice_one_portal},
+    {"no-alerts", .find = health_notice_no_alerts},
     {"slow-links", .find = health_notice_slow_links, .is_of_links = true},
     {"mixed-links", .find = health_notice_mixed_links, .is_of_links = true},
     {"far-voter", .find = health_notice_far_voter, .is_of_links = true},

@@ -102,6 +102,7 @@ void health_notice_unproven(struct health_notice *notice, const struct health_vi
 /* health_settings.c */
 void health_judge_settings(struct health *health, const struct health_view *view);
 void health_notice_overridden(struct health_notice *notice, const struct health_view *view);
+void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view);
 void health_notice_pending(struct health_notice *notice, const struct health_view *view);
 
 /* health_orders.c */

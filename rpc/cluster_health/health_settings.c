@@ -69,7 +69,7 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
     bool is_for_nodes = false;
     bool all_know = true;
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
-        is_for_nodes = is_for_nodes || (id != SETTING_MAIL && is_set(view, id));
+        is_for_nodes = is_for_nodes || (!settings_is_sealed(id) && is_set(view, id));
     }
     for (unsigned i = 0; i < view->count; i++) {
         const struct health_node *node = &view->nodes[i];
@@ -86,4 +86,26 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
             health_notice_list(notice, HEAD, "upgrade the portal %s", portal.name);
         }
     }
+}
+
+void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view)
+{
+    struct health_portal portal = {0};
+    bool is_known = false;
+    bool has_sender = false;
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        if (orders != NULL && orders->alerts != NULL) {
+            is_known = true;
+            has_sender = has_sender || orders->alerts->senders > 0;
+        }
+    }
+    const bool has_address = is_set(view, SETTING_ADMIN);
+    if (!is_known || (has_address && has_sender) || !health_next_portal(view, &portal)) {
+        return;
+    }
+    health_notice_list(notice, "nobody gets an e-mail when check finds a fault:", "%s",
+        has_address ? "no portal for all schools says that it can send one. It needs a mail "
+                      "server: zhurnalctl set mail --from FILE. If it has one, read its log"
+                    : "zhurnalctl set admin ADDRESS");
 }

@@ -32,6 +32,7 @@ const struct setting settings[SETTING_COUNT] = {
     [SETTING_PREFER] = {"prefer", "node", is_node, "an id of zhurnalctl member list"},
     [SETTING_QUOTA] = {"quota_mib", "files", is_quota, "a number from 1 to 10000000"},
     [SETTING_MAIL] = {"mail", "notices", NULL, NULL},
+    [SETTING_ADMIN] = {"admin", "alerts", NULL, NULL},
 };
 
 const struct order *settings_held(const struct orders *orders, enum setting_id id)

@@ -7,7 +7,14 @@
 
 #include "rpc/orders/orders.h"
 
-enum setting_id { SETTING_LINKS, SETTING_PREFER, SETTING_QUOTA, SETTING_MAIL, SETTING_COUNT };
+enum setting_id {
+    SETTING_LINKS,
+    SETTING_PREFER,
+    SETTING_QUOTA,
+    SETTING_MAIL,
+    SETTING_ADMIN,
+    SETTING_COUNT
+};
 
 enum {
     SETTINGS_CHANGES_MAX = 2048, /* The other statements are for revocations. */
@@ -22,6 +29,11 @@ struct setting {
 };
 
 extern const struct setting settings[SETTING_COUNT];
+
+static inline bool settings_is_sealed(enum setting_id id)
+{
+    return settings[id].is_valid == NULL;
+}
 
 /* The order that gives the setting its value. NULL: it is not set. */
 const struct order *settings_held(const struct orders *orders, enum setting_id id);

@@ -34,6 +34,7 @@ def set_up(district, machines):
     count.expect("all is well", is_status_well(status.code, status.out), status)
     count.expect("  and the nodes have measured their round trips", wait_for(
         lambda: district("status", "-o", "json").out.count("roundTripUs") == 6))
+    count.says("--admin takes an address", district(*command, "--admin", "nobody"), 2, "e-mail address")
     count.says("--links knows two values", district(*command, "--links", "thin"), 2, "slow or fast")
     count.says("  and names the nodes that must restart for it", district(*command, "--links", "slow"), 0,
                *(f"restart {node}" for node in members.values()))
@@ -176,7 +177,13 @@ def change_settings(here, district):
     district("set", "quota_mib", "800")
     count.says("  and sets again what it takes to hold", stale("set", "quota_mib", "700"), 0)
     count.says("the nodes take it up as they run", district("files"), 0, "may have 700 MiB")
-    count.says("mail is set", district("set", "mail", "--from", "-", input=MAIL), 0, "(sealed)")
+    count.says("mail is set", district("set", "mail", "--from", "-", input=MAIL), 0, "smtp (sealed)")
+    numbers = set()
+    for _ in range(2):
+        count.says("setup sets admin", district("setup", "--admin", "admin@district.example"), 0)
+        numbers.add(json.loads(district("set", "-o", "json").out.splitlines()[-1])["number"])
+    count.expect("  and only once", len(numbers - {0}) == 1 and "admin" in settings_of(district), numbers)
+    district("set", "admin", "--unset")
     return stale
 
 

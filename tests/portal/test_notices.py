@@ -172,6 +172,9 @@ def refused(count, node, portal, mail):
     failed = wait_for(lambda: events_of(node, "notice_failed"))
     count.expect("an address that is refused for good stands in the journal",
                  failed and failed[0].code == 550 and failed[0].notice.pupil == PUPIL, failed)
+    log = pathlib.Path(f"{portal.config}.log").read_text(encoding="utf-8")
+    count.expect("  and both refusals in the log, without the address",
+                 "e-mail waits" in log and "e-mail is given up" in log and ADDRESS not in log, log)
     mail.answer = lambda command, argument: None
     await_rest(node, mark(node), portal)
     count.expect("and the next notice is tried all the same", mail.wait_for(2) and len(mail.messages) == 2)

@@ -1,0 +1,90 @@
+#include "cli/client/sealed_settings.h"
+
+#include "base/mail_address.h"
+#include "rpc/orders/settings.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+static const char *key_path(const char *directory, char path[CLI_PATH_SIZE])
+{
+    (void)snprintf(path, CLI_PATH_SIZE, "%s/portal.key", directory);
+    return path;
+}
+
+int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE])
+{
+    char path[CLI_PATH_SIZE];
+    struct error err;
+    if (access(key_path(directory, path), F_OK) != 0) {
+        say("this setting is sealed under %s, which is missing: copy it from /etc/zhurnal/portal "
+            "on a portal for all schools",
+            path);
+        return EXIT_REFUSED;
+    }
+    say_if_key_is_open(path);
+    return keys_read_any_mode(path, key, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+bool sealed_settings_is_address(const char *address)
+{
+    char ascii[MAIL_ADDRESS_SIZE];
+    const bool is_valid = mail_address_to_ascii(address, ascii);
+    if (!is_valid) {
+        say("admin needs one e-mail address, such as admin@district.example");
+    }
+    return is_valid;
+}
+
+static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_KEY_SIZE],
+    const char *address, bool again, struct error *err)
+{
+    const struct order *held = settings_held(signer->orders, SETTING_ADMIN);
+    char old[MAIL_SETTING_VALUE_SIZE] = "";
+    char ascii[MAIL_ADDRESS_SIZE];
+    uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE];
+    if (held != NULL && mail_setting_open_admin(old, key, held->sealed, NULL) == STATUS_DENIED) {
+        return error_set(err, STATUS_DENIED,
+            "today's admin is sealed under another portal.key than this directory's. Copy that of "
+            "the portals here. If they have got a new one, run set admin --unset first");
+    }
+    if (!again && mail_address_to_ascii(address, ascii) && strcmp(ascii, old) == 0) {
+        return STATUS_OK;
+    }
+    int status = mail_setting_seal_admin(address, key, sealed, err);
+    if (status == STATUS_OK) {
+        status = orders_set(
+            signer, settings[SETTING_ADMIN].key, "", bytes_of(sealed, sizeof sealed), err);
+    }
+    if (status == STATUS_OK) {
+        say("admin gets a first e-mail within minutes, once a portal for all schools has a mail "
+            "server (zhurnalctl set mail). If none comes, see zhurnalctl status");
+    }
+    return status;
+}
+
+int sealed_settings_set_admin(
+    const struct orders_signer *signer, const char *directory, const char *address, bool again)
+{
+    uint8_t key[KEYS_KEY_SIZE];
+    struct error err;
+    int code = sealed_settings_key(directory, key);
+    if (code == EXIT_OK && set_admin(signer, key, address, again, &err) != STATUS_OK) {
+        code = say_error(&err);
+    }
+    explicit_bzero(key, sizeof key);
+    return code;
+}
+
+bool sealed_settings_mail(
+    const struct orders *orders, const char *directory, struct mail_setting *mail)
+{
+    const struct order *order = settings_held(orders, SETTING_MAIL);
+    char path[CLI_PATH_SIZE];
+    uint8_t key[KEYS_KEY_SIZE];
+    const bool opens = order != NULL && directory != NULL &&
+        keys_read_any_mode(key_path(directory, path), key, NULL) == STATUS_OK &&
+        mail_setting_open(mail, key, order->sealed, NULL) == STATUS_OK;
+    explicit_bzero(key, sizeof key);
+    return opens;
+}

@@ -1,0 +1,57 @@
+/* Decides when this portal sends which e-mail to the administrator. README.md has the rules.
+ *
+ * Pure: now_ms is of a steady clock. Call alert_plan_see() and alert_plan_next() often. After a
+ * step other than ALERT_NONE, call alert_plan_done() before the next alert_plan_next(). */
+#ifndef PORTAL_NOTICES_ALERT_PLAN_H
+#define PORTAL_NOTICES_ALERT_PLAN_H
+
+#include "portal/notices/alert_heard.h"
+
+/* In multiples of [alerts] wait. With its default, they are 30 minutes, 6 hours and a week. */
+enum { ALERT_CALM_WAITS = 15, ALERT_QUIET_WAITS = 180, ALERT_SIGN_WAITS = 5040 };
+enum {
+    ALERT_RELAPSES_MAX = 6, /* Then OK needs ALERT_QUIET_WAITS without a fault. */
+    ALERT_UNTOLD_SIZE = 1000,
+};
+
+enum alert_step {
+    ALERT_NONE,
+    ALERT_TRY_SERVER, /* Only connect. */
+    ALERT_FIRST,      /* The address is new. */
+    ALERT_CHANGE,     /* The verdict has changed. */
+    ALERT_SIGN,       /* The sign of life. */
+};
+
+struct alert_plan {
+    /* The caller sets these, and may change them at any time. */
+    int64_t wait_ms;
+    uint64_t sender;
+    uint64_t address_order; /* 0: the portal has no address, or no mail server. */
+
+    /* The caller may read these. */
+    struct alert_record record;
+    struct check_result result;
+    char
+        untold[ALERT_UNTOLD_SIZE]; /* Lines that have lasted for the wait, and were in no e-mail. */
+    unsigned sign_place;           /* So many portals should send the sign of life before this. */
+
+    /* Private. Each `since` is far in the future while its condition is false. */
+    unsigned rank, senders;
+    bool has_failed;
+    unsigned refusals;
+    uint64_t seen_address_order;
+    int64_t started_ms, seen_ms, not_before_ms, try_ms, untold_ms;
+    int64_t at_least_since_ms[CHECK_LEVELS], good_since_ms, new_since_ms, mended_since_ms;
+    struct alert_record sending; /* The level, faults and address of the step under way. */
+};
+
+/* saved is the record of the portal's file, or zeroed. It keeps the caller's three fields. */
+void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved, int64_t now_ms);
+
+void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, int64_t now_ms);
+enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms);
+/* is_accepted: by the mail server. */
+void alert_plan_done(
+    struct alert_plan *plan, enum alert_step step, bool is_accepted, int64_t now_ms);
+
+#endif

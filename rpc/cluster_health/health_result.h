@@ -1,0 +1,11 @@
+/* The level and the lines that `zhurnalctl check` makes of a judgement. Pure. */
+#ifndef RPC_CLUSTER_HEALTH_HEALTH_RESULT_H
+#define RPC_CLUSTER_HEALTH_HEALTH_RESULT_H
+
+#include "rpc/cluster_health/health.h"
+#include "rpc/orders/check_result.h"
+
+/* Call it after health_judge() and health_advise(). */
+void health_result(struct check_result *result, const struct health *health);
+
+#endif

@@ -1,0 +1,43 @@
+/* What `zhurnalctl check` would say, as a node tells it to portals: one level, and its lines. Pure.
+ */
+#ifndef RPC_ORDERS_CHECK_RESULT_H
+#define RPC_ORDERS_CHECK_RESULT_H
+
+#include <zhurnal/v1/order.pb-c.h>
+
+#include <stdbool.h>
+
+/* As in zhurnal.v1.CheckLevel. */
+enum check_level {
+    CHECK_LEVEL_UNKNOWN,
+    CHECK_LEVEL_OK,
+    CHECK_LEVEL_WARNING,
+    CHECK_LEVEL_PROBLEM,
+    CHECK_LEVEL_CRITICAL,
+    CHECK_LEVELS
+};
+
+enum { CHECK_LINES_SIZE = 8192 };
+
+#define CHECK_NO_NODE "no node answers"
+#define CHECK_NO_LEADER \
+    "no node leads, and writes are refused: start the nodes that are off, or repair their network"
+
+struct check_result {
+    enum check_level level;
+    bool has_leader;
+    /* The worst first, as many as have room. Each begins with the word for its level, and ends with
+     * a line break. It has no other control character. */
+    char lines[CHECK_LINES_SIZE];
+};
+
+/* Adds a line behind the others, and raises the level to it. */
+void check_result_add(struct check_result *result, enum check_level level, const char *text);
+
+/* "OK", "WARNING", "CRITICAL" or "UNKNOWN". */
+const char *check_level_word(enum check_level level);
+
+/* A level that a later version has added counts as the worst one. */
+enum check_level check_level_of(Zhurnal__V1__CheckLevel level);
+
+#endif

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Three machines tell the administrator of their losses by e-mail. test_alert_plan.c has the times."""
+import contextlib
+import pathlib
+import shutil
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import Count  # noqa: E402
+from cluster import await_leader, found, wait_for  # noqa: E402
+from orders import exchange, operate  # noqa: E402
+from portals import District  # noqa: E402
+from post_office import MailServer  # noqa: E402
+from restores import restore, save  # noqa: E402
+from zhurnal.v1 import order_pb2  # noqa: E402
+
+ADMIN = "hidden-admin@district.example"
+MORE = "[portal]\naddress = https://journal.example\n[alerts]\nwait = 3 s\n"
+count = Count()
+
+
+def subjects(mail):
+    return [message["Subject"] for message in mail.messages]
+
+
+def has_heard(portal, level, times):
+    """From then on it would not send that e-mail itself."""
+    return wait_for(lambda: portal.said().count(f"has told the administrator: {level}") >= times, explain=portal.said)
+
+
+def first_mail(nodes, portals, mail):
+    def status_says(words):
+        return wait_for(lambda: words in operate(nodes, "status"))
+
+    count.expect("status misses the address", status_says("zhurnalctl set admin ADDRESS"))
+    wrong = operate(nodes, "set", "admin", f"{ADMIN}>\r\nDATA")
+    count.expect("a wrong address is refused", wrong.code == 2 and "e-mail address" in wrong, wrong)
+    done = operate(nodes, "set", "admin", ADMIN)
+    count.expect("  and then the mail server", done.code == 0 and status_says("needs a mail server"), done)
+
+    # The first portal has the file's server, which refuses it once. The others have the cluster's.
+    mail.answer = lambda command, _: f"450 4.2.0 {ADMIN} is busy" if command == "RCPT" else None
+    portals[0].more += (f"[notices]\nsmtp = smtp://127.0.0.1:{mail.port}\nsender = own@district.example\n"
+                        f"spool = {portals[0].directory}/spool\n")
+    portals[0].reload()
+    count.expect("a refusal is logged", wait_for(lambda: "cannot be told" in portals[0].said()))
+    mail.answer = lambda *_: None
+    count.expect("a first e-mail comes, also without a school", mail.wait_for(1) and mail.messages[0].to == ADMIN
+                 and subjects(mail)[0].endswith(": zhurnal at journal.example (first e-mail)"), subjects(mail))
+    setting = nodes[0].tls / "mail"
+    setting.write_text(f"smtp = smtp://127.0.0.1:{mail.port}\nsender = journal@district.example\n")
+    operate(nodes, "set", "mail", "--from", setting)
+    count.expect("all portals can send", wait_for(lambda: nodes[1].status().orders.alerts.senders == 3)
+                 and "nobody gets an e-mail" not in operate(nodes, "status"))
+
+    shown = [wrong, done, *(operate(nodes, *command, "-o", "json") for command in (["set"], ["status"]))]
+    shown += [portal.said() for portal in portals]
+    everything = "".join(map(str, shown)).encode() + b"".join(record.entry for record in nodes[0].replay())
+    count.expect("the address is in no answer, log or entry", b"hidden-admin" not in everything)
+
+    forged = order_pb2.AlertReport(record=order_pb2.AlertRecord(number=99, level=order_pb2.CHECK_LEVEL_CRITICAL))
+    answer = exchange(nodes[1].channel("frontend"), portal=order_pb2.PortalReport(), alerts=forged)
+    count.expect("the front end of one school has no part in the alerts", not answer.HasField("alerts"))
+
+
+def losses(nodes, portals, mail):
+    portals[0].stop()
+    nodes[0].kill()
+    count.expect("the loss of the first machine is told", mail.wait_for(2) and has_heard(portals[2], "WARNING", 2))
+    text = mail.messages[1].text
+    count.expect("  once, by the second, with the lines of check",
+                 subjects(mail)[1:] == ["WARNING: zhurnal at journal.example"] and "What to do" in text
+                 and f"WARNING: 127.0.0.1:{nodes[0].port} does not answer" in text and "portal p1 on" in text,
+                 subjects(mail), text)
+    portals[2].stop()
+    nodes[2].kill()
+    count.expect("with two machines lost, the last one tells", mail.wait_for(3) and subjects(mail)[2:] ==
+                 ["CRITICAL: zhurnal at journal.example"] and "no node leads" in mail.messages[2].text, subjects(mail))
+
+    wait_for(lambda: "is told: CRITICAL" in portals[1].said())
+    portals[1].stop()
+    nodes[1].kill()
+    nodes[1].start()
+    portals[1].start()
+    portals[2].start()
+    count.expect("a portal's file remembers it, and an old file learns it",
+                 has_heard(portals[2], "CRITICAL", 1) and len(mail.messages) == 3, subjects(mail))
+    portals[2].stop()
+
+
+def after_a_restore(node, backup, portal, mail):
+    restore(node, backup)
+    wait_for(lambda: "set mail --confirm" in portal.said())
+    operate([node], "set", "admin", "next@district.example")
+    count.expect("a new address gets its first e-mail, also while the notices to families wait",
+                 wait_for(lambda: mail.messages[-1].to == "next@district.example")
+                 and "first e-mail" in subjects(mail)[-1], subjects(mail))
+
+
+def main():
+    mail = MailServer()
+    with tempfile.TemporaryDirectory() as here, contextlib.ExitStack() as stack:
+        here = pathlib.Path(here)
+        nodes = [stack.enter_context(node) for node in found(here)]
+        await_leader(nodes)
+        district = District(here, nodes)
+        shutil.copy(district.key, district.tls)
+        portals = [stack.enter_context(district.portal(f"p{i}", [], MORE)) for i in range(3)]
+        first_mail(nodes, portals, mail)
+        backup = save(nodes[1], here / "backup")
+        losses(nodes, portals, mail)
+        after_a_restore(nodes[1], backup, portals[1], mail)
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
