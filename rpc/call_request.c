@@ -1,6 +1,7 @@
 /* The request side of a call: headers, then messages for the handler. */
 #include "proto/codec/guard.h"
 #include "rpc/call_private.h"
+#include "rpc/certs/copy_identity.h"
 #include "rpc/certs/identity.h"
 #include "rpc/metadata.h"
 #include "rpc/unpack.h"
@@ -151,11 +152,22 @@ static bool check_headers(struct rpc_call *call, bool complete)
     return true;
 }
 
+static bool is_open_to_copy(const char *path)
+{
+    static const char backups[] = "/zhurnal.v1.BackupService/";
+    return strncmp(path, backups, strlen(backups)) == 0 ||
+        strcmp(path, "/zhurnal.v1.ClusterService/Status") == 0 ||
+        strcmp(path, "/zhurnal.v1.ClusterService/ExchangeOrders") == 0;
+}
+
 /* A witness runs outside the district. It is stopped here, before any handler, so that a new method
  * is closed to it from the start. */
 static bool is_closed_to_caller(const struct rpc_call *call)
 {
     const struct identity *identity = rpc_call_identity(call);
+    if (identity_is_copy(identity)) {
+        return !is_open_to_copy(call->method->path);
+    }
     return identity != NULL && identity->kind == IDENTITY_WITNESS &&
         strcmp(call->method->path, "/zhurnal.v1.JournalService/GetProof") != 0 &&
         strcmp(call->method->path, "/zhurnal.v1.WitnessService/PutStatement") != 0;
@@ -175,7 +187,10 @@ void call_on_headers_end(void *user, bool complete)
     call->receiving = takes_one(call);
     if (is_closed_to_caller(call)) {
         refuse(call, GRPC_PERMISSION_DENIED,
-            "the certificate of a witness reads proofs and nothing else: use another one");
+            identity_is_copy(rpc_call_identity(call))
+                ? "the certificate of a copy fetches encrypted backups and nothing else: use "
+                  "another one"
+                : "the certificate of a witness reads proofs and nothing else: use another one");
     } else if (call->bad_timeout) {
         refuse(call, GRPC_INVALID_ARGUMENT,
             "grpc-timeout is not a number of at most eight digits and a unit");

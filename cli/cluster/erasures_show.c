@@ -172,6 +172,38 @@ static void explain(
     }
 }
 
+static void explain_far_copy(
+    const struct cluster_erasure *progress, unsigned place, const struct reasons *reasons)
+{
+    char text[LINE_SIZE];
+    char time[TIME_TEXT_SIZE];
+    const struct health_copy *copy = &progress->copies.at[place];
+    const char *kind = "own-backup";
+    if (progress->copy_obstacles[place] == 0) {
+        return;
+    }
+    if (progress->copy_obstacles[place] == ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_SILENT) {
+        kind = "silent";
+        (void)snprintf(text, sizeof text,
+            "it does not report. Start zhurnal-copy on its machine. If it is gone for good: "
+            "zhurnalctl copy retire %s",
+            copy->name);
+    } else if (copy->report->failure[0] != '\0') {
+        kind = "unseen";
+        (void)snprintf(text, sizeof text, "its last run failed: %s", copy->report->failure);
+    } else if (copy->report->left[0] != '\0') {
+        kind = "other-backup";
+        (void)snprintf(text, sizeof text, "%s", copy->report->left);
+    } else if (copy->report->goes_ms != 0) {
+        (void)snprintf(text, sizeof text, "it has older backups, and deletes them about %s",
+            time_text(copy->report->goes_ms, TIME_AS_DAY, time));
+    } else {
+        (void)snprintf(text, sizeof text,
+            "it has no backup of a scrubbed log yet. Wait for the scrub, and then for its timer");
+    }
+    reasons->take(reasons->arg, kind, NULL, text);
+}
+
 /* ---- for people ---- */
 
 static const char *scope_text(const Zhurnal__V1__TextsBlocked *block, char text[CELL_SIZE])
@@ -266,6 +298,11 @@ static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Era
             member->obstacle_count == 0 ? "is done." : "is not done:");
         explain(member, newest->erased->index, &reasons);
     }
+    for (unsigned i = 0; i < progress.copies.count; i++) {
+        print_line("The copy %s %s", progress.copies.at[i].name,
+            progress.copy_obstacles[i] == 0 ? "is done." : "is not done:");
+        explain_far_copy(&progress, i, &reasons);
+    }
     if (progress.count == 0) {
         puts("No member answers.");
     }
@@ -334,6 +371,25 @@ static json_t *missing_to_json(
     return missing;
 }
 
+static json_t *missing_copies_to_json(const struct cluster_erasure *progress)
+{
+    json_t *missing = json_array();
+    for (unsigned i = 0; missing != NULL && i < progress->copies.count; i++) {
+        if (progress->copy_obstacles[i] == 0) {
+            continue;
+        }
+        const struct reasons reasons = {.take = append_reason, .arg = json_array()};
+        explain_far_copy(progress, i, &reasons);
+        if (json_array_append_new(missing,
+                json_pack(
+                    "{ss so}", "copy", progress->copies.at[i].name, "reasons", reasons.arg)) != 0) {
+            json_decref(missing);
+            return NULL;
+        }
+    }
+    return missing;
+}
+
 int erasures_show_json(const struct erasures *erasures)
 {
     for (size_t i = 0; i < erasures->count; i++) {
@@ -342,8 +398,9 @@ int erasures_show_json(const struct erasures *erasures)
         if (is_act(erasure)) {
             judge(erasures, erasure, &progress);
         }
-        json_t *line = json_pack("{so sb so}", "erasure", json_of(&erasure->base), "complete",
-            progress.is_complete, "missing", missing_to_json(&progress, erasure->erased));
+        json_t *line = json_pack("{so sb so so}", "erasure", json_of(&erasure->base), "complete",
+            progress.is_complete, "missing", missing_to_json(&progress, erasure->erased),
+            "missing_copies", missing_copies_to_json(&progress));
         if (json_out_print(line) != EXIT_OK) {
             return EXIT_REFUSED;
         }

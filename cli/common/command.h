@@ -77,6 +77,7 @@ struct command {
     ROW(replay, AUDIT)   \
     ROW(reads, AUDIT)    \
     ROW(backup, REPAIR)  \
+    ROW(copy, REPAIR)    \
     ROW(recover, REPAIR) \
     ROW(retry, REPAIR)   \
     ROW(clock, REPAIR)   \

@@ -13,6 +13,13 @@
 
 enum { SENTENCE_SIZE = 2048, WORD_MAX = 32 };
 
+static _Thread_local char last[SENTENCE_SIZE];
+
+const char *say_last(void)
+{
+    return last;
+}
+
 void say(const char *format, ...)
 {
     char *text = NULL;
@@ -23,6 +30,7 @@ void say(const char *format, ...)
     (void)fputs("zhurnalctl: ", stderr);
     if (size >= 0) {
         text_write(text, (size_t)size, stderr);
+        (void)snprintf(last, sizeof last, "%s", text);
         free(text);
     }
     (void)fputc('\n', stderr);

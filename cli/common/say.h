@@ -10,6 +10,9 @@
 /* Prints "zhurnalctl: …" and a line end, without control characters. */
 void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
+/* The beginning of what say() has printed last. */
+const char *say_last(void);
+
 /* Says why a call failed. Returns the exit code. The code of a write must come from rpc/outcome.h:
  * that of its last attempt does not tell whether it was refused. */
 int say_failure(enum grpc_code code, const char *sentence);

@@ -9,6 +9,7 @@
 #include "cli/recovery/backup_files.h"
 #include "cli/recovery/backup_find.h"
 #include "journal/verifier.h"
+#include "storage/backup_file.h"
 
 /* The options of zhurnalctl backup. */
 struct backup_options {
@@ -20,6 +21,10 @@ struct backup_options {
 
 int backup_save(
     const struct context *context, const struct backup_options *options, const char *path);
+/* Writes an encrypted backup of this node into a file that was just created, and reads it back.
+ * `after` is the link that it should follow, or NULL. */
+int backup_receive(
+    struct cli_session *session, unsigned endpoint, const char *after, struct backup_file *file);
 int backup_verify(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
 int backup_make_key(const char *path);

@@ -14,7 +14,8 @@
 struct backup_files {
     uint64_t until; /* backup_judge() lists the files that the log had at this index. */
     struct stored_files list;
-    bool is_unknown; /* Neither the log nor a list beside the backup could say which it needs. */
+    bool is_unknown;    /* Neither the log nor a list beside the backup could say which it needs. */
+    bool is_purge_left; /* The copy of a file that a head has deleted could not be removed. */
     size_t counts[COPY_STATES]; /* How their copies were found. */
     size_t written;             /* So many copies were made. */
     size_t unwritten;           /* So many good ones could not be put into a data directory. */

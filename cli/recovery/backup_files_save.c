@@ -61,7 +61,7 @@ static bool take_listed(struct pulling *p, const Zhurnal__V1__BackupFile *listed
     }
     memcpy(file.sha256, listed->sha256.data, SHA256_SIZE);
     if (listed->deleted_by_head) {
-        (void)backup_copies_purge(p->copies.directory, &file);
+        p->files->is_purge_left |= !backup_copies_purge(p->copies.directory, &file);
     }
     return listed->deleted_by_head || stored_files_add(&p->files->list, &file);
 }

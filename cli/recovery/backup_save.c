@@ -17,9 +17,9 @@ enum { EMPTY_BLOCKS = 2 };
 enum { BEGINNING_MAX = 1024 };
 
 struct saving {
-    struct cli_session session;
+    struct cli_session *session;
     unsigned endpoint;
-    struct backup_file file;
+    struct backup_file *file;
     struct backup_chain chain;        /* That of --after, and at last that of the saved file. */
     uint8_t beginning[BEGINNING_MAX]; /* Of the last link of --after. */
     size_t beginning_size;            /* 0: a full backup is wanted. */
@@ -59,7 +59,7 @@ static void on_message(
     saving->empty += end <= saving->end;
     saving->end = end;
     int status = saving->empty <= EMPTY_BLOCKS
-        ? backup_file_add(&saving->file, block, &saving->err)
+        ? backup_file_add(saving->file, block, &saving->err)
         : error_set(&saving->err, STATUS_CORRUPT,
               "the node sends blocks without records: save the backup of another node");
     if (status != STATUS_OK) {
@@ -73,7 +73,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     struct saving *saving = rpc_stream_user(stream);
     saving->code = result->code;
     snprintf(saving->sentence, sizeof saving->sentence, "%s", result->sentence);
-    uv_stop(&saving->session.loop);
+    uv_stop(&saving->session->loop);
 }
 
 /* The node that has applied most, of those that know a leader, if there are any: a node that has
@@ -84,9 +84,9 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
     bool follows = false;
     uint64_t crashed_index = 0;
     *records = 0;
-    for (unsigned i = 0; i < saving->session.context->endpoint_count; i++) {
+    for (unsigned i = 0; i < saving->session->context->endpoint_count; i++) {
         struct rpc_answer answer;
-        const Zhurnal__V1__StatusResponse *status = session_status(&saving->session, i, &answer);
+        const Zhurnal__V1__StatusResponse *status = session_status(saving->session, i, &answer);
         const Zhurnal__V1__GroupStatus *group =
             status != NULL && status->n_groups > 0 ? status->groups[0] : NULL;
         bool here = group != NULL && group->leader != 0;
@@ -107,12 +107,10 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
 }
 
 /* Writes the blocks of the node. */
-static int receive(struct saving *saving, bool clear)
+static int receive(struct saving *saving, bool clear, uint64_t records)
 {
-    uint64_t records;
     Zhurnal__V1__SaveBackupRequest request = ZHURNAL__V1__SAVE_BACKUP_REQUEST__INIT;
-    saving->endpoint = choose_node(saving, &records);
-    struct rpc_channel *channel = session_channel(&saving->session, saving->endpoint);
+    struct rpc_channel *channel = session_channel(saving->session, saving->endpoint);
     const struct rpc_stream_options options = {.path = "/zhurnal.v1.BackupService/SaveBackup",
         .response = &zhurnal__v1__save_backup_response__descriptor,
         .on_message = on_message,
@@ -126,7 +124,7 @@ static int receive(struct saving *saving, bool clear)
         say("the call cannot be made");
         return EXIT_REFUSED;
     }
-    (void)uv_run(&saving->session.loop, UV_RUN_DEFAULT); /* on_status() stops it. */
+    (void)uv_run(&saving->session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
     progress_end(&saving->progress);
     if (saving->err.status != STATUS_OK) {
         return say_error(&saving->err);
@@ -136,10 +134,9 @@ static int receive(struct saving *saving, bool clear)
 
 /* ---- the link before ---- */
 
-static int read_beginning(struct saving *saving, struct error *err)
+static int read_beginning(struct saving *saving, const char *path, struct error *err)
 {
     struct backup backup;
-    const char *path = saving->chain.last->path;
     int status = backup_open(&backup, path, err);
     if (status != STATUS_OK) {
         return status;
@@ -170,7 +167,8 @@ static int find_last(struct saving *saving, const char *after)
         say("%s has no whole chain to go on with. A full backup is saved", after);
         return EXIT_OK;
     }
-    return read_beginning(saving, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+    return read_beginning(saving, saving->chain.last->path, &err) == STATUS_OK ? EXIT_OK
+                                                                               : say_error(&err);
 }
 
 /* ---- the saved file ---- */
@@ -180,8 +178,8 @@ static int verify_fresh(struct saving *saving)
 {
     struct backup backup;
     struct error *err = &saving->err;
-    int status = backup_file_flush(&saving->file, err);
-    status = status == STATUS_OK ? backup_open(&backup, saving->file.fresh, err) : status;
+    int status = backup_file_flush(saving->file, err);
+    status = status == STATUS_OK ? backup_open(&backup, saving->file->fresh, err) : status;
     if (status != STATUS_OK) {
         return status;
     }
@@ -200,9 +198,9 @@ static int install(struct saving *saving)
 {
     struct backup_chain *chain = &saving->chain;
     struct backup_catalogue *catalogue = &chain->catalogue;
-    int status = backup_file_install(&saving->file, &saving->err);
+    int status = backup_file_install(saving->file, &saving->err);
     if (status == STATUS_OK) {
-        status = backup_catalogue_add_file(catalogue, saving->file.path, &saving->err);
+        status = backup_catalogue_add_file(catalogue, saving->file->path, &saving->err);
     }
     return status == STATUS_OK
         ? backup_chain_take(chain, &catalogue->links[catalogue->count - 1], &saving->err)
@@ -227,33 +225,50 @@ static int add_files(struct saving *saving, const struct context *context)
 {
     struct backup_files files = {0};
     say_if_apart(&saving->chain);
-    int code = backup_files_save(&files, &saving->chain, &saving->session, saving->endpoint);
+    int code = backup_files_save(&files, &saving->chain, saving->session, saving->endpoint);
     int printed = backup_print(context, &saving->chain, &files, NULL);
     free(files.list.at);
     return code != EXIT_OK ? code : printed;
 }
 
+int backup_receive(
+    struct cli_session *session, unsigned endpoint, const char *after, struct backup_file *file)
+{
+    struct saving saving = {.session = session, .endpoint = endpoint, .file = file};
+    if (after != NULL && read_beginning(&saving, after, &saving.err) != STATUS_OK) {
+        return say_error(&saving.err);
+    }
+    const int code = receive(&saving, false, 0);
+    return code != EXIT_OK || verify_fresh(&saving) == STATUS_OK ? code : say_error(&saving.err);
+}
+
 int backup_save(
     const struct context *context, const struct backup_options *options, const char *path)
 {
-    static struct saving saving;
-    int code = session_open(&saving.session, context);
+    static struct cli_session session;
+    static struct backup_file file;
+    static struct saving saving = {.session = &session, .file = &file};
+    uint64_t records = 0;
+    int code = session_open(&session, context);
     if (code != EXIT_OK) {
         return code;
     }
-    if (backup_file_create(&saving.file, path, &saving.err) != STATUS_OK) {
+    if (backup_file_create(&file, path, &saving.err) != STATUS_OK) {
         code = say_error(&saving.err);
     } else if (options->after != NULL) {
         code = find_last(&saving, options->after);
     }
-    code = code == EXIT_OK ? receive(&saving, options->clear) : code;
+    if (code == EXIT_OK) {
+        saving.endpoint = choose_node(&saving, &records);
+        code = receive(&saving, options->clear, records);
+    }
     if (code == EXIT_OK) {
         code = verify_fresh(&saving) == STATUS_OK && install(&saving) == STATUS_OK
             ? add_files(&saving, context)
             : say_error(&saving.err);
     }
-    backup_file_abandon(&saving.file);
+    backup_file_abandon(&file);
     backup_chain_close(&saving.chain);
-    session_close(&saving.session);
+    session_close(&session);
     return code;
 }

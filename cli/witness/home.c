@@ -4,12 +4,12 @@
 #include "base/file.h"
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
+#include "cli/common/owner.h"
 #include "cli/common/text_buffer.h"
 #include "proto/proof/proof_text.h"
 #include "proto/proof/witness_files.h"
 
 #include <errno.h>
-#include <grp.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -23,19 +23,6 @@ enum {
     /* A last look that is further ahead had a wrong clock, and no node took its statement. */
     AHEAD_SECONDS = 600,
 };
-
-/* The timer runs as the owner. It could not write to files that root has made by hand. */
-static int become_owner(const char *dir, struct error *err)
-{
-    struct stat info;
-    if (geteuid() != 0 || stat(dir, &info) != 0 || info.st_uid == 0) {
-        return STATUS_OK;
-    }
-    return setgroups(0, NULL) == 0 && setgid(info.st_gid) == 0 && setuid(info.st_uid) == 0
-        ? STATUS_OK
-        : error_set(
-              err, STATUS_DENIED, "cannot act as the owner of %s: %s", dir, strerrordesc_np(errno));
-}
 
 static int write_text(const char *dir, const char *name, struct buffer *text,
     enum file_access access, struct error *err)
@@ -148,7 +135,7 @@ int witness_home_open(struct witness_home *home, const char *dir, const char *na
     *home = (struct witness_home){.dir = dir};
     int status = tls != NULL ? witness_home_read_log_keys(tls, &given, err) : STATUS_OK;
     status = status != STATUS_OK ? status : directory_make_by_umask(dir, err);
-    status = status != STATUS_OK ? status : become_owner(dir, err);
+    status = status != STATUS_OK ? status : owner_become(dir, err);
     status = status != STATUS_OK ? status : lock_take(&home->lock, dir, err);
     if (status == STATUS_LOCKED) {
         return error_set(err, status, "another look is running in %s: try again after it", dir);

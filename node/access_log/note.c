@@ -21,6 +21,8 @@ static bool is_recorded(const char *path)
         "JournalService/Append",
         "FileService/PutFile",
         "WitnessService/PutStatement",
+        "BackupService/CompareBackup",
+        "BackupService/ReportCopy",
         "ClusterService/Status",
         "ClusterService/ChangeMember",
         "ClusterService/ExchangeOrders",

@@ -2,9 +2,9 @@
 
 #include "base/free_space.h"
 #include "base/time/time_units.h"
-#include "node/backup/backup_disk.h"
 #include "node/backup/backup_lists.h"
-#include "node/common/name_text.h"
+#include "proto/codec/name_text.h"
+#include "storage/chain/backup_disk.h"
 #include "storage/chain/backup_name.h"
 
 #include <errno.h>
@@ -125,15 +125,17 @@ static int compare(
 static struct backup_retention retention_of(
     const struct backup_round *round, const struct own_backup *last)
 {
-    return (struct backup_retention){.config = round->place.config,
-        .chains = &round->chains,
+    return (struct backup_retention){.keep = round->place.config->keep,
+        .makes_chains = round->place.config->full_every_ms != 0,
+        .chains = round->chains.at,
+        .count = round->chains.count,
         .present = &round->chains.at[round->chains.of_link[last - round->own.at]],
         .agreed_ms = round->moment.agreed_ms};
 }
 
 static void note_chain(struct backup_round *round, const struct own_chain *chain)
 {
-    const struct own_backup *last = chain->last;
+    const struct own_backup *last = &round->own.at[chain->last];
     const Zhurnal__V1__LeftReason reason = last->maker == 0 ? LEFT(BY_HAND)
         : !chain->is_ours                                   ? LEFT(UNSPECIFIED)
         : !last->has_head                                   ? LEFT(UNREADABLE)
@@ -204,7 +206,7 @@ static void read_back(struct backup_round *round)
             round->next_link = 0;
             return;
         }
-        struct own_backup *last = round->reading->last;
+        struct own_backup *last = &round->own.at[round->reading->last];
         chain_check_begin(&round->chain, &round->own, last, &last->head, UINT64_MAX);
     }
     if (chain_check_step(&round->chain, NULL, NULL, &round->trouble) != STATUS_OK) {
@@ -226,7 +228,7 @@ static int delete_link(struct backup_round *round, struct error *err)
         const struct own_chain *chain = &round->chains.at[round->chains.of_link[round->next_link]];
         const struct own_backup *link = &round->own.at[round->next_link++];
         const char *why = backup_retention_goes(&retention, chain);
-        if (why == NULL || link->maker != chain->last->maker ||
+        if (why == NULL || link->maker != round->own.at[chain->last].maker ||
             own_backups_path(&round->own, link->name, path, NULL) != STATUS_OK) {
             continue;
         }

@@ -11,8 +11,8 @@
 #ifndef NODE_BACKUP_BACKUP_ROUND_H
 #define NODE_BACKUP_BACKUP_ROUND_H
 
-#include "node/backup/backup_retention.h"
 #include "node/backup/chain_check.h"
+#include "node/backup/own_chains.h"
 #include "node/common/backup_findings.h"
 #include "storage/backup_file.h"
 

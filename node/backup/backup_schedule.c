@@ -41,7 +41,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
     struct backup_moment moment = {.clock_ms = wall_clock_ms(),
-        .agreed_ms = group_agreed_ms(service->group),
+        .agreed_ms = backup_agreed_ms(service),
         .recipient = backup_recipient_of(service)};
     struct driver_member members[DRIVER_MEMBERS_MAX];
     const unsigned count = driver_members(group_driver(service->group), members);
@@ -52,10 +52,6 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
         } else {
             moment.others.nodes[i] = members[i].node;
         }
-    }
-    /* A node that is alone has no better clock, and its disk must not fill up meanwhile. */
-    if (count == 1 && moment.agreed_ms == 0) {
-        moment.agreed_ms = moment.clock_ms;
     }
     moment.is_up_to_date = is_voter && is_up_to_date(schedule);
     return moment;

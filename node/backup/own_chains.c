@@ -4,7 +4,6 @@
 #include "node/backup/backup_lists.h"
 #include "node/common/log_time.h"
 
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,8 +37,7 @@ static size_t find_chain(const struct own_chains *chains, const struct own_backu
         }
     }
     for (size_t i = 0; link->has_head && i < chains->count; i++) {
-        assert(chains->at[i].last != NULL);
-        const struct backup_head *last = &chains->at[i].last->head;
+        const struct backup_head *last = &chains->own->at[chains->at[i].last].head;
         if (memcmp(backup_full_id(last), backup_full_id(&link->head), SHA256_SIZE) == 0) {
             return i;
         }
@@ -63,7 +61,8 @@ static void add_link(struct own_chains *chains, size_t place, const struct other
     struct own_chain *chain = &chains->at[chains->of_link[place]];
     if (chains->of_link[place] == chains->count) {
         chains->count++;
-        chain->last = link;
+        chain->last = place;
+        chain->scrubbed = link->scrubbed;
         chain->is_ours = link->maker != 0 && !is_member(others, link->maker);
         chain->history = chain->is_ours && link->has_head && chains->proven != NULL
             ? HISTORY_CONTINUED

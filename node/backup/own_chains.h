@@ -10,24 +10,14 @@
 
 #include "node/backup/own_backups.h"
 #include "node/service/backup.h"
-
-enum chain_history { HISTORY_CONTINUED, HISTORY_UNKNOWN, HISTORY_OTHER };
-
-struct own_chain {
-    struct own_backup *last; /* Links that were added by hand do not count here. */
-    bool is_ours;            /* This node has made it by itself, or a node that is no member. */
-    enum chain_history history;
-    bool is_damaged;
-    bool is_read;      /* It was just read back whole. */
-    int64_t agreed_ms; /* The earliest of its heads. 0: none has one. */
-};
+#include "storage/chain/backup_retention.h"
 
 /* The other members. They answer for their own backups. The rest is zeros. */
 struct other_members {
     uint64_t nodes[DRIVER_MEMBERS_MAX];
 };
 
-/* Zeroed at first. */
+/* Zeroed at first. Links that were added by hand are never the `last` of an automatic chain. */
 struct own_chains {
     struct own_chain *at; /* Those that nodes have made come first, and the newest first. */
     size_t count;

@@ -1,8 +1,8 @@
 #include "node/erasure/erasure_progress.h"
 
 #include "base/time/wall_clock.h"
-#include "node/backup/backup_disk.h"
-#include "node/backup/backup_retention.h"
+#include "storage/chain/backup_disk.h"
+#include "storage/chain/backup_retention.h"
 
 #include <stddef.h>
 

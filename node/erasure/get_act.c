@@ -139,6 +139,26 @@ static int run(struct read *read, const struct journal_reader *reader)
 
 /* ---- the answer ---- */
 
+/* The memory that the answer points to. */
+struct act_copies {
+    Zhurnal__V1__ActMember at[COPIES_MAX], *list[COPIES_MAX];
+};
+
+/* The cast is safe: the message is only encoded. */
+static void add_copies(
+    struct cluster_erasure *progress, struct act_copies *room, Zhurnal__V1__GetActResponse *out)
+{
+    for (unsigned i = 0; i < progress->copies.count; i++) {
+        room->list[i] = &room->at[i];
+        zhurnal__v1__act_member__init(room->list[i]);
+        room->at[i].name = (char *)progress->copies.at[i].name;
+        room->at[i].obstacles = &progress->copy_obstacles[i];
+        room->at[i].n_obstacles = progress->copy_obstacles[i] != 0;
+    }
+    out->copies = room->list;
+    out->n_copies = progress->copies.count;
+}
+
 static void answer(struct act_read *own)
 {
     static const struct error no_memory = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
@@ -165,6 +185,8 @@ static void answer(struct act_read *own)
     response.complete = progress.is_complete;
     response.members = list;
     response.n_members = progress.count;
+    struct act_copies copies;
+    add_copies(&progress, &copies, &response);
     const struct sheets_facts facts = {.erasure = own->erasure,
         .counts = own->counts,
         .progress = &progress,
@@ -224,7 +246,7 @@ static void ask_member(struct member_call *call, uint64_t node)
     const struct service *service = call->own->read.service;
     if (node == service->store->state.identity.node) {
         struct buffer status = {0};
-        if (service_status(service, false, &status) == STATUS_OK) {
+        if (service_status(service, true, &status) == STATUS_OK) {
             take_status(call, buffer_bytes(&status));
         }
         buffer_deinit(&status);

@@ -1,7 +1,7 @@
 #include "node/erasure/kept_copies.h"
 
 #include "base/directory.h"
-#include "node/common/name_text.h"
+#include "proto/codec/name_text.h"
 #include "storage/backup.h"
 #include "storage/chain/backup_name.h"
 #include "storage/disk/crc32c.h"

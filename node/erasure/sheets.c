@@ -14,7 +14,7 @@
 enum {
     SHEETS = 2,
     ROWS_MAX = 16,
-    LINES_MAX = ERASURE_MEMBERS_MAX,
+    LINES_MAX = ERASURE_MEMBERS_MAX + COPIES_MAX,
     SIGNERS = 2,
     DATE_SIZE = sizeof "17.12.2026" - 1,
 };
@@ -313,6 +313,12 @@ static void add_members(struct writer *writer)
                 writer, "%s%s %s", line, j > 0 ? ";" : "", WORD(OBSTACLES, member->obstacles[j]));
         }
         add_line(writer, line);
+    }
+    for (unsigned i = 0; i < progress->copies.count; i++) {
+        add_line(writer,
+            text_of(writer, "копия в другом здании %s: %s", progress->copies.at[i].name,
+                progress->copy_obstacles[i] == 0 ? "резервные копии и файлы очищены"
+                                                 : WORD(OBSTACLES, progress->copy_obstacles[i])));
     }
 }
 

@@ -13,9 +13,9 @@
 #include "base/time/wall_clock.h"
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
-#include "node/backup/backup_disk.h"
 #include "node/common/log_time.h"
 #include "node/files/files_private.h"
+#include "storage/chain/backup_disk.h"
 
 #include <inttypes.h>
 #include <stddef.h>

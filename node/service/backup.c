@@ -4,11 +4,13 @@
 
 #include "node/service/backup.h"
 
+#include "base/time/wall_clock.h"
 #include "base/version.h"
 #include "journal/entry/leaf.h"
 #include "journal/files/file_rows.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
+#include "rpc/certs/copy_identity.h"
 #include "storage/crash_note.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
@@ -38,6 +40,16 @@ struct backup_recipient backup_recipient_of(const struct service *service)
         memcpy(recipient.key, service->backup_recipient, sizeof recipient.key);
     }
     return recipient;
+}
+
+/* A node that is alone has no better clock, and its disk must not fill up meanwhile. */
+int64_t backup_agreed_ms(const struct service *service)
+{
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    const int64_t agreed_ms = group_agreed_ms(service->group);
+    return agreed_ms == 0 && driver_members(group_driver(service->group), members) == 1
+        ? wall_clock_ms()
+        : agreed_ms;
 }
 
 /* ---- the digest of a chain ---- */
@@ -292,7 +304,8 @@ int backup_check_caller(
         return error_set(err, STATUS_DENIED,
             "a backup holds all schools, and this auditor reads only some: use zhurnalctl archive");
     }
-    if (identity->kind != IDENTITY_AUDITOR && (clear || identity->kind != IDENTITY_OPERATOR)) {
+    const bool gets_encrypted = identity->kind == IDENTITY_OPERATOR || identity_is_copy(identity);
+    if (identity->kind != IDENTITY_AUDITOR && (clear || !gets_encrypted)) {
         return error_set(err, STATUS_DENIED, "%s",
             clear ? "only an auditor gets a backup that is not encrypted"
                   : "backups are for operators and auditors");
@@ -355,5 +368,7 @@ static const struct rpc_method methods[] = {
 
 int service_backup_register(struct service *service, struct rpc_server *server)
 {
-    return rpc_server_register(server, methods, sizeof methods / sizeof *methods, service);
+    const int status =
+        rpc_server_register(server, methods, sizeof methods / sizeof *methods, service);
+    return status == STATUS_OK ? backup_copy_register(service, server) : status;
 }

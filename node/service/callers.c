@@ -4,6 +4,7 @@
 #include "base/time/time_units.h"
 #include "node/service/access.h"
 #include "proto/codec/guard.h"
+#include "rpc/certs/copy_identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdlib.h>
@@ -233,6 +234,34 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
     return STATUS_OK;
 }
 
+int callers_note_copy(struct callers *callers, const struct identity *copy,
+    const Zhurnal__V1__CopyReport *report, int64_t now_ms, struct error *err)
+{
+    if (report == NULL || report->saved_ms < 0 || strlen(report->failure) >= COPY_TEXT_SIZE ||
+        strlen(report->left) >= COPY_TEXT_SIZE) {
+        return error_set(err, STATUS_INVALID,
+            "give a report with a time after 1970, and with texts of less than %d bytes",
+            COPY_TEXT_SIZE);
+    }
+    const size_t at = find(callers, copy, NULL);
+    caller_status *caller = at < callers->count ? callers->list[at] : NULL;
+    Zhurnal__V1__CopyReport known = *report;
+    known.base.n_unknown_fields = 0;
+    if (known.saved_ms == 0 && caller != NULL && caller->copy != NULL) {
+        known.saved_ms = caller->copy->saved_ms;
+        known.last_index = caller->copy->last_index;
+    }
+    Zhurnal__V1__CopyReport *kept = caller != NULL ? (void *)copy_of(&known.base) : NULL;
+    if (kept == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "this node has no room for the report");
+    }
+    zhurnal__v1__copy_report__free_unpacked(caller->copy, NULL);
+    caller->copy = kept;
+    caller->reported_ms = now_ms;
+    callers->has_news = true;
+    return STATUS_OK;
+}
+
 /* ---- senders of notices ---- */
 
 /* A portal of all schools reports by one certificate, and has another for each school. Without this
@@ -321,7 +350,7 @@ void callers_refresh(struct callers *callers, int64_t now_ms)
 
 static bool is_kept(const caller_status *caller)
 {
-    return is_frontend(caller) || caller->configured != NULL;
+    return is_frontend(caller) || caller->configured != NULL || caller->copy != NULL;
 }
 
 int callers_encode(const struct callers *callers, struct buffer *out)

@@ -37,6 +37,10 @@ void callers_note_expired(
 int callers_note_report(struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms, struct error *err);
 
+/* The same for a copy in another building. report may be NULL. */
+int callers_note_copy(struct callers *callers, const struct identity *copy,
+    const Zhurnal__V1__CopyReport *report, int64_t now_ms, struct error *err);
+
 /* Whether a portal other than this one has just reported that it sends the school's notices, on all
  * of these channels and without a pause. */
 bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
@@ -50,8 +54,8 @@ void callers_refresh(struct callers *callers, int64_t now_ms);
 int callers_note_configured(struct callers *callers, const struct identity *identity,
     const Zhurnal__V1__Configured *configured, int64_t now_ms, struct error *err);
 
-/* The front ends and the other nodes outlive a restart in a file. What does not decode is left out.
- * callers_encode() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
+/* The front ends, the copies and the other nodes outlive a restart in a file. What does not decode
+ * is left out. callers_encode() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
 int callers_encode(const struct callers *callers, struct buffer *out);
 void callers_decode(struct callers *callers, struct bytes encoded);
 

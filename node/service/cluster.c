@@ -337,10 +337,11 @@ static void on_status(struct rpc_call *call, const ProtobufCMessage *message, st
     if (!service_admits(service, call)) {
         return;
     }
-    /* A portal asks often, and has no business with the other callers. Their names would tell an
+    /* Portals and copies have no business with the other callers. Their names would tell an
      * auditor of some schools of the others. */
     const bool audits_some = caller != NULL && identity_audits_some(caller);
-    const bool whole = caller != NULL && caller->kind != IDENTITY_FRONTEND && !audits_some;
+    const bool whole = caller != NULL && caller->kind != IDENTITY_FRONTEND &&
+        caller->kind != IDENTITY_WITNESS && !audits_some;
     if (encode_status(service, whole, audits_some, &answer) != STATUS_OK) {
         rpc_call_fail(call, &no_memory);
     } else if (rpc_call_send_encoded(call, buffer_bytes(&answer)) == STATUS_OK) {

@@ -1,6 +1,7 @@
 #include "node/service/cluster_orders.h"
 
 #include "base/time/time_units.h"
+#include "rpc/certs/copy_identity.h"
 #include "rpc/orders/settings.h"
 #include "storage/members.h"
 
@@ -229,6 +230,30 @@ static void look_at_callers(
     }
 }
 
+/* A copy counts until it is retired, because its disk outlives its certificate. So one that has
+ * reported counts also without a certificate among the orders. */
+static void look_at_copies(struct filling *f, const struct callers *callers)
+{
+    Zhurnal__V1__OrdersStatus *out = f->out;
+    out->copies = arena_alloc(
+        f->arena, (callers->count + orders_count(f->orders) + 1) * sizeof(caller_status *));
+    for (size_t i = 0; out->copies != NULL && i < callers->count; i++) {
+        caller_status *caller = callers->list[i];
+        if (caller->copy != NULL &&
+            orders_revocation(f->orders, IDENTITY_WITNESS, caller->principal->name) == NULL) {
+            out->copies[out->n_copies++] = caller;
+        }
+    }
+    for (size_t i = 0; out->copies != NULL && i < orders_count(f->orders); i++) {
+        const struct order *order = orders_at(f->orders, i);
+        const struct identity *identity = &order->certificate.identity;
+        if (order->kind == ORDER_CERTIFICATE && identity_is_copy(identity) &&
+            !orders_revoked(f->orders, identity)) {
+            (void)find_or_add(f->arena, out->copies, &out->n_copies, &order->certificate);
+        }
+    }
+}
+
 static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
 {
     Zhurnal__V1__OrdersStatus *out = arena_alloc(arena, sizeof *out);
@@ -276,5 +301,6 @@ bool cluster_fill_orders(
     callers_refresh(&order_store->callers, f.now_ms);
     out->orders = f.out;
     look_at_callers(&f, &order_store->callers, out);
+    look_at_copies(&f, &order_store->callers);
     return arena->status == STATUS_OK;
 }

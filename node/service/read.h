@@ -130,6 +130,8 @@ int read_check_room(
  * once if there is none. Otherwise the call fails. The read may be freed when this returns. Call it
  * after read_begin(), and look at no index of this node before start. */
 void read_start(struct read *read, void (*start)(struct read *read));
+/* The same with this age in place of the header's. */
+void read_start_within(struct read *read, uint64_t max_age_ms, void (*start)(struct read *read));
 
 /* Calls hooks->run when this node has applied index. Do not call it again while read_is_busy(). */
 void read_at(struct read *read, uint64_t index);

@@ -115,10 +115,14 @@ static bool step(struct read *read, const struct fresh_node *node, const struct 
 
 void read_start(struct read *read, void (*start)(struct read *read))
 {
+    read_start_within(read, rpc_call_max_age_ms(read->call), start);
+}
+
+void read_start_within(struct read *read, uint64_t max_age_ms, void (*start)(struct read *read))
+{
     assert(!read_is_busy(read) && rpc_call_is_open(read->call));
 
     struct service *service = read->service;
-    uint64_t max_age_ms = rpc_call_max_age_ms(read->call);
     if (max_age_ms == RPC_AGE_UNKNOWN) {
         start(read);
         return;

@@ -50,6 +50,24 @@ static void find_obstacles(struct erasure_member *member, uint64_t act_index)
         erasure->files_index < act_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES);
 }
 
+static void judge_copies(struct cluster_erasure *progress, uint64_t act_index)
+{
+    progress->is_complete &= !progress->copies.has_more;
+    for (unsigned i = 0; i < progress->copies.count; i++) {
+        const struct health_copy *copy = &progress->copies.at[i];
+        if (copy->clean_index >= act_index) {
+            continue;
+        }
+        progress->is_complete = false;
+        progress->copy_obstacles[i] =
+            copy->report == NULL || copy->silent_ms > COPY_OLD_HOURS * (int64_t)MS_IN_HOUR
+            ? ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_SILENT
+            : copy->report->failure[0] != '\0' || copy->report->left[0] != '\0'
+            ? ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OTHER_COPIES
+            : ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OWN_BACKUPS;
+    }
+}
+
 void erasure_judge(
     struct cluster_erasure *progress, struct health_node *nodes, unsigned count, uint64_t act_index)
 {
@@ -68,6 +86,8 @@ void erasure_judge(
         find_obstacles(member, act_index);
         progress->is_complete &= member->obstacle_count == 0;
     }
+    health_find_copies(&progress->copies, nodes, count);
+    judge_copies(progress, act_index);
 }
 
 /* The age is that of the act, not of the member's lack. So an old copy of a node that comes back

@@ -3,12 +3,13 @@
  *
  * An act is complete when every member says that its log, its backups, its other copies and its
  * files of homework are clean up to the act's index. A member that does not answer is missing.
+ * Each copy in another building must have reported the same of its disk.
  *
  * Pure. */
 #ifndef RPC_CLUSTER_HEALTH_ERASURE_H
 #define RPC_CLUSTER_HEALTH_ERASURE_H
 
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster_health/health_copies.h"
 #include <zhurnal/v1/act.pb-c.h>
 
 enum {
@@ -30,6 +31,8 @@ struct erasure_member {
 struct cluster_erasure {
     struct erasure_member members[ERASURE_MEMBERS_MAX];
     unsigned count; /* 0: no node has named the members. */
+    struct health_copies copies;
+    Zhurnal__V1__ActObstacle copy_obstacles[COPIES_MAX]; /* Of each. UNSPECIFIED: it is done. */
     bool is_complete;
 };
 

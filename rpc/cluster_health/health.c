@@ -461,6 +461,7 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
     }
     if (!is_copy(nodes, count)) {
         health_judge_served(health, &view);
+        health_judge_copies(health, &view);
         health_judge_callers(health, &view);
         health_judge_settings(health, &view);
     }

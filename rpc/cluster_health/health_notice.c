@@ -220,6 +220,8 @@ static const struct {
     {"clear-backups", .find = health_notice_clear_backups},
     {"left-backups", .find = left_backups},
     {"unproven-address", .find = health_notice_unproven},
+    {"no-copy", .find = health_notice_no_copy},
+    {"left-in-copy", .find = health_notice_left_in_copies},
     {"ending-certificates", .find = health_notice_people},
     {"no-log-key", .find = no_log_key},
     {"mixed-log-keys", .find = mixed_log_keys},

@@ -105,6 +105,11 @@ void health_notice_overridden(struct health_notice *notice, const struct health_
 void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view);
 void health_notice_pending(struct health_notice *notice, const struct health_view *view);
 
+/* health_copies.c */
+void health_judge_copies(struct health *health, const struct health_view *view);
+void health_notice_no_copy(struct health_notice *notice, const struct health_view *view);
+void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view);
+
 /* health_orders.c */
 /* caller is like "operator duty". The node refuses him by its configuration or by an order. */
 bool health_refuses(const node_status *status, const char *caller);

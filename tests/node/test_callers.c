@@ -55,6 +55,7 @@ enum caller {
     OUTSIDER,
     WITNESS,
     CALLERS,
+    COPY, /* It has no column, but a test of its own. */
 };
 
 /* What a caller gets. The certificate is accepted where the answer is not OUT or NO. */
@@ -139,6 +140,10 @@ static const struct {
         {OUT, OUT, OUT, NO, NO, OK, OK, NO, NO, NO, NO}},
     {"/zhurnal.v1.BackupService/SaveBackupFile", &zhurnal__v1__save_backup_file_request__descriptor,
         {OUT, OUT, OUT, NO, NO, NO, BAD, NO, NO, NO, NO}},
+    {"/zhurnal.v1.BackupService/CompareBackup", &zhurnal__v1__compare_backup_request__descriptor,
+        {OUT, OUT, OUT, NO, NO, BAD, BAD, NO, NO, NO, NO}},
+    {"/zhurnal.v1.BackupService/ReportCopy", &zhurnal__v1__report_copy_request__descriptor,
+        {OUT, OUT, OUT, NO, NO, NO, NO, NO, NO, NO, NO}},
     {FILES("PutFile", put_file), {OUT, OUT, OUT, BAD, NO, NO, NO, NO, NO, NO, NO}},
     {FILES("GetFile", get_file), {OUT, OUT, OUT, BAD, NO, NO, BAD, NO, NO, NO, NO}},
     {FILES("ListFiles", list_files), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
@@ -342,6 +347,8 @@ static struct certificate_request request_of(enum caller caller)
         return certificates_client(IDENTITY_FOUNDER, "district");
     case WITNESS:
         return certificates_client(IDENTITY_WITNESS, "region");
+    case COPY:
+        return certificates_client(IDENTITY_WITNESS, "backup-copy.town");
     case PEER:
         return certificates_node(MEMBER);
     case OUTSIDER:
@@ -473,6 +480,25 @@ static void every_caller_gets_what_the_table_says(void **state)
         close_channel(f, channel, tls);
     }
     assert_int_equal(wrong, 0);
+}
+
+/* The request for a file names no recipient, so it asks for clear text. */
+static void a_copy_gets_encrypted_backups_and_nothing_else(void **state)
+{
+    static const char open[] =
+        "/SaveBackup/ListBackupFiles/CompareBackup/ReportCopy/Status/ExchangeOrders/";
+    struct fixture *f = *state;
+    struct tls_context *tls = context_of(f, COPY);
+    struct rpc_channel *channel = open_channel(f, tls);
+    for (size_t row = 0; row < ROWS; row++) {
+        char method[REQUEST_SIZE];
+        (void)snprintf(method, sizeof method, "%s/", strrchr(table[row].path, '/'));
+        const enum grpc_code code = call(f, channel, row, false);
+        assert_int_equal(
+            code == GRPC_OK || code == GRPC_INVALID_ARGUMENT, strstr(open, method) != NULL);
+        assert_int_equal(code == GRPC_PERMISSION_DENIED, strstr(open, method) == NULL);
+    }
+    close_channel(f, channel, tls);
 }
 
 /* Returns false if there was enough memory. */
@@ -628,6 +654,7 @@ int main(void)
     (void)signal(SIGPIPE, SIG_IGN);
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(every_caller_gets_what_the_table_says),
+        TEST_WITH_FIXTURE(a_copy_gets_encrypted_backups_and_nothing_else),
         TEST_WITH_FIXTURE(every_call_ends_without_memory),
         TEST_WITH_FIXTURE(who_writes_without_end_is_held_up),
         TEST_WITH_FIXTURE(writes_that_have_waited_do_not_hold_up_the_loop),

@@ -212,7 +212,7 @@ def reloading(here, nodes, key):
     wait_for(lambda: operate(nodes, "status").code == 0)
     said = operate(nodes, "status", "-o", "json")
     count.expect("status names the differences, as notices", said.code == 0
-                 and {notice["kind"] for notice in said.objects()[0]["notices"]} - {"clear-disk"}
+                 and {notice["kind"] for notice in said.objects()[0]["notices"]} - {"clear-disk", "no-copy"}
                  == {"unknown-refusal", "unsigned-refusal", "mixed-recipients"}, operate(nodes, "status"))
     good = nodes[0].config.read_text(encoding="utf-8")
     nodes[0].config.write_text("[tls]\nrefuse = nonsense\n", encoding="utf-8")

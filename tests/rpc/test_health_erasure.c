@@ -167,6 +167,96 @@ static void clear_backups_and_disks_are_only_notices(void **state)
     assert_non_null(strstr(c.health.notices[1].text, ": a3 (no dm-crypt above sda2)"));
 }
 
+/* ---- a copy in another building ---- */
+
+static struct {
+    Zhurnal__V1__Principal principal;
+    Zhurnal__V1__OrdersStatus orders[NODES];
+    Zhurnal__V1__CallerStatus seen[NODES], *list[NODES];
+    Zhurnal__V1__CopyReport report[NODES];
+} town;
+
+/* All nodes have its report of an hour ago, and it is clean. */
+static void add_copy(void)
+{
+    zhurnal__v1__principal__init(&town.principal);
+    town.principal.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_WITNESS;
+    town.principal.name = (char *)"backup-copy.town";
+    for (unsigned i = 0; i < NODES; i++) {
+        zhurnal__v1__orders_status__init(c.status[i].orders = &town.orders[i]);
+        zhurnal__v1__caller_status__init(town.list[i] = &town.seen[i]);
+        zhurnal__v1__copy_report__init(town.seen[i].copy = &town.report[i]);
+        c.status[i].machine_clock_ms = NOW_MS;
+        town.orders[i].copies = &town.list[i];
+        town.orders[i].n_copies = 1;
+        town.seen[i].principal = &town.principal;
+        town.seen[i].begins_ms = NOW_MS - 100 * DAY_MS;
+        town.seen[i].ends_ms = NOW_MS + 10000 * DAY_MS;
+        town.seen[i].reported_ms = town.report[i].saved_ms = NOW_MS - DAY_MS / 24;
+        town.report[i].clean_index = ACT;
+    }
+}
+
+static void the_newest_report_of_a_copy_counts_by_the_clock_of_its_node(void **state)
+{
+    (void)state;
+    add_copy();
+    assert_true(is_complete(ACT));
+    c.status[1].machine_clock_ms = town.seen[1].reported_ms = NOW_MS - DAY_MS;
+    town.report[1].clean_index = ACT - 1;
+    assert_false(is_complete(ACT));
+    assert_int_equal(c.progress.copy_obstacles[0], OBSTACLE(OWN_BACKUPS));
+    assert_true(is_complete(ACT - 1));
+}
+
+static void a_report_about_another_epoch_completes_nothing(void **state)
+{
+    (void)state;
+    add_copy();
+    for (unsigned i = 0; i < NODES; i++) {
+        c.status[i].epoch = 2;
+    }
+    assert_false(is_complete(ACT));
+}
+
+static void a_silent_copy_counts_until_one_node_knows_that_it_is_retired(void **state)
+{
+    static char *revoked[] = {(char *)"witness backup-copy.town"};
+    (void)state;
+    add_copy();
+    town.orders[0].n_copies = town.orders[1].n_copies = 0;
+    town.seen[2].copy = NULL;
+    assert_false(is_complete(ACT));
+    assert_int_equal(c.progress.copy_obstacles[0], OBSTACLE(SILENT));
+    town.orders[0].revoked = revoked;
+    town.orders[0].n_revoked = 1;
+    assert_true(is_complete(ACT));
+}
+
+static unsigned count_warnings(const char *words)
+{
+    unsigned count = 0;
+    judge();
+    for (unsigned i = 0; i < c.health.line_count; i++) {
+        count += strstr(c.health.lines[i], words) != NULL;
+    }
+    return count;
+}
+
+static void check_warns_of_a_copy_that_is_old_or_whose_certificate_ends(void **state)
+{
+    (void)state;
+    add_copy();
+    town.report[0].saved_ms = NOW_MS - 2 * DAY_MS;
+    assert_int_equal(count_warnings("copy"), 0);
+    town.report[0].saved_ms--;
+    assert_int_equal(count_warnings("the copy town is 2 d old"), 1);
+    town.report[0].saved_ms = NOW_MS + 3 * DAY_MS;
+    assert_int_equal(count_warnings("the copy town is"), 1);
+    town.seen[0].ends_ms = NOW_MS + DAY_MS;
+    assert_int_equal(count_warnings("the certificate of the copy town"), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -177,6 +267,10 @@ int main(void)
         TEST_WITH_FIXTURE(a_copy_for_looking_completes_nothing),
         TEST_WITH_FIXTURE(check_warns_when_an_open_act_is_20_days_old),
         TEST_WITH_FIXTURE(clear_backups_and_disks_are_only_notices),
+        TEST_WITH_FIXTURE(the_newest_report_of_a_copy_counts_by_the_clock_of_its_node),
+        TEST_WITH_FIXTURE(a_report_about_another_epoch_completes_nothing),
+        TEST_WITH_FIXTURE(a_silent_copy_counts_until_one_node_knows_that_it_is_retired),
+        TEST_WITH_FIXTURE(check_warns_of_a_copy_that_is_old_or_whose_certificate_ends),
     };
     return cmocka_run_group_tests_name("rpc/cluster_health/erasure", tests, NULL, NULL);
 }

@@ -12,7 +12,8 @@ import {ask, card, facts, later, opener, whose} from './parts.js';
  * @typedef {import('./lists.js').Redraw} Redraw
  * @typedef {{label: string, lines?: string[]}} Row
  * @typedef {{title: string, draft?: string, preamble?: string, rows?: Row[], signers?: string[], footer?: string}} Sheet
- * @typedef {{complete?: boolean, members?: {name: string, obstacles?: string[]}[], sheets?: Sheet[]}} Act
+ * @typedef {{name: string, obstacles?: string[]}} Server
+ * @typedef {{complete?: boolean, members?: Server[], copies?: Server[], sheets?: Sheet[]}} Act
  */
 
 // Each count reads the school's whole log. More blocks than these are counted only if the head asks.
@@ -113,7 +114,8 @@ function serversStep([first]) {
 	const li = step(
 		'now',
 		later('Спрашиваем серверы…', async () => {
-			const {complete, members = []} = await readAct(first),
+			const {complete, members: nodes = [], copies = []} = await readAct(first),
+				members = [...nodes, ...copies.map(c => ({...c, name: `${c.name} (копия в другом здании)`}))],
 				missing = members.filter(m => m.obstacles?.length);
 			li.className = complete ? 'past' : 'now';
 			if (complete) return 'Все серверы и резервные копии очищены.';

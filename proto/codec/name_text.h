@@ -1,6 +1,6 @@
 /* The name of a file may have any bytes, but a string of the API must be UTF-8. Pure. */
-#ifndef NODE_COMMON_NAME_TEXT_H
-#define NODE_COMMON_NAME_TEXT_H
+#ifndef PROTO_CODEC_NAME_TEXT_H
+#define PROTO_CODEC_NAME_TEXT_H
 
 #include <stddef.h>
 

@@ -5,8 +5,8 @@
  * seen one. It notes that in the file `backup-disk` of its data directory.
  *
  * Threads: one at a time. It may wait for a disk, so not the loop. */
-#ifndef NODE_BACKUP_BACKUP_DISK_H
-#define NODE_BACKUP_BACKUP_DISK_H
+#ifndef STORAGE_CHAIN_BACKUP_DISK_H
+#define STORAGE_CHAIN_BACKUP_DISK_H
 
 #include "base/status.h"
 

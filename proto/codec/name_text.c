@@ -1,4 +1,4 @@
-#include "node/common/name_text.h"
+#include "proto/codec/name_text.h"
 
 #include "proto/codec/guard.h"
 

@@ -1,4 +1,4 @@
-#include "node/backup/backup_disk.h"
+#include "storage/chain/backup_disk.h"
 
 #include "base/directory.h"
 

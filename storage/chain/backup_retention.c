@@ -1,4 +1,4 @@
-#include "node/backup/backup_retention.h"
+#include "storage/chain/backup_retention.h"
 
 static bool is_continued(const struct own_chain *chain)
 {
@@ -20,23 +20,23 @@ static bool is_pushed_out(
     const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
 {
     uint64_t kept = 0;
-    for (const struct own_chain *newer = retention->chains->at; newer < chain; newer++) {
+    for (const struct own_chain *newer = retention->chains; newer < chain; newer++) {
         kept += may_count(newer) && (newer->is_read || if_whole);
     }
-    return kept >= retention->config->keep;
+    return kept >= retention->keep;
 }
 
 /* When the chain goes because of what it may hold. */
 static int64_t outdated_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     int64_t first_ms = INT64_MAX - BACKUP_AFTER_SCRUB_MS;
-    for (const struct own_chain *clean = retention->chains->at; clean < chain; clean++) {
-        if (is_continued(clean) && clean->last->scrubbed > chain->last->scrubbed &&
-            clean->agreed_ms != 0 && clean->agreed_ms < first_ms) {
+    for (const struct own_chain *clean = retention->chains; clean < chain; clean++) {
+        if (is_continued(clean) && clean->scrubbed > chain->scrubbed && clean->agreed_ms != 0 &&
+            clean->agreed_ms < first_ms) {
             first_ms = clean->agreed_ms;
         }
     }
-    return retention->config->full_every_ms != 0 ? first_ms + BACKUP_AFTER_SCRUB_MS : INT64_MAX;
+    return retention->makes_chains ? first_ms + BACKUP_AFTER_SCRUB_MS : INT64_MAX;
 }
 
 const char *backup_retention_goes(
@@ -53,8 +53,8 @@ const char *backup_retention_goes(
 struct own_chain *backup_retention_to_read(const struct backup_retention *retention)
 {
     struct own_chain *unread = retention->present->is_read ? NULL : retention->present;
-    for (size_t i = 0; i < retention->chains->count; i++) {
-        struct own_chain *chain = &retention->chains->at[i];
+    for (size_t i = 0; i < retention->count; i++) {
+        struct own_chain *chain = &retention->chains[i];
         if (may_go(retention, chain) && backup_retention_goes(retention, chain) == NULL &&
             (is_pushed_out(retention, chain, true) ||
                 outdated_ms(retention, chain) <= retention->agreed_ms)) {
@@ -68,8 +68,8 @@ struct own_chain *backup_retention_to_read(const struct backup_retention *retent
 int64_t backup_retention_next_ms(const struct backup_retention *retention)
 {
     int64_t next_ms = INT64_MAX;
-    for (size_t i = 0; i < retention->chains->count; i++) {
-        const struct own_chain *chain = &retention->chains->at[i];
+    for (size_t i = 0; i < retention->count; i++) {
+        const struct own_chain *chain = &retention->chains[i];
         const int64_t at_ms = may_go(retention, chain) ? outdated_ms(retention, chain) : INT64_MAX;
         next_ms = at_ms < next_ms ? at_ms : next_ms;
     }

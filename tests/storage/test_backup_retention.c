@@ -1,5 +1,5 @@
-/* Which of a node's own backups go, with given times. */
-#include "node/backup/backup_retention.h"
+/* Which of the chains of backups go, with given times. */
+#include "storage/chain/backup_retention.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
@@ -8,10 +8,7 @@ enum { DAYS_MAX = 64, ACT = 100 };
 
 static const int64_t DAY_MS = 24 * INT64_C(60) * 60 * 1000;
 
-static struct own_backup list[DAYS_MAX];
 static struct own_chain chain_list[DAYS_MAX];
-static struct own_chains chains;
-static struct config_backup config;
 
 static int64_t day(size_t number)
 {
@@ -29,17 +26,19 @@ static struct backup_retention given(const char *days, uint64_t keep, size_t tod
     for (size_t i = 0; days[i] != '\0'; i++) {
         scrubbed = days[i] == 'S' ? ++scrubs * ACT : days[i] == 'M' ? 0 : scrubbed;
         if (strchr(".i", days[i]) == NULL) {
-            list[i].scrubbed = scrubbed;
-            chain_list[--first] = (struct own_chain){.last = &list[i],
+            chain_list[--first] = (struct own_chain){.last = i,
+                .scrubbed = scrubbed,
                 .is_ours = true,
                 .history = days[i] == 'O' ? HISTORY_OTHER : HISTORY_CONTINUED,
                 .agreed_ms = day(i)};
         }
     }
-    chains = (struct own_chains){.at = chain_list + first, .count = DAYS_MAX - first};
-    config = (struct config_backup){.every_ms = DAY_MS, .full_every_ms = 30 * DAY_MS, .keep = keep};
-    return (struct backup_retention){
-        .config = &config, .chains = &chains, .present = chains.at, .agreed_ms = day(today)};
+    return (struct backup_retention){.keep = keep,
+        .makes_chains = true,
+        .chains = chain_list + first,
+        .count = DAYS_MAX - first,
+        .present = chain_list + first,
+        .agreed_ms = day(today)};
 }
 
 /* `staying` has a dot in place of each backup that goes. */
@@ -49,12 +48,12 @@ static void assert_stay(
     char found[DAYS_MAX + 1] = "";
     memcpy(found, days, strlen(days) + 1);
     for (struct own_chain *chain; (chain = backup_retention_to_read(retention)) != NULL;) {
-        chain->is_damaged = days[chain->last - list] == 'D';
+        chain->is_damaged = days[chain->last] == 'D';
         chain->is_read = !chain->is_damaged;
     }
-    for (size_t i = 0; i < chains.count; i++) {
-        char *full = &found[chains.at[i].last - list];
-        if (backup_retention_goes(retention, &chains.at[i]) != NULL) {
+    for (size_t i = 0; i < retention->count; i++) {
+        char *full = &found[retention->chains[i].last];
+        if (backup_retention_goes(retention, &retention->chains[i]) != NULL) {
             memset(full, '.', 1 + strspn(full + 1, "i"));
         }
     }
@@ -119,8 +118,8 @@ static void without_chains_a_scrub_shortens_nothing(void **state)
 {
     static const char days[] = "FS........F";
     (void)state;
-    const struct backup_retention retention = given(days, 3, strlen(days) - 1);
-    config.full_every_ms = 0;
+    struct backup_retention retention = given(days, 3, strlen(days) - 1);
+    retention.makes_chains = false;
     assert_stay(&retention, days, days);
     assert_int_equal(backup_retention_next_ms(&retention), INT64_MAX);
 }
@@ -144,5 +143,5 @@ int main(void)
         cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
         cmocka_unit_test(a_chain_of_another_history_neither_goes_nor_counts),
     };
-    return cmocka_run_group_tests_name("node/backup/backup_retention", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("storage/chain/backup_retention", tests, NULL, NULL);
 }

@@ -1,0 +1,30 @@
+/* The certificate of a copy of the backups in another building: that of a witness whose name begins
+ * with COPY_PREFIX. Older versions can pass such a certificate on and revoke it, and their nodes
+ * give its holder nothing but proofs. As an operator he could remove members there.
+ *
+ * Pure. */
+#ifndef RPC_CERTS_COPY_IDENTITY_H
+#define RPC_CERTS_COPY_IDENTITY_H
+
+#include "rpc/certs/identity.h"
+
+#include <string.h>
+
+#define COPY_PREFIX "backup-copy."
+
+enum { COPY_TEXT_SIZE = 400 }; /* Of a text in its report, with the NUL. */
+
+/* What the administrator calls the copy. NULL: this is the certificate of somebody else. */
+static inline const char *copy_name_of(enum identity_kind kind, const char *name)
+{
+    return kind == IDENTITY_WITNESS && strncmp(name, COPY_PREFIX, strlen(COPY_PREFIX)) == 0
+        ? name + strlen(COPY_PREFIX)
+        : NULL;
+}
+
+static inline bool identity_is_copy(const struct identity *identity)
+{
+    return identity != NULL && copy_name_of(identity->kind, identity->name) != NULL;
+}
+
+#endif

@@ -1,0 +1,168 @@
+#include "rpc/cluster_health/health_copies.h"
+
+#include "base/time/duration.h"
+#include "base/time/time_units.h"
+#include "rpc/certs/copy_identity.h"
+#include "rpc/cluster_health/health_private.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+static const int64_t OLD_MS = COPY_OLD_HOURS * (int64_t)MS_IN_HOUR;
+
+/* ---- joining what the nodes know ---- */
+
+/* A node that was off may not have the order yet. */
+static bool is_retired(const struct health_node *nodes, unsigned count, const char *name)
+{
+    char caller[2 * IDENTITY_NAME_SIZE];
+    (void)snprintf(caller, sizeof caller, "%s " COPY_PREFIX "%.63s",
+        identity_kind_text(IDENTITY_WITNESS), name);
+    for (unsigned i = 0; i < count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&nodes[i]);
+        for (size_t k = 0; orders != NULL && k < orders->n_revoked; k++) {
+            if (strcmp(orders->revoked[k], caller) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* NULL: there is no room. */
+static struct health_copy *find_or_add(struct health_copies *copies, const char *name)
+{
+    for (unsigned i = 0; i < copies->count; i++) {
+        if (strcmp(copies->at[i].name, name) == 0) {
+            return &copies->at[i];
+        }
+    }
+    if (copies->count == COPIES_MAX) {
+        copies->has_more = true;
+        return NULL;
+    }
+    copies->at[copies->count].name = name;
+    return &copies->at[copies->count++];
+}
+
+/* The age of a report is counted by the clock of its node alone. */
+static void take(
+    struct health_copy *copy, const Zhurnal__V1__CallerStatus *seen, const node_status *status)
+{
+    const Zhurnal__V1__CopyReport *report = seen->copy;
+    const int64_t silent_ms = llabs(status->machine_clock_ms - seen->reported_ms);
+    const bool is_newest = report != NULL && (copy->report == NULL || silent_ms < copy->silent_ms);
+    if (is_newest || copy->certificate == NULL) {
+        copy->certificate = seen;
+    }
+    if (is_newest) {
+        copy->report = report;
+        copy->silent_ms = silent_ms;
+        copy->clean_index = report->epoch == status->epoch ? report->clean_index : 0;
+    }
+    if (report != NULL && report->saved_ms > 0 && (is_newest || copy->saved_ms == 0)) {
+        copy->saved_ms = report->saved_ms;
+        copy->last_index = report->last_index;
+    }
+}
+
+void health_find_copies(
+    struct health_copies *copies, const struct health_node *nodes, unsigned count)
+{
+    *copies = (struct health_copies){0};
+    for (unsigned i = 0; i < count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&nodes[i]);
+        for (size_t k = 0; orders != NULL && k < orders->n_copies; k++) {
+            const Zhurnal__V1__Principal *who = orders->copies[k]->principal;
+            const char *name =
+                who != NULL ? copy_name_of((enum identity_kind)who->kind, who->name) : NULL;
+            struct health_copy *copy =
+                name != NULL && !is_retired(nodes, count, name) ? find_or_add(copies, name) : NULL;
+            if (copy != NULL) {
+                take(copy, orders->copies[k], nodes[i].status);
+            }
+        }
+    }
+}
+
+/* ---- warnings and notices ---- */
+
+static uint64_t newest_act(const struct health_view *view)
+{
+    uint64_t index = 0;
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__ErasureStatus *erasure =
+            group_of(&view->nodes[i]) != NULL ? view->nodes[i].status->erasure : NULL;
+        index = erasure != NULL && erasure->act_index > index ? erasure->act_index : index;
+    }
+    return index;
+}
+
+static void judge_age(struct health *health, const struct health_copy *copy, int64_t now_ms)
+{
+    char age[DURATION_SIZE];
+    char what[2 * DURATION_SIZE] = "has reported no backup to these nodes";
+    const int64_t since_ms = copy->saved_ms != 0 ? copy->saved_ms : copy->certificate->begins_ms;
+    /* A backup from the future was made under a wrong clock, and may have any age. */
+    if (llabs(now_ms - since_ms) <= OLD_MS) {
+        return;
+    }
+    if (copy->saved_ms != 0) {
+        (void)snprintf(what, sizeof what, "is %s old", duration_text(now_ms - since_ms, age));
+    }
+    warning(health,
+        "the copy %s %s: read journalctl -u zhurnal-copy on its machine. If it is gone for good: "
+        "zhurnalctl copy retire %s",
+        copy->name, what, copy->name);
+}
+
+void health_judge_copies(struct health *health, const struct health_view *view)
+{
+    struct health_copies copies;
+    health_find_copies(&copies, view->nodes, view->count);
+    for (unsigned i = 0; i < copies.count; i++) {
+        const struct health_copy *copy = &copies.at[i];
+        const Zhurnal__V1__CopyReport *report = copy->report;
+        judge_age(health, copy, view->now_ms);
+        if (report != NULL && report->failure[0] != '\0') {
+            warning(health, "the copy %s fails: %s", copy->name, report->failure);
+        } else if (report != NULL && report->left[0] != '\0' &&
+            copy->clean_index < newest_act(view)) {
+            warning(health, "the copy %s holds up an erasure: %s", copy->name, report->left);
+        }
+        if (health_ends_soon(
+                copy->certificate->begins_ms, copy->certificate->ends_ms, view->now_ms)) {
+            warning(health,
+                "the certificate of the copy %s ends soon, or has ended: give its machine one of "
+                "another name by zhurnalctl copy add, and retire this name",
+                copy->name);
+        }
+    }
+}
+
+/* Without a recipient a copy gets no backup, and another notice comes first. */
+void health_notice_no_copy(struct health_notice *notice, const struct health_view *view)
+{
+    struct health_copies copies;
+    health_find_copies(&copies, view->nodes, view->count);
+    for (unsigned i = 0; i < view->count && copies.count == 0; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        if (orders != NULL && view->nodes[i].status->backup_encrypted &&
+            !view->nodes[i].status->look_only) {
+            (void)snprintf(notice->text, sizeof notice->text,
+                "no machine in another building keeps a copy of the backups: zhurnalctl copy add");
+        }
+    }
+}
+
+void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view)
+{
+    struct health_copies copies;
+    health_find_copies(&copies, view->nodes, view->count);
+    for (unsigned i = 0; i < copies.count; i++) {
+        if (copies.at[i].report != NULL && copies.at[i].report->left[0] != '\0') {
+            health_notice_list(
+                notice, "in the copy", "%s, %s", copies.at[i].name, copies.at[i].report->left);
+        }
+    }
+}

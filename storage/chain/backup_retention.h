@@ -1,0 +1,48 @@
+/* Which chains of backups go, and when. A chain can go only if it is ours, the log continues its
+ * history, and the present chain is newer and was just read back whole. Then it goes
+ *
+ * - when `keep` newer ones of that kind were just read back whole, or
+ * - if it may hold erased texts and its owner makes chains: seven days after the first chain that
+ *   does not.
+ *
+ * A node and a copy in another building both ask here. Pure. */
+#ifndef STORAGE_CHAIN_BACKUP_RETENTION_H
+#define STORAGE_CHAIN_BACKUP_RETENTION_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+enum { BACKUP_AFTER_SCRUB_DAYS = 7 };
+#define BACKUP_AFTER_SCRUB_MS (BACKUP_AFTER_SCRUB_DAYS * INT64_C(24) * 60 * 60 * 1000)
+
+enum chain_history { HISTORY_CONTINUED, HISTORY_UNKNOWN, HISTORY_OTHER };
+
+struct own_chain {
+    size_t last;  /* The place of its last link in the owner's list. */
+    bool is_ours; /* It was not saved by hand, and nobody else answers for it. */
+    enum chain_history history;
+    bool is_damaged;
+    bool is_read;      /* It was just read back whole. */
+    int64_t agreed_ms; /* The earliest of its heads. 0: none has one. */
+    uint64_t scrubbed; /* How far it is scrubbed. 0 also if it is of another epoch. */
+};
+
+struct backup_retention {
+    uint64_t keep;
+    bool makes_chains;
+    struct own_chain *chains; /* The newest first. */
+    size_t count;
+    struct own_chain *present; /* The one that the owner has just added to. */
+    int64_t agreed_ms;         /* The time on which the members agree. */
+};
+
+/* The next chain that must be read back before another one can go. NULL: there is none. */
+struct own_chain *backup_retention_to_read(const struct backup_retention *retention);
+/* Why the chain goes, for the owner's log. NULL: it stays. */
+const char *backup_retention_goes(
+    const struct backup_retention *retention, const struct own_chain *chain);
+/* The first time at which a chain goes because of a scrub. It may be past. INT64_MAX: never. */
+int64_t backup_retention_next_ms(const struct backup_retention *retention);
+
+#endif
