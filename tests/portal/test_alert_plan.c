@@ -47,12 +47,14 @@ static struct {
 
 static struct orders *orders;
 
-#define expect(condition)                                                             \
-    do {                                                                              \
-        if (!(condition)) {                                                           \
-            fail_msg("seed %u, %u e-mails: %s", world.seed, world.count, #condition); \
-        }                                                                             \
-    } while (0)
+static void expect_at(bool holds, int line)
+{
+    if (!holds) {
+        fail_msg("line %d, seed %u, %u e-mails", line, world.seed, world.count);
+    }
+}
+
+#define expect(condition) expect_at(condition, __LINE__)
 
 static unsigned below(unsigned bound)
 {

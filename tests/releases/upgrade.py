@@ -98,7 +98,7 @@ class Upgrade:
     def notices(self):
         """Without those about the machine and the example configuration, which no upgrade changes."""
         return [notice["kind"] for notice in self.settle()[0]["notices"]
-                if notice["kind"] not in ("clear-disk", "no-recipient", "no-copy")]
+                if notice["kind"] not in ("clear-disk", "no-recipient", "no-copy", "no-alerts")]
 
     def lead_by(self, wanted):
         """Restarts whoever else leads. Old and new nodes must both lead once while the versions are mixed."""
