@@ -7,8 +7,8 @@ const {plan, have, startSwitchboard, ready, visit, recordMark} = require('../bro
 	const [windows, board] = await Promise.all([launch(), startSwitchboard()]),
 		teacher = await visit(windows, 'teacher');
 	// With sub-names the main name stays with the lost machine, which is the worst case. Without them the app gets the best
-	// one: new connections reach another machine at once, and all old ones end with the first, as under HTTP/2.
-	if (!plan.hasSubNames) board.onGivenUp = () => board.set('a', 'refusing');
+	// one: new connections reach another machine at once, and all old ones end with the mark's first attempt.
+	if (!plan.hasSubNames) teacher.on('requestfailed', r => r.url().endsWith('/Append') && board.set('a', 'refusing'));
 	async function measure(state) {
 		board.set('a', 'well');
 		board.main = 'a';

@@ -25,8 +25,6 @@ async function startSwitchboard() {
 			main: 'a',
 			// Each answer comes so much later.
 			delayMs: 0,
-			// The browser has given up a connection to a lost machine.
-			onGivenUp: () => {},
 			set(machine, state) {
 				states[machine] = state;
 				if (state === 'silent' || state === 'mute') return;
@@ -55,7 +53,6 @@ async function startSwitchboard() {
 		return browser.on('close', () => {
 			lines.delete(line);
 			portal.destroy();
-			if (state() !== 'well') board.onGivenUp();
 		});
 	}
 	const listen = (address, machine) =>
