@@ -46,19 +46,19 @@ static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
 static void read_sub_names(const char *configured, struct paired_machine *portal)
 {
     char site[ASSIGNMENT_NAME_SIZE];
-    char name[ASSIGNMENT_NAME_SIZE];
+    char text[ASSIGNMENT_NAME_SIZE];
     char line[ASSIGNMENT_NAME_SIZE + sizeof "[portal] sub_name = \n"];
     if (!read_site(configured, site) ||
-        !config_keys_value(configured, "portal", "own_sub_name", name, sizeof name) ||
-        sub_name_letter(name, site) == '\0') {
+        !config_keys_value(configured, "portal", "own_sub_name", text, sizeof text) ||
+        sub_name_letter(text, site) == '\0') {
         return;
     }
     memcpy(portal->site, site, sizeof site);
-    portal->letter = name[0];
+    portal->letter = text[0];
     portal->letters = sub_name_bit(portal->letter);
     for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
         (void)snprintf(
-            line, sizeof line, "[portal] sub_name = %s\n", sub_name_of(letter, site, name));
+            line, sizeof line, "[portal] sub_name = %s\n", sub_name_of(letter, site, text));
         portal->letters |= strstr(configured, line) != NULL ? sub_name_bit(letter) : 0;
     }
 }

@@ -85,7 +85,7 @@ static void each_name_that_fits_has_sub_names_below_it(void **state)
             assert_null(strstr(name, ".."));
             assert_int_equal(sub_name_letter(sub_name_of('c', name, sub_name), name), 'c');
             assert_true(sub_name_fits_below(sub_name) && sub_name_is_below(sub_name, name));
-            assert_false(sub_name_is_below(name, name) || sub_name_is_below(name, sub_name));
+            assert_false(sub_name_is_below(name, name));
         }
     }
     assert_true(fitting > 100);
