@@ -24,19 +24,33 @@ static bool name_of(const struct health_portal *portal, char name[ADDRESS_SIZE])
     return size > 0;
 }
 
-void health_notice_one_portal(struct health_notice *notice, const struct health_view *view)
+static bool share_a_name(const struct health_view *view)
 {
     char name[ADDRESS_SIZE];
     char others[ADDRESS_SIZE];
     for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
-        bool is_alone = name_of(&portal, name);
-        for (struct health_portal other = {0}; is_alone && health_next_portal(view, &other);) {
-            is_alone = strcmp(other.name, portal.name) == 0 || !name_of(&other, others) ||
-                strcmp(others, name) != 0;
+        for (struct health_portal other = portal;
+             name_of(&portal, name) && health_next_portal(view, &other);) {
+            if (strcmp(other.name, portal.name) != 0 && name_of(&other, others) &&
+                strcmp(others, name) == 0) {
+                return true;
+            }
         }
-        if (is_alone) {
+    }
+    return false;
+}
+
+/* Beside a shared name, a further portal under a name of its own is no risk. */
+void health_notice_one_portal(struct health_notice *notice, const struct health_view *view)
+{
+    char name[ADDRESS_SIZE];
+    if (share_a_name(view)) {
+        return;
+    }
+    for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
+        if (name_of(&portal, name)) {
             health_notice_list(notice,
-                "if one machine fails, no school can sign in. To let all machines serve the name, "
+                "if one machine fails, people cannot sign in. To let all machines serve the name, "
                 "run zhurnalctl join on each, and then zhurnalctl setup HOST=CODE... --name NAME. "
                 "Only one machine serves",
                 "%s", name);
