@@ -47,7 +47,7 @@ bundle: programs-to-pack
 	$(call pack,bundle,/opt/zhurnal,$(BUNDLE))
 
 # test-packages looks into the packages. test-district installs them on machines of its own, and needs root.
-run_packed = $(Q)V=1 ZHURNAL_DEB=$(abspath $(DEB)) ZHURNAL_BUNDLE=$(abspath $(BUNDLE)) \
+run_packed = $(Q)V=1 SECONDS_EACH=3600 ZHURNAL_DEB=$(abspath $(DEB)) ZHURNAL_BUNDLE=$(abspath $(BUNDLE)) \
     NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(O)/$(SHIPPED) $(1)
 test-packages: deb bundle
 	@mkdir -p $(O)/$(SHIPPED)

@@ -18,7 +18,7 @@ NAME = "journal.example"
 NAMES = [*((f"{name}.example", NAME, f"{name}.{NAME}") for name in "abc"), ("office.example",), ("far.example",)]
 ADMIN = "admin@district.example"
 # The portals wait for two minutes before an alert, and the other times are multiples of that.
-ALERT_WAIT = "[alerts]\nwait = 2 s\n"
+ALERT_WAIT = "[alerts]\nwait = 3 s\n"
 
 
 def from_nothing(trial):
