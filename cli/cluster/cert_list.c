@@ -134,6 +134,11 @@ static json_t *order_to_json(const struct order_round *round, const struct order
         return json_pack("{ss ss sI so sb}", "order", "setting", "key", order->key, "number",
             (json_int_t)order->number, "why", json_out_text(order->why), "holds",
             order == orders_setting(round->district.orders, order->key));
+    case ORDER_TAKEOVER:
+        return json_pack("{ss ss sI sb sb}", "order", "takeover", "former_key",
+            hex_encode(order->former_key_sha256, SHA256_SIZE, key), "number",
+            (json_int_t)order->number, "stolen", order->is_stolen, "new_portal_key",
+            order->has_new_portal_key);
     case ORDER_UNKNOWN:
         break;
     }
@@ -206,6 +211,9 @@ static void print_statement(const struct orders *orders, const struct order *ord
     } else if (order == orders_recipient(orders)) {
         printf("The recipient of backups since %s is %s", date,
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));
+    } else if (order == orders_takeover(orders)) {
+        printf("This authority has replaced a %s one on %s", order->is_stolen ? "stolen" : "lost",
+            date);
     } else {
         return;
     }

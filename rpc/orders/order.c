@@ -111,6 +111,14 @@ static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *s
         order->key = copy_text(statement->setting->key, &room);
         order->value = copy_text(statement->setting->value, &room);
         order->sealed = bytes_of_field(copy_field(statement->setting->sealed, &room));
+    } else if (statement->takeover != NULL) {
+        const Zhurnal__V1__Takeover *takeover = statement->takeover;
+        order->kind = ORDER_TAKEOVER;
+        order->is_stolen = takeover->stolen;
+        order->has_new_portal_key = takeover->new_portal_key;
+        if (takeover->former_key_sha256.len == SHA256_SIZE) {
+            memcpy(order->former_key_sha256, takeover->former_key_sha256.data, SHA256_SIZE);
+        }
     }
     memcpy(identity->cluster, statement->cluster.data, UUID_SIZE);
     return STATUS_OK;
@@ -271,4 +279,10 @@ int order_verify(struct order_verifier *verifier, const struct order *order, str
     return good
         ? STATUS_OK
         : error_set(err, STATUS_INVALID, "an order is not signed by the cluster's authority");
+}
+
+bool order_replaces(const struct order *order, const uint8_t key_sha256[SHA256_SIZE])
+{
+    return order->kind == ORDER_TAKEOVER &&
+        memcmp(order->former_key_sha256, key_sha256, SHA256_SIZE) == 0;
 }

@@ -25,7 +25,8 @@ enum order_kind {
     ORDER_REVOCATION,
     ORDER_RECIPIENT,
     ORDER_SETTING,
-    ORDER_UNKNOWN, /* A statement of a later version. It is kept and passed on. */
+    ORDER_TAKEOVER, /* The authority has taken the place of another one. */
+    ORDER_UNKNOWN,  /* A statement of a later version. It is kept and passed on. */
 };
 
 /* All pointers lead into the order's own memory. */
@@ -48,6 +49,9 @@ struct order {
     /* Of ORDER_SETTING. With an empty value and nothing sealed, it unsets the key. */
     const char *key, *value; /* Escape the value. */
     struct bytes sealed;
+    /* Of ORDER_TAKEOVER. */
+    uint8_t former_key_sha256[SHA256_SIZE]; /* Zeros: it is not known. */
+    bool is_stolen, has_new_portal_key;
 };
 
 struct order_verifier;
@@ -73,6 +77,9 @@ int order_encode(const struct order *order, struct buffer *out);
 
 /* The hash that the authority signs for an encoded OrderStatement. */
 void order_statement_id(struct bytes statement, uint8_t id[ORDER_ID_SIZE]);
+
+/* Whether the order says that the authority with this key was replaced. */
+bool order_replaces(const struct order *order, const uint8_t key_sha256[SHA256_SIZE]);
 
 /* The DER of a certificate; empty for a statement. */
 static inline struct bytes order_der(const struct order *order)

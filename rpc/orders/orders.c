@@ -281,6 +281,18 @@ const struct order *orders_setting(const struct orders *orders, const char *key)
     return last;
 }
 
+const struct order *orders_takeover(const struct orders *orders)
+{
+    const struct order *last = NULL;
+    for (size_t i = 0; i < orders->count; i++) {
+        const struct order *order = orders->all[i];
+        if (order->kind == ORDER_TAKEOVER && (last == NULL || is_later(order, last))) {
+            last = order;
+        }
+    }
+    return last;
+}
+
 const struct order *orders_longest(
     const struct orders *orders, const struct certificate *own, int64_t now_s)
 {

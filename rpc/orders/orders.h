@@ -74,6 +74,9 @@ const struct order *orders_recipient(const struct orders *orders);
  * key. NULL: there is none. */
 const struct order *orders_setting(const struct orders *orders, const char *key);
 
+/* The takeover with the highest number. NULL: the authority is the cluster's first one. */
+const struct order *orders_takeover(const struct orders *orders);
+
 /* Of the certificates with the key, the identity and the hosts of `own` that have begun at now_s,
  * the one that lasts longest, and of those the one with most hosts. own may be the authority's.
  * NULL: none is better than own. */

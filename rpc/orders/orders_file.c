@@ -99,6 +99,7 @@ static int append_remark(const struct order *order, struct buffer *out)
         [ORDER_REVOCATION] = "revoked",
         [ORDER_RECIPIENT] = "recipient of backups",
         [ORDER_SETTING] = "setting",
+        [ORDER_TAKEOVER] = "new authority",
         [ORDER_UNKNOWN] = "of a later version"};
     const struct identity *identity = &order->certificate.identity;
     char remark[REMARK_SIZE];

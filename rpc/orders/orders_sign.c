@@ -162,3 +162,19 @@ int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, stru
         ? STATUS_OK
         : orders_set(signer, settings_confirmation_key(epoch, key), "yes", bytes_of(NULL, 0), err);
 }
+
+int orders_take_over(
+    const struct orders_signer *signer, const Zhurnal__V1__Takeover *takeover, struct error *err)
+{
+    Zhurnal__V1__OrderStatement statement = ZHURNAL__V1__ORDER_STATEMENT__INIT;
+    const ProtobufCBinaryData former = takeover->former_key_sha256;
+    for (size_t i = 0; i < orders_count(signer->orders); i++) {
+        const struct order *order = orders_at(signer->orders, i);
+        if (former.len == SHA256_SIZE ? order_replaces(order, former.data)
+                                      : order->kind == ORDER_TAKEOVER) {
+            return STATUS_OK;
+        }
+    }
+    statement.takeover = (Zhurnal__V1__Takeover *)takeover;
+    return sign(signer, &statement, err);
+}

@@ -47,4 +47,9 @@ int orders_set(const struct orders_signer *signer, const char *key, const char *
 /* Lets notices go by the setting `mail` in this epoch. Does nothing if they do already. */
 int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, struct error *err);
 
+/* Says that this authority has taken the place of another one. Does nothing if the set says so
+ * already. */
+int orders_take_over(
+    const struct orders_signer *signer, const Zhurnal__V1__Takeover *takeover, struct error *err);
+
 #endif
