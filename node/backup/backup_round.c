@@ -78,6 +78,16 @@ static bool is_log_a_measure(const struct backup_round *round)
     return round->moment.is_up_to_date && !does_log_differ(round);
 }
 
+static bool has_former_key(const struct backup_moment *moment, const struct backup_head *head)
+{
+    bool is_former = moment->own_key_count > 0 && head->sealed &&
+        memcmp(head->recipient, moment->recipient.key, BACKUP_CIPHER_KEY_SIZE) != 0;
+    for (unsigned i = 0; is_former && i < moment->own_key_count; i++) {
+        is_former = memcmp(head->recipient, moment->own_keys[i], BACKUP_CIPHER_KEY_SIZE) != 0;
+    }
+    return is_former;
+}
+
 static int find_chains(struct backup_round *round, bool is_measured, struct error *err)
 {
     round->stage = BACKUP_COMPARE;
@@ -88,6 +98,10 @@ static int find_chains(struct backup_round *round, bool is_measured, struct erro
         !own_chains_begin(&round->chains, &round->own, &round->moment.others,
             is_measured ? &round->head : NULL)) {
         return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    }
+    for (size_t i = 0; status == STATUS_OK && i < round->chains.count; i++) {
+        struct own_chain *chain = &round->chains.at[i];
+        chain->has_former_key = has_former_key(&round->moment, &chain->last->head);
     }
     return status;
 }
@@ -140,6 +154,7 @@ static void note_chain(struct backup_round *round, const struct own_chain *chain
         : !chain->is_ours                                   ? LEFT(UNSPECIFIED)
         : !last->has_head                                   ? LEFT(UNREADABLE)
         : chain->history == HISTORY_OTHER                   ? LEFT(OTHER_HISTORY)
+        : chain->has_former_key                             ? LEFT(FORMER_KEY)
         : chain->is_damaged                                 ? LEFT(DAMAGED)
                                                             : LEFT(UNSPECIFIED);
     const bool is_inherited =

@@ -17,7 +17,7 @@
 #include "storage/backup_file.h"
 
 /* No backup takes the last GiB of a disk. The journal needs it. */
-enum { BACKUP_LEAVES = 1 << 30 };
+enum { BACKUP_LEAVES = 1 << 30, BACKUP_OWN_KEYS_MAX = 32 };
 
 enum backup_stage {
     BACKUP_IDLE,
@@ -49,6 +49,9 @@ struct backup_moment {
     int64_t agreed_ms;  /* Of the members. 0: they do not agree, and nothing is deleted. */
     struct backup_recipient recipient;
     struct other_members others;
+    /* Only under an authority that has replaced another one: the recipients that it has named. */
+    unsigned own_key_count;
+    uint8_t own_keys[BACKUP_OWN_KEYS_MAX][BACKUP_CIPHER_KEY_SIZE];
 };
 
 struct backup_round {

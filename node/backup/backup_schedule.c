@@ -37,6 +37,18 @@ static bool is_up_to_date(const struct backup_schedule *schedule)
         status.applied.index + BEHIND_MAX >= status.driver.commit_index;
 }
 
+static void list_own_keys(const struct orders *orders, struct backup_moment *moment)
+{
+    const size_t count = orders_takeover(orders) != NULL ? orders_count(orders) : 0;
+    for (size_t i = 0; i < count && moment->own_key_count < BACKUP_OWN_KEYS_MAX; i++) {
+        const struct order *order = orders_at(orders, i);
+        if (order->kind == ORDER_RECIPIENT) {
+            memcpy(
+                moment->own_keys[moment->own_key_count++], order->recipient, ORDER_RECIPIENT_SIZE);
+        }
+    }
+}
+
 static struct backup_moment moment_of(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
@@ -53,6 +65,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
             moment.others.nodes[i] = members[i].node;
         }
     }
+    list_own_keys(service->order_store->orders, &moment);
     moment.is_up_to_date = is_voter && is_up_to_date(schedule);
     return moment;
 }

@@ -154,7 +154,9 @@ static void left_backups(struct health_notice *notice, const struct health_view 
     static const char *const reasons[] = {
         [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY] = "has entries that the log lacks",
         [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_UNREADABLE] = "cannot be read",
-        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_BY_HAND] = "saved by hand"};
+        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_BY_HAND] = "saved by hand",
+        [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_FORMER_KEY] =
+            "unusable without the backup.key of the former authority"};
     for (unsigned i = 0; i < view->count; i++) {
         char name[NODE_NAME_SIZE];
         const node_status *status = view->nodes[i].status;

@@ -2,7 +2,7 @@
 
 static bool is_continued(const struct own_chain *chain)
 {
-    return chain->is_ours && chain->history == HISTORY_CONTINUED;
+    return chain->is_ours && chain->history == HISTORY_CONTINUED && !chain->has_former_key;
 }
 
 static bool may_count(const struct own_chain *chain)

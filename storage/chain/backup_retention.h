@@ -5,6 +5,8 @@
  * - if it may hold erased texts and its owner makes chains: seven days after the first chain that
  *   does not.
  *
+ * A chain for the key of a former authority stays until somebody deletes it.
+ *
  * A node and a copy in another building both ask here. Pure. */
 #ifndef STORAGE_CHAIN_BACKUP_RETENTION_H
 #define STORAGE_CHAIN_BACKUP_RETENTION_H
@@ -23,9 +25,10 @@ struct own_chain {
     bool is_ours; /* It was not saved by hand, and nobody else answers for it. */
     enum chain_history history;
     bool is_damaged;
-    bool is_read;      /* It was just read back whole. */
-    int64_t agreed_ms; /* The earliest of its heads. 0: none has one. */
-    uint64_t scrubbed; /* How far it is scrubbed. 0 also if it is of another epoch. */
+    bool has_former_key; /* Of an authority that was replaced. Whoever knows the orders sets it. */
+    bool is_read;        /* It was just read back whole. */
+    int64_t agreed_ms;   /* The earliest of its heads. 0: none has one. */
+    uint64_t scrubbed;   /* How far it is scrubbed. 0 also if it is of another epoch. */
 };
 
 struct backup_retention {
