@@ -1,5 +1,6 @@
 #include "portal/api/signin.h"
 
+#include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
@@ -15,6 +16,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+enum { TAKEOVER_SHOWN_DAYS = 30 };
 
 enum { ID_SIZE = 24, YEAR_S = 365 * 24 * 3600 };
 
@@ -79,6 +82,20 @@ void signin_answer(
     answer_json(request, object);
 }
 
+/* Root on the members can put the journal under another authority, so the heads must learn of it.
+ */
+static void add_takeover(const struct portal_shared *shared, json_t *object)
+{
+    const struct order *takeover = orders_takeover(trust_orders(shared->trust));
+    if (takeover != NULL &&
+        takeover->number / MS_IN_DAY + TAKEOVER_SHOWN_DAYS >=
+            (uint64_t)wall_clock_ms() / MS_IN_DAY) {
+        (void)json_object_set_new(object, "newAuthority",
+            json_pack("{s:I, s:b, s:b}", "atMs", (json_int_t)takeover->number, "stolen",
+                takeover->is_stolen, "newCodes", takeover->has_new_portal_key));
+    }
+}
+
 void signin_take_school(struct portal *portal, struct http_request *request)
 {
     char school[ID_SIZE];
@@ -96,6 +113,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     if (session != NULL && session->is_confirmed) {
         (void)json_object_set_new(object, "needsAttention", json_boolean(shared->needs_attention));
         (void)json_object_set_new(object, "genuine", json_string(genuine_word(portal->genuine)));
+        add_takeover(shared, object);
     }
     answer_json(request, object);
 }

@@ -234,6 +234,10 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 					await p.route('**/api/school', route => route.fulfill({json: {needsAttention: false}}));
 					await p.evaluate(() => location.assign('#/people'));
 					await p.waitForSelector('.attention', {state: 'hidden'});
+					const newAuthority = {atMs: Date.UTC(2026, 11, 17, 12), stolen: true, newCodes: true};
+					await p.route('**/api/school', route => route.fulfill({json: {needsAttention: false, newAuthority}}));
+					await p.evaluate(() => location.assign('#/genuine'));
+					await p.waitForSelector('text=17.12.2026 администратор заменил ключи журнала: прежние украдены');
 				}
 				const teacher = await open('s/77/');
 				await signIn(teacher, 'teacher');

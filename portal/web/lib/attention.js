@@ -11,14 +11,31 @@ const line = h(
 	h('a', {href: 'help/head.html#если-серверам-нужно-внимание', target: '_blank'}, 'Подробнее')
 );
 document.querySelector('header.bar')?.after(line);
+const takeover = h('output.old');
 
 let hadAlarm = false;
 const isHead = () => ['ROLE_HEAD', 'ROLE_DEPUTY'].some(role => /** @type {string[]} */ (me.roles).includes(role));
 
+/** @param {{atMs: number, stolen: boolean, newCodes: boolean}} [change] of the cluster's authority, in the last weeks */
+function showTakeover(change) {
+	if (!change || !isHead()) return takeover.remove();
+	line.after(takeover);
+	takeover.replaceChildren(
+		`${new Date(change.atMs).toLocaleDateString('ru')} администратор заменил ключи журнала: `,
+		`прежние ${change.stolen ? 'украдены' : 'потеряны'}. ${change.newCodes ? 'Всем нужны новые коды. ' : ''}`,
+		h('a', {href: 'help/head.html#если-заменены-ключи-журнала', target: '_blank'}, 'Подробнее')
+	);
+}
+// Another person may have signed in.
+addEventListener('hashchange', () => isHead() || showTakeover());
+
 /** Asks the portal, and shows or hides the line. Without an answer it stays as it is. @returns {Promise<void>} */
 export default async function look() {
-	const {needsAttention, genuine} = isHead() ? await aboutSchool(MINUTE).catch(() => ({})) : {needsAttention: false};
+	const {needsAttention, genuine, newAuthority} = isHead()
+		? await aboutSchool(MINUTE).catch(() => ({}))
+		: {needsAttention: false};
 	if (needsAttention !== undefined) line.hidden = !(needsAttention && isHead());
+	if (needsAttention !== undefined) showTakeover(newAuthority);
 	// Most heads never see an alarm, so its module is loaded only for one.
 	hadAlarm ||= ['changed', 'lost', 'behind'].includes(genuine);
 	if (hadAlarm && genuine) (await import('./alarm.js')).showAlarm('portal', genuine);
