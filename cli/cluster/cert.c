@@ -29,6 +29,7 @@ static struct issue {
 
 static struct cert_revoking revoking;
 static bool is_new_key;
+static const char *cluster_id;
 
 /* ---- cert init ---- */
 
@@ -347,6 +348,7 @@ static const struct option_row options[] = {
     {"days", .number = &issue.days, .low = 1, .high = DAYS_MAX},
     {"why", .text = &revoking.why},
     {"anyway", .flag = &revoking.anyway},
+    {"cluster", .text = &cluster_id},
     {"new", .flag = &is_new_key},
     {0},
 };
@@ -387,6 +389,9 @@ static int run(const struct context *context, int argc, char **argv)
     if (is_log_key) {
         return cert_log_key(context, is_new_key);
     }
+    if (is_init && cluster_id != NULL) {
+        return cert_init_successor(context, cluster_id);
+    }
     return is_init ? init(context) : issue_one(context);
 }
 
@@ -397,6 +402,8 @@ const struct command cert_command = {
             "    Makes the cluster's id and its authority. DIR/ca.pem is for everybody.\n"
             "    DIR/ca.key signs certificates: keep it offline. DIR/log.key signs\n"
             "    checkpoints, and DIR/log.pub is its public key.\n"
+            "  --cluster ID  a new authority for a cluster whose directory is lost or\n"
+            "                stolen. Prints the fingerprint for join --new-authority\n"
             "zhurnalctl cert issue --tls DIR WHO [--out DIR] [--name FILE] [--days N]\n"
             "    Signs a certificate. Writes FILE.pem, FILE.key and ca.pem into the directory\n"
             "    of --out, or else of --tls. log.pub goes there too, and for a node log.key.\n"

@@ -35,4 +35,7 @@ struct cert_use cert_use_of(const struct order_round *round, const struct order 
 /* "2026-12-17". Returns date. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);
 
+/* cert init --cluster ID. Returns the exit code. */
+int cert_init_successor(const struct context *context, const char *id);
+
 #endif

@@ -4,8 +4,10 @@
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
 #include "cli/common/json_out.h"
+#include "cli/pairing/join_authority.h"
 #include "cli/pairing/join_door.h"
 #include "cli/pairing/join_machine.h"
+#include "proto/codec/guard.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>
@@ -16,7 +18,8 @@
 enum { CODE_LIFE_MS = MS_IN_HOUR };
 
 static struct join {
-    const char *dir, *wait;
+    const char *dir, *wait, *new_authority;
+    uint8_t fingerprint[FINGERPRINT_SIZE];
     bool no_start;
     struct join_machine machine;
     Zhurnal__Pairing__V1__Offer offer;
@@ -98,8 +101,16 @@ static int prepare(const struct context *context, struct error *err)
     if (status == STATUS_OK) {
         status = join_machine_offer(&join.machine, &join.offer, err);
     }
+    if (status == STATUS_OK && join.new_authority != NULL) {
+        status = join_authority_prepare(&join.machine, &join.offer, err);
+    }
     if (status == STATUS_OK) {
         status = start_listening(&port, err);
+    }
+    if (join.new_authority != NULL) {
+        join.offer.new_authority =
+            (ProtobufCBinaryData){.data = join.fingerprint, .len = FINGERPRINT_SIZE};
+        join.offer.node_runs = false; /* It will be stopped, and get a certificate. */
     }
     if (status == STATUS_OK) {
         status = make_keys(&code, err);
@@ -108,11 +119,17 @@ static int prepare(const struct context *context, struct error *err)
         return status;
     }
     (void)pairing_code_text(&code, text);
+    char cluster[2 * UUID_SIZE + 1];
+    (void)hex_encode(join.machine.cluster, UUID_SIZE, cluster);
     if (context->json) {
-        (void)json_out_print(json_pack("{si ss}", "port", port, "code", text));
+        (void)json_out_print(json_pack("{si ss ss*}", "port", port, "code", text, "cluster",
+            join.offer.node != 0 ? cluster : NULL));
     } else {
         printf("Waiting on port %d, for %s. Code: %s\n", port,
             join.wait != NULL ? join.wait : "an hour", text);
+    }
+    if (!context->json && join.offer.node != 0) {
+        printf("This machine holds the journal of cluster %s.\n", cluster);
     }
     (void)fflush(stdout);
     return STATUS_OK;
@@ -124,8 +141,9 @@ static int carry_out(const struct assignment *assignment, struct error *err)
 {
     struct join_machine *machine = &join.machine;
     const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
-    int status = STATUS_OK;
-    if (assignment->node != 0) {
+    int status =
+        join.new_authority != NULL ? join_authority_leave(machine, assignment, err) : STATUS_OK;
+    if (status == STATUS_OK && assignment->node != 0) {
         join_stop(machine, &machine->node);
         status = join_write_node(machine, assignment, err);
         status = status == STATUS_OK ? join_start(machine, &machine->node, err) : status;
@@ -135,7 +153,7 @@ static int carry_out(const struct assignment *assignment, struct error *err)
         status = join_write_portal(machine, assignment, err);
         status = status == STATUS_OK ? join_start(machine, &machine->portal, err) : status;
     }
-    if (status == STATUS_OK && portal != NULL) {
+    if (status == STATUS_OK && portal != NULL && !machine->portal.keeps_config) {
         join_caddy(machine, portal);
     }
     return status;
@@ -177,11 +195,38 @@ static void send_receipt(struct join_door *door, const char *failure)
     (void)pairing_wire_send_message(&door->wire, &receipt.base, NULL);
 }
 
+/* Returns false if the message asks for no holdings. */
+static bool hand_back(struct join_door *door, struct bytes encoded)
+{
+    Zhurnal__Pairing__V1__Receipt receipt = ZHURNAL__PAIRING__V1__RECEIPT__INIT;
+    struct buffer sealed = {0};
+    struct arena arena;
+    struct error err;
+    arena_init(&arena, guard_arena_limit(PAIRING_MESSAGE_MAX));
+    const Zhurnal__Pairing__V1__Assignment *message = (const void *)guard_decode(
+        &zhurnal__pairing__v1__assignment__descriptor, encoded, &arena, NULL);
+    const bool asks = message != NULL && message->holdings_request != NULL;
+    if (asks && join_holdings(&join.machine, &join.offer, message, &sealed, &err) != STATUS_OK) {
+        say("a caller with the right code was refused: %s", err.text);
+        receipt.failure = err.text;
+    }
+    if (asks) {
+        receipt.sealed_holdings = (ProtobufCBinaryData){.data = sealed.bytes, .len = sealed.size};
+        (void)pairing_wire_send_message(&door->wire, &receipt.base, NULL);
+    }
+    buffer_deinit(&sealed);
+    arena_reset(&arena);
+    return asks;
+}
+
 /* A message that is refused changes nothing, and the code holds on. The first one that is accepted
  * uses the code up, whatever happens then. */
 static int take(struct join_door *door, struct bytes message, bool json, struct error *err)
 {
     struct assignment assignment;
+    if (hand_back(door, message)) {
+        return STATUS_OK;
+    }
     int status = assignment_read(
         &assignment, message, &join.offer, buffer_bytes(&join.machine.node.key.public_key), err);
     if (status == STATUS_OK) {
@@ -243,6 +288,11 @@ static int run(const struct context *context, int argc, char **argv)
         !is_ip_and_port("portal-listen", join.machine.portal_listen)) {
         return EXIT_WRONG_USE;
     }
+    if (join.new_authority != NULL && !fingerprint_parse(join.new_authority, join.fingerprint)) {
+        say("--new-authority is the fingerprint that zhurnalctl cert init --cluster ID prints: ten "
+            "groups of four digits. Without this option, join prints the ID");
+        return EXIT_WRONG_USE;
+    }
     join.machine.starts = !join.no_start;
     join.machine.chooses_portal_listen = join.machine.portal_listen == NULL;
     if (join.machine.chooses_portal_listen) {
@@ -263,6 +313,7 @@ static const struct option_row options[] = {
     {"listen", .text = &join.machine.listen},
     {"portal-listen", .text = &join.machine.portal_listen},
     {"wait", .text = &join.wait},
+    {"new-authority", .text = &join.new_authority},
     {"no-start", .flag = &join.no_start},
     {0},
 };
@@ -271,7 +322,7 @@ const struct command join_command = {
     .name = "join",
     .summary = "lets the administrator make this machine a node or a portal",
     .help = "zhurnalctl join [--dir DIR] [--listen IP:PORT] [--portal-listen IP:PORT]\n"
-            "                [--wait TIME] [--no-start]\n"
+            "                [--wait TIME] [--no-start] [--new-authority FINGERPRINT]\n"
             "    Run it as root on a new machine. It prints a code, and waits on port 7400.\n"
             "    Give the code to setup, member add, member replace or portal add, as\n"
             "    HOST=CODE. Then join writes the keys and the configuration, starts the\n"
@@ -283,6 +334,9 @@ const struct command join_command = {
             "                     where the portal listens (127.0.0.1:8080). For setup --name,\n"
             "                     a portal keeps its port, and --dir takes the next free one\n"
             "  --wait TIME        how long the code holds, such as 10min (1h)\n"
+            "  --new-authority FINGERPRINT\n"
+            "                     lets setup put this machine's journal and portal under\n"
+            "                     the authority of cert init --cluster\n"
             "  --no-start         only writes the files\n",
     .options = options,
     .run = run,

@@ -95,6 +95,10 @@ static int replace_as_private_as_before(const char *path, struct bytes text, str
 static void put_config(struct writing *w, struct buffer *text, bool keeps_keys)
 {
     const char *path = w->program->config;
+    if (w->program->keeps_config) {
+        buffer_deinit(text);
+        return;
+    }
     if (keeps_keys) {
         join_keep_keys(w->machine, text);
     }

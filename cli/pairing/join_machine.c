@@ -1,6 +1,7 @@
 #include "cli/pairing/join_machine.h"
 
 #include "base/endpoint.h"
+#include "cli/pairing/join_authority.h"
 #include "cli/pairing/join_door.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
@@ -244,7 +245,10 @@ static bool has_signed_data(const struct join_machine *machine, const struct ass
 {
     char path[DIRECTORY_PATH_SIZE];
     struct orders *orders = NULL;
+    struct certificate given;
     bool has = directory_join(path, machine->node.state, ORDERS_FILE) == STATUS_OK &&
+        certificate_parse(orders_authority_pem(assignment->orders), &given, NULL) == STATUS_OK &&
+        !join_is_replaced(machine, &given) &&
         orders_create(&orders, orders_authority_pem(assignment->orders), NULL) == STATUS_OK &&
         orders_load(orders, path, NULL, NULL) == STATUS_OK && orders_count(orders) > 0;
     orders_destroy(orders);
@@ -254,11 +258,19 @@ static bool has_signed_data(const struct join_machine *machine, const struct ass
 int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const struct assignment *assignment, struct error *err)
 {
+    if (offer->new_authority.len > 0) {
+        int status = join_authority_admit(machine, offer, assignment, err);
+        return status == STATUS_OK && assignment->message->portal != NULL &&
+                !machine->portal.keeps_config
+            ? check_portal_port(machine, err)
+            : status;
+    }
     if (offer->node != 0 && !has_authority(&machine->node, assignment) &&
         !has_signed_data(machine, assignment)) {
         return error_set(err, STATUS_DENIED,
             "nothing on the machine shows that its journal belongs to this authority. If it does, "
-            "copy the district's ca.pem to %s/ca.pem",
+            "copy the district's ca.pem to %s/ca.pem. If the authority has replaced the machine's, "
+            "give join --new-authority",
             machine->node.keys);
     }
     if (offer->node == 0 && offer->portal[0] != '\0' &&

@@ -23,6 +23,7 @@ struct join_program {
     char keys[JOIN_PATH_SIZE];  /* A directory. */
     char state[JOIN_PATH_SIZE]; /* A directory: for the node, its data. */
     struct key_pair key;
+    bool keeps_config; /* It gets a new authority, and nothing else changes. */
 };
 
 struct join_machine {
@@ -44,6 +45,7 @@ struct join_machine {
     uint8_t cluster[UUID_SIZE];
     struct certificate old_portal;
     char old_sub_name[ASSIGNMENT_NAME_SIZE];
+    bool has_handed_back; /* A new authority has got its holdings. */
     /* What is left to do by hand. A remark may have several lines. */
     char remarks[JOIN_REMARKS_MAX][JOIN_REMARK_SIZE];
     unsigned remark_count;

@@ -329,6 +329,7 @@ static int report(const struct backup_head *head)
     if (restore.context->json) {
         warn_of_erasures(head);
         warn_of_notices();
+        restored_orders_advise(&restore.orders, stderr);
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
             (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
             json_out_decimal(restore.alone.epoch), "certain_index",
@@ -360,6 +361,7 @@ static int report(const struct backup_head *head)
     puts("Copy the directory to a new machine, as /var/lib/zhurnal. Run zhurnalctl join\n"
          "there and on two empty machines, and give their codes to zhurnalctl setup.\n"
          "Without pairing, start the node, and add the others by zhurnalctl member add.");
+    restored_orders_advise(&restore.orders, stdout);
     return EXIT_OK;
 }
 

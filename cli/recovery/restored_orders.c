@@ -2,6 +2,8 @@
 
 #include "base/directory.h"
 #include "base/file.h"
+#include "base/time/time_text.h"
+#include "cli/common/fingerprint.h"
 #include "cli/common/json_out.h"
 #include "journal/entry/entry.h"
 #include "proto/codec/wire.h"
@@ -9,6 +11,7 @@
 
 #include <stdlib.h>
 #include <time.h>
+#include <unistd.h>
 
 enum {
     UNCHECKED_MAX = 64 << 20,
@@ -35,12 +38,19 @@ int restored_orders_open(
         return EXIT_OK; /* It may hold only backup.key. */
     }
     if (memcmp(authority.identity.cluster, head->cluster, UUID_SIZE) != 0) {
-        say("%s is of another cluster than the backup, so its orders are left out", context->tls);
+        char id[2 * UUID_SIZE + 1];
+        say("%s is of another cluster than the backup, so its orders are left out, and setup will "
+            "refuse the result with it. If the backup's directory is lost, make a new one by "
+            "zhurnalctl cert init --cluster %s",
+            context->tls, hex_encode(head->cluster, UUID_SIZE, id));
         return EXIT_OK;
     }
     struct context of_directory = *context;
     of_directory.ca = NULL;
     restored->has_directory = true;
+    restored->is_new = directory_join(path, context->tls, FINGERPRINT_FILE) == STATUS_OK &&
+        access(path, F_OK) == 0;
+    memcpy(restored->key_sha256, authority.key_sha256, SHA256_SIZE);
     return district_orders_open(&restored->district, &of_directory, false);
 }
 
@@ -62,6 +72,10 @@ static int keep_unchecked(
             "ca.pem");
     }
     int status = orders_append_text(order, &restored->unchecked);
+    if (order->kind == ORDER_TAKEOVER && !restored->has_directory) {
+        /* The certificate of the new authority is recorded after its statements. */
+        district_orders_close(&restored->district);
+    }
     if (status == STATUS_OK && restored->district.orders == NULL &&
         order->kind == ORDER_AUTHORITY &&
         memcmp(order->certificate.identity.cluster, restored->cluster, UUID_SIZE) == 0) {
@@ -74,15 +88,35 @@ static int keep_unchecked(
     return status == STATUS_NO_MEMORY ? no_memory(err) : STATUS_OK;
 }
 
+/* The directory cannot check what its successor has signed. So that counts on the word of a member,
+ * and only until the directory's own orders go on: a stolen member must not end an authority. */
+static int take_checked(
+    struct restored_orders *restored, const struct order *order, bool by_node, struct error *err)
+{
+    struct orders *orders = restored->district.orders;
+    int status = orders_add(orders, &order->message, err);
+    if (status == STATUS_OK && by_node) {
+        restored->has_signed = true;
+        restored->replaced_ms = 0;
+        buffer_deinit(&restored->unchecked);
+    } else if (by_node && order_replaces(order, restored->key_sha256)) {
+        restored->replaced_ms = order->number > 0 ? (int64_t)order->number : 1;
+    }
+    if (status == STATUS_INVALID && by_node && !restored->has_signed) {
+        return keep_unchecked(restored, order, err);
+    }
+    return status;
+}
+
 /* Forged orders are passed over. */
-static int take_order(struct restored_orders *restored, struct bytes encoded, struct error *err)
+static int take_order(
+    struct restored_orders *restored, struct bytes encoded, bool by_node, struct error *err)
 {
     struct order *order;
     int status = order_decode(&order, encoded, err);
-    if (order != NULL && restored->has_directory) {
-        status = orders_take(restored->district.orders, order, err);
-    } else if (order != NULL) {
-        status = keep_unchecked(restored, order, err);
+    if (order != NULL) {
+        status = restored->has_directory ? take_checked(restored, order, by_node, err)
+                                         : keep_unchecked(restored, order, err);
         free(order);
     }
     return status == STATUS_INVALID || status == STATUS_FULL ? STATUS_OK : status;
@@ -107,7 +141,9 @@ int restored_orders_take(
         const Zhurnal__V1__Event *event = entry.draft->events[i];
         if (event->kind_case == ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
             const ProtobufCBinaryData order = event->order_recorded->order;
-            status = take_order(restored, bytes_of(order.data, order.len), err);
+            const bool by_node =
+                entry.principal != NULL && (int)entry.principal->kind == IDENTITY_NODE;
+            status = take_order(restored, bytes_of(order.data, order.len), by_node, err);
         }
     }
     arena_reset(&arena);
@@ -121,6 +157,16 @@ int restored_orders_end(struct restored_orders *restored, uint64_t node, struct 
     if (orders == NULL) {
         return STATUS_OK;
     }
+    if (restored->replaced_ms != 0) {
+        char day[TIME_TEXT_SIZE];
+        return error_set(err, STATUS_DENIED,
+            "the backup records that the authority of --tls was replaced on %s. Give the directory "
+            "of the new one. If that is lost too, make another by zhurnalctl cert init --cluster",
+            time_text(restored->replaced_ms, TIME_AS_DAY, day));
+    }
+    /* A successor may restore a backup from before its time. */
+    restored->is_stranger = restored->has_directory && !restored->has_signed &&
+        orders_takeover(orders) == NULL && (restored->unchecked.size > 0 || restored->is_new);
     if (orders_read_text(orders, buffer_bytes(&restored->unchecked), NULL, err) ==
         STATUS_NO_MEMORY) {
         return STATUS_NO_MEMORY;
@@ -138,7 +184,7 @@ int restored_orders_write(
     if (directory_join(path, data, ORDERS_FILE) != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", data);
     }
-    if (restored->has_directory) {
+    if (restored->has_directory && !restored->is_stranger) {
         return orders_save(restored->district.orders, path, err);
     }
     return restored->unchecked.size > 0
@@ -204,6 +250,24 @@ static unsigned print_names(const struct orders *orders, bool revoked, const cha
         memcpy(last, next, sizeof last);
     }
     return count;
+}
+
+void restored_orders_advise(const struct restored_orders *restored, FILE *out)
+{
+    char id[2 * UUID_SIZE + 1];
+    char fingerprint[FINGERPRINT_TEXT_SIZE];
+    if (restored->is_stranger && restored->is_new) {
+        (void)fprintf(out,
+            "The directory of --tls is a new authority. So on the machine with this data, run:\n"
+            "    zhurnalctl join --new-authority %s\n",
+            fingerprint_text(restored->key_sha256, fingerprint));
+    } else if (restored->is_stranger || !restored->has_directory) {
+        (void)fprintf(out,
+            "setup needs the directory of this backup's authority%s. If that is lost:\n"
+            "    zhurnalctl cert init --tls NEW --cluster %s\n",
+            restored->is_stranger ? ", and --tls names another" : "",
+            hex_encode(restored->cluster, UUID_SIZE, id));
+    }
 }
 
 void restored_orders_print(const struct restored_orders *restored)

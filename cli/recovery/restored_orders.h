@@ -20,6 +20,12 @@ struct restored_orders {
     bool has_directory;
     struct buffer unchecked; /* As the lines of a file. */
     uint8_t cluster[UUID_SIZE];
+    /* Of the directory's authority. */
+    uint8_t key_sha256[SHA256_SIZE];
+    bool is_new;         /* It waits for its first setup. */
+    bool has_signed;     /* The backup has an order of it. */
+    bool is_stranger;    /* It has no right to this backup yet. Known at the end. */
+    int64_t replaced_ms; /* When the backup says that it was replaced. 0: it does not. */
 };
 
 /* Reads the directory, if it is that of the backup's cluster. Returns an exit code. Call
@@ -31,13 +37,15 @@ void restored_orders_close(struct restored_orders *restored);
 /* Give it every record of the backup, and then call restored_orders_end(). */
 int restored_orders_take(
     struct restored_orders *restored, const struct record *record, struct error *err);
-/* Fails if this node's id is revoked. */
+/* Fails if this node's id is revoked, or the directory's authority was replaced. */
 int restored_orders_end(struct restored_orders *restored, uint64_t node, struct error *err);
 
 /* Writes the file `orders` of the data directory. */
 int restored_orders_write(
     const struct restored_orders *restored, const char *data, struct error *err);
 
+/* If the directory's authority is not that of the backup, says how it becomes that. */
+void restored_orders_advise(const struct restored_orders *restored, FILE *out);
 /* Prints whom the node will admit and refuse. */
 void restored_orders_print(const struct restored_orders *restored);
 /* Those who are admitted, or those who are revoked. The caller frees the list. NULL: no memory. */

@@ -91,6 +91,8 @@ const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZ
 int district_vault_key(
     const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
 
+/* Whether a certificate with this name is one with which a district's directory calls. */
+bool district_is_own_name(const char *name);
 /* Whether `school add` has made a certificate for the school, in this copy of the directory or in
  * another one. Portals for all schools serve exactly these. */
 bool district_has_school(const struct district_directory *district, uint64_t school);

@@ -3,6 +3,7 @@
  * over. */
 #include "base/directory.h"
 #include "base/file.h"
+#include "cli/common/fingerprint.h"
 #include "cli/setup/district.h"
 #include "rpc/certs/key_pair.h"
 #include "rpc/certs/log_key.h"
@@ -144,7 +145,7 @@ int district_make_caller(
     return exit_code_of(status == STATUS_OK ? status : error_wrap(&err, status, "%s", path), &err);
 }
 
-static bool is_own_name(const char *name)
+bool district_is_own_name(const char *name)
 {
     const size_t size = strlen(DISTRICT_NAME);
     if (strncmp(name, DISTRICT_NAME, size) != 0) {
@@ -161,7 +162,7 @@ uint64_t district_next_school(const struct district_directory *district, uint64_
         const struct order *order = orders_at(district->orders.orders, i);
         const struct identity *identity = &order->certificate.identity;
         if (order->kind == ORDER_CERTIFICATE && identity->school_count == 1 &&
-            is_own_name(identity->name) && identity->schools[0] > after &&
+            district_is_own_name(identity->name) && identity->schools[0] > after &&
             (next == 0 || identity->schools[0] < next)) {
             next = identity->schools[0];
         }
@@ -213,6 +214,11 @@ int district_complete(struct district_directory *district)
     static const enum identity_kind kinds[] = {
         IDENTITY_OPERATOR, IDENTITY_FOUNDER, IDENTITY_AUDITOR};
     int code = EXIT_OK;
+    if (district_has(district, FINGERPRINT_FILE)) {
+        say("%s is a new authority, and has no machines yet: run zhurnalctl setup first",
+            district->context.tls);
+        return EXIT_REFUSED;
+    }
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds && code == EXIT_OK; i++) {
         code = district_make_caller(district, identity_kind_text(kinds[i]), kinds[i], 0);
     }

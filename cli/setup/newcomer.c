@@ -320,7 +320,8 @@ static int reach(struct district_directory *district, struct newcomer *newcomer)
     }
     if (newcomer->offer->node != 0 && !is_of_district(district, newcomer->offer)) {
         say("%s holds a journal that does not belong to the directory %s. Give the right directory "
-            "by --tls, or take another machine",
+            "by --tls, or take another machine. If that directory is lost, see --cluster in "
+            "'zhurnalctl cert --help'",
             newcomer->name, district->context.tls);
         return EXIT_REFUSED;
     }

@@ -22,6 +22,7 @@ struct newcomer {
     char name[FOUNDING_ADDRESS_SIZE];    /* For people: the address, without the usual port. */
     char via[FOUNDING_ADDRESS_SIZE];     /* Where join is called instead. Empty: at the address. */
     bool has_port;
+    bool has_only_portal; /* It gets a new authority, and is no node. */
     struct pairing_code code;
 
     struct paired_machine *record; /* NULL: the code is new. */

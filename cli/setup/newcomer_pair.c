@@ -134,7 +134,9 @@ static void add_members(struct letter *letter, const struct district_directory *
         }
     }
     for (size_t i = 0; i < plan->fellow_count; i++) {
-        add_member(letter, plan->fellows[i].address);
+        if (!plan->fellows[i].has_only_portal) {
+            add_member(letter, plan->fellows[i].address);
+        }
     }
 }
 

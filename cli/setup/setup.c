@@ -4,6 +4,7 @@
 #include "cli/pairing/sub_name.h"
 #include "cli/setup/lost_machines.h"
 #include "cli/setup/shared_name.h"
+#include "cli/setup/takeover.h"
 #include "rpc/orders/settings.h"
 
 #include <jansson.h>
@@ -20,6 +21,7 @@ static struct setup {
     struct newcomer machines[NEWCOMERS_MAX];
     size_t count;
     struct newcomer *first; /* It was paired before the cluster could be called. NULL: none. */
+    struct takeover takeover;
 } setup;
 
 /* ---- the command line ---- */
@@ -116,7 +118,13 @@ static int pair(struct newcomer *machine, bool founds)
             : NULL,
         .fellows = setup.machines,
         .fellow_count = setup.count};
-    int code = setup.name != NULL ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
+    takeover_plan(&setup.takeover, machine, &plan);
+    /* Under a new authority a machine keeps its sub-name, also without --name. */
+    const bool keeps_sub_name = machine->offer != NULL && machine->offer->new_authority.len > 0 &&
+        machine->offer->own_sub_name[0] != '\0';
+    const bool shares =
+        plan.site != NULL && plan.school == 0 && (setup.name != NULL || keeps_sub_name);
+    int code = shares ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
     return code == EXIT_OK ? newcomer_pair(&setup.district, machine, &plan) : code;
 }
 
@@ -200,6 +208,26 @@ static int refuse_empty(void)
     return EXIT_UNREACHABLE;
 }
 
+/* Under a new authority no node answers before a majority is paired. So all members come first. */
+static int pair_members(void)
+{
+    int code = EXIT_OK;
+    for (struct newcomer *machine = setup.machines;
+         machine < setup.machines + setup.count && code == EXIT_OK; machine++) {
+        if (!takeover_has_data(machine)) {
+            continue;
+        }
+        if (setup.first == NULL) {
+            setup.first = machine;
+            code = set_links();
+            code = code == EXIT_OK ? district_begin_at(&setup.district, machine->address) : code;
+        }
+        code = code == EXIT_OK ? pair(machine, false) : code;
+        newcomer_close(machine);
+    }
+    return code;
+}
+
 /* For a cluster that was founded before. If a machine holds restored data, it comes first. */
 static int resume(void)
 {
@@ -272,6 +300,9 @@ static int add_others(void)
         code = machine != setup.first ? pair(machine, false) : EXIT_OK;
     }
     for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
+        if (machine->record->node == 0) {
+            continue; /* It has only a portal, which has got a new authority. */
+        }
         code = newcomer_enrol(district, machine, "setup");
         if (code == EXIT_OK && !district->context.json) {
             printf("%s is node %" PRIx64 ", and votes.\n", machine->name, machine->record->node);
@@ -299,6 +330,9 @@ static void report_json(unsigned voters, bool is_encrypted, const char *site)
         nodes, "voters", (int)voters, "encrypted", is_encrypted, "portal",
         site != NULL ? json_sprintf("https://%s/", site) : NULL);
     (void)json_object_set_new(all, "records", shared_name_records(&setup.district, NULL));
+    if (setup.takeover.heads != NULL) {
+        (void)json_object_set(all, "heads", setup.takeover.heads);
+    }
     (void)json_out_print(all);
 }
 
@@ -349,10 +383,14 @@ static int set_up(void)
         return EXIT_WRONG_USE;
     }
     int code = newcomers_reach(district, setup.machines, setup.count);
+    if (code == EXIT_OK) {
+        code = takeover_begin(&setup.takeover, district, setup.machines, setup.count);
+    }
     code = code == EXIT_OK ? check_name() : code;
     code = code == EXIT_OK ? district_make(district) : code;
     code = code == EXIT_OK ? district_complete(district) : code;
-    if (code == EXIT_OK) {
+    code = code == EXIT_OK ? pair_members() : code;
+    if (code == EXIT_OK && setup.first == NULL) {
         code = district->inventory.may_found ? found() : resume();
     }
     code = code == EXIT_OK ? connect_and_encrypt() : code;
@@ -362,6 +400,7 @@ static int set_up(void)
         code = lost_machines_replace(district, setup.lost, setup.machines, setup.count);
     }
     code = code == EXIT_OK ? add_others() : code;
+    code = code == EXIT_OK ? takeover_end(&setup.takeover) : code;
     code = code == EXIT_OK ? lost_machines_revoke(district) : code;
     if (code == EXIT_OK && setup.admin != NULL) {
         code =
@@ -387,6 +426,7 @@ static int run(const struct context *context, int argc, char **argv)
     if (code == EXIT_OK) {
         code = district_enter(&setup.district, context, true);
         code = code == EXIT_OK ? set_up() : code;
+        takeover_close(&setup.takeover);
         district_leave(&setup.district);
     }
     for (size_t i = 0; i < setup.count; i++) {
@@ -401,6 +441,8 @@ static const struct option_row options[] = {
     {"lost", .text = &setup.lost},
     {"links", .text = &setup.links},
     {"admin", .text = &setup.admin},
+    {"stolen", .flag = &setup.takeover.is_stolen},
+    {"new-portal-key", .flag = &setup.takeover.has_new_portal_key},
     {0},
 };
 
@@ -429,6 +471,12 @@ const struct command setup_command = {
             "  HOST:PORT=CODE  for another port than 7400\n"
             "  HOST=CODE@127.0.0.1:17400\n"
             "                  calls join through a tunnel of ssh -L\n"
+            "zhurnalctl setup HOST=CODE... --tls DIR [--stolen] [--new-portal-key]\n"
+            "    With the DIR of cert init --cluster, puts the cluster under that authority.\n"
+            "    A majority of the members must wait with join --new-authority.\n"
+            "  --stolen        the former directory was stolen; includes --new-portal-key\n"
+            "  --new-portal-key\n"
+            "                  ends all passwords, and prints new codes for the heads\n"
             "zhurnalctl setup --tls DIR --endpoint HOST:PORT\n"
             "    Takes over a cluster that was set up by single commands. DIR is that of\n"
             "    cert init. It gets the files that are missing, and the nodes go on.\n",

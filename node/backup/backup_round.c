@@ -101,7 +101,7 @@ static int find_chains(struct backup_round *round, bool is_measured, struct erro
     }
     for (size_t i = 0; status == STATUS_OK && i < round->chains.count; i++) {
         struct own_chain *chain = &round->chains.at[i];
-        chain->has_former_key = has_former_key(&round->moment, &chain->last->head);
+        chain->has_former_key = has_former_key(&round->moment, &round->own.at[chain->last].head);
     }
     return status;
 }

@@ -2,11 +2,12 @@
  * first byte says what the rest is. A fuzzer cannot sign, so two of the kinds change a valid
  * message. */
 #include "cli/pairing/assignment.h"
+#include "cli/pairing/holdings.h"
 #include "cli/pairing/pairing_wire.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/pairing_fixture.h"
 
-enum kind { CODE, FRAMES, MESSAGE, CHANGED_BYTES, CHANGED_TEXTS, KIND_COUNT };
+enum kind { CODE, FRAMES, MESSAGE, CHANGED_BYTES, CHANGED_TEXTS, HOLDINGS, KIND_COUNT };
 
 static struct pairing_fixture fixture;
 static char *sub_names[] = {(char *)"a.j.example", (char *)"b.j.example"};
@@ -52,6 +53,30 @@ static void read_message(struct bytes encoded)
         }
     }
     assignment_deinit(&assignment);
+}
+
+/* A machine can seal whatever it likes. The same bytes serve as a typed fingerprint. */
+static void read_holdings(struct bytes clear)
+{
+    static struct holdings_asking asking;
+    const Zhurnal__Pairing__V1__Holdings *holdings;
+    uint8_t fingerprint[FINGERPRINT_SIZE];
+    struct arena arena;
+    struct buffer sealed = {0};
+    char *typed = strndup((const char *)clear.data, clear.size);
+    expect(asking.message.holdings_request != NULL ||
+        holdings_ask(&asking, fixture.authority, buffer_bytes(&fixture.node_key.public_key),
+            NULL) == STATUS_OK);
+    expect(sealed_box_seal(asking.box.public_key, clear, &sealed));
+    arena_init(&arena, PAIRING_MESSAGE_MAX);
+    if (holdings_open(&asking, buffer_bytes(&sealed), &arena, &holdings, NULL) == STATUS_OK &&
+        holdings->portal != NULL) {
+        expect_harmless(holdings->portal->name);
+    }
+    expect(!fingerprint_parse(typed, fingerprint) || strlen(typed) / 2 >= sizeof fingerprint);
+    arena_reset(&arena);
+    free(typed);
+    buffer_deinit(&sealed);
 }
 
 static void read_frames(struct bytes received)
@@ -114,6 +139,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         read_frames(rest);
     } else if (kind == MESSAGE) {
         read_message(rest);
+    } else if (kind == HOLDINGS) {
+        read_holdings(rest);
     } else if (kind == CHANGED_BYTES) {
         change_bytes(&input);
     } else {

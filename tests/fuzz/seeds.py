@@ -405,7 +405,7 @@ def main():
     write_pages()
     write_lessons()
     for seed in (b"\0ht9aa-k45jh-pp0tf-r1gpg-9kp7c-90jm8-yb02b-cesr0", b"\1\2\0\0\0\x1a\0", b"\2\x1a\3a:1", b"\3\0\x1a\3a:1",
-                 b"\4\0[::1]:7400", b"\4\2journal.example:8443"):
+                 b"\4\0[::1]:7400", b"\4\2journal.example:8443", b"\5\x32\3\x1a\1a"):
         write("pairing", seed)
     for text in ("parent@почта.рф", "https://журнал.рф:8443/s/77/#/notices", "550 5.1.1 no such user",
                  "smtp = smtp://m:587\nsender = a@b.ru\nlogin = a\npassword = #b\nsms = https://s/\n"):

@@ -1,0 +1,22 @@
+/* The fingerprint by which root on a machine names a new authority: the start of the SHA-256 of its
+ * public key. Pure. */
+#ifndef CLI_COMMON_FINGERPRINT_H
+#define CLI_COMMON_FINGERPRINT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* `cert init --cluster` leaves this file in its directory, and `setup` removes it when the machines
+ * have handed their keys back. */
+#define FINGERPRINT_FILE "new-authority"
+
+enum { FINGERPRINT_SIZE = 20, FINGERPRINT_TEXT_SIZE = FINGERPRINT_SIZE / 2 * 5 };
+
+/* Ten groups of four hexadecimal digits. Returns text. */
+const char *fingerprint_text(
+    const uint8_t fingerprint[FINGERPRINT_SIZE], char text[FINGERPRINT_TEXT_SIZE]);
+
+/* The case of letters, hyphens, colons and spaces do not count. */
+bool fingerprint_parse(const char *text, uint8_t fingerprint[FINGERPRINT_SIZE]);
+
+#endif

@@ -1,0 +1,58 @@
+/* setup with a new authority, which takes over a cluster whose directory is lost or stolen.
+ *
+ *     takeover_begin()    asks each machine what it holds, and fills the directory. No machine
+ *                         changes, and the codes hold on
+ *     takeover_plan()     lets a machine stay what it was, when setup pairs it
+ *     takeover_end()      removes the other members, and says what is left to do
+ *
+ * For an ordinary directory they do nothing. Functions return an exit code, and have said what is
+ * wrong. Threads: one. */
+#ifndef CLI_SETUP_TAKEOVER_H
+#define CLI_SETUP_TAKEOVER_H
+
+#include "cli/common/fingerprint.h"
+#include "cli/setup/newcomer.h"
+
+#include <jansson.h>
+
+/* In the district's directory: ca.pem and `orders` of the former authority. Nothing trusts them. */
+#define TAKEOVER_FORMER "former"
+
+/* Zeroed at first, but for the options. Call takeover_close() in every case. */
+struct takeover {
+    bool is_stolen, has_new_portal_key; /* The options. */
+    struct district_directory *district;
+    struct newcomer *machines;
+    size_t count;
+    /* NULL: the machine does not wait with --new-authority. */
+    const Zhurnal__Pairing__V1__Holdings *holdings[NEWCOMERS_MAX];
+    struct certificate authority; /* The new one. */
+    struct orders *former;        /* NULL: they are not known. */
+    json_t *heads;                /* Their new codes, for -o json. NULL: there are none. */
+    struct arena arena;
+};
+
+/* ---- takeover.c ---- */
+
+/* Comes after newcomers_reach(). */
+int takeover_begin(struct takeover *takeover, struct district_directory *district,
+    struct newcomer *machines, size_t count);
+/* Whether the machine waits to bring its node's data under the new authority. */
+bool takeover_has_data(const struct newcomer *machine);
+void takeover_plan(
+    const struct takeover *takeover, const struct newcomer *machine, struct newcomer_plan *plan);
+void takeover_close(struct takeover *takeover);
+
+/* ---- takeover_keys.c ---- */
+
+/* Puts the holdings into the directory, and signs the takeover and a new recipient of backups. */
+int takeover_fill_directory(struct takeover *takeover);
+/* Sets `former`, if the directory has it. */
+int takeover_read_former(struct takeover *takeover);
+
+/* ---- takeover_end.c ---- */
+
+/* Needs district_connect(). */
+int takeover_end(struct takeover *takeover);
+
+#endif

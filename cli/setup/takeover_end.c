@@ -1,0 +1,286 @@
+/* What follows when the cluster runs under its new authority. */
+#include "cli/common/json_out.h"
+#include "cli/common/text.h"
+#include "cli/common/text_buffer.h"
+#include "cli/setup/member.h"
+#include "cli/setup/school.h"
+#include "cli/setup/takeover.h"
+#include "rpc/orders/settings.h"
+#include "storage/members.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <time.h>
+
+static const char LOGIN[] = "director";
+
+static FILE *out_of(const struct takeover *t)
+{
+    return t->district->context.json ? stderr : stdout;
+}
+
+/* Its texts may be a thief's. */
+static void print_line(const struct takeover *t, struct buffer *line)
+{
+    text_write((const char *)line->bytes, line->size, out_of(t));
+    (void)fputc('\n', out_of(t));
+    buffer_deinit(line);
+}
+
+/* ---- the other members ---- */
+
+static bool is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatus *member)
+{
+    char name[HEX_ID_SIZE];
+    return !orders_certify(t->district->orders.orders, IDENTITY_NODE, hex_id(member->node, name));
+}
+
+/* A cluster never falls below three voters. NULL: nobody can be removed. */
+static const Zhurnal__V1__MemberStatus *next_to_remove(const struct takeover *t)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(&t->district->cluster);
+    unsigned voters = 0;
+    for (size_t i = 0; i < group->n_members; i++) {
+        voters += group->members[i]->voter ? 1 : 0;
+    }
+    for (size_t i = 0; i < group->n_members; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        if (is_absent(t, member) && (!member->voter || voters > MEMBERS_VOTERS_MIN)) {
+            return member;
+        }
+    }
+    return NULL;
+}
+
+static int remove_others(const struct takeover *t)
+{
+    struct district_directory *district = t->district;
+    const Zhurnal__V1__MemberStatus *member;
+    char fingerprint[FINGERPRINT_TEXT_SIZE];
+    int code = district_await_leader(district);
+    while (code == EXIT_OK && (member = next_to_remove(t)) != NULL) {
+        Zhurnal__V1__ChangeMemberRequest request = ZHURNAL__V1__CHANGE_MEMBER_REQUEST__INIT;
+        request.change = ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE;
+        request.node = member->node;
+        request.why = (char *)"it is not under the new authority";
+        say("removing the member %" PRIx64 " at %s, which was not named. Keep it switched off",
+            member->node, member->address);
+        code = member_change(&district->cluster, &request);
+        code = code == EXIT_OK ? district_await_leader(district) : code;
+    }
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    for (size_t i = 0; code == EXIT_OK && i < group->n_members; i++) {
+        if (is_absent(t, group->members[i])) {
+            say("the member %" PRIx64 " at %s is shut out, so one more loss stops the cluster. It "
+                "still obeys the former authority: stop its node and portal. Then run zhurnalctl "
+                "join --new-authority %s there and setup again, or use zhurnalctl member replace",
+                group->members[i]->node, group->members[i]->address,
+                fingerprint_text(t->authority.key_sha256, fingerprint));
+        }
+    }
+    return code;
+}
+
+/* ---- the schools ---- */
+
+/* An acting head counts only if there is no other one. NULL: the school has none. */
+static const Zhurnal__V1__Person *head_among(const Zhurnal__V1__ListPersonsResponse *heads)
+{
+    for (size_t i = 0; i < heads->n_persons; i++) {
+        for (size_t k = 0; k < heads->persons[i]->n_grants; k++) {
+            const Zhurnal__V1__Grant *grant = heads->persons[i]->grants[k];
+            if (grant->role == ZHURNAL__V1__ROLE__ROLE_HEAD && grant->to_day == 0) {
+                return heads->persons[i];
+            }
+        }
+    }
+    return heads->n_persons > 0 ? heads->persons[0] : NULL;
+}
+
+/* The first code under the new key also shows the portals that their key is the right one. */
+static int note_school(const struct takeover *t, struct added_school *school, bool needs_code)
+{
+    uint64_t holder = 0;
+    int code = needs_code ? school_login_holder(t->district, school->id, LOGIN, &holder) : EXIT_OK;
+    if (code == EXIT_OK && needs_code && holder == 0) {
+        keys_make_code(school->code);
+        code = school_set_code(t->district, school, LOGIN);
+    }
+    struct added_school *noted =
+        code == EXIT_OK ? inventory_add_school(&t->district->inventory, school->id) : NULL;
+    if (noted != NULL) {
+        *noted = *school;
+        code = district_save(t->district);
+    }
+    return code;
+}
+
+/* A thief may have appointed the head, so the name is shown. */
+static int show_code(struct takeover *t, uint64_t id, const Zhurnal__V1__Person *head)
+{
+    const struct added_school *school = inventory_school(&t->district->inventory, id);
+    struct buffer line = {0};
+    bool holds = false;
+    if (head == NULL) {
+        say("school %" PRIu64 " has no head. Name one by zhurnalctl school head", id);
+        return EXIT_OK;
+    }
+    int code = school != NULL && school->code[0] != '\0' && school->head == head->person
+        ? school_check_code(t->district, school, LOGIN, &holds)
+        : EXIT_OK;
+    text_buffer_add(&line, "School %" PRIu64 ", %s %s %s: ", id, head->surname, head->given_name,
+        head->patronymic);
+    if (holds) {
+        text_buffer_add(&line, "login %s, code %s", LOGIN, school->code);
+        t->heads = t->heads != NULL ? t->heads : json_array();
+        (void)json_array_append_new(t->heads,
+            json_pack("{so ss ss}", "school", json_out_decimal(id), "login", LOGIN, "code",
+                school->code));
+    } else {
+        text_buffer_add(
+            &line, "for another code, zhurnalctl school add --school %" PRIu64 " --new-code", id);
+    }
+    if (t->district->context.json) {
+        buffer_deinit(&line);
+    } else {
+        print_line(t, &line);
+    }
+    return code;
+}
+
+static int settle_school(struct takeover *t, uint64_t id, bool has_new_key)
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
+        .response = &zhurnal__v1__list_persons_response__descriptor};
+    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
+    struct rpc_answer answer;
+    const bool is_noted = inventory_school(&t->district->inventory, id) != NULL;
+    if (is_noted && !has_new_key) {
+        return EXIT_OK;
+    }
+    request.school = id;
+    request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
+    request.min_index = leader_group(&t->district->cluster)->committed_index;
+    int code = school_call(t->district, "auditor", &call, &request.base, GRPC_NOT_FOUND, &answer);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const Zhurnal__V1__Person *head =
+        answer.code == GRPC_OK ? head_among((const void *)answer.message) : NULL;
+    struct added_school school = {
+        .id = id, .state = SCHOOL_CODED, .head = head != NULL ? head->person : 0};
+    code = is_noted ? EXIT_OK : note_school(t, &school, has_new_key && head != NULL);
+    code = code == EXIT_OK && has_new_key ? show_code(t, id, head) : code;
+    rpc_answer_deinit(&answer);
+    return code;
+}
+
+/* ---- what is not taken over ---- */
+
+static void show_settings(const struct takeover *t)
+{
+    const char *head =
+        "These settings are not copied. Set again what is yours, by zhurnalctl set:\n";
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        const struct order *former = settings_held(t->former, id);
+        struct buffer line = {0};
+        if (former != NULL &&
+            orders_setting(t->district->orders.orders, settings[id].key) == NULL) {
+            (void)fputs(head, out_of(t));
+            head = "";
+            text_buffer_add(&line, "    %s %s", former->key,
+                former->sealed.size > 0 ? "(sealed)" : former->value);
+            print_line(t, &line);
+        }
+    }
+}
+
+/* Nodes are named as members, and the directory has its own callers again. */
+static bool is_shut_out(const struct takeover *t, const struct order *order)
+{
+    const struct identity *identity = &order->certificate.identity;
+    for (size_t i = 0; i < t->district->inventory.machine_count; i++) {
+        if (identity->kind == IDENTITY_FRONTEND &&
+            strcmp(t->district->inventory.machines[i].old_portal, identity->name) == 0) {
+            return false;
+        }
+    }
+    return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_NODE &&
+        order->certificate.not_after_s > (int64_t)time(NULL) &&
+        !orders_revoked(t->former, identity) &&
+        !orders_certify(t->district->orders.orders, identity->kind, identity->name);
+}
+
+static bool is_shown_before(const struct takeover *t, size_t position)
+{
+    const struct identity *identity = &orders_at(t->former, position)->certificate.identity;
+    for (size_t i = 0; i < position; i++) {
+        const struct order *other = orders_at(t->former, i);
+        if (other->certificate.identity.kind == identity->kind &&
+            strcmp(other->certificate.identity.name, identity->name) == 0 &&
+            is_shut_out(t, other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void show_callers(const struct takeover *t)
+{
+    const char *head =
+        "These callers are shut out. Give those that are yours a new certificate, by\n"
+        "zhurnalctl cert issue, or a portal by join --new-authority and setup:\n";
+    for (size_t i = 0; i < orders_count(t->former); i++) {
+        const struct identity *identity = &orders_at(t->former, i)->certificate.identity;
+        if (is_shut_out(t, orders_at(t->former, i)) && !is_shown_before(t, i)) {
+            (void)fprintf(out_of(t), "%s    %s %s\n", head, identity_kind_text(identity->kind),
+                identity->name);
+            head = "";
+        }
+    }
+}
+
+/* Another copy of the directory may have added a school since, whose passwords must hold. */
+static bool is_former_school(const struct takeover *t, uint64_t id)
+{
+    for (size_t i = 0; t->former != NULL && i < orders_count(t->former); i++) {
+        if (identity_serves(&orders_at(t->former, i)->certificate.identity, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int takeover_end(struct takeover *t)
+{
+    struct district_directory *district = t->district;
+    const struct order *takeover = orders_takeover(district->orders.orders);
+    if (takeover == NULL || !district_has(district, TAKEOVER_FORMER)) {
+        return EXIT_OK;
+    }
+    int code = remove_others(t);
+    if (code == EXIT_OK && takeover->has_new_portal_key) {
+        (void)fputs(
+            "All passwords and subscriptions have ended. Give each head the code below. The\n"
+            "heads give codes to everybody else, and families subscribe again. If a head is\n"
+            "not the right person, use zhurnalctl school head.\n",
+            out_of(t));
+    }
+    for (uint64_t id = district_next_school(district, 0); id != 0 && code == EXIT_OK;
+         id = district_next_school(district, id)) {
+        code = settle_school(t, id, takeover->has_new_portal_key && is_former_school(t, id));
+    }
+    if (code != EXIT_OK) {
+        return code;
+    }
+    if (t->former != NULL) {
+        show_settings(t);
+        show_callers(t);
+    }
+    (void)fprintf(out_of(t),
+        "The cluster has a new authority, and its backups a new key. Older ones are\n"
+        "unusable without the former backup.key. They stay until you delete them, and\n"
+        "zhurnalctl status names them. When all is done, delete %s/" TAKEOVER_FORMER ".\n",
+        district->context.tls);
+    return EXIT_OK;
+}
