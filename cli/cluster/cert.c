@@ -403,7 +403,7 @@ const struct command cert_command = {
             "    DIR/ca.key signs certificates: keep it offline. DIR/log.key signs\n"
             "    checkpoints, and DIR/log.pub is its public key.\n"
             "  --cluster ID  a new authority for a cluster whose directory is lost or\n"
-            "                stolen. Prints the fingerprint for join --new-authority\n"
+            "                stolen. Prints the fingerprint that join needs\n"
             "zhurnalctl cert issue --tls DIR WHO [--out DIR] [--name FILE] [--days N]\n"
             "    Signs a certificate. Writes FILE.pem, FILE.key and ca.pem into the directory\n"
             "    of --out, or else of --tls. log.pub goes there too, and for a node log.key.\n"

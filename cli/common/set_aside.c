@@ -10,16 +10,16 @@
 int set_aside(const char *directory, const char *name, struct error *err)
 {
     char path[CLI_PATH_SIZE];
-    char old[CLI_PATH_SIZE];
+    char aside[CLI_PATH_SIZE];
     unsigned number = 0;
     (void)snprintf(path, sizeof path, "%s/%s", directory, name);
     if (access(path, F_OK) != 0) {
         return STATUS_OK;
     }
     do {
-        (void)snprintf(old, sizeof old, "%s/%s.old%u", directory, name, ++number);
-    } while (access(old, F_OK) == 0);
-    return rename(path, old) == 0 && directory_sync(directory) == STATUS_OK
+        (void)snprintf(aside, sizeof aside, "%s/%s.old%u", directory, name, ++number);
+    } while (access(aside, F_OK) == 0);
+    return rename(path, aside) == 0 && directory_sync(directory) == STATUS_OK
         ? STATUS_OK
         : file_error(err, "rename", path);
 }

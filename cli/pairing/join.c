@@ -336,7 +336,7 @@ const struct command join_command = {
             "  --wait TIME        how long the code holds, such as 10min (1h)\n"
             "  --new-authority FINGERPRINT\n"
             "                     lets setup put this machine's journal and portal under\n"
-            "                     the authority of cert init --cluster\n"
+            "                     the authority whose fingerprint cert init has printed\n"
             "  --no-start         only writes the files\n",
     .options = options,
     .run = run,

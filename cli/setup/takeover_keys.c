@@ -150,14 +150,10 @@ static int take_key(const struct takeover *t, size_t from, uint64_t school, cons
     return exit_code_of(status, &err);
 }
 
-/* The district's key comes first, because that of a school needs a file only if it is not derived
- * from it. */
-static int take_portal_keys(const struct takeover *t)
+static int take_portal_keys(const struct takeover *t, bool is_of_schools)
 {
     int code = EXIT_OK;
-    for (size_t turn = 0; turn < 2 * t->count && code == EXIT_OK; turn++) {
-        const size_t i = turn % t->count;
-        const bool is_of_schools = turn >= t->count;
+    for (size_t i = 0; i < t->count && code == EXIT_OK; i++) {
         const Zhurnal__Pairing__V1__Holdings *holdings = t->holdings[i];
         const Zhurnal__Pairing__V1__PortalAssignment *portal =
             holdings != NULL ? holdings->portal : NULL;
@@ -288,7 +284,9 @@ int takeover_fill_directory(struct takeover *t)
     struct error err;
     int code = keep_former(t);
     if (code == EXIT_OK && !(before != NULL ? before->has_new_portal_key : t->has_new_portal_key)) {
-        code = take_portal_keys(t);
+        /* The key of a school needs a file only if it is not derived from the district's. */
+        code = take_portal_keys(t, false);
+        code = code == EXIT_OK ? take_portal_keys(t, true) : code;
         code = code == EXIT_OK ? check_portal_keys(t) : code;
     } else if (code == EXIT_OK && before == NULL) {
         code = drop_portal_keys(t);

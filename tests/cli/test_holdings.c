@@ -112,8 +112,9 @@ static void any_fingerprint_survives_retyping(void **state)
         sha256_of(bytes_of(&seed, sizeof seed), hash);
         (void)fingerprint_text(hash, text);
         for (size_t i = 0; text[i] != '\0'; i++) {
-            const char changed = text[i] == '-' ? ' ' : (char)toupper(text[i]);
-            text[i] = hash[i % sizeof hash] & 1 ? changed : text[i];
+            if (hash[i % sizeof hash] & 1) {
+                text[i] = (char)(text[i] == '-' ? ' ' : toupper(text[i]));
+            }
         }
         assert_true(fingerprint_parse(text, read));
         assert_memory_equal(read, hash, sizeof read);
