@@ -8,7 +8,7 @@ const LOST = 0,
 	WELL = 2;
 // So long a request may be silent before its machine is asked whether it lives, and so long that question.
 const PATIENCE_MS = 2000,
-	SLOW_PATIENCE_MS = 6000;
+	SLOW_PATIENCE_MS = 4000;
 // The portal sends a line to each watch every 25 seconds.
 const WATCH_SILENCE_MS = 35000;
 const PROBE_MS = 15000;
@@ -49,7 +49,7 @@ async function probe(at, signal) {
 	}
 }
 /** @param {string} at an origin */
-export const isWell = async at => (await probe(at, AbortSignal.timeout(SLOW_PATIENCE_MS))) === WELL;
+export const isWell = async at => (await probe(at, AbortSignal.timeout(2 * SLOW_PATIENCE_MS))) === WELL;
 
 /** The first other machine that is well, or else one that is cut off. @param {AbortSignal} signal */
 function findOther(signal) {
