@@ -28,6 +28,7 @@ struct call {
     size_t request_size;
     struct buffer reply;
     bool is_too_large;
+    bool is_leaving; /* The attempt is cancelled, because its node has fallen silent. */
     uint64_t min_index;
     unsigned node;  /* The one that is asked. */
     unsigned tried; /* A bit for each node. */
@@ -222,8 +223,9 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     struct call *call = rpc_stream_user(stream);
     call->stream = NULL;
     /* The connections to a node are closed when its address or the certificate has changed. */
-    bool is_dropped = call->cluster->nodes[call->node].channel == NULL &&
+    bool is_dropped = (call->cluster->nodes[call->node].channel == NULL || call->is_leaving) &&
         result->code == GRPC_CANCELLED && !call->is_too_large;
+    call->is_leaving = false;
     const struct rpc_result told = outcome_note(&call->outcome, result);
     bool has_failed = grpc_code_is_of_node(told.code) || is_dropped;
     if (asks_for_fresh(call)) {
@@ -310,6 +312,32 @@ void nodes_end_waiting_reads(struct nodes *cluster)
     LIST_FOREACH(call, &cluster->calls, open)
     {
         if (call->min_index != 0 && call->stream != NULL) {
+            rpc_stream_cancel(call->stream);
+        }
+    }
+}
+
+static bool has_fresh_node_left(const struct call *call)
+{
+    for (unsigned i = 0; i < call->cluster->count; i++) {
+        const struct nodes_link *node = &call->cluster->nodes[i];
+        if ((call->tried & 1U << i) == 0 && node->channel != NULL &&
+            node->standing == STANDING_FRESH) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An upload stays: on a thin line it may itself be what has held the probe back. */
+void nodes_leave(const struct nodes_link *node)
+{
+    struct call *call;
+    LIST_FOREACH(call, &node->cluster->calls, open)
+    {
+        if (call->stream != NULL && &node->cluster->nodes[call->node] == node &&
+            call->as_of_ms == 0 && !call->outcome.is_upload && has_fresh_node_left(call)) {
+            call->is_leaving = true;
             rpc_stream_cancel(call->stream);
         }
     }

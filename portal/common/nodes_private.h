@@ -68,6 +68,8 @@ struct old_node {
 /* nodes.c */
 /* Cancels the calls that have a min_index: the log may never come to it. */
 void nodes_end_waiting_reads(struct nodes *cluster);
+/* The calls that wait for this node go on to another, if they have a fresh one left. */
+void nodes_leave(const struct nodes_link *node);
 
 /* nodes_links.c */
 /* A node has said which timers it has. */

@@ -93,6 +93,11 @@ static void on_probed(struct rpc_stream *stream, const struct rpc_result *result
         bool is_silent = !result->answered || result->code == GRPC_DEADLINE_EXCEEDED;
         node->standing = is_silent ? STANDING_SILENT : STANDING_REFUSES;
         nodes_end_watches(node);
+        if (is_silent &&
+            uv_now(cluster->loop) - rpc_channel_heard_ms(node->channel) >=
+                nodes_refusal_ms(cluster)) {
+            nodes_leave(node);
+        }
     } else if (is_fresh(result) && !is_fresh_link(&cluster->nodes[cluster->current])) {
         cluster->current = (unsigned)(node - cluster->nodes);
     }
