@@ -1,50 +1,21 @@
 """Three machines serve one name, and each is lost in turn while nobody acts: make test-district TRIAL=losses.
 
 The commands, the seconds and the mails are kept in build/dist/losses.txt."""
-import json
-import shutil
+import itertools
 import ssl
-import subprocess
 import sys
 import time
 
-from machines import NETWORK, ROOT, run, wait_for
-from trial import COMMANDS_MAX, CTL, get, run_trial
+from machines import NETWORK, ROOT, wait_for
+from three_machines import NAME, NAMES, await_ok, await_service, from_nothing, play
+from trial import CTL, run_trial
 
 sys.path.insert(0, str(ROOT / "tests/lib"))
 from post_office import MailServer  # noqa: E402
 
-NAME = "journal.example"
-NAMES = [*((f"{name}.example", NAME, f"{name}.{NAME}") for name in "abc"), ("office.example",), ("far.example",)]
 ADMIN = "admin@district.example"
-# The portals wait for two minutes before an alert, and the other times are multiples of that.
+# The first loss has the usual times. With them, the others would take hours.
 ALERT_WAIT = "[alerts]\nwait = 3 s\n"
-
-
-def from_nothing(trial):
-    office = trial.machine("office")
-    shutil.copy(ROOT / "deploy/school.json", office.path("/root"))
-    servers, codes = [trial.machine(name) for name in "abc"], []
-    for machine in servers:
-        trial.type(machine, "apt install -y ./zhurnal.deb caddy")
-        codes.append(trial.join(machine))
-    trial.type(office, "apt install -y ./zhurnal.deb")
-    trial.type(office, f"{CTL} setup {' '.join(codes)} --name {NAME} --admin {ADMIN}")
-    for machine in servers:
-        trial.joined(machine)
-    address, login, code = trial.add_school("school.json")
-    trial.expect(f"it takes at most {COMMANDS_MAX} commands", trial.commands <= COMMANDS_MAX)
-    for machine in servers:
-        await_service(trial, machine, address)
-    run("node", ROOT / "tests/deploy/loss.js", address, trial.key_hash, login, code)
-    trial.note(f"# {trial.commands} commands. The head signs in at {address}, and gives a teacher and a guardian codes.")
-    return servers, address
-
-
-def await_service(trial, machine, address):
-    trial.network.put_first(machine)
-    for own in address, address.replace(NAME, f"{machine.name}.{NAME}"):
-        wait_for(f"{own} on {machine.name}", lambda: get(f"{own}health", trial.trust))
 
 
 class Mailbox:
@@ -61,19 +32,25 @@ class Mailbox:
         after = f", after {time.monotonic() - since:.0f} s" if since else ""
         self.trial.note(f"# Mail{after}: {mail['Subject']}\n" + "".join(f"    {line}\n" for line in mail.text.splitlines()))
         self.trial.expect(name, mail.to == ADMIN and level in mail["Subject"], mail)
+        return mail
 
 
-def set_mail(trial, servers):
+def set_mail(trial):
     office, mailbox = trial.machines["office"], Mailbox(trial)
-    for machine in servers:
-        with machine.path("/etc/zhurnal/portal.conf").open("a") as config:
-            config.write(ALERT_WAIT)
-        trial.check(machine, "its portal waits less before an alert", "systemctl restart zhurnal-portal")
-    wait_for("a check that says OK", lambda: office.run(f"{CTL} check").returncode == 0)
+    await_ok(trial)
     office.write("/root/mail.txt", f"smtp = smtps://internet.example\nsender = zhurnal@{NAME}\n")
     trial.type(office, f"{CTL} set mail --from mail.txt")
     mailbox.expect("the administrator sees that his mail works", "OK")
     return mailbox
+
+
+def shorten_waits(trial, servers):
+    trial.note(f"# From now on the portals have {' '.join(ALERT_WAIT.split())}.")
+    for machine in servers:
+        with machine.path("/etc/zhurnal/portal.conf").open("a") as config:
+            config.write(ALERT_WAIT)
+        if machine.process.poll() is None:
+            trial.check(machine, "its portal waits less before an alert", "systemctl restart zhurnal-portal")
 
 
 def bring_back(trial, machines, address, mailbox):
@@ -82,25 +59,24 @@ def bring_back(trial, machines, address, mailbox):
         machine.boot()
     for machine in machines:
         await_service(trial, machine, address)
-    mailbox.expect("  and the next mail says that all is well again", "OK")
+    if mailbox:
+        mailbox.expect("  and the next mail says that all is well again", "OK")
 
 
 def lose(trial, machine, is_silent, address, mailbox):
+    """The browsers come to this machine first. Returns the mail."""
+    def happen():
+        machine.plug(not is_silent)
+        machine.cut_power()
+        moments.append(time.monotonic())
+
+    moments = []
     trial.network.put_first(machine)
-    people = subprocess.Popen(["node", ROOT / "tests/deploy/loss.js", address, trial.key_hash], stdin=subprocess.PIPE,
-                              stdout=subprocess.PIPE, text=True)
-    trial.expect(f"the teacher has begun a lesson on {machine.name}", people.stdout.readline() == "ready\n")
-    machine.plug(not is_silent)
-    machine.cut_power()
-    lost = time.monotonic()
-    said = people.communicate("lost\n")[0]
-    trial.expect("  her mark is recorded once, and a guardian signs in", people.returncode == 0, said)
-    seen = json.loads(said)
+    seen = play(trial, "loss", address, happen)
     trial.note(f"# {machine.host} is off and {'silent' if is_silent else 'refuses'}. {seen['browser']}: the mark is "
-               f"recorded after {seen['mark']} s. A guardian is signed in after {seen['guardian']} s, and at a first "
-               f"visit after {seen['firstVisit']} s.")
-    mailbox.expect("  the administrator gets a mail", "WARNING", lost)
-    bring_back(trial, [machine], address, mailbox)
+               f"recorded once, after {seen['mark']} s. A guardian is signed in after {seen['guardian']} s, and at a "
+               f"first visit after {seen['firstVisit']} s.")
+    return mailbox.expect("  the administrator gets a mail", "WARNING", moments[0])
 
 
 def lose_two(trial, machines, address, mailbox):
@@ -109,7 +85,7 @@ def lose_two(trial, machines, address, mailbox):
         machine.cut_power()
     trial.note(f"# {' and '.join(machine.host for machine in machines)} are off and silent.")
     mailbox.expect("with two machines dead the mail still comes", "CRITICAL", time.monotonic())
-    bring_back(trial, machines, address, mailbox)
+    bring_back(trial, machines, address, None)
 
 
 def caddy_follows_portal(trial, machine, address):
@@ -124,7 +100,7 @@ def caddy_follows_portal(trial, machine, address):
 
 def stop_all_caddies(trial, servers):
     office = trial.machines["office"]
-    wait_for("a check that says OK", lambda: office.run(f"{CTL} check").returncode == 0)
+    await_ok(trial)
     for machine in servers:
         machine.run("systemctl stop caddy")
     said = wait_for("a critical check", lambda: (done := office.run(f"{CTL} check")).returncode == 2 and done.stdout)
@@ -133,12 +109,17 @@ def stop_all_caddies(trial, servers):
 
 
 def main(trial):
-    servers, address = from_nothing(trial)
-    mailbox = set_mail(trial, servers)
-    for is_silent in True, False:
-        for machine in servers:
-            lose(trial, machine, is_silent, address, mailbox)
-            trial.save("losses.txt")
+    servers, address = from_nothing(trial, f"--name {NAME} --admin {ADMIN}")
+    for machine in servers:
+        await_service(trial, machine, address)
+    mailbox = set_mail(trial)
+    for number, (is_silent, machine) in enumerate(itertools.product((True, False), servers)):
+        mail = lose(trial, machine, is_silent, address, mailbox)
+        if number == 0:
+            trial.expect("  which names the record to remove", trial.network.addresses[machine.host] in mail.text)
+            shorten_waits(trial, servers)
+        bring_back(trial, [machine], address, mailbox)
+        trial.save("losses.txt")
     lose_two(trial, servers[:2], address, mailbox)
     caddy_follows_portal(trial, servers[2], address)
     stop_all_caddies(trial, servers)

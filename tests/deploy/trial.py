@@ -96,14 +96,14 @@ class Trial:
             raise Failed(command, done.returncode)
         return done.stdout
 
-    def join(self, machine):
+    def join(self, machine, options=""):
         """Returns HOST=CODE, and leaves the command waiting."""
         self.commands += 1
-        self.note(f"root@{machine.name}# zhurnalctl join")
-        machine.joining = machine.start("zhurnalctl join")
+        self.note(f"root@{machine.name}# zhurnalctl join {options}".strip())
+        machine.joining = machine.start(f"zhurnalctl join {options}")
         for line in machine.joining.stdout:
             self.note(f"    {line}")
-            if code := re.search(r"(\w{5}-){7}\w{5}", line):
+            if code := re.search(r"(?<=Code: )(\w{5}-){7}\w{5}", line):
                 return f"{machine.host}={code[0]}"
         raise Failed("join printed no code")
 

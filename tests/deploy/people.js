@@ -1,7 +1,7 @@
-// The people of a school while a machine is lost: node loss.js ADDRESS KEY_HASH [LOGIN CODE].
+// The people of a school while something happens to its machines: node people.js SCENE ADDRESS KEY_HASH [LOGIN CODE].
 //
-// With the head's login and code, it gives the teacher and the guardian their passwords, and ends. Otherwise it opens their
-// windows, prints a line, and waits for a line that says that the machine is lost. Its last line has what came then, as JSON.
+// In the scene "passwords", the head has this login and code, and gives a teacher and a guardian theirs. The others open their
+// windows, print a line, and wait for a line that says that it has happened. Their last line has what came then, as JSON.
 const assert = require('node:assert/strict');
 const {once} = require('node:events');
 const {chromium} = require('playwright-core');
@@ -10,7 +10,7 @@ const {PROGRAM, QUIET} = require('../browser/windows.js');
 const PASSWORD = 'длинный пароль';
 const PATIENCE_MS = 200000;
 const SURNAMES = {teacher: 'Магомадова', guardian: 'Дадаева'};
-const [address, keyHash, headLogin, headCode] = process.argv.slice(2);
+const [scene, address, keyHash, headLogin, headCode] = process.argv.slice(2);
 
 async function signIn(p, login, secret = PASSWORD) {
 	await p.fill('#n', login);
@@ -100,12 +100,34 @@ async function liveThroughLoss(browser) {
 	console.log(JSON.stringify({mark, guardian, firstVisit, browser: `Chromium ${browser.version()}`}));
 }
 
+// The portal that has signed her session is revoked meanwhile.
+async function keepWaitingMark(browser) {
+	const teacher = await openWindow(browser);
+	await signIn(teacher, 'teacher');
+	const page = await beginLesson(teacher),
+		before = await countMarks(teacher, page);
+	await teacher.context().setOffline(true);
+	await teacher.keyboard.press('5');
+	await teacher.keyboard.press('Enter');
+	await teacher.waitForSelector('.state >> text=/Ждёт|Ждут/');
+	await teacher.goto('about:blank');
+	console.log('ready');
+	await once(process.stdin, 'data');
+	await teacher.context().setOffline(false);
+	await teacher.goto(address);
+	const recorded = teacher.waitForResponse(answer => answer.url().endsWith('/Append') && answer.status() === 200);
+	await signIn(teacher, 'teacher');
+	await recorded;
+	await teacher.waitForSelector('.state >> text=Всё записано');
+	console.log(JSON.stringify({marks: (await countMarks(teacher, page)) - before}));
+}
+
 (async () => {
 	// Chromium's own resolver takes only one address of a name from /etc/hosts.
 	const args = [...QUIET, '--no-proxy-server', '--disable-features=AsyncDns', `--ignore-certificate-errors-spki-list=${keyHash}`],
 		browser = await chromium.launch({executablePath: PROGRAM, args, timeout: PATIENCE_MS});
 	try {
-		await (headLogin ? givePasswords : liveThroughLoss)(browser);
+		await {passwords: givePasswords, loss: liveThroughLoss, waiting: keepWaitingMark}[scene](browser);
 	} finally {
 		await browser.close();
 		process.stdin.destroy();

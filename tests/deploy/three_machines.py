@@ -1,0 +1,50 @@
+"""A district of three machines and an office, on which the trials of a shared name begin."""
+import json
+import shutil
+import subprocess
+
+from machines import ROOT, run, wait_for
+from trial import COMMANDS_MAX, CTL, get
+
+NAME = "journal.example"
+NAMES = [*((f"{name}.example", NAME, f"{name}.{NAME}") for name in "abc"), ("office.example",), ("far.example",)]
+PEOPLE = ROOT / "tests/deploy/people.js"
+
+
+def from_nothing(trial, options):
+    office = trial.machine("office")
+    shutil.copy(ROOT / "deploy/school.json", office.path("/root"))
+    servers, codes = [trial.machine(name) for name in "abc"], []
+    for machine in servers:
+        trial.type(machine, "apt install -y ./zhurnal.deb caddy")
+        codes.append(trial.join(machine))
+    trial.type(office, "apt install -y ./zhurnal.deb")
+    trial.type(office, f"{CTL} setup {' '.join(codes)} {options}")
+    for machine in servers:
+        trial.joined(machine)
+    address, login, code = trial.add_school("school.json")
+    trial.expect(f"it takes at most {COMMANDS_MAX} commands", trial.commands <= COMMANDS_MAX)
+    run("node", PEOPLE, "passwords", address, trial.key_hash, login, code)
+    trial.note(f"# {trial.commands} commands. The head signs in at {address}, and gives a teacher and a guardian codes.")
+    return servers, address
+
+
+def await_service(trial, machine, address):
+    trial.network.put_first(machine)
+    for own in address, address.replace(NAME, f"{machine.name}.{NAME}"):
+        wait_for(f"{own} on {machine.name}", lambda: get(f"{own}health", trial.trust))
+
+
+def await_ok(trial):
+    wait_for("a check that says OK", lambda: trial.machines["office"].run(f"{CTL} check").returncode == 0)
+
+
+def play(trial, scene, address, happen):
+    """Calls happen() while the people of the scene have their windows open. Returns what they have seen."""
+    people = subprocess.Popen(["node", PEOPLE, scene, address, trial.key_hash], stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE, text=True)
+    trial.expect("the teacher has begun a lesson", people.stdout.readline() == "ready\n")
+    happen()
+    said = people.communicate("now\n")[0]
+    trial.expect("  and the people go on afterwards", people.returncode == 0, said)
+    return json.loads(said)
