@@ -11,6 +11,8 @@ const PASSWORD = 'длинный пароль';
 const PATIENCE_MS = 200000;
 const SURNAMES = {teacher: 'Магомадова', guardian: 'Дадаева'};
 const [scene, address, keyHash, headLogin, headCode] = process.argv.slice(2);
+// What the windows have asked, for the output of a failure.
+const story = [];
 
 async function signIn(p, login, secret = PASSWORD) {
 	await p.fill('#n', login);
@@ -28,6 +30,9 @@ async function signIn(p, login, secret = PASSWORD) {
 async function openWindow(browser) {
 	const p = await browser.newPage();
 	p.setDefaultTimeout(PATIENCE_MS);
+	const note = text => story.push(`${Math.round(performance.now())} ms: ${text}`);
+	p.on('requestfailed', r => note(`${r.url()} ${r.failure().errorText}`));
+	p.on('response', r => r.url().includes('/api/') && note(`${r.url()} ${r.status()}`));
 	await p.goto(address);
 	return p;
 }
@@ -56,13 +61,14 @@ const countMarks = async (p, page) => JSON.stringify(await ask(p, 'call', 'GetPa
 // Opens a new lesson of today, and puts the cursor into its first cell.
 async function beginLesson(teacher) {
 	const [{page}] = (await ask(teacher, 'call', 'ListPages')).pages,
-		{lessons = []} = await ask(teacher, 'call', 'GetPage', {page});
+		{lessons = [], pupils} = await ask(teacher, 'call', 'GetPage', {page});
 	await teacher.goto(`${address}#/page/${page}`);
 	await teacher.waitForSelector('.panel');
 	if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
 	await teacher.selectOption('[aria-label="Номер урока"]', String(lessons.length + 1));
 	await teacher.click('text=Начать урок');
-	await teacher.waitForSelector('td.here');
+	await teacher.waitForSelector(`td.today >> nth=${(lessons.length + 1) * pupils.length - 1}`);
+	await teacher.locator('tr:has(td.today)').first().locator('td.today').nth(lessons.length).click();
 	return page;
 }
 
@@ -128,6 +134,10 @@ async function keepWaitingMark(browser) {
 		browser = await chromium.launch({executablePath: PROGRAM, args, timeout: PATIENCE_MS});
 	try {
 		await {passwords: givePasswords, loss: liveThroughLoss, waiting: keepWaitingMark}[scene](browser);
+	} catch (error) {
+		for (const context of browser.contexts()) story.push(await context.pages()[0].innerText('body'));
+		console.error(story.slice(-80).join('\n'));
+		throw error;
 	} finally {
 		await browser.close();
 		process.stdin.destroy();
