@@ -250,6 +250,28 @@ static bool add_not_called(
     return lesson->not_called != NULL;
 }
 
+/* Diaries share their lessons with others, and show nothing as late. So only pages ask. */
+static void note_extensions(
+    struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
+    size_t marks = 0; /* The lesson has them in the order of the row. */
+    lesson->extended_later = extensions_cover_fact(r->source, r->id, list, held);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (!source_holds(r->source, fact)) {
+            continue;
+        }
+        if (fact->kind == KIND(MARK_SET)) {
+            assert(marks < lesson->n_marks);
+            lesson->marks[marks++]->extended_later =
+                extensions_cover_fact(r->source, r->id, list, fact);
+        } else if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == 0) {
+            lesson->attendance_extended_later = extensions_cover_fact(r->source, r->id, list, fact);
+        }
+    }
+}
+
 /* A lesson of level 1 has the number with which it was recorded. The others count on. */
 static uint32_t number_of(const struct fact *held, uint32_t before)
 {
@@ -262,6 +284,7 @@ static int add_lesson(struct response *r, struct lessons *lessons, const struct 
     if (!SOURCE_ADD(r->source, r->page, lessons, lesson) || !add_not_called(r, held, lesson)) {
         return reading_no_memory(r->reading);
     }
+    note_extensions(r, held, lesson);
     lesson->number = lessons->number = number_of(held, lessons->number);
     int status =
         reading_cut_at(r->reading, &lessons->cut, held->day, &lesson->base, &r->page->n_lessons);

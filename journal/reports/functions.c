@@ -3,6 +3,8 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
+#include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
@@ -255,6 +257,26 @@ static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_va
     }
 }
 
+static void on_is_extended(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    enum { MOMENTS_IN_DAY = 1000000 }; /* A moment is written as 20261123140511. */
+    const char *name = (const char *)sqlite3_value_text(values[0]);
+    const ProtobufCFieldDescriptor *kind = protobuf_c_message_descriptor_get_field_by_name(
+        &zhurnal__v1__event__descriptor, name != NULL ? name : "");
+    const int64_t due = sqlite3_value_int64(values[7]);
+    const uint32_t due_day = (uint32_t)(due / MOMENTS_IN_DAY);
+    const struct extensions_event event = {.kind = kind != NULL ? kind->id : 0,
+        .is_of_written_work = sqlite3_value_int(values[1]) != 0,
+        .is_late = sqlite3_value_int(values[2]) != 0,
+        .page = (uint64_t)sqlite3_value_int64(values[3]),
+        .author = (uint64_t)sqlite3_value_int64(values[4]),
+        .day = (uint32_t)sqlite3_value_int64(values[5]),
+        .recorded_day = (uint32_t)(sqlite3_value_int64(values[6]) / MOMENTS_IN_DAY),
+        .limit_day = due % MOMENTS_IN_DAY == 0 ? pages_day_beside(due_day, -1) : due_day};
+    (void)count;
+    sqlite3_result_int(context, extensions_cover(source_of(context), &event));
+}
+
 /* ---- means ---- */
 
 static void on_mean(sqlite3_context *context, int count, sqlite3_value **values)
@@ -310,8 +332,8 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"period_text", 2, on_period_text}, {"days_between", 2, on_days_between},
         {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
-        {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"mean", 3, on_mean},
-        {"mark_of_mean", 1, on_mark_of_mean}};
+        {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
+        {"mean", 3, on_mean}, {"mark_of_mean", 1, on_mark_of_mean}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

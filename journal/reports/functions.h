@@ -19,6 +19,10 @@
  *     lesson_is_overdue(page, day, teacher, at_ms)  whether the lesson's limit has passed by then,
  *                                                   with its extensions
  *
+ * Whether a later extension covers an event, reads/shared/extensions.c says:
+ *
+ *     is_extended(kind, is_of_written_work, is_late, page, actor, day, recorded, due)
+ *
  * Whether a written work is checked, reads/shared/work_checking.h says:
  *
  *     checked_day(lesson, work)  the day on which the checking ended; NULL: it has not

@@ -280,6 +280,31 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
+			'after days without entries the deputy is offered their extension, and what it covers is not shown as late',
+			async () => {
+				await go(deputy, 'control');
+				await deputy.click('.outage >> text=Продлить');
+				assert.match((await texts(deputy, '.outage b'))[0], /^3–17 ноября /);
+				await check(deputy, 'outage');
+				const [{deadlineExtended: x}] = await school.sends(deputy, () => deputy.click('.outage >> text=Записать'));
+				assert.deepEqual([x.fromDay, x.toDay, x.dueDay], [20261103, TODAY, TOMORROW]);
+				await go(deputy, 'control');
+				await settled(deputy);
+				assert.equal(await deputy.locator('.outage').count(), 0);
+				// This school was set up today, so nothing in it can be late. test_outage.c has the verdicts.
+				await isaeva.route('**/GetPage', async route => {
+					const json = await (await route.fetch()).json();
+					for (const [i, mark] of json.lessons.flatMap(l => l.marks || []).entries())
+						Object.assign(mark, {timeliness: 'TIMELINESS_LATE', extendedLater: i > 0});
+					await route.fulfill({json});
+				});
+				await go(isaeva, `page/${ENGLISH}`);
+				await settled(isaeva);
+				await isaeva.unroute('**/GetPage');
+				assert.equal(await isaeva.locator('td.late').count(), 1);
+			}
+		],
+		[
 			'in the holidays both screens lead to the first school day',
 			async () => {
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)

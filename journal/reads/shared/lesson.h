@@ -24,4 +24,26 @@ bool reading_homework_narrow(Zhurnal__V1__PageHomework *homework, uint64_t pupil
 /* How much a mark on this page counts: its work may have got another weight since. */
 uint32_t reading_weight(struct source *source, uint64_t page, const struct fact *mark);
 
+/* ---- extensions.c ---- */
+
+/* Whether a DeadlineExtended covers an event that was recorded before it. Such an event keeps its
+ * verdict, but pages and reports do not count it as late. Both ask here. */
+
+/* An event with the verdict GRACE or LATE. */
+struct extensions_event {
+    uint32_t kind;
+    bool is_of_written_work; /* Of a mark: it is for a work that is no answer at the lesson. */
+    bool is_late;
+    uint64_t page, author;
+    uint32_t day, recorded_day;
+    uint32_t
+        limit_day; /* Of the verdict's due_at_ms. A midnight belongs to the day that it ends. */
+};
+
+bool extensions_cover(struct source *source, const struct extensions_event *event);
+
+/* The same for a fact of a lesson on this page, with any verdict. row: the lesson's facts. */
+bool extensions_cover_fact(
+    struct source *source, uint64_t page, struct fact_list row, const struct fact *fact);
+
 #endif

@@ -10,10 +10,6 @@ WITH
 first AS MATERIALIZED (SELECT max(day, :from) AS day FROM kept_from), -- earlier days count against nobody
 ids AS MATERIALIZED (           -- between these stand all events of those days that have a time limit
     SELECT min(first_id) AS low, max(last_id) AS high FROM event_count WHERE day BETWEEN (SELECT day FROM first) AND :to),
-extension AS MATERIALIZED (     -- of the limits from one moment to another; a midnight belongs to the day that it ends
-    SELECT from_day, to_day, due_day, page, teacher, from_day * 1000000 AS after, 1000000 * CAST(strftime('%Y%m%d',
-        printf('%d-%02d-%02d', to_day / 10000, to_day / 100 % 100, to_day % 100), '+1 day') AS INTEGER) AS until
-    FROM deadline_extended),
 place AS NOT MATERIALIZED (     -- the page of an event
     SELECT id, page FROM lesson_held_all UNION ALL SELECT id, page FROM final_mark_set_all
     UNION ALL SELECT e.id, l.page FROM attendance_taken_all e JOIN lesson_held_all l USING (lesson)
@@ -24,20 +20,16 @@ place AS NOT MATERIALIZED (     -- the page of an event
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN lesson_held_all l USING (lesson)
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN work_set_all w USING (work)
               JOIN lesson_held_all l ON l.lesson = w.lesson),
-late AS MATERIALIZED (          -- marks and roll calls were due on the lesson's own day, before their limit on the next one
-    SELECT actor, timeliness, due, recorded / 1000000 AS recorded,
-           iif(kind = 'attendance_taken' OR kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
-               JOIN work_set_all w USING (work) WHERE m.id = event.id), 'ANSWER') = 'ANSWER', day, 0) AS due_day,
-           iif((SELECT max(page) FROM extension) > 0, (SELECT page FROM place WHERE id = event.id), 0) AS page
-    FROM event
-    WHERE EXISTS (SELECT 1 FROM extension) AND timeliness IN ('GRACE', 'LATE') AND day BETWEEN (SELECT day FROM first) AND :to
-      AND id BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)),
 extended AS MATERIALIZED (
-    SELECT actor, sum(timeliness = 'GRACE') AS grace, sum(timeliness = 'LATE') AS late FROM late e
-    WHERE EXISTS (SELECT 1 FROM extension x
-                  WHERE x.teacher IN (0, e.actor) AND x.page IN (0, e.page) AND e.recorded <= x.due_day
-                    AND (e.timeliness = 'LATE' AND e.due > x.after AND e.due <= x.until
-                         OR e.due_day BETWEEN x.from_day AND x.to_day))
+    SELECT actor, sum(timeliness = 'GRACE') AS grace, sum(timeliness = 'LATE') AS late
+    FROM event
+    WHERE EXISTS (SELECT 1 FROM deadline_extended) AND timeliness IN ('GRACE', 'LATE')
+      AND day BETWEEN (SELECT day FROM first) AND :to AND id BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
+      AND is_extended(kind, kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
+                          JOIN work_set_all w USING (work) WHERE m.id = event.id), 'ANSWER') != 'ANSWER',
+                      timeliness = 'LATE',
+                      iif((SELECT max(page) FROM deadline_extended) > 0, (SELECT page FROM place WHERE id = event.id), 0),
+                      actor, day, recorded, due)
     GROUP BY actor),
 -- Without an extension nobody is late before 12:00 of the day after he could write at all.
 counted AS MATERIALIZED (

@@ -141,7 +141,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 					c.marks.map(m => m?.was),
 					'/'
 				);
-		const isLate = !typed && c.marks.some(m => m?.timeliness === 'TIMELINESS_LATE'),
+		const isLate = !typed && c.marks.some(m => m?.timeliness === 'TIMELINESS_LATE' && !m.extendedLater),
 			fixed = c.marks.some(m => m?.corrections) && !old;
 		const cls = join(
 			[

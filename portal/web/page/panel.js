@@ -92,7 +92,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		else if (text) line(first.recordedAtMs ? `Записано ${when(+first.recordedAtMs)}` : 'Записано');
 		else if (grid.shut()) line(grid.shut());
 		else line(c.att ? WORDS[c.att] : 'Отметки нет');
-		if (first?.timeliness === 'TIMELINESS_LATE') warn('Позже срока');
+		if (first?.timeliness === 'TIMELINESS_LATE' && !first.extendedLater) warn('Позже срока');
 		if (first?.timeliness === 'TIMELINESS_IMPORTED') line('Перенесено из прежнего журнала');
 		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
 		if (text && !typed && c.marks.some(m => m?.corrections))

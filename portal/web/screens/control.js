@@ -10,6 +10,7 @@ import {retakesOf} from '../year/later.js';
 import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
+import outageOffer from '../desk/outage.js';
 import {caption, desk, printButton, rowsOf, twoColumns} from '../desk/parts.js';
 
 export const nameOf = p => `${p.className}, ${p.subjectName}`;
@@ -44,7 +45,7 @@ export default async function control(root) {
 		'div.with',
 		h('h2', 'Замены и сроки'),
 		button('Замена', () => instead()),
-		button('Продлить срок', () => later())
+		button('Продлить срок', () => fill(decisions, later(today(), today(), said)))
 	);
 	// On a narrow screen these lessons stand below all classes.
 	const uncovered = h('section', morning),
@@ -56,6 +57,7 @@ export default async function control(root) {
 			h('div.end', printButton(), jump)
 		],
 		reminder,
+		outageOffer(later),
 		retakesOf('forHead'),
 		twoColumns([pupils, list], [uncovered, gaps, closingSections(), h('section', deciding, decisions)])
 	);
@@ -125,15 +127,17 @@ export default async function control(root) {
 	async function instead() {
 		fill(decisions, await (await import('../staff/instead.js')).default(span(), said));
 	}
-	function later() {
+	function later(first, last, tell) {
 		const [from, to] = span(),
-			due = dayField(addDays(today(), 1));
+			due = dayField(Math.max(last, schoolDay(addDays(today(), 1))));
+		from.set(first);
+		to.set(last);
 		const fields = {'Сроки с': from, по: to, 'Перенести на': due, Причина: words(200, {value: 'Не было интернета'})};
 		const build = (fromDay, toDay, dueDay, why) => [
 				'Продление срока',
 				{deadlineExtended: {fromDay, toDay, dueDay, reasonPart: about(me.person, why)}}
 			],
-			then = () => said(`Срок продлён всей школе до конца дня ${dayText(due.day)}.`);
-		fill(decisions, line(fields, 'Записать', build, then));
+			then = () => tell(`Срок продлён всей школе до конца дня ${dayText(due.day)}.`);
+		return line(fields, 'Записать', build, then);
 	}
 }
