@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LEVEL_OF_HOURS = 10, LAST_WEEKDAY = 7, COLUMNS = 5 };
+enum { LEVEL_OF_HOURS = 10, LEVEL_OF_CARRIED = 11, LAST_WEEKDAY = 7, COLUMNS = 5 };
 
 /* Of the short text: a lesson of the timetable, of the journal, or of both. */
 struct line {
@@ -209,14 +209,22 @@ static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
     }
 }
 
-static void write_homework(struct html *html, const Zhurnal__V1__DiaryLesson *line)
+/* A paper that was printed below level 11 keeps its text, and so its hash. */
+static void write_homework(
+    struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
-    for (size_t i = 0; line != NULL && i < line->n_due; i++) {
+    const Zhurnal__V1__DiaryLesson *line = line_at(w, hour->due_line);
+    const size_t carried = w->diary->level >= LEVEL_OF_CARRIED ? hour->n_carried : 0;
+    for (size_t i = 0; i < carried + (line != NULL ? line->n_due : 0); i++) {
+        const bool is_carried = i < carried;
+        const Zhurnal__V1__PageHomework *homework =
+            is_carried ? hour->carried[i] : line->due[i - carried];
         html_text(html, i > 0 ? "\n" : "");
-        html_text(html, line->due[i]->text);
-        for (size_t k = 0; k < line->due[i]->n_attachments; k++) {
+        html_text(html, is_carried ? "С урока, которого не было: " : "");
+        html_text(html, homework->text);
+        for (size_t k = 0; k < homework->n_attachments; k++) {
             html_text(html, k == 0 ? "\nФайлы: " : ", ");
-            html_text(html, line->due[i]->attachments[k]->name);
+            html_text(html, homework->attachments[k]->name);
         }
     }
 }
@@ -239,7 +247,7 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     html_put(html, "td", "room", hour->cancelled ? "" : hour->room);
     html_begin(html, "td", "text");
     write_changes(html, hour);
-    write_homework(html, line_at(w, hour->due_line));
+    write_homework(html, w, hour);
     for (size_t i = 0; held != NULL && i < held->lesson->n_comments; i++) {
         html_begin(html, "em", NULL);
         html_text(html, " ");

@@ -4,6 +4,8 @@
 #include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/rules/deadlines.h"
 
@@ -116,35 +118,74 @@ static bool may_give_homework(struct hours *h, const struct schedule_lesson *les
             KIND(HOMEWORK_SET)) == NULL;
 }
 
-/* Sets *is_awaited by the last lesson of the day, and says whether there is one. */
-static bool note_last(struct hours *h, const struct schedule_day *lessons, bool *is_awaited)
+/* What the days so far leave to the page's next lesson. */
+struct left {
+    bool is_awaited;                     /* The last lesson may still give homework. */
+    Zhurnal__V1__PageHomework **carried; /* It was due at lessons that did not take place. */
+    size_t n_carried;
+};
+
+/* NULL: no lesson of the day takes place. */
+static const struct schedule_lesson *last_of(const struct schedule_day *lessons)
 {
     for (size_t i = lessons->n_at; i > 0; i--) {
-        if (!lessons->at[i - 1]->is_cancelled) {
-            *is_awaited = may_give_homework(h, lessons->at[i - 1]);
-            return true;
+        if (!lessons->at[i - 1]->is_cancelled || lessons->at[i - 1]->held != 0) {
+            return lessons->at[i - 1];
         }
     }
-    return false;
+    return NULL;
 }
 
-static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, bool *is_awaited)
+static bool carry_homework(
+    struct hours *h, const struct fact *opened, uint32_t day, struct left *left)
 {
+    const struct fact_list list = days_on(&h->source->facts, opened->page.page, day);
     bool ok = true;
-    bool is_found = false;
-    for (int back = 1; ok && !is_found && back <= BACK_DAYS; back++) {
-        struct schedule_day lessons;
-        ok = schedule_read_day(schedule, days_later(day, -back), &lessons);
-        is_found = ok && note_last(h, &lessons, is_awaited);
+    for (size_t i = 0; ok && i < list.count; i++) {
+        if (list.at[i].kind != KIND(HOMEWORK_SET) || !source_holds(h->source, &list.at[i]) ||
+            people_on_page(&h->source->facts, opened, h->pupil, day) == NULL) {
+            continue;
+        }
+        Zhurnal__V1__PageHomework *homework = reading_homework(h->source, &list.at[i]);
+        ok = homework != NULL &&
+            (!reading_homework_narrow(homework, h->pupil) ||
+                SOURCE_ADD(h->source, left, carried, homework));
     }
     return ok;
 }
 
-/* A lesson that is held outside the timetable gets its hour from its line. */
-static bool add_planned(
-    struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, bool is_awaited)
+static bool note_day(struct hours *h, const struct fact *opened, const struct schedule_day *lessons,
+    struct left *left)
 {
-    if (!lesson->is_planned) {
+    const struct schedule_lesson *last = last_of(lessons);
+    if (last != NULL) {
+        *left = (struct left){.is_awaited = may_give_homework(h, last)};
+        return true;
+    }
+    return lessons->n_at == 0 || carry_homework(h, opened, lessons->at[0]->day, left);
+}
+
+/* Notes the days before this one, from the last lesson that took place on. */
+static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
+{
+    struct schedule_day before[BACK_DAYS];
+    int count = 0;
+    bool ok = true;
+    do {
+        ok = schedule_read_day(schedule, days_later(day, -count - 1), &before[count]);
+    } while (ok && last_of(&before[count++]) == NULL && count < BACK_DAYS);
+    while (ok && count > 0) {
+        ok = note_day(h, schedule->opened, &before[--count], left);
+    }
+    return ok;
+}
+
+/* A lesson that is held outside the timetable gets its hour from its line, unless it carries
+ * homework. */
+static bool add_planned(
+    struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, struct left *left)
+{
+    if (!lesson->is_planned && (lesson->held == 0 || left->n_carried == 0)) {
         return true;
     }
     Hour *hour = add_hour(h, schedule->opened, lesson->day, lesson->slot);
@@ -153,7 +194,13 @@ static bool add_planned(
     }
     hour->room = lesson->room != NULL ? lesson->room : hour->room;
     hour->cancelled = lesson->is_cancelled && lesson->held == 0;
-    hour->homework_awaited = is_awaited && !hour->cancelled;
+    hour->homework_awaited = left->is_awaited && !hour->cancelled;
+    if (!hour->cancelled && left->n_carried > 0) {
+        hour->carried = left->carried;
+        hour->n_carried = left->n_carried;
+        *left = (struct left){0};
+        hour->homework_awaited = false;
+    }
     put_times(h, schedule->opened, hour);
     put_moves(lesson, hour);
     return hour->cancelled || put_substitute(h, schedule, lesson, hour);
@@ -171,16 +218,16 @@ static uint32_t first_day_of(const struct page_stay *stay, uint32_t from)
 static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t from)
 {
     struct schedule schedule = {.source = h->source, .bells = &h->bells, .opened = stay->opened};
-    bool is_awaited = false;
+    struct left left = {0};
     uint32_t day = first_day_of(stay, from);
-    bool ok = look_back(h, &schedule, day, &is_awaited);
+    bool ok = look_back(h, &schedule, day, &left);
     for (; ok && day <= stay->days.to; day = days_later(day, 1)) {
         struct schedule_day lessons;
         ok = schedule_read_day(&schedule, day, &lessons);
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
-            ok = add_planned(h, &schedule, lessons.at[i], is_awaited);
+            ok = add_planned(h, &schedule, lessons.at[i], &left);
         }
-        (void)note_last(h, &lessons, &is_awaited);
+        ok = ok && note_day(h, stay->opened, &lessons, &left);
     }
     return ok;
 }

@@ -114,6 +114,15 @@ static void put_move(struct ical *ical, const char *title, uint32_t day, uint32_
     }
 }
 
+static void put_homework(
+    struct ical *ical, const char *title, const Zhurnal__V1__PageHomework *homework)
+{
+    put_paragraph(ical, title, homework->text);
+    if (homework->n_attachments > 0) {
+        put_paragraph(ical, "", "К заданию есть файлы. Они открываются в дневнике.");
+    }
+}
+
 static void put_description(
     struct ical *ical, const Zhurnal__V1__DiaryHour *hour, const Zhurnal__V1__DiaryLesson *line)
 {
@@ -123,11 +132,11 @@ static void put_description(
     if (hour->replaced_page != 0) {
         put_paragraph(ical, "Вместо урока: ", hour->replaced_subject_name);
     }
+    for (size_t i = 0; i < hour->n_carried; i++) {
+        put_homework(ical, "С урока, которого не было: ", hour->carried[i]);
+    }
     for (size_t i = 0; line != NULL && i < line->n_due; i++) {
-        put_paragraph(ical, "", line->due[i]->text);
-        if (line->due[i]->n_attachments > 0) {
-            put_paragraph(ical, "", "К заданию есть файлы. Они открываются в дневнике.");
-        }
+        put_homework(ical, "", line->due[i]);
     }
     if (ical->paragraphs > 0) {
         end(ical);

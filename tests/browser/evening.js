@@ -305,6 +305,21 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
+			'homework of a cancelled lesson stands at the next one, in the diary and in the calendar',
+			async () => {
+				await record(deputy, 'DEPUTY', {day: TOMORROW, lessonCancelled: {page: ALGEBRA, slot: 3}});
+				await go(mother, `week/${UMAR}`);
+				assert.match((await texts(mother, '#d20261120 .hour'))[0], /Алгебра .*Задано на 19 ноября, но урока не было: № 498/);
+				await check(mother, 'carried');
+				await go(mother, 'calendar');
+				const part = mother.locator('section', {hasText: 'Умар'});
+				await part.locator('text=Получить адрес').click();
+				const feed = await (await mother.request.get(await part.locator('input').inputValue())).text(),
+					friday = feed.replaceAll('\r\n ', '').split('BEGIN:VEVENT').find(event => event.includes('UID:20261120-1-'));
+				assert.match(friday, /DESCRIPTION:С урока\\, которого не было: № 498/);
+			}
+		],
+		[
 			'in the holidays both screens lead to the first school day',
 			async () => {
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)

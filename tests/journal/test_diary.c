@@ -1,4 +1,6 @@
 /* GetDiary: what a pupil and the family read. */
+#include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -204,6 +206,60 @@ static void test_says_the_level_of_its_index(void **state)
     assert_int_equal(read_diary(f, ANNA)->n_hours, 0);
 }
 
+/* The homework that the hour of this Monday has got from cancelled lessons, as "a;b;". */
+static const char *carried_to(struct rules_fixture *f, uint64_t pupil, uint32_t day, size_t hour)
+{
+    static char text[128];
+    const char *first = NULL;
+    /* It makes no difference whether the cancelled lessons are among the days that are asked for.
+     */
+    const uint32_t starts[] = {day, MONDAY};
+    for (size_t k = 0; k < 2; k++) {
+        Zhurnal__V1__GetDiaryRequest request = diary_of(pupil);
+        request.with_hours = true;
+        request.from_day = starts[k];
+        request.to_day = day;
+        const Zhurnal__V1__GetDiaryResponse *diary = views_read_as(f, HEAD, 0, DIARY, &request);
+        const Zhurnal__V1__DiaryHour *at = diary->hours[diary->n_hours - 2 + hour];
+        char *out = text + k * sizeof text / 2;
+        out[0] = '\0';
+        for (size_t i = 0; i < at->n_carried; i++) {
+            snprintf(out + strlen(out), sizeof text / 2 - strlen(out), "%s;", at->carried[i]->text);
+        }
+        assert_false(at->n_carried > 0 && at->homework_awaited);
+        first = first != NULL ? first : out;
+        assert_string_equal(first, out);
+    }
+    return first;
+}
+
+/* The page has two lessons each Monday. */
+static void test_carries_homework_to_the_next_lesson_that_takes_place(void **state)
+{
+    enum { SECOND = 20261130, THIRD = 20261207, FOURTH = 20261214, FIFTH = 20261221 };
+#define CANCEL   "{'lesson_cancelled': {'page': 130, 'slot': %d}}"
+#define HOMEWORK "{'homework_set': {'lesson': 1000, 'text': '%s', 'due_day': %d}}"
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, SET_UP_DAY, 2);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    STORY(f, TEACHER, MONDAY, HOMEWORK "," HOMEWORK, "a", SECOND, "b", THIRD);
+    STORY(f, TEACHER, MONDAY,
+        "{'homework_set': {'lesson': 1000, 'text_part': 1, 'pupils': [41], 'due_day': %d}}",
+        SECOND);
+    STORY(f, DEPUTY, SECOND, CANCEL, 1);
+    assert_string_equal(carried_to(f, BORIS, THIRD, 0), "");
+    STORY(f, DEPUTY, SECOND, CANCEL, 2);
+    assert_string_equal(carried_to(f, BORIS, THIRD, 0), "a;");
+    assert_string_equal(carried_to(f, ANNA, THIRD, 0), "a;Текст;");
+    assert_string_equal(carried_to(f, BORIS, THIRD, 1), "");
+    STORY(f, DEPUTY, THIRD, CANCEL, 1);
+    assert_string_equal(carried_to(f, BORIS, THIRD, 0), "");
+    assert_string_equal(carried_to(f, BORIS, THIRD, 1), "a;");
+    STORY(f, DEPUTY, THIRD, CANCEL, 2);
+    assert_string_equal(carried_to(f, BORIS, FOURTH, 0), "a;b;");
+    assert_string_equal(carried_to(f, BORIS, FIFTH, 0), "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -216,6 +272,8 @@ int main(void)
             test_says_when_a_week_was_signed, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             test_says_the_level_of_its_index, rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(test_carries_homework_to_the_next_lesson_that_takes_place,
+            rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(test_is_of_a_pupil, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             test_fresh_tables_give_the_same_page_and_diary, rules_set_up, rules_tear_down),

@@ -15,7 +15,7 @@ import {subjectOf} from '../lib/me.js';
  * @typedef {{day: number, slot?: number, fromMinute?: number, toMinute?: number, room?: string, page: string, subject: string,
  *   subjectName: string, line?: number, dueLine?: number, homeworkAwaited?: boolean, cancelled?: boolean, movedToDay?: number,
  *   movedToSlot?: number, movedFromDay?: number, movedFromSlot?: number, substituteName?: string, replacedSubjectName?: string,
- *   absenceAtMs?: string}} Planned
+ *   absenceAtMs?: string, carried?: Homework[]}} Planned
  * @typedef {Planned & {lesson?: Lesson, due: Homework[]}} Hour
  * @typedef {{subject: string, period: string, mean?: number, debts?: number, finalMark?: Mark['mark'], day?: number}} Result
  * @typedef {{index: string, className?: string, lessons?: {subjectName: string, lesson?: Lesson, due?: Homework[]}[],
@@ -55,7 +55,7 @@ export async function readWeek(pupil, monday, read = call) {
 		hours: hours.map(hour => ({
 			...hour,
 			lesson: lines[(hour.line || 0) - 1]?.lesson,
-			due: lines[(hour.dueLine || 0) - 1]?.due || []
+			due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
 		}))
 	};
 }

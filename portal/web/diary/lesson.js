@@ -71,6 +71,7 @@ function homework(hour, {child, since}) {
 	const tasks = tasksOf(hour);
 	if (tasks.length)
 		return tasks.map(task => [
+			hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
 			h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')]),
 			showFiles(task.attachments)
 		]);
