@@ -76,7 +76,8 @@ static bool check_no_records_before(struct judgement *j)
     for (size_t i = 0; i + 1 < j->number; i++) {
         uint32_t kind = (uint32_t)j->entry->draft->events[i]->kind_case;
         if ((event_table_find(kind)->flags & EVENT_IS_IMPORTED) != 0 ||
-            kind == KIND(ENTRY_CORRECTED) || kind == KIND(MESSAGE_SENT)) {
+            kind == KIND(ENTRY_CORRECTED) || kind == KIND(MESSAGE_SENT) ||
+            kind == KIND(ABSENCE_REPORTED)) {
             return judge_refuse(j, RULE_NOT_MIXED);
         }
     }

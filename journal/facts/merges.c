@@ -124,6 +124,9 @@ size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX])
         return one(fields, &fact->attendance.pupil);
     case KIND(ABSENCE_EXCUSED):
         return one(fields, &fact->excuse.pupil);
+    case KIND(ABSENCE_REPORTED):
+        fields[1] = &fact->author;
+        return 1 + one(fields, &fact->excuse.pupil);
     case KIND(COMMENT_ADDED):
         return one(fields, &fact->text.pupil);
     case KIND(MARK_SET):

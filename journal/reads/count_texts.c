@@ -98,7 +98,7 @@ static bool may_show(struct counting *c, uint64_t index, const struct coverage_t
     const struct journal_reader *reader = c->source->reader;
     return part->before == COVERAGE_OPEN && c->trial.act == NULL &&
         part->category != CATEGORY(CONTACT) && part->kind != 0 &&
-        part->kind != KIND(MESSAGE_SENT) &&
+        part->kind != KIND(MESSAGE_SENT) && part->kind != KIND(ABSENCE_REPORTED) &&
         journal_verdict(reader->views, reader->journal, index, &c->arena, &verdict) &&
         verdict.outcome == VERDICT_ACCEPTED;
 }

@@ -40,4 +40,11 @@ bool lessons_judge_time(
  * same time limit hold as for recording it. */
 bool lessons_may_void(struct judgement *j, uint64_t lesson);
 
+/* The days of an AbsenceReported. It stands in ROW_MESSAGES by the month of its own day, so these
+ * limits also say in which months a reader must look. */
+enum {
+    ABSENCES_BACK_DAYS = 31,  /* From its first day to the day of the event. */
+    ABSENCES_AHEAD_DAYS = 92, /* From the day of the event to its last day. */
+};
+
 #endif

@@ -60,6 +60,7 @@ static const struct read_method reads[] = {
     READ("PreviewMerge", preview_merge, reads_preview_merge),
     READ("GetSchool", get_school, reads_get_school),
     READ("GetTimetable", get_timetable, reads_get_timetable),
+    READ("ListAbsences", list_absences, reads_list_absences),
     READ("GetYearResults", get_year_results, reads_get_year_results),
     READ("ListMessages", list_messages, reads_list_messages),
     READ("ListPages", list_pages, reads_list_pages),

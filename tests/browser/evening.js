@@ -320,6 +320,62 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
+			'a parent reports an illness, the class teacher confirms it, and the next teacher learns only the days',
+			async () => {
+				const lapina = await visit('lapina', PHONE);
+				await go(mother, `home/${UMAR}`);
+				await mother.click('text=Ребёнок заболел');
+				await mother.click('text=/До.конца недели/');
+				await mother.fill('main textarea', 'Вызвали <b>врача</b>.');
+				await check(mother, 'ill');
+				await school.sends(mother, () => mother.click('text=/Сообщить в.школу/'));
+				await mother.locator('.reported', {hasText: /не.подтвердил/}).waitFor();
+				assert.deepEqual(await texts(mother, '.reported h2'), ['Умар болеет, 18–20 ноября']);
+				await check(mother, 'ill-sent');
+
+				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_ABSENT'}];
+				await record(isaeva, 'SUBJECT_TEACHER', {attendanceTaken: {lesson: `${ENGLISH}18`, exceptions}});
+				await go(lapina, `page/${ALGEBRA}/${TODAY}/2`);
+				await lapina.waitForSelector('.hint');
+				await check(lapina, 'ill-hint');
+				assert.deepEqual(await texts(lapina, '.hint'), ['семья предупредила, на 1-м уроке «н»']);
+				const {body} = await school.ask(isaeva, 'ListAbsences', {page: ENGLISH});
+				assert.deepEqual(body.reports, [{pupil: UMAR, fromDay: TODAY, toDay: 20261120}]);
+
+				await go(lapina, 'absences');
+				await lapina.waitForSelector('.bar nav a[href="#/absences"] .unread');
+				assert.deepEqual(await texts(lapina, '.reported blockquote'), ['Вызвали <b>врача</b>.']);
+				await check(lapina, 'ill-confirm');
+				await school.sends(lapina, () => lapina.click('text="Подтвердить"'));
+				await lapina.waitForSelector('.talks >> text=/болезнь. Записано/');
+				await mother.waitForSelector('.reported >> text=Подтверждено');
+
+				await mother.click('.reported >> text=Продлить');
+				await mother.fill('.dayfield >> nth=1', '24.11.2026');
+				await school.sends(mother, () => mother.click('text=/Сообщить в.школу/'));
+				await go(lapina, 'absences');
+				await school.sends(lapina, () => lapina.click('text="Подтвердить"'));
+				await lapina.waitForSelector('.talks >> text=/24.ноября/');
+				assert.equal((await texts(lapina, '.talks li')).filter(line => /Записано/.test(line)).length, 1);
+				await lapina.context().close();
+			}
+		],
+		[
+			'a report without a network says that the school does not know yet, arrives later, and can be taken back',
+			async () => {
+				await go(mother, `home/${KHAVA}/ill`);
+				await settled(mother);
+				await mother.route('**/Append', route => route.fulfill({status: 503, json: {code: 14}}));
+				await mother.click('text=/Сообщить в.школу/');
+				await mother.waitForSelector('.reported.due >> text=/школа ещё не.знает/');
+				await mother.unroute('**/Append');
+				await mother.evaluate(() => dispatchEvent(new Event('online')));
+				await mother.waitForSelector('text=Отозвать');
+				await school.sends(mother, () => mother.click('text=Отозвать'));
+				await mother.waitForSelector('.reported', {state: 'detached'});
+			}
+		],
+		[
 			'in the holidays both screens lead to the first school day',
 			async () => {
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)

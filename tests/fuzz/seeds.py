@@ -44,7 +44,7 @@ REFLECTION, PACKED = 255, 32  # A method and a flag of fuzz_server.c.
 READS = ["GetClass", "GetControl", "GetCredential", "GetDiary", "GetAccess", "GetHistory", "ListMessages", "ListNotices",
          "GetPage", "ListPages", "GetPerson", "ListPersons", "GetSchool", "ListSubscriptions", "GetTimetable",
          "GetRoster", "SampleCredentials", "PreviewMerge", "ListWitnesses", "ListFiles", "ListRequests",
-         "ListErasures", "CountTexts", "ExportPerson", "GetYearResults"]
+         "ListErasures", "CountTexts", "ExportPerson", "GetYearResults", "ListAbsences"]
 READ, AUDITOR = 0x80, 0x40
 # Of tests/lib/rules_fixture.h.
 PEOPLE = {"HEAD": 11, "DEPUTY": 12, "SECRETARY": 13, "SUBJECT_TEACHER": 21, "CLASS_TEACHER": 23, "GUARDIAN": 31, "PUPIL": 41,

@@ -12,7 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, PAGE_ID, ROOT, TEACHER, WAIT_S, Count, Node, append, call
 from alone import entry_pb2, journal_pb2, page_pb2
 from google.protobuf import json_format
-from zhurnal.v1 import erasure_lists_pb2, overall_pb2, proof_pb2, reads_pb2, year_results_pb2
+from zhurnal.v1 import absence_pb2, erasure_lists_pb2, overall_pb2, proof_pb2, reads_pb2, year_results_pb2
 
 LINES_MAX = 40
 OUTAGE_S = 3
@@ -89,7 +89,8 @@ def check_examples(count):
     without = set(journal_pb2.DESCRIPTOR.services_by_name["JournalService"].methods_by_name) - dict(examples).keys()
     count.expect("only Append has no example of a call", without == {"Append"}, *without)
     for method, request in examples:
-        modules = (journal_pb2, page_pb2, proof_pb2, erasure_lists_pb2, year_results_pb2, overall_pb2, reads_pb2)
+        modules = (journal_pb2, page_pb2, proof_pb2, erasure_lists_pb2, year_results_pb2, overall_pb2, reads_pb2,
+                   absence_pb2)
         kind = next(filter(None, (getattr(each, f"{method}Request", None) for each in modules)))
         json_format.Parse(request.replace("…", "AAAA"), kind())
 

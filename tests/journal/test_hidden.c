@@ -130,6 +130,8 @@ static void tell_lesson(struct rules_fixture *f)
     say(f, BY(CLASS_TEACHER, CLASS_TEACHER, ANNA, "тайна-справки"),
         "{'absence_excused': {'pupil': 41, 'from_day': 20261123, 'to_day': 20261123, "
         "'absence_reason': 1, 'document_part': 1}}");
+    say(f, BY(GUARDIAN, GUARDIAN, ANNA, "тайна-болезни"),
+        "{'absence_reported': {'pupil': 41, " WEEK ", 'absence_reason': 2, 'text_part': 1}}");
     say(f, BY(TEACHER, SUBJECT_TEACHER, TEACHER, "тайна-письма"),
         "{'message_sent': {'staff': [11], 'text_part': 1}}");
     STORY(f, GUARDIAN, MONDAY, "{'printout_requested': {'pupil': 41, 'weekly': true}}");
@@ -204,6 +206,7 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(get_roster, "'with_records': true, 'with_old_marks': true,"),
     HEAD_ASKS(get_timetable, "'class_id': 110, " WEEK ","),
     HEAD_ASKS(get_year_results, "'year': 100,"),
+    HEAD_ASKS(list_absences, "'pupil': 41, 'from_day': 20261123,"),
     HEAD_ASKS(list_files, ""),
     HEAD_ASKS(list_messages, ""),
     HEAD_ASKS(list_pages, "'class_id': 110, 'day': 20261123,"),
@@ -285,6 +288,7 @@ static char *read_all(struct rules_fixture *f)
     }
     run_reports(f, out);
     assert_int_equal(fclose(out), 0);
+    assert_null(strstr(text, "тайна-болезни")); /* The head never reads it. */
     return text;
 }
 

@@ -224,6 +224,9 @@ static void record_both_guardians(struct rules_fixture *f)
         "{'message_sent': {'guardians': [32], 'text_part': 1}}");
     PERSON_SAYS(f, FATHER, GUARDIAN, "32:father@example.org",
         "{'subscription_set': {'channel': 1, 'topics': [1], 'address_part': 1, 'code': '424242'}}");
+    PERSON_SAYS(f, FATHER, GUARDIAN, "41:Жар, со слов отца",
+        "{'absence_reported': {'pupil': 41, 'from_day': 20261123, 'to_day': 20261123, "
+        "'absence_reason': 2, 'text_part': 1}}");
     STORY(f, FATHER, MONDAY, "{'diary_acknowledged': {'pupil': 41}}");
     STORY(f, FATHER, MONDAY, "{'calendar_address_set': {'pupil': 41}}");
     const struct rules_event asked =
@@ -256,6 +259,7 @@ static void nothing_of_another_guardian_is_there(void **state)
     }
     const char *text = about(f, ANNA, FATHER);
     PERSON_HAS(text, "Ответ отца");
+    PERSON_HAS(text, "Жар, со слов отца");
     PERSON_HAS(text, "Лично отцу");
     PERSON_HAS(text, "Ещё отцу");
     PERSON_HAS(text, "Отказ отцу");

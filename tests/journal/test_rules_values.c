@@ -27,7 +27,8 @@ static struct school_draft *begin_as(struct rules_fixture *f, const char *role)
         uint64_t person;
         Zhurnal__V1__Role role;
     } people[] = {{"HEAD", HEAD, ROLE(HEAD)}, {"DEPUTY", DEPUTY, ROLE(DEPUTY)},
-        {"SECRETARY", SECRETARY, ROLE(SECRETARY)}, {"TEACHER", TEACHER, ROLE(SUBJECT_TEACHER)}};
+        {"SECRETARY", SECRETARY, ROLE(SECRETARY)}, {"TEACHER", TEACHER, ROLE(SUBJECT_TEACHER)},
+        {"GUARDIAN", GUARDIAN, ROLE(GUARDIAN)}};
     for (size_t i = 0; i < sizeof people / sizeof *people; i++) {
         if (strcmp(people[i].name, role) == 0) {
             return rules_begin(f, people[i].person, people[i].role, MONDAY);

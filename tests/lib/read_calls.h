@@ -44,6 +44,7 @@ static const struct {
     CALL(reads_list_erasures, list_erasures),
     CALL(reads_count_texts, count_texts),
     CALL(reads_export_person, export_person),
+    CALL(reads_list_absences, list_absences),
     CALL(reads_get_year_results, get_year_results),
     CALL(reads_list_printouts, list_printouts),
     CALL(reads_get_overall_marks, get_overall_marks),

@@ -350,6 +350,23 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person)
         read_rights_to_person(access, READ_RIGHTS_DIARY, person);
 }
 
+bool read_rights_as_family(const struct read_rights *access, uint64_t pupil)
+{
+    bool is = false;
+    for (size_t i = 0; i < access->count && !is && pupil != 0; i++) {
+        is = access->grants[i]->pupil == pupil &&
+            scope_of(access, access->grants[i], READ_RIGHTS_DIARY) != READ_RIGHTS_NONE;
+    }
+    return is;
+}
+
+bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t class_id)
+{
+    return access->reads_all ||
+        (read_rights_to_report(access, 1U << ROLE(CLASS_TEACHER), class_id) &&
+            people_class_teacher(access->facts, access->person, class_id, access->today) != NULL);
+}
+
 bool read_rights_to_work_letters(const struct read_rights *access)
 {
     return access->role != ROLE(GUARDIAN) && access->role != ROLE(PUPIL) &&

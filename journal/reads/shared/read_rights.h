@@ -69,6 +69,11 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person);
 /* Whether the actor holds one of these roles (1 << role) for the whole school, or for this class;
  * class_id 0: the report is about more than a class. */
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id);
+/* Whether the actor reads as this pupil, or as his guardian. */
+bool read_rights_as_family(const struct read_rights *access, uint64_t pupil);
+/* Whether the actor reads as today's class teacher of this class: a post that is only near does not
+ * count. */
+bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t class_id);
 /* Whether the actor reads what he has written or got as a member of the staff. */
 bool read_rights_to_work_letters(const struct read_rights *access);
 

@@ -24,6 +24,7 @@ const KINDS = {
 	entry_corrected: 'исправление',
 	comment_added: 'замечание',
 	absence_excused: 'причина пропуска',
+	absence_reported: 'сообщение семьи о пропуске',
 	page_signed_off: 'подпись страницы',
 	entry_voided: 'отмена записи',
 	message_sent: 'сообщение',

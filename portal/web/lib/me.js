@@ -8,7 +8,7 @@ import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
-const NOBODY = {person: '', name: '', short: '', grants: [], roles: []};
+const NOBODY = {person: '', name: '', short: '', level: 0, grants: [], roles: []};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
 /**

@@ -1,9 +1,11 @@
-// The number of unread messages, beside «Сообщения» in the bar of every role.
+// The number of unread messages, beside «Сообщения» in the bar of every role. A class teacher also sees how many absences of which
+// families have told wait for her.
 //
 // It is asked for with each screen, and again when somebody is at work. There is no timer: that would keep the session of an
 // abandoned computer from ending.
 import {fresh, link} from './api.js';
-import {me} from './me.js';
+import {grantsOf, holds, me} from './me.js';
+import {addDays, today} from './dates.js';
 import {entries} from './store.js';
 import {h} from './ui.js';
 
@@ -17,6 +19,7 @@ const AGAIN_MS = 60000,
 /** @type {Message[]} */
 let known = [];
 let whose = '',
+	reported = 0,
 	askedMs = 0,
 	turn = 0;
 
@@ -35,10 +38,24 @@ export function unread() {
 
 /** A phone may have «Сообщения» in the menu only, so the menu's button has a badge too. */
 export function drawBadges() {
-	const {length} = unread();
+	const {length} = unread(),
+		waiting = whose === me.person ? reported : 0,
+		/** @type {(places: string, n: number, text: string) => void} */
+		draw = (places, n, text) => {
+			for (const place of n ? document.querySelectorAll(`.bar :is(${places})`) : [])
+				place.append(h('span.unread', n > MOST ? `${MOST}+` : n, h('span.sr', text)));
+		};
 	for (const old of document.querySelectorAll('.bar .unread')) old.remove();
-	for (const place of length ? document.querySelectorAll('.bar a[href="#/messages"], .bar .me summary') : [])
-		place.append(h('span.unread', length > MOST ? `${MOST}+` : length, h('span.sr', ' не прочитано')));
+	draw('a[href="#/messages"]', length, ' не прочитано');
+	draw('.me summary', length + waiting, ' не прочитано');
+	draw(`a[href="#/${document.querySelector('.bar a[href="#/absences"]') ? 'absences' : 'class'}"]`, waiting, ' ждёт ответа');
+}
+
+async function countReported() {
+	/** @type {any} */
+	const own = me.level >= 11 && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
+		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: addDays(today(), -28)}) : {};
+	return reports.filter((/** @type {{answer?: object}} */ report) => !report.answer).length;
 }
 
 /** Asks the school, and draws the badges. Without an answer they stay as they are. @returns {Promise<void>} */
@@ -47,9 +64,14 @@ export async function lookForUnread() {
 		mine = ++turn;
 	askedMs = Date.now();
 	drawBadges();
-	const answer = link.state ? null : await fresh('ListMessages', {unreadOnly: true, limit: MOST + 1}).catch(() => null);
+	if (link.state) return;
+	const [answer, count] = await Promise.all([
+		fresh('ListMessages', {unreadOnly: true, limit: MOST + 1}).catch(() => null),
+		countReported().catch(() => 0)
+	]);
 	if (!answer || person !== me.person || (mine !== turn && whose === person)) return;
 	known = answer.messages || [];
+	reported = count;
 	whose = person;
 	drawBadges();
 }

@@ -18,6 +18,7 @@ const CALLS = {
 	GetYearResults: 'итоги года',
 	GetOverallMarks: 'расчёт итоговых',
 	GetReportCard: 'табель',
+	ListAbsences: 'сообщения семьи о пропусках',
 	GetHistory: 'история записи',
 	GetTimetable: 'расписание',
 	ListPages: 'список предметов',

@@ -6,6 +6,7 @@ import {about} from '../lib/store.js';
 import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodsOf, school} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
+import {reportCard} from '../lib/reported.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
 const REASONS = Object.entries(ABSENCE_REASON).map(([code, w]) => [code, `${w.short} – ${w.name}`]);
@@ -32,7 +33,14 @@ export default async function absences(root, id, when = '') {
 	const periods = periodsOf(classOf(classId).grade).filter(p => p.firstDay <= today()),
 		{firstDay: from, lastDay} = periods.find(p => p.period === when) || {firstDay: addDays(today(), -28), lastDay: today()},
 		to = Math.min(lastDay, today()),
-		answer = await call('GetClass', {classId}).catch(noPeriod),
+		// Without a network the roll calls may be stored all the same.
+		isOffline = error => (error.offline ? {} : Promise.reject(error)),
+		[answer, {reports = [], rollCalls = []}] = await Promise.all([
+			call('GetClass', {classId}).catch(noPeriod),
+			me.level >= 11 && to === today() ? call('ListAbsences', {classId, fromDay: from}).catch(isOffline) : {}
+		]),
+		asking = reports.filter(r => !r.answer),
+		known = new Map(),
 		found = [];
 	await Promise.all(
 		(answer.pupils || [])
@@ -43,19 +51,23 @@ export default async function absences(root, id, when = '') {
 						whole('GetDiary', {pupil: person, fromDay: from, toDay: to}),
 						call('GetPerson', {person})
 					]);
-				const excused = facts.flatMap(({ref, parts, partStates, event: {absenceExcused: e}}) =>
+				const excused = facts.flatMap(({ref, parts, partStates, event: {absenceExcused: e, day}}) =>
 						// Without a last day it goes on.
-						e ? {toDay: today(), ...e, ref, doc: (!partStates && parts?.[e.documentPart - 1]) || ''} : []
+						e ? {toDay: today(), ...e, ref, day, doc: (!partStates && parts?.[e.documentPart - 1]) || ''} : []
 					),
+					explained = [...excused, ...asking.filter(r => r.pupil === person)],
+					present = [],
 					days = new Map();
 				for (const {lesson} of diary.lessons || []) {
 					if (!lesson) continue;
 					const {day, attendance} = lesson,
 						isAbsent = attendance?.some(a => a.code === 'ATTENDANCE_CODE_ABSENT'),
-						waits = isAbsent && !excused.some(e => e.fromDay <= day && day <= e.toDay);
+						waits = isAbsent && !explained.some(e => e.fromDay <= day && day <= e.toDay);
+					if (lesson.attendanceTaken && !isAbsent) present.push(day);
 					days.set(day, (days.get(day) || 0) + (waits ? 1 : 0));
 				}
-				const said = excused.filter(e => e.toDay >= from && e.fromDay <= to);
+				known.set(person, {present, excused});
+				const said = excused.filter(e => e.toDay >= from && (e.fromDay <= to || to === today()));
 				found.push(...[...runs(days), ...said].map(a => ({...a, pupil: p})));
 			})
 	);
@@ -65,7 +77,11 @@ export default async function absences(root, id, when = '') {
 	const mayWrite = me.role === 'ROLE_CLASS_TEACHER',
 		list = h('ul.talks', found, item),
 		count = h('span');
-	let left = found.filter(a => !a.ref).length;
+	const card = r => {
+		const absentSlots = rollCalls.filter(c => c.pupil === r.pupil && c.absent).map(c => c.slot).sort((a, b) => a - b);
+		return reportCard(r, {present: [], excused: [], ...known.get(r.pupil), absentSlots}, () => dispatchEvent(new HashChangeEvent('hashchange')));
+	};
+	let left = found.filter(a => !a.ref).length + asking.length;
 	const tell = () => fill(count, left ? `${many(left, 'ждёт', 'ждут', 'ждут')} причины` : 'все объяснены');
 	tell();
 	column(
@@ -76,7 +92,8 @@ export default async function absences(root, id, when = '') {
 			classTabs('absences', classId, when),
 			chooser('Дни', [['', 'За четыре недели'], ...periods.map(p => [p.period, p.name])], when, p => go('absences', classId, p))
 		),
-		found.length ? list : h('p', 'Пропусков нет.')
+		asking.map(card),
+		found.length ? list : !asking.length && h('p', 'Пропусков нет.')
 	);
 
 	function item(a) {

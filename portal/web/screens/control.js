@@ -11,6 +11,7 @@ import away, {schoolDay, span} from './away.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
 import outageOffer from '../desk/outage.js';
+import unanswered from '../desk/unanswered.js';
 import {caption, desk, printButton, rowsOf, twoColumns} from '../desk/parts.js';
 
 export const nameOf = p => `${p.className}, ${p.subjectName}`;
@@ -59,7 +60,7 @@ export default async function control(root) {
 		reminder,
 		outageOffer(later),
 		retakesOf('forHead'),
-		twoColumns([pupils, list], [uncovered, gaps, closingSections(), h('section', deciding, decisions)])
+		twoColumns([pupils, list], [uncovered, unanswered(), gaps, closingSections(), h('section', deciding, decisions)])
 	);
 
 	async function load() {

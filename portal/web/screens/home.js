@@ -3,9 +3,11 @@ import {watch, whole} from '../lib/api.js';
 import {addDays, clock, daysBetween, dayText, monday, now, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
 import {me, schoolDays} from '../lib/me.js';
+import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 import {lookForUnread, unread} from '../lib/unread.js';
 import {daysAhead, hoursOn, lastBell, readWeek, spanOf, tasksOf, testsOf} from '../diary/hours.js';
+import {illnessPart, readReports} from '../diary/illness.js';
 import {inTurn, kids, redraw} from '../diary/kids.js';
 import {hasTick, isParentOf, lessonList, startText} from '../diary/lesson.js';
 import {diaryNews, messageNews, newsLine} from '../diary/news.js';
@@ -140,12 +142,15 @@ function signPart(pupil, weeks) {
 /** @param {number} since */
 const sinceText = since => `с прошлого раза (${when(since)})`;
 
-/** @param {HTMLElement} root @param {string} [id] */
-export default async function home(root, id) {
+/** @param {HTMLElement} root @param {string} [id] @param {string} [part] @param {string} [sentAtMs] */
+export default async function home(root, id, part, sentAtMs) {
+	if (part === 'ill') return (await import('../diary/ill_form.js')).default(root, id, sentAtMs);
 	const pupil = choose(id),
 		visit = visitOf(pupil),
 		askedMs = now(),
-		box = h('div.diary.home');
+		box = h('div.diary.home'),
+		illness = h('div'),
+		illnessOffer = h('div');
 	const messages = lookForUnread();
 	/** @type {[Child[], Week[]]} */
 	const [all, opened] = await Promise.all([children(), readWeeks(pupil)]);
@@ -158,6 +163,22 @@ export default async function home(root, id) {
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
+	/** @type {import('../lib/reported.js').Report[]} */
+	let reports = [];
+	let drawnIllness = '';
+	// The lessons do not wait for these, and without an answer they stay as they are.
+	const loadReports = inTurn(async () => {
+		reports = await readReports(pupil);
+		drawIllness();
+	});
+	function drawIllness() {
+		const state = JSON.stringify([reports, having('waiting').length]);
+		if (state === drawnIllness) return;
+		drawnIllness = state;
+		const {cards, offer} = illnessPart(child, reports, loadReports);
+		fill(illness, cards);
+		fill(illnessOffer, offer);
+	}
 
 	function newsPart() {
 		const items = [
@@ -192,10 +213,12 @@ export default async function home(root, id) {
 			newsPart(),
 			h(
 				'div.ahead',
+				illness,
 				debts,
 				holidayPart(weeks, days),
 				days.map(day => dayPart(day, hoursOn(hours, day), {child, since: visit.since})),
-				next && h('p.calm', h('a.press', {href: `#/week/${pupil}/${next}`}, `Задания на ${dayText(next)}`))
+				next && h('p.calm', h('a.press', {href: `#/week/${pupil}/${next}`}, `Задания на ${dayText(next)}`)),
+				illnessOffer
 			),
 			h('div.rest', laterPart(pupil, weeks, days.at(-1) || today()), signPart(pupil, weeks))
 		);
@@ -214,6 +237,7 @@ export default async function home(root, id) {
 	}
 	const load = inTurn(async () => {
 		if (isLeft) return;
+		loadReports();
 		[weeks] = await Promise.all([readWeeks(pupil), lookForUnread()]);
 		readMs = now();
 		draw();
@@ -225,6 +249,8 @@ export default async function home(root, id) {
 
 	draw();
 	root.append(box);
+	loadReports();
+	const unwatch = watchEntries(drawIllness);
 	if (!weeks.some(week => week.storedAtMs)) noteVisit(pupil, askedMs);
 	const told = unread().length;
 	messages.then(() => unread().length === told || draw());
@@ -236,5 +262,6 @@ export default async function home(root, id) {
 		clearTimeout(timer);
 		document.removeEventListener('visibilitychange', onReturn);
 		stop();
+		unwatch();
 	};
 }

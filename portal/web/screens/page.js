@@ -6,6 +6,7 @@ import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs,
 import * as drafts from '../lib/drafts.js';
 import {isClosed} from '../lib/years.js';
 import {makeGrid} from '../page/grid.js';
+import {makeHints} from '../page/absent.js';
 import {makeBeside} from '../page/beside.js';
 import {makeLessons} from '../page/lesson.js';
 import {CLOSED, openPage} from '../page/model.js';
@@ -61,7 +62,8 @@ export default async function page(root, id, day, slot) {
 			},
 			key: e => write.key(e)
 		});
-	const beside = makeBeside(grid.td);
+	const beside = makeBeside(grid.td),
+		hints = makeHints(me, grid);
 	const changed = turned => {
 		if (turned) grid.show(me.book());
 		draw();
@@ -98,6 +100,7 @@ export default async function page(root, id, day, slot) {
 	function draw() {
 		panel.draw();
 		phone.draw();
+		hints.draw();
 		const {i, j, draft} = grid.at,
 			value = draft ? {...grid.place(), text: draft} : null,
 			now = value ? JSON.stringify(value) : '';

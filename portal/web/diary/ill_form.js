@@ -1,0 +1,96 @@
+// A guardian tells the school that a child stays away, or changes what he has told.
+import {addDays, dayText, monday, today} from '../lib/dates.js';
+import {children, choose} from '../lib/family.js';
+import {alert, attempt} from '../lib/form.js';
+import {me, schoolDays} from '../lib/me.js';
+import * as store from '../lib/store.js';
+import {button, column, dayField, field, go, h, redirect, select} from '../lib/ui.js';
+import {ILLNESS, readReports} from './illness.js';
+import {shortName} from './kids.js';
+import {isParentOf} from './lesson.js';
+
+// As the journal's rule has them.
+const BACK_DAYS = 31,
+	AHEAD_DAYS = 92;
+const REASONS = [
+	[ILLNESS, 'Болеет'],
+	['ABSENCE_REASON_VALID', 'Другая причина']
+];
+
+/** @param {HTMLElement} root @param {string} [id] @param {string} [sentAtMs] of the report to change */
+export default async function illForm(root, id, sentAtMs) {
+	const pupil = choose(id),
+		/** @type {import('./kids.js').Child[]} */
+		all = await children(),
+		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
+	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
+	const offered = all.filter(child => (old ? child.id === pupil : isParentOf(child.id))),
+		ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === pupil})),
+		to = dayField(old?.toDay || today()),
+		from = dayField(old?.fromDay || today(), (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
+		reason = select(REASONS, {}, old?.absenceReason),
+		text = h('textarea', {rows: 2, maxlength: 500, value: old?.textState ? '' : old?.text || ''});
+	/** @type {(label: string, days: () => number[]) => HTMLElement} */
+	const offer = (label, days) =>
+		button(label, () => {
+			const [first, last] = days();
+			from.set(first);
+			to.set(last);
+		});
+	const tomorrow = addDays(today(), 1),
+		weekEnd = () => {
+			const first = from.day || today(),
+				begun = Math.max(first, today());
+			return [first, [0, 7].map(n => schoolDays(addDays(monday(begun), n)).at(-1)).find(day => day >= begun)];
+		};
+
+	async function send() {
+		const chosen = offered.filter((child, i) => ticks[i].checked),
+			day = old?.day || today(),
+			[fromDay, toDay] = [from.day, to.day];
+		if (!chosen.length) throw Error('Отметьте, кто не придёт.');
+		if (toDay < fromDay) throw Error('Последний день не может быть раньше первого.');
+		if (fromDay < addDays(day, -BACK_DAYS) || toDay > addDays(day, AHEAD_DAYS))
+			throw Error(`Можно назвать дни с ${dayText(addDays(day, -BACK_DAYS))} по ${dayText(addDays(day, AHEAD_DAYS))}.`);
+		const events = chosen.map(child => ({
+				day,
+				replaces: old?.ref,
+				absenceReported: {pupil: child.id, fromDay, toDay, absenceReason: reason.value, textPart: store.about(child.id, text.value)}
+			})),
+			/** @type {any} */
+			entry = store.append({role: 'ROLE_GUARDIAN', what: 'Сообщение о пропуске', events});
+		// Without a network it waits, and «Главная» says so.
+		await store.sent();
+		if (!root.isConnected) return;
+		if (entry.state === 'refused') {
+			store.dismiss(entry);
+			throw Error(entry.why);
+		}
+		go('home', chosen[0].id);
+	}
+	column(
+		root,
+		'Ребёнок заболел',
+		h(
+			'form.ill',
+			{onsubmit: attempt(send)},
+			h('fieldset.choice', h('legend', 'Кто не придёт'), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
+				h('label.press', ticks[i], shortName(child))
+			),
+			field('С какого дня', from.el),
+			field('По какой день', to.el),
+			h(
+				'p.choice',
+				!old && [offer('Только сегодня', () => [today(), today()]), offer('Только завтра', () => [tomorrow, tomorrow])],
+				offer('До конца недели', weekEnd)
+			),
+			h('p.dim', 'Срок можно будет продлить или сократить.'),
+			field('Причина', reason),
+			field('Классному руководителю, если нужно', text),
+			h('p.dim', 'Диагноз писать не нужно. Другие учителя узнают только дни, а ваш текст не увидят.'),
+			alert(),
+			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: `#/home/${pupil}`}, 'Отмена'))
+		)
+	);
+	return undefined;
+}

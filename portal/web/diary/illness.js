@@ -1,0 +1,75 @@
+// «Главная»: the button «Ребёнок заболел», and what has become of the family's reports.
+import {call} from '../lib/api.js';
+import {addDays, spanText, today, when} from '../lib/dates.js';
+import {press} from '../lib/form.js';
+import {me} from '../lib/me.js';
+import {entries} from '../lib/store.js';
+import {richText} from '../lib/text.js';
+import {h, initials} from '../lib/ui.js';
+import {ABSENCE_REASON} from '../lib/words.js';
+import {isParentOf} from './lesson.js';
+
+/** @typedef {import('../lib/reported.js').Report} Report */
+
+export const ILLNESS = 'ABSENCE_REASON_ILLNESS';
+// On Monday a report that ended on Friday can still be prolonged.
+const KEPT_DAYS = 3;
+
+/** @param {string} pupil @returns {Promise<Report[]>} */
+export const readReports = async pupil =>
+	me.level >= 11 ? (await call('ListAbsences', {pupil, fromDay: addDays(today(), -KEPT_DAYS)})).reports || [] : [];
+
+/** @param {Report} report */
+function stateOf({answer, fromDay, toDay, absenceReason}) {
+	if (!answer) return 'Классный руководитель ещё не подтвердил.';
+	const who = `${when(+answer.recordedAtMs)}, ${initials(answer.authorName || '')}`;
+	if (answer.fromDay <= fromDay && (answer.toDay || toDay) >= toDay && answer.absenceReason === absenceReason)
+		return `✓ Подтверждено ${who}`;
+	const reason = /** @type {Record<string, {name: string}>} */ (ABSENCE_REASON)[answer.absenceReason]?.name;
+	return `Школа записала иначе: ${reason}, ${spanText(answer.fromDay, answer.toDay || toDay)}. Записано ${who}`;
+}
+
+/** @param {import('./kids.js').Child} child @param {Report[]} reports @param {() => unknown} changed */
+export function illnessPart(child, reports, changed) {
+	if (!(me.level >= 11)) return {};
+	/** @param {{absenceReason?: string, fromDay: number, toDay: number}} report */
+	const title = ({absenceReason, fromDay, toDay}) =>
+		h('h2', `${child.given} ${absenceReason === ILLNESS ? 'болеет' : 'не придёт'}, ${spanText(fromDay, toDay)}`);
+	/** @param {Report} report */
+	const card = report =>
+		h(
+			'section.reported',
+			title(report),
+			report.text && h('p.dim', richText(report.text)),
+			h('p', `Отправлено ${when(+report.recordedAtMs)}.`, h('br'), stateOf(report)),
+			h(
+				'div.choice',
+				report.author === me.person && [
+					h('a.press', {href: `#/home/${child.id}/ill/${report.recordedAtMs}`}, report.answer ? 'Продлить' : 'Изменить'),
+					!report.answer &&
+						press(
+							'Отозвать',
+							() => ['Отзыв сообщения о пропуске', {day: report.day, replaces: report.ref, absenceReported: {pupil: child.id}}],
+							changed
+						)
+				],
+				h('a', {href: `#/week/${child.id}/${report.fromDay}`}, 'Задания за эти дни')
+			)
+		);
+	const unsent = entries()
+		.filter((/** @type {any} */ entry) => entry.state === 'waiting')
+		.flatMap((/** @type {any} */ entry) => entry.events)
+		.filter((/** @type {any} */ event) => event.absenceReported?.pupil === child.id && event.absenceReported.toDay);
+	const cards = [
+		unsent.map((/** @type {any} */ {absenceReported}) =>
+			h(
+				'section.reported.due',
+				title(absenceReported),
+				h('p', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.')
+			)
+		),
+		reports.map(card)
+	];
+	const mayTell = isParentOf(child.id) && !unsent.length && !reports.some(r => r.author === me.person && r.toDay >= today());
+	return {cards, offer: mayTell && h('p.calm', h('a.press', {href: `#/home/${child.id}/ill`}, 'Ребёнок заболел'))};
+}
