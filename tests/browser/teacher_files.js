@@ -114,6 +114,15 @@ module.exports = (school, window) => {
 				await teacher.waitForSelector('dialog img');
 				await checkScreen(teacher, 'an enlarged photo');
 				await teacher.keyboard.press('Escape');
+				// A long screenshot stays wide enough to be read.
+				const long = await teacher.evaluate(async () => {
+					const {prepare} = await import(new URL('lib/files.js', document.querySelector('script[type=module]').src).href),
+						canvas = new OffscreenCanvas(1080, 9000);
+					canvas.getContext('2d');
+					const picture = await createImageBitmap((await prepare(new File([await canvas.convertToBlob()], 'a.png'))).blob);
+					return [picture.width, picture.height];
+				});
+				assert.deepEqual(long, [900, 7500]);
 			}
 		],
 		[
@@ -130,7 +139,7 @@ module.exports = (school, window) => {
 				await lessonOn(other, 9);
 				await teacher.fill('.hw', 'Решить лист');
 				for (const [name, bytes, why] of [
-					['Учебник.pdf', Buffer.alloc((10 << 20) + 1), /не.больше.10.МБ/],
+					['Учебник.pdf', Buffer.alloc((10 << 20) + 1), /чуть больше разрешённых 10.МБ/],
 					['photo.dat', Buffer.concat([Buffer.from('\0\0\0\x18ftypheic'), exif()]), /место.и.время.съёмки/],
 					['Пусто.txt', Buffer.alloc(0), /пустой/]
 				]) {

@@ -8,6 +8,10 @@ import {now} from './dates.js';
 export const FILE_MAX = 10 << 20;
 const PHOTO_MAX = 60 << 20, // A larger one is no photo of a phone, and decoding it could take all memory.
 	SIDE = 1600,
+	// A long screenshot keeps this width, so that its letters can be read. A canvas of an iPhone holds little more than AREA_MAX.
+	SHORT_SIDE = 900,
+	AREA_MAX = 16e6,
+	SIDE_MAX = 16384,
 	QUALITY = 0.82,
 	NAME_MAX = 100,
 	TOO_LARGE = 413,
@@ -28,7 +32,7 @@ async function isPhoto(file) {
 }
 
 /**
- * Draws the photo anew, upright and at most SIDE pixels long. A canvas has pixels alone, so place, time and camera are gone.
+ * Draws the photo anew, upright and mostly SIDE pixels long. A canvas has pixels alone, so place, time and camera are gone.
  * @param {Blob} file
  * @returns {Promise<Blob | null>} null if this browser cannot read it
  */
@@ -36,7 +40,8 @@ async function shrink(file) {
 	const img = Object.assign(new Image(), {src: URL.createObjectURL(file)});
 	try {
 		await img.decode();
-		const scale = Math.min(1, SIDE / Math.max(img.naturalWidth, img.naturalHeight)),
+		const [short, long] = [img.naturalWidth, img.naturalHeight].sort((a, b) => a - b),
+			scale = Math.min(1, Math.max(SIDE / long, SHORT_SIDE / short), Math.sqrt(AREA_MAX / short / long), SIDE_MAX / long),
 			[width, height] = [img.naturalWidth, img.naturalHeight].map(side => Math.max(1, Math.round(side * scale))),
 			canvas = Object.assign(document.createElement('canvas'), {width, height}),
 			pen = canvas.getContext('2d');
@@ -71,9 +76,11 @@ export async function prepare(file) {
 		throw Error(`«${name}» не читается. Выберите файл, а не папку.`);
 	});
 	if (!file.size) throw Error(`Файл «${name}» пустой.`);
-	if (file.size > (isPicture ? PHOTO_MAX : FILE_MAX))
+	const most = isPicture ? PHOTO_MAX : FILE_MAX,
+		[size, limit] = [file.size, most].map(sizeText);
+	if (file.size > most)
 		throw Error(
-			`«${name}» занимает ${sizeText(file.size)}, а можно не больше ${sizeText(isPicture ? PHOTO_MAX : FILE_MAX)}. ` +
+			`«${name}» ${size === limit ? `чуть больше разрешённых ${limit}` : `занимает ${size}, а можно не больше ${limit}`}. ` +
 				'Уменьшите файл или дайте в задании ссылку на него.'
 		);
 	if (isPicture) {

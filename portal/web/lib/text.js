@@ -1,8 +1,8 @@
-// Shows what somebody has written with its lines, and with its http and https addresses as links. All else stays text.
+// Shows what somebody has written with its lines, and with its http, https and www addresses as links. All else stays text.
 import {h} from './ui.js';
 
 // An address ends at a space, at a quotation mark, and at an invisible sign, which could make it look like another one.
-const ADDRESS = /\bhttps?:\/\/[^\s<>"«»“”\p{Cc}\p{Cf}]+/giu;
+const ADDRESS = /\b(?:https?:\/\/|www\.(?=[\p{L}\d-]+\.\p{L}))[^\s<>"«»“”\p{Cc}\p{Cf}]+/giu;
 const CLOSING = {')': '(', ']': '[', '}': '{'};
 
 /** Leaves the full stop and the closing bracket to the sentence. @param {string} found */
@@ -17,10 +17,12 @@ function trimmed(found) {
 		address = address.slice(0, -1);
 	}
 }
+/** @param {string} address */
+const hrefOf = address => address.replace(/^(?=www\.)/i, 'https://');
 /** In «https://school.ru@other.ru» the first name is not the host. @param {string} address */
 function isPlain(address) {
 	try {
-		const {username, password} = new URL(address);
+		const {username, password} = new URL(hrefOf(address));
 		return !username && !password;
 	} catch {
 		return false;
@@ -37,7 +39,8 @@ export function piecesOf(text) {
 	for (const found of text.matchAll(ADDRESS)) {
 		const address = trimmed(found[0]),
 			index = found.index ?? 0;
-		if (!isPlain(address)) continue;
+		// The end of a mail address, or of a longer name, is no address of its own.
+		if (!isPlain(address) || (/^w/i.test(address) && /[@./-]/.test(text[index - 1] || ''))) continue;
 		pieces.push({text: text.slice(at, index), isLink: false}, {text: address, isLink: true});
 		at = index + address.length;
 	}
@@ -46,7 +49,7 @@ export function piecesOf(text) {
 
 /** @param {string} href */
 const link = href =>
-	h('a', {href, target: '_blank', rel: 'noopener noreferrer'}, document.createTextNode(href.replace(/^https:\/\//i, '')));
+	h('a', {href: hrefOf(href), target: '_blank', rel: 'noopener noreferrer'}, document.createTextNode(href.replace(/^https:\/\//i, '')));
 
 /**
  * @param {string} [text]

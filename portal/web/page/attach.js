@@ -1,9 +1,14 @@
 // The files in the form of a lesson: choosing them, their way to the school, and what has gone wrong.
 import {remember, showFile} from '../lib/attachments.js';
-import {prepare, upload} from '../lib/files.js';
 import {fill, h} from '../lib/ui.js';
 
 /** @typedef {import('./model.js').Json} Json */
+
+// Most lessons have no file, so this is no part of the teacher's first page.
+const files = () =>
+	import('../lib/files.js').catch(() => {
+		throw Object.assign(Error('Нет связи со школой. Обновите страницу, когда она появится.'), {offline: true});
+	});
 
 const FILES_MAX = 10;
 // Codes of gRPC after which an upload is tried again with its entry.
@@ -55,7 +60,7 @@ export function makeAttach(form, role, changed) {
 		made.isRefused = false;
 		say('dim', 'Загружается…');
 		try {
-			await upload(/** @type {any} */ (file), role);
+			await (await files()).upload(/** @type {any} */ (file), role);
 			say('');
 		} catch (failure) {
 			const {offline, code, message} = /** @type {Json} */ (failure),
@@ -74,7 +79,7 @@ export function makeAttach(form, role, changed) {
 		for (const one of chosen)
 			try {
 				if (form.files.length >= FILES_MAX) throw Error(`«${one.name}» не добавлен: у задания не больше ${FILES_MAX} файлов.`);
-				const file = await prepare(one);
+				const file = await (await files()).prepare(one);
 				if (form.files.some(x => x.sha256 === file.sha256)) continue;
 				remember(file);
 				form.files = [...form.files, file];
@@ -86,6 +91,7 @@ export function makeAttach(form, role, changed) {
 			}
 		preparing--;
 		fill(error, faults.join(' '));
+		if (faults.length) error.scrollIntoView({block: 'center'});
 	}
 	return {
 		list,
