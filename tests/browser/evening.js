@@ -376,6 +376,27 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
+			'a teacher gives homework at a lesson to come, and writes to one family',
+			async () => {
+				await go(isaeva, `page/${ENGLISH}/20261123/1`);
+				await isaeva.click('.dock >> text=/Тема и.задание/');
+				await isaeva.fill('.coming textarea', 'Слова: www.example.org/a, а не i@www.example.org');
+				await check(isaeva, 'coming');
+				await school.sends(isaeva, () => isaeva.click('text=Записать задание'));
+				await go(mother, `week/${UMAR}/20261123`);
+				const links = mother.locator('#d20261123 .hw a');
+				assert.deepEqual(await links.evaluateAll(all => all.map(a => a.href)), ['https://www.example.org/a']);
+
+				await go(isaeva, 'messages');
+				await isaeva.click('text=Написать одной семье');
+				await isaeva.getByLabel('Ученик').selectOption({label: 'Мусаев Умар'});
+				await isaeva.fill('main textarea', 'Выздоравливайте.');
+				await check(isaeva, 'one-family');
+				const [{messageSent}] = await school.sends(isaeva, () => isaeva.click('text="Отправить"'));
+				assert.deepEqual(messageSent, {pupils: [UMAR], textPart: 1});
+			}
+		],
+		[
 			'in the holidays both screens lead to the first school day',
 			async () => {
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)

@@ -8,6 +8,7 @@ import {history} from '../lib/history.js';
 import {cellText, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, WORKS} from '../lib/book.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
+import {homeworkFor} from './coming.js';
 import {makeLessonBox, said, sent} from './lessonbox.js';
 
 const KEYS = {
@@ -187,7 +188,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (isOpen) return h('div.fold', works(l), keys());
 		if (l.day > today()) {
 			const last = b.lessons.findLast(x => x.isHeld && x.day <= today() && !isPast(lessonLimit(x.day)));
-			return page.may && b.mayBegin && h('dd', last ? works(last, l.day) : 'Контрольную объявляют на уроке до неё.');
+			return page.may && b.mayBegin && said('Задать', [h('div', homeworkFor(page, lessons, grid.book, l), last ? works(last, l.day) : 'Контрольную объявляют на уроке до неё.')]);
 		}
 		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !w.checkedDay && !w.by);
 		return [

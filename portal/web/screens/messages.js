@@ -1,7 +1,7 @@
 // Messages: the newest first, each with its answers.
-import {choice, column, fill, h, initials, join, many} from '../lib/ui.js';
+import {choice, column, fill, fullName, h, initials, join, many} from '../lib/ui.js';
 import {dayText, today, when} from '../lib/dates.js';
-import {call} from '../lib/api.js';
+import {call, persons} from '../lib/api.js';
 import {append} from '../lib/store.js';
 import {classOf, grantsOf, holds, me, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
@@ -73,8 +73,10 @@ export default async function messages(root, child, day, subject) {
 	// To whose families this person writes: by name, the role in which, and a function for letter(). First the own class.
 	async function families() {
 		const all = new Map(),
-			add = (name, as, to) => all.has(name) || all.set(name, {as, to}),
-			addClass = (classId, as) => add(classOf(classId).name, as, () => [{classId}]);
+			add = (name, as, to, pupils) => all.has(name) || all.set(name, {as, to, pupils}),
+			ofClass = async classId => (await persons({classId, role: 'ROLE_PUPIL'})).map(p => ({person: p.person, name: fullName(p)})),
+			ofPage = async page => (await call('GetPage', {page, fromDay: today(), toDay: today()})).pupils || [],
+			addClass = (classId, as, pupils = () => ofClass(classId)) => add(classOf(classId).name, as, () => [{classId}], pupils);
 		if (isOffice) {
 			for (const c of school.classes) addClass(c.classId, role);
 			add('Все классы', role, () => school.classes.map(({classId}) => ({classId})));
@@ -84,13 +86,40 @@ export default async function messages(root, child, day, subject) {
 		const as = 'ROLE_SUBJECT_TEACHER',
 			{pages = []} = me.roles.includes(as) ? await call('ListPages') : {};
 		for (const {page, classId, className} of pages)
-			if (+classId) addClass(classId, as);
-			else
-				add(className, as, async () => {
-					const {pupils} = await call('GetPage', {page, fromDay: today(), toDay: today()});
-					return [{pupils: pupils.map(p => p.person)}];
-				});
+			if (+classId) addClass(classId, as, () => ofPage(page));
+			else add(className, as, async () => [{pupils: (await ofPage(page)).map(p => p.person)}], () => ofPage(page));
 		return all;
+	}
+	// A form of its own, where nobody is chosen beforehand: a text about one child must never go to the class by a slip.
+	function toOneFamily(all, first) {
+		const names = [...all.keys()].filter(name => all.get(name).pupils),
+			where = choice(names.map(name => [name, name]), first),
+			who = choice([]),
+			to = () => {
+				me.role = all.get(where.value).as;
+				return [{pupils: [who.value]}];
+			};
+		let shown = '';
+		async function offer() {
+			const name = where.value;
+			if (name === shown || !who.isConnected) return;
+			shown = name;
+			fill(who, h('option', {value: ''}, 'Выберите'));
+			const pupils = name ? await all.get(name).pupils().catch(() => null) : [];
+			if (name !== where.value) return;
+			if (pupils) who.append(...pupils.map(p => h('option', {value: p.person}, p.name)));
+			else {
+				shown = '';
+				fill(who, h('option', {value: ''}, 'Список не открылся: нужна сеть'));
+			}
+		}
+		const sent = () => {
+				who.value = '';
+				return load();
+			},
+			box = letter('Написать одной семье', to, sent, '', {Класс: where, Ученик: who});
+		for (const kind of ['focusin', 'change']) box.addEventListener(kind, offer);
+		return box;
 	}
 	// One letter for all subject teachers of a child.
 	async function toTeachers(c, title) {
@@ -122,7 +151,7 @@ export default async function messages(root, child, day, subject) {
 					pick.value = first;
 					return load();
 				};
-			return names.length > 0 && letter('Написать семьям', to, sent, '', {Кому: pick});
+			return names.length > 0 && [letter('Написать семьям', to, sent, '', {Кому: pick}), toOneFamily(all, first)];
 		}
 		const all = role === 'ROLE_GUARDIAN' ? await children() : [];
 		const letters = all.map(async c => {
