@@ -397,6 +397,19 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			}
 		],
 		[
+			'all four tabs of the family fit on a phone at 130 % zoom',
+			async () => {
+				await record(deputy, 'DEPUTY', {messageSent: {pupils: [UMAR], textPart: 1}}, about(UMAR, 'Зайдите в школу.'));
+				await mother.setViewportSize({width: 277, height: 570});
+				await go(mother, `home/${UMAR}`);
+				await mother.waitForSelector('.bar nav .unread');
+				if (process.env.PICTURES) await mother.screenshot({path: `${process.env.PICTURES}/narrow.png`});
+				const hidden = await mother.locator('.bar nav').evaluate(nav => nav.scrollWidth - nav.clientWidth);
+				await mother.setViewportSize(PHONE.viewport);
+				assert.equal(hidden, 0);
+			}
+		],
+		[
 			'in the holidays both screens lead to the first school day',
 			async () => {
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)

@@ -263,6 +263,8 @@ const plain = text => text.replace(/\s+/g, ' ').trim();
 				assert.deepEqual([topic, homework[0].text, attendance.length], ['Проценты', '§ 20', 2]);
 				assert.deepEqual(marks.map(m => m.mark.number).sort(), [4, 5, 5, 5, 5, 5]);
 				assert.ok(taps <= 23, `${taps} taps`);
+				assert.equal(plain(await p.innerText('.dock')).replace(/\s+/g, ' '), '✓ Урок записан Тема и задание К урокам');
+				await checkScreen(p, 'a lesson that is done on a phone');
 
 				await p.tap('.dock >> text=Тема и задание');
 				await p.goBack();

@@ -2,9 +2,13 @@
 // The keys and the main button always stand at the bottom.
 import {isFinal} from '../lib/book.js';
 import {today, WD, weekday} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {isMine} from '../lib/gaps.js';
 import {ABSENT, DEBT, FAILED, LATE, PASSED, WORDS, numbersOf} from '../lib/marks.js';
-import {button, fill, h, keepYear} from '../lib/ui.js';
-import {rollOf} from './lessonbox.js';
+import {subjectOf} from '../lib/me.js';
+import {button, fill, go, h, keepYear} from '../lib/ui.js';
+import {draftKey} from './lesson.js';
+import {rollOf, sent} from './lessonbox.js';
 
 /** @typedef {import('./model.js').Json} Json */
 /** @typedef {'pupils' | 'form' | 'period'} View */
@@ -67,11 +71,28 @@ export function makePhone(page, grid, write, panel) {
 	}
 	const back = () => view === 'form' && history.state !== 'form' && show('pupils');
 
+	/** How far a lesson is that lacks nothing more; '' if it does. @param {Json} l */
+	function stateOf(l) {
+		const hasHomework = l.given || !subjectOf(page.here.subject).homework || page.grade === 1;
+		if (!l.isHeld || !l.topic || !hasHomework || l.refused || drafts.get(draftKey(page.id, l))) return '';
+		const unsent = sent(l.by) || sent(l.given?.by) || sent(l.rollBy);
+		return unsent ? `Урок ${unsent}` : '✓ Урок записан';
+	}
+	/** @param {Json} l */
+	function onward(l) {
+		const [next] = page.timetable
+			.filter(x => x.day === l.day && x.slot > l.slot && isMine(x))
+			.sort((a, b) => a.slot - b.slot);
+		return next
+			? button(`Дальше: ${next.slot}-й урок`, () => go('page', next.page.page, next.day, next.slot), 'button.go')
+			: button('К урокам', () => go('today'), 'button.go');
+	}
 	function draw() {
 		const l = isFinal(grid.book(), grid.at.j) ? null : lesson(),
 			may = !grid.shut(),
 			roll = l && rollOf(page, l),
-			now = JSON.stringify([view, l?.place, may, roll]);
+			done = l && roll?.isTaken && stateOf(l),
+			now = JSON.stringify([view, l?.place, may, roll, done]);
 		pad.hidden = !page.may;
 		if (now === drawn) return;
 		drawn = now;
@@ -98,6 +119,7 @@ export function makePhone(page, grid, write, panel) {
 				button(`Открыть урок: ${l.day === today() ? `сегодня, ${l.slot}-й` : when}`, () => turn('pupils'), 'button.go')
 			);
 		else if (may && !roll.isTaken) fill(dock, button(roll.press, panel.takeRoll, 'button.go'), toForm('button'));
+		else if (may && done) fill(dock, h('p', h('button.quiet', {onclick: () => turn('form')}, done, h('small', 'Тема и задание'))), onward(l));
 		else
 			fill(
 				dock,
