@@ -11,6 +11,7 @@
 #include "portal/api/print.h"
 #include "portal/api/proof/archiving.h"
 #include "portal/api/proof/proofs.h"
+#include "portal/api/school_list.h"
 #include "portal/api/session_check.h"
 #include "portal/api/settings.h"
 #include "portal/api/signin.h"
@@ -151,7 +152,9 @@ void routes_take(struct portal *portal, struct http_request *request)
     request->epoch = nodes_epoch(portal->cluster);
     const struct route *route = find(request);
     if (route == NULL) {
-        take_file(portal, request);
+        if (!manifest_take(portal, request)) {
+            take_file(portal, request);
+        }
     } else if (route->users == FOR_ANYBODY) {
         take_confirmed(portal, request);
     } else {

@@ -14,4 +14,10 @@ enum school_list_form {
 void school_list_answer(struct http_request *request, enum school_list_form form,
     const struct portal *const *schools, size_t count);
 
+/* ---- manifest.c ---- */
+
+/* Answers with the manifest of the app, which has the school's name. Returns false, and does not
+ * answer, if the request is for another file, or the name is not known yet. */
+bool manifest_take(const struct portal *portal, struct http_request *request);
+
 #endif

@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -199,4 +200,16 @@ void files_take(
         answer_embedded(request, file);
     }
     buffer_deinit(&body);
+}
+
+struct bytes files_embedded_content(const char *path)
+{
+    const struct files_embedded *file = find_embedded(path);
+    assert(file != NULL);
+    return bytes_of(file->start, (size_t)(file->end - file->start));
+}
+
+void files_answer_made(struct http_request *request, struct bytes content)
+{
+    answer(request, request->path, &(struct http_answer){.status = HTTP_OK, .body = content});
 }

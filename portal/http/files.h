@@ -16,6 +16,10 @@ struct files_additions {
  * the others as "/@VERSION/app.js": a browser keeps them, and asks again only after an upgrade. */
 void files_take(
     struct http_request *request, const char *directory, const struct files_additions *additions);
+/* The program's own file of this path, which must exist; and an answer with other content in its
+ * place. */
+struct bytes files_embedded_content(const char *path);
+void files_answer_made(struct http_request *request, struct bytes content);
 
 /* ---- what the program holds; embed makes it ---- */
 

@@ -116,7 +116,8 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 		[
 			'each school is an app of its own: its worker, its files, its start, and its own device',
 			async () => {
-				const p = await open('s/78/', {serviceWorkers: 'allow'});
+				const p = await open('s/78/', {serviceWorkers: 'allow'}),
+					names = [];
 				for (const school of ['s/78/', 's/77/']) {
 					await p.goto(address + school);
 					await p.check('.own input');
@@ -127,10 +128,13 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 							manifest = await (await fetch(href)).json(),
 							icon = await fetch(new URL(manifest.icons[0].src, href)),
 							own = [manifest.scope, manifest.start_url].map(path => new URL(path, href).href);
-						return [...own, (await navigator.serviceWorker.ready).scope, icon.status];
+						return [...own, (await navigator.serviceWorker.ready).scope, icon.status, manifest.name, manifest.short_name];
 					});
-					assert.deepEqual(app, [...Array(3).fill(address + school), 200]);
+					assert.deepEqual(app.slice(0, 4), [...Array(3).fill(address + school), 200]);
+					names.push(...app.slice(4));
 				}
+				assert.equal(new Set(names).size, 4, String(names));
+				assert.equal(await p.getAttribute('.kids .school', 'href'), '../78/');
 				const caches = await p.evaluate(async () => (await window.caches.keys()).map(name => name.split(' ')[0]).sort());
 				assert.deepEqual(caches, [`${address}s/77/`, `${address}s/78/`]);
 				const lasting = (await p.context().cookies()).filter(cookie => /^session/.test(cookie.name) && cookie.expires > 0);

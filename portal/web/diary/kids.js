@@ -1,5 +1,6 @@
 // What stands over each of the family's screens: the children by name, and a note at the right.
 import {dot} from '../lib/family.js';
+import {otherSchools} from '../lib/place.js';
 import {fill, h, join} from '../lib/ui.js';
 
 /**
@@ -26,7 +27,7 @@ export function kids(all, chosen, hrefOf, {note, withNews = []} = {}) {
 	return h(
 		'header.dhead',
 		h('h1.sr', chosen.name),
-		h('nav.kids', {'aria-label': 'Дети'}, names),
+		h('nav.kids', {'aria-label': 'Дети'}, names, otherSchools().map(({href, name}) => h('a.school', {href}, name))),
 		note && h('span.aside', note)
 	);
 }
