@@ -81,6 +81,7 @@ def lose_two(here, stale, b, c, d):
     d.power_off()
     new = [Machine(here / name) for name in "ef"]
     command = ["setup", *new, *NAME, "--lost", f"{c.address},{d.address}"]
+    wait_for(lambda: "No leader" in stale("status").out)
     count.says("without a majority, setup names recover", stale(*command, "--timeout", "1"), 3, "zhurnalctl recover")
     b.kill("zhurnald")
     asked = run("zhurnalctl", "recover", "--data", b.path / "data", input="").out
@@ -88,7 +89,7 @@ def lose_two(here, stale, b, c, d):
                run("zhurnalctl", "recover", "--data", b.path / "data", "--yes", asked.split(", ")[-1][:8]), 0, "setup")
     b.start("zhurnald", "zhurnald.conf")
     count.expect("  check warns that the lost ones are still trusted",
-                 wait_for(lambda: stale("status").said.count("its certificate still holds") == 2), stale("status"))
+                 wait_for(lambda: stale("status").said.count("its certificate still holds") == 2, explain=lambda: stale("status")))
     count.says("two machines are lost", stale(*command), 0, "3 of 3 nodes vote")
     expect_whole(stale, [b, *new])
     return new
