@@ -9,7 +9,7 @@
 
 /* Which member each machine replaces. */
 struct succession {
-    const struct leader_search *cluster;
+    struct leader_search *cluster;
     const struct newcomer *machines;
     size_t count;
     uint64_t replaces[NEWCOMERS_MAX];
@@ -92,6 +92,16 @@ static bool may_be_gone(const struct succession *succession)
     return group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
 }
 
+/* A new machine may answer at the member's address. */
+static bool answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
+{
+    struct rpc_answer answer;
+    const Zhurnal__V1__StatusResponse *its = leader_ask(cluster, member->address, &answer);
+    const bool is_there = its != NULL && its->node == member->node;
+    rpc_answer_deinit(&answer);
+    return is_there;
+}
+
 static int plan_one(struct succession *succession, const char *name)
 {
     const Zhurnal__V1__MemberStatus *lost = NULL;
@@ -100,6 +110,11 @@ static int plan_one(struct succession *succession, const char *name)
         say("several members are at '%s': name one by its id, as member list shows it", name);
     } else if (count == 0 && !may_be_gone(succession)) {
         say("no member is called '%s': zhurnalctl member list shows their ids and addresses", name);
+    } else if (count == 1 && answers(succession->cluster, lost)) {
+        /* With a slip of one letter, a healthy machine would be revoked for good. */
+        say("%s is not lost: its node answers. zhurnalctl member list shows which one does not. To "
+            "replace a machine that runs: zhurnalctl member replace %s --with HOST=CODE",
+            name, name);
     } else if (count == 1 && !choose_successor(succession, lost)) {
         say("which machine comes in place of %s? Run zhurnalctl join on an empty one, and name it "
             "as HOST=CODE",
