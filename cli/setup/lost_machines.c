@@ -173,3 +173,19 @@ int lost_machines_revoke(struct district_directory *district)
     }
     return code;
 }
+
+void lost_machines_advise(struct district_directory *district)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        /* The leader may not have tried a member again that has just come. */
+        if (member->unreachable[0] != '\0' && !answers(&district->cluster, member)) {
+            say("%s is still a member, and does not answer. If it is lost for good: zhurnalctl %s "
+                "%s",
+                member->address,
+                group->n_members > MEMBERS_VOTERS_MIN ? "member remove" : "setup HOST=CODE --lost",
+                member->address);
+        }
+    }
+}

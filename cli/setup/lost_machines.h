@@ -15,4 +15,7 @@ int lost_machines_replace(
  * names them, so the inventory may be old. */
 int lost_machines_revoke(struct district_directory *district);
 
+/* Names each member that is off. It counts among the voters, so all would look well. */
+void lost_machines_advise(struct district_directory *district);
+
 #endif
