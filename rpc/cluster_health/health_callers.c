@@ -10,6 +10,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+/* After portal remove, the machine that replaces a lost one would get no portal. */
+#define IF_GONE                                                                               \
+    "If its machine is lost with a node, replace that: zhurnalctl setup --lost. If only the " \
+    "portal is gone for good: zhurnalctl portal remove"
+
 enum {
     SILENT_MS = 60000, /* A portal reports every ten seconds. */
     /* A certificate begins an hour before it is signed. Then the portal has two minutes to start.
@@ -346,8 +351,7 @@ static void judge_portal(
                 count_waiting(portal->report));
         }
         problem(health,
-            "the portal %s has been silent for %s%s: start it, or read its log. If it is gone for "
-            "good: zhurnalctl portal remove %s",
+            "the portal %s has been silent for %s%s: start it, or read its log. " IF_GONE " %s",
             short_name, duration_text(silent_ms, since), waiting, portal->caller->principal->name);
     }
 }
@@ -362,8 +366,8 @@ static void judge_expected(
             !has_reported(view, &portal, 0) && !is_refused(view, portal.caller)) {
             const char *name = portal.caller->principal->name;
             problem(health,
-                "the portal %s has not reported to these nodes: start it, or read its log. If it "
-                "is gone for good: zhurnalctl portal remove %s",
+                "the portal %s has not reported to these nodes: start it, or read its log. " IF_GONE
+                " %s",
                 name, name);
         }
     }
