@@ -161,6 +161,7 @@ static bool is_member(const struct district *district, uint64_t node)
 /* A node that was removed may still answer, with a view that is old. */
 static void sum_up(struct district *district)
 {
+    char why[NODES_WHY_SIZE];
     district->said.needs_attention = false;
     district->said.alerts = (struct alert_heard){0};
     trust_forget_refused(district->trust);
@@ -177,6 +178,13 @@ static void sum_up(struct district *district)
         for (size_t at = 0; at < texts.size; at += strlen((const char *)texts.data + at) + 1) {
             trust_refuse(district->trust, (const char *)texts.data + at);
         }
+    }
+    /* The nodes cut a revoked portal off before it can learn the reason. */
+    if (district->said.alerts.node == 0 && district_reach(district, why) == NODES_UNTRUSTED) {
+        check_result_add(&district->said.alerts.result, CHECK_LEVEL_CRITICAL,
+            "this portal and the nodes do not accept each other's certificates. The journal may be "
+            "well. If you have removed or replaced this portal, run on its machine: systemctl "
+            "disable --now zhurnal-portal");
     }
     learn_further(district);
     list_addresses(district);

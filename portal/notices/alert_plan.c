@@ -99,11 +99,11 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
         const unsigned turn = (unsigned)(plan->record.signs % heard->senders);
         plan->sign_place = (heard->rank + heard->senders - turn) % heard->senders;
     }
-    if (heard->node == 0) {
+    if (heard->result.level != CHECK_LEVEL_UNKNOWN) {
+        plan->result = heard->result;
+    } else if (heard->node == 0) {
         plan->result = (struct check_result){0};
         check_result_add(&plan->result, CHECK_LEVEL_CRITICAL, CHECK_NO_NODE);
-    } else if (heard->result.level != CHECK_LEVEL_UNKNOWN) {
-        plan->result = heard->result;
     }
     see_result(plan, now_ms);
 }

@@ -98,6 +98,19 @@ def after_a_restore(node, backup, portal, mail):
                  and "first e-mail" in subjects(mail)[-1], subjects(mail))
 
 
+def removed(node, portal, mail):
+    """Without its file, the portal sends a first e-mail whatever it has told before."""
+    portal.stop()
+    done = operate([node], "portal", "remove", "p1", "--anyway")
+    for file in portal.directory.rglob("*.alerts"):
+        file.unlink()
+    sent = len(mail.messages)
+    portal.start()
+    count.expect("a removed portal that runs on does not say that the nodes are down",
+                 mail.wait_for(sent + 1) and "If you have removed or replaced" in mail.messages[-1].text,
+                 done, mail.messages[-1].text)
+
+
 def main():
     mail = MailServer()
     with tempfile.TemporaryDirectory() as here, contextlib.ExitStack() as stack:
@@ -111,6 +124,7 @@ def main():
         backup = save(nodes[1], here / "backup")
         losses(nodes, portals, mail)
         after_a_restore(nodes[1], backup, portals[1], mail)
+        removed(nodes[1], portals[1], mail)
     return count.end()
 
 
