@@ -8,6 +8,7 @@
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "rpc/cluster_health/served.h"
+#include "rpc/orders/orders_sign.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -100,11 +101,17 @@ static const char *state_of(const struct served_portal *portal)
 static uint64_t node_of(const struct served_portal *portal)
 {
     const char *dash = strchr(portal->name, '-');
-    uint64_t node = 0;
-    return dash != NULL && hex_parse_id(dash + 1, &node) &&
-            orders_certify(asked.district.orders, IDENTITY_NODE, dash + 1)
-        ? node
-        : 0;
+    char text[HEX_ID_SIZE];
+    uint64_t id = 0;
+    if (dash == NULL || !hex_parse_id(dash + 1, &id)) {
+        return 0;
+    }
+    if (orders_certify(asked.district.orders, IDENTITY_NODE, dash + 1)) {
+        return id;
+    }
+    /* A machine that was paired again has a count before the id. */
+    id = orders_portal_node(id);
+    return orders_certify(asked.district.orders, IDENTITY_NODE, hex_id(id, text)) ? id : 0;
 }
 
 static const Zhurnal__V1__PortalReport *report_of(const struct served_portal *portal)

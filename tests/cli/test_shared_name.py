@@ -88,6 +88,9 @@ def share_the_name(district, machines):
                  [(each["name"], each["type"], each["address"]) for each in records] ==
                  [(name + HOST, "A", "127.0.0.1") for name in ("", "", "", "a.", "b.", "c.")], records)
     await_reports(district, 3)
+    listed = [json.loads(line) for line in district("portal", "list", "-o", "json").out.splitlines()]
+    count.expect("portal list has the node of a portal that was paired again",
+                 {each["node"] for each in listed} == set(district.members().values()), listed)
     count.expect("the notice is gone", "Only one machine" not in district("status").out)
 
 
