@@ -554,15 +554,19 @@ static int run(const struct context *context, int argc, char **argv)
     if (strcmp(verb, "list") == 0 || strcmp(verb, "close") == 0 || strcmp(verb, "reopen") == 0) {
         return run_for_listed(context, argc, verb);
     }
+    if (strcmp(verb, "add") != 0 && strcmp(verb, "head") != 0) {
+        say("use it like this: school add, list, head, close or reopen. See zhurnalctl help "
+            "school");
+        return EXIT_WRONG_USE;
+    }
     if (adding.day != NULL || adding.why != NULL) {
         say("--day and --why belong to school close");
         return EXIT_WRONG_USE;
     }
-    if (argc > 0 && strcmp(argv[0], "head") == 0) {
+    if (strcmp(verb, "head") == 0) {
         return run_head(context, argc);
     }
-    if (argc == 0 || strcmp(argv[0], "add") != 0 ||
-        (argc == 1 && adding.name == NULL && adding.import.school == 0)) {
+    if (argc == 1 && adding.name == NULL && adding.import.school == 0) {
         say("use it like this: school add FILE, or school add --name NAME --zone ZONE --head NAME");
         return EXIT_WRONG_USE;
     }

@@ -82,6 +82,7 @@ def refuse(district):
                   [*CLOSE, "--day", "27-6-30"], [*CLOSE, "--head", "Орлов Иван"], ["school", "reopen"],
                   ["school", "reopen", *CLOSE[2:]], ["school", "list", "12"], ["school", "add", *CLOSE[2:]]):
         count.says(f"{' '.join(words)} is wrong use", district(*words), 2)
+    count.says("a wrong verb gets the right ones", district("school", "remove", "--school", "12"), 2, "close or reopen")
     count.says("an unknown school is named", district(*CLOSE, "--school", "14"), 1, "school list")
     count.says("no closing hides a lesson", district(*CLOSE, "--day", date(-4)), 1, "lessons after that day")
 
