@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""One command brings a district back after the loss of one, two and three machines, from an old copy of its directory."""
+"""One command brings a district back after the loss of one, two and three machines, from an old directory."""
 import pathlib
 import shutil
 import socket
@@ -93,7 +93,7 @@ def lose_two(here, stale, b, c, d):
                run("zhurnalctl", "recover", "--data", b.path / "data", "--yes", asked.split(", ")[-1][:8]), 0, "setup")
     b.start("zhurnald", "zhurnald.conf")
     count.expect("  check warns that the lost ones are still trusted",
-                 wait_for(lambda: stale("status").said.count("its certificate still holds") == 2, explain=lambda: stale("status")))
+                 wait_for(lambda: stale("status").said.count("its certificate still holds") == 2), stale("status"))
     count.says("two machines are lost", stale(*command), 0, "3 of 3 nodes vote")
     expect_whole(stale, [b, *new])
     return new
