@@ -8,11 +8,11 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, run  # noqa: E402
+from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, run  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 count = Count()
-NAME = ["--name", "journal.localhost"]
+NAME = ["--name", f"journal.localhost:{free_port()}"]
 
 
 def copy_of(district, path):

@@ -16,7 +16,9 @@ from restores import restore, save  # noqa: E402
 from zhurnal.v1 import order_pb2  # noqa: E402
 
 ADMIN = "hidden-admin@district.example"
-MORE = "[portal]\naddress = https://journal.example\n[alerts]\nwait = 3 s\n"
+MORE = "[portal]\naddress = https://journal.example\n[alerts]\nwait = {}\n"
+# The last portal only listens. With a short wait it would race with the reports of the others on a busy machine.
+WAITS = "3 s", "3 s", "10 min"
 count = Count()
 
 
@@ -119,7 +121,8 @@ def main():
         await_leader(nodes)
         district = District(here, nodes)
         shutil.copy(district.key, district.tls)
-        portals = [stack.enter_context(district.portal(f"p{i}", [], MORE)) for i in range(3)]
+        portals = [stack.enter_context(district.portal(f"p{i}", [], MORE.format(wait)))
+                   for i, wait in enumerate(WAITS)]
         first_mail(nodes, portals, mail)
         backup = save(nodes[1], here / "backup")
         losses(nodes, portals, mail)
