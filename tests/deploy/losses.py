@@ -30,7 +30,8 @@ class Mailbox:
         mail = self.server.messages[self.read]
         self.read += 1
         after = f", after {time.monotonic() - since:.0f} s" if since else ""
-        self.trial.note(f"# Mail{after}: {mail['Subject']}\n" + "".join(f"    {line}\n" for line in mail.text.splitlines()))
+        self.trial.note(f"# Mail{after}: {mail['Subject']}\n" +
+                        "".join(f"    {line}\n" for line in mail.text.splitlines()))
         self.trial.expect(name, mail.to == ADMIN and level in mail["Subject"], mail)
         return mail
 

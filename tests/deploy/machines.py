@@ -96,7 +96,8 @@ class Network:
             (self.home / name).write_text(text)
             run("mount", "--bind", self.home / name, f"/etc/{name}")
         run("mount", "-t", "tmpfs", "none", "/run")
-        run("ip", "-batch", "-", input="link add switch type bridge\n" + self.commands_for("internet.example", "switch"))
+        run("ip", "-batch", "-", input="link add switch type bridge\n" +
+            self.commands_for("internet.example", "switch"))
         assert "default" not in run("ip", "route")
 
     def commands_for(self, host, device):
@@ -104,7 +105,8 @@ class Network:
         cannot across the internet."""
         hardware = {address: f"02:00:00:00:00:{int(address.split('.')[3]):02x}" for address in self.addresses.values()}
         own = self.addresses[host]
-        return (f"link set lo up\nlink set {device} address {hardware.pop(own)} up\naddress add {own}/24 dev {device}\n" +
+        return (f"link set lo up\nlink set {device} address {hardware.pop(own)} up\n"
+                f"address add {own}/24 dev {device}\n" +
                 "".join(f"neighbour add {address} lladdr {each} dev {device}\n" for address, each in hardware.items()))
 
     def put_first(self, machine):

@@ -25,7 +25,7 @@ def from_nothing(trial, options):
     address, login, code = trial.add_school("school.json")
     trial.expect(f"it takes at most {COMMANDS_MAX} commands", trial.commands <= COMMANDS_MAX)
     run("node", PEOPLE, "passwords", address, trial.key_hash, login, code)
-    trial.note(f"# {trial.commands} commands. The head signs in at {address}, and gives a teacher and a guardian codes.")
+    trial.note(f"# {trial.commands} commands. The head signs in at {address}, and gives two people their codes.")
     return servers, address
 
 
