@@ -46,6 +46,8 @@ int school_set_code(const struct district_directory *district, const struct adde
 /* Sets *holds if the head can still sign in by school->code. */
 int school_check_code(struct district_directory *district, const struct added_school *school,
     const char *login, bool *holds);
+/* Sets *fits unless the school has passwords, and the directory's key opens none of the newest. */
+int school_check_key(struct district_directory *district, uint64_t school, bool *fits);
 /* Sets *person to 0 if nobody has the login. */
 int school_login_holder(
     struct district_directory *district, uint64_t school, const char *login, uint64_t *person);

@@ -203,6 +203,38 @@ int school_login_holder(
     return code;
 }
 
+int school_check_key(struct district_directory *district, uint64_t school, bool *fits)
+{
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.AccountService/SampleCredentials",
+        .response = &zhurnal__v1__sample_credentials_response__descriptor};
+    Zhurnal__V1__SampleCredentialsRequest request = ZHURNAL__V1__SAMPLE_CREDENTIALS_REQUEST__INIT;
+    char caller[DISTRICT_FILE_NAME_SIZE];
+    char hash[KEYS_HASH_SIZE];
+    struct keys keys;
+    struct rpc_answer answer;
+    request.school = school;
+    request.min_index = leader_group(&district->cluster)->committed_index;
+    int code = open_keys(district, school, &keys);
+    if (code == EXIT_OK) {
+        code = school_call(
+            district, school_caller(school, caller), &call, &request.base, GRPC_NOT_FOUND, &answer);
+    }
+    if (code == EXIT_OK) {
+        const Zhurnal__V1__SampleCredentialsResponse *found = (const void *)answer.message;
+        bool has_any = false;
+        bool opens = false;
+        for (size_t i = 0; answer.code == GRPC_OK && i < found->n_samples; i++) {
+            const struct keys_owner owner = {.school = school, .person = found->samples[i]->person};
+            has_any = has_any || found->samples[i]->secret[0] != '\0';
+            opens = opens || keys_unseal(&keys, &owner, found->samples[i]->secret, hash);
+        }
+        *fits = opens || !has_any;
+        rpc_answer_deinit(&answer);
+    }
+    explicit_bzero(&keys, sizeof keys);
+    return code;
+}
+
 int school_check_code(struct district_directory *district, const struct added_school *school,
     const char *login, bool *holds)
 {

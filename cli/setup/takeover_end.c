@@ -175,6 +175,32 @@ static int settle_school(struct takeover *t, uint64_t id, bool has_new_key)
     return code;
 }
 
+/* A key that was copied into the directory may be an old one. Only the running cluster can tell. */
+static int check_keys(struct district_directory *district)
+{
+    int code = EXIT_OK;
+    bool all_fit = true;
+    for (uint64_t id = district_next_school(district, 0); id != 0 && code == EXIT_OK;
+         id = district_next_school(district, id)) {
+        bool fits = true;
+        code = school_check_key(district, id, &fits);
+        if (!fits) {
+            say("the key in %s opens no password of school %" PRIu64
+                ", so nobody can sign in there",
+                district->context.tls, id);
+        }
+        all_fit = all_fit && fits;
+    }
+    if (code == EXIT_OK && !all_fit) {
+        say("copy the right portal.key into %s, and over that of each portal. Restart the portals, "
+            "and repeat this command. If that key is gone, begin again with zhurnalctl cert init "
+            "--cluster ID and another directory, and give --new-portal-key",
+            district->context.tls);
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
 /* ---- what is not taken over ---- */
 
 static void show_settings(const struct takeover *t)
@@ -270,6 +296,7 @@ int takeover_end(struct takeover *t)
          id = district_next_school(district, id)) {
         code = settle_school(t, id, takeover->has_new_portal_key && is_former_school(t, id));
     }
+    code = code == EXIT_OK && !takeover->has_new_portal_key ? check_keys(district) : code;
     if (code != EXIT_OK) {
         return code;
     }

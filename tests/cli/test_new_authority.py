@@ -11,7 +11,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from health import is_check_well  # noqa: E402
-from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, run  # noqa: E402
+from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, is_port_free, run  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 count = Count()
@@ -215,9 +215,16 @@ def burned(here, first, second, cluster, machine):
                0, f"join --new-authority {fingerprint}")
     command = ["setup", machine.join("--new-authority", fingerprint), "--portal", "journal.example"]
     count.says("setup does not end the passwords unasked", new(*command), 1, "--new-portal-key")
-    shutil.copy(second.path / "portal.key", new.path)
-    count.says("with a copy of portal.key, the journal is back", new(*command), 0, "Backups are encrypted", "log.pub")
-    count.expect("  and its passwords", Browser(machine.portal_port, "/s/77").sign_in("director", PASSWORD))
+    (new.path / "portal.key").write_text(OLDER_KEY)
+    count.says("  and notices a wrong portal.key", new(*command), 1, "opens no password of school 77", "log.pub")
+    machine.kill("zhurnal-portal")
+    for place in new.path, machine.path / "portal":
+        shutil.copy(second.path / "portal.key", place)
+    machine.start("zhurnal-portal", "portal.conf")
+    count.says("with a copy of portal.key, the journal is back", new(*command), 0, "Backups are encrypted")
+    wait_for(lambda: not is_port_free(machine.portal_port))
+    count.expect("  and its passwords",
+                 wait_for(lambda: Browser(machine.portal_port, "/s/77").sign_in("director", PASSWORD)))
     wait_for(lambda: backups_of(machine))
     count.expect("  and its backups have a new key",
                  all(opens(new, each) and not opens(second, each) for each in backups_of(machine))
