@@ -23,6 +23,7 @@ static struct {
     const node_status *status[ENDPOINTS_MAX]; /* NULL: it gives no backup. */
     unsigned reported;                        /* So many nodes have taken the last report. */
     char directory[DIRECTORY_PATH_SIZE];
+    struct orders *orders;
     struct copy_run run;
 } own;
 
@@ -35,6 +36,8 @@ static int learn_orders(void)
     const int code = order_round_open(&round, &own.context, false);
     const bool is_online = round.is_online;
     own.context = round.context;
+    own.run.orders = own.orders = round.district.orders;
+    round.district.orders = NULL;
     order_round_close(&round);
     if (code != EXIT_OK) {
         (void)copy_run_fail(&own.run, code);
@@ -273,6 +276,7 @@ int copy_pull(const struct context *context, const char *home)
     int code = EXIT_REFUSED;
     if (flock(lock, LOCK_EX | LOCK_NB) == 0) {
         code = connect_and_pull(home);
+        orders_destroy(own.orders);
     } else if (errno == EWOULDBLOCK) {
         say("another run works in %s: wait until it has ended", home);
     } else {

@@ -8,6 +8,7 @@
 #include "cli/recovery/copy.h"
 #include "cli/recovery/copy_chains.h"
 #include "proto/codec/name_text.h"
+#include "rpc/orders/orders.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <inttypes.h>
@@ -46,12 +47,32 @@ static const struct backup_link *last_of(const struct running *r, const struct o
     return &r->chains.catalogue.links[chain->last];
 }
 
+/* A node that encrypts for a key of its own file makes no chain a former one. */
+static bool has_former_key(const struct copy_run *run, const struct backup_head *head)
+{
+    const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
+    const ProtobufCBinaryData present = run->node->backup_recipient;
+    bool is_former = orders_takeover(run->orders) != NULL && head->sealed &&
+        !bytes_equal(key, bytes_of(present.data, present.len));
+    for (size_t i = 0; is_former && i < orders_count(run->orders); i++) {
+        const struct order *order = orders_at(run->orders, i);
+        is_former = order->kind != ORDER_RECIPIENT ||
+            !bytes_equal(key, bytes_of(order->recipient, ORDER_RECIPIENT_SIZE));
+    }
+    return is_former;
+}
+
 static int read_chains(struct running *r)
 {
     struct error err;
-    return copy_chains_read(&r->chains, r->run->directory, &r->cluster, &err) == STATUS_OK
-        ? EXIT_OK
-        : say_error(&err);
+    if (copy_chains_read(&r->chains, r->run->directory, &r->cluster, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    for (size_t i = 0; i < r->chains.count; i++) {
+        struct own_chain *chain = &r->chains.at[i];
+        chain->has_former_key = has_former_key(r->run, &last_of(r, chain)->head);
+    }
+    return EXIT_OK;
 }
 
 /* ---- what the cluster confirms ---- */
@@ -395,6 +416,10 @@ static void conclude(const struct running *r)
         if (chain->history == HISTORY_OTHER) {
             name_left(run, name,
                 "has entries that the log lacks: delete its chain when nobody needs them");
+        } else if (chain->has_former_key) {
+            name_left(run, name,
+                "is unusable without the backup.key of the former authority: delete its chain when "
+                "nobody needs it");
         } else if (!chain->is_ours) {
             name_left(
                 run, name, "was saved or renamed by hand: delete its chain when nobody needs it");

@@ -44,6 +44,14 @@ def opens(district, backup):
     return district("backup", "verify", backup, "--backup-key", district.path / "backup.key").code == 0
 
 
+def renew_copy(here, district):
+    """Gives the copy a certificate of this authority, and lets it run."""
+    out = here / f"town-{district.path.name}"
+    district("copy", "add", "town", "--out", out)
+    shutil.copytree(out, here / "town", dirs_exist_ok=True)
+    return run("zhurnalctl", "copy", "pull", here / "town")
+
+
 def becomes_well(district):
     def is_well():
         result = district("check")
@@ -74,6 +82,7 @@ def found(here, a, b, c, own):
                     ["backup", "save", here / "first.backup"]):
         count.says(f"  {command[0]} {command[1]}", district(*command), 0)
     count.says("  and a witness looks", run("zhurnalctl", "witness", here / "witness"), 0)
+    count.says("  and a copy pulls", renew_copy(here, district), 0)
     wait_for(lambda: backups_of(a))
     return district
 
@@ -138,6 +147,7 @@ def lost(here, old, a, b, c, own):
     count.expect("the older ones are named",
                  wait_for(lambda: "LEFT_REASON_FORMER_KEY" in new("status", "-o", "json").out)
                  and "unusable" in new("status").said)
+    count.says("the copy goes on, and names its older chain", renew_copy(here, new), 0, "is saved", "former authority")
     count.expect("check is content", becomes_well(new))
     count.says("verify accepts the log", new("verify"), 0)
     count.says("cert list shows the change", new("cert", "list"), 0, "has replaced a lost one")
@@ -180,6 +190,11 @@ def stolen(here, old, cluster, machines):
                  all((a.path / "portal" / name).read_text() != (old.path / name).read_text()
                      for name in ("portal.key", "portal-5.key")))
     count.expect("no portal reports a wrong key", becomes_well(new))
+    renew_copy(here, new)
+    chains = list((here / "town/backups").glob("*.backup"))
+    count.expect("the copy keeps the chains of both former authorities, and the stolen key opens no new one",
+                 len(chains) == 3 and sorted((opens(old, each), opens(new, each)) for each in chains)
+                 == [(False, False), (False, True), (True, False)], chains)
     a.power_off()
     e.join()
     count.says("a machine is replaced, with its portal", new("member", "replace", a.address, "--with", e), 0,
