@@ -171,7 +171,9 @@ static int say_silence(void)
         is_old |= own.answers[i].code == GRPC_PERMISSION_DENIED;
     }
     say("no node gives a backup, so nothing is saved or deleted%s",
-        is_old ? ". Nodes of 0.2.0 take a copy for a witness: upgrade them" : "");
+        is_old ? ". Nodes of 0.2.0 take a copy for a witness: upgrade them"
+               : ". If the nodes have new addresses, correct the file " ENDPOINTS_FILE
+                 ". Under a new authority, repeat zhurnalctl copy add");
     return EXIT_UNREACHABLE;
 }
 

@@ -5,6 +5,7 @@
 #include "cli/setup/member.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
+#include "rpc/certs/copy_identity.h"
 #include "rpc/orders/settings.h"
 #include "storage/members.h"
 
@@ -259,8 +260,14 @@ static void show_callers(const struct takeover *t)
     for (size_t i = 0; i < orders_count(t->former); i++) {
         const struct identity *identity = &orders_at(t->former, i)->certificate.identity;
         if (is_shut_out(t, orders_at(t->former, i)) && !is_shown_before(t, i)) {
-            (void)fprintf(out_of(t), "%s    %s %s\n", head, identity_kind_text(identity->kind),
-                identity->name);
+            const char *copy = copy_name_of(identity->kind, identity->name);
+            if (copy != NULL) {
+                (void)fprintf(out_of(t), "%s    the copy %s: use zhurnalctl copy add %s instead\n",
+                    head, copy, copy);
+            } else {
+                (void)fprintf(out_of(t), "%s    %s %s\n", head, identity_kind_text(identity->kind),
+                    identity->name);
+            }
             head = "";
         }
     }
