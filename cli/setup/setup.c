@@ -344,14 +344,17 @@ static void report(void)
     bool is_encrypted = orders_recipient(district->orders.orders) != NULL ||
         district->cluster.status->backup_encrypted;
     unsigned voters = 0;
+    unsigned absent = 0;
     for (size_t i = 0; i < group->n_members; i++) {
         voters += group->members[i]->voter ? 1 : 0;
+        absent +=
+            group->members[i]->voter && takeover_is_absent(&setup.takeover, group->members[i]);
     }
     if (district->context.json) {
         report_json(voters, is_encrypted, portal != NULL ? portal->site : NULL);
         return;
     }
-    printf("%u of %zu nodes vote.%s", voters, group->n_members,
+    printf("%u of %zu nodes vote.%s", voters - absent, group->n_members,
         is_encrypted ? " Backups are encrypted." : "");
     if (portal != NULL) {
         printf(" The portal is https://%s/", portal->site);

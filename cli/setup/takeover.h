@@ -54,5 +54,7 @@ int takeover_read_former(struct takeover *takeover);
 
 /* Needs district_connect(). */
 int takeover_end(struct takeover *takeover);
+/* Whether this member has stayed under the former authority. */
+bool takeover_is_absent(const struct takeover *takeover, const Zhurnal__V1__MemberStatus *member);
 
 #endif

@@ -30,10 +30,12 @@ static void print_line(const struct takeover *t, struct buffer *line)
 
 /* ---- the other members ---- */
 
-static bool is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatus *member)
+bool takeover_is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatus *member)
 {
     char name[HEX_ID_SIZE];
-    return !orders_certify(t->district->orders.orders, IDENTITY_NODE, hex_id(member->node, name));
+    const struct orders *orders = t->district->orders.orders;
+    return orders_takeover(orders) != NULL &&
+        !orders_certify(orders, IDENTITY_NODE, hex_id(member->node, name));
 }
 
 /* A cluster never falls below three voters. NULL: nobody can be removed. */
@@ -46,7 +48,7 @@ static const Zhurnal__V1__MemberStatus *next_to_remove(const struct takeover *t)
     }
     for (size_t i = 0; i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
-        if (is_absent(t, member) && (!member->voter || voters > MEMBERS_VOTERS_MIN)) {
+        if (takeover_is_absent(t, member) && (!member->voter || voters > MEMBERS_VOTERS_MIN)) {
             return member;
         }
     }
@@ -71,7 +73,7 @@ static int remove_others(const struct takeover *t)
     }
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
     for (size_t i = 0; code == EXIT_OK && i < group->n_members; i++) {
-        if (is_absent(t, group->members[i])) {
+        if (takeover_is_absent(t, group->members[i])) {
             say("the member %" PRIx64 " at %s is shut out, so one more loss stops the cluster. It "
                 "still obeys the former authority: stop its node and portal. Then run zhurnalctl "
                 "join --new-authority %s there and setup again, or use zhurnalctl member replace",

@@ -125,7 +125,8 @@ def lost(here, old, a, b, c, own):
     for machine in b, own:
         join(machine, "--new-authority", fingerprint.upper())
     count.says("two of three get the new authority, whenever setup is killed", insist(new, "setup", a, b, own), 0,
-               "quota_mib 700", "witness college", "copy add town", f"at {c.address} is shut out", "unusable")
+               "quota_mib 700", "witness college", "copy add town", f"at {c.address} is shut out", "unusable",
+               "2 of 3 nodes vote")
     join(c, "--new-authority", fingerprint)
     count.says("  and the third comes later", new("setup", c), 0, "3 of 3 nodes vote. Backups are encrypted.")
     count.expect("the configurations are as they were", all(path.read_text() == configs[path] for path in configs))
