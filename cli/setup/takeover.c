@@ -124,7 +124,8 @@ static int check_member(const struct newcomer *machine, const struct newcomer *w
         if (holdings->n_members == 1 || strcmp(member->address, machine->address) == 0) {
             return EXIT_OK;
         }
-        say("the cluster knows %s as %s: name it so", machine->name, member->address);
+        say("the cluster knows %s as %s: name it as %s=CODE@%s", machine->name, member->address,
+            member->address, machine->via[0] != '\0' ? machine->via : machine->address);
         return EXIT_REFUSED;
     }
     say("%s holds the data of node %" PRIx64 ", which %s does not know as a member. Leave out the "

@@ -103,6 +103,8 @@ def refusals(here, old, new, fingerprint, a, b):
     other, _ = successor(here / "other", json.loads(old("setup", "-o", "json").out)["cluster"])
     count.says("the code serves no other authority", other("setup", a), 1, "does not wait for this authority")
     count.says("  nor the former one", old("portal", "add", a), 1, "root has not named this authority")
+    count.says("the address of join is not the member's", new("setup", f"{a.called_at}={a.code}"), 1,
+               f"{a.address}=CODE@{a.called_at}")
     count.says("one of three is no majority", new("setup", a), 1, "1 of 3 voters", f"at {b.address} is missing")
     count.expect("  and nothing has changed", a.waits() and not (new.path / "portal.key").exists()
                  and (a.path / "tls/ca.pem").read_text() == (old.path / "ca.pem").read_text())
