@@ -74,7 +74,7 @@ def insist(district, *command):
 
 def found(here, a, b, c, own):
     district = District(here / "district")
-    count.says("a district is set up", district("setup", a, b, c, "--portal", "journal.example"), 0)
+    count.says("a district is set up", district("setup", a, b, c, "--name", "journal.localhost"), 0)
     code = re.search(CODE, district("school", "add", SCHOOL_FILE).out)[0]
     count.expect("  and its head has a password", Browser(a.portal_port, "/s/77").choose_password("director", code))
     for command in (["portal", "add", own, "--name", "s77.example", "--school", "77"], ["set", "quota_mib", "700"],
@@ -136,6 +136,10 @@ def lost(here, old, a, b, c, own):
     count.expect("no setting is copied", '"set":true' not in new("set", "-o", "json").out)
     browser = Browser(a.portal_port, "/s/77")
     count.expect("the password holds", browser.sign_in("director", PASSWORD))
+    count.expect("  on each machine, which has kept its sub-name",
+                 all(Browser(each.portal_port, "/s/77").sign_in("director", PASSWORD)
+                     and f"{letter}.journal.localhost" in new("portal", "list").out
+                     for letter, each in zip("abc", (a, b, c))))
     count.expect("  also at the school's own portal", Browser(own.portal_port).sign_in("director", PASSWORD))
     count.expect("  and a school's older key is handed back", (new.path / "portal-5.key").read_text() == OLDER_KEY)
     count.expect("  but no session", session.ask("/api/sessions")[0] == 401)
@@ -160,7 +164,7 @@ def lost(here, old, a, b, c, own):
     count.says("the witness goes on", run("zhurnalctl", "witness", here / "witness"), 0, "unchanged")
     count.says("a school is added",
                new("school", "add", "--name", "Школа № 12", "--zone", "+3", "--head", "Исаев Умар"), 0,
-               "https://journal.example/s/12/")
+               "https://journal.localhost/s/12/")
     count.says("a head is replaced", new("school", "head", "--school", "12", "--head", "Орлов Иван"), 0, "director2")
     count.says("--stolen comes too late for this authority", new("setup", "--stolen"), 1, "begin again")
     count.expect("the older backups have stayed, in spite of keep = 1", before < backups_of(a))
@@ -201,7 +205,7 @@ def stolen(here, old, cluster, machines):
     a.power_off()
     e.join()
     count.says("a machine is replaced, with its portal", new("member", "replace", a.address, "--with", e), 0,
-               "let the name journal.example point to it")
+               "as a.journal.localhost")
     count.expect("  where the new password holds", Browser(e.portal_port, "/s/77").sign_in("director", PASSWORD))
     for machine in b, d, e:
         machine.power_off()
