@@ -132,7 +132,7 @@ def mishaps(d):
                  said.returncode == 1 and d.links() == before and "fails: cannot write" in d.check())
     assert d.pull(preexec_fn=leave_no_room).returncode < 0 and (d.backups / "incoming.new").exists()
     # This is what a kill after the new link leaves.
-    max(d.backups.glob("zhurnal-files/*/*.list"), key=lambda path: path.stat().st_mtime_ns).unlink()
+    max(d.backups.glob("zhurnal-files/*/*.list"), key=lambda path: int(path.stem.split("-")[1])).unlink()
     d.file(SECOND).unlink()
     count.expect("the chain goes on after a kill", not is_full(d.pulls()) and not (d.backups / "incoming.new").exists())
     d.must("backup", "verify", d.backups)
