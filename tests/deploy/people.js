@@ -9,6 +9,8 @@ const {PROGRAM, QUIET} = require('../browser/windows.js');
 
 const PASSWORD = 'длинный пароль';
 const PATIENCE_MS = 200000;
+// The timetable has nothing from this lesson on.
+const FREE_SLOT = 4;
 const SURNAMES = {teacher: 'Магомадова', guardian: 'Дадаева'};
 const [scene, address, keyHash, headLogin, headCode] = process.argv.slice(2);
 // What the windows have asked, for the output of a failure.
@@ -65,7 +67,7 @@ async function beginLesson(teacher) {
 	await teacher.goto(`${address}#/page/${page}`);
 	await teacher.waitForSelector('.panel');
 	if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
-	await teacher.selectOption('[aria-label="Номер урока"]', String(lessons.length + 1));
+	await teacher.selectOption('[aria-label="Номер урока"]', String(FREE_SLOT + lessons.length));
 	await teacher.click('text=Начать урок');
 	await teacher.waitForSelector(`td.today >> nth=${(lessons.length + 1) * pupils.length - 1}`);
 	await teacher.locator('tr:has(td.today)').first().locator('td.today').nth(lessons.length).click();

@@ -1,6 +1,6 @@
 """A district of three machines and an office, on which the trials of a shared name begin."""
+import datetime
 import json
-import shutil
 import subprocess
 
 from machines import ROOT, run, wait_for
@@ -11,9 +11,18 @@ NAMES = [*((f"{name}.example", NAME, f"{name}.{NAME}") for name in "abc"), ("off
 PEOPLE = ROOT / "tests/deploy/people.js"
 
 
+def school_of_today():
+    """The example school, in a year whose only term has today, whenever the trial runs."""
+    school = json.loads((ROOT / "deploy/school.json").read_text())
+    today, weeks = datetime.date.today(), datetime.timedelta(weeks=8)
+    year, term, *_ = school["academicSessions"]
+    days = {"startDate": str(today - weeks), "endDate": str(today + weeks)}
+    return json.dumps({**school, "academicSessions": [{**year, **days}, {**term, **days}], "holidays": []})
+
+
 def from_nothing(trial, options):
     office = trial.machine("office")
-    shutil.copy(ROOT / "deploy/school.json", office.path("/root"))
+    office.write("/root/school.json", school_of_today())
     servers, codes = [trial.machine(name) for name in "abc"], []
     for machine in servers:
         trial.type(machine, "apt install -y ./zhurnal.deb caddy")
