@@ -16,6 +16,8 @@ from post_office import MailServer  # noqa: E402
 ADMIN = "admin@district.example"
 # The first loss has the usual times. With them, the others would take hours.
 ALERT_WAIT = "[alerts]\nwait = 3 s\n"
+# After six alerts in a row, OK takes nine minutes even so.
+MAIL_PATIENCE_S = 1200
 
 
 class Mailbox:
@@ -26,7 +28,7 @@ class Mailbox:
 
     def expect(self, name, level, since=None):
         """The next mail has this level. So a mail too many fails the next step."""
-        wait_for(f"a mail that says {level}", lambda: len(self.server.messages) > self.read, 600)
+        wait_for(f"a mail that says {level}", lambda: len(self.server.messages) > self.read, MAIL_PATIENCE_S)
         mail = self.server.messages[self.read]
         self.read += 1
         after = f", after {time.monotonic() - since:.0f} s" if since else ""
