@@ -15,6 +15,7 @@ enum {
      * allocated memory, then 64, and so on. */
     NOTES_FIRST = 16,
     NOTE_SIZE = 32,
+    LOW_NUMBERS = 64,
     FIELDS_MAX = 128, /* With more, protobuf-c allocates a bitmap. */
 };
 
@@ -245,21 +246,23 @@ static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *typ
 {
     struct wire_reader in = wire_reader_of(encoded);
     size_t members = 0;
-    /* A bit for each field. Higher numbers share the last one: only the kinds of an event have
-     * them. */
+    /* A bit for each low number. The others must ascend, as encoders write them. */
     uint64_t seen = 0;
+    uint32_t highest = 0;
     while (in.rest.size > 0) {
         uint32_t tag = take_tag(&in);
         uint32_t number = tag >> 3;
-        uint64_t bit = UINT64_C(1) << (number < 63 ? number : 63);
+        uint64_t bit = number < LOW_NUMBERS ? UINT64_C(1) << number : 0;
+        bool is_new = bit != 0 ? (seen & bit) == 0 : number > highest;
         const ProtobufCFieldDescriptor *field = decode_find_field(type, number);
-        size_t taken = field != NULL && (seen & bit) == 0
+        size_t taken = field != NULL && is_new
             ? take_field(d, message, field, (enum wire_type)(tag & 7), &in)
             : 0;
         if (taken == 0) {
             return false;
         }
         seen |= bit;
+        highest = number > highest ? number : highest;
         members += taken;
     }
     return members <= NOTES_FIRST || arena_charge(d->arena, decode_notes_size(members));
