@@ -151,11 +151,11 @@ static void on_handed_over(uv_work_t *work, int status)
     (void)status; /* Nobody cancels the work. */
     alert_plan_done(&alerts->plan, handing->step, answer->outcome == COURIER_SENT, now_ms);
     if (answer->outcome == COURIER_SENT && handing->step != ALERT_TRY_SERVER) {
+        save(alerts, now_ms);
         (void)fprintf(
             stderr, "zhurnal-portal: the administrator is told: %s\n", handing->text.subject);
         alerts->logged_reason = NULL;
         alerts->has_news = true;
-        save(alerts, now_ms);
     } else if (answer->outcome != COURIER_SENT && answer->reason != alerts->logged_reason) {
         (void)fprintf(stderr, "zhurnal-portal: the administrator cannot be told: %s (answer %u)\n",
             answer->reason, answer->code);
@@ -199,9 +199,9 @@ bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard)
     plan->wait_ms = alerts->config->alert_wait_ms;
     alert_plan_see(plan, heard, now_ms);
     if (alert_record_is_newer(&plan->record, &alerts->saved)) {
+        save(alerts, now_ms);
         (void)fprintf(stderr, "zhurnal-portal: another portal has told the administrator: %s\n",
             check_level_word(plan->record.level));
-        save(alerts, now_ms);
     } else if (plan->record.number != 0 && now_ms - alerts->saved_ms >= MS_IN_HOUR) {
         save(alerts, now_ms); /* For its ages. */
     }
