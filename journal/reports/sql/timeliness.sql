@@ -20,15 +20,16 @@ place AS NOT MATERIALIZED (     -- the page of an event
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN lesson_held_all l USING (lesson)
     UNION ALL SELECT e.id, l.page FROM mark_set_all e JOIN work_set_all w USING (work)
               JOIN lesson_held_all l ON l.lesson = w.lesson),
-extended AS MATERIALIZED (
-    SELECT actor, sum(timeliness = 'GRACE') AS grace, sum(timeliness = 'LATE') AS late
-    FROM event
+late AS MATERIALIZED (          -- first, or the subqueries below would run for the events of other days too
+    SELECT id, kind, actor, timeliness, day, recorded, due FROM event
     WHERE EXISTS (SELECT 1 FROM deadline_extended) AND timeliness IN ('GRACE', 'LATE')
-      AND day BETWEEN (SELECT day FROM first) AND :to AND id BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)
-      AND is_extended(kind, kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
-                          JOIN work_set_all w USING (work) WHERE m.id = event.id), 'ANSWER') != 'ANSWER',
+      AND day BETWEEN (SELECT day FROM first) AND :to AND id BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)),
+extended AS MATERIALIZED (
+    SELECT actor, sum(timeliness = 'GRACE') AS grace, sum(timeliness = 'LATE') AS late FROM late e
+    WHERE is_extended(kind, kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
+                          JOIN work_set_all w USING (work) WHERE m.id = e.id), 'ANSWER') != 'ANSWER',
                       timeliness = 'LATE',
-                      iif((SELECT max(page) FROM deadline_extended) > 0, (SELECT page FROM place WHERE id = event.id), 0),
+                      iif((SELECT max(page) FROM deadline_extended) > 0, (SELECT page FROM place WHERE id = e.id), 0),
                       actor, day, recorded, due)
     GROUP BY actor),
 -- Without an extension nobody is late before 12:00 of the day after he could write at all.
