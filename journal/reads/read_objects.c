@@ -6,6 +6,7 @@
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/verdicts.h"
+#include <zhurnal/v1/absence.pb-c.h>
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
 #include <zhurnal/v1/backup.pb-c.h>
@@ -189,6 +190,19 @@ static void of_messages(
     }
 }
 
+/* The list of the whole school names only those who are ill. */
+static void of_absences(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    const Zhurnal__V1__ListAbsencesResponse *answer = reply;
+    (void)source;
+    add_fields(objects, request);
+    const bool is_of_school = objects->count == 0;
+    for (size_t i = 0; is_of_school && i < answer->n_reports; i++) {
+        add_id(objects, READ_OBJECT_PERSON, answer->reports[i]->pupil);
+    }
+}
+
 static void of_printouts(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -311,6 +325,7 @@ static answer_cb find_answer(const ProtobufCMessageDescriptor *request)
     } answers[] = {
         {REQUEST(list_persons), of_persons},
         {REQUEST(list_messages), of_messages},
+        {REQUEST(list_absences), of_absences},
         {REQUEST(list_printouts), of_printouts},
         {REQUEST(list_notices), of_notices},
         {REQUEST(get_credential), of_credential},
