@@ -96,7 +96,7 @@ async function download(where) {
 					'Ваши собственные данные'
 				]);
 				const deputy = await school.visit('deputy');
-				assert.equal(await deputy.locator('.reminder, a[href="#/requests"]').count(), 0);
+				assert.equal(await deputy.locator('p.reminder, a[href="#/requests"]').count(), 0);
 				await go(deputy, 'requests');
 				assert.match(await textOf(deputy.locator('main')), /На них отвечает директор/);
 			}
@@ -106,8 +106,8 @@ async function download(where) {
 			async () => {
 				needs('a mother asks');
 				await go(head, 'control');
-				assert.match(await textOf(head.locator('.reminder')), /^2 запроса о данных ждут ответа\. Ближайший срок – \d+ ноября/);
-				await follow(head, () => head.click('.reminder a'), '.matter');
+				assert.match(await textOf(head.locator('p.reminder')), /^2 запроса о данных ждут ответа\. Ближайший срок – \d+ ноября/);
+				await follow(head, () => head.click('p.reminder a'), '.matter');
 				const card = cardOf(head, 'Показать данные');
 				assert.match(
 					await textOf(card),
@@ -232,7 +232,7 @@ async function download(where) {
 					/^Показать данные: Соколов Пётр, 7А Просрочено.*на бумаге от 2 ноября/
 				);
 				await go(head, 'control');
-				assert.match(await textOf(head.locator('.reminder b')), /^Просрочено/);
+				assert.match(await textOf(head.locator('p.reminder b')), /^Просрочено/);
 				await look(head, 'first-screen');
 			},
 			'the journal refuses the name'
@@ -275,7 +275,7 @@ async function download(where) {
 			async () => {
 				needs('the head sees what a block takes');
 				await later(3);
-				assert.match(await textOf(head.locator('.reminder')), /Скрытые тексты пора уничтожить или вернуть/);
+				assert.match(await textOf(head.locator('p.reminder')), /Скрытые тексты пора уничтожить или вернуть/);
 				await go(head, 'requests');
 				const card = cardOf(head, 'Хава');
 				await press(card, 'Уничтожить');
