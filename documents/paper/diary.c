@@ -209,23 +209,29 @@ static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
     }
 }
 
+static void write_task(struct html *html, const Zhurnal__V1__PageHomework *homework)
+{
+    html_text(html, homework->text);
+    for (size_t k = 0; k < homework->n_attachments; k++) {
+        html_text(html, k == 0 ? "\nФайлы: " : ", ");
+        html_text(html, homework->attachments[k]->name);
+    }
+}
+
 /* A paper that was printed below level 11 keeps its text, and so its hash. */
 static void write_homework(
     struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     const Zhurnal__V1__DiaryLesson *line = line_at(w, hour->due_line);
     const size_t carried = w->diary->level >= LEVEL_OF_CARRIED ? hour->n_carried : 0;
-    for (size_t i = 0; i < carried + (line != NULL ? line->n_due : 0); i++) {
-        const bool is_carried = i < carried;
-        const Zhurnal__V1__PageHomework *homework =
-            is_carried ? hour->carried[i] : line->due[i - carried];
+    for (size_t i = 0; i < carried; i++) {
         html_text(html, i > 0 ? "\n" : "");
-        html_text(html, is_carried ? "С урока, которого не было: " : "");
-        html_text(html, homework->text);
-        for (size_t k = 0; k < homework->n_attachments; k++) {
-            html_text(html, k == 0 ? "\nФайлы: " : ", ");
-            html_text(html, homework->attachments[k]->name);
-        }
+        html_text(html, "С урока, которого не было: ");
+        write_task(html, hour->carried[i]);
+    }
+    for (size_t i = 0; line != NULL && i < line->n_due; i++) {
+        html_text(html, carried + i > 0 ? "\n" : "");
+        write_task(html, line->due[i]);
     }
 }
 
