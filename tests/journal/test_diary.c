@@ -4,6 +4,8 @@
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
+#include <stdio.h>
+
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define DIARY      VIEWS_CALL(get_diary, reads_get_diary)
 
