@@ -228,6 +228,52 @@ const struct event_row event_notice_failed = {
     .rule = rule_notice_failed,
 };
 
+static bool rule_address_rested(struct judgement *j)
+{
+    const Zhurnal__V1__AddressRested *e = j->event->address_rested;
+    if (!is_channel(e->channel) || e->subscription_index == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    const struct fact *set = notices_subscription(j->facts, e->person, (uint32_t)e->channel);
+    return (set != NULL && set->index == e->subscription_index) ||
+        judge_refuse_about(j, RULE_NOTHING_TO_END, e->person);
+}
+
+static void derive_address_rested(struct derivation *d)
+{
+    const Zhurnal__V1__AddressRested *e = d->event->address_rested;
+    d->fact.address_rested.person = e->person;
+    d->fact.address_rested.subscription_index = e->subscription_index;
+    d->fact.address_rested.code = e->code;
+    d->fact.address_rested.channel = (uint8_t)e->channel;
+    derive_add(d);
+}
+
+static void rows_of_rest(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_SUBSCRIPTION, fact->address_rested.person,
+        notices_rest_key(fact->address_rested.channel));
+}
+
+static struct event_scope scope_of_rest(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->address_rested.person, .is_private = true};
+}
+
+const struct event_row event_address_rested = {
+    .kind = KIND(ADDRESS_RESTED),
+    .level = 11,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the subscription",
+    .meaning = "a server keeps refusing an address (адрес), so it gets no notices for a week",
+    .russian = "Адрес не принимает уведомлений",
+    .rule = rule_address_rested,
+    .derive = derive_address_rested,
+    .stored_in = rows_of_rest,
+    .scope = scope_of_rest,
+};
+
 /* ---- printed diaries ---- */
 
 /* A guardian asks for his own child, and the secretary for whoever came to the school. */

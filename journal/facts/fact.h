@@ -44,7 +44,7 @@ enum fact_row_kind {
     ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
     ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
     /* The next three keep only their newest fact. */
-    ROW_SUBSCRIPTION = 21, /* (person, channel) */
+    ROW_SUBSCRIPTION = 21, /* (person, channel); (person, notices_rest_key()): AddressRested. */
     ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
     ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
     ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
@@ -304,6 +304,11 @@ struct fact {
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
         } subscription;
+        struct {
+            uint64_t person, subscription_index;
+            uint32_t code;
+            uint8_t channel;
+        } address_rested;
         struct {
             uint64_t person, pupil;
             bool ended;

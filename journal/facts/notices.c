@@ -18,6 +18,22 @@ const struct fact *notices_subscription(struct facts *facts, uint64_t person, ui
     return find(facts_of(facts, ROW_SUBSCRIPTION, person, channel), KIND(SUBSCRIPTION_SET));
 }
 
+uint32_t notices_rests_until(
+    struct facts *facts, const struct fact *subscription, uint32_t today, uint32_t *code)
+{
+    const uint64_t index = subscription->index;
+    const struct fact *rest =
+        find(facts_of(facts, ROW_SUBSCRIPTION, subscription->subscription.person,
+                 notices_rest_key(subscription->subscription.channel)),
+            KIND(ADDRESS_RESTED));
+    if (rest == NULL || rest->address_rested.subscription_index != index ||
+        civil_day_number(today) - civil_day_number(rest->day) >= NOTICES_REST_DAYS) {
+        return 0;
+    }
+    *code = rest->address_rested.code;
+    return civil_day_of_number(civil_day_number(rest->day) + NOTICES_REST_DAYS);
+}
+
 /* A link that is younger than the address has followed a restriction, or the end of another link.
  * The address does not come back with it. */
 const struct fact *notices_calendar(

@@ -8,6 +8,18 @@
 
 /* The person's SubscriptionSet in force; NULL: there is none. */
 const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel);
+
+enum { NOTICES_REST_DAYS = 7 };
+/* The second id of the ROW_SUBSCRIPTION that holds the channel's AddressRested. */
+static inline uint64_t notices_rest_key(uint8_t channel)
+{
+    return UINT32_MAX + UINT64_C(1) + channel;
+}
+/* The day on which the address of this SubscriptionSet gets notices again, and the answer for which
+ * it rests. 0: it does not rest today. */
+uint32_t notices_rests_until(
+    struct facts *facts, const struct fact *subscription, uint32_t today, uint32_t *code);
+
 /* The CalendarAddressSet by which the person's address of this pupil's calendar holds today; NULL:
  * none does. */
 const struct fact *notices_calendar(

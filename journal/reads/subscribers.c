@@ -1,12 +1,14 @@
 /* ListSubscriptions, and the search for subscribers. */
 #include "journal/reads/subscribers.h"
 
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/contacts.h"
+#include "journal/rules/deadlines.h"
 
 const Zhurnal__V1__SubscriptionSet *subscribers_event(
     struct source *source, const struct fact *subscription)
@@ -57,6 +59,7 @@ bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_c
 
 struct response {
     struct source *source;
+    uint32_t today;
     Zhurnal__V1__ListSubscriptionsResponse *reply;
 };
 
@@ -75,13 +78,21 @@ static bool add(void *arg, const struct fact *fact)
     own->address = source_part(r->source, fact, set->address_part);
     own->before_code =
         accounts_is_before_code(&r->source->facts, fact->subscription.person, fact->index);
+    own->index = fact->index;
+    own->rests_until_day =
+        notices_rests_until(&r->source->facts, fact, r->today, &own->refusal_code);
     return own->address != NULL;
 }
 
 int reads_get_subscriptions(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__ListSubscriptionsRequest *asked = request;
-    struct response r = {.source = &reading->source, .reply = reply};
+    struct facts *facts = &reading->source.facts;
+    const int64_t now_ms = reading->source.reader->now_ms;
+    struct response r = {
+        .source = &reading->source, .today = reading->access.today, .reply = reply};
+    r.reply->school_time_ms =
+        now_ms + (int64_t)deadlines_offset_minutes(facts, now_ms) * MS_IN_MINUTE;
     return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
                                                                : reading_no_memory(reading);
 }

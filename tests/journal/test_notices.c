@@ -1,4 +1,5 @@
 /* ListNotices: one notice for each fact and subscriber, and none for anybody else. */
+#include "base/civil_day.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -296,6 +297,45 @@ static void a_dismissed_teacher_is_told_of_no_letter_of_work(void **state)
     }
 }
 
+static enum rule rest_address(struct rules_fixture *f, uint64_t subscription_index)
+{
+    struct school_draft *draft = rules_begin(f, 0, ROLE(SYSTEM), MONDAY);
+    Zhurnal__V1__AddressRested *rest = DRAFT_ADD(draft, address_rested, ADDRESS_RESTED);
+    rest->person = GUARDIAN;
+    rest->channel = CHANNEL(EMAIL);
+    rest->subscription_index = subscription_index;
+    rest->code = 550;
+    return rules_end(f);
+}
+
+static const Zhurnal__V1__Subscription *read_subscription(struct rules_fixture *f)
+{
+    Zhurnal__V1__ListSubscriptionsRequest request = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
+    request.person = GUARDIAN;
+    const Zhurnal__V1__ListSubscriptionsResponse *reply =
+        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_get_subscriptions), &request);
+    assert_int_equal(reply->n_subscriptions, 1);
+    return reply->subscriptions[0];
+}
+
+static void an_address_rests_for_a_week_or_until_it_is_subscribed_anew(void **state)
+{
+    struct rules_fixture *f = *state;
+    const uint32_t week_later = civil_day_of_number(civil_day_number(MONDAY) + 7);
+    const uint64_t first = read_subscription(f)->index;
+    assert_int_equal(read_subscription(f)->rests_until_day, 0);
+    assert_int_equal(rest_address(f, first), 0);
+    assert_int_equal(read_subscription(f)->rests_until_day, week_later);
+    assert_int_equal(read_subscription(f)->refusal_code, 550);
+
+    subscribe(f, GUARDIAN, ROLE(GUARDIAN), CHANNEL(EMAIL));
+    assert_int_equal(read_subscription(f)->rests_until_day, 0);
+    assert_int_equal(rest_address(f, first), RULE_NOTHING_TO_END);
+    assert_int_equal(rest_address(f, read_subscription(f)->index), 0);
+    rules_wait_until(f, week_later, AT(9, 0));
+    assert_int_equal(read_subscription(f)->rests_until_day, 0);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
@@ -304,6 +344,7 @@ int main(void)
         TEST(each_subscriber_and_channel_gets_its_own),
         TEST(nobody_is_told_of_what_was_recorded_before),
         TEST(an_ended_subscription_gets_nothing),
+        TEST(an_address_rests_for_a_week_or_until_it_is_subscribed_anew),
         TEST(a_restricted_guardian_gets_nothing),
         TEST(a_corrected_mark_and_a_voided_one_are_told),
         TEST(a_mark_that_goes_with_its_work_is_taken_back),

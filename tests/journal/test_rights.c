@@ -151,6 +151,7 @@ static int forget_events(void **state)
 /* What the events refer to, beyond the fixture's. */
 struct school {
     struct rules_fixture *f;
+    uint64_t subscription_index; /* The guardian's. */
     struct rules_event message, request, block;
     /* What each column may void. */
     struct rules_event free_day, homework, substitutes_homework, excuse;
@@ -262,10 +263,12 @@ static void subscribe(struct rules_fixture *f, uint64_t person, int role)
     (void)record(f);
 }
 
-static void serve_home(struct rules_fixture *f)
+static void serve_home(struct school *s)
 {
+    struct rules_fixture *f = s->f;
     subscribe(f, ANNA, ROLE(PUPIL));
     subscribe(f, GUARDIAN, ROLE(GUARDIAN));
+    s->subscription_index = f->ledger.last;
     struct school_draft *draft = rules_begin(f, GUARDIAN, ROLE(GUARDIAN), MONDAY);
     Zhurnal__V1__PrintoutRequested *asked =
         DRAFT_ADD(draft, printout_requested, PRINTOUT_REQUESTED);
@@ -338,7 +341,7 @@ static void open_school(struct school *s, int kind)
     teach(s);
     control(s);
     write_home(s);
-    serve_home(s->f);
+    serve_home(s);
     if (kind == KIND(FILE_DELETED)) {
         store_file(s->f);
     }
@@ -401,6 +404,9 @@ static void complete(struct school *s, struct school_draft *draft, size_t column
         break;
     case KIND(TEXTS_ERASED):
         event->texts_erased->blocked = rules_ref(draft, &s->block);
+        break;
+    case KIND(ADDRESS_RESTED):
+        event->address_rested->subscription_index = s->subscription_index;
         break;
     case KIND(PAGE_SIGNED_OFF):
         event->page_signed_off->seen_index = s->f->ledger.last;
