@@ -22,15 +22,49 @@ static bool is_channel(Zhurnal__V1__NoticeChannel channel)
         channel <= ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP;
 }
 
+static bool are_topics(
+    const struct judgement *j, const Zhurnal__V1__NoticeTopic *topics, size_t count)
+{
+    const Zhurnal__V1__NoticeTopic last = j->level >= LEVEL_OF_SECOND_YEAR
+        ? ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE
+        : ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MESSAGE;
+    bool are_known = true;
+    for (size_t i = 0; i < count && are_known; i++) {
+        are_known = topics[i] >= ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MARK && topics[i] <= last;
+    }
+    return are_known;
+}
+
+static bool is_digest_hour(uint32_t hour)
+{
+    enum { LAST_HOUR = 23 };
+    return hour >= 1 && hour <= LAST_HOUR;
+}
+
+static bool check_topics(struct judgement *j, const Zhurnal__V1__SubscriptionSet *set)
+{
+    return known_value(j,
+        are_topics(j, set->topics, set->n_topics) &&
+            are_topics(j, set->digest_topics, set->n_digest_topics) &&
+            (set->n_digest_topics > 0 ? is_digest_hour(set->digest_hour)
+                                      : set->n_topics > 0 && set->digest_hour == 0));
+}
+
 static bool rule_subscription_set(struct judgement *j)
 {
     const Zhurnal__V1__SubscriptionSet *set = j->event->subscription_set;
-    bool is_whole = is_channel(set->channel) && set->n_topics > 0 && set->address_part != 0;
-    for (size_t i = 0; i < set->n_topics && is_whole; i++) {
-        is_whole = set->topics[i] >= ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MARK &&
-            set->topics[i] <= ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MESSAGE;
+    return known_value(j, is_channel(set->channel) && set->address_part != 0) &&
+        check_topics(j, set);
+}
+
+/* A subscription goes on where the last digest of the one before it has ended. */
+static uint64_t first_digest_start(struct derivation *d, const struct fact *before)
+{
+    if (before == NULL || before->subscription.digest_hour == 0) {
+        return d->fact.index;
     }
-    return is_whole || judge_refuse(j, RULE_VALUE_MISSING);
+    const struct fact *taken = notices_digests(d->facts, before->subscription.digest_hour);
+    return notices_digest_start(before, taken != NULL ? taken->notices.through_index : 0);
 }
 
 static void add_subscription(struct derivation *d, uint32_t channel)
@@ -40,6 +74,7 @@ static void add_subscription(struct derivation *d, uint32_t channel)
     d->fact.subscription.channel = (uint8_t)channel; /* The rule has checked it, and the topics. */
     d->fact.subscription.since_index =
         before != NULL ? before->subscription.since_index : d->fact.index;
+    d->fact.subscription.digest_index = first_digest_start(d, before);
     derive_add(d);
 }
 
@@ -49,6 +84,10 @@ static void derive_subscription_set(struct derivation *d)
     for (size_t i = 0; i < e->n_topics; i++) {
         d->fact.subscription.topics |= (uint8_t)(1U << e->topics[i]);
     }
+    for (size_t i = 0; i < e->n_digest_topics; i++) {
+        d->fact.subscription.digest_topics |= (uint8_t)(1U << e->digest_topics[i]);
+    }
+    d->fact.subscription.digest_hour = (uint8_t)e->digest_hour;
     add_subscription(d, (uint32_t)e->channel);
 }
 
@@ -68,8 +107,8 @@ const struct event_row event_subscription_set = {
     .by = BY_FAMILY,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS,
     .needs = "",
-    .meaning =
-        "a subscription (подписка) to e-mail, SMS or app: one notice for each fact of its topics",
+    .meaning = "a subscription (подписка) to e-mail, SMS or app: its topics are told at once, or "
+               "in a daily digest",
     .russian = "Подписка",
     .rule = rule_subscription_set,
     .derive = derive_subscription_set,
@@ -150,17 +189,21 @@ const struct event_row event_calendar_address_set = {
 
 /* ---- delivery ---- */
 
-static bool rule_notice_progress(struct judgement *j)
+static bool check_progress(struct judgement *j, uint64_t taken, uint64_t from, uint64_t through)
 {
-    const Zhurnal__V1__NoticeProgress *progress = j->event->notice_progress;
-    if (progress->from_index != notices_through(j->facts)) {
+    if (from != taken) {
         return judge_refuse(j, RULE_TAKEN_OVER);
     }
     /* Entries to come have no notices yet: whoever took them over would keep them from everybody.
      */
-    bool is_past = progress->through_index < j->index;
-    return (is_past && progress->through_index > progress->from_index) ||
-        judge_refuse(j, RULE_VALUE_MISSING);
+    return known_value(j, through < j->index && through > from);
+}
+
+static bool rule_notice_progress(struct judgement *j)
+{
+    const Zhurnal__V1__NoticeProgress *progress = j->event->notice_progress;
+    return check_progress(
+        j, notices_through(j->facts), progress->from_index, progress->through_index);
 }
 
 static void derive_notice_progress(struct derivation *d)
@@ -186,6 +229,46 @@ const struct event_row event_notice_progress = {
     .rule = rule_notice_progress,
     .derive = derive_notice_progress,
     .stored_in = rows_of_progress,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_digest_progress(struct judgement *j)
+{
+    const Zhurnal__V1__DigestProgress *progress = j->event->digest_progress;
+    if (!known_value(j, is_digest_hour(progress->hour))) {
+        return false;
+    }
+    if (j->event->day > j->today) {
+        return judge_refuse(j, RULE_IN_FUTURE);
+    }
+    const struct fact *taken = notices_digests(j->facts, progress->hour);
+    return check_progress(j, taken != NULL ? taken->notices.through_index : 0, progress->from_index,
+        progress->through_index);
+}
+
+static void derive_digest_progress(struct derivation *d)
+{
+    d->fact.notices.through_index = d->event->digest_progress->through_index;
+    d->fact.notices.hour = (uint8_t)d->event->digest_progress->hour;
+    derive_add(d);
+}
+
+static void rows_of_digests(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_DIGESTS, fact->notices.hour, 0);
+}
+
+const struct event_row event_digest_progress = {
+    .kind = KIND(DIGEST_PROGRESS),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the DigestProgress that it goes on from",
+    .meaning = "a front end takes over the digests (сводка) of one hour, before it sends them",
+    .russian = "Рассылка сводок",
+    .rule = rule_digest_progress,
+    .derive = derive_digest_progress,
+    .stored_in = rows_of_digests,
     .scope = event_scope_of_school,
 };
 

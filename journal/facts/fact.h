@@ -58,6 +58,7 @@ enum fact_row_kind {
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
     ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
+    ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
     ROW_KINDS,
 };
 
@@ -303,6 +304,8 @@ struct fact {
             uint64_t since_index; /* Since when it holds without a break. */
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
+            uint8_t digest_topics, digest_hour;
+            uint64_t digest_index; /* Its first digest begins after this entry. */
         } subscription;
         struct {
             uint64_t person, subscription_index;
@@ -313,8 +316,10 @@ struct fact {
             uint64_t person, pupil;
             bool ended;
         } calendar_address;
+        /* NoticeProgress, DigestProgress. */
         struct {
             uint64_t through_index;
+            uint8_t hour;
         } notices;
         /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
          */
@@ -396,7 +401,8 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
     return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
-        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_LOAD;
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_LOAD ||
+        kind == ROW_DIGESTS;
 }
 
 /* Whether rows of this kind are told apart by a and b, and not by a alone. */

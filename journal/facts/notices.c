@@ -58,6 +58,17 @@ uint64_t notices_through(struct facts *facts)
     return newest != NULL ? newest->notices.through_index : 0;
 }
 
+const struct fact *notices_digests(struct facts *facts, uint32_t hour)
+{
+    return find(facts_of(facts, ROW_DIGESTS, hour, 0), KIND(DIGEST_PROGRESS));
+}
+
+uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_index)
+{
+    return through_index >= subscription->index ? through_index
+                                                : subscription->subscription.digest_index;
+}
+
 const struct fact *notices_printout(struct facts *facts, uint64_t pupil)
 {
     return find(facts_of(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));

@@ -26,6 +26,12 @@ const struct fact *notices_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today);
 /* Up to this index deliverers have taken the notices over; 0: they have not begun. */
 uint64_t notices_through(struct facts *facts);
+/* The newest DigestProgress of this hour; NULL: there is none. */
+const struct fact *notices_digests(struct facts *facts, uint32_t hour);
+/* The entry after which the subscription's next digest begins, if those of its hour are taken over
+ * up to through_index. So a subscriber who changes the hour misses nothing, and gets nothing twice.
+ */
+uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_index);
 /* The PrintoutRequested in force; NULL: nobody asks for this pupil's diary on paper. */
 const struct fact *notices_printout(struct facts *facts, uint64_t pupil);
 /* The last day of the diaries that were printed for whoever asked; 0: there is none. */

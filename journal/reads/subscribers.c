@@ -74,6 +74,9 @@ static bool add(void *arg, const struct fact *fact)
     own->channel = set->channel;
     own->n_topics = set->n_topics;
     own->topics = set->topics;
+    own->n_digest_topics = set->n_digest_topics;
+    own->digest_topics = set->digest_topics;
+    own->digest_hour = set->digest_hour;
     own->code = set->code;
     own->address = source_part(r->source, fact, set->address_part);
     own->before_code =

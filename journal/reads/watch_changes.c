@@ -117,7 +117,8 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     const struct read_rights *access = &r->reading->access;
     const struct event_scope about = event_scope_fact(r->source, fact);
     (void)k;
-    if (fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(SESSION_ENDED)) {
+    if (fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(DIGEST_PROGRESS) ||
+        fact->kind == KIND(SESSION_ENDED)) {
         return true; /* They follow most marks and each sign-out, and no screen shows them. */
     }
     if (fact->kind == KIND(TEXTS_BLOCKED) || fact->kind == KIND(TEXTS_ERASED)) {
