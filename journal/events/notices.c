@@ -16,8 +16,14 @@ static uint64_t actor(const struct judgement *j)
 
 /* ---- subscriptions ---- */
 
-static bool is_channel(Zhurnal__V1__NoticeChannel channel)
+static const Zhurnal__V1__NoticeChannel PUSH = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
+
+/* Below level 11 the judge sees no device, and so it takes no push. */
+static bool is_channel(Zhurnal__V1__NoticeChannel channel, uint32_t device)
 {
+    if (device != 0) {
+        return channel == PUSH && device <= NOTICES_DEVICES_MAX;
+    }
     return channel >= ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL &&
         channel <= ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP;
 }
@@ -53,7 +59,9 @@ static bool check_topics(struct judgement *j, const Zhurnal__V1__SubscriptionSet
 static bool rule_subscription_set(struct judgement *j)
 {
     const Zhurnal__V1__SubscriptionSet *set = j->event->subscription_set;
-    return known_value(j, is_channel(set->channel) && set->address_part != 0) &&
+    return known_value(j,
+               is_channel(set->channel, set->device) && set->address_part != 0 &&
+                   (set->session != 0) == (set->device != 0)) &&
         check_topics(j, set);
 }
 
@@ -69,7 +77,8 @@ static uint64_t first_digest_start(struct derivation *d, const struct fact *befo
 
 static void add_subscription(struct derivation *d, uint32_t channel)
 {
-    const struct fact *before = notices_subscription(d->facts, d->fact.author, channel);
+    const struct fact *before = notices_subscription(
+        d->facts, d->fact.author, notices_place(channel, d->fact.subscription.device));
     d->fact.subscription.person = d->fact.author;
     d->fact.subscription.channel = (uint8_t)channel; /* The rule has checked it, and the topics. */
     d->fact.subscription.since_index =
@@ -88,12 +97,15 @@ static void derive_subscription_set(struct derivation *d)
         d->fact.subscription.digest_topics |= (uint8_t)(1U << e->digest_topics[i]);
     }
     d->fact.subscription.digest_hour = (uint8_t)e->digest_hour;
+    d->fact.subscription.device = (uint8_t)e->device;
+    d->fact.subscription.session = e->session;
     add_subscription(d, (uint32_t)e->channel);
 }
 
 static void rows_of_subscription(struct fact_rows *rows, const struct fact *fact)
 {
-    fact_rows_add(rows, ROW_SUBSCRIPTION, fact->subscription.person, fact->subscription.channel);
+    fact_rows_add(rows, ROW_SUBSCRIPTION, fact->subscription.person,
+        notices_place(fact->subscription.channel, fact->subscription.device));
 }
 
 static struct event_scope scope_of_subscription(const struct fact *fact)
@@ -118,13 +130,15 @@ const struct event_row event_subscription_set = {
 
 static bool rule_subscription_ended(struct judgement *j)
 {
-    uint32_t channel = (uint32_t)j->event->subscription_ended->channel;
-    return notices_subscription(j->facts, actor(j), channel) != NULL ||
+    const Zhurnal__V1__SubscriptionEnded *ended = j->event->subscription_ended;
+    const uint64_t place = notices_place((uint32_t)ended->channel, ended->device);
+    return notices_subscription(j->facts, actor(j), place) != NULL ||
         judge_refuse_about(j, RULE_NOTHING_TO_END, actor(j));
 }
 
 static void derive_subscription_ended(struct derivation *d)
 {
+    d->fact.subscription.device = (uint8_t)d->event->subscription_ended->device;
     add_subscription(d, (uint32_t)d->event->subscription_ended->channel);
 }
 
@@ -138,6 +152,39 @@ const struct event_row event_subscription_ended = {
     .russian = "Отказ от подписки",
     .rule = rule_subscription_ended,
     .derive = derive_subscription_ended,
+    .stored_in = rows_of_subscription,
+    .scope = scope_of_subscription,
+};
+
+/* ---- pushes ---- */
+
+static bool rule_push_ended(struct judgement *j)
+{
+    const Zhurnal__V1__PushEnded *ended = j->event->push_ended;
+    return notices_subscription(j->facts, ended->person, notices_place(PUSH, ended->device)) !=
+        NULL ||
+        judge_refuse_about(j, RULE_NOTHING_TO_END, ended->person);
+}
+
+static void derive_push_ended(struct derivation *d)
+{
+    d->fact.subscription.person = d->event->push_ended->person;
+    d->fact.subscription.channel = (uint8_t)PUSH;
+    d->fact.subscription.device = (uint8_t)d->event->push_ended->device;
+    derive_add(d);
+}
+
+const struct event_row event_push_ended = {
+    .kind = KIND(PUSH_ENDED),
+    .level = 11,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the subscription",
+    .meaning = "the push service knows a device no more, so no push (уведомление на устройстве) "
+               "goes there",
+    .russian = "Уведомления на устройстве выключены",
+    .rule = rule_push_ended,
+    .derive = derive_push_ended,
     .stored_in = rows_of_subscription,
     .scope = scope_of_subscription,
 };
@@ -275,7 +322,7 @@ const struct event_row event_digest_progress = {
 static bool check_notice(struct judgement *j, const Zhurnal__V1__NoticeRef *notice)
 {
     bool is_whole = notice != NULL && notice->index != 0 && notice->event != 0 &&
-        notice->person != 0 && is_channel(notice->channel);
+        notice->person != 0 && is_channel(notice->channel, notice->device);
     return is_whole || judge_refuse(j, RULE_VALUE_MISSING);
 }
 
@@ -314,7 +361,7 @@ const struct event_row event_notice_failed = {
 static bool rule_address_rested(struct judgement *j)
 {
     const Zhurnal__V1__AddressRested *e = j->event->address_rested;
-    if (!is_channel(e->channel) || e->subscription_index == 0) {
+    if (!is_channel(e->channel, 0) || e->subscription_index == 0) {
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
     const struct fact *set = notices_subscription(j->facts, e->person, (uint32_t)e->channel);

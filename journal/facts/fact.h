@@ -44,7 +44,7 @@ enum fact_row_kind {
     ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
     ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
     /* The next three keep only their newest fact. */
-    ROW_SUBSCRIPTION = 21, /* (person, channel); (person, notices_rest_key()): AddressRested. */
+    ROW_SUBSCRIPTION = 21, /* (person, notices_place()); (person, notices_rest_key()). */
     ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
     ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
     ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
@@ -305,7 +305,9 @@ struct fact {
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
             uint8_t digest_topics, digest_hour;
+            uint8_t device;        /* This and the session are of a push. */
             uint64_t digest_index; /* Its first digest begins after this entry. */
+            uint64_t session;
         } subscription;
         struct {
             uint64_t person, subscription_index;

@@ -13,9 +13,9 @@ static const struct fact *find(struct fact_list list, uint16_t kind)
     return list.count > 0 && list.at[0].kind == kind ? &list.at[0] : NULL;
 }
 
-const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel)
+const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint64_t place)
 {
-    return find(facts_of(facts, ROW_SUBSCRIPTION, person, channel), KIND(SUBSCRIPTION_SET));
+    return find(facts_of(facts, ROW_SUBSCRIPTION, person, place), KIND(SUBSCRIPTION_SET));
 }
 
 uint32_t notices_rests_until(

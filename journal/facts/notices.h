@@ -6,8 +6,17 @@
 
 #include "journal/facts/facts.h"
 
+enum { NOTICES_DEVICES_MAX = 8 }; /* Of one person, that get pushes. */
+
+/* Tells the subscriptions of a person apart. The device is 0 for all but a push. */
+static inline uint64_t notices_place(uint32_t channel, uint32_t device)
+{
+    enum { ABOVE_REST_KEYS = 40 };
+    return (uint64_t)(device < UINT8_MAX ? device : UINT8_MAX) << ABOVE_REST_KEYS | channel;
+}
+
 /* The person's SubscriptionSet in force; NULL: there is none. */
-const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint32_t channel);
+const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint64_t place);
 
 enum { NOTICES_REST_DAYS = 7 };
 /* The second id of the ROW_SUBSCRIPTION that holds the channel's AddressRested. */

@@ -192,7 +192,7 @@ static const char *part_text(struct making *m, const struct wording_field *row, 
     if (event->kind_case == KIND(SUBSCRIPTION_SET) &&
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL &&
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS) {
-        return ""; /* The address of an app is a token. */
+        return ""; /* The address of an app or of a push is a token. */
     }
     return concern_has_text(m->brief, m->whom, m->said, part, row->form == WORDING_REASON_PART)
         ? source_part(m->brief, &m->at, part)

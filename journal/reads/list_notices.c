@@ -152,7 +152,8 @@ static Zhurnal__V1__Notice *find_notice(const struct response *r, const Zhurnal_
     for (size_t i = r->first; i < r->reply->n_notices; i++) {
         const Zhurnal__V1__NoticeRef *other = r->reply->notices[i]->ref;
         if (other->event == ref->event && other->pupil == ref->pupil &&
-            other->person == ref->person && other->channel == ref->channel) {
+            other->person == ref->person && other->channel == ref->channel &&
+            other->device == ref->device) {
             return r->reply->notices[i];
         }
     }
@@ -175,6 +176,7 @@ static bool add_notice(void *arg, const struct fact *subscription)
     *ref = *r->draft.ref;
     ref->person = subscription->subscription.person;
     ref->channel = (Zhurnal__V1__NoticeChannel)subscription->subscription.channel;
+    ref->device = subscription->subscription.device;
     /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
     Zhurnal__V1__Notice *other = find_notice(r, ref);
     if (other != NULL && other->topic <= r->draft.topic) {
@@ -333,6 +335,7 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     Zhurnal__V1__ListNoticesResponse *out = reply;
     struct response r = {.reading = reading, .source = &reading->source, .reply = out};
     bool ok = true;
+    reading->with_push = asked->with_push;
     out->progress_index = notices_through(&reading->source.facts);
     out->through_index = asked->after_index != 0 ? asked->after_index : out->progress_index;
     for (size_t i = 0; ok && i < ENTRIES_MAX && out->through_index < out->index &&

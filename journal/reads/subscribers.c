@@ -18,6 +18,42 @@ const Zhurnal__V1__SubscriptionSet *subscribers_event(
     return event->kind_case == KIND(SUBSCRIPTION_SET) ? event->subscription_set : &erased;
 }
 
+/* A push belongs to a browser that is signed in, so it ends with the password or the session. */
+static bool is_signed_in(struct facts *facts, const struct fact *push)
+{
+    const struct fact *account = accounts_of_person(facts, push->subscription.person);
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool holds = account == NULL || account->index < push->index;
+    /* Another portal may have recorded the end of the session a moment earlier. */
+    facts_walk_open(&walk, facts, ROW_ENDED_SESSIONS, push->subscription.person,
+        accounts_period(push->recorded_at_ms) - 1);
+    while (holds && facts_walk_next(&walk, &row, &list)) {
+        for (size_t i = 0; i < list.count; i++) {
+            holds = holds && list.at[i].session_ended.session != push->subscription.session;
+        }
+    }
+    facts_walk_close(&walk);
+    return holds;
+}
+
+static bool each_push(struct source *source, uint64_t person, subscribers_cb each, void *arg)
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool ok = true;
+    facts_walk_open(&walk, &source->facts, ROW_SUBSCRIPTION, person, notices_place(0, 1));
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        const struct fact *fact = notices_subscription(&source->facts, person, row.b);
+        ok = fact == NULL || !is_signed_in(&source->facts, fact) ||
+            contacts_is_hidden(source, fact) || each(arg, fact);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
 bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg)
 {
     bool ok = true;
@@ -26,7 +62,7 @@ bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb
         const struct fact *fact = notices_subscription(&reading->source.facts, person, channel);
         ok = fact == NULL || contacts_is_hidden(&reading->source, fact) || each(arg, fact);
     }
-    return ok;
+    return ok && (!reading->with_push || each_push(&reading->source, person, each, arg));
 }
 
 bool subscribers_guardians(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
@@ -72,6 +108,8 @@ static bool add(void *arg, const struct fact *fact)
         return false;
     }
     own->channel = set->channel;
+    own->device = fact->subscription.device;
+    own->session = fact->subscription.session;
     own->n_topics = set->n_topics;
     own->topics = set->topics;
     own->n_digest_topics = set->n_digest_topics;
@@ -96,6 +134,7 @@ int reads_get_subscriptions(struct reading *reading, const void *request, void *
         .source = &reading->source, .today = reading->access.today, .reply = reply};
     r.reply->school_time_ms =
         now_ms + (int64_t)deadlines_offset_minutes(facts, now_ms) * MS_IN_MINUTE;
+    reading->with_push = asked->with_push;
     return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
                                                                : reading_no_memory(reading);
 }

@@ -250,13 +250,15 @@ static void write_home(struct school *s)
     s->excuse = record(s->f);
 }
 
-/* What SubscriptionEnded and PrintoutEnded end. */
-static void subscribe(struct rules_fixture *f, uint64_t person, int role)
+/* What SubscriptionEnded, PushEnded and PrintoutEnded end. */
+static void subscribe(struct rules_fixture *f, uint64_t person, int role, uint32_t device)
 {
     static Zhurnal__V1__NoticeTopic topics[] = {ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MARK};
     struct school_draft *draft = rules_begin(f, person, (Zhurnal__V1__Role)role, MONDAY);
     Zhurnal__V1__SubscriptionSet *set = DRAFT_ADD(draft, subscription_set, SUBSCRIPTION_SET);
-    set->channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
+    set->channel = device != 0 ? ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH
+                               : ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
+    set->session = set->device = device;
     set->n_topics = 1;
     set->topics = topics;
     set->address_part = add_text(draft, person);
@@ -266,8 +268,9 @@ static void subscribe(struct rules_fixture *f, uint64_t person, int role)
 static void serve_home(struct school *s)
 {
     struct rules_fixture *f = s->f;
-    subscribe(f, ANNA, ROLE(PUPIL));
-    subscribe(f, GUARDIAN, ROLE(GUARDIAN));
+    subscribe(f, ANNA, ROLE(PUPIL), 0);
+    subscribe(f, GUARDIAN, ROLE(GUARDIAN), 1);
+    subscribe(f, GUARDIAN, ROLE(GUARDIAN), 0);
     s->subscription_index = f->ledger.last;
     struct school_draft *draft = rules_begin(f, GUARDIAN, ROLE(GUARDIAN), MONDAY);
     Zhurnal__V1__PrintoutRequested *asked =

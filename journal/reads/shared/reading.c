@@ -31,6 +31,7 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const uint64_t school = named != NULL ? *named : 0;
     Zhurnal__V1__Actor *const *actor = field_of(request, "actor");
     reading->err = err;
+    reading->with_push = false;
     source_init(&reading->source, reader, school, as_of != NULL ? *as_of : 0, arena);
     struct facts *now = &reading->source.facts;
     if (now->as_of != 0) {

@@ -24,6 +24,7 @@ struct reading {
     struct facts now; /* What rights follow from, where the source is of the past. */
     struct read_rights access;
     struct error *err;
+    bool with_push; /* The caller knows subscriptions by push (subscribers.h). */
 };
 
 typedef int (*reading_cb)(struct reading *reading, const void *request, void *reply);

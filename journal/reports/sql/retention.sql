@@ -36,8 +36,12 @@ notes AS MATERIALIZED (
 subscription AS MATERIALIZED ( -- ended: the first day on which it was ended, or had another address. NULL: it holds
     SELECT s.id >> 10 AS entry, (SELECT min(recorded) / 1000000 FROM (
         SELECT recorded FROM subscription_ended e WHERE e.id > s.id AND e.actor = s.actor AND e.channel = s.channel
+            AND e.device IS s.device
         UNION ALL SELECT recorded FROM subscription_set n WHERE n.id > s.id AND n.actor = s.actor AND n.channel = s.channel
-            AND text(n.id, n.address_part) IS NOT text(s.id, s.address_part))) AS ended
+            AND n.device IS s.device AND text(n.id, n.address_part) IS NOT text(s.id, s.address_part)
+        UNION ALL SELECT recorded FROM push_ended p WHERE p.id > s.id AND p.person = s.actor AND p.device = s.device
+        UNION ALL SELECT recorded FROM session_ended x WHERE s.device > 0 AND x.person = s.actor AND x.session = s.session
+        UNION ALL SELECT recorded FROM credential_set c WHERE s.device > 0 AND c.id > s.id AND c.person = s.actor)) AS ended
     FROM subscription_set s),
 withdrawn AS ( -- a block takes all contacts of its entry, so none of them may be in use
     SELECT t.person, t.category, count(*) AS texts, s.ended AS due, 'Подписка отменена, или её адрес заменён' AS why,
