@@ -46,19 +46,27 @@ static json_t *list_channels(const struct portal_config *config)
     return list;
 }
 
+static json_t *list_topics(const Zhurnal__V1__NoticeTopic *topics, size_t count)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < count; i++) {
+        const ProtobufCEnumValue *topic =
+            protobuf_c_enum_descriptor_get_value(&zhurnal__v1__notice_topic__descriptor, topics[i]);
+        (void)json_array_append_new(list, json_string(topic != NULL ? topic->name : ""));
+    }
+    return list;
+}
+
 static json_t *describe(const Zhurnal__V1__Subscription *subscription)
 {
-    json_t *topics = json_array();
-    for (size_t i = 0; i < subscription->n_topics; i++) {
-        const ProtobufCEnumValue *topic = protobuf_c_enum_descriptor_get_value(
-            &zhurnal__v1__notice_topic__descriptor, subscription->topics[i]);
-        (void)json_array_append_new(topics, json_string(topic != NULL ? topic->name : ""));
-    }
     const ProtobufCEnumValue *channel =
         protobuf_c_enum_descriptor_get_value(channels, subscription->channel);
-    return json_pack("{s:s, s:s, s:s, s:o, s:o*}", "channel", channel != NULL ? channel->name : "",
-        "address", subscription->address, "code", subscription->code, "topics", topics,
-        "beforeCode", subscription->before_code ? json_true() : NULL);
+    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:i, s:o*}", "channel",
+        channel != NULL ? channel->name : "", "address", subscription->address, "code",
+        subscription->code, "topics", list_topics(subscription->topics, subscription->n_topics),
+        "digestTopics", list_topics(subscription->digest_topics, subscription->n_digest_topics),
+        "digestHour", (int)subscription->digest_hour, "beforeCode",
+        subscription->before_code ? json_true() : NULL);
 }
 
 struct listing {
@@ -145,10 +153,10 @@ static void send_code(struct portal *portal, struct http_request *request,
             "Сейчас отправляется много кодов. Попробуйте через минуту.");
         return;
     }
-    snprintf(text, sizeof text,
-        "Код %s. Введите его в дневнике, чтобы получать сюда уведомления из школы. Если вы этого "
-        "не просили, ничего делать не нужно.",
-        code);
+    snprintf(text, sizeof text, "Код %s. Введите его в дневнике, чтобы получать %s", code,
+        channel == COURIER_SMS
+            ? "SMS из школы."
+            : "сюда уведомления из школы. Если вы этого не просили, ничего делать не нужно.");
     send_code_begin(portal, &message, on_sent, request);
 }
 

@@ -24,7 +24,7 @@ enum courier_channel { COURIER_EMAIL = 1, COURIER_SMS = 2, COURIER_APP = 3, COUR
 struct courier_message {
     enum courier_channel channel;
     const char *address;
-    const char *subject; /* Of e-mails alone. At most 20 letters, or 300 if all are ASCII. */
+    const char *subject; /* Of e-mails alone. It is cut after 300 bytes. */
     const char *text;
     /* Of e-mails alone: the page that ends the subscription. NULL or "": there is none. */
     const char *unsubscribe;

@@ -53,17 +53,24 @@ static void add_date(struct email *email)
 /* An encoded word has room for few letters, and filters of mail read plain text best. */
 static void add_subject(struct email *email, const char *subject)
 {
-    enum { PLAIN_MAX = 300 };
+    enum { SUBJECT_MAX = 300, WORD_BYTES = 39 }; /* So a line stays within 76 letters (RFC 2047). */
     char line[LINE_SIZE];
     bool is_plain = strstr(subject, "=?") == NULL;
     for (const char *at = subject; *at != '\0'; at++) {
         is_plain = is_plain && *at >= ' ' && *at <= '~';
     }
     if (is_plain) {
-        add(email, "Subject: %.*s\r\n", PLAIN_MAX, subject);
-    } else {
-        add(email, "Subject: =?UTF-8?B?%s?=\r\n",
-            encode(subject, strnlen(subject, LINE_BYTES), line));
+        add(email, "Subject: %.*s\r\n", SUBJECT_MAX, subject);
+        return;
+    }
+    add(email, "Subject:");
+    for (size_t at = 0; at < SUBJECT_MAX && subject[at] != '\0';) {
+        size_t size = strnlen(subject + at, WORD_BYTES);
+        while (size > 1 && ((unsigned char)subject[at + size] & 0xC0) == 0x80) {
+            size--; /* A word holds whole letters. */
+        }
+        add(email, " =?UTF-8?B?%s?=\r\n", encode(subject + at, size, line));
+        at += size;
     }
 }
 

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-enum { EMAIL_SIZE = 10240, EMAIL_TEXT_MAX = 4100 };
+enum { EMAIL_SIZE = 49152, EMAIL_TEXT_MAX = 28000 };
 
 struct email {
     char text[EMAIL_SIZE];

@@ -1,32 +1,49 @@
 #include "portal/notices/notice_text.h"
 
+#include "base/time/time_units.h"
 #include "proto/words/words.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { DATE_SIZE = 32, MONTH = 100 };
+enum { MONTH = 100 };
 
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 #define CODE(name)  ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 
-__attribute__((format(printf, 2, 3))) static void add(
-    char out[NOTICE_TEXT_SIZE], const char *format, ...)
+void notice_add(char out[NOTICE_TEXT_SIZE], const char *format, ...)
 {
     va_list values;
     size_t used = strlen(out);
     va_start(values, format);
-    (void)vsnprintf(out + used, NOTICE_TEXT_SIZE - used, format, values);
+    int size = vsnprintf(out + used, NOTICE_TEXT_SIZE - used, format, values);
     va_end(values);
+    if (size < 0 || (size_t)size < NOTICE_TEXT_SIZE - used) {
+        return;
+    }
+    size_t end = NOTICE_TEXT_SIZE - 2; /* The last letter may be cut, so it goes. */
+    while (end > used && ((unsigned char)out[end] & 0xC0) == 0x80) {
+        end--;
+    }
+    out[end > used ? end : used] = '\0';
 }
 
-static const char *date(uint32_t day, char out[DATE_SIZE])
+const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE])
 {
-    snprintf(out, DATE_SIZE, "%u %s", (unsigned)(day % MONTH),
-        words_of(WORDS_MONTH_IN_DATE, day / MONTH % MONTH)->notice);
+    const unsigned month = day / MONTH % MONTH;
+    if (is_short) {
+        snprintf(out, NOTICE_DATE_SIZE, "%u.%02u", (unsigned)(day % MONTH), month);
+    } else {
+        snprintf(out, NOTICE_DATE_SIZE, "%u %s", (unsigned)(day % MONTH),
+            words_of(WORDS_MONTH_IN_DATE, month)->notice);
+    }
     return out;
+}
+
+bool notice_is_letter(const Zhurnal__V1__Notice *notice)
+{
+    return notice->topic == TOPIC(MESSAGE) && !notice->is_comment;
 }
 
 static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
@@ -34,14 +51,14 @@ static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZ
     const Zhurnal__V1__Mark *mark = notice->mark;
     const char *what = notice->for_period ? "итоговая отметка" : "отметка";
     if (notice->taken_back) {
-        add(out, "%s отменена", what);
+        notice_add(out, "%s отменена", what);
         return;
     }
-    add(out, "%s%s ", what, notice->corrected ? " исправлена:" : "");
+    notice_add(out, "%s%s ", what, notice->corrected ? " исправлена:" : "");
     if (mark != NULL && mark->number != 0) {
-        add(out, "%u", (unsigned)mark->number);
+        notice_add(out, "%u", (unsigned)mark->number);
     } else if (mark != NULL) {
-        add(out, "%s", words_of(WORDS_MARK_KIND, mark->mark_kind)->notice);
+        notice_add(out, "%s", words_of(WORDS_MARK_KIND, mark->mark_kind)->notice);
     }
 }
 
@@ -50,72 +67,141 @@ static void add_absence(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
     bool is_late = notice->absence == CODE(LATE);
     const char *what = words_of(WORDS_ATTENDANCE_CODE, is_late ? CODE(LATE) : CODE(ABSENT))->notice;
     if (notice->taken_back) {
-        add(out, "запись отменена (%s)", what);
+        notice_add(out, "запись отменена (%s)", what);
         return;
     }
-    add(out, "%s%s", notice->corrected ? "запись исправлена: " : "", what);
+    notice_add(out, "%s%s", notice->corrected ? "запись исправлена: " : "", what);
     if (is_late && notice->late_minutes != 0) {
-        add(out, ", %u мин.", (unsigned)notice->late_minutes);
+        notice_add(out, ", %u мин.", (unsigned)notice->late_minutes);
     }
 }
 
-static void add_homework(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
+static void add_homework(
+    const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
 {
-    char due[DATE_SIZE];
+    char due[NOTICE_DATE_SIZE];
+    notice_add(out, "%sзадание", is_short ? "" : "домашнее ");
     if (notice->taken_back) {
-        add(out, "домашнее задание отменено");
+        notice_add(out, " отменено");
         return;
     }
-    add(out, "домашнее задание%s", notice->corrected ? " исправлено" : "");
+    notice_add(out, "%s", notice->corrected ? " исправлено" : "");
     if (notice->due_day != 0) {
-        add(out, " на %s", date(notice->due_day, due));
+        notice_add(out, " на %s", notice_date(notice->due_day, is_short, due));
     }
-    add(out, ": %s", notice->homework[0] != '\0' ? notice->homework : "смотрите в дневнике");
+    if (notice->files != 0) {
+        notice_add(out, ", с %s", notice->files == 1 ? "файлом" : "файлами");
+    }
 }
 
-const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
+void notice_add_start(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    char day[DATE_SIZE];
-    out[0] = '\0';
-    if (notice->topic == TOPIC(MESSAGE)) {
-        add(out, "Вам сообщение из школы. Прочитайте его в дневнике.");
-        return out;
+    if (!notice->changes_start) {
+        return;
     }
-    if (notice->given_name[0] != '\0') {
-        add(out, "%s. ", notice->given_name);
+    if (notice->first_slot == 0) {
+        notice_add(out, ", уроков нет");
+    } else if (notice->first_minute == 0) {
+        notice_add(out, ", приходить на %u-й", (unsigned)notice->first_slot);
+    } else {
+        notice_add(out, ", приходить к %u:%02u", (unsigned)notice->first_minute / MINUTES_IN_HOUR,
+            (unsigned)notice->first_minute % MINUTES_IN_HOUR);
     }
-    add(out, "%s, %s: ", notice->subject_name, date(notice->day, day));
+}
+
+static void add_change(const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    char day[NOTICE_DATE_SIZE];
+    notice_add(out, "%u-й урок ", (unsigned)notice->slot);
+    if (notice->taken_back) {
+        notice_add(out, "всё же будет");
+    } else if (notice->moved_to_day == 0) {
+        notice_add(out, "отменён");
+    } else if (notice->moved_to_day == notice->day) {
+        notice_add(out, "будет %u-м", (unsigned)notice->moved_to_slot);
+    } else {
+        notice_add(out, "будет %s %u-м", notice_date(notice->moved_to_day, is_short, day),
+            (unsigned)notice->moved_to_slot);
+    }
+    notice_add_start(notice, out);
+}
+
+void notice_add_fact(const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
     if (notice->topic == TOPIC(MARK)) {
         add_mark(notice, out);
     } else if (notice->topic == TOPIC(ABSENCE)) {
         add_absence(notice, out);
     } else if (notice->topic == TOPIC(HOMEWORK)) {
-        add_homework(notice, out);
+        add_homework(notice, is_short, out);
+    } else if (notice->topic == TOPIC(TIMETABLE)) {
+        add_change(notice, is_short, out);
+    } else {
+        notice_add(out, "комментарий учителя%s", notice->corrected ? " исправлен" : "");
+    }
+}
+
+void notice_add_line(
+    const Zhurnal__V1__Notice *notice, uint32_t known_day, char out[NOTICE_TEXT_SIZE])
+{
+    char day[NOTICE_DATE_SIZE];
+    notice_add(out, "%s", notice->subject_name);
+    if (notice->day != known_day) {
+        notice_add(out, ", %s", notice_date(notice->day, false, day));
+    }
+    notice_add(out, ": ");
+    notice_add_fact(notice, false, out);
+    if (notice->is_comment) {
+        notice_add(out, ". Прочитайте его в дневнике.");
+    } else if (notice->topic == TOPIC(HOMEWORK) && !notice->taken_back) {
+        notice_add(
+            out, ": %s", notice->homework[0] != '\0' ? notice->homework : "смотрите в дневнике");
+    }
+}
+
+static void begin_with_name(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
+{
+    out[0] = '\0';
+    if (notice->given_name[0] != '\0') {
+        notice_add(out, "%s. ", notice->given_name);
+    }
+}
+
+const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
+{
+    if (notice_is_letter(notice)) {
+        snprintf(out, NOTICE_TEXT_SIZE, "Вам сообщение из школы. Прочитайте его в дневнике.");
+    } else {
+        begin_with_name(notice, out);
+        notice_add_line(notice, 0, out);
     }
     return out;
 }
 
-const char *notice_subject(const Zhurnal__V1__Notice *notice)
+const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    switch ((int)notice->topic) {
-    case TOPIC(MARK):
-        return "Отметка";
-    case TOPIC(ABSENCE):
-        return "Пропуск урока";
-    case TOPIC(HOMEWORK):
-        return "Домашнее задание";
-    default:
-        return "Сообщение из школы";
+    char day[NOTICE_DATE_SIZE];
+    if (notice_is_letter(notice)) {
+        snprintf(out, NOTICE_TEXT_SIZE, "Сообщение из школы");
+        return out;
     }
+    begin_with_name(notice, out);
+    notice_add(out, "%s", notice->subject_name);
+    if (notice->topic == TOPIC(TIMETABLE)) {
+        notice_add(out, ", %s", notice_date(notice->day, false, day));
+    }
+    notice_add(out, ": ");
+    notice_add_fact(notice, false, out);
+    return out;
 }
 
 const char *notice_footer(const char *school, const char *link, char out[NOTICE_TEXT_SIZE])
 {
     out[0] = '\0';
-    add(out, "\r\n\r\n-- \r\nЭлектронный дневник%s%s\r\n", school[0] != '\0' ? ": " : " школы",
-        school);
-    add(out, "Вы получили это письмо, потому что подписались на уведомления. ");
-    add(out, "Чтобы отписаться, откройте в дневнике раздел «Уведомления»%s%s\r\n",
+    notice_add(out, "\r\n\r\n-- \r\nЭлектронный дневник%s%s\r\n",
+        school[0] != '\0' ? ": " : " школы", school);
+    notice_add(out, "Вы получили это письмо, потому что подписались на уведомления. ");
+    notice_add(out, "Чтобы отписаться, откройте в дневнике раздел «Уведомления»%s%s\r\n",
         link[0] != '\0' ? ":\r\n" : ".", link);
     return out;
 }

@@ -4,14 +4,34 @@
 
 #include <zhurnal/v1/notice.pb-c.h>
 
-enum { NOTICE_TEXT_SIZE = 1600 };
+#include <stdbool.h>
+
+enum { NOTICE_TEXT_SIZE = 1600, NOTICE_DATE_SIZE = 32 };
 
 /* «Марьям. Алгебра, 23 ноября: отметка 4» Returns out. */
 const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);
-/* The subject of an e-mail. */
-const char *notice_subject(const Zhurnal__V1__Notice *notice);
+/* The subject of an e-mail: «Марьям. Алгебра: отметка 4» Returns out. */
+const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);
 /* What ends an e-mail: who sends it, and how to end the subscription. The school's name and the
  * link to the page «Уведомления» may be "". Returns out. */
 const char *notice_footer(const char *school, const char *link, char out[NOTICE_TEXT_SIZE]);
+
+/* ---- pieces, for summaries and SMS. Each adds to the text in out. ---- */
+
+/* What does not fit is left out, by whole letters. */
+__attribute__((format(printf, 2, 3))) void notice_add(
+    char out[NOTICE_TEXT_SIZE], const char *format, ...);
+/* «Алгебра, 23 ноября: отметка 4», with the text of homework. It leaves out the day `known_day`. */
+void notice_add_line(
+    const Zhurnal__V1__Notice *notice, uint32_t known_day, char out[NOTICE_TEXT_SIZE]);
+/* «отметка 4», without the text of homework. */
+void notice_add_fact(const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE]);
+/* «, приходить к 8:50», if the notice changes when the pupil comes. */
+void notice_add_start(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);
+
+/* «23 ноября», or if it is short «23.11». Returns out. */
+const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE]);
+/* Whether it tells of a message. A comment has that topic too, but is about a pupil's lesson. */
+bool notice_is_letter(const Zhurnal__V1__Notice *notice);
 
 #endif

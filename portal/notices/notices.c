@@ -2,7 +2,9 @@
 
 #include "base/time/steady_clock.h"
 #include "base/time/time_units.h"
-#include "portal/notices/notice_text.h"
+#include "base/time/wall_clock.h"
+#include "portal/notices/backlog.h"
+#include "portal/notices/message.h"
 #include "portal/notices/unsent.h"
 #include "portal/notices/weekly.h"
 
@@ -39,9 +41,11 @@ struct notices {
     struct courier *courier;
     struct spool spool;
     int weekly; /* Of weekly_open(). */
-    TAILQ_HEAD(batch_list, batch) batches;
+    struct batch_list batches;
+    struct message message; /* The one that is being handed over. */
     uint64_t deliverer;
-    uint64_t seen_index; /* Up to here there is nothing to take over. */
+    uint64_t seen_index;    /* The journal is read up to here. */
+    struct backlog backlog; /* What was found there, and is not taken over yet. */
     struct {
         size_t open;                 /* Notices that wait, in all batches. */
         uint64_t until_ms, pause_ms; /* If the server took nothing. */
@@ -125,7 +129,7 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
         return; /* The next start finds it. */
     }
     batch->spool = *spool;
-    arena_init(&batch->arena, UNSENT_ARENA_LIMIT);
+    arena_init(&batch->arena, UNSENT_BATCH_LIMIT);
     TAILQ_INSERT_TAIL(&n->batches, batch, next);
     if (unsent_read(&n->unsent, batch)) {
         for (size_t i = 0; i < batch->count; i++) {
@@ -194,12 +198,9 @@ void notices_set_other_sender(struct notices *n, bool exists)
 
 /* ---- looking for more ---- */
 
-static void take(struct notices *n, uint64_t from, uint64_t through)
+static void take(struct notices *n, struct spool_batch spool)
 {
-    struct spool_batch spool = {.from_index = from,
-        .through_index = through,
-        .day = unsent_today(),
-        .deliverer = n->deliverer};
+    spool.deliverer = n->deliverer;
     uuid7((int64_t)time(NULL) * MS_IN_S, spool.entry_id);
     if (spool_create(&n->spool, &spool)) {
         begin_batch(n, &spool, false);
@@ -224,32 +225,56 @@ static bool may_take(const struct notices *n)
     return working < OPEN_MAX && all < OPEN_OF_ALL_MAX;
 }
 
+/* The next answer begins after the newest NoticeProgress. */
+static void look_anew(struct notices *n)
+{
+    n->seen_index = 0;
+    n->backlog = (struct backlog){0};
+}
+
+/* False: there is nothing more for now. */
+static bool take_found(struct notices *n, const Zhurnal__V1__ListNoticesResponse *reply)
+{
+    const uint64_t progress = reply->progress_index;
+    const uint64_t through = progress != 0 ? reply->through_index : reply->index;
+    const bool is_more = reply->through_index < reply->index;
+    const uint64_t now = steady_clock_ms();
+    if (n->seen_index != 0 && progress != n->backlog.progress_index) {
+        look_anew(n); /* Another portal has taken some over. */
+        return true;
+    }
+    backlog_note(&n->backlog, reply, unsent_school_day(&n->unsent), now);
+    if (progress == 0 || (n->backlog.found == 0 && through - progress >= QUIET_ENTRIES) ||
+        backlog_is_whole(&n->backlog, is_more, now, n->config->retry_s * MS_IN_S)) {
+        take(n,
+            (struct spool_batch){
+                .from_index = progress, .through_index = through, .day = unsent_today()});
+        look_anew(n);
+        return true;
+    }
+    n->seen_index = through;
+    return is_more;
+}
+
 /* False: there is nothing more for now. */
 static bool look_for_more(struct notices *n)
 {
     struct arena arena;
     const void *message;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    if (!may_take(n) || unsent_list(&n->unsent, n->seen_index, &arena, &message) != GRPC_OK) {
-        arena_reset(&arena);
-        return false;
+    bool is_more =
+        may_take(n) && unsent_list(&n->unsent, n->seen_index, &arena, &message) == GRPC_OK;
+    const Zhurnal__V1__ListNoticesResponse *reply = is_more ? message : NULL;
+    if (reply != NULL && reply->due_digest != NULL) {
+        take(n,
+            (struct spool_batch){.from_index = reply->due_digest->from_index,
+                .through_index = reply->due_digest->through_index,
+                .digest_hour = reply->due_digest->hour,
+                .day = reply->due_digest_day});
+    } else if (reply != NULL) {
+        is_more = take_found(n, reply);
     }
-    const Zhurnal__V1__ListNoticesResponse *reply = message;
-    const uint64_t progress = reply->progress_index;
-    const uint64_t through = progress != 0 ? reply->through_index : reply->index;
-    const bool is_more = reply->through_index < reply->index;
-    const bool is_found = reply->n_notices > 0;
     arena_reset(&arena);
-    if (progress > n->seen_index && n->seen_index != 0) {
-        n->seen_index = progress; /* Another portal has taken these over. */
-        return true;
-    }
-    if (is_found || progress == 0 || through - progress >= QUIET_ENTRIES) {
-        take(n, progress, through);
-        n->seen_index = 0; /* The next answer begins after the newest progress. */
-        return true;
-    }
-    n->seen_index = through;
     return is_more;
 }
 
@@ -269,7 +294,7 @@ static bool is_due(const struct notices *n, const struct item *item, uint64_t no
 }
 
 /* First those that were never tried: a server may fail at one message again and again. */
-static struct item *find_due(struct notices *n, struct batch **of)
+static struct item *find_due(struct notices *n)
 {
     uint64_t now = steady_clock_ms();
     struct item *first = NULL;
@@ -278,7 +303,6 @@ static struct item *find_due(struct notices *n, struct batch **of)
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
             if (is_due(n, item, now) && (first == NULL || item->due_ms < first->due_ms)) {
-                *of = batch;
                 first = item;
             }
         }
@@ -286,15 +310,24 @@ static struct item *find_due(struct notices *n, struct batch **of)
     return first;
 }
 
-static void finish(struct notices *n, struct batch *batch, struct item *item)
+/* Those of one batch stand together. The items may be freed. */
+static void finish(struct notices *n, struct item *const *items, size_t count)
 {
-    item->is_done = true;
-    batch->open--;
-    n->channels[item->notice->ref->channel].open--;
-    if (!spool_add(&batch->spool, &item->result)) {
-        (void)fprintf(stderr, "zhurnal-portal: the spool of notices cannot be written\n");
+    const struct spool_line *lines[MESSAGE_NOTICES_MAX];
+    for (size_t i = 0; i < count;) {
+        struct batch *batch = items[i]->batch;
+        size_t size = 0;
+        for (; i < count && items[i]->batch == batch; i++) {
+            items[i]->is_done = true;
+            batch->open--;
+            n->channels[items[i]->notice->ref->channel].open--;
+            lines[size++] = &items[i]->result;
+        }
+        if (!spool_add(&batch->spool, lines, size)) {
+            (void)fprintf(stderr, "zhurnal-portal: the spool of notices cannot be written\n");
+        }
+        end_if_finished(n, batch);
     }
-    end_if_finished(n, batch);
 }
 
 /* The answer may quote an address, so the log has its number alone. */
@@ -343,16 +376,29 @@ static void postpone(struct notices *n, struct item *item, bool is_down)
     item->due_ms = steady_clock_ms() + (pause << doublings);
 }
 
-/* Between a fact and its notice hours may pass. False: it is not to be sent, or not now. */
-static bool is_wanted_still(struct notices *n, struct batch *batch, struct item *item)
+/* Between a fact and its notice hours may pass. False: the message is not to be sent now, or not as
+ * it is. Its items that are not wanted any more are finished. */
+static bool is_wanted_still(struct notices *n, struct message *message)
 {
-    enum grpc_code code = unsent_check(&n->unsent, item->notice);
-    if (code == GRPC_NOT_FOUND) {
-        finish(n, batch, item);
-    } else if (code != GRPC_OK) {
-        (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+    const uint32_t today = unsent_school_day(&n->unsent);
+    enum grpc_code codes[MESSAGE_NOTICES_MAX];
+    size_t unwanted = 0;
+    for (size_t i = 0; i < message->summary.count; i++) {
+        const Zhurnal__V1__Notice *notice = message->notices[i];
+        size_t first = 0; /* About this pupil. The journal is asked once for each. */
+        while (message->notices[first]->ref->pupil != notice->ref->pupil) {
+            first++;
+        }
+        codes[i] = first < i ? codes[first] : unsent_check(&n->unsent, notice);
+        if (codes[i] == GRPC_NOT_FOUND || (notice->last_day != 0 && notice->last_day < today)) {
+            message->items[unwanted++] = message->items[i];
+        } else if (codes[i] != GRPC_OK) {
+            (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+            return false;
+        }
     }
-    return code == GRPC_OK && !unsent_is_outdated(&n->unsent);
+    finish(n, message->items, unwanted);
+    return unwanted == 0 && !unsent_is_outdated(&n->unsent);
 }
 
 /* An SMS stays short. An e-mail also says who sends it, and how to end the subscription. */
@@ -362,7 +408,7 @@ static void send_message(struct notices *n, const Zhurnal__V1__NoticeRef *ref,
     char link[sizeof n->config->address + sizeof "#/notices"] = "";
     char footer[NOTICE_TEXT_SIZE];
     char checkpoint[WEEKLY_TEXT_SIZE];
-    char text[2 * NOTICE_TEXT_SIZE + WEEKLY_TEXT_SIZE];
+    char text[SUMMARY_TEXT_SIZE + NOTICE_TEXT_SIZE + WEEKLY_TEXT_SIZE];
     bool has_checkpoint = false;
     if (message.channel == COURIER_EMAIL) {
         if (n->config->address[0] != '\0') {
@@ -380,32 +426,42 @@ static void send_message(struct notices *n, const Zhurnal__V1__NoticeRef *ref,
     }
 }
 
-static void hand_over(struct notices *n, struct batch *batch, struct item *item)
+/* Sends the item that is due, with all that goes in one message with it. */
+static void hand_over(struct notices *n, struct item *item)
 {
-    char text[NOTICE_TEXT_SIZE];
+    char subject[NOTICE_TEXT_SIZE];
+    char text[SUMMARY_TEXT_SIZE];
     struct courier_answer answer = {.outcome = COURIER_REFUSED};
-    int channel = (int)item->notice->ref->channel;
-    struct courier_message message = {.channel = (enum courier_channel)channel,
-        .address = item->notice->address,
-        .subject = notice_subject(item->notice),
-        .text = notice_text(item->notice, text)};
-    if (!is_wanted_still(n, batch, item)) {
+    const struct summary *summary = &n->message.summary;
+    const bool is_given_up = is_late(item, steady_clock_ms()); /* Younger notices still wait. */
+    message_gather(&n->message, is_given_up ? NULL : &n->batches, item, wall_clock_ms());
+    if (!is_wanted_still(n, &n->message)) {
         return;
     }
-    unsent_message_id(batch, item, message.id);
+    const enum courier_channel channel = (enum courier_channel)item->notice->ref->channel;
+    struct courier_message message = {.channel = channel,
+        .address = item->notice->address,
+        .subject = summary_subject(summary, subject),
+        .text = channel == COURIER_SMS ? summary_sms(summary, n->unsent.school_name, text)
+                                       : summary_text(summary, text)};
+    message_id(&n->message, message.id);
     /* One that waited for a server that the school has given up would hold up the others. */
-    if (courier_has(n->config, message.channel) && !is_late(item, steady_clock_ms())) {
+    if (courier_has(n->config, message.channel) && !is_given_up) {
         send_message(n, item->notice->ref, message, &answer);
         note_answer(n, item, &answer);
     }
     if (answer.outcome == COURIER_DOWN || answer.outcome == COURIER_LATER) {
-        postpone(n, item, answer.outcome == COURIER_DOWN);
+        for (size_t i = 0; i < summary->count; i++) {
+            postpone(n, n->message.items[i], answer.outcome == COURIER_DOWN);
+        }
         return;
     }
-    item->result.has_failed = answer.outcome != COURIER_SENT;
-    item->result.code = answer.code;
-    memcpy(item->result.provider_id, answer.provider_id, sizeof answer.provider_id);
-    finish(n, batch, item);
+    /* The journal gets one outcome for the message, under its first notice. */
+    struct spool_line *result = &n->message.items[0]->result;
+    result->has_failed = answer.outcome != COURIER_SENT;
+    result->code = answer.code;
+    memcpy(result->provider_id, answer.provider_id, sizeof answer.provider_id);
+    finish(n, n->message.items, summary->count);
 }
 
 /* ---- the thread ---- */
@@ -416,7 +472,7 @@ static void begin_anew(struct notices *n)
 {
     drop_all(n);
     unsent_renew(&n->unsent);
-    n->seen_index = 0;
+    look_anew(n);
     spool_each(&n->spool, resume, n);
 }
 
@@ -432,13 +488,12 @@ static void run(void *arg)
     struct notices *n = arg;
     spool_each(&n->spool, resume, n);
     while (!is_stopped(n)) {
-        struct batch *batch;
-        struct item *item = find_due(n, &batch);
+        struct item *item = find_due(n);
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
         } else if (item != NULL && !is_held_back(n)) {
-            hand_over(n, batch, item);
+            hand_over(n, item);
         } else if (is_held_back(n) || !look_for_more(n)) {
             (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
         }

@@ -1,11 +1,12 @@
-/* Sends what families have subscribed to: one message for each fact.
+/* Sends what families have subscribed to: at once, or in a daily digest (message.h).
  *
  * Works on a thread of its own, with its own connections to the cluster, and one step after the
  * other. Any number of portals may do so side by side: each takes the notices of some entries over
- * by a NoticeProgress, and sends those alone. What is taken over stands in the spool until it was
- * handed over, so a portal that was killed goes on where it was. Only a message whose hand-over was
- * cut off is sent again, under the same Message-ID. A portal whose server takes nothing leaves new
- * notices to another one, if the nodes know of any that can send. */
+ * by a NoticeProgress, or the digests of an hour by a DigestProgress, and sends those alone. What
+ * is taken over stands in the spool until it was handed over, so a portal that was killed goes on
+ * where it was. Only a message whose hand-over was cut off is sent again, under the same
+ * Message-ID. A portal whose server takes nothing leaves new notices to another one, if the nodes
+ * know of any that can send. */
 #ifndef PORTAL_NOTICES_NOTICES_H
 #define PORTAL_NOTICES_NOTICES_H
 

@@ -54,7 +54,9 @@ void spool_close(struct spool *spool)
     }
 }
 
-/* ---- a batch: its file is named FROM-THROUGH-DAY-DELIVERER-ENTRY ---- */
+/* ---- a batch: its file is named [digests-HOUR-]FROM-THROUGH-DAY-DELIVERER-ENTRY ---- */
+
+static const char DIGESTS[] = "digests-";
 
 static int open_file(const struct spool_batch *batch, int flags)
 {
@@ -65,24 +67,36 @@ static int open_file(const struct spool_batch *batch, int flags)
 bool spool_create(struct spool *spool, struct spool_batch *batch)
 {
     char id[2 * UUID_SIZE + 1];
-    snprintf(batch->name, sizeof batch->name, "%" PRIu64 "-%" PRIu64 "-%" PRIu32 "-%" PRIu64 "-%s",
-        batch->from_index, batch->through_index, batch->day, batch->deliverer,
+    char hour[sizeof DIGESTS + sizeof "4294967295"] = "";
+    if (batch->digest_hour != 0) {
+        snprintf(hour, sizeof hour, "%s%" PRIu32 "-", DIGESTS, batch->digest_hour);
+    }
+    snprintf(batch->name, sizeof batch->name,
+        "%s%" PRIu64 "-%" PRIu64 "-%" PRIu32 "-%" PRIu64 "-%s", hour, batch->from_index,
+        batch->through_index, batch->day, batch->deliverer,
         hex_encode(batch->entry_id, UUID_SIZE, id));
     batch->directory = spool->directory;
     int file = open_file(batch, O_CREAT | O_EXCL);
     return file >= 0 && close(file) == 0 && directory_sync_fd(spool->directory) == STATUS_OK;
 }
 
-bool spool_add(const struct spool_batch *batch, const struct spool_line *line)
+bool spool_add(const struct spool_batch *batch, const struct spool_line *const *lines, size_t count)
 {
-    char text[LINE_SIZE];
+    char *text = calloc(count, LINE_SIZE);
+    size_t size = 0;
+    if (text == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < count; i++) {
+        size += (size_t)snprintf(text + size, LINE_SIZE, "%s %c %u %s\n", lines[i]->id,
+            lines[i]->has_failed ? 'f' : 'd', lines[i]->code, lines[i]->provider_id);
+    }
     int file = open_file(batch, 0);
-    int size = snprintf(text, sizeof text, "%s %c %u %s\n", line->id, line->has_failed ? 'f' : 'd',
-        line->code, line->provider_id);
-    bool is_written = file >= 0 && file_write_and_flush(file, bytes_of(text, (size_t)size));
+    bool is_written = file >= 0 && file_write_and_flush(file, bytes_of(text, size));
     if (file >= 0) {
         (void)close(file);
     }
+    free(text);
     return is_written;
 }
 
@@ -107,11 +121,15 @@ static bool read_number(const char **at, uint64_t *number)
 static bool read_name(const char *name, struct spool_batch *batch)
 {
     uint64_t day = 0;
-    const char *at = name;
-    bool is_ours = read_number(&at, &batch->from_index) &&
-        read_number(&at, &batch->through_index) && read_number(&at, &day) &&
-        read_number(&at, &batch->deliverer) && hex_decode(at, batch->entry_id, UUID_SIZE);
+    uint64_t hour = 0;
+    const bool is_of_digests = strncmp(name, DIGESTS, strlen(DIGESTS)) == 0;
+    const char *at = is_of_digests ? name + strlen(DIGESTS) : name;
+    bool is_ours = (!is_of_digests || read_number(&at, &hour)) &&
+        read_number(&at, &batch->from_index) && read_number(&at, &batch->through_index) &&
+        read_number(&at, &day) && read_number(&at, &batch->deliverer) &&
+        hex_decode(at, batch->entry_id, UUID_SIZE);
     batch->day = (uint32_t)day;
+    batch->digest_hour = (uint32_t)hour;
     snprintf(batch->name, sizeof batch->name, "%s", name);
     return is_ours;
 }

@@ -11,7 +11,7 @@
 
 #include <stdint.h>
 
-enum { SPOOL_NAME_SIZE = 120 };
+enum { SPOOL_NAME_SIZE = 140 };
 
 struct spool {
     int directory; /* Locked: two portals would send everything twice. */
@@ -21,6 +21,7 @@ struct spool_batch {
     uint64_t from_index, through_index; /* The entries after the first, up to the second. */
     uint8_t entry_id[UUID_SIZE];        /* Of the NoticeProgress that takes them over. */
     uint32_t day;                       /* Of its event. */
+    uint32_t digest_hour;               /* If it is not 0, that event is a DigestProgress. */
     uint64_t deliverer;
     char name[SPOOL_NAME_SIZE];
     int directory; /* The spool's. The file is open only while it is used: there may be thousands.
@@ -41,7 +42,9 @@ void spool_close(struct spool *spool);
 
 /* The numbers are filled in. False: the disk does not take it. */
 bool spool_create(struct spool *spool, struct spool_batch *batch);
-bool spool_add(const struct spool_batch *batch, const struct spool_line *line);
+/* The lines of one message are written at once, so that no part of it is sent again. */
+bool spool_add(
+    const struct spool_batch *batch, const struct spool_line *const *lines, size_t count);
 /* The batch is finished, or was never taken over. Without this it stays for the next start. */
 void spool_remove(const struct spool_batch *batch);
 

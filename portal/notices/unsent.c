@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/sha256.h"
 #include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
 #include "proto/codec/draft_builder.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -28,6 +29,7 @@ void unsent_renew(struct unsent *unsent)
 {
     unsent->epoch = nodes_epoch(unsent->caller.cluster);
     unsent->min_index = 0;
+    unsent->digests_hour = 0;
 }
 
 /* ---- recording ---- */
@@ -35,6 +37,13 @@ void unsent_renew(struct unsent *unsent)
 uint32_t unsent_today(void)
 {
     return civil_day_of_number((int64_t)time(NULL) / S_IN_DAY);
+}
+
+uint32_t unsent_school_day(const struct unsent *unsent)
+{
+    return unsent->knows_time
+        ? civil_day_of_number((wall_clock_ms() + unsent->school_ahead_ms) / MS_IN_DAY)
+        : 0;
 }
 
 /* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */
@@ -74,11 +83,22 @@ static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_
     return must_repeat ? GRPC_CANCELLED : code;
 }
 
+static Zhurnal__V1__DigestProgress digests_of(const struct spool_batch *spool)
+{
+    Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
+    digests.deliverer = spool->deliverer;
+    digests.hour = spool->digest_hour;
+    digests.from_index = spool->from_index;
+    digests.through_index = spool->through_index;
+    return digests;
+}
+
 enum grpc_code unsent_take_over(
     struct unsent *unsent, const struct spool_batch *spool, bool is_again)
 {
     Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
     Zhurnal__V1__NoticeProgress progress = ZHURNAL__V1__NOTICE_PROGRESS__INIT;
+    Zhurnal__V1__DigestProgress digests = digests_of(spool);
     Zhurnal__V1__Event *events[] = {&event};
     event.day = spool->day;
     event.kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_PROGRESS;
@@ -86,6 +106,10 @@ enum grpc_code unsent_take_over(
     progress.deliverer = spool->deliverer;
     progress.from_index = spool->from_index;
     progress.through_index = spool->through_index;
+    if (spool->digest_hour != 0) {
+        event.kind_case = ZHURNAL__V1__EVENT__KIND_DIGEST_PROGRESS;
+        event.digest_progress = &digests;
+    }
     return record(unsent, spool->entry_id, events, 1, is_again, &unsent->min_index);
 }
 
@@ -168,19 +192,6 @@ static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *r
     (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
 }
 
-/* After a restore another fact may have the same index, but its batch has another entry id. The
- * epoch would not do: a message that was cut off by the restore would come again under a new id. */
-void unsent_message_id(const struct batch *batch, const struct item *item, char id[COURIER_ID_SIZE])
-{
-    uint8_t hash[SHA256_SIZE];
-    struct sha256 sha;
-    sha256_init(&sha);
-    sha256_update(&sha, batch->spool.entry_id, UUID_SIZE);
-    sha256_update(&sha, item->result.id, COURIER_ID_SIZE);
-    sha256_final(&sha, hash);
-    (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
-}
-
 /* Nobody has proved that he reads what is sent there. */
 static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *notice)
 {
@@ -195,22 +206,19 @@ static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *no
 static bool add_items(
     struct unsent *unsent, struct batch *batch, const Zhurnal__V1__ListNoticesResponse *reply)
 {
-    struct item *grown =
-        arena_alloc(&batch->arena, (batch->count + reply->n_notices) * sizeof *grown);
-    if (grown == NULL) {
-        return false;
-    }
-    if (batch->count > 0) {
-        memcpy(grown, batch->items, batch->count * sizeof *grown);
-    }
-    batch->items = grown;
     for (size_t i = 0; i < reply->n_notices; i++) {
         const Zhurnal__V1__Notice *notice = reply->notices[i];
-        if (notice->ref->index <= batch->spool.through_index && is_proved(unsent, notice)) {
-            struct item *item = &batch->items[batch->count++];
-            *item = (struct item){.notice = notice};
-            make_id(unsent, notice->ref, item->result.id);
+        if (notice->ref->index > batch->spool.through_index || !is_proved(unsent, notice)) {
+            continue;
         }
+        struct item *items =
+            arena_grow(&batch->arena, batch->items, batch->count, sizeof *items, &batch->room);
+        if (items == NULL) {
+            return false;
+        }
+        batch->items = items;
+        items[batch->count] = (struct item){.notice = notice, .batch = batch};
+        make_id(unsent, notice->ref, items[batch->count++].result.id);
     }
     return true;
 }
@@ -229,15 +237,36 @@ static void note_done(void *arg, const struct spool_line *line)
     }
 }
 
+static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNoticesRequest *request,
+    struct arena *arena, const void **reply)
+{
+    request->school = unsent->config->school;
+    request->min_index = unsent->min_index;
+    request->with_all_topics = true;
+    enum grpc_code code =
+        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListNotices",
+            &request->base, &zhurnal__v1__list_notices_response__descriptor, arena, reply);
+    const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
+    if (answer != NULL && answer->school_time_ms > 0) {
+        unsent->school_ahead_ms = answer->school_time_ms - wall_clock_ms();
+        unsent->knows_time = true;
+    }
+    return code;
+}
+
 enum grpc_code unsent_list(
     struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
-    request.school = unsent->config->school;
     request.after_index = after;
-    request.min_index = unsent->min_index;
-    return nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListNotices",
-        &request.base, &zhurnal__v1__list_notices_response__descriptor, arena, reply);
+    request.with_due_digest =
+        (wall_clock_ms() + unsent->school_ahead_ms) / MS_IN_HOUR != unsent->digests_hour;
+    enum grpc_code code = list_notices(unsent, &request, arena, reply);
+    const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
+    if (answer != NULL && request.with_due_digest && answer->due_digest == NULL) {
+        unsent->digests_hour = answer->school_time_ms / MS_IN_HOUR;
+    }
+    return code;
 }
 
 /* An older node does not know the call. The notices then go out without the name. */
@@ -264,20 +293,28 @@ static void read_school_name(struct unsent *unsent)
 /* Those of the first batch of all are not sent: they are older than the delivery. */
 bool unsent_read(struct unsent *unsent, struct batch *batch)
 {
-    uint64_t after = batch->spool.from_index;
-    if (after != 0 && unsent->school_name[0] == '\0') {
+    Zhurnal__V1__DigestProgress digests = digests_of(&batch->spool);
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.digest = batch->spool.digest_hour != 0 ? &digests : NULL;
+    request.after_index = request.digest != NULL ? 0 : batch->spool.from_index;
+    const bool is_first = request.digest == NULL && request.after_index == 0;
+    if (!is_first && unsent->school_name[0] == '\0') {
         read_school_name(unsent);
     }
-    while (after != 0 && after < batch->spool.through_index) {
+    while (!is_first && request.after_index < batch->spool.through_index) {
         const void *message;
         if (unsent_is_outdated(unsent)) {
             return false; /* The log may never come to these indexes. */
         }
-        enum grpc_code code = unsent_list(unsent, after, &batch->arena, &message);
+        enum grpc_code code = list_notices(unsent, &request, &batch->arena, &message);
         const Zhurnal__V1__ListNoticesResponse *reply = message;
+        const size_t before = batch->count;
         if (code == GRPC_OK && add_items(unsent, batch, reply)) {
-            after = reply->through_index;
-        } else if (!nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS)) {
+            request.after_index = reply->through_index;
+            continue;
+        }
+        batch->count = before;
+        if (!nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS)) {
             return false;
         }
     }

@@ -17,13 +17,17 @@ struct unsent {
     struct nodes_blocking caller;
     const struct portal_config *config;
     const struct keys *keys;
-    uint64_t min_index; /* Of our last NoticeProgress: a node that lags does not know it. */
-    uint64_t epoch;     /* Of all indexes that the notices keep in memory. 0: not known yet. */
+    uint64_t min_index;      /* Of our last NoticeProgress: a node that lags does not know it. */
+    uint64_t epoch;          /* Of all indexes that the notices keep in memory. 0: not known yet. */
+    int64_t school_ahead_ms; /* How far the school's clocks are ahead of this machine's. */
+    bool knows_time;         /* An older node does not tell that. */
+    int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
 };
 
 struct item {
     const Zhurnal__V1__Notice *notice; /* In the arena of its batch. */
+    struct batch *batch;
     bool is_done;
     bool was_refused;         /* For now, and not for good. */
     struct spool_line result; /* With the notice's id from the beginning. */
@@ -36,10 +40,15 @@ struct batch {
     struct spool_batch spool;
     struct arena arena;
     struct item *items;
-    size_t count, open;
+    size_t count, room, open;
 };
+TAILQ_HEAD(batch_list, batch);
 
-enum { UNSENT_ARENA_LIMIT = 64 << 20, UNSENT_PAUSE_MS = 1000 };
+enum {
+    UNSENT_ARENA_LIMIT = 64 << 20,
+    UNSENT_BATCH_LIMIT = 512 << 20, /* The digests of a large school, after a week without any. */
+    UNSENT_PAUSE_MS = 1000,
+};
 
 /* True if the cluster was restored or recovered since the notices began, or since unsent_renew().
  */
@@ -47,13 +56,13 @@ bool unsent_is_outdated(struct unsent *unsent);
 void unsent_renew(struct unsent *unsent);
 
 /* What stands after this entry; 0: after the newest NoticeProgress. *reply is a
- * ListNoticesResponse in the arena. */
+ * ListNoticesResponse in the arena. It also names digests that are due. */
 enum grpc_code unsent_list(
     struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
 
-/* Records the batch's NoticeProgress. is_again: an attempt before a restart may have done it.
- * GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody knows, since the caller was
- * stopped. */
+/* Records the batch's NoticeProgress or DigestProgress. is_again: an attempt before a restart may
+ * have done it. GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody knows, since
+ * the caller was stopped. */
 enum grpc_code unsent_take_over(
     struct unsent *unsent, const struct spool_batch *spool, bool is_again);
 
@@ -70,9 +79,7 @@ bool unsent_report(struct unsent *unsent, const struct batch *batch);
 
 /* UTC's: nothing is judged by the day of these events. */
 uint32_t unsent_today(void);
-
-/* The id under which the message goes out. It is the same each time that it is sent. */
-void unsent_message_id(
-    const struct batch *batch, const struct item *item, char id[COURIER_ID_SIZE]);
+/* By the school's clocks. 0: the nodes have not told it. */
+uint32_t unsent_school_day(const struct unsent *unsent);
 
 #endif

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """What a family has subscribed to arrives by e-mail, SMS and app: each fact once, whatever fails on the way."""
 import collections
+import itertools
 import pathlib
 import re
 import subprocess
@@ -11,13 +12,14 @@ import time
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, PUPIL, SECRETARY, WAIT_S, Count, Node, append_surely, entry_pb2, school_pb2  # noqa: E402
+from alone import FIRST_DAY, PUPIL, SECRETARY, WAIT_S, Count, Node, append_surely, day_in, entry_pb2, school_pb2  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
 EMAIL, SMS, APP = "NOTICE_CHANNEL_EMAIL", "NOTICE_CHANNEL_SMS", "NOTICE_CHANNEL_APP"
 ADDRESS, NUMBER = "parent@example.org", "+79281234567"
+slots = itertools.count(1)
 
 
 def settings(spool, mail, more=""):
@@ -39,8 +41,17 @@ def subscribe(parent, channel, address, read_text):
     return record_subscription(parent, channel, address, re.search(r"\d{6}", read_text())[0])
 
 
+def todays_mark(node, number=4):
+    """Marks of past days would be a backlog, and come in one message."""
+    request = node.mark(number)
+    for event in request.draft.events:
+        event.day = day_in(0)
+    request.draft.events[0].lesson_held.slot = next(slots)
+    return request
+
+
 def mark(node, count=1):
-    return [append_surely(node.channel("frontend"), node.mark(4)).index for _ in range(count)][-1]
+    return [append_surely(node.channel("frontend"), todays_mark(node)).index for _ in range(count)][-1]
 
 
 def ids(mail):
@@ -345,7 +356,7 @@ def leader_dies(count, directory, mail):
             mark(leader, 3)
             mail.wait_for(1)
             leader.kill()
-            request = others[0].mark(5)
+            request = todays_mark(others[0], 5)
             index = append_surely(others[0].channel("frontend"), request).index
             count.expect("a killed leader costs no notice", mail.wait_for(4), ids(mail))
             await_rest(others[0], index, portal)

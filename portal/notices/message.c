@@ -1,0 +1,91 @@
+#include "portal/notices/message.h"
+
+#include "base/hex.h"
+#include "base/sha256.h"
+
+#include <string.h>
+
+static bool is_in_digest(const struct item *item)
+{
+    return item->batch->spool.digest_hour != 0;
+}
+
+/* It is urgent, so it never hides among the marks of a backlog. */
+static bool is_change(const struct item *item)
+{
+    return item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE;
+}
+
+static bool may_join(const struct item *item, const struct item *due)
+{
+    return !item->is_done && item->notice->ref->person == due->notice->ref->person &&
+        item->notice->ref->channel == due->notice->ref->channel &&
+        is_in_digest(item) == is_in_digest(due) &&
+        (is_in_digest(due) || is_change(item) == is_change(due)) &&
+        strcmp(item->notice->address, due->notice->address) == 0;
+}
+
+static void add_item(struct message *message, struct item *item)
+{
+    struct summary *summary = &message->summary;
+    message->items[summary->count] = item;
+    message->notices[summary->count++] = item->notice;
+    if (is_in_digest(item) && item->batch->spool.day > summary->digest_day) {
+        summary->digest_day = item->batch->spool.day;
+    }
+}
+
+static void add_batch(struct message *message, struct batch *batch, const struct item *due)
+{
+    for (size_t i = 0; i < batch->count && message->summary.count < MESSAGE_NOTICES_MAX; i++) {
+        if (may_join(&batch->items[i], due)) {
+            add_item(message, &batch->items[i]);
+        }
+    }
+}
+
+static bool is_backlog(const struct summary *summary, int64_t now_ms)
+{
+    bool is_piled_up = false;
+    for (size_t i = 0; i < summary->count && !is_piled_up; i++) {
+        const Zhurnal__V1__Notice *notice = summary->notices[i];
+        is_piled_up = notice->day != summary->notices[0]->day ||
+            (notice->recorded_at_ms != 0 &&
+                notice->recorded_at_ms <= now_ms - MESSAGE_BACKLOG_AGE_MS);
+    }
+    return is_piled_up && summary->count >= MESSAGE_BACKLOG_MIN;
+}
+
+void message_gather(
+    struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms)
+{
+    struct summary *summary = &message->summary;
+    struct batch *batch;
+    *summary = (struct summary){.notices = message->notices};
+    if (batches == NULL) {
+        add_batch(message, due->batch, due);
+    } else {
+        TAILQ_FOREACH (batch, batches, next) {
+            add_batch(message, batch, due);
+        }
+    }
+    if (!is_in_digest(due) && !is_change(due) && !is_backlog(summary, now_ms)) {
+        summary->count = 0;
+        add_item(message, due);
+    }
+}
+
+/* After a restore another fact may have the same index, but its batch has another entry id. The
+ * epoch would not do: a message that was cut off by the restore would come again under a new id. */
+void message_id(const struct message *message, char id[COURIER_ID_SIZE])
+{
+    uint8_t hash[SHA256_SIZE];
+    struct sha256 sha;
+    sha256_init(&sha);
+    for (size_t i = 0; i < message->summary.count; i++) {
+        sha256_update(&sha, message->items[i]->batch->spool.entry_id, UUID_SIZE);
+        sha256_update(&sha, message->items[i]->result.id, COURIER_ID_SIZE);
+    }
+    sha256_final(&sha, hash);
+    (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
+}

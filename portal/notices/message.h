@@ -1,0 +1,34 @@
+/* Which of the waiting notices go out together, in one message: those of a digest, of a backlog, or
+ * the changes of a timetable. Every other notice is a message of its own.
+ *
+ * A message is gathered anew for each attempt. So whatever has piled up for an address meanwhile,
+ * in any batch, goes with it. Threads: that of the notices. */
+#ifndef PORTAL_NOTICES_MESSAGE_H
+#define PORTAL_NOTICES_MESSAGE_H
+
+#include "portal/notices/summary.h"
+#include "portal/notices/unsent.h"
+
+enum {
+    MESSAGE_NOTICES_MAX = 1000, /* The others make a second message. */
+    /* So many notices are a backlog, if they are of several days or the oldest has waited long. */
+    MESSAGE_BACKLOG_MIN = 3,
+    MESSAGE_BACKLOG_AGE_MS = 30 * 60 * 1000,
+};
+
+/* Borrows from the batches, until one of its items is finished. It must not move. */
+struct message {
+    struct item *items[MESSAGE_NOTICES_MAX]; /* Those of one batch stand together. */
+    const Zhurnal__V1__Notice *notices[MESSAGE_NOTICES_MAX];
+    struct summary summary; /* Its count is that of both lists. */
+};
+
+/* The message that goes to the address of the item that is due. If batches is NULL, it has only
+ * notices of the item's own batch. now_ms is since 1970 UTC. */
+void message_gather(
+    struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms);
+
+/* The id under which it goes out. It is the same each time that the same notices are sent. */
+void message_id(const struct message *message, char id[COURIER_ID_SIZE]);
+
+#endif

@@ -1,0 +1,354 @@
+#include "portal/notices/summary.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
+
+typedef Zhurnal__V1__Notice Notice;
+
+/* ---- what the notices have in common ---- */
+
+/* In the order in which they are told. */
+enum heading {
+    CHANGES,
+    MARKS,
+    ABSENCES,
+    DELAYS,
+    HOMEWORK,
+    COMMENTS,
+    TAKEN_BACK,
+    LETTERS,
+    HEADINGS
+};
+
+static const struct {
+    const char *title;
+    const char *one, *few, *many; /* After 1, after 2 and after 5. */
+} words[HEADINGS] = {
+    [CHANGES] = {"Расписание", "изменение уроков", "изменения уроков", "изменений уроков"},
+    [MARKS] = {"Отметки", "отметка", "отметки", "отметок"},
+    [ABSENCES] = {"Пропуски", "пропуск", "пропуска", "пропусков"},
+    [DELAYS] = {"Опоздания", "опоздание", "опоздания", "опозданий"},
+    [HOMEWORK] = {"Задания", "задание", "задания", "заданий"},
+    [COMMENTS] = {"Комментарии", "комментарий", "комментария", "комментариев"},
+    [TAKEN_BACK] = {"Исправления", "исправление", "исправления", "исправлений"},
+    [LETTERS] = {NULL, "сообщение", "сообщения", "сообщений"},
+};
+
+static enum heading heading_of(const Notice *notice)
+{
+    if (notice->topic == TOPIC(TIMETABLE)) {
+        return CHANGES;
+    }
+    if (notice->topic == TOPIC(MESSAGE)) {
+        return notice->is_comment ? COMMENTS : LETTERS;
+    }
+    if (notice->taken_back) {
+        return TAKEN_BACK;
+    }
+    if (notice->topic == TOPIC(ABSENCE)) {
+        return notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE ? DELAYS
+                                                                                     : ABSENCES;
+    }
+    return notice->topic == TOPIC(MARK) ? MARKS : HOMEWORK;
+}
+
+static size_t count_under(const struct summary *summary, enum heading heading)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < summary->count; i++) {
+        count += heading_of(summary->notices[i]) == heading;
+    }
+    return count;
+}
+
+static void add_count(size_t count, enum heading heading, char out[NOTICE_TEXT_SIZE])
+{
+    enum { TEN = 10, HUNDRED = 100, LAST_OF_FEW = 4 };
+    const size_t last = count % HUNDRED / TEN == 1 ? 0 : count % TEN;
+    notice_add(out, "%zu %s", count,
+        last == 1                              ? words[heading].one
+            : last != 0 && last <= LAST_OF_FEW ? words[heading].few
+                                               : words[heading].many);
+}
+
+/* Whether notice i is the first one about its pupil. */
+static bool begins_pupil(const struct summary *summary, size_t i)
+{
+    const uint64_t pupil = summary->notices[i]->ref->pupil;
+    size_t first = 0;
+    while (summary->notices[first]->ref->pupil != pupil) {
+        first++;
+    }
+    return pupil != 0 && first == i;
+}
+
+/* «Майя, Лев и Ян» */
+static const char *names_of(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    const char *last = "";
+    out[0] = '\0';
+    for (size_t i = 0; i < summary->count; i++) {
+        if (begins_pupil(summary, i) && summary->notices[i]->given_name[0] != '\0') {
+            notice_add(out, "%s%s", out[0] != '\0' ? ", " : "", last);
+            last = summary->notices[i]->given_name;
+        }
+    }
+    notice_add(out, "%s%s", out[0] != '\0' ? " и " : "", last);
+    return out;
+}
+
+/* «1-12 октября»; of a digest, its own day. */
+static void add_days(const struct summary *summary, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    enum { MONTH = 100 };
+    char date[NOTICE_DATE_SIZE];
+    uint32_t from = summary->digest_day != 0 ? summary->digest_day : summary->notices[0]->day;
+    uint32_t to = from;
+    for (size_t i = 0; i < summary->count && summary->digest_day == 0; i++) {
+        from = summary->notices[i]->day < from ? summary->notices[i]->day : from;
+        to = summary->notices[i]->day > to ? summary->notices[i]->day : to;
+    }
+    if (from / MONTH != to / MONTH) {
+        notice_add(out, "%s%s", notice_date(from, is_short, date), is_short ? "-" : " – ");
+    } else if (from != to) {
+        notice_add(out, "%u%s", (unsigned)(from % MONTH), is_short ? "-" : "–");
+    }
+    notice_add(out, "%s", notice_date(to, is_short, date));
+}
+
+static bool is_single(const struct summary *summary)
+{
+    return summary->count == 1 && summary->digest_day == 0;
+}
+
+static bool is_of_changes(const struct summary *summary)
+{
+    return summary->digest_day == 0 && count_under(summary, CHANGES) == summary->count;
+}
+
+/* ---- e-mail ---- */
+
+static void put_title(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    snprintf(out, NOTICE_TEXT_SIZE, "%s ",
+        summary->digest_day != 0     ? "Сводка за"
+            : is_of_changes(summary) ? "Расписание на"
+                                     : "Записи за");
+    add_days(summary, false, out);
+}
+
+const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    char names[NOTICE_TEXT_SIZE];
+    const char *before = ": ";
+    if (is_single(summary)) {
+        return notice_subject(summary->notices[0], out);
+    }
+    put_title(summary, out);
+    if (names_of(summary, names)[0] != '\0') {
+        notice_add(out, ". %s", names);
+    }
+    for (enum heading heading = 0; heading < HEADINGS; heading++) {
+        const size_t count = count_under(summary, heading);
+        if (count > 0) {
+            notice_add(out, "%s", before);
+            add_count(count, heading, out);
+            before = ", ";
+        }
+    }
+    return out;
+}
+
+struct body {
+    char *text;
+    size_t size;
+    bool is_full;
+};
+
+static void add_to_body(struct body *body, const char *before, const char *line)
+{
+    static const char rest[] = "\r\n\r\nОстальное смотрите в дневнике.";
+    const size_t room = SUMMARY_TEXT_SIZE - body->size;
+    if (!body->is_full) {
+        body->is_full = strlen(before) + strlen(line) + sizeof rest > room;
+        body->size += (size_t)snprintf(body->text + body->size, room, "%s%s",
+            body->is_full ? rest : before, body->is_full ? "" : line);
+    }
+}
+
+static void add_pupil(const struct summary *summary, const Notice *first, struct body *body)
+{
+    char line[NOTICE_TEXT_SIZE];
+    add_to_body(body, first->given_name[0] != '\0' ? "\r\n\r\n" : "", first->given_name);
+    for (enum heading heading = 0; heading < LETTERS; heading++) {
+        bool has_title = false;
+        for (size_t i = 0; i < summary->count; i++) {
+            const Notice *notice = summary->notices[i];
+            if (notice->ref->pupil != first->ref->pupil || heading_of(notice) != heading) {
+                continue;
+            }
+            if (!has_title) {
+                add_to_body(body, "\r\n  ", words[heading].title);
+                has_title = true;
+            }
+            line[0] = '\0';
+            notice_add_line(notice, heading == CHANGES ? 0 : summary->digest_day, line);
+            add_to_body(body, "\r\n  – ", line);
+        }
+    }
+}
+
+const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE])
+{
+    char line[NOTICE_TEXT_SIZE];
+    struct body body = {.text = out};
+    if (is_single(summary)) {
+        return notice_text(summary->notices[0], out);
+    }
+    put_title(summary, line);
+    add_to_body(&body, "", line);
+    const size_t letters = count_under(summary, LETTERS);
+    if (letters > 0) {
+        line[0] = '\0';
+        add_count(letters, LETTERS, line);
+        notice_add(line, " из школы. Прочитайте в дневнике.");
+        add_to_body(&body, "\r\n\r\nВам ", line);
+    }
+    for (size_t i = 0; i < summary->count; i++) {
+        if (begins_pupil(summary, i)) {
+            add_pupil(summary, summary->notices[i], &body);
+        }
+    }
+    return out;
+}
+
+/* ---- SMS ---- */
+
+/* What this byte of UTF-8 adds to the letters of an SMS. */
+static size_t letters_of_byte(char byte)
+{
+    enum { FIRST_OF_FOUR = 0xF0 };
+    const unsigned char value = (unsigned char)byte;
+    return (value & 0xC0) == 0x80 ? 0 : value >= FIRST_OF_FOUR ? 2 : 1;
+}
+
+static size_t letters_of(const char *text)
+{
+    size_t letters = 0;
+    for (const char *at = text; *at != '\0'; at++) {
+        letters += letters_of_byte(*at);
+    }
+    return letters;
+}
+
+/* How many letters an SMS has left beside this text and `kept` more. */
+static size_t room_beside(const char *text, size_t kept)
+{
+    const size_t used = letters_of(text) + kept;
+    return used < SUMMARY_SMS_LETTERS ? SUMMARY_SMS_LETTERS - used : 0;
+}
+
+/* Adds at most `room` letters. A text that is cut ends with «…». */
+static void add_cut(const char *text, size_t room, char out[NOTICE_TEXT_SIZE])
+{
+    if (letters_of(text) <= room) {
+        notice_add(out, "%s", text);
+    } else if (room > 0) {
+        int size = 0;
+        for (size_t letters = 0; (letters += letters_of_byte(text[size])) < room;) {
+            size++;
+        }
+        notice_add(out, "%.*s…", size, text);
+    }
+}
+
+/* The fact is what counts, so the name of the subject gives way to it. */
+static void add_single_sms(const Notice *notice, char out[NOTICE_TEXT_SIZE])
+{
+    enum { SUBJECT_MIN = 6, BEFORE_HOMEWORK = 16, HOMEWORK_MIN = 8 };
+    char date[NOTICE_DATE_SIZE];
+    char fact[NOTICE_TEXT_SIZE] = "";
+    const bool is_homework = notice->topic == TOPIC(HOMEWORK);
+    notice_add_fact(notice, true, fact);
+    if (!is_homework || notice->taken_back) {
+        notice_add(out, "%s ", notice_date(notice->day, true, date));
+    }
+    size_t room = room_beside(out, letters_of(fact) + strlen(", "));
+    room = is_homework && room > BEFORE_HOMEWORK ? BEFORE_HOMEWORK : room;
+    if (!notice->changes_start && room >= SUBJECT_MIN) {
+        add_cut(notice->subject_name, room, out);
+        notice_add(out, ", ");
+    }
+    add_cut(fact, room_beside(out, 0), out);
+    if (is_homework && !notice->taken_back && notice->homework[0] != '\0' &&
+        room_beside(out, 0) >= HOMEWORK_MIN) {
+        notice_add(out, ": ");
+        add_cut(notice->homework, room_beside(out, 0), out);
+    }
+}
+
+/* NULL: the changes are not all of one pupil and day, or none says when to come. */
+static const Notice *find_start(const struct summary *summary)
+{
+    const Notice *found = NULL;
+    for (size_t i = 0; i < summary->count; i++) {
+        const Notice *notice = summary->notices[i];
+        if (notice->ref->pupil != summary->notices[0]->ref->pupil ||
+            notice->day != summary->notices[0]->day) {
+            return NULL;
+        }
+        found = notice->changes_start ? notice : found;
+    }
+    return found;
+}
+
+static void add_counts_sms(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    static const char end[] = ". См. дневник";
+    char more[NOTICE_TEXT_SIZE];
+    const char *before = " ";
+    const Notice *start = is_of_changes(summary) ? find_start(summary) : NULL;
+    notice_add(out, is_of_changes(summary) ? "на " : "за ");
+    add_days(summary, true, out);
+    for (enum heading heading = 0; heading < HEADINGS; heading++) {
+        const size_t count = count_under(summary, heading);
+        snprintf(more, sizeof more, "%s%s %zu", before, words[heading].many, count);
+        if (count > 0 && letters_of(more) <= room_beside(out, letters_of(end))) {
+            notice_add(out, "%s", more);
+            before = ", ";
+        }
+    }
+    more[0] = '\0';
+    if (start != NULL) {
+        notice_add_start(start, more);
+    }
+    notice_add(out, "%s", start != NULL && letters_of(more) <= room_beside(out, 0) ? more : end);
+}
+
+const char *summary_sms(
+    const struct summary *summary, const char *school, char out[NOTICE_TEXT_SIZE])
+{
+    enum { NAMES_MAX = 16 };
+    char names[NOTICE_TEXT_SIZE];
+    char text[NOTICE_TEXT_SIZE] = "";
+    add_cut(names_of(summary, names), NAMES_MAX, text);
+    notice_add(text, "%s", text[0] != '\0' ? ": " : "");
+    if (summary->count > 1) {
+        add_counts_sms(summary, text);
+    } else if (notice_is_letter(summary->notices[0])) {
+        notice_text(summary->notices[0], text);
+    } else {
+        add_single_sms(summary->notices[0], text);
+    }
+    /* The whole name of a school is longer than an SMS, and families know it by its number. */
+    const char *number = school + strcspn(school, "0123456789");
+    out[0] = '\0';
+    notice_add(out, "Школа %.*s. ", (int)strspn(number, "0123456789"), number);
+    if (number[0] == '\0' || letters_of(out) > room_beside(text, 0)) {
+        out[0] = '\0';
+    }
+    notice_add(out, "%s", text);
+    return out;
+}
