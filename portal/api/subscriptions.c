@@ -242,7 +242,7 @@ static void prove(struct portal *portal, struct http_request *request,
     const enum courier_channel chosen = channel != NULL ? (enum courier_channel)channel->value : 0;
     if (address == NULL || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Проверьте адрес. Номер телефона начинается с +7.");
+        refuse(request, GRPC_INVALID_ARGUMENT, "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
         return;
     }
     keys_address_code(&portal->keys, &owner, chosen, address, right);

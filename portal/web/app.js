@@ -62,7 +62,7 @@ const SCREENS = {
 	requests: ['Запросы о данных', 'requests', 'readers'],
 	privacy: ['Данные ребёнка', 'diary', 'requests'],
 	check: ['Проверить распечатку', 'genuine'],
-	notices: ['Уведомления', 'diary'],
+	notices: ['Уведомления', 'diary', 'notices'],
 	account: ['Вход и пароль']
 };
 const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);

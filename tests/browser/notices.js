@@ -1,4 +1,4 @@
-// node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails. Prints «code» and reads the code that has arrived.
+// node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails and SMS. Prints «code» or «sms», and reads the code that has arrived.
 const assert = require('node:assert/strict');
 const {createInterface} = require('node:readline');
 const {open, flaws, run, needs, PHONE} = require('./lib.js');
@@ -10,6 +10,9 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 	const school = await open(output);
 	const {visit, go} = school;
 	const says = text => parent.waitForSelector(`text=${text}`);
+	// The portal joins short words to the next one by a space that does not break.
+	const choose = name => parent.getByRole('radio', {name: new RegExp(name.replace(/ /g, '\\s'))}).check();
+	const chosen = () => parent.$$eval('.when :checked', all => all.map(one => one.ariaLabel.replace(/\s/g, ' ').split(': ')[1]));
 	let parent;
 	async function setUp() {
 		parent = await visit('parent', PHONE);
@@ -20,7 +23,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 			'a parent types an address, and the code that came there',
 			async () => {
 				await parent.fill('input[type=email]', address);
-				await parent.uncheck('text=домашние задания');
+				await choose('Задания: Нет');
 				await parent.click('text=Подписаться');
 				await parent.waitForSelector(`text=Код, который пришёл на`);
 				if (process.env.PICTURES) await parent.screenshot({path: `${process.env.PICTURES}/code.png`});
@@ -35,16 +38,36 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 			'requests fail'
 		],
 		[
-			'the subscription is there the next time, and its topics change without a code',
+			'a new subscription is a digest, and its choices change without a code',
 			async () => {
 				needs('a parent types an address');
 				await school.reload(parent);
-				assert.equal(await parent.inputValue('input[type=email]'), address);
-				assert.equal(await parent.isChecked('text=домашние задания'), false);
-				await parent.check('text=домашние задания');
-				await parent.click('text=Сохранить');
-				await says('Подписка записана');
-				if (process.env.PICTURES) await parent.screenshot({path: `${process.env.PICTURES}/notices.png`});
+				await says(`${address}, подтверждён`);
+				assert.deepEqual(await chosen(), ['В сводке', 'Сразу', 'В сводке', 'В сводке', 'Нет']);
+				await choose('Отметки: Сразу');
+				await parent.waitForSelector('section:has(.when) >> text=Записано.');
+				await parent.selectOption('[aria-label="Время сводки"]', '20');
+				await parent.waitForSelector('section:has(select) >> text=Записано.');
+				await school.reload(parent);
+				await says(`${address}, подтверждён`);
+				assert.deepEqual(await chosen(), ['В сводке', 'Сразу', 'В сводке', 'Сразу', 'Нет']);
+				assert.equal(await parent.inputValue('[aria-label="Время сводки"]'), '20');
+			}
+		],
+		[
+			'a number may begin with 8, and a subscription to nothing is not recorded',
+			async () => {
+				await parent.fill('input[type=tel]', '8 (928) 123-45-67');
+				await parent.click('text=Подписаться');
+				await says('Код, который пришёл на');
+				console.log('sms');
+				await parent.fill('[autocomplete=one-time-code]', (await lines.next()).value);
+				await parent.click('text=Подписаться');
+				await says('+7 928 123-45-67, подтверждён');
+				if (process.env.PICTURES) await parent.screenshot({path: `${process.env.PICTURES}/notices.png`, fullPage: true});
+				await parent.click('.pick input');
+				await says('Выберите, о чём сообщать');
+				assert.ok(await parent.isChecked('.pick input'));
 			}
 		],
 		['everybody can use the screen', async () => assert.deepEqual(await flaws(parent), [])]

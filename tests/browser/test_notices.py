@@ -10,15 +10,15 @@ import tempfile
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
 from alone import Count, Node  # noqa: E402
-from post_office import MailServer  # noqa: E402
-from test_notices import ADDRESS, mark, settings  # noqa: E402
+from post_office import MailServer, Provider  # noqa: E402
+from test_notices import ADDRESS, NUMBER, mark, settings  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 
 SKIPPED = 77
 
 
-def browse(count, portal, directory, mail):
-    """notices.js asks for the code that has arrived by a line «code», and says what is good by «ok» or «FAIL»."""
+def browse(count, portal, directory, mail, provider):
+    """notices.js asks for the code that has arrived by a line «code» or «sms», and says what is good by «ok» or «FAIL»."""
     output = pathlib.Path(directory, "output")
     output.write_text(f"http://127.0.0.1:{portal.port}/\n  parent  {portal.code(GUARDIAN, 'parent')}\n", encoding="utf-8")
     browser = subprocess.Popen(["node", here / "notices.js", output, ADDRESS], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
@@ -27,6 +27,10 @@ def browse(count, portal, directory, mail):
         if line == "code\n":
             code = mail.wait_for(1) and re.search(r"\d{6}", mail.messages.pop().text)[0]
             print(code, file=browser.stdin, flush=True)
+        elif line == "sms\n":
+            sms = provider.requests.pop()
+            count.expect("the code is one SMS, to the number with +7", sms["to"] == NUMBER and len(sms["text"]) <= 70, sms)
+            print(re.search(r"\d{6}", sms["text"])[0], file=browser.stdin, flush=True)
         elif line.startswith(("ok ", "FAIL ")):
             count.expect(line[5:].strip(), line.startswith("ok"))
         else:
@@ -38,11 +42,11 @@ def main():
     if not shutil.which("chromium") or subprocess.run(["node", "-e", 'require("playwright-core")'], capture_output=True).returncode:
         print("no browser, or no npm packages: make test-browser installs them")
         return SKIPPED
-    count, mail = Count(), MailServer()
+    count, mail, provider = Count(), MailServer(), Provider()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)
-        with Portal(node, directory, settings(f"{directory}/spool", mail)) as portal:
-            browse(count, portal, directory, mail)
+        with Portal(node, directory, settings(f"{directory}/spool", mail, f"sms = {provider.url}\n")) as portal:
+            browse(count, portal, directory, mail, provider)
             mark(node)
             count.expect("the next mark comes by e-mail", mail.wait_for(1) and mail.messages[0].to == ADDRESS)
     return count.end()

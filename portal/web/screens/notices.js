@@ -1,21 +1,48 @@
-// Where the school sends what is new: one message for each mark, absence, homework or letter.
-import {button, column, field, fill, h, password, select} from '../lib/ui.js';
+// Where the school sends what is new, and when: at once, or in a daily digest.
+import {button, chooser, column, field, fill, h, heads, password, select} from '../lib/ui.js';
 import {call, notices, send} from '../lib/api.js';
 import {about, record} from '../lib/store.js';
 import {isStaying, me} from '../lib/me.js';
 import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
 
+/** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
+/** @typedef {{address: string, code: string, beforeCode?: boolean}} Address */
+/** @typedef {Wishes & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
+
+const EMAIL = 'NOTICE_CHANNEL_EMAIL',
+	SMS = 'NOTICE_CHANNEL_SMS',
+	ABSENCE = 'NOTICE_TOPIC_ABSENCE',
+	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE';
 const CHANNELS = {
-	NOTICE_CHANNEL_EMAIL: ['По электронной почте', 'Адрес', {type: 'email', autocomplete: 'email'}],
-	NOTICE_CHANNEL_SMS: ['По SMS', 'Номер, с +7', {type: 'tel', autocomplete: 'tel'}]
+	[EMAIL]: ['Почта', 'Адрес', {type: 'email', autocomplete: 'email'}],
+	[SMS]: ['SMS', 'Номер телефона', {type: 'tel', autocomplete: 'tel'}]
 };
 const TOPICS = {
-	NOTICE_TOPIC_MARK: 'отметки',
-	NOTICE_TOPIC_ABSENCE: 'пропуски и опоздания',
-	NOTICE_TOPIC_HOMEWORK: 'домашние задания',
-	NOTICE_TOPIC_MESSAGE: 'сообщения из школы'
+	[ABSENCE]: 'Нет на уроке',
+	[TIMETABLE]: 'Отмена и перенос уроков',
+	NOTICE_TOPIC_MESSAGE: 'Сообщения и комментарии',
+	NOTICE_TOPIC_MARK: 'Отметки',
+	NOTICE_TOPIC_HOMEWORK: 'Задания'
 };
+const HOURS = [16, 18, 20],
+	USUAL_HOUR = 18;
+
+// The journal knows digests and changes of the timetable from level 11 on.
+const hasDigests = () => me.level >= 11;
+const allTopics = () => Object.keys(TOPICS).filter(topic => topic !== TIMETABLE || hasDigests());
+
+/** A cancelled lesson cannot wait for the evening. @param {string} channel @returns {Wishes} */
+function usualWishes(channel) {
+	if (channel === SMS) return {topics: allTopics().filter(topic => [ABSENCE, TIMETABLE].includes(topic)), digestTopics: []};
+	if (!hasDigests()) return {topics: allTopics(), digestTopics: []};
+	return {topics: [TIMETABLE], digestTopics: allTopics().filter(topic => topic !== TIMETABLE)};
+}
+
+/** In Russia people write 8 for +7, or leave it out. @param {string} typed */
+const fullNumber = typed => typed.replace(/[^+\d]/g, '').replace(/^(?:[78]|(?=9))(\d{10})$/, '+7$1');
+/** @param {string} address */
+const readable = address => address.replace(/^\+7(\d{3})(\d{3})(\d\d)(\d\d)$/, '+7 $1 $2-$3-$4');
 
 export const PAPER = [
 	['', 'не нужен'],
@@ -48,83 +75,209 @@ async function onPaper() {
 	return [h('h2', 'Дневник на бумаге'), form({kids: fields.map(f => field(f.name, f.how)), build, then}), note];
 }
 
-// now: the subscription in force. changed(subscription, text) shows the next one.
-function box(channel, now, changed) {
+/** @param {Way} way @param {Address} to @param {number} hour */
+function subscriptionSet({channel, topics, digestTopics}, {address, code}, hour) {
+	if (!topics.length && !digestTopics.length) throw Error('Выберите, о чём сообщать. Чтобы не получать ничего, нажмите «Отписаться».');
+	const digest = digestTopics.length > 0 && {digestTopics, digestHour: hour};
+	return {subscriptionSet: {channel, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
+}
+
+/**
+ * Asks for an address, and then for the code that has come there.
+ * @param {Way} way @param {(to: Address) => Promise<void>} subscribe @param {(() => void) | undefined} back
+ */
+function addressForm({channel, now}, subscribe, back) {
 	const [title, label, props] = CHANNELS[channel],
 		address = h('input', {...props, required: true, value: now?.address || ''}),
 		code = h('input', {inputmode: 'numeric', autocomplete: 'one-time-code', pattern: '\\d{6}', required: true}),
-		topics = Object.keys(TOPICS).map(t => h('input', {type: 'checkbox', value: t, checked: !now || now.topics.includes(t)})),
 		ask = h('div'),
-		isEmail = channel === 'NOTICE_CHANNEL_EMAIL',
 		secret = password('p');
 	let sentTo = '';
-	const put = async (event, next) => {
-		await record('Уведомления', event);
-		changed(next);
-	};
 	const save = async () => {
-		const to = channel === 'NOTICE_CHANNEL_SMS' ? address.value.replace(/[^+\d]/g, '') : address.value.trim(),
-			chosen = topics.filter(t => t.checked).map(t => t.value);
-		if (!chosen.length) throw Error('Отметьте, о чём сообщать.');
-		if (to !== now?.address) {
-			if (sentTo !== to) {
-				// Whoever finds this browser must not get the codes for signing in.
-				if (isEmail && isStaying() && !secret.isConnected) {
-					fill(ask, field('Ваш пароль от журнала', secret));
-					secret.focus();
-					return;
-				}
-				await send('notices', {channel, address: to, ...(secret.isConnected && {password: secret.value})});
-				secret.value = '';
-				sentTo = to;
-				fill(ask, field(`Код, который пришёл на ${to}`, code));
-				code.focus();
-				return;
-			}
+		const to = channel === SMS ? fullNumber(address.value) : address.value.trim();
+		if (to === now?.address) return subscribe({address: to, code: now.code});
+		if (sentTo === to) {
 			await send('notices', {channel, address: to, code: code.value});
+			return subscribe({address: to, code: code.value});
 		}
-		const next = {channel, topics: chosen, address: to, code: to === now?.address ? now.code : code.value};
-		const addressPart = about(me.person, to, 'BASIS_CONSENT');
-		await put({subscriptionSet: {channel, topics: chosen, addressPart, code: next.code}}, next);
+		// Whoever finds this browser must not get the codes for signing in.
+		if (channel === EMAIL && isStaying() && !secret.isConnected) {
+			fill(ask, field('Ваш пароль от журнала', secret));
+			return secret.focus();
+		}
+		await send('notices', {channel, address: to, ...(secret.isConnected && {password: secret.value})});
+		secret.value = '';
+		sentTo = to;
+		fill(ask, field(`Код, который пришёл на ${readable(to)}`, code));
+		return code.focus();
 	};
-	const stop = attempt(() => put({subscriptionEnded: {channel}}));
 	return h(
-		'form.field',
+		'form',
 		{onsubmit: attempt(save)},
 		h('h2', title),
 		field(label, address),
-		isEmail &&
-			now?.beforeCode &&
-			me.role === 'ROLE_GUARDIAN' &&
-			h('p', 'Школа выдала вам новый код. Проверьте адрес и нажмите «Сохранить»: до этого код для входа на него не придёт.'),
-		h('p.choice', topics, t => h('label', t, ' ', TOPICS[t.value])),
 		ask,
-		h('p.choice', h('button.go', now ? 'Сохранить' : 'Подписаться'), now && button('Отписаться', stop)),
+		h('p.choice', h('button.go', now ? 'Сохранить' : 'Подписаться'), back && button('Отмена', back)),
 		alert()
 	);
 }
 
-export default async function screen(root) {
-	const told = h('output'),
-		list = h('div'),
-		{channels, subscriptions} = await notices(),
-		own = channels.filter(c => CHANNELS[c]);
-	const draw = channel => {
-		const old = subscriptions.find(s => s.channel === channel);
-		return box(channel, old, next => {
-			if (old) subscriptions.splice(subscriptions.indexOf(old), 1);
-			if (next) subscriptions.push(next);
-			fill(told, next ? 'Подписка записана.' : 'Подписка отменена.');
-			fill(list, own, draw);
-		});
+/** The address of a channel: as it is confirmed, or its form. @param {Way} way @param {() => number} hour */
+function addressBox(way, hour) {
+	const box = h('div');
+	/** @param {object} event @param {Address} [now] */
+	const put = async (event, now) => {
+		await record('Уведомления', event);
+		way.now = now;
+		draw();
+		fill(way.say, now ? 'Подписка записана.' : 'Подписка отменена.');
 	};
-	fill(list, own.length ? own.map(draw) : h('p', 'Школа пока не рассылает уведомлений. Всё новое есть в дневнике.'));
+	const subscribe = (/** @type {Address} */ to) => put(subscriptionSet(way, to, hour()), to),
+		stop = attempt(() => put({subscriptionEnded: {channel: way.channel}})),
+		edit = () => fill(box, addressForm(way, subscribe, way.now && draw));
+	function draw() {
+		if (!way.now) return edit();
+		const {address, code, beforeCode} = way.now,
+			warning =
+				beforeCode &&
+				way.channel === EMAIL &&
+				me.role === 'ROLE_GUARDIAN' &&
+				'Школа выдала вам новый код. Проверьте адрес и нажмите «Адрес верный»: до этого код для входа на него не придёт.';
+		return fill(
+			box,
+			h(
+				'form',
+				{onsubmit: attempt(() => subscribe({address, code}))},
+				h(
+					'div.pair',
+					h('div', h('h2', CHANNELS[way.channel][0]), h('small', `${readable(address)}, подтверждён`)),
+					h('div.ways', button('Изменить', edit, 'button.quiet'), button('Отписаться', stop, 'button.quiet'))
+				),
+				warning && h('p', warning),
+				h('p.choice', {hidden: !warning}, h('button.go', 'Адрес верный')),
+				alert()
+			)
+		);
+	}
+	draw();
+	return box;
+}
+
+/** For each topic: at once, in the digest, or not at all. @param {Way} way @param {(wishes: Wishes) => void} change */
+function whenTable(way, change) {
+	const times = [['topics', 'Сразу'], ...(hasDigests() ? [['digestTopics', 'В сводке']] : []), ['', 'Нет']],
+		chosen = (/** @type {string} */ time) => allTopics().filter(topic => table.querySelector(`[name=${topic}]:checked`).value === time),
+		onchange = () => change({topics: chosen('topics'), digestTopics: chosen('digestTopics')});
+	const row = (/** @type {string} */ topic) => {
+		const now = way.topics.includes(topic) ? 'topics' : way.digestTopics.includes(topic) ? 'digestTopics' : '';
+		return h('tr', h('th', {scope: 'row'}, TOPICS[topic]), times, ([value, text]) =>
+			h('td', h('label', h('input', {type: 'radio', name: topic, value, 'aria-label': `${TOPICS[topic]}: ${text}`, checked: value === now})))
+		);
+	};
+	const table = h(
+		'table.when',
+		{onchange},
+		heads(
+			'О чём сообщать',
+			times.map(([, text]) => text)
+		),
+		h('tbody', allTopics(), row)
+	);
+	return table;
+}
+
+/** An SMS costs the school money, so it is offered for what is urgent. @param {Way} way @param {(wishes: Wishes) => void} change */
+function smsTicks(way, change) {
+	const urgent = [ABSENCE, TIMETABLE],
+		// Another choice was made in an earlier release or another program, and stays as it is.
+		isUsual = hasDigests() && (!way.topics.length || String([...way.topics].sort()) === String(urgent)),
+		groups = isUsual ? [{text: 'Пропуски и отмена уроков', topics: urgent}] : allTopics().map(t => ({text: TOPICS[t], topics: [t]})),
+		ticks = groups.map(({topics}) => h('input', {type: 'checkbox', checked: way.topics.includes(topics[0])})),
+		digest = h('input', {type: 'checkbox', checked: way.digestTopics.length > 0}),
+		onchange = () =>
+			change({topics: groups.flatMap(({topics}, i) => (ticks[i].checked ? topics : [])), digestTopics: digest.checked ? allTopics() : []});
+	return h(
+		'div',
+		{onchange},
+		groups.map(({text}, i) => h('label.pick', ticks[i], text)),
+		hasDigests() && h('label.pick', digest, 'Сводка за день')
+	);
+}
+
+/** Records a change at once. One that is refused is undone. @param {HTMLElement} say @param {() => object[]} build @param {() => void} undo */
+async function recordChange(say, build, undo) {
+	fill(say);
+	try {
+		const events = build();
+		if (!events.length) return;
+		await record('Уведомления', ...events);
+		fill(say, 'Записано.');
+	} catch (failure) {
+		undo();
+		fill(say, h('span.bad', failure.message));
+	}
+}
+
+/** @param {Way} way @param {() => number} hour */
+function channelSection(way, hour) {
+	const box = h('div'),
+		draw = () => fill(box, (way.channel === EMAIL ? whenTable : smsTicks)(way, change));
+	/** @param {Wishes} wishes */
+	function change(wishes) {
+		const before = {topics: way.topics, digestTopics: way.digestTopics};
+		Object.assign(way, wishes);
+		return recordChange(
+			way.say,
+			() => (way.now ? [subscriptionSet(way, way.now, hour())] : []),
+			() => Object.assign(way, before) && draw()
+		);
+	}
+	draw();
+	return h('section', addressBox(way, hour), box, way.say);
+}
+
+/** All digests of a person have one hour. @param {Way[]} ways @param {{hour: number}} digest */
+function hourSection(ways, digest) {
+	const say = h('output'),
+		hours = [...new Set([...HOURS, digest.hour])].sort((a, b) => a - b).map(hour => [String(hour), `в ${hour}:00`]),
+		choice = chooser('Время сводки', hours, String(digest.hour), change);
+	function change() {
+		const before = digest.hour;
+		digest.hour = Number(choice.value);
+		return recordChange(
+			say,
+			() => ways.flatMap(way => (way.now && way.digestTopics.length ? [subscriptionSet(way, way.now, digest.hour)] : [])),
+			() => (choice.value = String((digest.hour = before)))
+		);
+	}
+	return h('section', h('div.pair', h('div', h('h2', 'Сводка за день'), h('small', 'Одна на всех детей')), choice), say);
+}
+
+/** @param {HTMLElement} root */
+export default async function screen(root) {
+	const {channels, subscriptions} = await notices(),
+		digest = {hour: subscriptions.find(s => s.digestHour)?.digestHour || USUAL_HOUR};
+	/** @type {Way[]} */
+	const ways = [EMAIL, SMS]
+		.filter(channel => channels.includes(channel))
+		.map(channel => {
+			const now = subscriptions.find(s => s.channel === channel),
+				{topics, digestTopics} = now || usualWishes(channel);
+			return {channel, now, topics, digestTopics, say: h('output')};
+		});
+	const [first, second] = ways.map(way => channelSection(way, () => digest.hour)),
+		names = (await children()).filter(child => child.id !== me.person).map(child => child.given);
 	column(
 		root,
-		'Уведомления',
-		own.length > 0 && h('p', 'О каждой записи – одно сообщение, без фамилий. Адрес видите только вы.'),
-		told,
-		list,
+		['Уведомления', names.length > 0 && [' ', h('span.dim', names.join(', ').replace(/, ([^,]*)$/, ' и $1'))]],
+		h(
+			'div.notices',
+			first || h('section', h('p', 'Писем и SMS школа пока не рассылает. Всё новое есть в дневнике.')),
+			first && hasDigests() && hourSection(ways, digest),
+			second,
+			first && !channels.includes(SMS) && h('section', h('p', h('b', 'SMS'), ' школа не подключила.')),
+			first && h('section', h('small', 'Изменения записываются сразу. Фамилий в уведомлениях нет. Адрес видите только вы.'))
+		),
 		me.role === 'ROLE_GUARDIAN' && (await onPaper())
 	);
 }
