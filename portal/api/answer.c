@@ -67,7 +67,6 @@ static const struct http_field no_header = {0};
 static void send_text(struct http_request *request, unsigned status, const char *text,
     const struct http_field fields[OWN_HEADERS])
 {
-    const char *takes = http_header(request, "Accept-Encoding");
     struct bytes body = bytes_of(text, strlen(text));
     char as_of[NUMBER_SIZE];
     snprintf(as_of, sizeof as_of, "%" PRId64, request->as_of_ms);
@@ -75,8 +74,8 @@ static void send_text(struct http_request *request, unsigned status, const char 
     snprintf(epoch, sizeof epoch, "%" PRIu64, request->epoch);
     struct buffer packed;
     buffer_init(&packed);
-    bool is_packed = body.size >= GZIP_WORTHWHILE && takes != NULL &&
-        strstr(takes, "gzip") != NULL && gzip_pack(body, &packed);
+    bool is_packed = body.size >= GZIP_WORTHWHILE &&
+        gzip_is_accepted(http_header(request, "Accept-Encoding")) && gzip_pack(body, &packed);
     const struct http_answer answer = {.status = status,
         .body = is_packed ? buffer_bytes(&packed) : body,
         .headers = {{"Content-Encoding", is_packed ? "gzip" : NULL}, {"Cache-Control", "no-store"},

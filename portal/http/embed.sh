@@ -26,7 +26,7 @@ version=${version:0:16}
         # A picture is packed already, and the program would hold it twice.
         if [[ $path == *.png ]]; then :; else gzip -9nc "$file"; fi >"$packed/$count"
         tag=$(sha256sum "$file")
-        printf 'path%d: .string "%s"\ntag%d: .string "\\"%s\\""\n' $count "$path" $count "${tag:0:16}"
+        printf 'path%d: .string "%s"\ntag%d: .string "%s"\n' $count "$path" $count "${tag:0:16}"
         printf 'start%d: .incbin "%s"\nend%d:\n' $count "$file" $count
         printf 'gzip%d: .incbin "%s"\ngzip_end%d:\n' $count "$packed/$count" $count
         table+=$(printf '.quad path%d, start%d, end%d, gzip%d, gzip_end%d, tag%d' \

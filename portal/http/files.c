@@ -1,6 +1,7 @@
 #include "portal/http/files.h"
 
 #include "base/file.h"
+#include "portal/http/gzip.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -11,6 +12,7 @@
 
 enum {
     PATH_SIZE = 512,
+    TAG_SIZE = 32,
     FILE_MAX = 8 << 20,
     HTTP_OK = 200,
     HTTP_NOT_MODIFIED = 304,
@@ -74,7 +76,8 @@ static void answer_with(struct http_request *request, const char *path,
     const struct http_field headers[HTTP_HEADERS_MAX] = {{"Content-Type", type_of(path)},
         {"Content-Security-Policy", policy}, {"X-Content-Type-Options", "nosniff"},
         {"Referrer-Policy", referrer}, {"Cross-Origin-Opener-Policy", "same-origin"},
-        {"Cache-Control", caching_of(request, file->status)}, file->headers[0], file->headers[1]};
+        {"Cache-Control", caching_of(request, file->status)}, file->headers[0], file->headers[1],
+        file->headers[2]};
     memcpy(answer.headers, headers, sizeof headers);
     http_answer(request, &answer);
 }
@@ -142,18 +145,23 @@ static const struct files_embedded *find_embedded(const char *path)
     return NULL;
 }
 
+/* Each encoding has a tag of its own. A proxy may have made the tag weak, or ask with several. The
+ * tag's quotes let it be found whole among them. */
 static void answer_embedded(struct http_request *request, const struct files_embedded *file)
 {
     const char *known = http_header(request, "If-None-Match");
-    const char *takes = http_header(request, "Accept-Encoding");
-    struct http_answer out = {.status = HTTP_OK, .is_static = true};
-    out.headers[0] = (struct http_field){"ETag", file->etag};
-    if (known != NULL && strcmp(known, file->etag) == 0) {
+    const bool is_packed = file->gzip_start != file->gzip_end &&
+        gzip_is_accepted(http_header(request, "Accept-Encoding"));
+    char tag[TAG_SIZE];
+    (void)snprintf(tag, sizeof tag, "\"%s%s\"", file->hash, is_packed ? "-gzip" : "");
+    struct http_answer out = {.status = HTTP_OK,
+        .is_static = true,
+        .headers = {{"ETag", tag}, {"Vary", "Accept-Encoding"}}};
+    if (known != NULL && (strstr(known, tag) != NULL || strcmp(known, "*") == 0)) {
         out.status = HTTP_NOT_MODIFIED;
-    } else if (takes != NULL && strstr(takes, "gzip") != NULL &&
-        file->gzip_start != file->gzip_end) {
+    } else if (is_packed) {
         out.body = bytes_of(file->gzip_start, (size_t)(file->gzip_end - file->gzip_start));
-        out.headers[1] = (struct http_field){"Content-Encoding", "gzip"};
+        out.headers[2] = (struct http_field){"Content-Encoding", "gzip"};
     } else {
         out.body = bytes_of(file->start, (size_t)(file->end - file->start));
     }

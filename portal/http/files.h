@@ -27,7 +27,7 @@ struct files_embedded {
     const char *path; /* "/index.html" */
     const uint8_t *start, *end;
     const uint8_t *gzip_start, *gzip_end; /* Equal if the file is not worth packing. */
-    const char *etag;
+    const char *hash;
 };
 extern const struct files_embedded files_embedded[];
 extern const size_t files_embedded_count;

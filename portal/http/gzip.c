@@ -4,7 +4,17 @@
 
 #include <zlib.h>
 
+#include <string.h>
+
 enum { LEVEL = 3, GZIP_WINDOW = 15 + 16, MEMORY = 8 };
+
+/* The weight 0, as in "gzip;q=0.0", refuses it (RFC 9110, 12.4.2). */
+bool gzip_is_accepted(const char *accepted)
+{
+    const char *gzip = accepted != NULL ? strcasestr(accepted, "gzip") : NULL;
+    return gzip != NULL &&
+        (gzip[strcspn(gzip, "=,")] != '=' || strcspn(gzip, "123456789") < strcspn(gzip, ","));
+}
 
 bool gzip_pack(struct bytes text, struct buffer *out)
 {

@@ -6,6 +6,9 @@
 
 enum { GZIP_WORTHWHILE = 2000 }; /* Less fits into two packets of the network anyway. */
 
+/* accepted: the header Accept-Encoding, or NULL. */
+bool gzip_is_accepted(const char *accepted);
+
 /* Appends the packed text to out. False: there is no memory, and out is not usable. */
 bool gzip_pack(struct bytes text, struct buffer *out);
 

@@ -272,6 +272,19 @@ def guarding(count, portal):
     count.expect("files are kept for as long as their version is that of the portal",
                  caching == ["no-cache", 200, "max-age=31536000, immutable", 200, "no-cache", 404, "no-cache"], caching)
 
+    def fetch(encoding, known=None):
+        headers = {"Accept-Encoding": encoding, **({"If-None-Match": known} if known else {})}
+        status, _ = browser.ask("GET", f"/{script}", headers=headers)
+        return status, *(browser.headers.get(name) for name in ("Vary", "Content-Encoding", "ETag"))
+    plain, packed = fetch("identity"), fetch("br;q=0, gzip, deflate;q=0")
+    count.expect("a cache can tell a packed file from a plain one",
+                 plain[:3] == (200, "Accept-Encoding", None) and packed[:3] == (200, "Accept-Encoding", "gzip")
+                 and plain[3] != packed[3] and fetch("gzip;q=0.0, br;q=1") == plain and fetch("gzip;q=0.1") == packed,
+                 (plain, packed))
+    again = [fetch("gzip", known)[:2] for known in (packed[3], f'"other", W/{packed[3]}', "*", plain[3])]
+    count.expect("a file is not sent again for its tag, also if that is weak or one of several",
+                 again == [(status, "Accept-Encoding") for status in (304, 304, 304, 200)], again)
+
 
 def sharing(count, portal):
     """One person holds as many streams as he gets."""
