@@ -191,6 +191,7 @@ export function makeStatus(bar, {signIn, readAnew}) {
 	function tell() {
 		const [look, text] = sentence();
 		state.className = join(['state', look, (count() || link.asOf || store.status.signedOut) && 'opens'], ' ');
+		el.dataset.look = state.className;
 		// A screen reader says each change.
 		if (state.dataset.now !== text) fill(state, (state.dataset.now = text));
 	}

@@ -47,8 +47,8 @@ export function drawBadges() {
 		};
 	for (const old of document.querySelectorAll('.bar .unread')) old.remove();
 	draw('a[href="#/messages"]', length, ' не прочитано');
-	draw('.me summary', length + waiting, ' не прочитано');
 	draw(`a[href="#/${document.querySelector('.bar a[href="#/absences"]') ? 'absences' : 'class'}"]`, waiting, ' ждёт ответа');
+	if (document.querySelector('.bar .more .unread')) draw('.me summary', length + waiting, ' не прочитано');
 }
 
 async function countReported() {

@@ -177,7 +177,7 @@ export function makePanel(page, lessons, grid, write, host) {
 	}
 	function drawLesson() {
 		const b = grid.book();
-		if (isFinal(b, grid.at.j)) return fill(lesson, results(b));
+		if (lesson.classList.toggle('of-period', isFinal(b, grid.at.j))) return fill(lesson, results(b));
 		if (lesson.firstChild !== box.parts[0]) fill(lesson, box.parts);
 		return box.draw();
 	}

@@ -60,7 +60,7 @@ function onkeydown(e) {
 	if (!row || !input) return;
 	e.preventDefault();
 	input.click();
-	const rows = [...(row.closest('table')?.querySelectorAll('tr:has(input)') || [])];
+	const rows = [...(row.closest('table')?.rows || [])].filter(other => other.querySelector('input'));
 	/** @type {HTMLElement | null} */ (rows[rows.indexOf(row) + 1]?.querySelector('input:enabled'))?.focus();
 }
 

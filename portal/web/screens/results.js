@@ -71,6 +71,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		names = lateSection('Неуспевающие', async () => {
 			const named = await rowsOf('results_pupils', args);
 			root.append(paper({period, view, rows, total, named}));
+			root.classList.add('with-form');
 			printing.disabled = false;
 			return h('div.stack', pupils(named, period.period));
 		}),
