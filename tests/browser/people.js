@@ -214,6 +214,39 @@ async function readsHelp(p, heading) {
 			'requests fail'
 		],
 		[
+			'a browser of 2022 records a mark and hears of another, and an older one is told in Russian',
+			async () => {
+				const lacking = async (...names) => {
+					const p = await school.windows.open();
+					await p.addInitScript(names.map(name => `delete ${name}`).join(';'));
+					await p.goto(school.address, {waitUntil: 'commit'});
+					return p;
+				};
+				const lacks = ['AbortSignal.timeout', 'AbortSignal.any', 'TextDecoderStream'];
+				lacks.push(...['findLast', 'findLastIndex', 'toReversed'].map(name => `Array.prototype.${name}`));
+				const usual = teacher;
+				try {
+					await school.signIn((teacher = await lacking(...lacks)), 'teacher');
+					await withMark('3');
+					const watching = teacher;
+					teacher = usual;
+					await withMark('4');
+					await shows(watching, '4');
+					const reason = await watching.evaluate(async () => {
+						const signal = AbortSignal.timeout(1);
+						await new Promise(done => signal.addEventListener('abort', done));
+						return signal.reason.name;
+					});
+					assert.equal(reason, 'TimeoutError');
+				} finally {
+					teacher = usual;
+				}
+				const older = await lacking('window.structuredClone');
+				await older.waitForSelector('text=слишком стар');
+				assert.match(await older.innerText('body'), /^Этот браузер слишком стар.*или новее\.$/);
+			}
+		],
+		[
 			'of two tabs on one mark the later one is refused, and says so until it is dismissed',
 			async () => {
 				await withMark('3');

@@ -37,7 +37,7 @@ function ofOne(gaps, remarkFor) {
 			),
 		summary = h('summary', who, h('small', `${join(kinds, '; ')}. С ${dayText(parseDay(first.День))}`)),
 		// A week of quarantine may leave thousands of lines.
-		ontoggle = () => details.children.length === 1 && details.append(h('table', h('tbody', gaps.toReversed().map(line)))),
+		ontoggle = () => details.children.length === 1 && details.append(h('table', h('tbody', gaps.map(line).reverse()))),
 		/** @type {HTMLElement} */
 		details = h('details', {ontoggle}, summary);
 	return h('li', details);

@@ -96,7 +96,7 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 	const ours = NEEDS_NO_SESSION.test(path) ? null : requests.signal;
 	let answer;
 	try {
-		ours?.throwIfAborted();
+		if (ours?.aborted) throw ours.reason;
 		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
 		answer = await reach(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
 	} catch (error) {
@@ -115,6 +115,16 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 	const asOf = +answer.headers.get('Data-As-Of');
 	if (asOf && path !== 'api/session') (await import('./old.js')).default(asOf);
 	return answer;
+}
+// An answer with JSON on each line, as the lines come.
+export async function* readLines(answer) {
+	const reader = answer.body.getReader(),
+		decoder = new TextDecoder();
+	for (let rest = '', piece; (piece = (await reader.read()).value);) {
+		const lines = (rest + decoder.decode(piece, {stream: true})).split('\n');
+		rest = lines.pop();
+		for (const line of lines) if (line) yield JSON.parse(line);
+	}
 }
 export async function read(answer) {
 	const body = await answer.json().catch(() => null);
@@ -322,19 +332,12 @@ export function watch(request, f) {
 		const text = JSON.stringify({...request, epoch: epoch || 0}),
 			answer = await post('api/JournalService/WatchChanges', text, 'POST', listening.signal);
 		if (!answer.ok) await read(answer);
-		const lines = answer.body.pipeThrough(new TextDecoderStream()).getReader();
-		for (let rest = ''; ;) {
-			const {value, done} = await lines.read();
-			if (done) return;
-			const parts = (rest + value).split('\n');
-			rest = parts.pop();
-			for (const change of parts.filter(Boolean).map(line => JSON.parse(line))) {
-				if (change.epochChanged || isLost) return;
-				request.afterIndex = change.index;
-				if (!change.changes || stopped) continue;
-				knows(change.index);
-				f(+change.index);
-			}
+		for await (const change of readLines(answer)) {
+			if (change.epochChanged || isLost) return;
+			request.afterIndex = change.index;
+			if (!change.changes || stopped) continue;
+			knows(change.index);
+			f(+change.index);
 		}
 	}
 	(async () => {

@@ -1,5 +1,5 @@
 // The requests of «Загрузить список». docs/api/portal-http.md describes them.
-import {knows, post, read} from '../lib/api.js';
+import {knows, post, read, readLines} from '../lib/api.js';
 import {me} from '../lib/me.js';
 
 /**
@@ -61,19 +61,13 @@ export const ask = async (task, asked, sources = []) => read(await request(task,
 export async function record(asked, sources, tell) {
 	const answer = await request('record', asked, sources);
 	if (!answer.body || !answer.headers.get('Content-Type')?.includes('ndjson')) return read(answer);
-	const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
-	for (let rest = ''; ;) {
-		const {value} = await reader.read().catch(() => ({value: undefined}));
-		if (value === undefined) throw Error('Связь с журналом прервалась.');
-		const lines = (rest + value).split('\n');
-		rest = lines.pop() || '';
-		for (const line of lines) {
-			/** @type {Progress} */
-			const progress = JSON.parse(line);
-			knows(progress.index);
-			tell(progress);
-			if (progress.error) throw Error(progress.error.ru);
-			if (progress.recorded === progress.entries) return null;
-		}
+	for (const lines = readLines(answer); ;) {
+		/** @type {Progress | undefined} */
+		const progress = (await lines.next().catch(() => undefined))?.value;
+		if (!progress) throw Error('Связь с журналом прервалась.');
+		knows(progress.index);
+		tell(progress);
+		if (progress.error) throw Error(progress.error.ru);
+		if (progress.recorded === progress.entries) return null;
 	}
 }

@@ -93,7 +93,7 @@ export default async function check(root) {
 		const found = await reading.catch(failure => void fill(error, failure.message));
 		if (!found) return;
 		text.value = found;
-		form.requestSubmit();
+		form.dispatchEvent(new Event('submit', {cancelable: true}));
 	}
 	async function readPicture() {
 		const [file] = picture.files,

@@ -137,9 +137,9 @@ export default async function start(root, asked) {
 	}
 	async function draw() {
 		// What is typed into a form that is about to go would be lost.
-		list.inert = true;
+		list.toggleAttribute('inert', true);
 		const all = await steps().finally(() => {
-				list.inert = false;
+				list.toggleAttribute('inert', false);
 			}),
 			next = all.findIndex(step => !step.done);
 		const lacking = all.filter(step => step.lack).map(({title}) => title.toLowerCase());

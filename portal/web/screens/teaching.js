@@ -298,11 +298,11 @@ export default async function teaching(root, id) {
 
 	/** After a failure too the table shows what is recorded, so the next press sends only the rest. @param {() => Promise<unknown>} act */
 	async function recording(act) {
-		root.inert = true;
+		root.toggleAttribute('inert', true);
 		try {
 			await act();
 		} finally {
-			root.inert = false;
+			root.toggleAttribute('inert', false);
 			await take(await readTeaching());
 			choose(undefined);
 		}

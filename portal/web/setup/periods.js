@@ -177,7 +177,7 @@ function datesForm(draw) {
 			if (own.day && own === followers.at(-1)) followers.forEach(other => typed.has(other) || other.set(own.day));
 			typed.add(own);
 		});
-		own.el.firstChild.ariaLabel = `${periodText(p)}: ${label}`;
+		own.el.firstChild.setAttribute('aria-label', `${periodText(p)}: ${label}`);
 		return own;
 	}
 	/** @type {Record<string, any>[]} */
