@@ -5,7 +5,8 @@ const globals = require('globals');
 
 module.exports = [
 	configs.recommended,
-	{files: ['portal/**'], languageOptions: {sourceType: 'module', globals: globals.browser}},
+	{files: ['portal/**'], languageOptions: {ecmaVersion: 2022, sourceType: 'module', globals: globals.browser}},
+	{files: ['portal/web/oldest.js'], languageOptions: {ecmaVersion: 5, sourceType: 'script'}},
 	{files: ['tests/**/*.{js,cjs}', '.ci/**'], languageOptions: {sourceType: 'commonjs'}},
 	{ignores: ['portal/**'], languageOptions: {globals: {...globals.node, ...globals.browser}}}
 ];
