@@ -96,11 +96,24 @@ static int read_text(struct reader *reader, struct bytes content, enum format fo
     return status;
 }
 
+static int refuse_encrypted(void *reader, const struct xml_element *element)
+{
+    return strstr(element->name, "encryption-data") != NULL ? reader_encrypted(reader) : STATUS_OK;
+}
+
 /* Reads a zip that is one document. Returns STATUS_NOT_FOUND, without a note, for another zip. */
 static int read_document(struct reader *reader, zip_t *zip)
 {
     zip_int64_t content = unzip_find(zip, "word/document.xml");
     if (content < 0 && unzip_find(zip, "mimetype") >= 0) {
+        /* The password of an ods file is not that of its zip. Only the manifest tells of it. */
+        const zip_int64_t manifest = unzip_find(zip, "META-INF/manifest.xml");
+        const struct xml_handler handler = {.begin = refuse_encrypted, .context = reader};
+        const int status =
+            manifest >= 0 ? unzip_read_xml(reader, zip, manifest, &handler) : STATUS_OK;
+        if (status != STATUS_OK) {
+            return status;
+        }
         content = unzip_find(zip, "content.xml");
     }
     if (content >= 0) {
@@ -119,6 +132,14 @@ static int read_plain(struct reader *reader, struct bytes content, enum format f
 {
     struct notes *notes = reader->notes;
     const char *foreign = foreign_format(content);
+    /* Before Excel 5.0 a file had no container, and began with its first record. */
+    if (content.size > 3 && content.data[0] == '\t' && content.data[1] <= 8 &&
+        content.data[2] >= 4 && content.data[2] <= 16 && content.data[2] % 2 == 0 &&
+        content.data[3] == 0 && (content.data[1] != 0 || content.data[2] == 4)) {
+        return reader_fail(reader,
+            "the file has the format of Excel 4.0 or older. Open it and save it as xlsx",
+            "Это формат Excel 4.0 или старше. Откройте файл и сохраните как xlsx");
+    }
     if (foreign != NULL || format == FORMAT_XML || format == FORMAT_JSON) {
         notes_add(notes, NOTE_FAULT, (struct place){.file = reader->file},
             NOTES_IN(notes, "the file is %s, and no table. Save the list as xlsx or CSV",

@@ -149,6 +149,18 @@ struct receiver {
     bool has_ended;
 };
 
+/* Our own reader has found the records whole, so FreeXL fails on what it does not know. */
+static int refuse_variant(const struct receiver *r)
+{
+    return !r->records->is_biff8
+        ? reader_fail(r->reader,
+              "this workbook of Excel 95 or 5.0 cannot be read here. Open it and save it as xlsx",
+              "Эту книгу Excel 95 или 5.0 прочитать не можем. Откройте её и сохраните как xlsx")
+        : reader_fail(r->reader,
+              "this kind of xls file cannot be read here. Open it and save it as xlsx",
+              "Эту разновидность xls прочитать не можем. Откройте файл и сохраните как xlsx");
+}
+
 static int put_cell(struct receiver *r, uint32_t row, uint32_t column, const char *text)
 {
     int status = STATUS_OK;
@@ -187,7 +199,7 @@ static int take(struct receiver *r, struct message message, const char *text)
         return STATUS_OK;
     }
     if (message.kind != MESSAGE_SHEET || r->sheet_count == r->records->sheet_count) {
-        return reader_damaged(r->reader);
+        return refuse_variant(r);
     }
     r->sheet = r->records->sheets[r->sheet_count++];
     r->next_formula = 0;
@@ -232,7 +244,7 @@ static int receive(struct receiver *r, int pipe_end)
             buffer_commit(&received, (size_t)size);
             status = take_messages(r, &received);
         } else if (size == 0 || errno != EINTR) {
-            status = piece != NULL ? reader_damaged(r->reader) : STATUS_NO_MEMORY;
+            status = piece != NULL ? refuse_variant(r) : STATUS_NO_MEMORY;
         }
     }
     buffer_deinit(&received);
@@ -271,12 +283,15 @@ int xls_read(struct reader *reader, struct bytes content)
         status = reader_damaged(reader);
     } else if (records.is_encrypted) {
         status = reader_encrypted(reader);
+    } else if (!records.is_workbook && records.is_word) {
+        status = reader_fail(reader,
+            "the file is an old document of Word. Save it as docx, or copy the table into Excel",
+            "Это старый документ Word. Сохраните его как docx или скопируйте таблицу и вставьте "
+            "её");
     } else if (!records.is_workbook) {
         status = reader_fail(reader,
-            "the file is no workbook; it may be an old document of Word. Save it as docx, or copy "
-            "the table into Excel",
-            "Это не книга Excel, а, возможно, старый документ Word. Сохраните его как docx или "
-            "скопируйте таблицу и вставьте её");
+            "the file belongs to another program than Excel. Copy the table into Excel",
+            "Это файл не Excel, а другой программы. Скопируйте таблицу и вставьте её");
     } else {
         status = read_by_child(reader, content, &records);
     }

@@ -1,5 +1,7 @@
 #include "documents/tables/xls_records.h"
 
+#include <ctype.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <utf8proc.h>
@@ -105,7 +107,8 @@ static bool open_volume(struct bytes content, struct volume *volume)
 static bool is_named(struct bytes entry, const char *name)
 {
     for (size_t i = 0; i <= strlen(name); i++) {
-        if (u16(entry, 2 * i) != (uint8_t)name[i]) {
+        const uint32_t c = u16(entry, 2 * i);
+        if (c > CHAR_MAX || tolower((int)c) != tolower((unsigned char)name[i])) {
             return false;
         }
     }
@@ -124,6 +127,7 @@ static bool find_workbook(
     for (size_t at = 0; at < directory.size; at += DIRECTORY_ENTRY_SIZE) {
         struct bytes entry = slice(directory, at, DIRECTORY_ENTRY_SIZE);
         records->is_encrypted = records->is_encrypted || is_named(entry, "EncryptedPackage");
+        records->is_word = records->is_word || is_named(entry, "WordDocument");
         if (found.size == 0 && (is_named(entry, "Workbook") || is_named(entry, "Book"))) {
             found = entry;
         }
@@ -294,6 +298,7 @@ bool xls_records_read(struct bytes content, struct arena *arena, struct xls_reco
         }
         at += 4 + data.size;
     }
+    records->is_biff8 = w->is_biff8;
     for (size_t i = 0; i < records->sheet_count; i++) {
         struct xls_sheet *sheet = records->sheets[i];
         if (sheet->formula_count > 0) {

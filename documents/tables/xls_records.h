@@ -25,6 +25,8 @@ struct xls_sheet {
 struct xls_records {
     bool is_encrypted;
     bool is_workbook; /* Otherwise the file belongs to another program of Office. */
+    bool is_word;
+    bool is_biff8;                                 /* Otherwise a workbook is of Excel 95 or 5.0. */
     struct xls_sheet *sheets[WORKBOOK_SHEETS_MAX]; /* The worksheets, as FreeXL counts them. */
     size_t sheet_count;
 };

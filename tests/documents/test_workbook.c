@@ -352,11 +352,31 @@ static void what_is_no_table_names_the_cause(void **state)
     assert_refused(bytes_of("a\0\1\2\3", 5), "no text");
     assert_refused(changed(xls, name, encoded("EncryptedPackage", "UTF-16LE")), "password");
     assert_refused(changed(xls, name, encoded("WordDocument", "UTF-16LE")), "Word");
+    assert_refused(changed(xls, name, encoded("PowerPoint", "UTF-16LE")), "another program");
     assert_refused(bytes_of(xls.data, xls.size / 2), "damaged");
     assert_refused(bytes_of(saved_file("libreoffice.xlsx").data, 2000), "damaged");
     assert_int_equal(workbook_form_of(bytes_of_text("\xEF\xBB\xBF {\"orgs\": []}")), WORKBOOK_JSON);
     assert_int_equal(
         workbook_form_of(encoded("<?xml version='1.0'?><timetable/>", "UTF-16")), WORKBOOK_XML);
+}
+
+static void old_and_protected_workbooks_are_not_called_damaged(void **state)
+{
+    const struct bytes xls = changed(saved_file("libreoffice.xls"), encoded("Workbook", "UTF-16LE"),
+        encoded("WORKBOOK", "UTF-16LE"));
+    const struct member ods[] = {{"mimetype", bytes_of_text("spreadsheet")},
+        {"META-INF/manifest.xml",
+            bytes_of_text("<m:manifest xmlns:m='m'><m:file-entry><m:encryption-data/>"
+                          "</m:file-entry></m:manifest>")},
+        {"content.xml", bytes_of_text("\x9C\x01")}};
+    (void)state;
+    assert_refused(xls, "this kind of xls");
+    assert_refused(
+        changed(xls, bytes_of("\x09\x08\x10\0\0\x06", 6), bytes_of("\x09\x08\x10\0\0\x05", 6)),
+        "Excel 95");
+    assert_refused(bytes_of("\x09\x04\x06\0\0\0\x10\0", 8), "Excel 4.0");
+    assert_refused(zip_of(ods, COUNT(ods)), "password");
+    assert_refused(zip_of(ods, COUNT(ods) - 1), "password");
 }
 
 static void damaged_workbooks_are_read_or_refused(void **state)
@@ -468,6 +488,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_document_is_read_as_it_is_shown),
         TEST_WITH_FIXTURE(a_zip_of_files),
         TEST_WITH_FIXTURE(what_is_no_table_names_the_cause),
+        TEST_WITH_FIXTURE(old_and_protected_workbooks_are_not_called_damaged),
         TEST_WITH_FIXTURE(damaged_workbooks_are_read_or_refused),
         TEST_WITH_FIXTURE(xml_has_no_entities),
         TEST_WITH_FIXTURE(limits),
