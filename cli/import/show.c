@@ -72,10 +72,16 @@ static void say_with_choices(const json_t *note, const char *kind)
     }
 }
 
+static void say_choices_of(const json_t *preview, const char *section, const char *kind)
+{
+    const json_t *notes = json_object_get(preview, section);
+    for (size_t i = 0; i < json_array_size(notes); i++) {
+        say_with_choices(json_array_get(notes, i), kind);
+    }
+}
+
 void import_show_doubts(const json_t *preview, bool takes_back)
 {
-    const json_t *questions = json_object_get(preview, "questions");
-    const json_t *kept = json_object_get(preview, "kept");
     say_section(preview, "unread", "", SIZE_MAX);
     if (number_of(preview, "fault_count") > 0) {
         say_section(preview, "faults", "", FAULTS_SAID);
@@ -83,15 +89,11 @@ void import_show_doubts(const json_t *preview, bool takes_back)
         return;
     }
     say_section(preview, "warnings", "warning: ", SIZE_MAX);
-    for (size_t i = 0; i < json_array_size(kept); i++) {
-        say_with_choices(
-            json_array_get(kept, i), takes_back ? "not taken back: " : "not changed: ");
-    }
+    say_choices_of(preview, "kept", takes_back ? "not taken back: " : "not changed: ");
     say_section(preview, "deputy", "not recorded: ", SIZE_MAX);
     say_section(preview, "missing", "missing: ", SIZE_MAX);
-    for (size_t i = 0; i < json_array_size(questions); i++) {
-        say_with_choices(json_array_get(questions, i), "doubtful: ");
-    }
+    say_choices_of(preview, "families", "one family: ");
+    say_choices_of(preview, "questions", "doubtful: ");
 }
 
 void import_show_refusal(const json_t *preview, const char *path)

@@ -141,8 +141,7 @@ static bool is_in_file(const struct lists *l, const struct list_person *pupil, u
     return false;
 }
 
-/* The guardian to whom this fact opens the diary, or 0. */
-static uint64_t reader_by(const struct lists *l, const held_fact *fact)
+uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact)
 {
     const struct lookup_key key = holdings_key(l, held_event(fact));
     const Zhurnal__V1__Event *last = last_word(l, key.a, key.b);
@@ -179,7 +178,7 @@ static void note_others(struct lists *l, struct list_person *pupil)
 {
     for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, 0);
          at != NULL; at = at->next) {
-        const uint64_t id = reader_by(l, at->thing);
+        const uint64_t id = guardians_reader_by(l, at->thing);
         if (id != 0 && !is_in_file(l, pupil, id)) {
             offer_to_end(l, pupil, id, held_event(at->thing)->day);
         }
@@ -196,7 +195,7 @@ const char *guardians_of_missing(struct lists *l, uint64_t pupil)
     const char *text = "";
     for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, 0);
          at != NULL && files_name_guardians(l); at = at->next) {
-        const uint64_t id = reader_by(l, at->thing);
+        const uint64_t id = guardians_reader_by(l, at->thing);
         if (id != 0) {
             text = job_format(l, "%s%s%s", text,
                 text[0] != '\0'

@@ -224,6 +224,7 @@ static void plan_school(struct lists *l)
     persons_plan(l);
     pages_plan(l);
     posts_plan(l);
+    members_plan(l);
     hours_plan(l);
     persons_sum_up(l);
     marks_plan(l);
@@ -258,7 +259,8 @@ static void name_withheld(struct lists *l)
 /* On the command line a key is typed, and may be mistyped. */
 static void name_idle_answers(struct lists *l)
 {
-    static const char general[] = "moves|namesakes|teachers|dates|order|class|role|org|head|name";
+    static const char general[] =
+        "moves|namesakes|teachers|dates|order|class|role|org|head|name|division";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)
@@ -291,6 +293,9 @@ static void compare(struct lists *l, const void *unused)
     if (!l->is_unreadable && l->open_count == 0) {
         if (!l->roster->is_set && decisions_fit(l)) {
             decisions_plan(l);
+        } else if (!l->roster->is_set && job_answer_is(l, "kind", "groups")) {
+            read_day(l);
+            members_plan_alone(l);
         } else if (!l->roster->is_set && timetable_fits(l)) {
             timetable_plan(l);
         } else {

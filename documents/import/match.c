@@ -1,46 +1,10 @@
-/* Finds the people of the files in the journal: by id, by name and date of birth, or by their
- * child. A name alone never decides. What is only near becomes a question. */
+/* Finds the people of the files in the journal: by id, or by name and date of birth.
+ * A name alone never decides. What is only near becomes a question. */
+#include "documents/import/match.h"
+
 #include "documents/import/model/load_id.h"
-#include "documents/import/steps.h"
 
 #include <string.h>
-
-/* So many of one key are compared, so that thousands of namesakes take no longer than others. */
-enum { COMPARED_MAX = 64, CANDIDATES_MAX = 3 };
-
-/* The kinds of keys in list_school.names. */
-enum {
-    BY_NAME,        /* (name): known */
-    BY_NAME_BORN,   /* (name, date of birth): known */
-    BY_PART_BORN,   /* (surname or given name, date of birth): known */
-    BY_ID,          /* (id): known, of which the first has the name of today */
-    BY_CLASS,       /* (class): known */
-    ROWS_BY_NAME,   /* (name, date of birth or class): list_person */
-    ROWS_BY_ID,     /* (id in the file): list_person */
-    ADULTS_BY_NAME, /* (name): the list_person of somebody new */
-    PARENTS,        /* (the child's list_person): the list_person of a parent */
-};
-
-/* A name under which the journal knows or knew a person. */
-struct known {
-    uint64_t id; /* That has the records. */
-    struct likeness likeness;
-    bool is_former;
-};
-
-struct candidates {
-    const struct known *at[CANDIDATES_MAX];
-    size_t count;
-};
-
-#define FOR_EACH(at, l, kind, a, b)                                                     \
-    for (struct walk at = {lookup_all(&(l)->school->names, LOOKUP_KEY(kind, a, b)), 0}; \
-         (at).item != NULL && (at).count < COMPARED_MAX;                                \
-         (at).item = (at).item->next, (at).count++)
-struct walk {
-    const struct lookup_item *item;
-    unsigned count;
-};
 
 /* ---- the journal's people ---- */
 
@@ -108,14 +72,14 @@ bool match_is_known(const struct lists *l, const struct list_person *person)
     return false;
 }
 
-static struct list_person *claimant(const struct lists *l, uint64_t id)
+struct list_person *match_claimant(const struct lists *l, uint64_t id)
 {
     return lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_PERSON_BY_ID, id, 0));
 }
 
-static void claim(struct lists *l, struct list_person *person, uint64_t id, bool takes_name)
+void match_claim(struct lists *l, struct list_person *person, uint64_t id, bool takes_name)
 {
-    person->same_as = claimant(l, id);
+    person->same_as = match_claimant(l, id);
     person->id = id;
     person->held = holdings_person(l, id);
     person->is_matched = true;
@@ -123,7 +87,7 @@ static void claim(struct lists *l, struct list_person *person, uint64_t id, bool
     lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_PERSON_BY_ID, id, 0), person);
 }
 
-static void add_candidate(struct candidates *found, const struct known *known)
+void match_add_candidate(struct candidates *found, const struct known *known)
 {
     for (size_t i = 0; i < found->count; i++) {
         if (found->at[i]->id == known->id) {
@@ -155,12 +119,12 @@ static const char *described(struct lists *l, uint64_t id)
 
 /* ---- questions ---- */
 
-/* Asks whether the person is one of these. otherwise: the answer that holds if none is given. */
-static void ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
-    const char *otherwise)
+static const char *const values[CANDIDATES_MAX][2] = {
+    {"journal", "file"}, {"journal-2", "file-2"}, {"journal-3", "file-3"}};
+
+struct job_note *match_offer(
+    struct lists *l, const struct list_person *person, const struct candidates *found)
 {
-    static const char *const values[CANDIDATES_MAX][2] = {
-        {"journal", "file"}, {"journal-2", "file-2"}, {"journal-3", "file-3"}};
     const char *names = "";
     for (size_t i = 0; i < found->count; i++) {
         names = job_format(l, "%s%s%s", names, i > 0 ? "; " : "", described(l, found->at[i]->id));
@@ -186,16 +150,17 @@ static void ask_who(struct lists *l, struct list_person *person, const struct ca
                     who));
         }
     }
+    return note;
+}
+
+const char *match_ask(struct lists *l, struct job_note *note, struct list_person *person,
+    const struct candidates *found, const char *otherwise)
+{
     job_choice(l, note, "new", SAY(l, "another person", "Это разные люди"));
-    if (found->count == 1 && likeness_same_name(&person->likeness, &found->at[0]->likeness) &&
-        likeness_part(&person->likeness, &found->at[0]->likeness, LIKE_BORN) <= LIKE_UNKNOWN &&
-        job_answer_is(l, "namesakes", "same")) {
-        otherwise = "journal";
-    }
-    const char *answer = job_ask(l, note, person->key, otherwise);
+    const char *answer = job_ask(l, note, note->key != NULL ? note->key : person->key, otherwise);
     for (size_t i = 0; i < found->count; i++) {
         if (strcmp(answer, values[i][0]) == 0 || strcmp(answer, values[i][1]) == 0) {
-            claim(l, person, found->at[i]->id, answer[0] == 'f');
+            match_claim(l, person, found->at[i]->id, answer[0] == 'f');
         }
     }
     person->is_matched = true;
@@ -203,16 +168,25 @@ static void ask_who(struct lists *l, struct list_person *person, const struct ca
     for (size_t i = 0; note->is_open && i < found->count; i++) {
         lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_IN_DOUBT, found->at[i]->id, 0), person);
     }
+    return answer;
+}
+
+void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
+    const char *otherwise)
+{
+    const struct likeness *first = &found->at[0]->likeness;
+    const bool is_same = found->count == 1 && likeness_same_name(&person->likeness, first) &&
+        likeness_part(&person->likeness, first, LIKE_BORN) <= LIKE_UNKNOWN &&
+        job_answer_is(l, "namesakes", "same");
+    (void)match_ask(
+        l, match_offer(l, person, found), person, found, is_same ? "journal" : otherwise);
 }
 
 /* Asks whether two rows are one person. */
 static void ask_twice(
     struct lists *l, struct list_person *person, struct list_person *other, const char *otherwise)
 {
-    const char *more = other->child != NULL
-        ? job_format(l, SAY(l, ", a guardian of %s", ", ребёнок — %s"), other->child->text)
-        : other->homeroom != NULL ? job_format(l, ", %s", other->homeroom->name)
-                                  : "";
+    const char *more = other->homeroom != NULL ? job_format(l, ", %s", other->homeroom->name) : "";
     struct job_note *note = people_note(l, SECTION_QUESTIONS, person,
         job_format(l,
             SAY(l, "the file also has %s%s (%s). Is it the same person?",
@@ -236,7 +210,7 @@ static size_t count_exact(const struct lists *l, const struct list_person *perso
     struct candidates found = {0};
     FOR_EACH(at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born)
     {
-        add_candidate(&found, at.item->thing);
+        match_add_candidate(&found, at.item->thing);
     }
     return found.count;
 }
@@ -343,7 +317,7 @@ static void ask_renamed(struct lists *l, struct list_person *person, uint64_t ke
         SAY(l, "one person, as in the journal", "Один человек: оставить как в журнале"));
     job_choice(l, note, "file",
         SAY(l, "one person, as in the file", "Один человек: исправить как в файле"));
-    claim(l, person, kept, strcmp(job_ask(l, note, person->key, NULL), "file") == 0);
+    match_claim(l, person, kept, strcmp(job_ask(l, note, person->key, NULL), "file") == 0);
     person->is_in_doubt = note->is_open;
 }
 
@@ -370,12 +344,12 @@ static void match_by_id(struct lists *l, struct list_person *person)
                 "Код «%s» превратил бы одного человека в другого: в журнале это %s, в файле — %s. "
                 "Верните людям прежние коды, а новым дайте новые"),
             person->sourced_id, described(l, kept), person->text);
-        claim(l, person, kept, false);
+        match_claim(l, person, kept, false);
         person->is_in_doubt = true;
     } else if (changed >= 2 || parts[LIKE_BORN] == LIKE_OTHER || (other == 1 && !is_proved)) {
         ask_renamed(l, person, kept);
     } else {
-        claim(l, person, kept, kept == person->id);
+        match_claim(l, person, kept, kept == person->id);
     }
 }
 
@@ -402,22 +376,22 @@ static void match_exactly(struct lists *l, struct list_person *person)
     FOR_EACH(at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born)
     {
         const struct known *known = at.item->thing;
-        if (is_exact(&person->likeness, &known->likeness) && claimant(l, known->id) == NULL) {
-            add_candidate(&found, known);
+        if (is_exact(&person->likeness, &known->likeness) && match_claimant(l, known->id) == NULL) {
+            match_add_candidate(&found, known);
             if (is_in_class(l, person, known->id)) {
-                add_candidate(&in_class, known);
+                match_add_candidate(&in_class, known);
             }
         }
     }
     found = in_class.count == 1 ? in_class : found;
     if (found.count > 1) {
-        ask_who(l, person, &found, NULL);
+        match_ask_who(l, person, &found, NULL);
     } else if (found.count == 1 &&
         (person->sourced_id[0] != '\0' || found.at[0]->is_former ||
             is_spelt_otherwise(person, holdings_person(l, found.at[0]->id)))) {
-        ask_who(l, person, &found, "journal");
+        match_ask_who(l, person, &found, "journal");
     } else if (found.count == 1) {
-        claim(l, person, found.at[0]->id, true);
+        match_claim(l, person, found.at[0]->id, true);
     }
 }
 
@@ -432,7 +406,7 @@ static bool may_be(
     const struct lists *l, const struct list_person *person, const struct known *known)
 {
     const bool is_adult = holdings_child_of(l, known->id) != 0 || holdings_had_role(l, known->id);
-    return claimant(l, known->id) == NULL &&
+    return match_claimant(l, known->id) == NULL &&
         (person->is_pupil ? is_pupil(l, known->id) || !is_adult : !is_pupil(l, known->id));
 }
 
@@ -450,7 +424,7 @@ static void add_classmates(
             lookup_first(&l->school->names,
                 LOOKUP_KEY(ROWS_BY_NAME, likeness_key(other), (uintptr_t)person->homeroom)) ==
                 NULL) {
-            add_candidate(found, known);
+            match_add_candidate(found, known);
         }
     }
 }
@@ -468,7 +442,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
                 (likeness_part(own, &known->likeness, LIKE_SURNAME) == LIKE_SAME &&
                     likeness_part(own, &known->likeness, LIKE_PATRONYMIC) != LIKE_OTHER);
             if (is_near && may_be(l, person, known)) {
-                add_candidate(&found, known);
+                match_add_candidate(&found, known);
             }
         }
     }
@@ -477,7 +451,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
         const struct known *known = at.item->thing;
         if (likeness_part(own, &known->likeness, LIKE_PATRONYMIC) != LIKE_OTHER &&
             may_be(l, person, known)) {
-            add_candidate(&found, known);
+            match_add_candidate(&found, known);
         }
     }
     if (found.count == 0 && person->homeroom != NULL && person->is_pupil &&
@@ -495,8 +469,6 @@ static bool is_from_same_files(const struct lists *l, uint64_t id)
     return load.load != 0 && load.input == l->input_mark;
 }
 
-static bool is_linked(const struct lists *l, uint64_t child, const struct likeness *parent);
-
 /* A row without a date of birth is the pupil of that name in its own class, as long as this gives
  * nobody a diary. */
 static bool changes_nothing(struct lists *l, const struct list_person *person, uint64_t id)
@@ -504,7 +476,7 @@ static bool changes_nothing(struct lists *l, const struct list_person *person, u
     bool is_same = is_in_class(l, person, id);
     for (const struct list_person *parent = person->next; parent != NULL && parent->child == person;
          parent = parent->next) {
-        is_same = is_same && is_linked(l, id, &parent->likeness);
+        is_same = is_same && families_gains_nothing(l, parent, id);
     }
     return is_same;
 }
@@ -519,7 +491,7 @@ static void match_nearly(struct lists *l, struct list_person *person)
             (changes_nothing(l, person, id) ||
                 (is_from_same_files(l, id) &&
                     (person->homeroom == NULL || is_in_class(l, person, id))))) {
-            claim(l, person, id, false);
+            match_claim(l, person, id, false);
             return;
         }
     }
@@ -530,127 +502,8 @@ static void match_nearly(struct lists *l, struct list_person *person)
             likeness_part(&person->likeness, &found.at[i]->likeness, LIKE_BORN) != LIKE_OTHER;
     }
     if (found.count > 0) {
-        ask_who(l, person, &found, !is_likely || (has_id && person->born == 0) ? "new" : NULL);
-    }
-}
-
-/* ---- parents ---- */
-
-/* Also links that were ended or restricted count: such a parent must not come back as a new one. */
-static struct candidates linked_to(
-    const struct lists *l, uint64_t child, const struct likeness *parent, bool is_near)
-{
-    struct candidates found = {0};
-    for (const struct lookup_item *link = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), child, 0);
-         link != NULL; link = link->next) {
-        const uint64_t id = holdings_key(l, held_event(link->thing)).b;
-        FOR_EACH(at, l, BY_ID, id, 0)
-        {
-            const struct known *known = at.item->thing;
-            if (is_near ? likeness_near_name(parent, &known->likeness) && claimant(l, id) == NULL
-                        : likeness_same_name(parent, &known->likeness)) {
-                add_candidate(&found, known);
-            }
-        }
-    }
-    return found;
-}
-
-static bool is_linked(const struct lists *l, uint64_t child, const struct likeness *parent)
-{
-    return linked_to(l, child, parent, false).count > 0;
-}
-
-static void match_by_child(struct lists *l, const struct list_link *link, bool is_near)
-{
-    struct list_person *parent = link->guardian;
-    const struct list_person *child = people_first(link->pupil);
-    if (parent->is_matched || parent->is_skipped || child->held == NULL) {
-        return;
-    }
-    const struct candidates found = linked_to(l, child->id, &parent->likeness, is_near);
-    if (found.count > 0 && !is_near) {
-        claim(l, parent, found.at[0]->id, false);
-    } else if (found.count > 0) {
-        ask_who(l, parent, &found, NULL);
-    }
-}
-
-/* Returns true if another row of the same child has this parent. */
-static bool is_parent_twice(struct lists *l, struct list_person *parent)
-{
-    const uintptr_t child = (uintptr_t)people_first(parent->child);
-    FOR_EACH(at, l, PARENTS, child, 0)
-    {
-        struct list_person *other = at.item->thing;
-        if (likeness_same_name(&parent->likeness, &other->likeness)) {
-            parent->same_as = other;
-            return true;
-        }
-    }
-    lookup_add(l, &l->school->names, LOOKUP_KEY(PARENTS, child, 0), parent);
-    return false;
-}
-
-/* The parent is new, unless an answer says that she is a namesake of the journal or the file. */
-static void offer_namesakes(struct lists *l, struct list_person *parent)
-{
-    struct candidates found = {0};
-    FOR_EACH(at, l, BY_NAME, likeness_key(&parent->likeness), 0)
-    {
-        const struct known *known = at.item->thing;
-        if (likeness_same_name(&parent->likeness, &known->likeness) && !is_pupil(l, known->id) &&
-            (parent->child != NULL || claimant(l, known->id) == NULL)) {
-            add_candidate(&found, known);
-        }
-    }
-    if (found.count > 0) {
-        ask_who(l, parent, &found, "new");
-        return;
-    }
-    FOR_EACH(at, l, ADULTS_BY_NAME, likeness_key(&parent->likeness), 0)
-    {
-        struct list_person *other = at.item->thing;
-        if (parent->child != NULL && likeness_same_name(&parent->likeness, &other->likeness)) {
-            ask_twice(l, parent, other, job_answer_is(l, "namesakes", "same") ? "same" : "new");
-            return;
-        }
-    }
-}
-
-static bool is_parent(const struct list_person *person)
-{
-    return person->roles == 1U << ROLE_OF(GUARDIAN) && person->born == 0;
-}
-
-static void note_new_adult(struct lists *l, const struct list_person *person)
-{
-    if (!person->is_pupil && person->held == NULL && person->same_as == NULL &&
-        !person->is_skipped) {
-        lookup_add(l, &l->school->names,
-            LOOKUP_KEY(ADULTS_BY_NAME, likeness_key(&person->likeness), 0), person);
-    }
-}
-
-static void match_parents(struct lists *l)
-{
-    for (unsigned is_near = 0; is_near < 2; is_near++) {
-        for (size_t i = 0; i < l->school->link_count; i++) {
-            match_by_child(l, l->school->links[i], is_near == 1);
-        }
-    }
-    for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
-        if (!is_parent(p)) {
-            note_new_adult(l, p);
-        }
-    }
-    for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
-        if (is_parent(p) && !p->is_matched && !p->is_skipped &&
-            (p->child == NULL ||
-                (!people_first(p->child)->is_in_doubt && !is_parent_twice(l, p)))) {
-            offer_namesakes(l, p);
-            note_new_adult(l, p);
-        }
+        match_ask_who(
+            l, person, &found, !is_likely || (has_id && person->born == 0) ? "new" : NULL);
     }
 }
 
@@ -666,7 +519,8 @@ void match_people(struct lists *l)
     }
     for (struct list_person *p = first; p != NULL; p = p->next) {
         if (!p->is_matched && p->sourced_id[0] != '\0' && holdings_person(l, p->id) != NULL) {
-            p->is_skipped ? claim(l, p, holdings_kept_id(l, p->id), false) : match_by_id(l, p);
+            p->is_skipped ? match_claim(l, p, holdings_kept_id(l, p->id), false)
+                          : match_by_id(l, p);
         }
     }
     for (struct list_person *p = first; p != NULL; p = p->next) {
@@ -675,11 +529,11 @@ void match_people(struct lists *l)
         }
     }
     for (struct list_person *p = first; p != NULL; p = p->next) {
-        if (!p->is_matched && !p->is_skipped && !is_parent(p)) {
+        if (!p->is_matched && !p->is_skipped && !families_is_parent(p)) {
             match_nearly(l, p);
         }
     }
-    match_parents(l);
+    families_match(l);
     for (struct list_person *p = first; p != NULL; p = p->next) {
         if (p->held == NULL && p->sourced_id[0] == '\0') {
             p->id = plan_new_id(l); /* An id from the name would tell it for ever. */

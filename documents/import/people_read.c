@@ -305,6 +305,7 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
     person->sourced_id = listed->id;
     person->id = listed->id[0] != '\0' ? roster_id(lists_school(l), ROSTER_USERS, listed->id) : 0;
     person->born = listed->born;
+    person->listed = listed;
     person->roles = listed->roles;
     person->is_pupil = (listed->roles & BIT(PUPIL)) != 0;
     if (listed->class_title.grade != 0 && (person->is_pupil || teaches_by_role(person))) {
@@ -317,12 +318,13 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
             people_add(l, listed->parents[i].place, listed->parents[i].name);
         parent->roles = BIT(GUARDIAN);
         parent->child = person;
+        parent->doubt = listed->parents[i].doubt;
         parent->is_skipped = parent->is_skipped || person->is_skipped;
         (void)people_link(l, parent->place, parent, person);
     }
 }
 
-void people_read_lists(struct lists *l)
+void people_read_sheets(struct lists *l)
 {
     const char *role = job_answer(l, "role");
     l->people_options = (struct people_options){
@@ -341,6 +343,11 @@ void people_read_lists(struct lists *l)
             SAY(l, "no list of people was found: a list needs a column of names",
                 "Список людей не найден. В нём нужен столбец с фамилиями и именами"));
     }
+}
+
+void people_read_lists(struct lists *l)
+{
+    people_read_sheets(l);
     for (size_t i = 0; i < l->people.count; i++) {
         add_listed(l, &l->people.at[i]);
     }

@@ -23,10 +23,18 @@ void school_plan(struct lists *l);
 void persons_plan(struct lists *l);
 void pages_plan(struct lists *l);
 void posts_plan(struct lists *l);
+void members_plan(struct lists *l);
 void hours_plan(struct lists *l);
 void persons_sum_up(struct lists *l);
 /* With lists_options.founds, after all of them: the school and its head. */
 void school_found(struct lists *l);
+/* In place of all of them, for the answer kind=groups. It changes no person and no class. */
+void members_plan_alone(struct lists *l);
+
+/* ---- people_read.c ---- */
+
+/* Fills l->people. */
+void people_read_sheets(struct lists *l);
 
 /* ---- roster_sheets.c ---- */
 
@@ -108,6 +116,8 @@ uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bo
 
 /* Plans the links of one pupil. */
 void guardians_plan(struct lists *l, struct list_person *pupil);
+/* The guardian to whom this fact, which is listed under GuardianLinked, opens the diary, or 0. */
+uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact);
 /* What the note on a pupil who is not in the files adds about the guardians. It may be "". */
 const char *guardians_of_missing(struct lists *l, uint64_t pupil);
 

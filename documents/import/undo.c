@@ -528,26 +528,28 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
 }
 
 /* The pupil whose move or decision this is, or 0. */
-static uint64_t pupil_of(struct lists *l, const held_fact *fact)
+/* A pupil's groups have a key apart from the moves. Its `a` is 0 for any other fact. */
+static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 {
     const struct lookup_key key = holdings_key(l, held_event(fact));
-    return key.kind == EVENT_KIND(YEAR_DECIDED) || key.kind == EVENT_KIND(PUPIL_ENROLLED) ? key.a
-                                                                                          : 0;
+    const bool is_group = key.kind == EVENT_KIND(GROUP_JOINED) && !fact->follows;
+    const bool is_move =
+        key.kind == EVENT_KIND(YEAR_DECIDED) || key.kind == EVENT_KIND(PUPIL_ENROLLED);
+    return LOOKUP_KEY(OF_PUPIL, is_group || is_move ? key.a : 0, is_group);
 }
 
 /* A pupil's moves and decision go back in one entry, which also restores what they have replaced.
- */
+ * So do the groups. */
 static void take_back_all(struct lists *l, struct undo *u, uint64_t load)
 {
     for (size_t i = 0; i < u->count; i++) {
-        if (pupil_of(l, u->facts[i]) != 0) {
-            lookup_add(
-                l, &u->marks, LOOKUP_KEY(OF_PUPIL, pupil_of(l, u->facts[i]), 0), u->facts[i]);
+        if (key_of_pupil(l, u->facts[i]).a != 0) {
+            lookup_add(l, &u->marks, key_of_pupil(l, u->facts[i]), u->facts[i]);
         }
     }
     for (size_t i = 0; i < u->count; i++) {
-        const uint64_t pupil = pupil_of(l, u->facts[i]);
-        const struct lookup_item *at = lookup_all(&u->marks, LOOKUP_KEY(OF_PUPIL, pupil, 0));
+        const uint64_t pupil = key_of_pupil(l, u->facts[i]).a;
+        const struct lookup_item *at = lookup_all(&u->marks, key_of_pupil(l, u->facts[i]));
         if (at == NULL && !marks_has_kind(held_event(u->facts[i]))) {
             take_back(l, u, u->facts[i]);
         } else if (at != NULL && at->thing == u->facts[i]) {

@@ -35,6 +35,10 @@ static const struct table_field fields[PEOPLE_FIELDS] = {
     [PEOPLE_LEADS] = {"classTeacherOf", "Классное руководство",
         "кл. руководство|кл. рук-во|руководит классом", false},
     [PEOPLE_ID] = {"sourcedId", "Идентификатор", NULL, false},
+    /* No heading names these by itself: see settle_rest() and people_settle_order(). */
+    [PEOPLE_PHONE] = {"familyPhone", "Телефон (только для сверки)", NULL, true},
+    [PEOPLE_GIVEN_FIRST] = {"givenNameFirst", "Имя Фамилия", NULL, false},
+    [PEOPLE_GROUP] = {"studyGroup", "Учебная группа", NULL, true},
 };
 
 const struct table_form people_form = {fields, PEOPLE_FIELDS};
@@ -43,7 +47,7 @@ const struct table_form people_form = {fields, PEOPLE_FIELDS};
 
 static int field_named(const char *text, bool by_key)
 {
-    for (int field = 0; field < PEOPLE_FIELDS; field++) {
+    for (int field = 0; field <= PEOPLE_ID; field++) {
         if (value_is(text, fields[field].key) ||
             (!by_key &&
                 (value_is(text, fields[field].label) ||
@@ -188,6 +192,43 @@ static void settle_headings(struct table *table)
     }
     if (!has_field(table, PEOPLE_PARENT_SURNAME)) {
         rename_field(table, PEOPLE_PARENT_GIVEN, PEOPLE_PARENT);
+    }
+}
+
+/* Other tables have such headings too, so they count only beside the names of people. */
+static void settle_rest(struct table *table)
+{
+    const bool has_parents =
+        has_field(table, PEOPLE_PARENT) || has_field(table, PEOPLE_PARENT_SURNAME);
+    for (size_t column = 0; column < table->sheet->width; column++) {
+        const char *heading = table->headings[column];
+        if (table->fields[column] != TABLE_NOT_READ || !is_open(table, column)) {
+            continue;
+        }
+        /* Strangers share the telephone of their work, or of their teacher. */
+        if (has_parents && value_has(heading, "телефон*|тел|моб*|сотовый|контакт*|phone*") &&
+            !value_has(heading, "раб*|служ*|школ*|руководител*|work|" PEOPLE_STAFF_WORDS)) {
+            table->fields[column] = PEOPLE_PHONE;
+        } else if (value_has(heading, PEOPLE_GROUP_WORDS "|профиль|модуль|кружок|язык|яз") &&
+            !value_has(heading, "здоров*|крови|риска|инвалидн*|физкультурная|мед*|родной")) {
+            table->fields[column] = PEOPLE_GROUP;
+        }
+    }
+}
+
+void people_read_groups(struct people_reading *r, size_t row, struct listed_person *person)
+{
+    for (size_t column = r->sheet->width; column-- > 0;) {
+        const char *text = sheet_spread(r->sheet, row, column);
+        struct listed_group *group =
+            r->table->fields[column] == PEOPLE_GROUP && !value_is_none(text)
+            ? arena_alloc(r->notes->arena, sizeof *group)
+            : NULL;
+        if (group != NULL) {
+            *group = (struct listed_group){sheet_place(r->sheet, row, column),
+                r->table->headings[column], text, person->groups};
+            person->groups = group;
+        }
     }
 }
 
@@ -339,6 +380,7 @@ static void guess_columns(struct table *table)
 size_t people_name_column(const struct table *table)
 {
     size_t column = table_column(table, PEOPLE_NAME);
+    column = column != SHEET_WHOLE ? column : table_column(table, PEOPLE_GIVEN_FIRST);
     return column != SHEET_WHOLE ? column : table_column(table, PEOPLE_SURNAME);
 }
 
@@ -348,11 +390,18 @@ bool people_columns_find(struct table *table, const struct sheet *sheet,
     if (!table_find_by(table, sheet, &people_form, people_field_of, choices, notes)) {
         return false;
     }
+    /* A chosen order is applied at the end. Until then the column is one of names like any. */
+    for (size_t column = 0; column < sheet->width; column++) {
+        int *field = &table->fields[column];
+        *field = *field == PEOPLE_GIVEN_FIRST ? PEOPLE_NAME : *field;
+    }
     settle_headings(table);
     settle_dates(table);
     if (!table->has_header ||
         (people_name_column(table) == SHEET_WHOLE && has_field(table, PEOPLE_BORN))) {
         guess_columns(table);
     }
+    settle_rest(table);
+    people_settle_order(table, notes);
     return true;
 }

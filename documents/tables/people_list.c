@@ -212,36 +212,6 @@ static void check_total(struct people_reading *r, size_t row)
 
 /* ---- the cells of a row ---- */
 
-static bool read_name(
-    struct people_reading *r, size_t row, const char *text, struct person_name *name)
-{
-    const char *given = table_text(r->table, row, PEOPLE_GIVEN);
-    const char *patronymic = table_text(r->table, row, PEOPLE_PATRONYMIC);
-    struct place place = sheet_place(r->sheet, row, r->name_column);
-    enum person_name_result result =
-        person_name_join(r->notes->arena, text, given, patronymic, name);
-    if (result == PERSON_NAME_UNSURE &&
-        strchr(sheet_lines(r->sheet, row, r->name_column), '\n') != NULL) {
-        notes_add(r->notes, NOTE_FAULT, place,
-            NOTES_IN(r->notes, "the cell '%s' seems to hold several people. Give each a row",
-                "Похоже, в ячейке «%s» несколько человек. Дайте каждому свою строку"),
-            notes_excerpt(r->notes, text));
-        return false;
-    }
-    if (name->patronymic[0] == '\0' && name->given[0] != '\0' &&
-        value_is(r->table->headings[r->name_column], "имя фамилия*|имя и фамилия*")) {
-        *name = (struct person_name){name->given, name->surname, ""};
-    } else if (result == PERSON_NAME_OK && given[0] == '\0' &&
-        (people_is_reversed(name) ||
-            (name->patronymic[0] == '\0' && person_name_is_patronymic(name->given)))) {
-        result = PERSON_NAME_UNSURE;
-    }
-    bool is_plain = result == PERSON_NAME_OK || given[0] == '\0' || text[0] == '\0';
-    return person_name_note(result,
-        is_plain ? text : notes_format(r->notes, "%s %s %s", text, given, patronymic), name, place,
-        r->notes);
-}
-
 bool people_read_class(
     struct notes *notes, const char *text, struct place place, struct class_title *title)
 {
@@ -383,9 +353,7 @@ static void add_person(struct people_reading *r, struct listed_person *person)
     }
     if (same_count == 1) {
         struct listed_person *known = &list->at[same - 1];
-        for (size_t i = 0; i < person->parent_count; i++) {
-            people_add_parent(r, known, person->parents[i]);
-        }
+        people_take_over(r, known, person);
         known->born_place = known->born != 0 ? known->born_place : person->born_place;
         known->born = known->born != 0 ? known->born : person->born;
         known->class_title =
@@ -409,7 +377,7 @@ static bool continues_pupil(const struct people_reading *r, size_t row)
 {
     for (size_t column = 0; column < r->sheet->rows[row].count; column++) {
         int field = r->table->fields[column];
-        bool is_of_parent = field >= PEOPLE_PARENT && field <= PEOPLE_PARENT_PATRONYMIC;
+        bool is_of_parent = field >= PEOPLE_PARENT && field <= PEOPLE_PHONE;
         if (!is_of_parent && (field != TABLE_NOT_READ || column < r->name_column) &&
             sheet_text(r->sheet, row, column)[0] != '\0') {
             return false;
@@ -443,12 +411,13 @@ static void read_row(struct people_reading *r, size_t row)
     r->last = 0;
     r->rows++;
     r->rows_since_total++;
-    if (!read_name(r, row, name, &person.name) || !read_roles(r, row, &person)) {
+    if (!people_read_name(r, row, name, &person.name) || !read_roles(r, row, &person)) {
         return;
     }
     person.born = value_date_at(born, &r->dates, person.born_place, r->notes);
     (void)read_class_of(r, row, class_text, &person);
     people_read_parents(r, row, &person);
+    people_read_groups(r, row, &person);
     if (r->notes->counts[NOTE_FAULT] == faults) {
         add_person(r, &person);
     }
@@ -628,14 +597,15 @@ const char *people_list_shown(const struct table *table, size_t row, size_t colu
         return value_class(text, &title) ? notes_format(notes, "%u%s", title.grade, title.letter)
                                          : "";
     }
-    if (field > PEOPLE_PATRONYMIC && (field < PEOPLE_PARENT || field > PEOPLE_PARENT_PATRONYMIC)) {
-        return text;
-    }
-    if (field != PEOPLE_NAME) {
+    if (field != PEOPLE_NAME && field != PEOPLE_GIVEN_FIRST) {
+        if (field > PEOPLE_PATRONYMIC &&
+            (field < PEOPLE_PARENT || field > PEOPLE_PARENT_PATRONYMIC)) {
+            return text;
+        }
         bool is_read = person_name_join(notes->arena, text, "x", "", &name) != PERSON_NAME_NONE;
         return is_read ? name.surname : text;
     }
-    if (person_name_split(notes->arena, text, &name) >= PERSON_NAME_ONE_WORD) {
+    if (people_split_name(notes, field, text, &name) >= PERSON_NAME_ONE_WORD) {
         return "";
     }
     return notes_format(notes, "%s · %s%s%s", name.surname, name.given,

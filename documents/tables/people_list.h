@@ -12,11 +12,22 @@
 #include "documents/tables/table.h"
 #include "documents/tables/values.h"
 
-enum { LISTED_PARENTS_MAX = 4 };
+enum { LISTED_PARENTS_MAX = 4, LISTED_PHONES_MAX = 4 };
 
 struct listed_parent {
     struct place place;
     struct person_name name;
+    const char *doubt; /* The text of the file, if it does not look like a name. Otherwise NULL. */
+};
+
+/* For value_has(): the words of a heading that say no more than "group". */
+#define PEOPLE_GROUP_WORDS "группа|группы|подгруппа|подгруппы|гр|деление|group"
+
+/* A cell of a column such as «Группа по английскому». */
+struct listed_group {
+    struct place place;
+    const char *heading, *text;
+    struct listed_group *next;
 };
 
 struct listed_person {
@@ -31,6 +42,8 @@ struct listed_person {
     struct class_title class_title;
     struct listed_parent parents[LISTED_PARENTS_MAX];
     size_t parent_count;
+    uint64_t phones[LISTED_PHONES_MAX]; /* Of the family, without the country. The rest are 0. */
+    struct listed_group *groups;
     size_t earlier; /* Private: 1 + the index of the last person before with the same hash. */
 };
 

@@ -1,10 +1,12 @@
-/* The parents in a row of a list of people. */
+/* The parents in a row of a list of people, and their telephones. */
 #include "documents/tables/people_private.h"
 #include "proto/words/fold.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+
+enum { PHONE_DIGITS = 10, LOCAL_PHONE_DIGITS = 5 };
 
 bool people_is_same_name(const struct person_name *a, const struct person_name *b)
 {
@@ -13,12 +15,6 @@ bool people_is_same_name(const struct person_name *a, const struct person_name *
     return strcmp(fold_name(a->surname, left), fold_name(b->surname, right)) == 0 &&
         strcmp(fold_name(a->given, left), fold_name(b->given, right)) == 0 &&
         strcmp(fold_name(a->patronymic, left), fold_name(b->patronymic, right)) == 0;
-}
-
-bool people_is_reversed(const struct person_name *name)
-{
-    return name->patronymic[0] == '\0' && person_name_is_surname(name->given) &&
-        !person_name_is_surname(name->surname);
 }
 
 bool people_is_kin(const char *surname, const char *other)
@@ -35,7 +31,7 @@ bool people_is_kin(const char *surname, const char *other)
     return common == size || (common >= strlen("Ким") && common + strlen("ая") >= size);
 }
 
-void people_add_parent(
+static void add_parent(
     struct people_reading *r, struct listed_person *person, struct listed_parent parent)
 {
     for (size_t i = 0; i < person->parent_count; i++) {
@@ -49,6 +45,55 @@ void people_add_parent(
                 "У ученика здесь больше четырёх родителей"));
     } else {
         person->parents[person->parent_count++] = parent;
+    }
+}
+
+static void add_phone(struct listed_person *person, uint64_t phone)
+{
+    for (size_t i = 0; i < LISTED_PHONES_MAX; i++) {
+        if (person->phones[i] == 0 || person->phones[i] == phone) {
+            person->phones[i] = phone;
+            return;
+        }
+    }
+}
+
+void people_take_over(
+    struct people_reading *r, struct listed_person *person, const struct listed_person *row)
+{
+    struct listed_group **end = &person->groups;
+    for (size_t i = 0; i < row->parent_count; i++) {
+        add_parent(r, person, row->parents[i]);
+    }
+    for (size_t i = 0; i < LISTED_PHONES_MAX && row->phones[i] != 0; i++) {
+        add_phone(person, row->phones[i]);
+    }
+    while (*end != NULL) {
+        end = &(*end)->next;
+    }
+    *end = row->groups;
+}
+
+/* «+7 (900) 123-45-67» and 89001234567 are one number. «8 900 000-00-00» only fills a form. */
+static void read_phones(const char *text, unsigned digits_min, struct listed_person *person)
+{
+    enum { DECIMAL = 10, SAME_DIGITS = 11111, LAST_FIVE = 100000 };
+    const uint64_t without_country = UINT64_C(10000000000);
+    while ((text = strpbrk(text, "0123456789")) != NULL) {
+        const unsigned most = PHONE_DIGITS + (*text == '7' || *text == '8');
+        uint64_t number = 0;
+        unsigned digits = 0;
+        for (; isdigit((unsigned char)*text) ||
+             (*text != '\0' && digits < most && strchr(" ()-", *text) != NULL);
+             text++) {
+            if (isdigit((unsigned char)*text)) {
+                number = (number * DECIMAL + (unsigned)(*text - '0')) % without_country;
+                digits++;
+            }
+        }
+        if (digits >= digits_min && number % LAST_FIVE % SAME_DIGITS != 0) {
+            add_phone(person, number);
+        }
     }
 }
 
@@ -75,15 +120,47 @@ static const char *only_name(const char *text, char out[PIECE_SIZE])
     return out;
 }
 
-/* A parent gains access to a diary, so a doubtful cell makes none. The pupil is still read. */
+/* A parent gains access to a diary, so something must speak for a name: a patronymic, initials, a
+ * common given name, the ending of a surname, or the surname of the child. */
+static bool looks_like_name(
+    const struct listed_person *child, const char *text, const struct person_name *name)
+{
+    const bool has_surname =
+        person_name_is_surname(name->surname) || people_is_kin(name->surname, child->name.surname);
+    if (person_name_is_patronymic(name->patronymic)) {
+        return true;
+    }
+    if (person_name_words(text) == 0) {
+        return name->patronymic[0] == '\0' && has_surname && person_name_is_given(name->given);
+    }
+    const char *dot = strchr(name->given, '.');
+    if (dot != NULL) {
+        return (size_t)(dot - name->given) <= strlen("И") || has_surname;
+    }
+    return !person_name_is_patronymic(name->given) &&
+        (person_name_is_given(name->given) || people_is_kin(name->surname, child->name.surname) ||
+            (has_surname && strlen(name->given) > strlen("ООО")));
+}
+
+/* Of one cell only the first text that may be a name becomes a question, and only if no name stands
+ * before it: places of work and addresses follow. The pupil is read in any case. */
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
 {
-    if (result == PERSON_NAME_OK || result == PERSON_NAME_INITIALS ||
-        (result == PERSON_NAME_UNSURE && person_name_words(text) == 4 &&
-            person_name_is_patronymic(parent.name.patronymic))) {
+    const struct listed_parent *last =
+        person->parent_count > 0 ? &person->parents[person->parent_count - 1] : NULL;
+    const bool is_first = last == NULL || last->place.row != parent.place.row ||
+        last->place.column != parent.place.column;
+    if (parent.doubt == NULL &&
+        (result == PERSON_NAME_OK || result == PERSON_NAME_INITIALS ||
+            (result == PERSON_NAME_UNSURE && person_name_words(text) == 4 &&
+                person_name_is_patronymic(parent.name.patronymic)))) {
         (void)person_name_note(result, text, &parent.name, parent.place, r->notes);
-        people_add_parent(r, person, parent);
+        add_parent(r, person, parent);
+    } else if (result < PERSON_NAME_ONE_WORD && is_first &&
+        person->parent_count < LISTED_PARENTS_MAX / 2) {
+        parent.doubt = notes_excerpt(r->notes, text);
+        add_parent(r, person, parent);
     } else {
         notes_add(r->notes, NOTE_WARNING, parent.place,
             NOTES_IN(r->notes,
@@ -93,26 +170,17 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
     }
 }
 
-/* A cell also has places of work and addresses. Behind its first name, only what is surely a name
- * counts. */
-static bool is_person(const struct listed_person *child, const char *text,
-    const struct person_name *name, bool is_first)
+/* Parents have the order of the pupils, unless the name itself tells another. */
+static bool has_given_first(const struct people_reading *r, const struct listed_person *child,
+    const struct person_name *name)
 {
-    bool has_initial = strchr(name->given, '.') != NULL;
-    if (value_has(text,
-            "ооо|оао|зао|пао|ип|мбоу|мбдоу|гбуз|завод|почта|детский|детдом|интернат|россии|ул|"
-            "улица|же") ||
-        (has_initial && person_name_words(text) == 0) ||
-        (name->patronymic[0] == '\0' && person_name_is_patronymic(name->given))) {
+    if (name->patronymic[0] != '\0' || !person_name_can_turn(name)) {
         return false;
     }
-    if (person_name_words(text) == 0 && !person_name_is_patronymic(text) &&
-        (people_is_sentence(text) ||
-            value_has(text, "не|нет|лишен*|умер*|одиночка|прав|сведений"))) {
-        return false;
-    }
-    return is_first || has_initial || person_name_is_patronymic(name->patronymic) ||
-        person_name_is_surname(name->surname) || people_is_kin(name->surname, child->name.surname);
+    const int order = person_name_order(name->surname, name->given);
+    return order > 1 || (order > 0 && people_is_kin(name->given, child->name.surname)) ||
+        (order >= 0 && r->table->fields[r->name_column] == PEOPLE_GIVEN_FIRST &&
+            !people_is_kin(name->surname, child->name.surname));
 }
 
 static size_t size_of_three_words(const char *text)
@@ -133,7 +201,6 @@ static void read_parent_cell(
     struct listed_parent parent = {.place = sheet_place(r->sheet, row, column)};
     const char *whole = sheet_spread(r->sheet, row, column);
     size_t words = person_name_words(whole);
-    size_t before = person->parent_count;
     bool is_one = words > 0 && words <= 3;
     for (const char *text = is_one ? whole : sheet_lines(r->sheet, row, column); text != NULL;) {
         text = people_next_piece(text, is_one ? "" : ",;/\n", piece);
@@ -144,11 +211,11 @@ static void read_parent_cell(
             size = joint == NULL && person_name_words(rest) == 6 ? size_of_three_words(rest) : size;
             const char *name = notes_format(r->notes, "%.*s", (int)size, rest);
             enum person_name_result result = person_name_split(r->notes->arena, name, &parent.name);
-            if (people_is_reversed(&parent.name)) {
-                parent.name = (struct person_name){parent.name.given, parent.name.surname, ""};
+            if (has_given_first(r, person, &parent.name)) {
+                parent.name = person_name_turned(r->notes, parent.name);
             }
-            bool is_name = is_person(person, name, &parent.name, person->parent_count == before);
-            take_parent(r, person, parent, is_name ? result : PERSON_NAME_NONE, name);
+            parent.doubt = looks_like_name(person, name, &parent.name) ? NULL : name;
+            take_parent(r, person, parent, result, name);
             rest += size + (joint != NULL ? strlen(" и ") : rest[size] != '\0');
         }
     }
@@ -174,13 +241,19 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
     r->list->has_parents |= has_parents;
     /* A remark in a column of its own may be about either parent. */
     for (size_t column = 0; has_parents && column < r->sheet->rows[row].count; column++) {
-        if (r->table->fields[column] == TABLE_NOT_READ && people_bars_parent(r, row, column)) {
+        const int field = r->table->fields[column];
+        if ((field == TABLE_NOT_READ || field == PEOPLE_PHONE) &&
+            people_bars_parent(r, row, column)) {
             return;
         }
     }
     for (size_t column = 0; column < r->sheet->width; column++) {
         int field = r->table->fields[column];
         const char *text = sheet_spread(r->sheet, row, column);
+        if (field == PEOPLE_PHONE || field == PEOPLE_PARENT) {
+            read_phones(sheet_lines(r->sheet, row, column),
+                field == PEOPLE_PHONE ? LOCAL_PHONE_DIGITS : PHONE_DIGITS, person);
+        }
         if ((field != PEOPLE_PARENT && field != PEOPLE_PARENT_SURNAME) || value_is_none(text) ||
             people_bars_parent(r, row, column)) {
             continue;
@@ -193,9 +266,13 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
         } else if (field == PEOPLE_PARENT) {
             read_parent_cell(r, row, column, person);
         } else {
-            enum person_name_result result = person_name_join(r->notes->arena, text,
-                parent_part(r, row, column, PEOPLE_PARENT_GIVEN),
+            const char *given = parent_part(r, row, column, PEOPLE_PARENT_GIVEN);
+            enum person_name_result result = person_name_join(r->notes->arena, text, given,
                 parent_part(r, row, column, PEOPLE_PARENT_PATRONYMIC), &parent.name);
+            text = given[0] != '\0' ? notes_format(r->notes, "%s %s", text, given) : text;
+            const bool is_name = (given[0] != '\0' && person_name_words(text) > 0) ||
+                looks_like_name(person, text, &parent.name);
+            parent.doubt = is_name ? NULL : text;
             take_parent(r, person, parent, result, text);
         }
     }

@@ -18,9 +18,12 @@ enum people_field {
     PEOPLE_PARENT_SURNAME,
     PEOPLE_PARENT_GIVEN,
     PEOPLE_PARENT_PATRONYMIC,
+    PEOPLE_PHONE,
     PEOPLE_ROLE,
     PEOPLE_LEADS,
     PEOPLE_ID,
+    PEOPLE_GIVEN_FIRST,
+    PEOPLE_GROUP,
     PEOPLE_FIELDS
 };
 
@@ -72,6 +75,20 @@ bool people_columns_find(struct table *table, const struct sheet *sheet,
 /* The column of the whole name or of the surname, or SHEET_WHOLE. */
 size_t people_name_column(const struct table *table);
 
+/* Adds what the row has in the columns of groups. */
+void people_read_groups(struct people_reading *r, size_t row, struct listed_person *person);
+
+/* ---- people_names.c ---- */
+
+/* Turns PEOPLE_NAME into PEOPLE_GIVEN_FIRST if a choice, the heading or the names say so. */
+void people_settle_order(struct table *table, struct notes *notes);
+/* person_name_split() for a cell of one of these two fields. */
+enum person_name_result people_split_name(
+    struct notes *notes, int field, const char *text, struct person_name *name);
+/* Returns false after a fault. `text` is of the column of names. */
+bool people_read_name(
+    struct people_reading *r, size_t row, const char *text, struct person_name *name);
+
 /* ---- people_list.c ---- */
 
 /* Copies the text up to the next of the separators, and returns what follows, or NULL. */
@@ -85,12 +102,11 @@ bool people_is_sentence(const char *text);
 /* ---- people_parents.c ---- */
 
 bool people_is_same_name(const struct person_name *a, const struct person_name *b);
-/* «Глеб Орлов», if «Глеб» was taken for the surname. */
-bool people_is_reversed(const struct person_name *name);
 /* «Горский» and «Горская». */
 bool people_is_kin(const char *surname, const char *other);
-void people_add_parent(
-    struct people_reading *r, struct listed_person *person, struct listed_parent parent);
+/* Adds the parents, telephones and groups of another row of the same pupil. */
+void people_take_over(
+    struct people_reading *r, struct listed_person *person, const struct listed_person *row);
 void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person);
 
 /* ---- people_remarks.c ---- Each adds a note if it returns true. */

@@ -217,8 +217,7 @@ static bool begins_small(const char *word)
     return utf8proc_iterate((const uint8_t *)word, -1, &c) > 0 && utf8proc_islower(c);
 }
 
-/* stem: the fewest bytes before the ending. */
-static bool has_ending(const char *text, const char *const *endings, size_t stem)
+bool person_name_ends(const char *text, const char *const *endings, size_t stem)
 {
     char folded[FOLD_SIZE];
     size_t size = strlen(fold_name(text, folded));
@@ -234,13 +233,13 @@ static bool has_ending(const char *text, const char *const *endings, size_t stem
 bool person_name_is_patronymic(const char *text)
 {
     static const char *const endings[] = {"ович", "евич", "ьич", "овна", "евна", "ична", NULL};
-    return has_ending(text, endings, 1) || value_has(text, SUFFIXES);
+    return person_name_ends(text, endings, 1) || value_has(text, SUFFIXES);
 }
 
 bool person_name_is_surname(const char *text)
 {
     static const char *const endings[] = {"ов", "ев", "ова", "ева", "ская", "цкая", "енко", NULL};
-    return has_ending(text, endings, strlen("Орл")); /* Not Яков, Лев and Ева. */
+    return person_name_ends(text, endings, strlen("Орл")); /* Not Яков, Лев and Ева. */
 }
 
 size_t person_name_words(const char *text)

@@ -39,6 +39,22 @@ size_t person_name_words(const char *text);
 bool person_name_is_patronymic(const char *text);
 /* Whether the word ends as only surnames do. Most other surnames cannot be told from a name. */
 bool person_name_is_surname(const char *text);
+/* `endings` ends with NULL. stem: the fewest bytes before the ending. */
+bool person_name_ends(const char *text, const char *const *endings, size_t stem);
+
+/* ---- person_order.c ---- */
+
+/* Whether the word is a common given name. */
+bool person_name_is_given(const char *text);
+/* 2: the two words are a given name and then a surname. 1: that is likely. 0: nothing tells.
+ * -2: the surname stands first. */
+int person_name_order(const char *first, const char *second);
+/* Whether neither a patronymic nor an initial has told person_name_split() the order. */
+bool person_name_can_turn(const struct person_name *name);
+/* Such a name with its last word as the surname: «Алиса Панина», «Анна Мария Шмидт». */
+struct person_name person_name_turned(struct notes *notes, struct person_name name);
+
+/* ---- notes ---- */
 
 /* Adds the warning or the fault that the result deserves. `text` is what the file has. Returns
  * whether the name can be used. */

@@ -140,6 +140,26 @@ const TODAY = 20261116;
 			}
 		],
 		[
+			'the members of a division come from a file',
+			async () => {
+				await deputy.setViewportSize({width: 1366, height: 768});
+				await school.go(deputy, 'groups');
+				await fillIn(deputy, {Название: 'Языки 5/6', Классы: '5А', Предмет: 'Латынь'});
+				await sends('Создать группы');
+				const [first, second] = await deputy.locator('.members tr.open th').allTextContents();
+				await press(deputy, 'Состав из файла');
+				await deputy.fill('.paste textarea', `ФИО\tГруппа\n${first}\t1\n${second}\t2\n`);
+				await press(deputy, 'Прочитать таблицу');
+				await press(deputy, 'Сравнить с журналом');
+				await picture(deputy, 'groups-file');
+				assert.match(plain(await deputy.textContent('main')), /В группе «5А, Языки 5\/6, группа 2» с 01\.09\.2026/);
+				await press(deputy, 'Записать состав');
+				await deputy.waitForSelector('text=✓ Записано');
+				await press(deputy, 'К группам');
+				assert.match(plain(await deputy.textContent('.side')), /Языки 5\/6\s?2 без группы/);
+			}
+		],
+		[
 			'a teacher with two grades in one hour writes both lessons from her week',
 			async () => {
 				const pages = [(await pageOf(101, 'Математика')).page, (await pageOf(106, 'История')).page];

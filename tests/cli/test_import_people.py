@@ -109,7 +109,8 @@ def near(count, node):
     for what, row in (("another month", "Соколов Матвей Олегович;25.02.2013;6А"),
                       ("a slip", "Сокалов Матвей;25.12.2013;6А"),
                       ("a new surname", "Белов Матвей Олегович;25.12.2013;6А"), ("no date", "Соколов Матвей;;6Б"),
-                      ("a short name", "Соколов Мотя;25.12.2013;6А"), ("swapped names", "Матвей Соколов;25.12.2013;6А"),
+                      ("a short name", "Соколов Мотя;25.12.2013;6А"),
+                      ("swapped names", "Матвей Соколов;25.12.2013;6А\nКотов Иван;01.02.2014;6А"),
                       ("no date, and a parent", "Соколов Матвей Олегович;;6А;Соколова Ия Львовна")):
         result = school.load(HEADER + row + "\n", "--dry-run")
         count.expect(f"a near match is a question: {what}", result.code == 1 and len(result.open) == 1 and
@@ -191,6 +192,30 @@ def parents(count, node):
                  school.load(rows, "--dry-run").names("new").count("Цой Инна Львовна") == 2 and
                  school.load(rows, namesakes="same").names("new").count("Цой Инна Львовна") == 1 and
                  school.load(rows).recorded == 0)
+
+
+def no_names(count, node):
+    school = School(node, BASE)
+    rows = ("ФИО;Класс;Отец\nРогов Лев Ильич;6Б;Сведения отсутствуют\nПанина Зоя Львовна;6Б;со слов матери\n"
+            "Ким Ян;6Б;сведения отсутствуют\nЛе Минь;6Б;Нгуен Ван\n")
+    result = school.load(rows)
+    count.expect("a text that is no name makes no parent, and is one question",
+                 result.recorded == 8 and len(result.json["questions"]) == 3 and
+                 result.has("questions", "'со слов матери' does not look like a name"), result)
+    count.expect("  also at the next load", school.load(rows).recorded == 0)
+    key = result.key("Ле Минь")
+    result = school.load(rows, **{key: "yes"})
+    count.expect("  an answer records a rare name", school.lines("guardian_linked", "Нгуен Ван"), result)
+    result = school.load(rows)
+    count.expect("  which is not asked about again", len(result.json["questions"]) == 2 and not result.json["kept"],
+                 result)
+
+
+def order_of_names(count, node):
+    school = School(node, BASE)
+    for rows, field, name in (("Алиса Панина", "name", "Алиса Панина"), ("Сюань Ван", "givenNameFirst", "Ван Сюань")):
+        result = school.load(f"ФИО;Класс\n{rows};6Б\n", "--dry-run", **{"column-1-1": field})
+        count.expect(f"the order of names can be chosen: {field}", result.names("new") == [name], result)
 
 
 def restrictions(count, node):
@@ -299,7 +324,8 @@ def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (ids, twice, birth_dates, class_list, near, without_dates, another_list, parents, restrictions,
-                      hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off):
+                      hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off, no_names,
+                      order_of_names):
             check(count, node)
     return count.end()
 

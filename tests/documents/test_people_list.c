@@ -30,7 +30,9 @@ static const char *people(void)
             }
         }
         for (size_t k = 0; k < p->parent_count; k++) {
-            all = TEXT("%s <%s>", all, person_name_text(&notes, &p->parents[k].name));
+            all = p->parents[k].doubt != NULL
+                ? TEXT("%s <%s?>", all, p->parents[k].doubt)
+                : TEXT("%s <%s>", all, person_name_text(&notes, &p->parents[k].name));
         }
         all = TEXT("%s\n", all);
     }
@@ -114,7 +116,7 @@ static void parents(void **state)
         "Ким|Ян| <Ким Ада> <Ким Лев>\n");
     assert_people("ФИО;Родители (законные представители)\nКим Ян;мать: Ким Ада Львовна 89001234567 "
                   "отец: Ким Лев Ильич\nЛи Ада;нет\nЮн Лев;не указаны сведения\n",
-        "Ким|Ян| <Ким Ада Львовна> <Ким Лев Ильич>\nЛи|Ада|\nЮн|Лев|\n");
+        "Ким|Ян| <Ким Ада Львовна> <Ким Лев Ильич>\nЛи|Ада|\nЮн|Лев| <не указаны сведения?>\n");
     assert_people("ФИО;Д.р.;Родитель\nКим Ян;1.2.15;Ким Ада\nКим Ян;1.2.15;Ким Лев\nЛи Ада;;Ли "
                   "Инна\n;;Ли Олег\n",
         "Ким|Ян| 20150201 <Ким Ада> <Ким Лев>\nЛи|Ада| <Ли Инна> <Ли Олег>\n");
@@ -140,7 +142,8 @@ static void only_a_parent_gains_a_diary(void **state)
         {"ФИО;ФИО матери, место работы, телефон\nКим Ян;Ли Ада, Красный Октябрь, 89001234567\n",
             "Ким|Ян| <Ли Ада>\n"},
         {"ФИО;Мать\nКим Ян;та же\nЛи Ада;Детский дом\nЮн Лев;Анна Петровна\nЦой Ия;Анна Орлова\n",
-            "Ким|Ян|\nЛи|Ада|\nЮн|Лев|\nЦой|Ия| <Орлова Анна>\n"},
+            "Ким|Ян| <та же?>\nЛи|Ада| <Детский дом?>\nЮн|Лев| <Анна Петровна?>\n"
+            "Цой|Ия| <Орлова Анна>\n"},
         {"ФИО;Мать;Отец\nКим Ян;Ким Ада;Ким Лев Ильич, лишён род. прав\n", "Ким|Ян| <Ким Ада>\n"},
         {"ФИО;Отец;Примечание\nКим Ян;Ким Лев;отец ограничен в правах\nЛи Ада;Ли Ян;ограничен "
          "слух\n",
@@ -157,9 +160,54 @@ static void only_a_parent_gains_a_diary(void **state)
         assert_people(cases[i][0], cases[i][1]);
     }
     assert_said(NOTE_NOT_READ, "It has 'Сомова Ада' in row 1");
-    assert_people("ФИО;Мать;Отец\nКим Ян;Почта России;лишён прав\n", "Ким|Ян|\n");
-    assert_said(NOTE_WARNING, "'Почта России' is not read as a parent");
+    assert_people("ФИО;Мать;Отец\nКим Ян;Почта России;лишён прав\n", "Ким|Ян| <Почта России?>\n");
     assert_said(NOTE_WARNING, "column C: no parent is read because of the remark");
+}
+
+static void a_text_without_a_sign_of_a_name_is_doubtful(void **state)
+{
+    static const char *const doubtful[] = {"Сведения отсутствуют", "со слов матери",
+        "СВЕДЕНИЯ ОТСУТСТВУЮТ", "Не Установлен", "Иванова умерла", "Рогов Илья погиб", "ИП Иванов",
+        "ООО Ромашка", "ул. Ленина", "Органы Опеки", "в разводе", "Проживает Отдельно"};
+    static const char *const names[][2] = {{"рогова анна", "Рогова Анна"}, {"ЦОЙ ИННА", "Цой Инна"},
+        {"Рогова Нуржигуль", "Рогова Нуржигуль"}, {"Цой И.Л.", "Цой И. Л."},
+        {"цой ён ильинична", "Цой Ён Ильинична"}, {"Алиса Панина", "Панина Алиса"},
+        {"Цой Карина", "Цой Карина"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof doubtful / sizeof *doubtful; i++) {
+        assert_people(
+            TEXT("ФИО;Отец\nРогов Лев;%s\n", doubtful[i]), TEXT("Рогов|Лев| <%s?>\n", doubtful[i]));
+    }
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        assert_people(
+            TEXT("ФИО;Мать\nРогов Лев;%s\n", names[i][0]), TEXT("Рогов|Лев| <%s>\n", names[i][1]));
+    }
+    assert_people("ФИО;Фамилия отца;Имя отца\nЛи Ян;Нет таких;данных\nЛи Ада;Нгуен;Ван\n",
+        "Ли|Ян| <Нет таких данных?>\nЛи|Ада| <Нгуен Ван>\n");
+}
+
+static void a_column_has_one_order_of_names(void **state)
+{
+    static const char *const cases[][2] = {
+        {"ФИО;Класс\nАлиса Панина;5Б\n", "Панина|Алиса| 5Б\n"},
+        {"Имя\nАлиса Цой\nМарк Ли\nСюань Ван\nАнна Мария Шмидт\nКим Ян Ильич\nЛев Орлов\n",
+            "Цой|Алиса|\nЛи|Марк|\nВан|Сюань|\nШмидт|Анна Мария|\nКим|Ян|Ильич\nОрлов|Лев|\n"},
+        {"Имя Фамилия;Мать\nСюань Ван;Мэй Ван\n", "Ван|Сюань| <Ван Мэй>\n"},
+        {"Имя Фамилия\nОрлов Глеб\nПанина Алиса\n", "Орлов|Глеб|\nПанина|Алиса|\n"},
+        {"ФИО;Отчество\nАлиса Панина;Львовна\n", "Панина|Алиса|Львовна\n"},
+        {"Алиса;Панина;5Б\nМарк;Рогов;5Б\n", "Панина|Алиса| 5Б\nРогов|Марк| 5Б\n"},
+        {"ФИО\nЦой Эвелина\n", "Цой|Эвелина|\n"},
+        {"ФИО\nМарат Айсулу\n", "Марат|Айсулу|\n"},
+        {"ФИО\nАлиса Панина\nМарк Рогов\nИя Цой\n", "Панина|Алиса|\nРогов|Марк|\nЦой|Ия|\n"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_people(cases[i][0], cases[i][1]);
+    }
+    assert_int_equal(notes.counts[NOTE_WARNING], 1);
+    assert_said(NOTE_WARNING, "column A: the given name seems to stand before the surname");
+    assert_string_equal(
+        people_list_shown(&list.tables[0], 1, 0, &options, &notes), "Панина · Алиса");
 }
 
 static void only_a_pupil_is_enrolled(void **state)
@@ -203,7 +251,8 @@ static void headers_and_headings_with_more_in_them(void **state)
         "Ким|Ян| 5А\nЛи|Ада| 5Б\n");
     assert_people("ФИО;Год рождения\nКим Ян;2015\n", "Ким|Ян|\n");
     assert_said(NOTE_NOT_READ, "'Год рождения' is not read");
-    assert_people("ФИО\nГлеб Орлов\nОрлов Максимович\n", "Глеб|Орлов|\nОрлов|Максимович|\n");
+    assert_people(
+        "ФИО\nГлеб Орлов\nОрлов Максимович\nКим Ян\n", "Глеб|Орлов|\nОрлов|Максимович|\nКим|Ян|\n");
     assert_said(NOTE_WARNING, "'Глеб Орлов' is read as the surname 'Глеб'");
     assert_said(NOTE_WARNING, "the given name 'Максимович'");
     assert_int_equal(read_bytes("5Б.csv", bytes_of_text("5А класс\nФИО\nКим Ян\n")), STATUS_OK);
@@ -308,6 +357,8 @@ int main(void)
         TEST_WITH_FIXTURE(classes_between_the_rows),
         TEST_WITH_FIXTURE(parents),
         TEST_WITH_FIXTURE(only_a_parent_gains_a_diary),
+        TEST_WITH_FIXTURE(a_text_without_a_sign_of_a_name_is_doubtful),
+        TEST_WITH_FIXTURE(a_column_has_one_order_of_names),
         TEST_WITH_FIXTURE(only_a_pupil_is_enrolled),
         TEST_WITH_FIXTURE(headers_and_headings_with_more_in_them),
         TEST_WITH_FIXTURE(what_is_doubtful_names_its_cell),

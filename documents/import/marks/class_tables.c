@@ -395,7 +395,8 @@ bool class_tables_claim(struct lists *l, const struct sheet *sheet)
     /* It is asked before the journal is read too, and must answer alike. Any school year will do.
      */
     const struct marks_options options = {.year_begins = 20230901};
-    if (l->roster->is_set || job_answer_is(l, "kind", "people")) {
+    if (l->roster->is_set || job_answer_is(l, "kind", "people") ||
+        job_answer_is(l, "kind", "groups")) {
         return false;
     }
     return job_answer_is(l, "kind", "marks") || marks_list_fits(sheet, &options, &l->notes);

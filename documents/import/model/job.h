@@ -16,6 +16,7 @@
 #define JOB_SECTIONS(ROW)       \
     ROW(FAULTS, "faults")       \
     ROW(QUESTIONS, "questions") \
+    ROW(FAMILIES, "families")   \
     ROW(NEW, "new")             \
     ROW(CHANGED, "changed")     \
     ROW(MOVED, "moved")         \

@@ -50,7 +50,9 @@ struct list_person {
     bool is_disabled; /* The file gives this person no access. */
     bool is_skipped;  /* Nothing is recorded for this person. */
     const char *text, *key, *skip;
-    const struct roster_row *row; /* NULL in a plain list. */
+    const struct roster_row *row;       /* NULL in a plain list. */
+    const struct listed_person *listed; /* Only in a plain list, and not of a parent there. */
+    const char *doubt;                  /* As in struct listed_parent. */
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
     struct list_person *child;       /* Of a parent who stands in a pupil's row. */
@@ -101,6 +103,12 @@ enum {
     MODEL_PAGE_BY_ID,    /* (the id that the file gives): list_class */
     MODEL_IN_DOUBT,      /* (id): a list_person who may be this person of the journal */
     MODEL_PAGE,          /* (owner, subject): list_class */
+    MODEL_DIVISIONS,     /* (class, or class and subject): a division of divisions.h */
+    MODEL_GROUP_HAS,     /* (group, class): the group has a pupil of that class */
+    MODEL_COLUMN,        /* (class, a column of groups): its divisions */
+    MODEL_MEMBER,        /* (pupil, division): the group that the file names */
+    MODEL_ENROLLED,      /* (surname, the name of a class or 0): a pupil of members.c */
+    MODEL_SAID,          /* (what a note is about): the note */
     MODEL_POSTS,         /* Plus the kind of a post's event. (Its two ids): held_spans */
 };
 
@@ -117,7 +125,7 @@ struct list_school {
     uint32_t day;           /* From which newcomers and moves hold, if an answer says it. */
     unsigned parts_in_file; /* Bits: the parts of a likeness that some row has. */
     struct lookup lookup;
-    struct lookup names; /* Of match.c. */
+    struct lookup names; /* See match.h. */
 };
 
 /* The row that counts for this person. */

@@ -107,6 +107,34 @@ void plan_stands(struct lists *l, enum plan_thing thing)
     l->plan->standing[thing]++;
 }
 
+bool plan_open_page(struct lists *l, const struct new_page *page)
+{
+    if (page->group != 0) {
+        struct planned *item =
+            PLAN_MAKE(l, GROUPS, page->place, l->today, group_formed, GROUP_FORMED);
+        Zhurnal__V1__GroupFormed *formed = item->event->group_formed;
+        formed->group = page->group;
+        formed->year = page->year;
+        formed->name = plan_text(page->group_name);
+        if (page->division != 0 && holdings_is_of_level_11(l)) {
+            formed->division = page->division;
+            formed->division_name = plan_text(page->division_name);
+            formed->class_ids = job_array(l, 1, sizeof *formed->class_ids);
+            formed->class_ids[formed->n_class_ids++] = page->class_id;
+        }
+        (void)plan_add(l, item);
+    }
+    struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, page_opened, PAGE_OPENED);
+    Zhurnal__V1__PageOpened *opened = item->event->page_opened;
+    opened->page = page->id;
+    opened->subject = page->subject;
+    opened->year = page->year;
+    opened->owner_case = page->group != 0 ? ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
+                                          : ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
+    opened->class_id = page->group != 0 ? page->group : page->class_id; /* A union. */
+    return plan_add(l, item);
+}
+
 void plan_join(struct lists *l, bool is_joining)
 {
     l->plan->is_joining = is_joining;

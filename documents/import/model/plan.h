@@ -90,6 +90,16 @@ bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
 /* Returns false after a fault if the cluster's feature level does not know `what` yet. */
 bool plan_needs_level(struct lists *l, struct place place, const char *what);
 
+/* A page that a timetable or a list needs. It is of the class, or of a new group for that class. */
+struct new_page {
+    struct place place;
+    uint64_t id, year, subject, class_id;
+    uint64_t group, division; /* Both may be 0. */
+    const char *group_name, *division_name;
+};
+/* Returns false if the person may not record it. */
+bool plan_open_page(struct lists *l, const struct new_page *page);
+
 const char *plan_thing_name(const struct lists *l, enum plan_thing thing);
 /* A random id that no person, class or group has. */
 uint64_t plan_new_id(const struct lists *l);

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { HOURS_OF_PAGE_MAX = 200, LEVEL_OF_DIVISIONS = 11 };
+enum { HOURS_OF_PAGE_MAX = 200 };
 
 /* ---- the file, and its first day ---- */
 
@@ -118,34 +118,15 @@ static const char *teachers_text(struct lists *l, const struct timetable_teacher
 static void plan_page(const struct timetable_load *load, const struct timetable_page *page)
 {
     struct lists *l = load->l;
+    (void)plan_open_page(l,
+        &(struct new_page){page->place, page->id, load->year->year, page->subject, page->class->id,
+            page->group, page->division, page->group_name, page->division_name});
     if (page->group != 0) {
-        struct planned *item =
-            PLAN_MAKE(l, GROUPS, page->place, l->today, group_formed, GROUP_FORMED);
-        Zhurnal__V1__GroupFormed *formed = item->event->group_formed;
-        formed->group = page->group;
-        formed->year = load->year->year;
-        formed->name = plan_text(page->group_name);
-        if (page->division != 0 && l->holdings->level >= LEVEL_OF_DIVISIONS) {
-            formed->division = page->division;
-            formed->division_name = plan_text(page->division_name);
-            formed->class_ids = job_array(l, 1, sizeof *formed->class_ids);
-            formed->class_ids[formed->n_class_ids++] = page->class->id;
-        }
-        (void)plan_add(l, item);
         job_note(l, SECTION_WARNINGS, page->place, "%s",
             SAY(l, "this group is new, and has no pupils yet",
                 "Это новая группа. Отметьте её учеников: «Расписание», «Учебные группы»"))
             ->name = page->name;
     }
-    struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, page_opened, PAGE_OPENED);
-    Zhurnal__V1__PageOpened *opened = item->event->page_opened;
-    opened->page = page->id;
-    opened->subject = page->subject;
-    opened->year = load->year->year;
-    opened->owner_case = page->group != 0 ? ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
-                                          : ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
-    opened->class_id = page->group != 0 ? page->group : page->class->id; /* A union. */
-    (void)plan_add(l, item);
 }
 
 /* A post that has not begun before the timetable's day cannot end on the day before. It is voided

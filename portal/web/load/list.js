@@ -40,6 +40,13 @@ const KINDS = {
 		go: 'Записать расписание',
 		isForHeads: true
 	},
+	groups: {
+		name: 'Состав групп',
+		hint: 'ФИО учеников и столбец с группой, например «Группа по английскому». Группу называют номером, словом или фамилией учителя.',
+		answers: {kind: 'groups'},
+		go: 'Записать состав',
+		isForHeads: true
+	},
 	marks: {
 		name: 'Прежние отметки',
 		hint: 'Таблицы классов: ученики в строках, а в столбцах дни, предметы или четверти. Можно несколько файлов сразу.',
@@ -118,10 +125,11 @@ function newcomers(notes) {
 /**
  * @param {HTMLElement} root
  * @param {string} [kindName]
- * @param {string} [from] The id of a class, or the screen to return to: "start" or "year".
+ * @param {string} [from] The id of a class, or the screen to return to: "start", "year" or "groups".
+ * @param {string} [division] Its name, for a list of groups that does not tell it.
  */
-export function loadList(root, kindName = 'pupils', from = '') {
-	walk(root, KINDS[kindName] || KINDS.pupils, from);
+export function loadList(root, kindName = 'pupils', from = '', division = '') {
+	walk(root, KINDS[kindName] || KINDS.pupils, from, undefined, decodeURIComponent(division));
 }
 /** @param {HTMLElement} root @param {Given} given */
 export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
@@ -131,14 +139,15 @@ export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
  * @param {(typeof KINDS)[string]} kind
  * @param {string} from
  * @param {Given} [given]
+ * @param {string} [division]
  */
-function walk(root, kind, from, given) {
+function walk(root, kind, from, given, division) {
 	const isHead = me.role !== 'ROLE_SECRETARY',
 		isTimetable = kind === KINDS.timetable,
 		title = isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список',
 		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
 		undoText = given ? 'Отменить запись' : 'Отменить загрузку',
-		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам'}[from],
+		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам', groups: 'К группам'}[from],
 		leave = () => go(wayBack ? from : isTimetable ? 'plan' : 'people');
 	/** @type {import('./send.js').Source[]} */
 	let sources = [];
@@ -215,6 +224,7 @@ function walk(root, kind, from, given) {
 			const className = from && classOf(from).name;
 			[sources, pasted, sheets, view] = [chosen, text, [], {}];
 			answers = {...kind.answers, ...(className && {class: className})};
+			if (kind === KINDS.groups) Object.assign(answers, {year: school.year?.year}, division && {division});
 			// In summer the wizard prepares the year that comes next.
 			const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
 			if (wayBack && firstDay > today()) answers.day = dayInput(firstDay);
@@ -395,6 +405,7 @@ function walk(root, kind, from, given) {
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
 				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
+				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
 				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group('Нужен завуч или директор', waiting, talk(), {
 					look: '.waiting',

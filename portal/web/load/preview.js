@@ -103,7 +103,7 @@ export function group(title, notes, talk, {hint, look = '', isFolded = false} = 
 	);
 	const heading = `${title}: ${notes.length}`;
 	return isFolded
-		? h('details.group', {open: isWhole}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
+		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
 		: h('section.group', h('div.cap', h('h2', heading), h('span.dim', hint)), list);
 }
 

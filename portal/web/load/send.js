@@ -10,8 +10,8 @@ import {me} from '../lib/me.js';
  * @typedef {{number: number, kind: string, cells: string[], read: string[]}} Row
  * @typedef {{fields: string[][], columns: string[], rows: Row[], dataRows: number}} Table
  * @typedef {{number: number, title?: string, table?: Table}} Sheet
- * @typedef {'faults' | 'questions' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' | 'warnings' |
- *   'unread' | 'unchanged'} Section
+ * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
+ *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],
  *   counts: {what: string, file: number, journal: number, record: number}[]}} Preview
  * @typedef {{recorded: number, entries: number, index: string, load: string, error?: {ru: string}}} Progress

@@ -1,5 +1,5 @@
 // «Учебные группы»: the divisions of the school, and who is in which group. One list of members serves all subjects of a group.
-import {button, byText, dayField, empty, fill, fullName, h, initials, join, many, region, tabs} from '../lib/ui.js';
+import {button, byText, dayField, empty, fill, fullName, go, h, initials, join, many, region, tabs} from '../lib/ui.js';
 import {call, persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
@@ -355,7 +355,8 @@ export default async function groups(root, id = '') {
 				'div.end',
 				siblings.some(p => missingIn(year, p).length) && button('Остальных поровну', () => divideEvenly(part)),
 				button('Изменить деление', () => drawPanel('Деление', screen => divisionForm(screen, part))),
-				button('Добавить группу', () => drawPanel('Новая группа', screen => groupForm(screen, part)))
+				button('Добавить группу', () => drawPanel('Новая группа', screen => groupForm(screen, part))),
+				button('Состав из файла', () => go('load', 'groups', 'groups', encodeURIComponent(part.name)))
 			)
 		);
 		fill(

@@ -1,0 +1,74 @@
+/* What match.c shares with families.c, which finds the parents. Memory and threads: see
+ * model/job.h. */
+#ifndef DOCUMENTS_IMPORT_MATCH_H
+#define DOCUMENTS_IMPORT_MATCH_H
+
+#include "documents/import/steps.h"
+
+/* So many of one key are compared, so that thousands of namesakes take no longer than others. */
+enum { COMPARED_MAX = 64, CANDIDATES_MAX = 3 };
+
+/* The kinds of keys in list_school.names. */
+enum {
+    BY_NAME,        /* (name): known */
+    BY_NAME_BORN,   /* (name, date of birth): known */
+    BY_PART_BORN,   /* (surname or given name, date of birth): known */
+    BY_ID,          /* (id): known, of which the first has the name of today */
+    BY_CLASS,       /* (class): known */
+    ROWS_BY_NAME,   /* (name, date of birth or class): list_person */
+    ROWS_BY_ID,     /* (id in the file): list_person */
+    ADULTS_BY_NAME, /* (name): the list_person of somebody new */
+    FAMILY_OF,      /* (the child's list_person, or 0 and the child's id): a family of families.c */
+    FAMILIES,       /* (a parent's name): the same */
+    PHONES,         /* (telephone): the same, once for each child */
+    DOUBTS,         /* (a text that may be no name): its question */
+};
+
+/* A name under which the journal knows or knew a person. */
+struct known {
+    uint64_t id; /* That has the records. */
+    struct likeness likeness;
+    bool is_former;
+};
+
+struct candidates {
+    const struct known *at[CANDIDATES_MAX];
+    size_t count;
+};
+
+#define FOR_EACH(at, l, kind, a, b)                                                     \
+    for (struct walk at = {lookup_all(&(l)->school->names, LOOKUP_KEY(kind, a, b)), 0}; \
+         (at).item != NULL && (at).count < COMPARED_MAX;                                \
+         (at).item = (at).item->next, (at).count++)
+struct walk {
+    const struct lookup_item *item;
+    unsigned count;
+};
+
+/* ---- match.c ---- */
+
+void match_add_candidate(struct candidates *found, const struct known *known);
+/* The first row that is this person of the journal, or NULL. */
+struct list_person *match_claimant(const struct lists *l, uint64_t id);
+void match_claim(struct lists *l, struct list_person *person, uint64_t id, bool takes_name);
+/* A question whether the person is one of these, with a choice for each. */
+struct job_note *match_offer(
+    struct lists *l, const struct list_person *person, const struct candidates *found);
+/* Adds the choice "another person", and asks by the key of the note, or else of the person. It
+ * claims the candidate that was chosen, and returns the answer. */
+const char *match_ask(struct lists *l, struct job_note *note, struct list_person *person,
+    const struct candidates *found, const char *otherwise);
+/* Does both. The answer `namesakes` may replace `otherwise`. */
+void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
+    const char *otherwise);
+
+/* ---- families.c ---- */
+
+/* Whether only a child can tell who this is. */
+bool families_is_parent(const struct list_person *person);
+/* Whether the parent would gain nothing if her child were this pupil of the journal. */
+bool families_gains_nothing(struct lists *l, const struct list_person *parent, uint64_t pupil);
+/* After all other people. */
+void families_match(struct lists *l);
+
+#endif
