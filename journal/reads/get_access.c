@@ -2,11 +2,12 @@
 #include "journal/entry/kind.h"
 #include "journal/erasure/blocks.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/watch_changes.h"
 
 int reads_get_access(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__GetAccessResponse *access = reply;
-    (void)request;
+    const Zhurnal__V1__GetAccessRequest *asked = request;
     /* The cast is safe: the message is only encoded. */
     access->principal = (Zhurnal__V1__Principal *)(uintptr_t)reading->source.reader->caller;
     access->grants = reading->access.grants;
@@ -15,5 +16,6 @@ int reads_get_access(struct reading *reading, const void *request, void *reply)
         journal_progress(reading->source.reader->views, reading->source.reader->journal).level;
     const struct fact *block = blocks_newest(&reading->source.facts, KIND(TEXTS_BLOCKED));
     access->blocked_index = block != NULL ? block->index : 0;
-    return STATUS_OK;
+    return asked->changes_after != 0 ? reads_sum_changes(reading, asked->changes_after, access)
+                                     : STATUS_OK;
 }

@@ -6,12 +6,18 @@
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
+#include "journal/schools.h"
+#include "journal/tree.h"
+
+/* Beyond these, reading all anew is cheaper than finding what has changed. */
+enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };
 
 struct response {
     struct reading *reading;
     struct source *source;
     const Zhurnal__V1__WatchChangesRequest *asked;
     Zhurnal__V1__WatchChangesResponse *reply;
+    uint64_t summed_index; /* Of the entry, where the changes of several are summed up. Else 0. */
 };
 
 /* ---- one change ---- */
@@ -19,9 +25,10 @@ struct response {
 static bool add_change(struct response *r, const struct fact *fact, uint64_t page, uint64_t pupil)
 {
     for (size_t i = 0; i < r->reply->n_changes; i++) {
-        const Zhurnal__V1__Change *change = r->reply->changes[i];
+        Zhurnal__V1__Change *change = r->reply->changes[i];
         if (change->page == page && change->pupil == pupil && change->day == fact->day &&
             change->kind == fact->kind) {
+            change->index = r->summed_index;
             return true;
         }
     }
@@ -33,6 +40,7 @@ static bool add_change(struct response *r, const struct fact *fact, uint64_t pag
     change->pupil = pupil;
     change->day = fact->day;
     change->kind = fact->kind;
+    change->index = r->summed_index;
     return true;
 }
 
@@ -87,13 +95,16 @@ static bool add_for_pupils(
     return ok;
 }
 
-/* A message is a change for those who may read it. */
+/* A message, or a family's report of an absence, is a change for those who may read it. */
 static bool concerns_actor(struct response *r, const struct fact *fact)
 {
     const struct read_rights *access = &r->reading->access;
     const struct day_span day = {fact->day, fact->day};
     uint64_t of = fact->message.of;
-    bool found = of == access->person;
+    bool found = of == access->person ||
+        (fact->kind == KIND(ABSENCE_REPORTED) &&
+            read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
+            read_rights_to_person(access, READ_RIGHTS_DIARY, fact->excuse.pupil));
     for (size_t i = 0; i < access->count && !found; i++) {
         uint64_t child = access->grants[i]->pupil;
         struct day_span stay;
@@ -108,6 +119,15 @@ static bool concerns_head_or_requester(struct response *r, const struct fact *fa
     const struct read_rights *access = &r->reading->access;
     return read_rights_to_report(access, BY_HEAD, 0) ||
         merges_kept(&r->source->facts, fact->request.requester) == access->person;
+}
+
+/* A teacher may not read of a pupil who has left her page, or is not there yet. But her stored page
+ * lists its pupils, so she learns that somebody has moved. */
+static bool changes_stored_lists(const struct response *r, const struct fact *fact)
+{
+    return r->summed_index != 0 && read_rights_to_all(&r->reading->access, READ_RIGHTS_STAFF) &&
+        (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
+            fact->kind == KIND(PUPIL_MOVED) || fact->kind == KIND(GROUP_JOINED));
 }
 
 /* Of recorded_each(). */
@@ -142,6 +162,9 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     if (is_wanted && may) {
         return add_change(r, fact, 0, about.person);
     }
+    if (changes_stored_lists(r, fact)) {
+        return add_change(r, fact, 0, 0);
+    }
     return fact->kind != KIND(SUBSTITUTION_SET) || add_for_pupils(r, fact, &about);
 }
 
@@ -153,5 +176,34 @@ int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChanges
     reply->index = index;
     bool ok = recorded_each(&reading->source, index, add_fact, &r);
     int failed = source_status(&reading->source);
+    return failed != STATUS_OK ? failed : ok ? STATUS_OK : reading_no_memory(reading);
+}
+
+int reads_sum_changes(
+    struct reading *reading, uint64_t after, Zhurnal__V1__GetAccessResponse *reply)
+{
+    struct source *source = &reading->source;
+    const Zhurnal__V1__WatchChangesRequest all = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
+    Zhurnal__V1__WatchChangesResponse sum = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+    struct response r = {.reading = reading, .source = source, .asked = &all, .reply = &sum};
+    /* The school's tree names its entries, so those of other schools are not read. */
+    struct school_row row = {.school = source->facts.school};
+    schools_read(source->facts.txn, source->reader->journal->schools.table, &row);
+    const struct tree tree = {.txn = source->facts.txn,
+        .table = source->reader->journal->tree,
+        .school = row.school,
+        .tail = &row.tree};
+    uint64_t at = tree_size_at(&tree, after);
+    bool is_few = row.tree.size - at <= SUMMED_ENTRIES_MAX;
+    bool ok = true;
+    for (; ok && is_few && at < row.tree.size; at++) {
+        r.summed_index = tree_log_index(&tree, at);
+        ok = r.summed_index != 0 && recorded_each(source, r.summed_index, add_fact, &r);
+        is_few = sum.n_changes <= SUMMED_CHANGES_MAX && source->arena->used < SUMMED_BYTES_MAX;
+    }
+    reply->knows_changes = is_few;
+    reply->changes = sum.changes;
+    reply->n_changes = is_few ? sum.n_changes : 0;
+    int failed = source_status(source);
     return failed != STATUS_OK ? failed : ok ? STATUS_OK : reading_no_memory(reading);
 }

@@ -9,4 +9,8 @@
 int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChangesRequest *request,
     uint64_t index, Zhurnal__V1__WatchChangesResponse *reply);
 
+/* The changes of all entries of the school after this index, each once, for GetAccess. */
+int reads_sum_changes(
+    struct reading *reading, uint64_t after, Zhurnal__V1__GetAccessResponse *reply);
+
 #endif

@@ -184,14 +184,37 @@ static void a_teacher_learns_who_has_missed_a_lesson_of_today(void **state)
     assert_int_equal(list(f, OTHER_TEACHER, OTHER_PAGE)->n_roll_calls, 0);
 }
 
-static void a_block_of_the_pupils_notes_hides_the_text(void **state)
+static void a_block_hides_the_text_and_its_act_leaves_the_days(void **state)
 {
     struct rules_fixture *f = *state;
     report(f, MONDAY, MONDAY, MONDAY);
-    STORY(f, HEAD, MONDAY, "{'texts_blocked': {'person': 41, 'categories': [3], 'reason': 2}}");
+    const struct rules_event block =
+        STORY(f, HEAD, MONDAY, "{'texts_blocked': {'person': 41, 'categories': [3], 'reason': 2}}");
     const Zhurnal__V1__AbsenceReport *got = only(f, CLASS_TEACHER, CLASS);
     assert_int_equal(got->text_state, ZHURNAL__V1__TEXT_STATE__TEXT_STATE_BLOCKED);
     assert_string_not_equal(got->text, "Текст");
+    rules_wait_until(f, NEXT_MONDAY, AT(9, 0));
+    STORY(f, HEAD, NEXT_MONDAY, "{'texts_erased': {'blocked': %s, 'act_number': '1'}}",
+        story_ref(block));
+    got = only(f, GUARDIAN, ANNA);
+    assert_int_equal(got->text_state, ZHURNAL__V1__TEXT_STATE__TEXT_STATE_ERASED);
+    assert_string_not_equal(got->text, "Текст");
+    assert_int_equal(got->to_day, MONDAY);
+}
+
+static void it_is_a_change_for_those_who_may_list_it(void **state)
+{
+    struct rules_fixture *f = *state;
+    const uint64_t told[][2] = {
+        {GUARDIAN, 1}, {CLASS_TEACHER, 1}, {DEPUTY, 1}, {TEACHER, 0}, {SECRETARY, 0}, {BORIS, 0}};
+    report(f, MONDAY, MONDAY, MONDAY);
+    for (size_t i = 0; i < sizeof told / sizeof *told; i++) {
+        Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
+        request.changes_after = f->ledger.last - 1;
+        const Zhurnal__V1__GetAccessResponse *access =
+            views_read_as(f, told[i][0], 0, VIEWS_CALL(get_access, reads_get_access), &request);
+        assert_int_equal(access->n_changes, told[i][1]);
+    }
 }
 
 static void it_follows_a_pupil_who_is_merged(void **state)
@@ -216,7 +239,8 @@ int main(void)
         TEST(it_is_overdue_after_a_whole_school_day),
         TEST(the_longest_one_is_found_on_its_last_day_and_no_later),
         TEST(a_teacher_learns_who_has_missed_a_lesson_of_today),
-        TEST(a_block_of_the_pupils_notes_hides_the_text),
+        TEST(a_block_hides_the_text_and_its_act_leaves_the_days),
+        TEST(it_is_a_change_for_those_who_may_list_it),
         TEST(it_follows_a_pupil_who_is_merged),
     };
     return cmocka_run_group_tests_name("journal/absences", tests, NULL, NULL);

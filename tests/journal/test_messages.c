@@ -368,6 +368,69 @@ static void sending_notices_changes_nothing_for_readers(void **state)
     assert_int_equal(read_changes(f, GUARDIAN).count, 0);
 }
 
+static const Zhurnal__V1__GetAccessResponse *sum_changes(
+    struct rules_fixture *f, uint64_t person, uint64_t after)
+{
+    Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
+    request.changes_after = after;
+    return views_read_as(f, person, 0, VIEWS_CALL(get_access, reads_get_access), &request);
+}
+
+static void access_tells_each_change_after_an_index_once(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    const uint64_t before = f->ledger.last;
+    rules_add_mark(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), ANNA, 5);
+    assert_int_equal(rules_end(f), 0);
+    const struct rules_event mark = rules_event(f, 1);
+    rules_void(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), &mark,
+        ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP);
+    assert_int_equal(rules_end(f), 0);
+
+    const Zhurnal__V1__GetAccessResponse *access = sum_changes(f, GUARDIAN, before);
+    assert_true(access->knows_changes);
+    assert_int_equal(access->n_changes, 1);
+    assert_int_equal(access->changes[0]->kind, KIND(MARK_SET));
+    assert_int_equal(access->changes[0]->index, f->ledger.last);
+    assert_int_equal(sum_changes(f, GUARDIAN, before - 1)->n_changes, 2);
+    assert_int_equal(sum_changes(f, BORIS, before)->n_changes, 0);
+    assert_int_equal(sum_changes(f, OTHER_TEACHER, before)->n_changes, 0);
+    assert_int_equal(sum_changes(f, TEACHER, f->ledger.last)->n_changes, 0);
+    assert_int_equal(sum_changes(f, TEACHER, UINT64_MAX)->n_changes, 0);
+    assert_false(sum_changes(f, TEACHER, 0)->knows_changes);
+}
+
+static void access_does_not_sum_up_too_many_entries(void **state)
+{
+    enum { ENTRIES_MAX = 1000 };
+    struct rules_fixture *f = *state;
+    const uint64_t before = f->ledger.last;
+    for (size_t i = 0; i <= ENTRIES_MAX; i++) {
+        rules_add_mark(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), ANNA, 5);
+        assert_int_not_equal(rules_end(f), 0);
+    }
+    assert_false(sum_changes(f, TEACHER, before)->knows_changes);
+    assert_true(sum_changes(f, TEACHER, before + 1)->knows_changes);
+}
+
+static void access_tells_a_teacher_that_a_pupil_has_left_but_not_who(void **state)
+{
+    struct rules_fixture *f = *state;
+    const uint64_t before = f->ledger.last;
+    struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), SET_UP_DAY);
+    Zhurnal__V1__PupilLeft *left = DRAFT_ADD(draft, pupil_left, PUPIL_LEFT);
+    left->pupil = BORIS;
+    left->class_id = CLASS;
+    left->order_number = draft_text(draft, "14 от 01.09.2026");
+    assert_int_equal(rules_end(f), 0);
+    rules_wait_until(f, MONDAY, AT(7, 0));
+    const Zhurnal__V1__GetAccessResponse *access = sum_changes(f, TEACHER, before);
+    assert_int_equal(access->n_changes, 1);
+    assert_int_equal(access->changes[0]->pupil, 0);
+    assert_int_equal(sum_changes(f, GUARDIAN, before)->n_changes, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -394,6 +457,12 @@ int main(void)
             a_refused_entry_changes_nothing, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             sending_notices_changes_nothing_for_readers, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            access_tells_each_change_after_an_index_once, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            access_does_not_sum_up_too_many_entries, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(access_tells_a_teacher_that_a_pupil_has_left_but_not_who,
+            rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
