@@ -48,7 +48,7 @@ static void take_unknown(struct portal *portal, struct http_request *request)
 }
 
 enum route_users {
-    FOR_ALL_ROLES,    /* A session of «Не выходить» is refused. */
+    FOR_ALL_ROLES,    /* The long session of a family is refused. */
     FOR_FAMILIES_TOO, /* The function gives such a session only what a family may have. */
     FOR_ANYBODY,      /* It needs no session, so it does not wait for the check of one. */
 };

@@ -21,7 +21,7 @@ struct calls_method {
 bool calls_find(const char *name, struct calls_method *method);
 
 /* The request as it goes to the cluster, in the arena. STATUS_INVALID: err says what is wrong.
- * STATUS_UNAUTHENTICATED: a session of «Не выходить» names a role of the staff. */
+ * STATUS_UNAUTHENTICATED: the long session of a family names a role of the staff. */
 int calls_translate(const struct calls_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err);

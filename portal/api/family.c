@@ -69,7 +69,6 @@ static void on_access(void *arg, const struct nodes_answer *answer)
 {
     struct search *search = arg;
     struct arena arena;
-    bool is_staff = false;
     const Zhurnal__V1__GetAccessResponse *access =
         decode(search, answer, &zhurnal__v1__get_access_response__descriptor, &arena);
     if (access == NULL) {
@@ -78,7 +77,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     for (size_t i = 0; i < access->n_grants; i++) {
         Zhurnal__V1__Role role = access->grants[i]->role;
         if (!family_has_role((int)role)) {
-            is_staff = true;
+            search->found.is_staff = true;
         } else if (search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
             search->found.role = (uint8_t)role;
         }
@@ -88,7 +87,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     request.person = search->person;
     request.min_index = access->index;
     arena_reset(&arena);
-    if (is_staff || search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
+    if (search->found.is_staff || search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
         end(search, GRPC_OK);
     } else {
         nodes_call(search->portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions",

@@ -129,7 +129,7 @@ void signin_refuse_family(struct http_request *request)
     answer_error(request,
         &(struct answer_error){.code = GRPC_UNAUTHENTICATED,
             .message = "this session has only the roles of parent and pupil: sign in without stay",
-            .russian = "Для работы войдите заново, без отметки «Не выходить»."});
+            .russian = "Этот вход открывает только дневник. Для работы войдите заново."});
 }
 
 void signin_keep_out(struct http_request *request, const struct accounts_found *found)
@@ -145,10 +145,13 @@ void signin_keep_out(struct http_request *request, const struct accounts_found *
 
 /* ---- signing in ---- */
 
+/* Whether a parent or a pupil gets the long session, which has no role of the staff. */
+enum stay { STAY_NOT, STAY_UNLESS_STAFF, STAY_ANYWAY };
+
 struct entrance {
     struct portal *portal;
     struct http_request *request;
-    bool wants_to_stay;
+    enum stay stay;
     struct accounts_found found;
     struct portal_session session; /* As it will be. */
 };
@@ -224,7 +227,9 @@ static void on_family(void *arg, const struct family_found *family)
     bool is_refused = entrance->found.by_mail && family->address[0] == '\0';
     entrance->found.code =
         family->code == GRPC_OK && is_refused ? GRPC_UNAUTHENTICATED : family->code;
-    entrance->session.family_role = entrance->wants_to_stay ? family->role : 0;
+    bool stays =
+        entrance->stay == STAY_ANYWAY || (entrance->stay == STAY_UNLESS_STAFF && !family->is_staff);
+    entrance->session.family_role = stays ? family->role : 0;
     end_entrance(entrance);
 }
 
@@ -233,8 +238,8 @@ static void on_checked(void *arg, const struct accounts_found *found)
     struct entrance *entrance = arg;
     entrance->request->as_of_ms = found->as_of_ms;
     entrance->found = *found;
-    entrance->wants_to_stay &= found->level >= PORTAL_LEVEL_OF_SESSIONS;
-    if (found->code == GRPC_OK && (entrance->wants_to_stay || found->by_mail)) {
+    entrance->stay = found->level >= PORTAL_LEVEL_OF_SESSIONS ? entrance->stay : STAY_NOT;
+    if (found->code == GRPC_OK && (entrance->stay != STAY_NOT || found->by_mail)) {
         family_find(entrance->portal, found->person, on_family, entrance);
     } else {
         end_entrance(entrance);
@@ -243,7 +248,7 @@ static void on_checked(void *arg, const struct accounts_found *found)
 
 /* secret NULL: a proxy has signed the person in. */
 static void sign_in(struct portal *portal, struct http_request *request, const char *login,
-    const char *secret, bool wants_to_stay)
+    const char *secret, enum stay stay)
 {
     struct entrance *entrance = calloc(1, sizeof *entrance);
     if (entrance == NULL) {
@@ -252,7 +257,7 @@ static void sign_in(struct portal *portal, struct http_request *request, const c
     }
     entrance->portal = portal;
     entrance->request = request;
-    entrance->wants_to_stay = wants_to_stay;
+    entrance->stay = stay;
     entrance->session.school = portal->config.school;
     entrance->session.by_proxy = secret == NULL;
     entrance->session.checked_ms = uv_now(portal->loop);
@@ -276,9 +281,12 @@ void signin_take_password(struct portal *portal, struct http_request *request)
     const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
     const char *password = body_text(body, "password", KEYS_SECRET_MAX);
     if (by_proxy != NULL) {
-        sign_in(portal, request, by_proxy, NULL, false);
+        sign_in(portal, request, by_proxy, NULL, STAY_NOT);
     } else if (login != NULL && password != NULL) {
-        sign_in(portal, request, login, password, json_is_true(json_object_get(body, "stay")));
+        enum stay stay = json_is_true(json_object_get(body, "stay")) ? STAY_ANYWAY
+            : json_is_true(json_object_get(body, "own"))             ? STAY_UNLESS_STAFF
+                                                                     : STAY_NOT;
+        sign_in(portal, request, login, password, stay);
     } else {
         refuse(request, GRPC_INVALID_ARGUMENT, "Введите имя и пароль.");
     }
@@ -320,7 +328,7 @@ void signin_take(struct portal *portal, struct http_request *request)
     if (session != NULL) {
         signin_answer(portal, request, session);
     } else if (by_proxy != NULL) {
-        sign_in(portal, request, by_proxy, NULL, false);
+        sign_in(portal, request, by_proxy, NULL, STAY_NOT);
     } else {
         /* That nobody has signed in yet is no error: browsers would write it into their console. */
         answer_json(request, json_object());

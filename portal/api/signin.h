@@ -24,7 +24,7 @@ void signin_take_school(struct portal *portal, struct http_request *request);
 
 /* Says why a password was not taken. */
 void signin_keep_out(struct http_request *request, const struct accounts_found *found);
-/* Says that a session of «Не выходить» may not do this. */
+/* Says that the long session of a family may not do this. */
 void signin_refuse_family(struct http_request *request);
 
 /* What a person may know of one of his sessions. The caller releases it. */

@@ -27,7 +27,7 @@ enum {
     SESSIONS_BUCKETS = 4096,
 };
 
-#define SESSION_FAMILY_MS (UINT64_C(180) * 24 * 3600 * 1000) /* The life of «Не выходить». */
+#define SESSION_FAMILY_MS (UINT64_C(180) * 24 * 3600 * 1000) /* The life of a long session. */
 
 struct portal_session {
     uint64_t id; /* For people who look at their list; opens nothing. */
@@ -39,7 +39,7 @@ struct portal_session {
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
     bool by_mail;  /* The code came by e-mail, so the credential may be one that has expired. */
-    /* «Не выходить»: the session has only the roles of a family, and this zhurnal.v1.Role where a
+    /* The long session: it has only the roles of a family, and this zhurnal.v1.Role where a
      * request names none. 0: it has all roles of the person. */
     uint8_t family_role;
     /* Of its newest ticket: when that ends, since 1970 UTC, the cluster's epoch, and the portal

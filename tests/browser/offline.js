@@ -454,7 +454,7 @@ function foundIn(profile, texts) {
 		[
 			'a family sees its last diary with its time, and the status covers no tab',
 			async () => {
-				await signIn('guardian', 'stay', PHONE);
+				await signIn('guardian', 'own', PHONE);
 				await go('week');
 				const diary = await p.locator('main .subj').allTextContents();
 				assert.ok(diary.length > 0);

@@ -187,7 +187,7 @@ def a_revoked_node(here):
 
 def below_level_10(node, portal):
     teacher = portal.give_password(77, TEACHER, "teacher")
-    count.expect("below level 10 «Не выходить» is not offered", teacher.api("GET", "school")[1]["mayStay"] is False)
+    count.expect("below level 10 the long session is not offered", teacher.api("GET", "school")[1]["mayStay"] is False)
     before = node.last_index()
     portal.sign_in(77, "teacher").api("DELETE", "session")
     count.expect("signing out records nothing there", node.last_index() == before)

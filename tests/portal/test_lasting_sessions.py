@@ -149,8 +149,13 @@ def time_passes(school, portal):
     parent, both, head = [portal.sign_in(77, login, stay=True) for login in ("parent", "teacher", "head")]
     idle, busy = portal.sign_in(77, "teacher"), portal.sign_in(77, "teacher")
     first_cookie = busy.at(portal)
-    count.expect("«Не выходить» keeps the cookie for 180 days, and only for families",
+    count.expect("`stay` keeps the cookie for 180 days, and only for families",
                  [each.cookie["max-age"] for each in (parent, both, head, idle)] == [str(180 * DAY)] * 2 + ["", ""])
+    owners = [portal.sign_in(77, login, own=True) for login in ("parent", "teacher", "head")]
+    count.expect("on an own device the portal chooses: a teacher who is a parent keeps her journal",
+                 [each.api("GET", "session")[1]["stays"] for each in owners] == [True, False, False]
+                 and owners[0].cookie["max-age"] == str(180 * DAY)
+                 and owners[1].status("GetPage", page=str(PAGE_ID)) == 200)
     page = {"page": str(PAGE_ID)}
     as_teacher = {"actor": {"role": "ROLE_SUBJECT_TEACHER"}}
     count.expect("FAMILY: a teacher who stays signed in is only a parent",

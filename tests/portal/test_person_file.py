@@ -107,7 +107,7 @@ def in_the_portal(count, node, portal):
     count.expect("a guardian gets nothing before the answer", download(mother, "GUARDIAN")[0] == 403)
     record(node, HEAD, "HEAD", {"requestAnswered": {"request": asked, "outcome": "REQUEST_OUTCOME_DONE"}})
     status, data = download(mother, "GUARDIAN", minIndex=str(node.last_index()))
-    count.expect("she gets it after the answer, also with «Не выходить»", status == 200, status)
+    count.expect("she gets it after the answer, also in a long session", status == 200, status)
     check_file(count, "guardian", data)
     count.expect("her own request is in it", "Запрос о данных: показать данные" in Page(data).text)
     count.expect("she gets no other child's", download(mother, "GUARDIAN", SECOND_PUPIL)[0] == 403)

@@ -209,9 +209,9 @@ export const session = {
 		set(isOwn);
 		await send('session/device', {}).catch(() => set(!isOwn));
 	},
-	async begin(login, password, stay) {
+	async begin(login, password, own) {
 		requests.abort();
-		const now = await turn('POST', 'session', {login, password, stay}).catch(error => {
+		const now = await turn('POST', 'session', {login, password, own}).catch(error => {
 			// After a wrong password the session before goes on.
 			if (!localStorage[LEAVING]) requests = new AbortController();
 			throw error;

@@ -8,7 +8,7 @@ import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
-const NOBODY = {person: '', name: '', short: '', level: 0, grants: [], roles: []};
+const NOBODY = {person: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
 /**
@@ -34,7 +34,7 @@ export const ROLE = {
 export const holds = (g, day = today()) => (!g.fromDay || g.fromDay <= day) && (!g.toDay || day <= g.toDay);
 export const grantsOf = (...roles) => me.grants.filter(g => roles.includes(g.role));
 
-// «Не выходить» gives only the roles of a family, also to a teacher.
+// A long session has only the roles of a family. me.lacksRoles: the person has come to work in the school since.
 let isFamilyOnly = false;
 export const isStaying = () => isFamilyOnly;
 const isGiven = g => !isFamilyOnly || ['ROLE_GUARDIAN', 'ROLE_PUPIL'].includes(g.role);
@@ -100,7 +100,7 @@ export async function refresh(person = me.person) {
 	// A new teacher prepares her pages before the year begins.
 	const days = [today(), school.years.find(y => y.firstDay > today())?.firstDay],
 		roles = [...new Set(grants.filter(g => days.some(day => holds(g, day))).map(g => g.role))];
-	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles});
+	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles, lacksRoles: !(access.grants || []).every(isGiven)});
 }
 export function end() {
 	Object.assign(me, NOBODY);

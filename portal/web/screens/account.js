@@ -43,7 +43,7 @@ export default async function account(root) {
 			return h(
 				'li',
 				h('div', h('b', browser(s.agent)), h('small', s.address)),
-				h('div', seen, h('small', `вход ${when(s.beganMs)}`, s.stays && ', «Не выходить»')),
+				h('div', seen, h('small', `вход ${when(s.beganMs)}`, s.stays && ', на полгода')),
 				!s.isThis && h('div.do', close)
 			);
 		});

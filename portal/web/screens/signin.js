@@ -21,7 +21,6 @@ export default async function signin(root, done) {
 	const eye = button('Показать', turn, 'button.quiet');
 	const go = h('button.go', 'Войти');
 	const behind = h('div');
-	const stay = h('input', {type: 'checkbox'});
 	const own = h('input', {type: 'checkbox'});
 	const sent = h('output.sent');
 	const mail = button('Получить код на почту', askForCode, 'button.quiet.mail');
@@ -36,9 +35,7 @@ export default async function signin(root, done) {
 			name,
 			h('label', {for: 's'}, 'Пароль или код с листка'),
 			h('div.secret', secret, eye),
-			about.mayStay &&
-				h('label.stay', stay, h('span', 'Не выходить', h('small', 'Для родителей и учеников, на своём устройстве'))),
-			h('label.own', own, h('span', 'Это моё устройство', h('small', 'Журнал откроется и без сети. Не для общего компьютера'))),
+			h('label.own', own, h('span', 'Это моё устройство', h('small', 'Запомнить меня и открывать журнал без сети. Не для общего компьютера'))),
 			alert(),
 			go,
 			sent,
@@ -86,7 +83,7 @@ export default async function signin(root, done) {
 		}
 		fill(go, 'Проверяем…');
 		try {
-			const session = await api.session.begin(login, secret.value, stay.checked);
+			const session = await api.session.begin(login, secret.value, own.checked);
 			if (own.checked) mark(session.person, true);
 			if (session.needsPassword) {
 				fill(root, ownPassword(done));
