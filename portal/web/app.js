@@ -274,8 +274,7 @@ async function show() {
 }
 device.onOwn(() => me.person && fetchAhead());
 function fetchAhead() {
-	const firstScreens = () => Promise.all(roles().map(r => import(`./screens/${ROLES[r].places[0]}.js`)));
-	if (device.isOwn()) import('./lib/ahead.js').then(ahead => ahead.default(firstScreens)).catch(() => {});
+	if (device.isOwn()) import('./lib/ahead.js').then(ahead => ahead.default(name => import(`./screens/${name}.js`))).catch(() => {});
 }
 // When the school answers again, a screen that shows a stored copy reads anew, unless somebody is typing. A link that is
 // only slow comes back with each answer, so a screen does this only a few times. Then the status line offers it.

@@ -20,11 +20,11 @@ const ready = p => p.waitForFunction(() => document.querySelector('main')?.datas
 const state = (p, text) =>
 	p.waitForFunction(t => document.querySelector('.state')?.textContent?.replace(/\s/g, ' ').includes(t), text);
 
-/** @param {Page} p @param {string} login @param {boolean} stays */
-async function signIn(p, login, stays = false) {
+/** @param {Page} p @param {string} login @param {boolean} isOwn */
+async function signIn(p, login, isOwn = false) {
 	await p.fill('#n', login);
 	await p.fill('#s', PASSWORD);
-	if (stays) await p.check('.stay input');
+	if (isOwn) await p.check('.own input');
 	await p.click('button[type=submit]');
 	await ready(p);
 }
@@ -98,18 +98,19 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 			}
 		],
 		[
-			'«Не выходить» outlives the browser, and gives a teacher only her diary',
+			'with the one tick a session outlives the browser, and a teacher who is a parent keeps both roles',
 			async () => {
-				for (const stays of [true, false]) {
+				for (const isOwn of [true, false]) {
 					const p = await open('s/77/');
-					await signIn(p, 'teacher', stays);
-					const first = await p.locator('header.bar nav a').first().textContent();
-					assert.equal(first, stays ? 'Главная' : 'Неделя');
-					assert.equal(await p.locator('.menu >> text=/Я\\s–/').count(), stays ? 0 : 1);
+					await p.waitForSelector('#n');
+					assert.equal(await p.locator('[type=checkbox]').count(), 1);
+					await signIn(p, 'teacher', isOwn);
+					assert.equal(await p.locator('header.bar nav a').first().textContent(), 'Неделя');
+					assert.equal(await p.locator('.menu >> text=/Я\\s–/').count(), 1);
 					// A browser that closes keeps only the cookies that have a date.
 					const cookies = (await p.context().cookies()).filter(cookie => cookie.expires > 0);
 					const next = await open('s/77/', {storageState: {cookies, origins: []}});
-					await (stays ? ready(next) : next.waitForSelector('#n'));
+					await (isOwn ? ready(next) : next.waitForSelector('#n'));
 				}
 			}
 		],
@@ -139,7 +140,7 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 				assert.deepEqual(caches, [`${address}s/77/`, `${address}s/78/`]);
 				const lasting = (await p.context().cookies()).filter(cookie => /^session/.test(cookie.name) && cookie.expires > 0);
 				assert.deepEqual(lasting.map(cookie => cookie.name).sort(), ['session-77', 'session-78']);
-				assert.ok(lasting.every(cookie => cookie.expires < Date.now() / 1000 + 13 * 3600));
+				assert.ok(lasting.every(cookie => cookie.expires > Date.now() / 1000 + 179 * 86400));
 			}
 		],
 		[
@@ -159,7 +160,7 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 			'requests fail'
 		],
 		[
-			'marks that wait outlive the move to a portal of all schools, and a sign-in with «Не выходить»',
+			'marks that wait outlive the move to a portal of all schools, and a long session, which says that it lacks her work',
 			async () => {
 				await have('stop');
 				await have('start own');
@@ -171,8 +172,9 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 				await state(p, 'Ждёт 1 запись');
 				await p.goto('about:blank');
 				await have('start');
+				await p.request.post(`${address}s/77/api/session`, {data: {login: 'teacher', password: PASSWORD, stay: true}});
 				await p.goto(`${address}s/77/`);
-				await signIn(p, 'teacher', true);
+				await p.waitForSelector('text=/Войти для.работы/');
 				await state(p, 'Войдите снова. Ждёт 1 запись');
 				await p.evaluate(() => location.assign('#/messages'));
 				await ready(p);
@@ -208,7 +210,7 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 				await p.waitForSelector('.sent >> text=отправлен');
 				await look(p, 'sent');
 				await p.fill('#s', await have('code'));
-				await p.check('.stay input');
+				await p.check('.own input');
 				await p.click('button[type=submit]');
 				await p.waitForSelector('text=Придумайте пароль');
 				await p.fill('#s', 'совсем новый пароль');

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Two schools in one portal, in a real browser: «Не выходить», a restart, marks that wait, and a code by e-mail."""
+"""Two schools in one portal, in a real browser: an own device, a restart, marks that wait, and a code by e-mail."""
 import pathlib
 import re
 import subprocess

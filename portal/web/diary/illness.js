@@ -6,6 +6,7 @@ import {me} from '../lib/me.js';
 import {entries} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {h, initials} from '../lib/ui.js';
+import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 import {isParentOf} from './lesson.js';
 
@@ -15,9 +16,11 @@ export const ILLNESS = 'ABSENCE_REASON_ILLNESS';
 // On Monday a report that ended on Friday can still be prolonged.
 const KEPT_DAYS = 3;
 
-/** @param {string} pupil @returns {Promise<Report[]>} */
-export const readReports = async pupil =>
-	me.level >= 11 ? (await call('ListAbsences', {pupil, fromDay: addDays(today(), -KEPT_DAYS)})).reports || [] : [];
+/** @param {string} pupil @param {import('../lib/ahead.js').Read} read @returns {Promise<Report[]>} */
+export async function readReports(pupil, read = /** @type {any} */ (call), day = today()) {
+	const {reports = []} = me.level >= 11 ? await read('ListAbsences', {pupil, fromDay: reportsFrom(day)}) : {};
+	return reports.filter((/** @type {Report} */ report) => report.toDay >= addDays(day, -KEPT_DAYS));
+}
 
 /** @param {Report} report */
 function stateOf({answer, fromDay, toDay, absenceReason}) {

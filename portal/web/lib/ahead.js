@@ -1,28 +1,93 @@
-// Fetches ahead what the owner of a device will need without a network: her roles, her week and all her pages.
-import {fresh, link, onLink, whole} from './api.js';
-import {addDays, today} from './dates.js';
+// Fetches ahead what the owner of a device will need without a network: her roles, her weeks, her pages and her class.
+//
+// A run goes through all these reads. It asks the school once what has changed, reads only the copies that this makes stale, and
+// gives the others the new time.
+import {fresh, link, onLink, post, read as bodyOf, whole} from './api.js';
+import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
-import {gradeOf, grantsOf, isOtherYear, me, periodFor, school} from './me.js';
+import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
 import * as store from './store.js';
 
 /** @typedef {Record<string, any>} Message */
 /** @typedef {(method: string, request?: Message, role?: string) => Promise<any>} Read */
+/** @typedef {{kind: number, index: string, page?: string, pupil?: string, day?: number}} Change */
+/** @typedef {{index: string, after: string, ms: number, changes: Change[], grants: Message[]}} News all changes after an index */
+/** @typedef {{days: number[], periodsOf: (grade: number) => Message[]}} Kept the days on which a copy may be opened, and their periods */
 
-const AGAIN_MS = 15 * 60000;
-// A copy may be opened a week later, and a page then shows three weeks more. The journal tells of 62 days at once.
-const DAYS_KEPT = 7,
-	LAST_DAY = DAYS_KEPT + 21,
-	DAYS_AT_ONCE = 62;
+const AGAIN_MS = 15 * 60000,
+	DAYS_KEPT = 21;
+// The journal tells of 62 days at once. A page shows the timetable of so many, up to three weeks after today.
+const DAYS_AT_ONCE = 62,
+	DAYS_PLANNED = 21;
+// The id of the copy that says how far the last run has come.
+const PROGRESS = 'ahead';
 
-/** One request after the other, so that the person's own ones are not held up. Each is made once. @returns {Read} */
-function reader() {
+// ---- which copies a change makes stale ----
+
+// Kinds of events, by their numbers in docs/api/events.md.
+const LESSON_HELD = 123,
+	HOMEWORK_SET = 129,
+	OF_LESSON = [LESSON_HELD, 126, HOMEWORK_SET, 130, 131, 132, 133, 134],
+	OF_PUPIL = [...OF_LESSON, 128, 140, 195, 236];
+/** The calls whose answers show these kinds. Any other kind may change every answer. @type {[number[], RegExp][]} */
+const SHOWN_BY = [
+	[[...OF_LESSON, 113, 140], /Get(Page|Timetable|Class|Diary)/], // also the plan of topics, and final marks
+	[[114, 124, 224], /Get(Page|Timetable|Diary)/], // the timetable, cancelled and moved lessons
+	[[125, 225], /Get(Timetable|Diary)/], // substitutes
+	[[128], /Get(Person|Class|Diary)|ListAbsences/], // the reason of an absence
+	[[195], /ListAbsences/],
+	[[135, 136], /ListMessages/],
+	[[236], /GetDiary/], // a parent's signature
+	[[141, 142, 242, 143, 144], /GetControl/], // remarks and sign-offs
+	// Papers, notices, files, passwords, witnesses, requests for data, and the cluster.
+	[[147, 149, 150, 151, 152, 159, 164, 165, 166, 167, 169, 249, 250, 251, 259, 262, 266, 269], /^$/]
+];
+const isTaught = (/** @type {Message} */ grant) => ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'].includes(grant.role);
+
+/** @param {Change} change @param {{method: string, request: Message, copy: Message}} stored @param {Message[]} grants */
+function concerns({kind, page, pupil, day = 0}, {method, request, copy}, grants) {
+	const whose = request.pupil || request.person;
+	if (SHOWN_BY.some(([kinds, calls]) => kinds.includes(kind) && !calls.test(method))) return false;
+	if (page && request.page && page !== request.page) return false;
+	if (pupil && whose && pupil !== whose && OF_PUPIL.includes(kind)) return false;
+	if (!OF_LESSON.includes(kind)) return true;
+	if (method === 'GetTimetable' && (request.classId || request.teacher || !grants.some(g => g.page === page))) return false;
+	if (method === 'GetTimetable' && !request.withGaps && kind !== LESSON_HELD) return false;
+	if (method === 'GetClass' && !copy.pages?.some((/** @type {Message} */ p) => p.page === page)) return false;
+	const period = school.periods.find(p => p.period === request.period),
+		[fromDay, toDay] = period ? [period.firstDay, period.lastDay] : [request.fromDay, request.toDay],
+		// A lesson moves the plan of topics on, and its homework stands at a later one.
+		isShownLater = !period && [LESSON_HELD, HOMEWORK_SET].includes(kind);
+	return (!toDay || day <= toDay) && (isShownLater || day >= (fromDay || 0));
+}
+/** @param {{method: string, request: Message, copy: Message}} stored @param {News} news */
+function isStale(stored, {after, changes, grants}) {
+	const {method, request, copy} = stored,
+		// These change with the day too.
+		isOfDay = /GetSchool|List/.test(method) || request.withGaps || (method === 'GetControl' && JSON.stringify(copy).includes('openToDay'));
+	if (+copy.index < +after || (isOfDay && dayOf(copy.storedAtMs) !== today())) return true;
+	return changes.some(change => +change.index > +copy.index && concerns(change, stored, grants));
+}
+
+/** @param {string} method @param {Message} request @param {string | undefined} role @param {News} news */
+async function renew(method, request, role, news) {
+	const asked = {...request, ...(role && {actor: {role}})},
+		copy = await device.findAnswer(method, asked);
+	if (!copy || isStale({method, request, copy}, news)) return fresh(method, request, /** @type {any} */ (role));
+	const {storedAtMs, ...answer} = copy;
+	answer.index = String(Math.max(+answer.index, +news.index));
+	await device.keepAnswer(method, asked, answer, Math.max(storedAtMs, news.ms));
+	return answer;
+}
+/** One request after the other, so that the person's own ones are not held up. Each is made once. @param {News} news @returns {Read} */
+function reader(news) {
 	/** @type {Map<string, Promise<any>>} */
 	const asked = new Map();
 	/** @type {Promise<unknown>} */
 	let last = Promise.resolve();
 	return (method, request = {}, role = undefined) => {
 		const name = JSON.stringify([method, request, role]),
-			answer = asked.get(name) || last.then(() => fresh(method, request, /** @type {any} */ (role)));
+			answer = asked.get(name) || last.then(() => renew(method, request, role, news));
 		asked.set(name, answer);
 		last = answer.catch(passRefusal);
 		last.catch(() => {});
@@ -31,8 +96,29 @@ function reader() {
 }
 /** A page that she may not read any more must not keep the others from being fetched. @param {any} error */
 function passRefusal(error) {
-	if (error.offline || error.code === 16) throw error;
+	if (error.offline || error.code === 16 || error.code === 8) throw error;
 }
+
+/** The changes after the first of these indexes for which the school can tell them. @param {string[]} indexes @returns {Promise<News>} */
+async function readNews([after = '0', ...later]) {
+	const answer = await post('api/JournalService/GetAccess', JSON.stringify({minIndex: after, changesAfter: after}), 'POST'),
+		{knowsChanges, changes = [], ...access} = await bodyOf(answer),
+		ms = +(answer.headers.get('Data-As-Of') || 0) || now();
+	if (!knowsChanges && later.length) return readNews(later);
+	await device.keepAnswer('GetAccess', {}, access, ms);
+	return {index: access.index, after: knowsChanges ? after : access.index, ms, changes, grants: access.grants || []};
+}
+
+// ---- what is fetched ----
+
+/** The period before today's, and all up to the last day that is kept. @param {number} grade @returns {Message[]} */
+function periodsKept(grade) {
+	const all = periodsOf(grade),
+		[first, last] = [0, DAYS_KEPT].map(n => all.indexOf(periodFor(grade, addDays(today(), n))));
+	return all.slice(Math.max(first - 1, 0), last + 1);
+}
+// Timetables are asked for in whole weeks, so that the request of the last run still serves.
+const lastSunday = () => addDays(monday(today()), DAYS_KEPT + 6);
 
 /** @param {Read} read @param {Message} request @param {number} fromDay @param {number} toDay */
 async function timetable(read, request, fromDay, toDay) {
@@ -43,85 +129,112 @@ async function timetable(read, request, fromDay, toDay) {
 	}
 	return lessons;
 }
-/** What the teacher's week says is still to record. @param {Read} read */
-const week = read => timetable(read, {withGaps: true}, addDays(today(), -34), addDays(today(), 27));
+/** What the teacher's week says is still to record, from three weeks back to the next week. @param {Read} read */
+const weeks = read => timetable(read, {withGaps: true}, addDays(monday(today()), -21), addDays(lastSunday(), 7));
 
 /** The reads of a page, as the page makes them on any of the next days. @param {Read} read @param {Message} about */
 async function page(read, about) {
 	const id = about.page,
-		// The week leads to unrecorded lessons of the three weeks before, which may be in the period before.
-		days = [-21, 0, DAYS_KEPT].map(n => addDays(today(), n));
-	for (const period of /** @type {Set<?Message>} */ (new Set(days.map(day => periodFor(gradeOf(about), day))))) {
-		const fromDay = period?.firstDay || school.year?.firstDay || 0;
-		await whole('GetPage', {page: id, fromDay, toDay: period?.lastDay || 0}, /** @type {any} */ (read));
-	}
+		periods = periodsKept(gradeOf(about)),
+		[year] = endsOf(gradeOf(about));
+	for (const {firstDay, lastDay} of periods.length ? periods : [{firstDay: school.year?.firstDay || 0, lastDay: 0}])
+		await whole('GetPage', {page: id, fromDay: firstDay, toDay: lastDay}, /** @type {any} */ (read));
+	if (year && year.lastDay <= lastSunday()) await read('GetPage', {page: id, fromDay: year.firstDay, toDay: 0});
 	await read('GetControl', {page: id});
-	if (+about.classId) await timetable(read, {classId: about.classId}, today(), addDays(today(), DAYS_KEPT));
 }
-/** @param {Read} read */
-async function teacher(read) {
-	// In the holidays a page shows the last 62 days of the period before.
-	const span = /** @type {[number, number]} */ ([addDays(today(), LAST_DAY + 1 - 2 * DAYS_AT_ONCE), addDays(today(), LAST_DAY)]),
-		{pages = []} = await read('ListPages');
-	await week(read).catch(passRefusal);
-	const lessons = await timetable(read, {}, ...span);
-	for (const role of ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'])
-		if (grantsOf(role).length) await read('GetControl', {}, role).catch(passRefusal);
-	for (const about of pages) await page(read, about).catch(passRefusal);
-	/** A page on which she substitutes is not in her list. The page learns its name by a read of the day. @param {Message} lesson */
-	async function substitute({page: {page: id}, day}) {
-		const about = await read('GetPage', {page: id, fromDay: day, toDay: day});
-		await page(read, about);
-		await timetable(read, {teacher: about.teachers?.[0]?.person}, ...span);
-	}
-	for (const lesson of lessons)
-		if (lesson.substitute === me.person && lesson.day >= today() && lesson.day <= addDays(today(), DAYS_KEPT))
-			await substitute(lesson).catch(passRefusal);
+/** @param {Read} read @param {Message[]} grants of her pages, which she has from two weeks before the first lesson there */
+async function teacher(read, grants) {
+	const {pages = []} = await read('ListPages'),
+		others = [];
+	await weeks(read).catch(passRefusal);
+	for (const role of new Set(grants.map(g => g.role))) await read('GetControl', {}, role).catch(passRefusal);
+	// A page on which she substitutes is not in her list. It learns its name by a read of her first day there.
+	for (const {page: id, fromDay} of grants.filter((g, i) => grants.findIndex(x => x.page === g.page) === i))
+		if (!pages.some((/** @type {Message} */ p) => p.page === id))
+			others.push(await read('GetPage', {page: id, fromDay, toDay: fromDay}).catch(passRefusal));
+	const all = [...pages, ...others.filter(Boolean)],
+		// The page of a period that is over shows its last days.
+		ends = all.flatMap(about => periodsKept(gradeOf(about))).map(p => p.lastDay),
+		[fromDay, toDay] = [addDays(Math.min(monday(today()), ...ends), 1 - DAYS_AT_ONCE), addDays(lastSunday(), DAYS_PLANNED)],
+		lessons = await timetable(read, {}, fromDay, toDay),
+		given = lessons.filter(l => l.substitute === me.person && grants.some(g => g.page === l.page.page)).map(l => l.page);
+	for (const about of all) await page(read, about).catch(passRefusal);
+	for (const classId of new Set([...all, ...given].map(about => about.classId)))
+		if (+classId) await timetable(read, {classId}, monday(today()), lastSunday()).catch(passRefusal);
+	for (const person of new Set([...others, ...given].map(about => about?.teachers?.[0]?.person)))
+		if (person) await timetable(read, {teacher: person}, fromDay, toDay).catch(passRefusal);
 }
 
-/** @type {() => Promise<{ahead?: (read: Read) => Promise<unknown>}[]>} */
-let screens = async () => [];
-/** Whose copies are whole, and since when. */
-export const fetched = {person: '', at: 0};
-let isRunning = false;
+/** The screens that export ahead(read, kept), and the roles that have them. */
+const SCREENS = {
+	class: ['ROLE_CLASS_TEACHER'],
+	absences: ['ROLE_CLASS_TEACHER'],
+	home: ['ROLE_GUARDIAN', 'ROLE_PUPIL'],
+	messages: ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE', 'ROLE_CLASS_TEACHER', 'ROLE_GUARDIAN', 'ROLE_PUPIL']
+};
+/** @type {(name: string) => Promise<{ahead: (read: Read, kept: Kept) => Promise<unknown>}>} */
+let loadScreen;
+const isTeacher = () => me.grants.some(isTaught);
+
+/** @param {News} news */
+async function readAll(news) {
+	const read = reader(news),
+		kept = {days: Array.from({length: DAYS_KEPT + 1}, (x, n) => addDays(today(), n)), periodsOf: periodsKept};
+	await read('GetSchool').catch(passRefusal);
+	await read('GetPerson', {person: me.person}).catch(passRefusal);
+	if (isTeacher()) await teacher(read, news.grants.filter(isTaught));
+	for (const [name, roles] of Object.entries(SCREENS))
+		if (grantsOf(...roles).length) await (await loadScreen(name)).ahead(read, kept).catch(passRefusal);
+}
+
+// ---- when ----
+
+/** Whose copies are whole. */
+export const fetched = {person: ''};
+let isRunning = false,
+	emptyings = 0;
 const mayRun = () => device.isOwn() && me.person !== '' && !link.state;
-const isTeacher = () => grantsOf('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE').length > 0;
-/** @type {Set<() => void>} */
-export const watchers = new Set();
 
+/** @returns {Promise<boolean>} whether the copies are whole now */
+async function renewAll() {
+	const [{value: last = {}} = {}] = await device.find(PROGRESS),
+		// Another release or role needs other copies.
+		needs = JSON.stringify([import.meta.url, me.grants]),
+		week = monday(today());
+	if (last.needs === needs && Math.abs(Date.now() - last.at) < AGAIN_MS) return true;
+	// She is not told of every change that her copies show, so once a week all are read anew. Those that the open screen has
+	// read are younger than the roles that were read before it.
+	const roles = await device.findAnswer('GetAccess', {}),
+		indexes = [last.week === week && last.index, roles && now() - roles.storedAtMs < AGAIN_MS && roles.index],
+		news = await readNews([...new Set(indexes.filter(Boolean))]),
+		before = emptyings;
+	await device.prolong();
+	// A run that the network breaks off goes on from here.
+	await device.keep(PROGRESS, {week, index: news.after});
+	await readAll(news);
+	if (before !== emptyings || isOtherYear()) return false;
+	await device.keep(PROGRESS, {week, index: news.index, needs, at: Date.now()});
+	await store.settleStored(news.index);
+	await device.expire();
+	return true;
+}
 async function run() {
 	// The copies are for today's year, and need its periods.
-	if (isOtherYear()) return;
-	if (isRunning || !mayRun() || document.hidden || (fetched.person === me.person && Date.now() - fetched.at < AGAIN_MS)) return;
+	if (isRunning || !mayRun() || document.hidden || isOtherYear()) return;
 	isRunning = true;
-	const {person} = me,
-		read = reader();
-	try {
-		const {index} = await read('GetAccess');
-		await device.prolong();
-		await read('GetSchool').catch(passRefusal);
-		await read('GetPerson', {person}).catch(passRefusal);
-		if (isTeacher()) await teacher(read);
-		for (const screen of await screens()) await screen.ahead?.(read).catch(passRefusal);
-		await store.settleStored(index);
-		await device.expire();
-		if (!isOtherYear()) Object.assign(fetched, {person, at: Date.now()});
-		watchers.forEach(f => f());
-	} catch {
-		// The next minute tries again.
-	}
+	const {person} = me;
+	// After a failure the next minute tries again.
+	if (await renewAll().catch(() => false)) fetched.person = person;
 	isRunning = false;
 }
 
-/**
- * Fetches unless the copies are new, and from then on keeps them new.
- * @param {typeof screens} ofRoles gives the person's first screens. Each may export ahead(read).
- */
-export default function keepAhead(ofRoles) {
-	screens = ofRoles;
+/** Fetches unless the copies are new, and from then on keeps them new. @param {typeof loadScreen} load */
+export default function keepAhead(load) {
+	loadScreen = load;
 	return run();
 }
 device.onEmpty(() => {
+	emptyings++;
 	fetched.person = '';
 });
 setInterval(() => (link.state ? device.expire() : run()), 60000);
@@ -136,5 +249,5 @@ store.watch(() => {
 	if (!id || id === newest) return;
 	newest = id;
 	clearTimeout(timer);
-	timer = setTimeout(() => mayRun() && isTeacher() && week(reader()).catch(() => {}), 1000);
+	timer = setTimeout(() => mayRun() && isTeacher() && weeks(/** @type {Read} */ (fresh)).catch(() => {}), 1000);
 });

@@ -10,35 +10,45 @@ import {ABSENCE_REASON} from './words.js';
  * @typedef {{pupil: string, fromDay: number, toDay: number, ref: object, day: number, recordedAtMs: string, author: string,
  *   pupilName: string, authorName: string, absenceReason?: string, text?: string, textState?: string,
  *   answer?: {fromDay: number, toDay?: number, absenceReason: string, recordedAtMs: string, authorName?: string}}} Report
+ * @typedef {{lesson: string, day: number, slot: number, subjectName: string, isAbsent: boolean, isPresent: boolean}} RollCall
+ *   a lesson of one pupil. Before the roll call he is neither absent nor present.
  */
 
 /** @type {Record<string, {name: string}>} */
 const REASONS = ABSENCE_REASON;
 
+/** «на 1-м, 2-м уроках» @param {RollCall[]} calls */
+const atLessons = calls => `на ${join(calls.map(c => `${c.slot}-м`))} ${calls.length > 1 ? 'уроках' : 'уроке'}`;
+
 /**
  * @param {Report} report one that waits. Only the class teacher gets its reason, and only she answers.
- * @param {{present: number[], absentSlots: number[], excused: any[]}} known of the pupil: the days with a roll call at which he
- *   was there; the lessons that he has missed today; the reasons that are recorded
+ * @param {{calls: RollCall[], excused: any[]}} known of the pupil: his lessons in their order, and the reasons that are recorded
  * @param {() => unknown} then
  */
-export function reportCard(report, {present, absentSlots, excused}, then) {
+export function reportCard(report, {calls, excused}, then) {
 	const {pupil, fromDay, toDay, absenceReason: reason, pupilName} = report,
-		there = [...new Set(present)].filter(day => fromDay <= day && day <= toDay),
+		within = calls.filter(c => fromDay <= c.day && c.day <= toDay),
+		present = within.filter(c => c.isPresent),
+		last = present[present.length - 1],
+		// He has come to school, and has gone home on the first day.
+		hasGone = last?.day === fromDay && !within.some(c => c.isAbsent && c.day === fromDay && c.slot < last.slot),
+		there = hasGone ? atLessons(present) : join([...new Set(present.map(c => c.day))].map(dayText)),
+		missed = within.filter(c => c.isAbsent && c.day === today()),
+		confirm = hasGone ? `Подтвердить ${last.slot === 1 ? 'со' : 'с'} ${last.slot + 1}-го урока` : 'Подтвердить',
 		more = h('div');
-	/** @type {(first: number, last: number, absenceReason?: string) => unknown[]} */
-	const excuse = (first, last, absenceReason) => {
-		if (last < first) throw Error('Последний день не может быть раньше первого.');
+	/** @type {(first: number, end: number, absenceReason?: string) => unknown[]} */
+	const excuse = (first, end, absenceReason) => {
+		if (end < first) throw Error('Последний день не может быть раньше первого.');
 		// A prolonged illness stays one line. One with a document stays as the document says.
 		const old = excused.find(e => e.fromDay === first && e.day === first && e.absenceReason === absenceReason && !e.documentPart),
 			again = old && {replaces: old.ref, correctionReason: 'CORRECTION_REASON_SLIP'};
-		return [`Причина пропуска, ${pupilName}`, {day: first, ...again, absenceExcused: {pupil, fromDay: first, toDay: last, absenceReason}}];
+		return [`Причина пропуска, ${pupilName}`, {day: first, ...again, absenceExcused: {pupil, fromDay: first, toDay: end, absenceReason}}];
 	};
 	const change = () => {
 		const options = Object.entries(REASONS).map(([code, word]) => [code, word.name]),
 			fields = {С: dayField(fromDay), по: dayField(toDay), Причина: select(options, {}, reason)};
 		more.replaceChildren(line(fields, 'Записать', excuse, then));
 	};
-	const missed = fromDay <= today() && today() <= toDay && absentSlots.length > 0;
 	return h(
 		'section.due.reported',
 		h('h2', `${pupilName}: ${reason === 'ABSENCE_REASON_ILLNESS' ? 'болеет' : 'не придёт'}`),
@@ -47,12 +57,12 @@ export function reportCard(report, {present, absentSlots, excused}, then) {
 		h(
 			'p',
 			h('b', `${spanText(fromDay, toDay)}. `),
-			missed && `Сегодня «н» на ${join(absentSlots.map(slot => `${slot}-м`))} ${absentSlots.length > 1 ? 'уроках' : 'уроке'}. `,
+			missed.length > 0 && `Сегодня «н» ${atLessons(missed)}. `,
 			reason ? `Все пропуски этих дней получат причину «${REASONS[reason].name}».` : 'Классный руководитель ещё не подтвердил.'
 		),
-		there.length > 0 && h('p.warn', `Но ${join(there.map(dayText))} ученик отмечен на месте. Эти отметки не изменятся.`),
+		there && h('p.warn', `Но ${hasGone && fromDay !== today() ? `${dayText(fromDay)} ` : ''}${there} ученик отмечен на месте. Эти отметки не изменятся.`),
 		reason && [
-			shortForm('form.add', () => excuse(fromDay, toDay, reason), then, h('button.go', 'Подтвердить'), button('Изменить', change)),
+			shortForm('form.add', () => excuse(fromDay, toDay, reason), then, h('button.go', confirm), button('Изменить', change)),
 			more,
 			letter('Ответить', {guardians: [report.author]})
 		]

@@ -41,18 +41,19 @@ export function standingsByIds(rows, {pupils = [], pages = []}) {
  * An own device stores them beside the class, because no report runs without a network.
  * @param {string} classId
  * @param {Json} answer of GetClass, for one period
+ * @param {boolean} isAhead it is for a later time without a network: a copy that fits will do, and is stored anew
  * @returns {Promise<Standings>}
  */
-export async function readStandings(classId, answer) {
+export async function readStandings(classId, answer, isAhead = false) {
 	const args = {class: classId, period: answer.results?.[0]?.period};
 	if (!args.period) return {};
-	const copy = answer.storedAtMs && (await device.findAnswer('standings', args));
+	const copy = (isAhead || answer.storedAtMs) && (await device.findAnswer('standings', args));
 	// Other screens store a newer class, to which these standings may not fit.
 	const results = JSON.stringify(answer.results);
-	if (copy && copy.results === results) return copy.standings;
+	const known = copy && copy.results === results && copy.standings;
+	if (known && !isAhead) return known;
 	// As for GetClass, any role of the person may give the right.
-	const {rows} = await runReport(undefined, 'results_class', args),
-		standings = standingsByIds(rows, answer);
+	const standings = known || standingsByIds((await runReport(undefined, 'results_class', args)).rows, answer);
 	if (device.stores('GetClass')) await device.keepAnswer('standings', args, {index: answer.index, results, standings});
 	return standings;
 }

@@ -51,10 +51,13 @@ export function drawBadges() {
 	if (document.querySelector('.bar .more .unread')) draw('.me summary', length + waiting, ' не прочитано');
 }
 
+/** Reports of absences are read from the first day of a month, so that one stored copy serves for weeks. */
+export const reportsFrom = (day = today()) => Math.floor(addDays(day, -28) / 100) * 100 + 1;
+
 async function countReported() {
 	/** @type {any} */
 	const own = me.level >= 11 && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
-		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: addDays(today(), -28)}) : {};
+		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: reportsFrom()}) : {};
 	return reports.filter((/** @type {{answer?: object}} */ report) => !report.answer).length;
 }
 

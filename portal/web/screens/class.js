@@ -1,7 +1,7 @@
 // The class at a glance: who fails, and who is one mark away from better. No field here changes a mark.
 import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
-import {call, whole} from '../lib/api.js';
+import {call, link, whole} from '../lib/api.js';
 import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
@@ -18,13 +18,28 @@ const GROUPS = [
 	['Есть долги', o => o.debts > 0]
 ];
 
+/**
+ * Lets an own device store the class. «Пропуски» stores its pages.
+ * @param {import('../lib/ahead.js').Read} read
+ * @param {import('../lib/ahead.js').Kept} kept
+ */
+export async function ahead(read, kept) {
+	for (const {classId} of grantsOf('ROLE_CLASS_TEACHER')) {
+		await read('ListPages', {classId});
+		for (const {period} of kept.periodsOf(classOf(classId).grade)) {
+			const answer = await read('GetClass', {classId, period});
+			// The means open without the standings too.
+			await readStandings(classId, answer, true).catch(() => {});
+		}
+	}
+}
+
 export default async function overview(root, id, when) {
 	const classId = id || grantsOf('ROLE_CLASS_TEACHER')[0]?.classId;
 	if (!classId) return redirect('#/journals');
 	const {grade} = classOf(classId),
-		asked = periodsOf(grade).find(p => p.period === when),
-		period = asked || periodAt(grade, yearDay()),
-		answer = await call('GetClass', {classId, period: (isOtherYear() ? period : asked)?.period}).catch(noPeriod);
+		period = periodsOf(grade).find(p => p.period === when) || periodAt(grade, yearDay()),
+		answer = await call('GetClass', {classId, period: period?.period}).catch(noPeriod);
 	// Of several pages that of the whole class.
 	const pages = (answer.pages || []).sort((a, b) => !+b.classId - !+a.classId),
 		subjects = [...new Map(pages.map(p => [p.subject, [p.subject, p.subjectName, p.page]])).values()].sort(byText(s => s[1]));
@@ -47,11 +62,11 @@ export default async function overview(root, id, when) {
 		hint = h('section', h('p.dim', 'Нажмите на среднюю, чтобы увидеть её отметки.')),
 		panel = h('aside.panel', {'aria-label': 'Отметки', 'aria-live': 'polite'}, hint);
 
-	// Her former pupils' diaries are closed to a class teacher, but the pages of their class are not.
+	// Her former pupils' diaries are closed to a class teacher, but the pages of their class are not. An own device stores these.
 	const days = {fromDay: period?.firstDay || 0, toDay: period?.lastDay || 0},
 		diaries = new Map();
 	async function lessonsOf(pupil, subject, name) {
-		if (isOtherYear()) {
+		if (isOtherYear() || link.state) {
 			const read = pages.filter(p => p.subject === subject).map(({page}) => whole('GetPage', {page, ...days}));
 			return (await Promise.all(read)).flatMap(page => page.lessons || []).map(l => ({...l, marks: l.marks?.filter(m => m.pupil === pupil)}));
 		}

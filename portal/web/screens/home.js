@@ -49,11 +49,20 @@ async function readWeeks(pupil, read) {
 	return weeks;
 }
 
-/** Lets an own device store what the family's screens read. @param {import('../diary/hours.js').Read} read */
-export async function ahead(read) {
+/**
+ * Lets an own device store what the family's screens read.
+ * @param {import('../lib/ahead.js').Read} read
+ * @param {import('../lib/ahead.js').Kept} kept
+ */
+export async function ahead(read, {days, periodsOf}) {
 	for (const child of await children()) {
+		const {grade, request} = periodRequest(child);
+		await read('GetPerson', {person: child.id});
+		await whole('GetDiary', request, read);
+		for (const period of periodsOf(grade)) await whole('GetDiary', periodRequest(child, period.firstDay).request, read);
+		for (const day of days) await readWeek(child.id, monday(addDays(day, 7)), read);
 		await readWeeks(child.id, read);
-		await whole('GetDiary', periodRequest(child).request, read);
+		for (const day of days) await readReports(child.id, read, day);
 	}
 }
 
@@ -210,6 +219,7 @@ export default async function home(root, id, part, sentAtMs) {
 		redraw(
 			box,
 			kids(all, child, c => `#/home/${c.id}`, {note: `обновлено ${time}`, withNews}),
+			me.lacksRoles && h('p.calm', 'Этот вход открывает только дневник. ', h('a', {href: '#/signin'}, 'Войти для работы')),
 			newsPart(),
 			h(
 				'div.ahead',

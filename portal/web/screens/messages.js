@@ -11,6 +11,24 @@ import {isSame} from '../lib/overlay.js';
 import {richText} from '../lib/text.js';
 import {drawBadges} from '../lib/unread.js';
 
+/** The newest messages, and the older ones that are unread: the badge counts those too. */
+async function readMessages(limit, read = call) {
+	const answer = await read('ListMessages', {limit}),
+		{messages: older = []} = answer.nextToken ? await read('ListMessages', {unreadOnly: true, limit: 100}) : {},
+		all = answer.messages || [];
+	return {...answer, messages: [...all, ...older.filter(m => !all.some(x => isSame(x.ref, m.ref)))]};
+}
+// Of more pupils only the number is shown.
+const few = (pupils = []) => (pupils.length < 4 ? pupils : []);
+const namedIn = list => [...new Set(list.flatMap(m => few(m.pupils)))];
+
+/** Lets an own device store the messages. @param {import('../lib/ahead.js').Read} read */
+export async function ahead(read) {
+	const answer = await readMessages(100, read);
+	for (const {pupil} of me.level >= 10 ? grantsOf('ROLE_GUARDIAN') : []) await read('ListPages', {pupil});
+	await Promise.all(namedIn(answer.messages).map(person => read('GetPerson', {person}).catch(error => error.offline && Promise.reject(error))));
+}
+
 // day: of the absence that a parent explains. subject: to whose teacher a parent writes.
 export default async function messages(root, child, day, subject) {
 	const {role} = me,
@@ -19,14 +37,12 @@ export default async function messages(root, child, day, subject) {
 		names = {};
 	let all = [];
 	async function load() {
-		const answer = await call('ListMessages', {limit: isOffice ? 500 : 100}),
-			// The badge counts the older ones too.
-			{messages: older = []} = answer.nextToken ? await call('ListMessages', {unreadOnly: true, limit: 100}) : {};
-		all = answer.messages || [];
-		all.push(...older.filter(m => !all.some(x => isSame(x.ref, m.ref))));
+		const answer = await readMessages(isOffice ? 500 : 100);
+		all = answer.messages;
 		await Promise.all(
-			[...new Set(all.flatMap(m => few(m.pupils)))].map(async id => {
-				names[id] ||= nameOf((await call('GetPerson', {person: id})).person);
+			namedIn(all).map(async id => {
+				// The message is shown also if the name is not stored, or its pupil has left.
+				names[id] ||= await call('GetPerson', {person: id}).then(({person}) => nameOf(person), () => '');
 			})
 		);
 		const rootOf = m => {
@@ -47,8 +63,7 @@ export default async function messages(root, child, day, subject) {
 		if (!answer.storedAtMs) read(all.filter(m => m.author !== me.person && !+m.readAtMs));
 	}
 	// «3А, Адам»
-	const few = (pupils = []) => (pupils.length < 4 ? pupils : []),
-		nameOf = p => join([classOf(p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name, p.givenName || p.surname]);
+	const nameOf = p => join([classOf(p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name, p.givenName || p.surname]);
 	// Which classes or children a message is for. One text for several classes is one entry.
 	function whom({ref, author}) {
 		const sent = all.filter(m => m.ref.entryId === ref.entryId),

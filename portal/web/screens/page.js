@@ -32,7 +32,8 @@ export default async function page(root, id, day, slot) {
 		history.replaceState(null, '', keepYear(`#/page/${id}`));
 	}
 	// One that is read, or held as a substitute, is not in the list.
-	if (!pages.some(p => p.page === id)) pages.unshift(await call('GetPage', {page: id, fromDay: today(), toDay: today()}));
+	const on = mine('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE')[0]?.fromDay || today();
+	if (!pages.some(p => p.page === id)) pages.unshift(await call('GetPage', {page: id, fromDay: on, toDay: on}));
 	// The address of a page chooses its year.
 	const {year} = pages[0];
 	if (year && year !== school.year?.year && root.isConnected) return redirect(inYear(year, location.hash));
