@@ -19,10 +19,18 @@ static_assert(MAIL_SETTING_SEALED_SIZE ==
 #field, offsetof(struct mail_setting, field) \
     }
 
+#define SMS_ROW(field)                                             \
+    {                                                              \
+        "sms_" #field, offsetof(struct mail_setting, of_sms.field) \
+    }
+static_assert((int)SMS_SETTING_VALUE_SIZE == MAIL_SETTING_VALUE_SIZE, "all values have one size");
+
 static const struct {
     const char *name;
     size_t offset;
-} FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app)};
+} FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app),
+    ROW(daily_limit), SMS_ROW(request), SMS_ROW(success), SMS_ROW(wrong_number),
+    SMS_ROW(account_fault), SMS_ROW(quiet)};
 enum { FIELD_COUNT = sizeof FIELDS / sizeof *FIELDS };
 
 /* ---- the text ---- */
@@ -72,7 +80,8 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
         memcpy(field, value.data, value.size);
         return NULL;
     }
-    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app";
+    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app, and "
+           "daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, sms_quiet";
 }
 
 /* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */
@@ -105,10 +114,28 @@ static bool is_provider(const char *url)
         is_url(url, "http://localhost") || is_url(url, "http://[::1]");
 }
 
+uint64_t mail_setting_daily_limit(const struct mail_setting *mail)
+{
+    enum { DECIMAL = 10 };
+    const char *text = mail->daily_limit;
+    const uint64_t limit =
+        text[strspn(text, "0123456789")] == '\0' ? strtoull(text, NULL, DECIMAL) : 0;
+    return limit >= MAIL_SETTING_LIMIT_MIN && limit <= MAIL_SETTING_LIMIT_MAX ? limit : 0;
+}
+
 /* Returns what is wrong. NULL: nothing. A portal also asks libcurl whether it takes the URLs. */
 static const char *fault_of(const struct mail_setting *mail)
 {
     char ascii[MAIL_ADDRESS_SIZE];
+    const char *key;
+    const char *of_sms = sms_setting_fault(&mail->of_sms, mail->sms[0] != '\0', &key);
+    if (of_sms != NULL) {
+        return of_sms;
+    }
+    if (mail->daily_limit[0] != '\0' &&
+        (mail_setting_daily_limit(mail) == 0 || mail->smtp[0] == '\0')) {
+        return "daily_limit needs smtp, and a number of e-mails from 10 to 10000000";
+    }
     if (!is_provider(mail->sms) || !is_provider(mail->app)) {
         return "sms and app need a URL that begins with https://";
     }

@@ -8,9 +8,12 @@
 
 #include "base/bytes.h"
 #include "proto/credentials/keys.h"
+#include "proto/credentials/sms_setting.h"
 
 enum {
     MAIL_SETTING_VALUE_SIZE = 256,
+    MAIL_SETTING_LIMIT_MIN = 10,
+    MAIL_SETTING_LIMIT_MAX = 10000000,
     MAIL_SETTING_TEXT_SIZE = 1280, /* Each text is padded to this, so the size tells nothing. */
     MAIL_SETTING_SEALED_SIZE = 24 + MAIL_SETTING_TEXT_SIZE + 16,
     MAIL_SETTING_ADMIN_SEALED_SIZE = 24 + MAIL_SETTING_VALUE_SIZE + 16,
@@ -21,7 +24,12 @@ struct mail_setting {
     char smtp[MAIL_SETTING_VALUE_SIZE], sender[MAIL_SETTING_VALUE_SIZE];
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp alone. */
     char sms[MAIL_SETTING_VALUE_SIZE], app[MAIL_SETTING_VALUE_SIZE];
+    char daily_limit[MAIL_SETTING_VALUE_SIZE];
+    struct sms_setting of_sms;
 };
+
+/* 0: there is none, or it is no number within the bounds. */
+uint64_t mail_setting_daily_limit(const struct mail_setting *mail);
 
 /* Reads lines "name = value". Unlike in a configuration file, only a whole line can be a remark,
  * because a password may have any sign. Returns STATUS_INVALID with a sentence. */

@@ -408,6 +408,7 @@ def main():
                  b"\4\0[::1]:7400", b"\4\2journal.example:8443", b"\5\x32\3\x1a\1a"):
         write("pairing", seed)
     for text in ("parent@почта.рф", "https://журнал.рф:8443/s/77/#/notices", "550 5.1.1 no such user",
+                 "form to={digits}&m=%20{text}\n&a", 'json {"to":"{to}","m":"\\n{text}"}\n"',
                  "smtp = smtp://m:587\nsender = a@b.ru\nlogin = a\npassword = #b\nsms = https://s/\n"):
         write("mail", text.encode())
     write("printout", f"> zhurnal/{32 * 'a'}/77/1\n9\n{43 * 'A'}=\n\n— zhurnal/{32 * 'a'} {91 * 'A'}=\n".encode())

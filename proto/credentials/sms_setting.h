@@ -1,0 +1,47 @@
+/* How a provider of SMS is asked, what its answers mean, and when no SMS is sent. These are the
+ * keys sms_… of a portal's file and of the setting `mail`. docs/operating/notices.md describes
+ * them.
+ *
+ * The template holds a password, so no fault quotes it. Threads: any. */
+#ifndef PROTO_CREDENTIALS_SMS_SETTING_H
+#define PROTO_CREDENTIALS_SMS_SETTING_H
+
+#include "base/buffer.h"
+
+#include <stdbool.h>
+
+enum { SMS_SETTING_VALUE_SIZE = 256 };
+
+/* A value that is not given is empty. */
+struct sms_setting {
+    char request[SMS_SETTING_VALUE_SIZE]; /* "form to={digits}&msg={text}" */
+    /* Texts that an answer may have, with a | between them. */
+    char success[SMS_SETTING_VALUE_SIZE], wrong_number[SMS_SETTING_VALUE_SIZE],
+        account_fault[SMS_SETTING_VALUE_SIZE];
+    char quiet[SMS_SETTING_VALUE_SIZE]; /* "21:00-08:00" */
+};
+
+/* The first word of a template. */
+enum sms_format { SMS_QUERY, SMS_FORM, SMS_JSON, SMS_FORMATS };
+
+struct sms_values {
+    const char *to; /* "+79281234567" */
+    const char *text, *id;
+};
+
+/* Returns what is wrong, as a static text, and sets *key to the name of the key. NULL: nothing. */
+const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, const char **key);
+
+/* Appends the query or the body, and a NUL. No value can end the field in which it stands. Returns
+ * SMS_FORMATS if the template has a fault, or memory is missing. */
+enum sms_format sms_setting_write_request(
+    const struct sms_setting *sms, const struct sms_values *values, struct buffer *out);
+
+/* Whether the answer has one of these texts. White space and quotes do not count, and a text that
+ * ends in a digit does not match the start of a longer number. */
+bool sms_setting_answer_has(const char *answer, const char *texts);
+
+/* Whether this time of the school's clocks lies in the quiet hours. */
+bool sms_setting_is_quiet(const struct sms_setting *sms, int64_t school_time_ms);
+
+#endif
