@@ -169,6 +169,12 @@ static bool do_probes_fit(const Zhurnal__V1__PortalReport *report)
     return fit;
 }
 
+static bool is_same_mailbox(
+    const Zhurnal__V1__MailboxReport *a, const Zhurnal__V1__MailboxReport *b)
+{
+    return a != NULL && b != NULL ? a->portal == b->portal && a->number == b->number : a == b;
+}
+
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
 {
     bool same = a != NULL && strcmp(a->version, b->version) == 0 &&
@@ -177,7 +183,7 @@ static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1
     for (size_t i = 0; same && i < a->n_schools; i++) {
         same = is_same_school(a->schools[i], b->schools[i]);
     }
-    return same && are_same_probes(a, b);
+    return same && are_same_probes(a, b) && is_same_mailbox(a->mailbox, b->mailbox);
 }
 
 /* Without the fields that this version does not know, whose size has no limit. */
@@ -201,6 +207,12 @@ static Zhurnal__V1__PortalReport *copy_report(const Zhurnal__V1__PortalReport *r
         probes[i].base.n_unknown_fields = 0;
         probe_list[i] = &probes[i];
     }
+    Zhurnal__V1__MailboxReport mailbox;
+    if (report->mailbox != NULL) {
+        mailbox = *report->mailbox;
+        mailbox.base.n_unknown_fields = 0;
+        known.mailbox = &mailbox;
+    }
     return (void *)copy_of(&known.base);
 }
 
@@ -217,6 +229,10 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
         return error_set(err, STATUS_INVALID,
             "a portal reports at most %d probes, and addresses of less than %d bytes",
             CALLERS_REPORT_PROBES_MAX, CALLERS_REPORT_TEXT_SIZE);
+    }
+    if (report->mailbox != NULL && report->mailbox->n_counts > CALLERS_REPORT_COUNTS_MAX) {
+        return error_set(err, STATUS_INVALID, "a portal reports at most %d counts of its mailbox",
+            CALLERS_REPORT_COUNTS_MAX);
     }
     size_t at = find(callers, portal, NULL);
     if (at == callers->count) {
@@ -308,6 +324,22 @@ bool callers_have_other_sender(const struct callers *callers, const struct ident
         }
     }
     return false;
+}
+
+size_t callers_list_mailboxes(const struct callers *callers,
+    const Zhurnal__V1__MailboxReport *wanted,
+    Zhurnal__V1__MailboxReport *out[CALLERS_MAILBOXES_MAX])
+{
+    size_t count = 0;
+    for (size_t i = callers->count; i-- > 0 && count < CALLERS_MAILBOXES_MAX;) {
+        const Zhurnal__V1__PortalReport *report = callers->list[i]->portal;
+        if (report != NULL && report->mailbox != NULL &&
+            report->mailbox->mailbox == wanted->mailbox &&
+            report->mailbox->portal != wanted->portal) {
+            out[count++] = report->mailbox;
+        }
+    }
+    return count;
 }
 
 int callers_note_configured(struct callers *callers, const struct identity *identity,

@@ -13,6 +13,8 @@ enum {
     CALLERS_REPORT_SCHOOLS_MAX = 256,
     CALLERS_REPORT_VERSION_MAX = 64,
     CALLERS_REPORT_PROBES_MAX = 16,
+    CALLERS_REPORT_COUNTS_MAX = 145, /* Of a mailbox. */
+    CALLERS_MAILBOXES_MAX = 32,
     CALLERS_REPORT_TEXT_SIZE = 300,  /* Of an address, and of each text of a probe. */
     CALLERS_REPORT_FRESH_MS = 30000, /* A portal reports every ten seconds. */
 };
@@ -45,6 +47,12 @@ int callers_note_copy(struct callers *callers, const struct identity *copy,
  * of these channels and without a pause. */
 bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalSchool *wanted, int64_t now_ms);
+
+/* What the other portals have last reported of this mailbox, also those that are silent now. The
+ * messages are borrowed until the next report. Returns their number. */
+size_t callers_list_mailboxes(const struct callers *callers,
+    const Zhurnal__V1__MailboxReport *wanted,
+    Zhurnal__V1__MailboxReport *out[CALLERS_MAILBOXES_MAX]);
 
 /* Sets last_ms of all that are connected. Call it before reading the list. */
 void callers_refresh(struct callers *callers, int64_t now_ms);

@@ -20,6 +20,10 @@ struct exchanging {
     Zhurnal__V1__ExchangeOrdersResponse response;
     uint64_t schools[CALLERS_REPORT_SCHOOLS_MAX]; /* For the response. */
     struct alert_board_answer alerts;
+    /* Copies, because the answer may wait while other portals report. */
+    Zhurnal__V1__MailboxReport mailboxes[CALLERS_MAILBOXES_MAX],
+        *mailbox_list[CALLERS_MAILBOXES_MAX];
+    uint32_t counts[CALLERS_MAILBOXES_MAX][CALLERS_REPORT_COUNTS_MAX];
 };
 
 static void on_saved(struct order_store_wait *wait)
@@ -66,6 +70,27 @@ static void name_other_senders(const struct service *service, const struct ident
     }
 }
 
+static void name_mailboxes(const struct service *service, const Zhurnal__V1__MailboxReport *own,
+    struct exchanging *exchanging)
+{
+    Zhurnal__V1__ExchangeOrdersResponse *response = &exchanging->response;
+    response->mailboxes = exchanging->mailbox_list;
+    response->n_mailboxes =
+        callers_list_mailboxes(&service->order_store->callers, own, response->mailboxes);
+    for (size_t i = 0; i < response->n_mailboxes; i++) {
+        const Zhurnal__V1__MailboxReport *kept = response->mailboxes[i];
+        Zhurnal__V1__MailboxReport *copy = response->mailboxes[i] = &exchanging->mailboxes[i];
+        *copy = *kept;
+        copy->base.n_unknown_fields = 0;
+        copy->counts = exchanging->counts[i];
+        for (copy->n_counts = 0;
+             copy->n_counts < kept->n_counts && copy->n_counts < CALLERS_REPORT_COUNTS_MAX;
+             copy->n_counts++) {
+            copy->counts[copy->n_counts] = kept->counts[copy->n_counts];
+        }
+    }
+}
+
 static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRequest *request,
     struct exchanging *exchanging, struct error *err)
 {
@@ -84,6 +109,9 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
         exchanging->response.needs_attention = service->needs_attention;
         if (status == STATUS_OK) {
             name_other_senders(service, caller, request->portal, exchanging);
+        }
+        if (status == STATUS_OK && request->portal->mailbox != NULL) {
+            name_mailboxes(service, request->portal->mailbox, exchanging);
         }
     }
     /* The portal of one school must neither read the lines of `check` nor silence the alerts. */

@@ -282,9 +282,33 @@ static uint64_t count_waiting(const Zhurnal__V1__PortalReport *report)
     return count;
 }
 
+/* False: the mailbox is not why e-mails wait. A block also stops codes and alerts, so it is named
+ * while no notice waits. */
+static bool judge_mailbox(struct health *health, const char *name,
+    const Zhurnal__V1__PortalReport *report, bool is_stuck, int64_t now_ms)
+{
+    char until[TIME_TEXT_SIZE];
+    const Zhurnal__V1__MailboxReport *mailbox = report->mailbox;
+    if (mailbox != NULL && mailbox->blocked_until_ms > now_ms) {
+        warning(health,
+            "the portal %s sends no e-mail before %s, because the provider has blocked the "
+            "mailbox: set a lower daily_limit, or use a service for bulk mail",
+            name, time_text(mailbox->blocked_until_ms, TIME_AS_MINUTE_UTC, until));
+        return true;
+    }
+    if (mailbox != NULL && mailbox->is_full && is_stuck) {
+        warning(health,
+            "the portal %s cannot send notices by e-mail, and has %" PRIu64
+            " waiting: daily_limit is reached. Use a mail service that allows more",
+            name, count_waiting(report));
+        return true;
+    }
+    return false;
+}
+
 /* All schools of a portal have the same servers, so there is one line for each channel. */
-static void judge_channels(
-    struct health *health, const char *name, const Zhurnal__V1__PortalReport *report)
+static void judge_channels(struct health *health, const char *name,
+    const Zhurnal__V1__PortalReport *report, int64_t now_ms)
 {
     static const char *const channels[] = {
         [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL] = "e-mail",
@@ -293,6 +317,10 @@ static void judge_channels(
     uint32_t stuck = 0;
     for (size_t i = 0; i < report->n_schools; i++) {
         stuck |= report->schools[i]->stuck_channels;
+    }
+    const uint32_t email = 1U << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
+    if (judge_mailbox(health, name, report, (stuck & email) != 0, now_ms)) {
+        stuck &= ~email;
     }
     for (unsigned i = 1; i < sizeof channels / sizeof *channels; i++) {
         if ((stuck & 1U << i) != 0) {
@@ -311,7 +339,7 @@ static void judge_report(struct health *health, const char *name,
     for (size_t i = 0; i < report->n_schools; i++) {
         judge_school(health, name, report->schools[i]);
     }
-    judge_channels(health, name, report);
+    judge_channels(health, name, report, now_ms);
     if (report->mail_unusable) {
         warning(health,
             "the portal %s cannot use the setting mail, so it sends no notices and no codes: its "
