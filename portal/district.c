@@ -2,6 +2,8 @@
 
 #include "base/file.h"
 #include "base/time/steady_clock.h"
+#include "base/time/wall_clock.h"
+#include "portal/notices/mailbox.h"
 #include "rpc/client.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
@@ -28,7 +30,9 @@ struct visited {
     bool has_complained; /* The log has the failure of its last exchange. */
     struct order_exchange exchange;
     Zhurnal__V1__PortalReport report;
-    struct error err; /* Of the exchange's last answer. */
+    struct mailbox_report mailbox;
+    uint64_t mailbox_number; /* Of the last such report that it has answered. 0: none. */
+    struct error err;        /* Of the exchange's last answer. */
 };
 
 /* The newest membership that a node has named. */
@@ -190,6 +194,22 @@ static void sum_up(struct district *district)
     list_addresses(district);
 }
 
+/* A node that refuses each exchange must not hold up the e-mails. */
+static void confirm_mailbox(const struct district *district)
+{
+    uint64_t lowest = UINT64_MAX;
+    for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
+        const struct visited *visited = &district->visited[i];
+        if (visited->reach >= NODES_UNKNOWN && !visited->has_complained &&
+            visited->mailbox_number < lowest) {
+            lowest = visited->mailbox_number;
+        }
+    }
+    if (lowest != UINT64_MAX) {
+        mailbox_confirm(district->config->mailbox, lowest, wall_clock_ms());
+    }
+}
+
 /* ---- one visit: Status, then the exchange ---- */
 
 static struct rpc_channel *channel_of(const struct district *district, const char *wanted)
@@ -210,6 +230,7 @@ static void end_visit(struct visited *visited)
     visited->is_busy = false;
     if (!district->is_closed) {
         sum_up(district);
+        confirm_mailbox(district);
         district->events.answered(district->events.arg);
     }
 }
@@ -236,6 +257,10 @@ static void on_orders(struct rpc_stream *stream, const ProtobufCMessage *message
         (void)buffer_append(
             &visited->sent_by_others, &response->has_other_sender[i], sizeof(uint64_t));
     }
+    for (size_t i = 0; i < response->n_mailboxes; i++) {
+        mailbox_hear(visited->district->config->mailbox, response->mailboxes[i], wall_clock_ms());
+    }
+    visited->mailbox_number = visited->mailbox.message.number;
     (void)order_exchange_take(&visited->exchange, response, &visited->err);
 }
 
@@ -273,6 +298,8 @@ static void exchange(struct visited *visited)
     const struct district_events *events = &visited->district->events;
     zhurnal__v1__portal_report__init(&visited->report);
     events->report(events->arg, &visited->report);
+    visited->report.mailbox =
+        mailbox_report(visited->district->config->mailbox, &visited->mailbox, wall_clock_ms());
     visited->exchange.request.portal = &visited->report;
     visited->exchange.request.alerts = events->report_alerts(events->arg);
     order_exchange_tell(&visited->exchange, visited->district->config->configured);
@@ -389,6 +416,7 @@ static void on_time(uv_timer_t *timer)
     struct district *district = timer->data;
     char why[NODES_WHY_SIZE];
     if (district->asked_ms != 0 && district->said.has_orders &&
+        !mailbox_has_news(district->config->mailbox, wall_clock_ms()) &&
         district_reach(district, why) == NODES_FRESH &&
         uv_now(timer->loop) - district->asked_ms + RETRY_MS / 2 < round_ms(district)) {
         return;

@@ -1,6 +1,7 @@
 /* zhurnal-portal: people read and write the journal in a browser. */
 #include "base/config/option_rows.h"
 #include "base/hex.h"
+#include "base/time/wall_clock.h"
 #include "base/uuid.h"
 #include "base/version.h"
 #include "portal/api/accounts.h"
@@ -117,7 +118,7 @@ static int issue_code(const struct invocation *asked)
 
 /* ---- notice ---- */
 
-static int hand_over(const struct portal_config *config, const char *address, struct error *err)
+static int hand_over(struct portal_config *config, const char *address, struct error *err)
 {
     struct courier_answer answer;
     uint8_t id[UUID_SIZE];
@@ -125,6 +126,7 @@ static int hand_over(const struct portal_config *config, const char *address, st
             : address[0] == '+'                                               ? COURIER_SMS
                                                                               : COURIER_APP,
         .address = address,
+        .use = MAILBOX_ALERT,
         .subject = "Проверка",
         .text = "Это проверка уведомлений школьного журнала."};
     if (!courier_has(config, message.channel) ||
@@ -134,14 +136,19 @@ static int hand_over(const struct portal_config *config, const char *address, st
             "cluster's setting mail, as far as this portal has got it",
             address);
     }
-    struct courier *courier = courier_open(config, NULL);
+    struct mailbox *mailbox = mailbox_create();
+    struct courier *courier = mailbox != NULL ? courier_open(config, NULL) : NULL;
     if (courier == NULL) {
+        mailbox_destroy(mailbox);
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
+    mailbox_configure(
+        mailbox, config, wall_clock_ms()); /* It knows of a block by the portal's file. */
     random_bytes(id, sizeof id);
     (void)hex_encode(id, sizeof id, message.id);
     courier_send(courier, &message, &answer);
     courier_close(courier);
+    mailbox_destroy(mailbox);
     return answer.outcome == COURIER_SENT ? STATUS_OK
                                           : error_set(err, STATUS_DENIED, "%s", answer.sentence);
 }

@@ -3,6 +3,7 @@
 #include "base/time/time_units.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
+#include "portal/notices/courier.h"
 #include "portal/site_routes.h"
 
 #include <inttypes.h>
@@ -82,6 +83,22 @@ static void write_schools(FILE *out, const struct site *site)
     }
 }
 
+static void write_notices(FILE *out, const struct site *site)
+{
+    Zhurnal__V1__PortalSchool sum;
+    site_routes_sum_notices(site, &sum);
+    begin(out, "notices_waiting", "gauge", "Notices that the portal has taken over and not sent.");
+    (void)fprintf(out, "zhurnal_portal_notices_waiting %" PRIu32 "\n", sum.waiting_notices);
+    begin(out, "notices_stuck", "gauge", "1 if nothing can be sent on the channel.");
+    for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
+        if ((sum.channels >> channel & 1) != 0) {
+            (void)fprintf(out, "zhurnal_portal_notices_stuck{channel=\"%s\"} %" PRIu32 "\n",
+                courier_channel_name((enum courier_channel)channel),
+                sum.stuck_channels >> channel & 1);
+        }
+    }
+}
+
 static void take_metrics(const struct site *site, struct http_request *request)
 {
     char *text = NULL;
@@ -90,6 +107,7 @@ static void take_metrics(const struct site *site, struct http_request *request)
     if (out != NULL) {
         write_portal(out, site);
         write_schools(out, site);
+        write_notices(out, site);
     }
     bool is_written = out != NULL && fclose(out) == 0;
     const struct http_answer answer = {

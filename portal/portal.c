@@ -46,6 +46,7 @@ static void copy_for_notices(
     memcpy(to->login, from->login, sizeof to->login);
     memcpy(to->password, from->password, sizeof to->password);
     to->retry_s = from->retry_s;
+    to->of_sms = from->of_sms;
     to->needs_confirmation = from->needs_confirmation;
     to->confirmed_epoch = from->confirmed_epoch;
     if (from->school == 0 && from->spool[0] != '\0') {

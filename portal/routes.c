@@ -20,6 +20,7 @@
 #include "portal/closed_notice.h"
 #include "portal/common/sub_names.h"
 #include "portal/http/files.h"
+#include "portal/unsubscribe.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -76,6 +77,7 @@ static const struct route {
     {"/api/calendar", "POST", .take = calendar_feed_take_address, .users = FOR_FAMILIES_TOO},
     {CALENDAR_FEED_PATH, "GET", .take = calendar_feed_take, .users = FOR_ANYBODY},
     {CALENDAR_FEED_PATH, "HEAD", .take = calendar_feed_take, .users = FOR_ANYBODY},
+    {UNSUBSCRIBE_PATH, .take = unsubscribe_take, .type = "", .users = FOR_ANYBODY},
     {"/api/codes", "POST", .take = settings_take_code},
     {"/api/genuine", "GET", .take = genuine_take},
     {"/api/genuine/outcome", "POST", .take = genuine_take},

@@ -2,13 +2,13 @@
 
 #include "base/file.h"
 #include "base/systemd.h"
+#include "base/time/wall_clock.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
 #include "portal/metrics.h"
 #include "portal/notices/cluster_mail.h"
-#include "portal/notices/courier.h"
 #include "portal/notices/notices.h"
 #include "portal/portal.h"
 #include "portal/site_routes.h"
@@ -160,6 +160,7 @@ static void take_mail(struct site *site)
     site->is_mail_confirmed = settings_confirm_mail(orders, site->mail_epoch);
     site->is_mail_unusable =
         cluster_mail_take(&site->config, orders, site->mail_epoch, &err) != STATUS_OK;
+    mailbox_configure(site->mailbox, &site->config, wall_clock_ms());
     if (site->is_mail_unusable) {
         (void)fprintf(stderr, "zhurnal-portal: %s\n", err.text);
     } else if (site->mail != NULL && site->mail_epoch != 0 && !site->is_mail_confirmed &&
@@ -551,9 +552,11 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     site->has_loop = uv_loop_init(&site->loop) == 0;
     site->district = district_create(&site->config, site->shared.trust);
     site->probe = probe_create();
+    site->config.mailbox = site->mailbox = mailbox_create();
     site->alerts =
         alerts_create(&site->loop, &site->config, site->shared.trust, &site->certificate);
-    return site->has_loop && site->district != NULL && site->probe != NULL && site->alerts != NULL
+    return site->has_loop && site->district != NULL && site->probe != NULL &&
+            site->alerts != NULL && site->mailbox != NULL
         ? district_renew(site->district, &site->certificate, err)
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
@@ -584,6 +587,8 @@ void site_close(struct site *site)
         portal_free(&school->portal);
         free(school);
     }
+    mailbox_close(site->mailbox, wall_clock_ms());
+    mailbox_destroy(site->mailbox);
     alerts_free(site->alerts);
     district_free(site->district);
     probe_destroy(site->probe);

@@ -24,6 +24,7 @@ struct site {
     struct portal_shared shared;
     struct district *district;
     struct probe *probe;
+    struct mailbox *mailbox;
     struct certificate certificate;                /* The portal's own, as it is in use. */
     TAILQ_HEAD(site_schools, site_school) schools; /* By ascending number. */
     struct http *http, *metrics;

@@ -1,9 +1,11 @@
 #include "portal/site_routes.h"
 
+#include "base/time/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/school_list.h"
 #include "portal/cross_origin.h"
 #include "portal/http/files.h"
+#include "portal/notices/notices.h"
 #include "portal/routes.h"
 
 #include <inttypes.h>
@@ -43,6 +45,36 @@ bool site_routes_is_healthy(const struct site *site)
     return is_healthy;
 }
 
+void site_routes_sum_notices(const struct site *site, Zhurnal__V1__PortalSchool *sum)
+{
+    const struct site_school *school;
+    zhurnal__v1__portal_school__init(sum);
+    TAILQ_FOREACH (school, &site->schools, link) {
+        Zhurnal__V1__PortalSchool one = ZHURNAL__V1__PORTAL_SCHOOL__INIT;
+        notices_report(school->portal.notices, &one);
+        sum->channels |= one.channels;
+        sum->stuck_channels |= one.stuck_channels;
+        sum->waiting_notices += one.waiting_notices;
+    }
+    if (mailbox_blocked_until_ms(site->mailbox, wall_clock_ms()) != 0) {
+        sum->channels |= 1U << COURIER_EMAIL;
+        sum->stuck_channels |= 1U << COURIER_EMAIL;
+    }
+}
+
+/* These lines leave the status as it is: a proxy must go on sending people here. */
+static void write_stuck_channels(FILE *out, const struct site *site)
+{
+    Zhurnal__V1__PortalSchool sum;
+    site_routes_sum_notices(site, &sum);
+    for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
+        if ((sum.stuck_channels >> channel & 1) != 0) {
+            (void)fprintf(out, "notices by %s are stuck\n",
+                courier_channel_name((enum courier_channel)channel));
+        }
+    }
+}
+
 void site_routes_take_health(const struct site *site, struct http_request *request)
 {
     char *text = NULL;
@@ -60,6 +92,7 @@ void site_routes_take_health(const struct site *site, struct http_request *reque
                     health_sentence(school->health.fault));
             }
         }
+        write_stuck_channels(out, site);
         (void)fclose(out);
     }
     char proof[PROBE_PROOF_SIZE];

@@ -102,8 +102,8 @@ static void on_sent(void *arg, const struct courier_answer *answer)
     if (answer->outcome != COURIER_SENT) {
         (void)fprintf(stderr,
             "zhurnal-portal: school %" PRIu64 ": a parent's code was not sent by e-mail (answer "
-            "%u). `zhurnal-portal notice` says why\n",
-            wish->portal->config.school, answer->code);
+            "%u): %s\n",
+            wish->portal->config.school, answer->code, answer->reason);
     }
     end(wish);
 }

@@ -14,7 +14,7 @@
 enum { ID_SIZE = 24 };
 
 static const char POLICY[] = "default-src 'none'; style-src 'self'; img-src 'self'; "
-                             "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+                             "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
 static void answer_as_json(
     struct http_request *request, const struct portal *const *schools, size_t count)
@@ -56,43 +56,46 @@ static void write_schools(FILE *out, const struct portal *const *schools, size_t
     (void)fputs("</ul>\n", out);
 }
 
-static void write_page(
-    FILE *out, bool is_missing, const struct portal *const *schools, size_t count)
+/* ---- the frame of a page ---- */
+
+struct page {
+    FILE *out;
+    char *text;
+    size_t size;
+};
+
+/* False: out of memory. Call end_page() in any case. */
+static bool begin_page(struct page *page, const char *heading)
 {
     const char *version = files_embedded_version;
-    (void)fprintf(out,
+    *page = (struct page){0};
+    page->out = open_memstream(&page->text, &page->size);
+    if (page->out == NULL) {
+        return false;
+    }
+    (void)fprintf(page->out,
         "<!doctype html>\n<html lang=\"ru\">\n<meta charset=\"utf-8\">\n"
         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
         "<meta name=\"color-scheme\" content=\"light dark\">\n<title>Школьный журнал</title>\n"
         "<link rel=\"icon\" href=\"/@%s/icon.svg\">\n"
         "<link rel=\"stylesheet\" href=\"/@%s/styles/tokens.css\">\n"
         "<link rel=\"stylesheet\" href=\"/@%s/styles/base.css\">\n"
-        "<body>\n<main><div class=\"signin schools\">\n<h1>Школьный журнал</h1>\n<p>%s%s</p>\n",
-        version, version, version, is_missing ? "По этому адресу школы нет. " : "",
-        count > 0 ? "Выберите школу." : "Ни одна школа ещё не подключена.");
-    if (count > 0) {
-        write_schools(out, schools, count);
-    }
-    (void)fputs("<p><a href=\"/help/\">Помощь</a></p>\n</div></main>\n</body>\n</html>\n", out);
+        "<body>\n<main><div class=\"signin schools\">\n<h1>",
+        version, version, version);
+    html_escape(page->out, heading[0] != '\0' ? heading : "Школьный журнал");
+    (void)fputs("</h1>\n", page->out);
+    return true;
 }
 
-void school_list_answer(struct http_request *request, enum school_list_form form,
-    const struct portal *const *schools, size_t count)
+static void end_page(struct page *page, struct http_request *request, enum grpc_code code)
 {
-    char *page = NULL;
-    size_t size = 0;
-    if (form == SCHOOL_LIST_JSON) {
-        answer_as_json(request, schools, count);
-        return;
+    if (page->out != NULL) {
+        (void)fputs(
+            "<p><a href=\"/help/\">Помощь</a></p>\n</div></main>\n</body>\n</html>\n", page->out);
     }
-    FILE *out = open_memstream(&page, &size);
-    if (out != NULL) {
-        write_page(out, form == SCHOOL_LIST_NOT_FOUND, schools, count);
-    }
-    if (out != NULL && fclose(out) == 0) {
-        const struct http_answer answer = {
-            .status = answer_status(form == SCHOOL_LIST_PAGE ? GRPC_OK : GRPC_NOT_FOUND),
-            .body = bytes_of(page, size),
+    if (page->out != NULL && fclose(page->out) == 0) {
+        const struct http_answer answer = {.status = answer_status(code),
+            .body = bytes_of(page->text, page->size),
             .headers = {{"Content-Type", "text/html; charset=utf-8"},
                 {"Content-Security-Policy", POLICY}, {"X-Content-Type-Options", "nosniff"},
                 {"Referrer-Policy", "no-referrer"}, {"Cache-Control", "no-cache"}}};
@@ -100,5 +103,34 @@ void school_list_answer(struct http_request *request, enum school_list_form form
     } else {
         answer_sentence(request, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
     }
-    free(page);
+    free(page->text);
+}
+
+void school_list_answer_page(
+    struct http_request *request, enum grpc_code code, const char *heading, const char *html)
+{
+    struct page page;
+    if (begin_page(&page, heading)) {
+        (void)fputs(html, page.out);
+    }
+    end_page(&page, request, code);
+}
+
+void school_list_answer(struct http_request *request, enum school_list_form form,
+    const struct portal *const *schools, size_t count)
+{
+    struct page page;
+    if (form == SCHOOL_LIST_JSON) {
+        answer_as_json(request, schools, count);
+        return;
+    }
+    if (begin_page(&page, "")) {
+        (void)fprintf(page.out, "<p>%s%s</p>\n",
+            form == SCHOOL_LIST_NOT_FOUND ? "По этому адресу школы нет. " : "",
+            count > 0 ? "Выберите школу." : "Ни одна школа ещё не подключена.");
+        if (count > 0) {
+            write_schools(page.out, schools, count);
+        }
+    }
+    end_page(&page, request, form == SCHOOL_LIST_PAGE ? GRPC_OK : GRPC_NOT_FOUND);
 }

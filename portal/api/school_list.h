@@ -14,6 +14,10 @@ enum school_list_form {
 void school_list_answer(struct http_request *request, enum school_list_form form,
     const struct portal *const *schools, size_t count);
 
+/* Another page in the same frame, which needs no script. heading is text, and may be empty. */
+void school_list_answer_page(
+    struct http_request *request, enum grpc_code code, const char *heading, const char *html);
+
 /* ---- manifest.c ---- */
 
 /* Answers with the manifest of the app, which has the school's name. Returns false, and does not

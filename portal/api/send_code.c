@@ -15,14 +15,15 @@ struct sending {
     struct portal_config config; /* A copy, because a reload may change the school's meanwhile. */
     struct courier_message message;
     char address[COURIER_ADDRESS_SIZE];
-    char text[TEXT_SIZE];
+    char text[TEXT_SIZE], school_name[PORTAL_NAME_SIZE];
     struct courier_answer answer;
     send_code_cb done;
     void *arg;
     TAILQ_ENTRY(sending) link;
 };
 
-static const struct courier_answer unsent = {.outcome = COURIER_DOWN};
+static const struct courier_answer unsent = {
+    .outcome = COURIER_DOWN, .reason = "the portal stops, or is out of memory"};
 
 static void end(struct sending *sending)
 {
@@ -80,6 +81,8 @@ void send_code_begin(
     sending->message = *message;
     sending->message.address = sending->address;
     sending->message.text = sending->text;
+    sending->message.sender_name = memcpy(sending->school_name, portal->name, PORTAL_NAME_SIZE);
+    sending->message.use = MAILBOX_CODE;
     sending->answer = unsent;
     sending->done = done;
     sending->arg = arg;

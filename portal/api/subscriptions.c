@@ -61,12 +61,13 @@ static json_t *describe(const Zhurnal__V1__Subscription *subscription)
 {
     const ProtobufCEnumValue *channel =
         protobuf_c_enum_descriptor_get_value(channels, subscription->channel);
-    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:i, s:o*}", "channel",
+    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:i, s:o*, s:o*}", "channel",
         channel != NULL ? channel->name : "", "address", subscription->address, "code",
         subscription->code, "topics", list_topics(subscription->topics, subscription->n_topics),
         "digestTopics", list_topics(subscription->digest_topics, subscription->n_digest_topics),
         "digestHour", (int)subscription->digest_hour, "beforeCode",
-        subscription->before_code ? json_true() : NULL);
+        subscription->before_code ? json_true() : NULL, "restsUntilDay",
+        subscription->rests_until_day != 0 ? json_integer(subscription->rests_until_day) : NULL);
 }
 
 struct listing {
@@ -242,7 +243,8 @@ static void prove(struct portal *portal, struct http_request *request,
     const enum courier_channel chosen = channel != NULL ? (enum courier_channel)channel->value : 0;
     if (address == NULL || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
+        refuse(request, GRPC_INVALID_ARGUMENT,
+            "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
         return;
     }
     keys_address_code(&portal->keys, &owner, chosen, address, right);

@@ -28,6 +28,7 @@ struct school_key {
 };
 
 struct contacts;
+struct mailbox;
 
 /* Each school has a copy, with its own school, address, spool and contacts. */
 struct portal_config {
@@ -61,6 +62,9 @@ struct portal_config {
     char netrc[CONFIG_TEXT_SIZE];  /* A file with names and passwords for these servers, or "". */
     char spool[CONFIG_TEXT_SIZE];  /* A directory: notices that are taken over. */
     uint64_t retry_s;              /* Before a notice that was not taken is tried again. */
+    uint64_t daily_limit;          /* Of e-mails from the sender. 0: there is none. */
+    struct sms_setting of_sms;
+    struct mailbox *mailbox; /* It comes from no file: see mailbox.h. */
     /* These come from no file: see cluster_mail.h. */
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp, or "". */
     bool needs_confirmation;  /* Notices go only while the cluster is in confirmed_epoch. */

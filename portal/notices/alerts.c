@@ -131,6 +131,7 @@ static void on_hand_over(uv_work_t *work)
         .address = handing->address,
         .subject = handing->text.subject,
         .text = handing->text.body,
+        .use = MAILBOX_ALERT,
         .only_connects = handing->step == ALERT_TRY_SERVER};
     random_bytes(id, sizeof id);
     (void)hex_encode(id, sizeof id, message.id);

@@ -1,5 +1,8 @@
 #include "portal/notices/courier.h"
 
+#include "base/control_chars.h"
+#include "base/time/time_text.h"
+#include "base/time/wall_clock.h"
 #include "portal/notices/courier_get.h"
 #include "portal/notices/email.h"
 
@@ -64,6 +67,13 @@ bool courier_has(const struct portal_config *config, enum courier_channel channe
     return url_of(config, channel)[0] != '\0';
 }
 
+const char *courier_channel_name(enum courier_channel channel)
+{
+    static const char *const names[COURIER_CHANNELS] = {
+        [COURIER_EMAIL] = "e-mail", [COURIER_SMS] = "SMS", [COURIER_APP] = "app"};
+    return names[channel];
+}
+
 struct url {
     bool is_valid, is_secure, is_mail, is_local;
 };
@@ -87,6 +97,21 @@ static struct url read_url(const char *text)
     curl_free(host);
     curl_url_cleanup(parts);
     return url;
+}
+
+/* The cluster's setting is taken as a whole, so a key without its server would have no effect. */
+static void check_further_keys(const struct portal_config *config, struct config_file *file)
+{
+    const char *key;
+    const char *fault = sms_setting_fault(&config->of_sms, courier_has(config, COURIER_SMS), &key);
+    if (fault != NULL) {
+        config_fault(file, config_line(file, "notices", key), "%s", fault);
+    }
+    if (config->daily_limit != 0 && !courier_has(config, COURIER_EMAIL)) {
+        config_fault(file, config_line(file, "notices", "daily_limit"),
+            "daily_limit needs smtp in the same file: give both here, or both to zhurnalctl set "
+            "mail");
+    }
 }
 
 void courier_check(const struct portal_config *config, struct config_file *file)
@@ -115,6 +140,7 @@ void courier_check(const struct portal_config *config, struct config_file *file)
             "set sender under [notices] to the address from which e-mails come, such as "
             "journal@school.example");
     }
+    check_further_keys(config, file);
     if (line != 0 && config->spool[0] == '\0') {
         config_fault(file, line,
             "set spool under [notices]: a directory that remembers what was handed over");
@@ -182,6 +208,9 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
     answer->russian = "Почтовый сервер школы сейчас не принимает письма. Попробуйте позже.";
     if (courier->command[0] == '\0') {
         what = "no connection to the mail server";
+    } else if (email_block_ms(courier->reply) != 0) {
+        what = "the provider has blocked the mailbox, so it is left alone for a while";
+        answer->is_held = true;
     } else if (code == CURLE_LOGIN_DENIED || is(courier, "AUTH")) {
         what = courier->config->login[0] != '\0'
             ? "the mail server refused the login and password of the setting mail"
@@ -191,12 +220,15 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
     } else if (!is_closing && answer->code != 0 && email_is_wrong_address(courier->reply)) {
         what = "the mail server refused the address";
         answer->outcome = COURIER_REFUSED;
+        answer->is_wrong_address = true;
         answer->russian = "Почтовый сервер не принял этот адрес. Проверьте его.";
-    } else if (!is_closing && answer->code != 0 && (is(courier, "RCPT") || is(courier, "DATA"))) {
-        what = is(courier, "DATA")
+    } else if (!is_closing && (is(courier, "RCPT") || is(courier, "DATA"))) {
+        what = answer->code == 0 ? "the mail server fell silent at this message"
+            : is(courier, "DATA")
             ? "the mail server refused the text"
             : "the mail server refused the address, or this machine or the sender";
         answer->outcome = COURIER_LATER;
+        answer->blames_address = email_blames_address(courier->reply);
         answer->russian =
             "Почтовый сервер не принял письмо. Проверьте адрес. Если он верный, попробуйте позже.";
     }
@@ -271,6 +303,57 @@ static CURLcode send_email(struct courier *courier, const struct courier_message
     return code;
 }
 
+static void explain_hold(
+    struct mailbox *mailbox, enum mailbox_state state, struct courier_answer *answer)
+{
+    char until[TIME_TEXT_SIZE];
+    *answer = (struct courier_answer){.outcome = COURIER_DOWN,
+        .is_held = true,
+        .reason = state == MAILBOX_BLOCKED ? "the provider has blocked the mailbox"
+                                           : "the mailbox has reached its daily_limit",
+        .russian = "Сегодня школа больше не может отправлять письма. Попробуйте завтра."};
+    if (state == MAILBOX_BLOCKED) {
+        snprintf(answer->sentence, sizeof answer->sentence,
+            "%s. An attempt would prolong that, so none is made before %s", answer->reason,
+            time_text(
+                mailbox_blocked_until_ms(mailbox, wall_clock_ms()), TIME_AS_MINUTE_UTC, until));
+    } else {
+        snprintf(answer->sentence, sizeof answer->sentence, "%s", answer->reason);
+    }
+}
+
+static unsigned last_status(const struct courier *courier)
+{
+    long status = 0;
+    (void)curl_easy_getinfo(courier->curl, CURLINFO_RESPONSE_CODE, &status);
+    return status > 0 ? (unsigned)status : 0;
+}
+
+static void hand_over_email(
+    struct courier *courier, const struct courier_message *message, struct courier_answer *answer)
+{
+    struct mailbox *mailbox = courier->config->mailbox;
+    const int64_t taken_ms = wall_clock_ms();
+    const enum mailbox_state state = mailbox_take(mailbox, message->use, taken_ms);
+    if (state != MAILBOX_OPEN) {
+        explain_hold(mailbox, state, answer);
+        return;
+    }
+    const CURLcode code = send_email(courier, message);
+    answer->code = last_status(courier);
+    if (code != CURLE_OK) {
+        judge_email(courier, code, answer);
+    }
+    if (answer->is_held) {
+        mailbox_block(mailbox, email_block_ms(courier->reply), wall_clock_ms());
+    }
+    /* A server that falls silent after the text may have taken it. */
+    if (message->only_connects ||
+        (code != CURLE_OK && (answer->code != 0 || !is(courier, "DATA")))) {
+        mailbox_give_back(mailbox, taken_ms);
+    }
+}
+
 /* ---- providers ---- */
 
 static size_t on_answer(char *data, size_t one, size_t size, void *arg)
@@ -296,44 +379,107 @@ static void read_provider_id(const struct courier *courier, struct courier_answe
     json_decref(object);
 }
 
-static void judge_request(
-    const struct courier *courier, CURLcode code, struct courier_answer *answer)
+/* of_sms is NULL for an app. Providers of SMS tell most refusals in the body, with status 200. */
+static void judge_request(const struct courier *courier, const struct sms_setting *of_sms,
+    CURLcode code, struct courier_answer *answer)
 {
-    enum { BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422 };
-    bool is_refused =
+    enum { BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422, HUNDRED = 100 };
+    static const struct sms_setting none;
+    const struct sms_setting *tests = of_sms != NULL ? of_sms : &none;
+    const bool is_ok = code == CURLE_OK && answer->code / HUNDRED == 2;
+    const bool is_refused =
         answer->code == BAD_REQUEST || answer->code == GONE || answer->code == UNPROCESSABLE;
-    answer->outcome = is_refused ? COURIER_REFUSED : COURIER_DOWN;
-    answer->russian = is_refused ? "Такой номер не принят. Проверьте его."
-                                 : "Сообщения сейчас не отправляются. Попробуйте позже.";
+    answer->outcome = COURIER_DOWN;
+    answer->reason = "the provider takes no messages";
+    if (answer->code == 0) {
+        answer->reason = "no connection to the provider";
+    } else if (sms_setting_answer_has(courier->answer, tests->account_fault)) {
+        answer->reason = "the provider refused the account: check its password and its money";
+    } else if (sms_setting_answer_has(courier->answer, tests->wrong_number)) {
+        answer->reason = "the provider refused the number";
+        answer->outcome = COURIER_REFUSED;
+        answer->is_wrong_address = true;
+    } else if (is_ok &&
+        (tests->success[0] == '\0' || sms_setting_answer_has(courier->answer, tests->success))) {
+        *answer = (struct courier_answer){.outcome = COURIER_SENT, .code = answer->code};
+        read_provider_id(courier, answer);
+        return;
+    } else if (is_ok || is_refused) {
+        /* A wrong template gets 400 for every message, and can be mended. */
+        answer->reason = "the provider refused the message";
+        answer->outcome = is_ok || tests->request[0] != '\0' ? COURIER_LATER : COURIER_REFUSED;
+    }
+    answer->russian = answer->outcome == COURIER_REFUSED
+        ? "Такой номер не принят. Проверьте его."
+        : "Сообщения сейчас не отправляются. Попробуйте позже.";
     if (answer->code != 0) {
-        snprintf(answer->sentence, sizeof answer->sentence, "the provider answered %u: %.200s",
-            answer->code, courier->answer);
+        snprintf(answer->sentence, sizeof answer->sentence, "%s; it answered %u: %.280s",
+            answer->reason, answer->code, courier->answer);
     } else {
-        snprintf(answer->sentence, sizeof answer->sentence, "no connection to the provider: %s",
+        snprintf(answer->sentence, sizeof answer->sentence, "%s: %s", answer->reason,
             curl_easy_strerror(code));
     }
 }
 
-static CURLcode send_request(struct courier *courier, const struct courier_message *message)
+/* The request for a program of the school's own. Returns as sms_setting_write_request(). */
+static enum sms_format write_own_request(const struct courier_message *message, struct buffer *out)
 {
     json_t *object = json_pack("{s:s, s:s, s:s, s:s}", "id", message->id, "channel",
         message->channel == COURIER_SMS ? "sms" : "app", "to", message->address, "text",
         message->text);
     char *body = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
-    struct curl_slist *headers = curl_slist_append(NULL, "Content-Type: application/json");
-    courier->answer_size = 0;
-    courier->answer[0] = '\0';
-    curl_easy_setopt(courier->curl, CURLOPT_URL, url_of(courier->config, message->channel));
-    curl_easy_setopt(courier->curl, CURLOPT_HTTPHEADER, headers);
-    curl_easy_setopt(courier->curl, CURLOPT_POSTFIELDS, body);
-    curl_easy_setopt(courier->curl, CURLOPT_WRITEFUNCTION, on_answer);
-    curl_easy_setopt(courier->curl, CURLOPT_WRITEDATA, courier);
-    CURLcode code =
-        body != NULL && headers != NULL ? curl_easy_perform(courier->curl) : CURLE_OUT_OF_MEMORY;
-    curl_slist_free_all(headers);
+    const bool is_written = body != NULL && buffer_append(out, body, strlen(body) + 1) == STATUS_OK;
     free(body);
     json_decref(object);
+    return is_written ? SMS_JSON : SMS_FORMATS;
+}
+
+static CURLcode send_request(
+    struct courier *courier, const char *provider, enum sms_format format, const char *text)
+{
+    CURLU *url = curl_url();
+    struct curl_slist *headers = curl_slist_append(NULL,
+        format == SMS_JSON ? "Content-Type: application/json"
+                           : "Content-Type: application/x-www-form-urlencoded");
+    const bool is_made = url != NULL && headers != NULL &&
+        curl_url_set(url, CURLUPART_URL, provider, 0) == CURLUE_OK &&
+        (format != SMS_QUERY ||
+            curl_url_set(url, CURLUPART_QUERY, text, CURLU_APPENDQUERY) == CURLUE_OK);
+    if (format != SMS_QUERY) {
+        curl_easy_setopt(courier->curl, CURLOPT_HTTPHEADER, headers);
+        curl_easy_setopt(courier->curl, CURLOPT_POSTFIELDS, text);
+    }
+    curl_easy_setopt(courier->curl, CURLOPT_CURLU, url);
+    curl_easy_setopt(courier->curl, CURLOPT_WRITEFUNCTION, on_answer);
+    curl_easy_setopt(courier->curl, CURLOPT_WRITEDATA, courier);
+    const CURLcode code = is_made ? curl_easy_perform(courier->curl) : CURLE_OUT_OF_MEMORY;
+    curl_easy_setopt(courier->curl, CURLOPT_CURLU, NULL);
+    curl_slist_free_all(headers);
+    curl_url_cleanup(url);
     return code;
+}
+
+static void hand_over_request(
+    struct courier *courier, const struct courier_message *message, struct courier_answer *answer)
+{
+    const struct sms_setting *of_sms =
+        message->channel == COURIER_SMS ? &courier->config->of_sms : NULL;
+    const struct sms_values values = {
+        .to = message->address, .text = message->text, .id = message->id};
+    struct buffer text = {0};
+    CURLcode code = CURLE_OUT_OF_MEMORY;
+    const enum sms_format format = of_sms != NULL && of_sms->request[0] != '\0'
+        ? sms_setting_write_request(of_sms, &values, &text)
+        : write_own_request(message, &text);
+    courier->answer_size = 0;
+    courier->answer[0] = '\0';
+    if (format != SMS_FORMATS) {
+        code = send_request(courier, url_of(courier->config, message->channel), format,
+            (const char *)buffer_bytes(&text).data);
+        answer->code = last_status(courier);
+    }
+    buffer_wipe(&text);
+    judge_request(courier, of_sms, code, answer);
 }
 
 /* ---- both ---- */
@@ -410,11 +556,18 @@ void courier_close(struct courier *courier)
     }
 }
 
+/* A server's words go to a terminal. */
+static void blank_controls(char *text)
+{
+    uint32_t character;
+    for (size_t left = strlen(text); left > 0; left--, text++) {
+        memset(text, ' ', control_chars_at(text, left, &character));
+    }
+}
+
 void courier_send(
     struct courier *courier, const struct courier_message *message, struct courier_answer *answer)
 {
-    bool is_email = message->channel == COURIER_EMAIL;
-    long status = 0;
     *answer = (struct courier_answer){.outcome = COURIER_SENT};
     curl_easy_reset(courier->curl);
     courier_find_authorities(courier->curl);
@@ -429,14 +582,10 @@ void courier_send(
         curl_easy_setopt(courier->curl, CURLOPT_NETRC, (long)CURL_NETRC_OPTIONAL);
         curl_easy_setopt(courier->curl, CURLOPT_NETRC_FILE, courier->config->netrc);
     }
-    CURLcode code = is_email ? send_email(courier, message) : send_request(courier, message);
-    (void)curl_easy_getinfo(courier->curl, CURLINFO_RESPONSE_CODE, &status);
-    answer->code = status > 0 ? (unsigned)status : 0;
-    if (is_email && code != CURLE_OK) {
-        judge_email(courier, code, answer);
-    } else if (!is_email && (code != CURLE_OK || answer->code / 100 != 2)) {
-        judge_request(courier, code, answer);
-    } else if (!is_email) {
-        read_provider_id(courier, answer);
+    if (message->channel == COURIER_EMAIL) {
+        hand_over_email(courier, message, answer);
+    } else {
+        hand_over_request(courier, message, answer);
     }
+    blank_controls(answer->sentence);
 }

@@ -1,5 +1,6 @@
 /* Hands one message over: an e-mail to the school's mail server, by SMTP; an SMS or a message for
- * an app to a provider, by an HTTP request that docs/operating/portal.md describes.
+ * an app to a provider, by an HTTP request that docs/operating/notices.md describes. An e-mail goes
+ * only if config->mailbox allows it.
  *
  * courier_send() blocks for up to a minute: call it on a thread of its own, or on the pool.
  * Threads: one at a time. */
@@ -8,6 +9,7 @@
 
 #include "base/mail_address.h"
 #include "portal/common/config.h"
+#include "portal/notices/mailbox.h"
 
 #include <stdatomic.h>
 
@@ -26,8 +28,10 @@ struct courier_message {
     const char *address;
     const char *subject; /* Of e-mails alone. It is cut after 300 bytes. */
     const char *text;
-    /* Of e-mails alone: the page that ends the subscription. NULL or "": there is none. */
-    const char *unsubscribe;
+    /* Of e-mails alone: the name in From, and the link that ends the subscription. NULL or "":
+     * there is none. */
+    const char *sender_name, *unsubscribe;
+    enum mailbox_use use;
     char id[COURIER_ID_SIZE]; /* The same each time that this message is sent. */
     bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
 };
@@ -41,11 +45,16 @@ enum courier_outcome {
 
 struct courier_answer {
     enum courier_outcome outcome;
+    bool is_wrong_address; /* With COURIER_REFUSED: no other message would be taken there. */
+    bool
+        blames_address; /* With COURIER_LATER: the server itself is well, as with a full mailbox. */
+    bool is_held;  /* With COURIER_DOWN: the mailbox is blocked or at its limit, and knows for how
+                      long. */
     unsigned code; /* The server's last answer: 550. 0: there was none. */
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
     /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
     char sentence[COURIER_SENTENCE_SIZE];
-    const char *reason; /* Of a failed e-mail, for the log: it quotes nothing. Otherwise NULL. */
+    const char *reason; /* Of a failure, for the log: it quotes nothing. Otherwise NULL. */
     const char *russian;
 };
 
@@ -61,6 +70,8 @@ void courier_check(const struct portal_config *config, struct config_file *file)
 struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop);
 void courier_close(struct courier *courier);
 
+/* "e-mail", for the log and /health. */
+const char *courier_channel_name(enum courier_channel channel);
 /* Whether this portal can send there. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether it looks like an address of the channel: parent@example.org, +79281234567. */

@@ -1,5 +1,7 @@
 #include "portal/notices/email.h"
 
+#include "base/control_chars.h"
+
 #include <sodium/utils.h>
 
 #include <stdarg.h>
@@ -7,7 +9,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { LINE_BYTES = 57, LINE_SIZE = 77, DATE_SIZE = 64 };
+enum { LINE_BYTES = 57, LINE_SIZE = 77, HEADER_TEXT_MAX = 300 };
 
 __attribute__((format(printf, 2, 3))) static void add(struct email *email, const char *format, ...)
 {
@@ -50,40 +52,63 @@ static void add_date(struct email *email)
         months[t.tm_mon], t.tm_year + CENTURY, t.tm_hour, t.tm_min, t.tm_sec);
 }
 
-/* An encoded word has room for few letters, and filters of mail read plain text best. */
+/* Encoded words (RFC 2047), each on a line of at most 76 signs, and with whole letters. */
+static void add_words(struct email *email, const char *text)
+{
+    enum { WORD_BYTES = 39, CONTINUES = 0x80, KIND = 0xc0 };
+    char plain[HEADER_TEXT_MAX + 1], line[LINE_SIZE];
+    uint32_t character;
+    size_t size = strnlen(text, HEADER_TEXT_MAX);
+    while (size > 0 && (text[size] & KIND) == CONTINUES) {
+        size--;
+    }
+    snprintf(plain, sizeof plain, "%.*s", (int)size, text);
+    for (size_t at = 0; at < size; at++) {
+        memset(plain + at, ' ', control_chars_at(plain + at, size - at, &character));
+    }
+    for (size_t at = 0, bytes; at < size; at += bytes) {
+        bytes = size - at < WORD_BYTES ? size - at : WORD_BYTES;
+        while (bytes > WORD_BYTES / 2 && (plain[at + bytes] & KIND) == CONTINUES) {
+            bytes--;
+        }
+        add(email, "%s =?UTF-8?B?%s?=", at > 0 ? "\r\n" : "", encode(plain + at, bytes, line));
+    }
+}
+
+/* Filters of mail read plain text best. */
 static void add_subject(struct email *email, const char *subject)
 {
-    enum { SUBJECT_MAX = 300, WORD_BYTES = 39 }; /* So a line stays within 76 letters (RFC 2047). */
-    char line[LINE_SIZE];
     bool is_plain = strstr(subject, "=?") == NULL;
     for (const char *at = subject; *at != '\0'; at++) {
         is_plain = is_plain && *at >= ' ' && *at <= '~';
     }
-    if (is_plain) {
-        add(email, "Subject: %.*s\r\n", SUBJECT_MAX, subject);
-        return;
-    }
     add(email, "Subject:");
-    for (size_t at = 0; at < SUBJECT_MAX && subject[at] != '\0';) {
-        size_t size = strnlen(subject + at, WORD_BYTES);
-        while (size > 1 && ((unsigned char)subject[at + size] & 0xC0) == 0x80) {
-            size--; /* A word holds whole letters. */
-        }
-        add(email, " =?UTF-8?B?%s?=\r\n", encode(subject + at, size, line));
-        at += size;
+    if (is_plain) {
+        add(email, " %.*s", HEADER_TEXT_MAX, subject);
+    } else {
+        add_words(email, subject);
     }
+    add(email, "\r\n");
 }
 
 void email_write(struct email *email, const char *sender, const struct courier_message *message)
 {
     char link[MAIL_LINK_SIZE];
     email->size = email->sent = 0;
-    add(email, "From: <%s>\r\nTo: <%s>\r\n", sender, message->address);
+    add(email, "From:");
+    if (message->sender_name != NULL && message->sender_name[0] != '\0') {
+        add_words(email, message->sender_name);
+        add(email, "\r\n");
+    }
+    add(email, " <%s>\r\nTo: <%s>\r\n", sender, message->address);
     add_subject(email, message->subject);
     add_date(email);
     add(email, "Message-ID: <%s%s>\r\n", message->id, strchr(sender, '@'));
     if (message->unsubscribe != NULL && mail_link_to_ascii(message->unsubscribe, link)) {
         add(email, "List-Unsubscribe: <%s>\r\n", link);
+        if (strncmp(link, "https://", strlen("https://")) == 0) { /* RFC 8058 takes no other. */
+            add(email, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
+        }
     }
     add(email,
         "Auto-Submitted: auto-generated\r\n"
@@ -113,6 +138,9 @@ bool email_is_wrong_address(const char *reply)
     if (reply[0] != '5' || strlen(reply) < NUMBER_SIZE || strcasestr(reply, "sender") != NULL) {
         return false;
     }
+    if (strstr(reply, "-- invalid mailbox") != NULL) { /* Mail.ru gives no code. */
+        return true;
+    }
     const char *code = reply + NUMBER_SIZE;
     size_t size = strcspn(code, " ");
     for (size_t i = 0; i < sizeof codes / sizeof *codes; i++) {
@@ -121,4 +149,34 @@ bool email_is_wrong_address(const char *reply)
         }
     }
     return false;
+}
+
+bool email_blames_address(const char *reply)
+{
+    const char *subject = reply + strnlen(reply, strlen("550 5"));
+    return strcasestr(reply, "sender") == NULL &&
+        (strncmp(subject, ".1.", 3) == 0 || strncmp(subject, ".2.", 3) == 0);
+}
+
+int64_t email_block_ms(const char *reply)
+{
+    /* Each text has a space, so the address that a reply quotes cannot hold one of them. */
+    static const struct {
+        const char *start, *text;
+        int64_t ms;
+    } blocks[] = {
+        {"554 ", "under suspicion of spam", MAILBOX_BLOCK_MAX_MS}, /* Yandex, for 24 hours. */
+        {"5", "blocked by spam statistics", MAILBOX_BLOCK_MAX_MS},
+        {"550 5.4.5 ", " ", MAILBOX_BLOCK_MAX_MS}, /* Gmail. Its last line may be only a link. */
+        {"5", "sending quota exceeded", MAILBOX_BLOCK_MAX_MS},
+        {"5", "sending limit exceeded", MAILBOX_BLOCK_MAX_MS},
+        {"4", "ratelimit exceeded for mailbox", MAILBOX_PERIOD_MS}, /* Mail.ru. */
+    };
+    for (size_t i = 0; i < sizeof blocks / sizeof *blocks; i++) {
+        if (strncmp(reply, blocks[i].start, strlen(blocks[i].start)) == 0 &&
+            strcasestr(reply, blocks[i].text) != NULL) {
+            return blocks[i].ms;
+        }
+    }
+    return 0;
 }

@@ -26,5 +26,10 @@ size_t email_read(char *out, size_t one, size_t count, void *arg);
  * "550 5.1.1 …" does. A server also answers RCPT with its refusals of this machine and of the
  * sender, and those pass when an administrator mends its settings. */
 bool email_is_wrong_address(const char *reply);
+/* Whether its status code is about the recipient's address or mailbox (RFC 3463). */
+bool email_blames_address(const char *reply);
+/* If the line says that the provider has blocked the sender's mailbox: how long to leave it alone.
+ * Otherwise 0. */
+int64_t email_block_ms(const char *reply);
 
 #endif

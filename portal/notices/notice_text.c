@@ -201,7 +201,10 @@ const char *notice_footer(const char *school, const char *link, char out[NOTICE_
     notice_add(out, "\r\n\r\n-- \r\nЭлектронный дневник%s%s\r\n",
         school[0] != '\0' ? ": " : " школы", school);
     notice_add(out, "Вы получили это письмо, потому что подписались на уведомления. ");
-    notice_add(out, "Чтобы отписаться, откройте в дневнике раздел «Уведомления»%s%s\r\n",
-        link[0] != '\0' ? ":\r\n" : ".", link);
+    if (link[0] != '\0') {
+        notice_add(out, "Чтобы отписаться, откройте ссылку:\r\n%s\r\n", link);
+    } else {
+        notice_add(out, "Чтобы отписаться, откройте в дневнике раздел «Уведомления».\r\n");
+    }
     return out;
 }

@@ -13,7 +13,7 @@ const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
 /* The subject of an e-mail: «Марьям. Алгебра: отметка 4» Returns out. */
 const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);
 /* What ends an e-mail: who sends it, and how to end the subscription. The school's name and the
- * link to the page «Уведомления» may be "". Returns out. */
+ * link that ends it may be "". Returns out. */
 const char *notice_footer(const char *school, const char *link, char out[NOTICE_TEXT_SIZE]);
 
 /* ---- pieces, for summaries and SMS. Each adds to the text in out. ---- */

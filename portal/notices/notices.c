@@ -5,7 +5,9 @@
 #include "base/time/wall_clock.h"
 #include "portal/notices/backlog.h"
 #include "portal/notices/message.h"
+#include "portal/notices/pacing.h"
 #include "portal/notices/unsent.h"
+#include "portal/notices/unsubscribe_link.h"
 #include "portal/notices/weekly.h"
 
 #include <inttypes.h>
@@ -18,18 +20,9 @@
 static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it exactly. */
 
 enum {
-    POLL_MS = 1000, /* Between two looks at the journal. */
-    /* A server that takes nothing is left alone for so long, and then twice as long each time. */
-    PAUSE_MS = 1000,
-    PAUSE_MAX_MS = 600000,
+    POLL_MS = 1000,   /* Between two looks at the journal. */
     STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
-    /* So does a notice that was not taken, from `retry` on: at last 64 times as long, an hour. */
-    DOUBLINGS_MAX = 6,
-    REFUSALS_MAX = 3, /* A server that refuses so many new notices in a row takes nothing. */
-    GIVE_UP_MS = 3 * 24 * 60 * 60 * 1000,
-    /* So many are taken over and wait for servers that work. The others stay in the journal. */
-    OPEN_MAX = 1000,
-    /* So many in all. A server that takes nothing does not stop the others before that. */
+    /* So many are taken over and wait. The others stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
 };
@@ -46,10 +39,11 @@ struct notices {
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
     struct backlog backlog; /* What was found there, and is not taken over yet. */
+    uint64_t looked_ms;     /* When the journal last had nothing more. */
+    struct pacing pacing;
+    bool is_mailbox_closed; /* It is blocked, or has no room for notices. */
     struct {
-        size_t open;                 /* Notices that wait, in all batches. */
-        uint64_t until_ms, pause_ms; /* If the server took nothing. */
-        unsigned refusals; /* Of new notices in a row, and not for certain for their addresses. */
+        size_t open;                   /* Notices that wait, in all batches. */
         _Atomic uint64_t paused_at_ms; /* Since when notices wait for that server. 0: none do. */
     } channels[COURIER_CHANNELS];
     /* The atomic members are shared with the loop's thread. */
@@ -93,7 +87,7 @@ static void end_if_finished(struct notices *n, struct batch *batch)
 static void wait_unable(struct notices *n)
 {
     atomic_store(&n->cannot_take, true);
-    (void)nodes_blocking_wait(&n->unsent.caller, PAUSE_MAX_MS);
+    (void)nodes_blocking_wait(&n->unsent.caller, PACING_PAUSE_MAX_MS);
     atomic_store(&n->cannot_take, false);
 }
 
@@ -135,6 +129,8 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
             item->taken_ms = steady_clock_ms();
+            item->key = pacing_key_of(
+                (enum courier_channel)item->notice->ref->channel, item->notice->address);
             n->channels[item->notice->ref->channel].open += !item->is_done;
         }
         end_if_finished(n, batch);
@@ -153,7 +149,9 @@ static void resume(void *arg, const struct spool_batch *spool)
  * would never take one again. */
 static bool is_paused(const struct notices *n, int channel)
 {
-    return n->channels[channel].pause_ms != 0 && n->channels[channel].open > 0;
+    return n->channels[channel].open > 0 &&
+        (pacing_is_failing(&n->pacing, (enum courier_channel)channel) ||
+            (channel == COURIER_EMAIL && n->is_mailbox_closed));
 }
 
 static void publish(struct notices *n)
@@ -214,15 +212,14 @@ static void take(struct notices *n, struct spool_batch spool)
 static bool may_take(const struct notices *n)
 {
     size_t all = 0;
-    size_t working = 0;
     for (int i = 0; i < COURIER_CHANNELS; i++) {
-        if (is_paused(n, i) && atomic_load(&n->has_other_sender)) {
+        if (n->channels[i].open > 0 && atomic_load(&n->has_other_sender) &&
+            pacing_is_avoided(&n->pacing, (enum courier_channel)i, steady_clock_ms())) {
             return false;
         }
         all += n->channels[i].open;
-        working += n->channels[i].pause_ms == 0 ? n->channels[i].open : 0;
     }
-    return working < OPEN_MAX && all < OPEN_OF_ALL_MAX;
+    return all < OPEN_OF_ALL_MAX;
 }
 
 /* The next answer begins after the newest NoticeProgress. */
@@ -275,6 +272,7 @@ static bool look_for_more(struct notices *n)
         is_more = take_found(n, reply);
     }
     arena_reset(&arena);
+    n->looked_ms = is_more ? n->looked_ms : steady_clock_ms();
     return is_more;
 }
 
@@ -283,31 +281,48 @@ static bool look_for_more(struct notices *n)
 /* It has waited for too long, and is given up. */
 static bool is_late(const struct item *item, uint64_t now)
 {
-    return now - item->taken_ms >= GIVE_UP_MS;
+    return now - item->taken_ms >= PACING_GIVE_UP_MS;
 }
 
-static bool is_due(const struct notices *n, const struct item *item, uint64_t now)
-{
-    return !item->is_done &&
-        (is_late(item, now) ||
-            (item->due_ms <= now && n->channels[item->notice->ref->channel].until_ms <= now));
-}
-
-/* First those that were never tried: a server may fail at one message again and again. */
+/* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
+ * at one message again and again. */
 static struct item *find_due(struct notices *n)
 {
-    uint64_t now = steady_clock_ms();
+    const uint64_t now = steady_clock_ms();
     struct item *first = NULL;
     struct batch *batch;
     TAILQ_FOREACH (batch, &n->batches, next) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            if (is_due(n, item, now) && (first == NULL || item->due_ms < first->due_ms)) {
-                first = item;
+            if (item->is_done ||
+                (!is_late(item, now) && !pacing_is_due(&n->pacing, item->key, now))) {
+                continue;
             }
+            if (item->tried_ms == 0 && !pacing_has_failed(&n->pacing, item->key)) {
+                return item;
+            }
+            first = first == NULL || item->tried_ms < first->tried_ms ? item : first;
         }
     }
     return first;
+}
+
+/* False: the quiet hours or the mailbox hold the whole channel back, and it is asked again soon. */
+static bool is_channel_open(struct notices *n, enum courier_channel channel)
+{
+    bool is_open = true;
+    if (channel == COURIER_EMAIL) {
+        const enum mailbox_state state = mailbox_ask(n->config->mailbox, wall_clock_ms());
+        n->is_mailbox_closed = state == MAILBOX_FULL || state == MAILBOX_BLOCKED;
+        is_open = state == MAILBOX_OPEN;
+    } else if (channel == COURIER_SMS && n->unsent.knows_time) {
+        is_open =
+            !sms_setting_is_quiet(&n->config->of_sms, wall_clock_ms() + n->unsent.school_ahead_ms);
+    }
+    if (!is_open) {
+        pacing_hold(&n->pacing, channel, steady_clock_ms() + POLL_MS / 2);
+    }
+    return is_open;
 }
 
 /* Those of one batch stand together. The items may be freed. */
@@ -330,50 +345,34 @@ static void finish(struct notices *n, struct item *const *items, size_t count)
     }
 }
 
-/* The answer may quote an address, so the log has its number alone. */
-static void note_answer(
+/* The answer may quote an address, so the log has only its number and our own words. */
+static enum pacing_verdict note_answer(
     struct notices *n, const struct item *item, const struct courier_answer *answer)
 {
-    static const char *const names[] = {
-        [COURIER_EMAIL] = "e-mail", [COURIER_SMS] = "SMS", [COURIER_APP] = "app"};
-    int channel = (int)item->notice->ref->channel;
-    uint64_t before = n->channels[channel].pause_ms;
-    uint64_t pause = before != 0 ? 2 * before : PAUSE_MS;
-    if (answer->reason != NULL &&
-        (answer->outcome == COURIER_REFUSED ||
-            (answer->outcome == COURIER_LATER && !item->was_refused))) {
-        (void)fprintf(stderr, "zhurnal-portal: school %" PRIu64 ": an e-mail %s: %s (answer %u)\n",
-            n->config->school, answer->outcome == COURIER_LATER ? "waits" : "is given up",
-            answer->reason, answer->code);
-    }
-    if (answer->outcome == COURIER_SENT || answer->outcome == COURIER_REFUSED) {
-        n->channels[channel].pause_ms = 0;
-        n->channels[channel].refusals = 0;
-        return;
-    }
-    /* A notice that is refused again tells nothing new of the server. So a few wrong addresses,
-     * which are tried for days, never hold up the others. */
-    if (answer->outcome == COURIER_LATER &&
-        (item->was_refused || ++n->channels[channel].refusals < REFUSALS_MAX)) {
-        return;
-    }
-    if (before == 0) {
+    static const char *const fates[] = {[PACING_ENDED] = "is given up",
+        [PACING_AGAIN] = "waits",
+        [PACING_REST] = "is given up, and its address rests"};
+    const char *name = courier_channel_name(item->key.channel);
+    const bool was_failing = pacing_is_failing(&n->pacing, item->key.channel);
+    const enum pacing_verdict verdict =
+        pacing_note(&n->pacing, item->key, answer, steady_clock_ms());
+    const bool is_refused = answer->outcome != COURIER_SENT && answer->code != 0 &&
+        (answer->outcome != COURIER_DOWN || answer->is_held);
+    if (is_refused && (verdict != PACING_AGAIN || answer->code != item->result.code)) {
         (void)fprintf(stderr,
-            "zhurnal-portal: notices by %s wait, the server takes none (answer %u). "
-            "`zhurnal-portal notice` says why\n",
-            names[channel], answer->code);
+            "zhurnal-portal: school %" PRIu64 ": a notice by %s %s: %s (answer %u)\n",
+            n->config->school, name, fates[verdict], answer->reason, answer->code);
     }
-    n->channels[channel].pause_ms = pause < PAUSE_MAX_MS ? pause : PAUSE_MAX_MS;
-    n->channels[channel].until_ms = steady_clock_ms() + n->channels[channel].pause_ms;
-}
-
-static void postpone(struct notices *n, struct item *item, bool is_down)
-{
-    uint64_t pause = is_down ? PAUSE_MS : n->config->retry_s * MS_IN_S;
-    unsigned doublings = item->attempts < DOUBLINGS_MAX ? item->attempts : DOUBLINGS_MAX;
-    item->attempts++;
-    item->was_refused |= !is_down;
-    item->due_ms = steady_clock_ms() + (pause << doublings);
+    if (!was_failing && pacing_is_failing(&n->pacing, item->key.channel)) {
+        (void)fprintf(stderr,
+            "zhurnal-portal: notices by %s wait, the server takes none (answer %u): %s. "
+            "`zhurnal-portal notice` says more\n",
+            name, answer->code, answer->reason);
+    }
+    if (verdict == PACING_REST && unsent_rest_address(&n->unsent, item->notice, answer->code)) {
+        pacing_forget(&n->pacing, item->key);
+    }
+    return verdict;
 }
 
 /* Between a fact and its notice hours may pass. False: the message is not to be sent now, or not as
@@ -405,20 +404,25 @@ static bool is_wanted_still(struct notices *n, struct message *message)
 static void send_message(struct notices *n, const Zhurnal__V1__NoticeRef *ref,
     struct courier_message message, struct courier_answer *answer)
 {
-    char link[sizeof n->config->address + sizeof "#/notices"] = "";
+    char link[sizeof n->config->address + sizeof UNSUBSCRIBE_PATH + UNSUBSCRIBE_SECRET_SIZE] = "";
+    char secret[UNSUBSCRIBE_SECRET_SIZE];
     char footer[NOTICE_TEXT_SIZE];
     char checkpoint[WEEKLY_TEXT_SIZE];
     char text[SUMMARY_TEXT_SIZE + NOTICE_TEXT_SIZE + WEEKLY_TEXT_SIZE];
     bool has_checkpoint = false;
     if (message.channel == COURIER_EMAIL) {
         if (n->config->address[0] != '\0') {
-            snprintf(link, sizeof link, "%s#/notices", n->config->address);
+            const struct keys_owner owner = {.school = n->config->school, .person = ref->person};
+            unsubscribe_link_secret(n->unsent.keys, &owner, message.address, secret);
+            snprintf(link, sizeof link, "%s%s%s", n->config->address, &UNSUBSCRIBE_PATH[1], secret);
         }
         has_checkpoint = weekly_text(n->weekly, &n->unsent, ref, checkpoint);
         snprintf(text, sizeof text, "%s%s%s", message.text,
             notice_footer(n->unsent.school_name, link, footer), checkpoint);
         message.text = text;
         message.unsubscribe = link;
+        message.sender_name = n->unsent.school_name;
+        message.use = MAILBOX_NOTICE;
     }
     courier_send(n->courier, &message, answer);
     if (has_checkpoint && answer->outcome == COURIER_SENT) {
@@ -431,9 +435,13 @@ static void hand_over(struct notices *n, struct item *item)
 {
     char subject[NOTICE_TEXT_SIZE];
     char text[SUMMARY_TEXT_SIZE];
-    struct courier_answer answer = {.outcome = COURIER_REFUSED};
+    struct courier_answer answer = {.outcome = COURIER_REFUSED, .code = item->result.code};
+    enum pacing_verdict verdict = PACING_ENDED;
     const struct summary *summary = &n->message.summary;
     const bool is_given_up = is_late(item, steady_clock_ms()); /* Younger notices still wait. */
+    if (!is_given_up && !is_channel_open(n, item->key.channel)) {
+        return;
+    }
     message_gather(&n->message, is_given_up ? NULL : &n->batches, item, wall_clock_ms());
     if (!is_wanted_still(n, &n->message)) {
         return;
@@ -446,13 +454,15 @@ static void hand_over(struct notices *n, struct item *item)
                                        : summary_text(summary, text)};
     message_id(&n->message, message.id);
     /* One that waited for a server that the school has given up would hold up the others. */
-    if (courier_has(n->config, message.channel) && !is_given_up) {
+    if (courier_has(n->config, message.channel) && !is_given_up &&
+        !pacing_rests(&n->pacing, item->key, steady_clock_ms())) {
         send_message(n, item->notice->ref, message, &answer);
-        note_answer(n, item, &answer);
+        verdict = note_answer(n, item, &answer);
     }
-    if (answer.outcome == COURIER_DOWN || answer.outcome == COURIER_LATER) {
+    if (verdict == PACING_AGAIN) {
         for (size_t i = 0; i < summary->count; i++) {
-            postpone(n, n->message.items[i], answer.outcome == COURIER_DOWN);
+            n->message.items[i]->tried_ms = steady_clock_ms();
+            n->message.items[i]->result.code = answer.code;
         }
         return;
     }
@@ -483,6 +493,12 @@ static bool is_held_back(const struct notices *n)
     return n->config->needs_confirmation && n->unsent.epoch != n->config->confirmed_epoch;
 }
 
+/* An attempt at an address that fails may take a minute. New notices do not wait for many such. */
+static bool must_look_first(const struct notices *n, const struct item *item)
+{
+    return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->looked_ms >= POLL_MS;
+}
+
 static void run(void *arg)
 {
     struct notices *n = arg;
@@ -492,6 +508,8 @@ static void run(void *arg)
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
+        } else if (item != NULL && !is_held_back(n) && must_look_first(n, item)) {
+            (void)look_for_more(n);
         } else if (item != NULL && !is_held_back(n)) {
             hand_over(n, item);
         } else if (is_held_back(n) || !look_for_more(n)) {
@@ -521,6 +539,7 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     n->config = config;
     n->unsent.config = config;
     n->unsent.keys = keys;
+    n->pacing.retry_ms = config->retry_s * MS_IN_S;
     n->deliverer = random_id() % ID_MAX + 1;
     TAILQ_INIT(&n->batches);
     int status = spool_open(&n->spool, config->spool, err);
@@ -553,6 +572,7 @@ void notices_stop(struct notices *n)
         (void)uv_thread_join(&n->thread);
     }
     courier_close(n->courier);
+    pacing_deinit(&n->pacing);
     nodes_blocking_close(&n->unsent.caller);
     spool_close(&n->spool);
     if (n->weekly >= 0) {

@@ -323,8 +323,10 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
     return true;
 }
 
-/* Whether the notice still has this subscription, with this address. GRPC_NOT_FOUND: no. */
-static enum grpc_code check_subscription(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+/* Whether the notice still has this subscription, with this address, and that does not rest.
+ * GRPC_NOT_FOUND: no. Otherwise *index is the subscription's. */
+static enum grpc_code check_subscription(
+    struct unsent *unsent, const Zhurnal__V1__Notice *notice, uint64_t *index)
 {
     Zhurnal__V1__ListSubscriptionsRequest request = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
     struct arena arena;
@@ -340,7 +342,9 @@ static enum grpc_code check_subscription(struct unsent *unsent, const Zhurnal__V
     bool holds = false;
     for (size_t i = 0; code == GRPC_OK && i < reply->n_subscriptions && !holds; i++) {
         holds = reply->subscriptions[i]->channel == notice->ref->channel &&
-            strcmp(reply->subscriptions[i]->address, notice->address) == 0;
+            strcmp(reply->subscriptions[i]->address, notice->address) == 0 &&
+            reply->subscriptions[i]->rests_until_day == 0;
+        *index = reply->subscriptions[i]->index;
     }
     arena_reset(&arena);
     return code == GRPC_OK && !holds ? GRPC_NOT_FOUND : code;
@@ -373,7 +377,25 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
 enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
 {
     const Zhurnal__V1__NoticeRef *ref = notice->ref;
-    enum grpc_code code = check_subscription(unsent, notice);
+    uint64_t index;
+    enum grpc_code code = check_subscription(unsent, notice, &index);
     bool is_of_another = ref->pupil != 0 && ref->pupil != ref->person;
     return code == GRPC_OK && is_of_another ? check_access(unsent, ref) : code;
+}
+
+bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code)
+{
+    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    Zhurnal__V1__AddressRested rest = ZHURNAL__V1__ADDRESS_RESTED__INIT;
+    Zhurnal__V1__Event *events[] = {&event};
+    uint8_t entry_id[UUID_SIZE];
+    uuid7(wall_clock_ms(), entry_id);
+    event.day = unsent->knows_time ? unsent_school_day(unsent) : unsent_today();
+    event.kind_case = ZHURNAL__V1__EVENT__KIND_ADDRESS_RESTED;
+    event.address_rested = &rest;
+    rest.person = notice->ref->person;
+    rest.channel = notice->ref->channel;
+    rest.code = code;
+    return check_subscription(unsent, notice, &rest.subscription_index) == GRPC_OK &&
+        record(unsent, entry_id, events, 1, false, &unsent->min_index) == GRPC_OK;
 }

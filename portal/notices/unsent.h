@@ -5,6 +5,7 @@
 #define PORTAL_NOTICES_UNSENT_H
 
 #include "portal/common/nodes_blocking.h"
+#include "portal/notices/pacing.h"
 #include "portal/notices/spool.h"
 #include "proto/credentials/keys.h"
 #include <zhurnal/v1/notice.pb-c.h>
@@ -29,10 +30,9 @@ struct item {
     const Zhurnal__V1__Notice *notice; /* In the arena of its batch. */
     struct batch *batch;
     bool is_done;
-    bool was_refused;         /* For now, and not for good. */
     struct spool_line result; /* With the notice's id from the beginning. */
-    unsigned attempts;
-    uint64_t taken_ms, due_ms; /* When it was taken over, and when it is tried again. */
+    struct pacing_key key;
+    uint64_t taken_ms, tried_ms; /* When it was taken over, and when it last failed. 0: never. */
 };
 
 struct batch {
@@ -70,9 +70,12 @@ enum grpc_code unsent_take_over(
  * False: the caller was stopped, or the outbox is outdated. */
 bool unsent_read(struct unsent *unsent, struct batch *batch);
 
-/* Whether the notice is still to be sent: the subscription holds with this address, and the
- * subscriber may read about the pupil. GRPC_NOT_FOUND: no. */
+/* Whether the notice is still to be sent: the subscription holds with this address, which does not
+ * rest, and the subscriber may read about the pupil. GRPC_NOT_FOUND: no. */
 enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
+
+/* Records an AddressRested. False: the journal has not taken it, as it does below level 11. */
+bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code);
 
 /* Records failures, and ids that providers gave. False: the caller was stopped. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch);

@@ -34,6 +34,7 @@ struct keys {
     uint8_t address_key[KEYS_KEY_SIZE];
     uint8_t mail_key[KEYS_KEY_SIZE];
     uint8_t calendar_key[KEYS_KEY_SIZE];
+    uint8_t unsubscribe_key[KEYS_KEY_SIZE];
     char nobodys_hash[KEYS_HASH_SIZE]; /* Of a password that nobody knows. */
 };
 

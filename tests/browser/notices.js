@@ -70,6 +70,19 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				assert.ok(await parent.isChecked('.pick input'));
 			}
 		],
+		[
+			'a parent is told that the address rests, and ends the rest',
+			async () => {
+				console.log('refuse');
+				await lines.next();
+				await school.reload(parent);
+				await says('Сюда не доходят');
+				if (process.env.PICTURES) await parent.screenshot({path: `${process.env.PICTURES}/rests.png`});
+				await parent.click('button:visible >> text=Адрес верный');
+				await says('Подписка записана');
+				assert.equal(await parent.locator('text=Сюда не доходят').count(), 0);
+			}
+		],
 		['everybody can use the screen', async () => assert.deepEqual(await flaws(parent), [])]
 	];
 	await run(tests, school.windows, setUp);

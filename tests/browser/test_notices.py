@@ -11,13 +11,14 @@ here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
 from alone import Count, Node  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
-from test_notices import ADDRESS, NUMBER, mark, settings  # noqa: E402
+from test_notices import ADDRESS, NUMBER, events_of, mark, settings  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
+from waits import wait_for  # noqa: E402
 
 SKIPPED = 77
 
 
-def browse(count, portal, directory, mail, provider):
+def browse(count, node, portal, directory, mail, provider):
     """notices.js asks for the code that has arrived by a line «code» or «sms», and says what is good by «ok» or «FAIL»."""
     output = pathlib.Path(directory, "output")
     output.write_text(f"http://127.0.0.1:{portal.port}/\n  parent  {portal.code(GUARDIAN, 'parent')}\n", encoding="utf-8")
@@ -31,6 +32,12 @@ def browse(count, portal, directory, mail, provider):
             sms = provider.requests.pop()
             count.expect("the code is one SMS, to the number with +7", sms["to"] == NUMBER and len(sms["text"]) <= 70, sms)
             print(re.search(r"\d{6}", sms["text"])[0], file=browser.stdin, flush=True)
+        elif line == "refuse\n":
+            mail.answer = lambda command, _: "550 5.1.1 no such user" if command == "RCPT" else None
+            mark(node)
+            wait_for(lambda: events_of(node, "address_rested"))
+            mail.answer = lambda command, _: None
+            print(file=browser.stdin, flush=True)
         elif line.startswith(("ok ", "FAIL ")):
             count.expect(line[5:].strip(), line.startswith("ok"))
         else:
@@ -46,7 +53,7 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)
         with Portal(node, directory, settings(f"{directory}/spool", mail, f"sms = {provider.url}\n")) as portal:
-            browse(count, portal, directory, mail, provider)
+            browse(count, node, portal, directory, mail, provider)
             mark(node)
             count.expect("the next mark comes by e-mail", mail.wait_for(1) and mail.messages[0].to == ADDRESS)
     return count.end()

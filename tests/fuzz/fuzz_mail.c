@@ -5,6 +5,8 @@
 #include "proto/credentials/mail_setting.h"
 #include "tests/fuzz/input.h"
 
+#include <stdio.h>
+
 static void expect_harmless(const char *text)
 {
     for (; *text != '\0'; text++) {
@@ -26,6 +28,37 @@ static void check_setting(struct bytes text)
     expect(mail_setting_open(&opened, key, text, NULL) == STATUS_DENIED);
 }
 
+static size_t count_signs(struct bytes request, const char *signs)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < request.size; i++) {
+        count += strchr(signs, request.data[i]) != NULL;
+    }
+    return count;
+}
+
+/* The first line is a template for an SMS. The others are a text, which ends no field of it. */
+static void check_sms(const char *text)
+{
+    struct sms_setting sms = {.success = "ok"};
+    struct buffer plain = {0}, filled = {0};
+    const char *key, *rest = text + strcspn(text, "\n");
+    (void)snprintf(sms.request, sizeof sms.request, "%.*s", (int)(rest - text), text);
+    if (sms.request[0] != '\0' && sms_setting_fault(&sms, true, &key) == NULL) {
+        const enum sms_format format =
+            sms_setting_write_request(&sms, &(struct sms_values){"+7", "", ""}, &plain);
+        expect(format != SMS_FORMATS &&
+            format ==
+                sms_setting_write_request(&sms, &(struct sms_values){"+7", rest, ""}, &filled));
+        const char *signs = format == SMS_JSON ? "\"\r\n" : "&=#+ \r\n";
+        expect(
+            count_signs(buffer_bytes(&plain), signs) == count_signs(buffer_bytes(&filled), signs));
+    }
+    (void)sms_setting_answer_has(rest, sms.request);
+    buffer_deinit(&plain);
+    buffer_deinit(&filled);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char ascii[MAIL_LINK_SIZE];
@@ -41,6 +74,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         expect_harmless(ascii);
     }
     expect(!email_is_wrong_address(text) || text[0] == '5');
+    expect(email_block_ms(text) <= MAILBOX_BLOCK_MAX_MS);
+    check_sms(text);
     check_setting(bytes_of(data, size));
     free(text);
     return 0;

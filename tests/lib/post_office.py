@@ -6,6 +6,7 @@ import json
 import socket
 import socketserver
 import threading
+import urllib.parse
 
 from waits import wait_for
 
@@ -59,7 +60,7 @@ class MailServer:
 
     def keep(self, to, text):
         message = email.message_from_bytes(text, policy=email.policy.default)
-        message.to, message.text = to, message.get_content().strip()
+        message.to, message.text, message.raw = to, message.get_content().strip(), text
         self.messages.append(message)
 
     def close(self):
@@ -101,3 +102,53 @@ class Provider:
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server.server_address[1]}/send"
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
+
+
+class SmsGateway:
+    """Answers as SMS.ru at /sms/send, and as SMSC at /sys/send.php: always with 200. Takes a form or a query.
+    .refusal is None, "number", "money" or "text". Each accepted SMS stands in .taken as (number, text)."""
+    KEY = "s3cr3t-key"
+
+    def __init__(self):
+        self.taken, self.refusal = [], None
+        office = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                sent = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode("ascii")
+                url = urllib.parse.urlsplit(self.path)
+                fields = urllib.parse.parse_qsl("&".join(filter(None, (url.query, sent))), strict_parsing=True)
+                assert len(dict(fields)) == len(fields), fields
+                answer = (office.as_sms_ru if url.path == "/sms/send" else office.as_smsc)(dict(fields))
+                body = json.dumps(answer, ensure_ascii=False, indent=4).encode()
+                self.send_response(200)
+                self.send_header("Content-Length", str(len(body)))
+                self.end_headers()
+                self.wfile.write(body)
+
+            do_GET = do_POST
+
+            def log_message(self, *_):
+                pass
+
+        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        self.origin = f"http://127.0.0.1:{self.server.server_address[1]}"
+        threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
+
+    def as_sms_ru(self, fields):
+        assert fields["json"] == "1"
+        if fields["api_id"] != self.KEY or self.refusal == "money":
+            return {"status": "ERROR", "status_code": 201 if self.refusal else 200}
+        one = {"status": "ERROR", "status_code": {"number": 207, "text": 205}.get(self.refusal)}
+        if not self.refusal:
+            one = {"status": "OK", "status_code": 100, "sms_id": "000000-10000000"}
+            self.taken.append((fields["to"], fields["msg"]))
+        return {"status": "OK", "status_code": 100, "sms": {fields["to"]: one}, "balance": 4122.56}
+
+    def as_smsc(self, fields):
+        assert fields["fmt"] == "3" and fields["charset"] == "utf-8" and fields["login"]
+        code = 2 if fields["psw"] != self.KEY else {"number": 7, "money": 3, "text": 6}.get(self.refusal)
+        if code:
+            return {"error": "refused", "error_code": code, "id": 175}
+        self.taken.append((fields["phones"], fields["mes"]))
+        return {"id": 9, "cnt": 1}

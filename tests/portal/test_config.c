@@ -207,8 +207,8 @@ static void an_indented_key_does_not_replace_the_value_above_it(void **state)
 static void each_key_is_in_the_example_and_works_there_without_its_hash(void **state)
 {
     (void)state;
-    static const char *const companions[] = {
-        "needs both", "set spool", "set sender", "set address", "not among", NULL};
+    static const char *const companions[] = {"needs both", "set spool", "set sender", "set address",
+        "not among", "in the same file", NULL};
     config_fixture_try_example(&f, "deploy/zhurnal-portal.conf", read_file, companions);
 }
 

@@ -13,7 +13,7 @@ from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 ADDRESS, ASCII_ADDRESS = "parent@почта.рф", "parent@xn--80a1acny.xn--p1ai"
-WARNING = "the server takes none (answer 550)"
+WARNING = "waits: the mail server refused the address, or this machine or the sender (answer 550)"
 PORTAL = "https://journal.example/"
 # Debian's own configuration has both rules.
 FAULTS = {
@@ -35,12 +35,14 @@ def a_notice(count, node, portal, exim):
     wait_for(lambda: exim.count() == 2)
     code, notice = exim.messages()
     text = notice.get_content()
-    count.expect("both addresses go out in ASCII",
-                 notice["To"] == ASCII_ADDRESS and notice["From"] == "journal@xn--80atdl2c.xn--p1ai", notice["From"])
+    link = notice["List-Unsubscribe"].strip("<> ")
+    count.expect("From has the school's name, and both addresses go out in ASCII",
+                 notice["To"] == ASCII_ADDRESS and notice["From"] == "Школа <journal@xn--80atdl2c.xn--p1ai>", notice["From"])
     count.expect("a notice names the school and the way to end it",
-                 re.search(f"отметка 4.*дневник: Школа.*отписаться.*{PORTAL}#/notices", text, re.DOTALL), text)
+                 re.search(f"отметка 4.*дневник: Школа.*отписаться.*{link}", text, re.DOTALL), text)
     count.expect("a notice has List-Unsubscribe, and a code has none",
-                 notice["List-Unsubscribe"] == f"<{PORTAL}#/notices>" and code["List-Unsubscribe"] is None)
+                 link.startswith(f"{PORTAL}unsubscribe/")
+                 and notice["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click" and code["List-Unsubscribe"] is None)
 
 
 def await_rest(portal):
@@ -58,8 +60,8 @@ def faults_of_the_server(count, node, portal, exim, log):
                               text=True, check=False).stderr
         count.expect("a test message shows the answer", answer in said and "or this machine" in said, said)
         mark(node, 4)
-        count.expect("the log says that the server takes nothing",
-                     wait_for(lambda: log().count(WARNING) == warnings + 1), log())
+        count.expect("the log names the refusal",
+                     wait_for(lambda: log().count(WARNING) > warnings), log())
         exim.configure("")
         count.expect("all notices arrive once it is mended", wait_for(lambda: exim.count() == before + 4))
     count.expect("and none was given up", not events_of(node, "notice_failed"))
@@ -71,6 +73,7 @@ def a_wrong_address(count, node, portal, exim):
     mark(node)
     failed = wait_for(lambda: events_of(node, "notice_failed"))
     count.expect("a mailbox that does not exist is given up at once", failed and failed[0].code == 550, failed)
+    count.expect("and rests", [rest.code for rest in events_of(node, "address_rested")] == [550])
 
 
 def main():

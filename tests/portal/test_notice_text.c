@@ -89,6 +89,8 @@ static void an_email_has_short_lines(void **state)
     (void)state;
     memset(long_text, 'x', sizeof long_text - 1);
     message.text = long_text;
+    message.sender_name =
+        "МБОУ «Средняя общеобразовательная школа № 1 села Ахты»\r\nBcc: <a@b.example>";
     snprintf(message.id, sizeof message.id, "0a5b");
     email_write(&email, "journal@school.example", &message);
     assert_non_null(strstr(email.text, "\r\nMessage-ID: <0a5b@school.example>\r\n"));
@@ -135,6 +137,7 @@ static void only_a_wrong_address_is_final(void **state)
     (void)state;
     static const char *const final[] = {"550 5.1.1 <a@b.example>: Recipient address rejected: User "
                                         "unknown in local recipient table",
+        "550 Message was not accepted -- invalid mailbox.  Local mailbox a@mail.ru is unavailable",
         "501 5.1.3 Bad recipient address syntax",
         "556 5.1.10 <a@b.example>: Domain does not accept mail"};
     static const char *const passing[] = {"550 relay not permitted",

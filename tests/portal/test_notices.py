@@ -187,8 +187,10 @@ def refused(count, node, portal, mail):
     count.expect("  and both refusals in the log, without the address",
                  "e-mail waits" in log and "e-mail is given up" in log and ADDRESS not in log, log)
     mail.answer = lambda command, argument: None
+    parent = portal.signed_in(GUARDIAN, "parent")
+    record_subscription(parent, EMAIL, ADDRESS, parent.ask("GET", "/api/notices")[1]["subscriptions"][0]["code"])
     await_rest(node, mark(node), portal)
-    count.expect("and the next notice is tried all the same", mail.wait_for(2) and len(mail.messages) == 2)
+    count.expect("and gets notices again when it is subscribed anew", mail.wait_for(2) and len(mail.messages) == 2)
     mail.messages.clear()
 
 

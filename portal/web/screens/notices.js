@@ -7,7 +7,7 @@ import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
-/** @typedef {{address: string, code: string, beforeCode?: boolean}} Address */
+/** @typedef {{address: string, code: string, beforeCode?: boolean, restsUntilDay?: number}} Address */
 /** @typedef {Wishes & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
 
 const EMAIL = 'NOTICE_CHANNEL_EMAIL',
@@ -137,12 +137,13 @@ function addressBox(way, hour) {
 		edit = () => fill(box, addressForm(way, subscribe, way.now && draw));
 	function draw() {
 		if (!way.now) return edit();
-		const {address, code, beforeCode} = way.now,
-			warning =
-				beforeCode &&
-				way.channel === EMAIL &&
-				me.role === 'ROLE_GUARDIAN' &&
-				'Школа выдала вам новый код. Проверьте адрес и нажмите «Адрес верный»: до этого код для входа на него не придёт.';
+		const {address, code, beforeCode, restsUntilDay} = way.now,
+			warning = restsUntilDay
+				? 'Сюда не доходят сообщения, и школа пока их не шлёт. Измените адрес или, если он снова работает, нажмите «Адрес верный».'
+				: beforeCode &&
+					way.channel === EMAIL &&
+					me.role === 'ROLE_GUARDIAN' &&
+					'Школа выдала вам новый код. Проверьте адрес и нажмите «Адрес верный»: до этого код для входа на него не придёт.';
 		return fill(
 			box,
 			h(
@@ -153,7 +154,7 @@ function addressBox(way, hour) {
 					h('div', h('h2', CHANNELS[way.channel][0]), h('small', `${readable(address)}, подтверждён`)),
 					h('div.ways', button('Изменить', edit, 'button.quiet'), button('Отписаться', stop, 'button.quiet'))
 				),
-				warning && h('p', warning),
+				warning && h('p.warn', warning),
 				h('p.choice', {hidden: !warning}, h('button.go', 'Адрес верный')),
 				alert()
 			)
