@@ -110,7 +110,8 @@ static void tell_lesson(struct rules_fixture *f)
     say(f, BY(GUARDIAN, GUARDIAN, GUARDIAN, "тайна-пароля"),
         "{'credential_set': {'person': 31, " LOGIN ", 'secret_part': 1}}");
     say(f, BY(GUARDIAN, GUARDIAN, GUARDIAN, "тайна-адреса"),
-        "{'subscription_set': {'channel': 1, 'topics': [1, 3], 'address_part': 1, 'code': '1'}}");
+        "{'subscription_set': {'channel': 1, 'topics': [1, 3], 'address_part': 1, 'code': '1', "
+        "'digest_topics': [1, 3, 4], 'digest_hour': 18}}");
     say(f, BY(SECRETARY, SECRETARY, ANNA, "тайна-имени", "2015-03-07"),
         "{'person_updated': {'person': 41, 'given_name_part': 1, 'birth_date_part': 2}}");
     report_set_timetable(f, PAGE, MONDAY, 2);
@@ -216,6 +217,8 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(list_printouts, ""),
     HEAD_ASKS(preview_merge, "'person': 43, 'dropped': 41,"),
     ASK(list_notices, reads_list_notices, "'after_index': 1,"),
+    ASK(list_notices, reads_list_notices,
+        "'with_all_topics': true, 'digest': {'hour': 18, 'through_index': 1000},"),
     ASK(list_subscriptions, reads_get_subscriptions, "'person': 31,"),
     ASK(get_credential, reads_get_credential, LOGIN ","),
     ASK(sample_credentials, reads_sample_credentials, ""),

@@ -223,7 +223,8 @@ static void record_both_guardians(struct rules_fixture *f)
     PERSON_SAYS(f, CLASS_TEACHER, CLASS_TEACHER, "41:Ещё отцу",
         "{'message_sent': {'guardians': [32], 'text_part': 1}}");
     PERSON_SAYS(f, FATHER, GUARDIAN, "32:father@example.org",
-        "{'subscription_set': {'channel': 1, 'topics': [1], 'address_part': 1, 'code': '424242'}}");
+        "{'subscription_set': {'channel': 1, 'topics': [1], 'address_part': 1, 'code': '424242', "
+        "'digest_topics': [5], 'digest_hour': 18}}");
     PERSON_SAYS(f, FATHER, GUARDIAN, "41:Жар, со слов отца",
         "{'absence_reported': {'pupil': 41, 'from_day': 20261123, 'to_day': 20261123, "
         "'absence_reason': 2, 'text_part': 1}}");
@@ -318,6 +319,7 @@ static void a_guardians_own_export_has_his_contacts_and_no_secret(void **state)
         "'login_hmac': 'AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='}}");
     const char *text = about(f, FATHER, 0);
     PERSON_HAS(text, "Способ: электронная почта; О чём: отметки; Адрес: father@example.org");
+    PERSON_HAS(text, "В сводке за день: отмена и перенос уроков; Час сводки: 18");
     PERSON_HAS(text, "GuardianLinked: Ученик: Алиева; родитель");
     PERSON_HAS(text, "CredentialSet");
     PERSON_HAS(text, "Ещё отцу");

@@ -1,0 +1,308 @@
+/* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
+#include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
+#include "tests/lib/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { THURSDAY = 20261126, NEXT_MONDAY = 20261130, TEXT_SIZE = 1000 };
+
+#define SUBSCRIBE(wishes) "{'subscription_set': {'channel': 1, 'address_part': 1, " wishes "}}"
+#define DIGEST            SUBSCRIBE("'digest_topics': [1, 2, 3, 4, 5], 'digest_hour': %d")
+#define AT_ONCE           SUBSCRIBE("'topics': [1, 2, 3, 4, 5]")
+#define CORRECTED(event)  "{" event ", 'replaces': %s, 'correction_reason': 1}"
+#define MARK(number) \
+    "'mark_set': {'pupil': 41, 'lesson': 1000, 'mark': {'mark_kind': 1, 'number': " #number "}}"
+#define ROLL_CALL(exceptions) "'attendance_taken': {'lesson': 1000, 'exceptions': [" exceptions "]}"
+#define ANNA_IS(code)         "{'pupil': 41, 'code': " #code "}"
+#define HOMEWORK              "{'homework_set': {'lesson': 1000, 'text': '§ 14', 'due_day': %d}}"
+#define CANCEL                "{'lesson_cancelled': {'page': 130, 'slot': %d}}"
+
+static int set_up(void **state)
+{
+    int status = rules_set_up(state);
+    rules_hold_lesson(*state, LESSON, MONDAY, 2);
+    return status;
+}
+
+static const Zhurnal__V1__ListNoticesResponse *list(
+    struct rules_fixture *f, Zhurnal__V1__ListNoticesRequest *request)
+{
+    return views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), request);
+}
+
+/* As "mark 5 corrected; homework; ". Valid until the next call. */
+static const char *describe(const Zhurnal__V1__ListNoticesResponse *reply)
+{
+    static const char *const topics[] = {"", "mark", "absence", "homework", "message", "change"};
+    static char text[TEXT_SIZE];
+    text[0] = '\0';
+    for (size_t i = 0; i < reply->n_notices; i++) {
+        const Zhurnal__V1__Notice *notice = reply->notices[i];
+        char mark[TEXT_SIZE / 100] = "";
+        if (notice->mark != NULL) {
+            (void)snprintf(mark, sizeof mark, " %c", '0' + (int)notice->mark->number);
+        }
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s%s%s; ",
+            notice->is_comment ? "comment" : topics[notice->topic], mark,
+            notice->corrected ? " corrected" : "", notice->taken_back ? " taken back" : "");
+    }
+    return text;
+}
+
+static const Zhurnal__V1__ListNoticesResponse *list_after(
+    struct rules_fixture *f, uint64_t index, bool with_all_topics)
+{
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.after_index = index;
+    request.with_all_topics = with_all_topics;
+    return list(f, &request);
+}
+
+static const char *newest(struct rules_fixture *f)
+{
+    return describe(list_after(f, f->ledger.last - 1, true));
+}
+
+/* Reads happen at the time of the newest entry. */
+static void go_to(struct rules_fixture *f, uint32_t day, int64_t ms)
+{
+    rules_wait_until(f, day, ms);
+    STORY(f, GUARDIAN, MONDAY, "{'calendar_address_set': {'pupil': 41}}");
+}
+
+static enum rule take_over(
+    struct rules_fixture *f, const Zhurnal__V1__DigestProgress *digests, uint32_t day)
+{
+    struct school_draft *draft = rules_begin(f, 0, ZHURNAL__V1__ROLE__ROLE_SYSTEM, day);
+    Zhurnal__V1__DigestProgress *progress = DRAFT_ADD(draft, digest_progress, DIGEST_PROGRESS);
+    *progress = *digests;
+    return rules_end(f);
+}
+
+/* Does at that time what a front end does. "none": no digest is due. */
+static const char *digest_at(struct rules_fixture *f, uint32_t day, int64_t ms)
+{
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    go_to(f, day, ms);
+    request.with_all_topics = request.with_due_digest = true;
+    const Zhurnal__V1__ListNoticesResponse *reply = list(f, &request);
+    if (reply->due_digest == NULL) {
+        return "none";
+    }
+    Zhurnal__V1__DigestProgress digests = *reply->due_digest;
+    const uint32_t due_day = reply->due_digest_day;
+    assert_int_equal(take_over(f, &digests, due_day), 0);
+    assert_int_equal(take_over(f, &digests, due_day), RULE_TAKEN_OVER);
+    request.digest = &digests;
+    reply = list(f, &request);
+    assert_int_equal(reply->through_index, digests.through_index);
+    return describe(reply);
+}
+
+/* ---- digests ---- */
+
+static void a_digest_is_due_once_at_its_hour_of_the_school(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(newest(f), "");
+    assert_string_equal(digest_at(f, MONDAY, AT(17, 59)), "none");
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "mark 4; ");
+    assert_string_equal(digest_at(f, MONDAY, AT(23, 0)), "none");
+    assert_string_equal(digest_at(f, TUESDAY, AT(17, 0)), "none");
+    assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "");
+}
+
+static void a_missed_hour_is_made_up_for(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(digest_at(f, TUESDAY, AT(7, 0)), "mark 4; ");
+    assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "");
+}
+
+static void a_subscription_without_a_digest_gets_none(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(digest_at(f, MONDAY, AT(19, 0)), "none");
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    assert_string_equal(digest_at(f, MONDAY, AT(20, 0)), "none");
+    assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "");
+}
+
+static void a_digest_has_the_last_value(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    struct rules_event mark = STORY(f, TEACHER, MONDAY, "{" MARK(2) "}");
+    mark = STORY(f, TEACHER, MONDAY, CORRECTED(MARK(3)), story_ref(mark));
+    mark = STORY(f, TEACHER, MONDAY, CORRECTED(MARK(4)), story_ref(mark));
+    const struct rules_event slip = STORY(f, TEACHER, MONDAY, HOMEWORK, WEDNESDAY);
+    assert_int_equal(story_void(f, TEACHER, MONDAY, slip), 0);
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "mark 4; ");
+    mark = STORY(f, TEACHER, MONDAY, CORRECTED(MARK(5)), story_ref(mark));
+    assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "mark 5 corrected; ");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, mark), 0);
+    assert_string_equal(digest_at(f, WEDNESDAY, AT(18, 0)), "mark 5 taken back; ");
+}
+
+static void an_absence_outlasts_the_correction_of_another(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    const struct rules_event first = STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    STORY(f, TEACHER, MONDAY, CORRECTED(ROLL_CALL(ANNA_IS(1) ", {'pupil': 42, 'code': 1}")),
+        story_ref(first));
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "absence; ");
+}
+
+static void another_hour_loses_and_doubles_nothing(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "mark 4; ");
+    STORY(f, TEACHER, MONDAY, HOMEWORK, THURSDAY);
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 20);
+    assert_string_equal(digest_at(f, MONDAY, AT(20, 0)), "homework; ");
+    STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    go_to(f, TUESDAY, AT(19, 0));
+    STORY(f, GUARDIAN, TUESDAY, DIGEST, 18);
+    assert_string_equal(digest_at(f, TUESDAY, AT(20, 0)), "none");
+    assert_string_equal(digest_at(f, WEDNESDAY, AT(18, 0)), "absence; ");
+}
+
+static void a_digest_needs_its_topics_and_an_hour(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, DIGEST, 0), RULE_VALUE_MISSING);
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, DIGEST, 24), RULE_VALUE_MISSING);
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, SUBSCRIBE("'topics': [1], 'digest_hour': 18")),
+        RULE_VALUE_MISSING);
+    digests.through_index = 1;
+    assert_int_equal(take_over(f, &digests, MONDAY), RULE_VALUE_MISSING);
+    digests.hour = 18;
+    assert_int_equal(take_over(f, &digests, TUESDAY), RULE_IN_FUTURE);
+    digests.through_index = f->ledger.last + 1;
+    assert_int_equal(take_over(f, &digests, MONDAY), RULE_VALUE_MISSING);
+}
+
+static void level_10_knows_no_digest_and_no_new_topic(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, 10);
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, DIGEST, 18), RULE_VALUE_MISSING);
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, AT_ONCE), RULE_VALUE_MISSING);
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'topics': [1, 2, 3, 4]"));
+}
+
+/* ---- what is news ---- */
+
+static void a_cancelled_lesson_says_when_to_come(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    STORY(f, DEPUTY, MONDAY,
+        "{'bell_schedule_set': {'weekdays': [1], 'bells': [{'slot': 1, 'from_minute': 480, "
+        "'to_minute': 520}, {'slot': 2, 'from_minute': 530, 'to_minute': 570}]}}");
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, DEPUTY, NEXT_MONDAY,
+        "{'lesson_moved': {'page': 130, 'slot': 3, 'to_day': 20261201, 'to_slot': 5}}");
+    const Zhurnal__V1__Notice *notice = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_int_equal(notice->moved_to_slot, 5);
+    assert_int_equal(notice->last_day, 20261201);
+    assert_false(notice->changes_start);
+
+    const struct rules_event cancelled = STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    notice = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_int_equal(notice->ref->pupil, ANNA);
+    assert_int_equal(notice->slot, 1);
+    assert_true(notice->changes_start);
+    assert_int_equal(notice->first_slot, 2);
+    assert_int_equal(notice->first_minute, 530);
+
+    assert_int_equal(story_void(f, DEPUTY, NEXT_MONDAY, cancelled), 0);
+    notice = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_true(notice->taken_back);
+    assert_int_equal(notice->first_minute, 480);
+}
+
+static void an_old_front_end_gets_only_what_it_knows(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    const uint64_t before = f->ledger.last;
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    STORY(f, TEACHER, MONDAY, "{'comment_added': {'pupil': 41, 'lesson': 1000, 'text_part': 1}}");
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(describe(list_after(f, before, true)), "change; comment; mark 4; ");
+    assert_string_equal(describe(list_after(f, before, false)), "mark 4; ");
+}
+
+static void a_reported_absence_is_not_told_back(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    const struct rules_event report = STORY(f, GUARDIAN, 20261030,
+        "{'absence_reported': {'pupil': 41, 'from_day': 20261123, 'to_day': 20261124, "
+        "'absence_reason': 2}}");
+    STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    const uint64_t before = f->ledger.last - 1;
+    assert_string_equal(newest(f), "");
+    STORY(f, GUARDIAN, 20261030, CORRECTED("'absence_reported': {'pupil': 41}"), story_ref(report));
+    assert_string_equal(describe(list_after(f, before, true)), "absence; ");
+}
+
+static void past_homework_is_no_news(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'topics': [3], 'digest_topics': [3], 'digest_hour': 18"));
+    const uint64_t before = f->ledger.last;
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "");
+    STORY(f, TEACHER, MONDAY, HOMEWORK, TUESDAY);
+    go_to(f, TUESDAY, AT(7, 0));
+    assert_string_equal(describe(list_after(f, before, false)), "homework; ");
+    assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "");
+    go_to(f, WEDNESDAY, AT(0, 0));
+    assert_string_equal(describe(list_after(f, before, false)), "");
+}
+
+static void homework_counts_its_files(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, TEACHER, MONDAY,
+        "{'homework_set': {'lesson': 1000, 'due_day': 20261125, 'attachments': [{'name': 'a.pdf', "
+        "'size': 5, 'sha256': 'AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE='}]}}");
+    assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->files, 1);
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
+    const struct CMUnitTest tests[] = {
+        TEST(a_digest_is_due_once_at_its_hour_of_the_school),
+        TEST(a_missed_hour_is_made_up_for),
+        TEST(a_subscription_without_a_digest_gets_none),
+        TEST(a_digest_has_the_last_value),
+        TEST(an_absence_outlasts_the_correction_of_another),
+        TEST(another_hour_loses_and_doubles_nothing),
+        TEST(a_digest_needs_its_topics_and_an_hour),
+        cmocka_unit_test_setup_teardown(
+            level_10_knows_no_digest_and_no_new_topic, rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_cancelled_lesson_says_when_to_come),
+        TEST(an_old_front_end_gets_only_what_it_knows),
+        TEST(a_reported_absence_is_not_told_back),
+        TEST(past_homework_is_no_news),
+        TEST(homework_counts_its_files),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

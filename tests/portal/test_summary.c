@@ -1,0 +1,251 @@
+/* Which notices make one message, and what it says by e-mail and by SMS. */
+#include "portal/notices/backlog.h"
+#include "portal/notices/message.h"
+#include "tests/lib/random.h"
+#include "tests/lib/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
+
+enum { MONDAY = 20261012, TUESDAY = 20261013, NOTICES_MAX = 200 };
+
+static const char SCHOOL[] = "МБОУ «СОШ № 38» г. Грозного";
+static char maya[] = "Майя", lev[] = "Лев", algebra[] = "Алгебра", task[] = "§ 14";
+static char text[SUMMARY_TEXT_SIZE];
+
+static struct {
+    Zhurnal__V1__Notice notice;
+    Zhurnal__V1__NoticeRef ref;
+    Zhurnal__V1__Mark mark;
+} made[NOTICES_MAX];
+static const Zhurnal__V1__Notice *notices[NOTICES_MAX];
+static struct summary summary;
+
+static int set_up(void **state)
+{
+    (void)state;
+    summary = (struct summary){.notices = notices};
+    return 0;
+}
+
+/* Without a name it is a message. */
+static Zhurnal__V1__Notice *add(char *name, Zhurnal__V1__NoticeTopic topic, uint32_t day)
+{
+    const size_t i = summary.count++;
+    Zhurnal__V1__Notice *notice = &made[i].notice;
+    zhurnal__v1__notice__init(notice);
+    made[i].ref = (Zhurnal__V1__NoticeRef){.pupil = (uintptr_t)name, .person = 1};
+    made[i].mark.number = 4;
+    notice->ref = &made[i].ref;
+    notice->mark = &made[i].mark;
+    notice->given_name = name != NULL ? name : notice->given_name;
+    notice->subject_name = algebra;
+    notice->homework = task;
+    notice->topic = topic;
+    notice->day = day;
+    notice->slot = 1;
+    notices[i] = notice;
+    return notice;
+}
+
+static void cancel_first_lesson(void)
+{
+    Zhurnal__V1__Notice *notice = add(lev, TOPIC(TIMETABLE), TUESDAY);
+    notice->changes_start = true;
+    notice->first_slot = 2;
+    notice->first_minute = 530;
+}
+
+/* ---- what it says ---- */
+
+static void a_digest_has_all_children(void **state)
+{
+    (void)state;
+    add(maya, TOPIC(HOMEWORK), MONDAY)->due_day = TUESDAY;
+    made[0].notice.files = 1;
+    add(lev, TOPIC(MARK), 20261009)->corrected = true;
+    add(maya, TOPIC(MARK), MONDAY);
+    add(NULL, TOPIC(MESSAGE), MONDAY);
+    add(maya, TOPIC(MESSAGE), MONDAY)->is_comment = true;
+    cancel_first_lesson();
+    summary.digest_day = MONDAY;
+    assert_string_equal(summary_subject(&summary, text),
+        "Сводка за 12 октября. Майя и Лев: 1 изменение уроков, 2 отметки, 1 задание, "
+        "1 комментарий, 1 сообщение");
+    assert_string_equal(summary_text(&summary, text),
+        "Сводка за 12 октября\r\n\r\n"
+        "Вам 1 сообщение из школы. Прочитайте в дневнике.\r\n\r\n"
+        "Майя\r\n"
+        "  Отметки\r\n  – Алгебра: отметка 4\r\n"
+        "  Задания\r\n  – Алгебра: домашнее задание на 13 октября, с файлом: § 14\r\n"
+        "  Комментарии\r\n  – Алгебра: комментарий учителя. Прочитайте его в дневнике.\r\n\r\n"
+        "Лев\r\n"
+        "  Расписание\r\n  – Алгебра, 13 октября: 1-й урок отменён, приходить к 8:50\r\n"
+        "  Отметки\r\n  – Алгебра, 9 октября: отметка исправлена: 4");
+}
+
+static void a_single_notice_has_its_fact_in_the_subject(void **state)
+{
+    (void)state;
+    add(maya, TOPIC(MARK), MONDAY);
+    assert_string_equal(summary_subject(&summary, text), "Майя. Алгебра: отметка 4");
+    assert_string_equal(summary_text(&summary, text), "Майя. Алгебра, 12 октября: отметка 4");
+    assert_string_equal(
+        summary_sms(&summary, SCHOOL, text), "Школа 38. Майя: 12.10 Алгебра, отметка 4");
+    assert_string_equal(summary_sms(&summary, "Лицей", text), "Майя: 12.10 Алгебра, отметка 4");
+}
+
+static void an_sms_says_when_to_come(void **state)
+{
+    (void)state;
+    cancel_first_lesson();
+    assert_string_equal(summary_sms(&summary, SCHOOL, text),
+        "Школа 38. Лев: 13.10 1-й урок отменён, приходить к 8:50");
+    add(lev, TOPIC(TIMETABLE), TUESDAY);
+    assert_string_equal(summary_sms(&summary, SCHOOL, text),
+        "Школа 38. Лев: на 13.10 изменений уроков 2, приходить к 8:50");
+}
+
+static void a_backlog_is_counted(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 14; i++) {
+        add(maya, TOPIC(MARK), 20261001);
+    }
+    add(maya, TOPIC(ABSENCE), MONDAY);
+    add(maya, TOPIC(ABSENCE), MONDAY);
+    assert_string_equal(summary_sms(&summary, SCHOOL, text),
+        "Школа 38. Майя: за 1-12.10 отметок 14, пропусков 2. См. дневник");
+    assert_string_equal(
+        summary_subject(&summary, text), "Записи за 1–12 октября. Майя: 14 отметок, 2 пропуска");
+}
+
+static char *random_text(struct random_stream *random, unsigned most, char *out)
+{
+    static const char *const letters[] = {"ж", "a", " ", "№", "😀"};
+    size_t size = 0;
+    for (size_t left = random_below(random, most + 1); left > 0; left--) {
+        size += (size_t)snprintf(out + size, sizeof "😀", "%s", letters[random_below(random, 5)]);
+    }
+    out[size] = '\0';
+    return out;
+}
+
+/* As a provider counts them. Each letter must be whole. */
+static size_t count_letters(const char *said)
+{
+    size_t letters = 0;
+    for (const unsigned char *at = (const unsigned char *)said; *at != '\0';) {
+        const int size = *at < 0x80 ? 1 : *at < 0xE0 ? 2 : *at < 0xF0 ? 3 : 4;
+        assert_true((*at++ & 0xC0) != 0x80);
+        for (int i = 1; i < size; i++) {
+            assert_true((*at++ & 0xC0) == 0x80);
+        }
+        letters += size == 4 ? 2 : 1;
+    }
+    return letters;
+}
+
+static void any_sms_has_at_most_70_letters(void **state)
+{
+    static char names[2][200], subject[400], homework[2400];
+    struct random_stream random;
+    for (uint64_t seed = 1; seed <= 2000; seed++) {
+        random.state = seed;
+        set_up(state);
+        random_text(&random, 30, names[0]);
+        random_text(&random, 30, names[1]);
+        random_text(&random, 60, subject);
+        random_text(&random, 590, homework);
+        for (size_t left = seed % 2 != 0 ? 1 : 1 + random_below(&random, seed % 50 == 0 ? 200 : 20);
+             left > 0; left--) {
+            Zhurnal__V1__Notice *notice = add(names[random_below(&random, 2)],
+                (Zhurnal__V1__NoticeTopic)(1 + random_below(&random, 5)),
+                random_below(&random, 2) != 0 ? 20260928 : MONDAY);
+            notice->subject_name = subject;
+            notice->homework = homework;
+            notice->corrected = random_below(&random, 2) != 0;
+            notice->taken_back = random_below(&random, 4) == 0;
+            notice->is_comment = notice->topic == TOPIC(MESSAGE) && notice->corrected;
+            notice->changes_start = notice->topic == TOPIC(TIMETABLE) && notice->corrected;
+            notice->due_day = notice->moved_to_day = TUESDAY;
+            notice->first_slot = notice->files = random_below(&random, 3);
+        }
+        assert_in_range(count_letters(summary_sms(&summary, SCHOOL, text)), 1, 70);
+        assert_true(count_letters(summary_subject(&summary, text)) > 0);
+        assert_true(count_letters(summary_text(&summary, text)) > 0);
+    }
+}
+
+/* ---- which notices go together ---- */
+
+/* How many go with the first one, if each waits in a batch of its own. */
+static size_t gather(uint32_t digest_hour, int64_t now_ms)
+{
+    static struct message message;
+    static struct batch batches[NOTICES_MAX];
+    static struct item items[NOTICES_MAX];
+    struct batch_list list = TAILQ_HEAD_INITIALIZER(list);
+    for (size_t i = 0; i < summary.count; i++) {
+        items[i] = (struct item){.notice = notices[i], .batch = &batches[i]};
+        batches[i] =
+            (struct batch){.spool.digest_hour = digest_hour, .items = &items[i], .count = 1};
+        TAILQ_INSERT_TAIL(&list, &batches[i], next);
+    }
+    message_gather(&message, &list, &items[0], now_ms);
+    return message.summary.count;
+}
+
+static void only_a_digest_or_a_backlog_goes_together(void **state)
+{
+    (void)state;
+    for (int i = 0; i < MESSAGE_BACKLOG_MIN; i++) {
+        add(i == 0 ? lev : maya, TOPIC(MARK), MONDAY)->recorded_at_ms = 1;
+    }
+    add(maya, TOPIC(MARK), MONDAY)->ref->person = 2;
+    add(maya, TOPIC(MARK), MONDAY)->ref->channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
+    add(maya, TOPIC(MARK), MONDAY)->address = task;
+    cancel_first_lesson();
+    assert_int_equal(gather(0, MESSAGE_BACKLOG_AGE_MS), 1);
+    assert_int_equal(gather(0, MESSAGE_BACKLOG_AGE_MS + 1), MESSAGE_BACKLOG_MIN);
+    assert_int_equal(gather(18, 1), MESSAGE_BACKLOG_MIN + 1);
+    made[1].notice.day = 20261009;
+    assert_int_equal(gather(0, 1), MESSAGE_BACKLOG_MIN);
+}
+
+static void the_rest_of_a_backlog_is_waited_for_but_not_for_ever(void **state)
+{
+    (void)state;
+    Zhurnal__V1__Notice *notice = add(maya, TOPIC(MARK), MONDAY);
+    const Zhurnal__V1__ListNoticesResponse reply = {.n_notices = 1, .notices = &notice};
+    struct backlog backlog = {0};
+    uint64_t now = 1;
+    assert_false(backlog_is_whole(&backlog, false, now, UINT64_MAX));
+    backlog_note(&backlog, &reply, MONDAY, now);
+    assert_true(backlog_is_whole(&backlog, false, now, UINT64_MAX));
+    assert_false(backlog_is_whole(&backlog, true, now, UINT64_MAX));
+    for (; now <= BACKLOG_WAIT_MAX_MS; now += BACKLOG_QUIET_MS / 2) {
+        backlog_note(&backlog, &reply, TUESDAY, now);
+        assert_false(backlog_is_whole(&backlog, false, now, UINT64_MAX));
+        assert_true(backlog_is_whole(&backlog, false, now + BACKLOG_QUIET_MS, UINT64_MAX));
+    }
+    backlog_note(&backlog, &reply, TUESDAY, now);
+    assert_true(backlog_is_whole(&backlog, false, now, UINT64_MAX));
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup(name, set_up)
+    const struct CMUnitTest tests[] = {
+        TEST(a_digest_has_all_children),
+        TEST(a_single_notice_has_its_fact_in_the_subject),
+        TEST(an_sms_says_when_to_come),
+        TEST(a_backlog_is_counted),
+        TEST(any_sms_has_at_most_70_letters),
+        TEST(only_a_digest_or_a_backlog_goes_together),
+        TEST(the_rest_of_a_backlog_is_waited_for_but_not_for_ever),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
