@@ -62,6 +62,13 @@ static int begin(struct import *import, bool founds)
         : import_status(lists_read(import->lists, import->files.at, import->files.count));
 }
 
+static void show_tables(const struct import *import, const json_t *preview)
+{
+    if (import->request.dry_run && !import->request.quiet && !import->context.json) {
+        import_show_tables(preview);
+    }
+}
+
 static int refuse(const struct import *import, const json_t *preview)
 {
     import_show_refusal(preview, import->request.path);
@@ -86,6 +93,7 @@ static int check(struct import *import)
         return EXIT_OK;
     }
     json_t *preview = lists_preview(import->lists);
+    show_tables(import, preview);
     import_show_doubts(preview, false);
     code = refuse(import, preview);
     json_decref(preview);
@@ -171,6 +179,7 @@ static int show_and_record(struct import *import, json_t *preview)
 {
     const struct import_request *request = &import->request;
     const bool has_faults = json_integer_value(json_object_get(preview, "fault_count")) > 0;
+    show_tables(import, preview);
     int code = request->quiet || import->context.json || has_faults
         ? EXIT_OK
         : import_show_plan(preview, request->undo);
@@ -332,7 +341,7 @@ const struct command import_command = {
             "  --found      records only the school itself and its head, as the founder:\n"
             "                   zhurnalctl --as founder import school.json --found\n"
             "                   zhurnalctl --as frontend import school.json\n"
-            "  --dry-run    shows what would be recorded\n"
+            "  --dry-run    shows each table as it would be recorded, and its choices\n"
             "  --school ID  instead of the sourcedId in orgs\n"
             "  --answer KEY=VALUE\n"
             "               answers a question of the preview. Also: class=5А for a list\n"

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { FAULTS_SAID = 20, LINE_SIZE = 8192 };
+enum { FAULTS_SAID = 20, LINE_SIZE = 8192, COLUMNS_AT_ONCE = 8 };
 
 static const char *text_of(const json_t *object, const char *key)
 {
@@ -67,8 +67,9 @@ static void say_with_choices(const json_t *note, const char *kind)
             strcmp(value, answer) == 0 ? " (this holds)" : "");
     }
     if (text_of(note, "input")[0] != '\0') {
-        say("    --answer %s=%-8s the right date%s%s", key, "DATE",
-            answer[0] != '\0' ? "; given: " : "", answer);
+        const bool is_class = strcmp(text_of(note, "input"), "class") == 0;
+        say("    --answer %s=%-8s the right %s%s%s", key, is_class ? "CLASS" : "DATE",
+            is_class ? "class" : "date", answer[0] != '\0' ? "; given: " : "", answer);
     }
 }
 
@@ -139,6 +140,87 @@ static int print_counts(const json_t *preview)
     const int status = table_write(&table, stdout);
     table_deinit(&table);
     return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static void print_text(const char *before, const char *text, const char *after)
+{
+    (void)fputs(before, stdout);
+    text_write(text, strlen(text), stdout);
+    (void)fputs(after, stdout);
+}
+
+static void print_setting(const json_t *preview, const json_t *setting)
+{
+    const json_t *choices =
+        json_array_get(json_object_get(preview, "choices"), (size_t)number_of(setting, "choices"));
+    const char *value = text_of(setting, "value");
+    for (size_t i = 0; i < json_array_size(choices); i++) {
+        if (strcmp(text_of(json_array_get(choices, i), "value"), text_of(setting, "value")) == 0) {
+            value = text_of(json_array_get(choices, i), "text");
+        }
+    }
+    printf("  %s: ", text_of(setting, "label"));
+    print_text("", value[0] != '\0' ? value : "?", "");
+    printf(" (%s; --answer %s=…)\n", text_of(setting, "state"), text_of(setting, "key"));
+}
+
+/* The label of the row, and its cells from `first` on. */
+static const char *cells_of(const json_t *row, size_t first, char line[LINE_SIZE])
+{
+    size_t size =
+        (size_t)snprintf(line, LINE_SIZE, "  %s", json_string_value(json_array_get(row, 0)));
+    for (size_t i = first;
+         i < first + COLUMNS_AT_ONCE && i < json_array_size(row) && size < LINE_SIZE; i++) {
+        size += (size_t)snprintf(
+            line + size, LINE_SIZE - size, "\t%s", json_string_value(json_array_get(row, i)));
+    }
+    return line;
+}
+
+static void print_cells(const json_t *shown)
+{
+    const json_t *head = json_object_get(shown, "head");
+    const json_t *rows = json_object_get(shown, "rows");
+    char line[LINE_SIZE];
+    for (size_t first = 1; first < json_array_size(head); first += COLUMNS_AT_ONCE) {
+        struct cli_table table;
+        table_init(&table, cells_of(head, first, line));
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            table_add(&table, "%s", cells_of(json_array_get(rows, i), first, line));
+        }
+        (void)table_write(&table, stdout);
+        table_deinit(&table);
+    }
+    if (number_of(shown, "row_count") > (long long)json_array_size(rows)) {
+        printf("  … %lld rows in all: --answer show=%s\n", number_of(shown, "row_count"),
+            text_of(shown, "key"));
+    }
+}
+
+void import_show_tables(const json_t *preview)
+{
+    const json_t *tables = json_object_get(preview, "tables");
+    for (size_t i = 0; i < json_array_size(tables); i++) {
+        const json_t *table = json_array_get(tables, i);
+        const json_t *settings = json_object_get(table, "settings");
+        printf("Table %zu, %s: ", i + 1, text_of(table, "kind"));
+        print_text("", text_of(table, "where"), "");
+        printf(", rows %lld-%lld\n", number_of(table, "first_row"), number_of(table, "last_row"));
+        if (text_of(table, "heading")[0] != '\0') {
+            print_text("  heading: ", text_of(table, "heading"), "\n");
+        }
+        if (json_is_true(json_object_get(table, "left_out"))) {
+            (void)puts("  left out\n");
+            continue;
+        }
+        for (size_t k = 0; k < json_array_size(settings); k++) {
+            print_setting(preview, json_array_get(settings, k));
+        }
+        print_cells(table);
+        printf("  %s; --answer %s=skip leaves it out\n\n", text_of(table, "summary"),
+            text_of(table, "key"));
+    }
+    (void)fflush(stdout);
 }
 
 int import_show_plan(const json_t *preview, bool takes_back)

@@ -140,15 +140,15 @@ json_t *columns_describe(const struct columns_source *source, struct notes *note
         const struct sheet *sheet = &source->book->sheets[i];
         json_t *table = NULL;
         for (size_t k = 0; k < source->table_count && table == NULL; k++) {
-            if (source->tables[k].sheet == sheet) {
+            if (sheet_whole(source->tables[k].sheet) == sheet) {
                 table = describe_table(&description, &source->tables[k]);
                 description.has_failed |= table == NULL;
             }
         }
         if (table != NULL || sheet->row_count > 0) {
             append(&description, sheets,
-                json_pack("{s:I, s:s*, s:o*}", "number", (json_int_t)i + 1, "title", sheet->title,
-                    "table", table));
+                json_pack("{s:I, s:s*, s:b, s:o*}", "number", (json_int_t)i + 1, "title",
+                    sheet->title, "hidden", sheet->is_hidden, "table", table));
         }
     }
     if (description.has_failed) {

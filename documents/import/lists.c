@@ -5,6 +5,7 @@
 #include "documents/import/columns.h"
 #include "documents/import/decisions.h"
 #include "documents/import/marks/marks.h"
+#include "documents/import/model/shown.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
 #include "documents/import/undo.h"
@@ -260,7 +261,8 @@ static void name_withheld(struct lists *l)
 static void name_idle_answers(struct lists *l)
 {
     static const char general[] =
-        "moves|namesakes|teachers|dates|order|class|role|org|head|name|division";
+        "moves|namesakes|teachers|dates|order|class|role|org|head|name|division|"
+        "subject|sheet*|column*|row*";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)
@@ -275,6 +277,7 @@ static void name_idle_answers(struct lists *l)
 static void finish(struct lists *l)
 {
     name_withheld(l);
+    shown_describe(l);
     if (l->options.person == 0 && !l->options.founds) {
         name_idle_answers(l);
         l->plan->head = l->plan->head != 0 ? l->plan->head : holdings_holder(l, ROLE_OF(HEAD), 0);

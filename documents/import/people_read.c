@@ -333,11 +333,7 @@ void people_read_sheets(struct lists *l)
         job_fault(
             l, NOWHERE, SAY(l, "%s is no role", "«%s» — не роль"), notes_excerpt(&l->notes, role));
     }
-    for (size_t i = 0; i < l->book.count; i++) {
-        if (!marks_claims(l, &l->book.sheets[i])) {
-            (void)people_list_read(&l->people, &l->book.sheets[i], &l->people_options, &l->notes);
-        }
-    }
+    people_tables_read(l);
     if (l->people.count == 0 && !job_has_faults(l) && !marks_are_in_files(l)) {
         job_fault(l, NOWHERE, "%s",
             SAY(l, "no list of people was found: a list needs a column of names",

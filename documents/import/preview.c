@@ -121,7 +121,8 @@ json_t *lists_preview(const struct lists *l)
         (json_int_t)l->plan->entry_count, "fault_count",
         (json_int_t)l->sections[SECTION_FAULTS].count, "left_over", (json_int_t)l->left_over);
     bool ok = preview != NULL && put_number(preview, "load", l->plan->load) &&
-        put_number(preview, "index", l->holdings->index) && put_counts(preview, l);
+        put_number(preview, "index", l->holdings->index) && put_counts(preview, l) &&
+        json_object_update(preview, l->json) == 0;
     for (unsigned section = 0; ok && section < SECTION_COUNT; section++) {
         json_t *notes = json_array();
         ok = json_object_set_new(preview, section_names[section], notes) == 0;

@@ -90,6 +90,11 @@ uint32_t people_typed_day(struct lists *l, struct job_note *note);
 /* The first day of an enrolment, as far as the file tells it. */
 uint32_t people_first_day(const struct list_enrolment *enrolment);
 
+/* ---- people_tables.c ---- */
+
+/* Reads the sheets that are no marks into l->people, by l->people_options. */
+void people_tables_read(struct lists *l);
+
 /* ---- match.c ---- */
 
 /* Whether the journal has somebody of this name and date of birth. */

@@ -12,20 +12,16 @@
 #define CODE(name)      ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 #define REASON(name)    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
 
-enum { CELL_MARKS_MAX = 6, SAMPLE_ROWS = 60 };
+enum { CELL_MARKS_MAX = 6, SAMPLE_ROWS = 60, ANY_YEAR_BEGINS = 20230901 };
 
 struct marks_reading {
-    struct marks_list *list;
+    struct marks_table *table;
     const struct sheet *sheet;
-    const struct marks_options *options;
     struct notes *notes;
     struct marks_header header;
     struct value_dates dates, births;
-    /* What the titles say. */
-    struct class_title class_title;
-    struct marks_about about;
-    unsigned month;
     const struct marked_pupil *pupil; /* Of the row before. */
+    const char *subject;              /* The same, in a report. */
     bool has_said_signs, has_said_lack;
 };
 
@@ -116,68 +112,6 @@ static bool is_empty(const char *text)
     return value_is_none(text) && strcmp(text, ".") != 0 && strchr(text, '/') == NULL;
 }
 
-/* ---- titles ---- */
-
-/* A period within a title has up to two words: «Отметки за 1 четверть 2026/27 учебного года». */
-static bool period_within(const char *text, struct value_period *period)
-{
-    char words[2][VALUE_WORD_SIZE] = {"", ""};
-    char pair[2 * VALUE_WORD_SIZE + 1];
-    struct value_period found = {0};
-    if (value_period(text, period)) {
-        return true;
-    }
-    for (const char *at = text; at - text < PIECE_SIZE && value_next_word(&at, words[1]);) {
-        if (value_is(words[1], "я|й|е|ю|ую|ое|ый")) {
-            continue;
-        }
-        (void)snprintf(pair, sizeof pair, "%s %s", words[0], words[1]);
-        struct value_period next;
-        if (value_period(pair, &next) && next.kind != 0 && next.number != 0 && found.number == 0) {
-            found = next;
-        } else if (!marks_is_period(found) &&
-            (value_is(words[1], "годовые|годовых") || value_is(pair, "за год"))) {
-            found.kind = ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
-        }
-        memcpy(words[0], words[1], sizeof words[0]);
-    }
-    *period = marks_is_period(found) ? found : *period;
-    return marks_is_period(found);
-}
-
-static bool take_title(struct marks_reading *r, const char *text)
-{
-    struct class_title title;
-    const char *subject = marks_subject_within(text, r->options, r->notes);
-    unsigned month = marks_month_within(text);
-    bool has_period = period_within(text, &r->about.period);
-    bool has_class = value_class_within(text, &title) ||
-        (value_class(text, &title) && strlen(title.letter) == strlen("А"));
-    if (has_class && (title.letter[0] != '\0' || title.grade != r->class_title.grade)) {
-        r->class_title = title;
-    }
-    r->about.subject = subject != NULL ? subject : r->about.subject;
-    r->month = month != 0 ? month : r->month;
-    return subject != NULL || has_period || has_class;
-}
-
-static void skip_row(struct marks_reading *r, size_t row, bool may_be_title)
-{
-    char text[PIECE_SIZE] = "";
-    for (size_t column = 0, size = 0; column < r->sheet->rows[row].count && size < sizeof text;
-         column++) {
-        const char *cell = sheet_text(r->sheet, row, column);
-        const char *gap = size == 0 || cell[0] == '\0' ? "" : text[size - 1] == ':' ? " " : "; ";
-        size += (size_t)snprintf(text + size, sizeof text - size, "%s%s", gap, cell);
-    }
-    r->pupil = NULL;
-    if (!may_be_title || !take_title(r, text)) {
-        notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, row, SHEET_WHOLE),
-            NOTES_IN(r->notes, "the row is not read: '%s'", "Строка не прочитана: «%s»"),
-            notes_excerpt(r->notes, notes_format(r->notes, "%s", text)));
-    }
-}
-
 /* ---- a pupil's row ---- */
 
 static const char *text_of(const struct marks_reading *r, size_t row, enum marks_column_kind kind)
@@ -199,7 +133,6 @@ static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t row
         return NULL;
     }
     pupil->place = place_of(r, row, MARKS_NAME);
-    pupil->class_title = r->class_title;
     if (person_name_join(r->notes->arena, name, text_of(r, row, MARKS_GIVEN),
             text_of(r, row, MARKS_PATRONYMIC), &pupil->name) == PERSON_NAME_NONE) {
         (void)person_name_note(PERSON_NAME_NONE, name, &pupil->name, pupil->place, r->notes);
@@ -217,15 +150,22 @@ static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t row
 
 static struct marks_about about_row(struct marks_reading *r, size_t row)
 {
-    struct marks_about about = r->about;
+    struct marks_about about = {.subject = text_of(r, row, MARKS_SUBJECT)};
     const char *period = text_of(r, row, MARKS_PERIOD);
-    about.subject =
-        text_of(r, row, MARKS_SUBJECT)[0] != '\0' ? text_of(r, row, MARKS_SUBJECT) : about.subject;
+    const char *weight = text_of(r, row, MARKS_WEIGHT);
+    about.subject = about.subject[0] != '\0' ? about.subject : r->subject;
+    r->subject = r->header.of[MARKS_NAME] == SHEET_WHOLE ? about.subject : NULL;
     about.work = text_of(r, row, MARKS_WORK);
     about.day =
         value_date_at(text_of(r, row, MARKS_DAY), &r->dates, place_of(r, row, MARKS_DAY), r->notes);
-    if (r->header.of[MARKS_DAY] != SHEET_WHOLE) {
-        about.period = (struct value_period){0}; /* A mark that lacks its day is no final mark. */
+    if (!value_is_none(weight) &&
+        (!value_number(weight, &about.weight) || about.weight == 0 ||
+            about.weight > MARKS_WEIGHT_MAX)) {
+        about.weight = 0;
+        notes_add(r->notes, NOTE_WARNING, place_of(r, row, MARKS_WEIGHT),
+            NOTES_IN(r->notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
+                "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
+            notes_excerpt(r->notes, weight), MARKS_WEIGHT_MAX);
     }
     if (period[0] != '\0' && about.day == 0 && !value_period(period, &about.period) &&
         !value_period(notes_format(r->notes, "%.40s %.40s", period,
@@ -241,7 +181,7 @@ static struct marks_about about_row(struct marks_reading *r, size_t row)
 
 static void add_mark(struct marks_reading *r, struct listed_mark mark)
 {
-    struct marks_list *list = r->list;
+    struct marks_table *list = r->table;
     struct listed_mark *at =
         arena_grow(r->notes->arena, list->at, list->count, sizeof *at, &list->room);
     if (at != NULL) {
@@ -250,28 +190,18 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-static bool says_enough(
-    struct marks_reading *r, const struct marks_about *about, struct place place)
+/* In a table with a column of days, a mark that lacks its day is no final mark. */
+static bool lacks_day(struct marks_reading *r, const struct marks_about *about, struct place place)
 {
-    bool has_time = about->day != 0 || marks_is_period(about->period);
-    if (has_time && about->subject != NULL) {
-        return true;
-    }
-    if (!r->has_said_lack) {
+    const bool lacks = about->day == 0 && !value_has_period(about->period) &&
+        r->header.of[MARKS_DAY] != SHEET_WHOLE;
+    if (lacks && !r->has_said_lack) {
         notes_add(r->notes, NOTE_FAULT, place, "%s",
-            has_time ? NOTES_IN(r->notes,
-                           "nothing names the subject of this mark. Write it above the table: "
-                           "«Предмет: Алгебра»",
-                           "Не сказано, по какому предмету эта отметка. Напишите над таблицей: "
-                           "«Предмет: Алгебра»")
-                     : NOTES_IN(r->notes,
-                           "nothing names the day or the period of this mark. Write a period above "
-                           "the table: «1 четверть»",
-                           "Не сказано, за какой день или период эта отметка. Период напишите над "
-                           "таблицей: «1 четверть»"));
+            NOTES_IN(r->notes, "nothing names the day or the period of this mark. Write its date",
+                "Не сказано, за какой день или период эта отметка. Впишите дату"));
+        r->has_said_lack = true;
     }
-    r->has_said_lack = true;
-    return false;
+    return lacks;
 }
 
 static void refuse_cell(struct marks_reading *r, const char *text, struct place place)
@@ -291,15 +221,17 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
 static void read_marks(struct marks_reading *r, size_t row, size_t column, struct marks_about about)
 {
     const struct marks_about *own = &r->header.columns[column].about;
+    const bool is_final = r->header.columns[column].is_final;
     const char *text = sheet_text(r->sheet, row, column);
     struct place place = sheet_place(r->sheet, row, column);
     struct cell_marks marks;
     about.subject = own->subject != NULL ? own->subject : about.subject;
     about.work = own->work != NULL ? own->work : about.work;
-    about.day = own->day != 0 || marks_is_period(own->period) ? own->day : about.day;
+    about.weight = own->weight != 0 ? own->weight : about.weight;
+    about.day = own->day != 0 || value_has_period(own->period) || is_final ? own->day : about.day;
     if (about.day != 0) {
         about.period = (struct value_period){0};
-    } else if (marks_is_period(own->period)) {
+    } else if (value_has_period(own->period)) {
         about.period = own->period;
     }
     if (!read_cell(text, &marks) ||
@@ -313,7 +245,7 @@ static void read_marks(struct marks_reading *r, size_t row, size_t column, struc
                 "Отметки прочитаны без плюсов и минусов"));
         r->has_said_signs = true;
     }
-    for (size_t i = 0; i < marks.count && says_enough(r, &about, place); i++) {
+    for (size_t i = 0; i < marks.count && (is_final || !lacks_day(r, &about, place)); i++) {
         struct listed_mark *mark = &marks.at[i];
         mark->place = place;
         mark->pupil = r->pupil;
@@ -321,34 +253,21 @@ static void read_marks(struct marks_reading *r, size_t row, size_t column, struc
         mark->day = about.day;
         mark->period = about.period;
         mark->work = about.work;
+        mark->weight = about.day != 0 ? about.weight : 0;
         add_mark(r, *mark);
     }
 }
 
 static void read_row(struct marks_reading *r, size_t row)
 {
-    size_t first;
-    const char *name = text_of(r, row, MARKS_NAME);
-    bool is_alone = table_filled(r->sheet, row, &first) == 1;
-    bool goes_on = r->pupil != NULL &&
-        sheet_text(r->sheet, row, r->header.of[MARKS_NAME])[0] == '\0' &&
-        (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0');
-    bool is_pupil = name[0] != '\0' && !table_is_total(r->sheet, row) &&
-        !people_is_sentence(name) &&
-        !value_begins(name,
-            "средний|средняя|тема|домашнее|качество|успеваемость|учитель|подпись|классный|"
-            "директор") &&
-        !(is_alone &&
-            (person_name_words(name) == 0 ||
-                marks_subject_within(name, r->options, r->notes) != NULL));
-    if (!goes_on && !is_pupil) {
-        skip_row(r, row,
-            is_alone || name[0] == '\0' || people_is_sentence(sheet_text(r->sheet, row, first)));
-        return;
+    const size_t name = r->header.of[MARKS_NAME];
+    if (name != SHEET_WHOLE && (r->pupil == NULL || sheet_text(r->sheet, row, name)[0] != '\0')) {
+        r->pupil = read_pupil(r, row);
     }
-    r->pupil = goes_on ? r->pupil : read_pupil(r, row);
-    struct marks_about about = about_row(r, row);
-    for (size_t column = 0; r->pupil != NULL && column < r->sheet->rows[row].count; column++) {
+    const struct marks_about about = about_row(r, row);
+    for (size_t column = 0;
+         (r->pupil != NULL || name == SHEET_WHOLE) && column < r->sheet->rows[row].count;
+         column++) {
         if (r->header.columns[column].kind == MARKS_CELLS &&
             !is_empty(sheet_text(r->sheet, row, column))) {
             read_marks(r, row, column, about);
@@ -361,14 +280,16 @@ static void read_row(struct marks_reading *r, size_t row)
 /* Namesakes in a table of days differ by their rows. Where each mark has a row, only names tell. */
 static int compare_cells(const struct listed_mark *a, const struct listed_mark *b, bool by_row)
 {
-    const struct marked_pupil *x = a->pupil;
-    const struct marked_pupil *y = b->pupil;
+    static const struct marked_pupil of_table = {.name = {"", "", ""}};
+    const struct marked_pupil *x = a->pupil != NULL ? a->pupil : &of_table;
+    const struct marked_pupil *y = b->pupil != NULL ? b->pupil : &of_table;
     const uint32_t numbers[][2] = {{a->day, b->day}, {x->born, y->born},
         {x->class_title.grade, y->class_title.grade},
         {by_row ? x->place.row : 0, by_row ? y->place.row : 0}};
     const char *const texts[][2] = {{x->name.surname, y->name.surname},
         {x->name.given, y->name.given}, {x->name.patronymic, y->name.patronymic},
-        {x->class_title.letter, y->class_title.letter}, {a->subject, b->subject}};
+        {x->class_title.letter, y->class_title.letter},
+        {a->subject != NULL ? a->subject : "", b->subject != NULL ? b->subject : ""}};
     int order = 0;
     for (size_t i = 0; order == 0 && i < sizeof numbers / sizeof *numbers; i++) {
         order = (numbers[i][0] > numbers[i][1]) - (numbers[i][0] < numbers[i][1]);
@@ -387,19 +308,18 @@ static int compare_marks(const void *left, const void *right, void *by_row)
     return order != 0 ? order : (a > b) - (a < b);
 }
 
-/* Sets the position of each mark from `first` on. */
-static void count_positions(struct marks_reading *r, size_t first)
+static void count_positions(struct marks_reading *r)
 {
     bool by_row = r->header.of[MARKS_DAY] == SHEET_WHOLE;
     size_t count = 0;
     struct listed_mark **sorted =
-        arena_alloc(r->notes->arena, (r->list->count - first + 1) * sizeof *sorted);
+        arena_alloc(r->notes->arena, (r->table->count + 1) * sizeof *sorted);
     if (sorted == NULL) {
         return;
     }
-    for (size_t i = first; i < r->list->count; i++) {
-        if (r->list->at[i].day != 0 && r->list->at[i].kind != MARK_KIND(UNSPECIFIED)) {
-            sorted[count++] = &r->list->at[i];
+    for (size_t i = 0; i < r->table->count; i++) {
+        if (r->table->at[i].day != 0 && r->table->at[i].kind != MARK_KIND(UNSPECIFIED)) {
+            sorted[count++] = &r->table->at[i];
         }
     }
     qsort_r(sorted, count, sizeof *sorted, compare_marks, &by_row);
@@ -409,28 +329,16 @@ static void count_positions(struct marks_reading *r, size_t first)
     }
 }
 
-/* ---- a sheet ---- */
+/* ---- a table ---- */
 
-/* Beside columns of days, a heading that is no subject names no marks. */
-static void settle_columns(struct marks_reading *r, size_t end)
+static void report_columns(struct marks_reading *r)
 {
-    bool has_days = false;
-    for (size_t column = 0; column < r->sheet->width; column++) {
-        has_days = has_days || r->header.columns[column].about.day != 0;
-    }
+    const struct found_table *found = r->table->found;
     for (size_t at = 0; at < r->sheet->width; at++) {
-        struct marks_column *column = &r->header.columns[at];
-        struct marks_about *about = &column->about;
-        if (column->kind == MARKS_CELLS && (has_days || r->header.of[MARKS_DAY] != SHEET_WHOLE) &&
-            about->subject != NULL &&
-            marks_subject_within(about->subject, r->options, r->notes) == NULL) {
-            column->kind = about->day != 0 ? MARKS_CELLS : MARKS_NOT_READ;
-            about->work = about->subject;
-            about->subject = NULL;
-        }
+        const struct marks_column *column = &r->header.columns[at];
         bool is_used = column->heading[0] != '\0';
-        for (size_t row = r->header.end; row < end && !is_used; row++) {
-            is_used = sheet_text(r->sheet, row, at)[0] != '\0';
+        for (size_t row = found->begin; row < found->end && !is_used; row++) {
+            is_used = found->kinds[row] == TABLE_DATA && sheet_text(r->sheet, row, at)[0] != '\0';
         }
         if (column->kind == MARKS_NOT_READ && is_used) {
             notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, r->header.begin, at),
@@ -440,9 +348,189 @@ static void settle_columns(struct marks_reading *r, size_t end)
                 notes_excerpt(r->notes, column->heading));
         }
     }
-    for (size_t row = r->header.end; row < end; row++) {
-        value_dates_learn(&r->dates, text_of(r, row, MARKS_DAY));
-        value_dates_learn(&r->births, text_of(r, row, MARKS_BORN));
+}
+
+static bool read_header(struct marks_table *table, const struct marks_options *options,
+    struct marks_header *header, struct notes *notes)
+{
+    const struct found_table *found = table->found;
+    return marks_header_find(found->sheet, found->header, found->header_end, header) &&
+        marks_header_read(found->sheet, options, table, header, notes);
+}
+
+void marks_table_look(
+    struct marks_table *table, const struct marks_options *options, struct notes *notes)
+{
+    struct notes silent;
+    struct marks_header header;
+    notes_init(&silent, notes->arena, notes->language);
+    (void)read_header(table, options, &header, &silent);
+}
+
+void marks_table_read(
+    struct marks_table *table, const struct marks_options *options, struct notes *notes)
+{
+    const struct found_table *found = table->found;
+    struct marks_reading r = {.table = table,
+        .sheet = found->sheet,
+        .notes = notes,
+        .dates = {.year_begins = table->year_begins},
+        .births = {.near = table->year_begins}};
+    if (!read_header(table, options, &r.header, notes)) {
+        return;
+    }
+    report_columns(&r);
+    for (size_t row = found->begin; row < found->end; row++) {
+        value_dates_learn(&r.dates, text_of(&r, row, MARKS_DAY));
+        value_dates_learn(&r.births, text_of(&r, row, MARKS_BORN));
+    }
+    for (size_t row = found->begin; row < found->end && notes->arena->status == STATUS_OK; row++) {
+        if (found->kinds[row] == TABLE_DATA) {
+            read_row(&r, row);
+        }
+    }
+    count_positions(&r);
+}
+
+/* ---- a sheet ---- */
+
+static bool has_marks(const struct sheet *sheet, const struct marks_header *header, size_t row)
+{
+    struct cell_marks marks;
+    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+        if (header->columns[column].kind == MARKS_CELLS &&
+            read_cell(sheet_text(sheet, row, column), &marks)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A row without marks is that of a pupil if it has its number, or a name like the one above it.
+ * Anything else may name the subject of the rows below. */
+static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
+{
+    size_t first;
+    unsigned number;
+    const size_t corner = r->header.corner;
+    const size_t filled = table_filled(r->sheet, row, &first);
+    const char *name = sheet_spread(r->sheet, row, corner);
+    if (first < corner && value_number(sheet_text(r->sheet, row, first), &number)) {
+        return true;
+    }
+    if (r->header.of[MARKS_NAME] == SHEET_WHOLE) {
+        return filled > 1 || title_has_usual_subject(name) ||
+            (!is_last && person_name_words(name) <= 1);
+    }
+    const size_t words = person_name_words(name);
+    return !title_has_usual_subject(name) && !(is_last && filled == 1) &&
+        (words > 1 || text_of(r, row, MARKS_GIVEN)[0] != '\0' ||
+            (words == 1 && person_name_words(sheet_spread(r->sheet, row - 1, corner)) == 1));
+}
+
+/* is_last: a header follows. */
+static enum table_row_kind kind_of(
+    const struct marks_reading *r, const enum table_row_kind *kinds, size_t row, bool is_last)
+{
+    size_t first;
+    const char *name = sheet_spread(r->sheet, row, r->header.corner);
+    const size_t filled = table_filled(r->sheet, row, &first);
+    const bool is_marked = has_marks(r->sheet, &r->header, row);
+    if (kinds[row - 1] == TABLE_DATA && sheet_text(r->sheet, row, r->header.corner)[0] == '\0' &&
+        (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0') &&
+        filled > 1) {
+        return TABLE_DATA;
+    }
+    if (table_is_total(r->sheet, row) ||
+        (filled > 1 &&
+            value_begins(name[0] != '\0' ? name : sheet_text(r->sheet, row, first),
+                "средний|средняя|тема|домашнее|качество|успеваемость")) ||
+        (name[0] == '\0' && is_marked)) {
+        return TABLE_OTHER;
+    }
+    const bool is_name = name[0] != '\0' &&
+        (r->header.of[MARKS_NAME] == SHEET_WHOLE && is_marked ? strchr(name, ':') == NULL
+                                                              : !people_is_sentence(name)) &&
+        !value_begins(name, "учитель|подпись|классный|директор");
+    return is_name && (is_marked || is_idle_row(r, row, is_last)) ? TABLE_DATA : TABLE_HEADING;
+}
+
+static void sort_rows(const struct sheet *sheet, enum table_row_kind *kinds,
+    const struct marks_options *options, struct notes *notes)
+{
+    struct notes silent;
+    struct marks_reading r = {.sheet = sheet};
+    struct marks_header next;
+    notes_init(&silent, notes->arena, notes->language);
+    bool has_next = marks_header_find(sheet, 0, sheet->row_count, &next);
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        kinds[row] = TABLE_HEADING;
+    }
+    while (has_next) {
+        struct marks_table table = {.year_begins = ANY_YEAR_BEGINS, .month = 1};
+        r.header = next;
+        has_next = marks_header_find(sheet, r.header.end, sheet->row_count, &next);
+        if (!marks_header_read(sheet, options, &table, &r.header, &silent)) {
+            return;
+        }
+        const size_t end = has_next ? next.begin : sheet->row_count;
+        for (size_t row = r.header.begin; row < end; row++) {
+            const char *chosen = table_chosen(options->choices, sheet, row, SHEET_WHOLE);
+            kinds[row] = row < r.header.end ? (end > r.header.end ? TABLE_HEADER : TABLE_OTHER)
+                : chosen != NULL            ? (chosen[0] != '\0' ? TABLE_DATA : TABLE_OTHER)
+                                            : kind_of(&r, kinds, row, has_next && row + 1 == end);
+        }
+    }
+}
+
+static void find_in_part(struct found_tables *tables, const struct sheet *sheet,
+    const struct marks_options *options, struct notes *notes)
+{
+    enum table_row_kind *kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *kinds);
+    if (kinds == NULL) {
+        return;
+    }
+    sort_rows(sheet, kinds, options, notes);
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        if (kinds[row] != TABLE_HEADING && kinds[row] != TABLE_OTHER) {
+            continue;
+        }
+        const char *text = finder_row_text(sheet, row, notes);
+        const struct title title = title_read(text, options->finder.subjects, notes);
+        if (kinds[row] == TABLE_OTHER || !title_has_facts(&title.facts)) {
+            notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, row, SHEET_WHOLE),
+                NOTES_IN(notes, "the row is not read: '%s'", "Строка не прочитана: «%s»"),
+                notes_excerpt(notes, text));
+        }
+    }
+    finder_cut(tables, sheet, kinds, &options->finder, notes);
+}
+
+void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
+    const struct marks_options *options, struct notes *notes)
+{
+    struct marks_header header;
+    if (!table_wants(options->choices, sheet, notes)) {
+        return;
+    }
+    if (!marks_header_find(sheet, 0, SAMPLE_ROWS, &header)) {
+        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
+            NOTES_IN(notes, "not read: no column has the names of pupils. Call one «ФИО»",
+                "Не прочитано: нет столбца с именами учеников. Назовите его «ФИО»"));
+        return;
+    }
+    for (size_t end; sheet != NULL; sheet = finder_part(sheet, NULL, end, sheet->width, notes)) {
+        end = marks_header_find(sheet, 0, SAMPLE_ROWS, &header)
+            ? marks_header_next_table(sheet, &header)
+            : sheet->width;
+        const struct sheet *part =
+            end < sheet->width ? finder_part(sheet, NULL, 0, end, notes) : sheet;
+        if (part != NULL) {
+            find_in_part(tables, part, options, notes);
+        }
+        if (end == sheet->width) {
+            break;
+        }
     }
 }
 
@@ -450,85 +538,48 @@ static size_t count_marks(
     const struct sheet *sheet, const struct marks_header *header, size_t column, size_t *others)
 {
     size_t count = 0;
-    for (size_t row = header->end; row < sheet->row_count && row < header->end + SAMPLE_ROWS;
-         row++) {
+    struct marks_header next;
+    const size_t end = header->end + SAMPLE_ROWS;
+    for (size_t row = header->end; row < sheet->row_count && row < end; row++) {
         struct cell_marks marks;
+        size_t first;
         const char *text = sheet_text(sheet, row, column);
-        if (!is_empty(text) && !value_has(text, "м|ж")) {
-            ++*(read_cell(text, &marks) && marks.at[0].number <= 100 ? &count : others);
+        if (is_empty(text) || value_has(text, "м|ж")) {
+            continue;
+        }
+        /* The headings and the header of the next table do not count. */
+        if (read_cell(text, &marks) && marks.at[0].number <= 100) {
+            count++;
+        } else if (marks_header_find(sheet, row, row + 1, &next)) {
+            row = next.end - 1;
+        } else {
+            *others += table_filled(sheet, row, &first) > 1 &&
+                strchr(sheet_text(sheet, row, first), ':') == NULL;
         }
     }
     return count;
 }
 
-bool marks_list_fits(
-    const struct sheet *sheet, const struct marks_options *options, struct notes *notes)
+bool marks_list_fits(const struct sheet *sheet, struct notes *notes)
 {
     struct notes silent;
     struct marks_header header;
+    struct marks_table table = {.year_begins = ANY_YEAR_BEGINS, .month = 1};
     size_t marks = 0;
     size_t others = 0;
     notes_init(&silent, notes->arena, notes->language);
     if (!marks_header_find(sheet, 0, SAMPLE_ROWS, &header) ||
-        !marks_header_read(sheet, options, 0, &header, &silent)) {
+        !marks_header_read(sheet, &(struct marks_options){0}, &table, &header, &silent)) {
         return false;
     }
     for (size_t at = 0; at < sheet->width; at++) {
         const struct marks_column *column = &header.columns[at];
         const char *subject = column->about.subject;
-        unsigned number;
-        bool is_day = column->about.day != 0 ||
-            (at > header.of[MARKS_NAME] && value_number(column->heading, &number));
-        if (is_day ||
+        if (column->about.day != 0 ||
             (column->kind == MARKS_CELLS &&
-                (subject == NULL || marks_subject_within(subject, options, &silent) != NULL))) {
+                (subject == NULL || title_has_usual_subject(subject)))) {
             marks += count_marks(sheet, &header, at, &others);
         }
     }
     return marks > 0 && marks >= others;
-}
-
-bool marks_list_read(struct marks_list *list, const struct sheet *sheet,
-    const struct marks_options *options, struct notes *notes)
-{
-    struct marks_reading r = {.list = list,
-        .sheet = sheet,
-        .options = options,
-        .notes = notes,
-        .dates = {.year_begins = options->year_begins},
-        .births = {.near = options->year_begins},
-        .class_title = options->class_title,
-        .about = {.subject = options->subject, .period = options->period}};
-    if (!table_wants(options->choices, sheet, notes)) {
-        return false;
-    }
-    struct marks_header next;
-    bool has_next = marks_header_find(sheet, 0, SAMPLE_ROWS, &next);
-    if (!has_next) {
-        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            NOTES_IN(notes, "not read: no column has the names of pupils. Call one «ФИО»",
-                "Не прочитано: нет столбца с именами учеников. Назовите его «ФИО»"));
-        return false;
-    }
-    (void)take_title(&r, sheet->file_title);
-    (void)take_title(&r, sheet->title);
-    for (size_t row = 0; row < next.begin; row++) {
-        skip_row(&r, row, true);
-    }
-    while (has_next) {
-        r.header = next;
-        r.pupil = NULL;
-        has_next = marks_header_find(sheet, r.header.end, sheet->row_count, &next);
-        size_t end = has_next ? next.begin : sheet->row_count;
-        if (!marks_header_read(sheet, options, r.month, &r.header, notes)) {
-            return false;
-        }
-        settle_columns(&r, end);
-        const size_t first = list->count;
-        for (size_t row = r.header.end; row < end && notes->arena->status == STATUS_OK; row++) {
-            read_row(&r, row);
-        }
-        count_positions(&r, first);
-    }
-    return true;
 }

@@ -17,33 +17,34 @@ enum marks_column_kind {
     MARKS_DAY,
     MARKS_PERIOD,
     MARKS_WORK,
+    MARKS_WEIGHT,
     MARKS_COLUMN_KINDS
 };
 
-/* What a title, a heading or a row says about its marks. Each part may be zero. */
+/* What the heading of a column, or a row, says about its marks. Each part may be zero. */
 struct marks_about {
     const char *subject, *work;
     uint32_t day;
     struct value_period period;
+    unsigned weight;
 };
 
 struct marks_column {
     enum marks_column_kind kind;
     const char *heading;
     struct marks_about about;
+    unsigned day_number, month; /* Where they stand apart. The month is that of its own cell. */
+    bool is_final;              /* «Оценка за период» */
 };
 
-/* A sheet may have several tables, one below the other. This is the header of one. */
 struct marks_header {
     size_t begin, end; /* Its rows. */
+    size_t corner;     /* The column of the names. In a report it is that of the subjects. */
     struct marks_column *columns;
     size_t of[MARKS_COLUMN_KINDS]; /* The first column of each kind, or SHEET_WHOLE. */
 };
 
-static inline bool marks_is_period(struct value_period period)
-{
-    return period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_UNSPECIFIED || period.number != 0;
-}
+enum { MARKS_WEIGHT_MAX = 255 };
 
 /* ---- marks_header.c ---- */
 
@@ -51,14 +52,10 @@ static inline bool marks_is_period(struct value_period period)
  * if there is none. */
 bool marks_header_find(
     const struct sheet *sheet, size_t from, size_t to, struct marks_header *header);
-/* Reads its columns. `month` is the one that a title names, or 0. Returns false without memory. */
+/* Reads its columns, and tells the table what they leave open. Returns false without memory. */
 bool marks_header_read(const struct sheet *sheet, const struct marks_options *options,
-    unsigned month, struct marks_header *header, struct notes *notes);
-
-/* The subject that a title names: one of the school's, or else a usual one. Otherwise NULL. */
-const char *marks_subject_within(
-    const char *text, const struct marks_options *options, struct notes *notes);
-/* The month that a text such as «Сентябрь 2026» names, or 0. */
-unsigned marks_month_within(const char *text);
+    struct marks_table *table, struct marks_header *header, struct notes *notes);
+/* Where a table begins that stands to the right of the one in column `corner`, or sheet->width. */
+size_t marks_header_next_table(const struct sheet *sheet, const struct marks_header *header);
 
 #endif

@@ -29,32 +29,14 @@ static uint32_t roles_in_title(const char *text)
         : 0;
 }
 
-static const char *row_text(struct people_reading *r, size_t row, char out[PIECE_SIZE])
+/* Returns whether the text names a class. The finder takes the class itself. */
+static bool take_roles(struct people_reading *r, const char *text)
 {
-    size_t size = 0;
-    out[0] = '\0';
-    for (size_t column = 0; column < r->sheet->rows[row].count && size < PIECE_SIZE; column++) {
-        const char *text = sheet_text(r->sheet, row, column);
-        size += (size_t)snprintf(
-            out + size, PIECE_SIZE - size, "%s%s", size > 0 && text[0] ? " " : "", text);
-    }
-    return out;
-}
-
-/* Returns whether the text names a class. A bare number does not: sheets are often called "1". */
-static bool take_title(struct people_reading *r, const char *text)
-{
-    struct class_title title;
-    uint32_t roles = roles_in_title(text);
-    bool has_class = value_class_within(text, &title) ||
-        (value_class(text, &title) && title.letter[0] != '\0' && title.letter[0] != '-' &&
-            strlen(title.letter) <= 4);
+    const uint32_t roles = roles_in_title(text);
+    const bool has_class =
+        title_read(text, (struct title_subjects){0}, r->notes).facts.class_title.grade != 0;
     r->roles = roles != 0 ? roles : has_class ? ROLE_BIT(PUPIL) : r->roles;
     r->others = has_class && r->others == OTHERS_UP_TO_CLASS ? OTHERS_NONE : r->others;
-    /* «5 класс» above the sheet "5А" says nothing new. */
-    if (has_class && (title.letter[0] != '\0' || title.grade != r->class_title.grade)) {
-        r->class_title = title;
-    }
     return has_class;
 }
 
@@ -131,17 +113,28 @@ static bool has_parent(const struct people_reading *r, size_t row)
     return false;
 }
 
-/* «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.» */
+/* «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.», «Класс: 6а | Кл. руководитель: …» */
 static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
 {
-    struct class_title title;
+    struct class_title class_title;
     const char *text = sheet_text(r->sheet, row, first);
-    if (r->table->fields[first] == PEOPLE_CLASS || has_parent(r, row)) {
+    const char *name = sheet_text(r->sheet, row, r->name_column);
+    const bool is_labelled = value_begins(text, "класс|class") && !value_class(text, &class_title);
+    const bool has_no_name = people_is_sentence(name) || is_remark_word(name) ||
+        (name[0] == '\0' ? r->table->fields[first] != PEOPLE_CLASS && !has_parent(r, row)
+                         : first == r->name_column && value_class(name, &class_title));
+    if (!is_labelled && !has_no_name) {
         return false;
     }
-    return (first == r->name_column ? value_class(text, &title)
-                                    : sheet_text(r->sheet, row, r->name_column)[0] == '\0') &&
-        take_title(r, text);
+    const struct title title =
+        title_read(is_labelled ? finder_row_text(r->sheet, row, r->notes) : text,
+            (struct title_subjects){0}, r->notes);
+    /* «Ким Ян 5А класс» is a pupil. */
+    return title.facts.class_title.grade != 0 &&
+        (is_labelled || name[0] == '\0' ||
+            (title.unknown == NULL && title.facts.pupil == NULL &&
+                (r->table->fields[first] != PEOPLE_CLASS || strchr(name, ':') != NULL ||
+                    is_remark_word(name))));
 }
 
 /* The name of who signs may stand on the line below the post. */
@@ -157,7 +150,6 @@ static bool is_signature(const struct people_reading *r, size_t row)
 /* Tells a person's row from a heading, a signature and a row that has only its number. */
 static enum table_row_kind kind_of(struct people_reading *r, size_t row)
 {
-    char buffer[PIECE_SIZE];
     size_t first;
     size_t filled = table_filled(r->sheet, row, &first);
     const char *text = sheet_text(r->sheet, row, first);
@@ -168,12 +160,10 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
         return TABLE_OTHER;
     }
     if (field != PEOPLE_ROLE && field != PEOPLE_ID && is_remark_word(text)) {
-        return take_title(r, row_text(r, row, buffer)) ? TABLE_HEADING : TABLE_OTHER;
+        return TABLE_HEADING;
     }
     if (filled > 1 || has_parent(r, row)) {
-        bool is_heading =
-            filled == 2 && value_is(text, "класс|class") && take_title(r, row_text(r, row, buffer));
-        return is_heading || is_wide_heading(r, row, first) ? TABLE_HEADING : TABLE_DATA;
+        return is_wide_heading(r, row, first) ? TABLE_HEADING : TABLE_DATA;
     }
     const char *born = "";
     const char *class_text = "";
@@ -181,27 +171,35 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
     name = cut_line(r, name, &born, &class_text);
     enum person_name_result result = person_name_split(r->notes->arena, name, &parts);
     bool is_title = people_is_sentence(name) || roles_in_title(text) != 0;
+    /* «Кадетский взвод» above the header of the next table */
+    is_title = is_title ||
+        (row + 1 < r->sheet->row_count && r->table->kinds[row + 1] == TABLE_HEADER &&
+            person_name_words(name) < 2);
     if (result < PERSON_NAME_ONE_WORD && result != PERSON_NAME_ODD && !is_title) {
         return TABLE_DATA;
     }
-    if (take_title(r, text) || (roles_in_title(text) != 0 && row > r->table->header_end)) {
+    if (is_title ||
+        title_read(text, (struct title_subjects){0}, r->notes).facts.class_title.grade != 0) {
         return TABLE_HEADING;
     }
-    return name[0] == '\0' || is_title ? TABLE_OTHER : TABLE_DATA;
+    /* To the right of the names, a text rather goes on from the row above. */
+    return name[0] != '\0'                                    ? TABLE_DATA
+        : first < r->name_column || value_has(text, "класс*") ? TABLE_HEADING
+                                                              : TABLE_OTHER;
 }
 
 /* «Итого: 145» tells whether a row was lost. */
 static void check_total(struct people_reading *r, size_t row)
 {
-    char buffer[PIECE_SIZE];
+    const char *text = finder_row_text(r->sheet, row, r->notes);
     char word[VALUE_WORD_SIZE];
     unsigned total = 0;
     size_t numbers = 0;
-    for (const char *at = row_text(r, row, buffer); value_next_word(&at, word);) {
+    for (const char *at = text; value_next_word(&at, word);) {
         numbers += value_number(word, &total);
     }
     if (numbers == 1 && r->rows_since_total > 0 && total != r->rows &&
-        total != r->rows_since_total && !value_has(buffer, "мальчик*|девоч*|них|числе")) {
+        total != r->rows_since_total && !value_has(text, "мальчик*|девоч*|них|числе")) {
         notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, SHEET_WHOLE),
             NOTES_IN(r->notes, "the total is %u, but the list above it has %zu people",
                 "В итоге стоит %u, а людей в списке над ним: %zu"),
@@ -475,13 +473,9 @@ static void begin_reading(struct people_reading *r)
     const struct people_options *options = r->options;
     const char *heading = r->table->headings[r->name_column];
     r->dates = learn_dates(r->table, options->today);
-    r->class_title = options->class_title;
     r->roles = options->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ? 1U << options->role
                                                                     : ROLE_BIT(PUPIL);
-    if (options->class_title.grade == 0) {
-        (void)value_class_within(r->sheet->file_title, &r->class_title);
-    }
-    (void)take_title(r, r->sheet->title);
+    (void)take_roles(r, r->sheet->title);
     (void)people_heads_others(r, r->sheet->title, SHEET_WHOLE);
     if (value_has(heading, PEOPLE_STAFF_WORDS) || has_column_of_staff(r->table) ||
         table_column(r->table, PEOPLE_LEADS) != SHEET_WHOLE) {
@@ -503,31 +497,79 @@ static bool is_left_out(struct people_reading *r, size_t row)
     return r->is_after_leaver;
 }
 
+/* Finds what each row is, and the roles of those who stand in it. A heading that names neither a
+ * class nor a role is shown as not read, but it stays a heading in `kinds`. */
+static void sort_rows(struct people_reading *r, enum table_row_kind *kinds, uint32_t *roles)
+{
+    for (size_t row = 0; row < r->sheet->row_count; row++) {
+        enum table_row_kind *shown = &r->table->kinds[row];
+        const bool is_open = *shown == TABLE_DATA &&
+            table_chosen(r->table->choices, r->sheet, row, SHEET_WHOLE) == NULL;
+        *shown = is_open ? kind_of(r, row) : *shown;
+        *shown = is_open && *shown == TABLE_DATA && is_left_out(r, row) ? TABLE_OTHER : *shown;
+        kinds[row] = *shown;
+        if (*shown == TABLE_TITLE || *shown == TABLE_HEADING) {
+            const char *text = finder_row_text(r->sheet, row, r->notes);
+            if (*shown == TABLE_TITLE) {
+                (void)people_heads_others(r, text, row);
+            }
+            const bool names_roles = is_open && roles_in_title(text) != 0 && r->rows > 0;
+            *shown = take_roles(r, text) || names_roles            ? TABLE_HEADING
+                : is_open && (r->rows > 0 || r->table->has_header) ? TABLE_OTHER
+                                                                   : TABLE_TITLE;
+        }
+        r->rows += *shown == TABLE_DATA;
+        roles[row] = r->roles;
+    }
+    r->rows = 0;
+}
+
+/* Returns false if the table is left out. */
+static bool begin_table(struct people_reading *r, const struct found_table *found)
+{
+    bool needs_class = false;
+    for (size_t row = found->begin; row < found->end && !r->carries_class; row++) {
+        needs_class |= found->kinds[row] == TABLE_DATA &&
+            value_is_none(table_text(r->table, row, PEOPLE_CLASS));
+    }
+    if (!r->carries_class || found->own.class_title.grade != 0 || r->rows == 0) {
+        r->class_title = found->facts.class_title;
+    }
+    if (found->is_first && found->own.class_title.grade != 0 && found->begin < found->header) {
+        check_title(r, found->begin);
+    }
+    needs_class = needs_class && r->roles == ROLE_BIT(PUPIL);
+    return r->options->settle == NULL ||
+        r->options->settle(r->options->arg, found, needs_class ? &r->class_title : NULL);
+}
+
 static void read_rows(struct people_reading *r)
 {
-    char buffer[PIECE_SIZE];
-    enum table_row_kind *kinds = r->table->kinds;
-    for (size_t row = 0; row < r->sheet->row_count && r->notes->arena->status == STATUS_OK; row++) {
-        if (kinds[row] == TABLE_DATA &&
-            table_chosen(r->table->choices, r->sheet, row, SHEET_WHOLE) == NULL) {
-            kinds[row] = kind_of(r, row);
-            kinds[row] = kinds[row] == TABLE_OTHER && r->rows == 0 && !r->table->has_header
-                ? TABLE_TITLE
-                : kinds[row];
-            kinds[row] = kinds[row] == TABLE_DATA && is_left_out(r, row) ? TABLE_OTHER : kinds[row];
-        } else if (kinds[row] == TABLE_TITLE) {
-            (void)people_heads_others(r, row_text(r, row, buffer), row);
+    const size_t count = r->sheet->row_count;
+    enum table_row_kind *kinds = arena_alloc(r->notes->arena, count * sizeof *kinds);
+    uint32_t *roles = arena_alloc(r->notes->arena, count * sizeof *roles);
+    const struct finder_options options = {.class_title = r->options->class_title,
+        .skips_file_name = r->options->class_title.grade != 0};
+    struct found_tables found = {0};
+    bool is_read = false;
+    if (kinds == NULL || roles == NULL) {
+        return;
+    }
+    sort_rows(r, kinds, roles);
+    finder_cut(&found, r->sheet, kinds, &options, r->notes);
+    for (size_t row = 0, next = 0; row < count && r->notes->arena->status == STATUS_OK; row++) {
+        r->roles = roles[row];
+        if (kinds[row] == TABLE_DATA && next < found.count && row >= found.at[next].begin) {
+            is_read = begin_table(r, &found.at[next++]);
         }
-        if (kinds[row] == TABLE_DATA) {
+        if (kinds[row] == TABLE_DATA && is_read) {
             read_row(r, row);
             continue;
         }
         r->last = 0;
+        r->table->kinds[row] = kinds[row] == TABLE_DATA ? TABLE_OTHER : r->table->kinds[row];
         if (kinds[row] == TABLE_TOTAL) {
             check_total(r, row);
-        } else if (kinds[row] == TABLE_TITLE && take_title(r, row_text(r, row, buffer))) {
-            kinds[row] = TABLE_HEADING;
-            check_title(r, row);
         }
     }
 }

@@ -8,9 +8,8 @@
 #ifndef DOCUMENTS_TABLES_PEOPLE_LIST_H
 #define DOCUMENTS_TABLES_PEOPLE_LIST_H
 
+#include "documents/tables/finder.h"
 #include "documents/tables/person_name.h"
-#include "documents/tables/table.h"
-#include "documents/tables/values.h"
 
 enum { LISTED_PARENTS_MAX = 4, LISTED_PHONES_MAX = 4 };
 
@@ -53,6 +52,10 @@ struct people_options {
     Zhurnal__V1__Role role;
     struct class_title class_title;      /* Of pupils whose class the list does not tell. */
     const struct table_choices *choices; /* May be NULL. */
+    /* Is called before each table is read, and returns false to leave it out. It may change the
+     * class of the table, which is NULL if no row needs it. May be NULL. */
+    bool (*settle)(void *arg, const struct found_table *table, struct class_title *class_title);
+    void *arg;
 };
 
 /* A zeroed struct is an empty list. */

@@ -52,7 +52,7 @@ struct people_reading {
     struct notes *notes;
     size_t name_column;
     struct value_dates dates;
-    /* What the name of the sheet, its titles and the last heading say. */
+    /* Of the table that is being read. */
     struct class_title class_title;
     uint32_t roles;
     bool carries_class; /* The class stands only in the first row of each. */

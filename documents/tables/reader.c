@@ -420,5 +420,5 @@ struct place sheet_place(const struct sheet *sheet, size_t row, size_t column)
     return (struct place){.file = sheet->file,
         .sheet = sheet->name,
         .row = row < sheet->row_count ? sheet->rows[row].number : 0,
-        .column = column != SHEET_WHOLE ? (uint32_t)column + 1 : 0};
+        .column = column != SHEET_WHOLE ? sheet->first_column + (uint32_t)column + 1 : 0};
 }

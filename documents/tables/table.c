@@ -311,7 +311,8 @@ const char *table_chosen(
     struct place place = sheet_place(sheet, row, column);
     for (size_t i = choices != NULL ? choices->count : 0; i-- > 0;) {
         const struct table_choice *choice = &choices->at[i];
-        if (choice->sheet == sheet && choice->row == place.row && choice->column == place.column) {
+        if (choice->sheet == sheet_whole(sheet) && choice->row == place.row &&
+            choice->column == place.column) {
             return choice->key;
         }
     }

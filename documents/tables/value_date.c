@@ -28,7 +28,7 @@ struct date_parts {
     bool has_slash;
 };
 
-static unsigned month_named(const char *word)
+unsigned value_month(const char *word)
 {
     static const char *const more[MONTHS] = {"january|jan", "february|feb|февр", "march|mar",
         "april|apr", "may", "june|jun", "july|jul", "august|aug", "september|sep|sept|сент",
@@ -58,7 +58,7 @@ static bool split(const char *text, struct date_parts *parts)
         if (is_number && *text == ':' && parts->count >= 2) {
             return strspn(text, "0123456789:.+-Z APMapm") == strlen(text);
         }
-        unsigned month = is_number ? 0 : month_named(word);
+        unsigned month = is_number ? 0 : value_month(word);
         if (!is_number && month == 0) {
             if (!value_is(word, "г|год|года|р|гр|рождения|го|е|t|st|nd|rd|th|of") &&
                 !value_weekday(word, &weekday)) {

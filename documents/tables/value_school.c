@@ -1,6 +1,7 @@
-/* The titles of classes, roles, and periods. */
+/* The titles of classes, roles, periods and works. */
 #include "documents/tables/values.h"
 #include "proto/words/fold.h"
+#include "proto/words/words.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -103,8 +104,14 @@ static bool class_at(const struct title_words *w, size_t i, struct class_title *
     }
     bool has_letter = is_one_letter(w->at[i + 1], &letter) && letter != L'й' && letter != L'я';
     bool is_before_word = value_is(w->at[i + 1 + has_letter], CLASS_WORDS);
-    bool is_after_word =
-        i > 0 && value_is(w->at[i - 1], CLASS_WORDS) && !isdigit((unsigned char)w->at[i + 1][0]);
+    /* In «6А класс, 1 четверть» the word belongs to the number before it. */
+    bool is_word_taken = i >= 2 &&
+        (isdigit((unsigned char)w->at[i - 2][0]) ||
+            (i >= 3 && isdigit((unsigned char)w->at[i - 3][0]) &&
+                is_one_letter(w->at[i - 2], &(int32_t){0}))) &&
+        w->at[i + 1][0] != '\0' && !has_letter;
+    bool is_after_word = i > 0 && value_is(w->at[i - 1], CLASS_WORDS) &&
+        !isdigit((unsigned char)w->at[i + 1][0]) && !is_word_taken;
     bool is_close = w->before[i + 1] != ' ' || utf8proc_isupper(letter);
     if (has_letter && (is_before_word || is_close || (is_after_word && i + 2 == w->count))) {
         set_one_letter(title, letter);
@@ -262,4 +269,20 @@ bool value_period(const char *text, struct value_period *period)
     }
     *period = found;
     return true;
+}
+
+/* ---- works ---- */
+
+Zhurnal__V1__WorkKind value_work_kind(const char *title, Zhurnal__V1__WorkKind otherwise)
+{
+    const ProtobufCEnumDescriptor *kinds = &zhurnal__v1__work_kind__descriptor;
+    for (unsigned i = 0; i < kinds->n_values; i++) {
+        const struct words_row *row = words_of(WORDS_WORK_KIND, (uint32_t)kinds->values[i].value);
+        if (row->screen[0] != '\0' &&
+            (value_is(title, row->name) || value_is(title, row->screen_short) ||
+                value_has(title, row->report))) {
+            return (Zhurnal__V1__WorkKind)row->value;
+        }
+    }
+    return otherwise;
 }

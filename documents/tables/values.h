@@ -36,6 +36,9 @@ bool value_weekday(const char *text, unsigned *weekday);
 
 /* ---- dates ---- */
 
+/* The month that one word names, from 1, or 0: «Сентябрь», «сент», «мая». */
+unsigned value_month(const char *word);
+
 enum value_order { VALUE_ORDER_UNKNOWN, VALUE_DAY_FIRST, VALUE_MONTH_FIRST };
 
 /* What is known about the dates of a column. All may be 0. */
@@ -90,5 +93,13 @@ struct value_period {
 
 /* "1 четверть", "II четв.", "2-й триместр", "1 пол.", "Год", "Экзамен", "Итог", "Q1". */
 bool value_period(const char *text, struct value_period *period);
+
+static inline bool value_has_period(struct value_period period)
+{
+    return period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_UNSPECIFIED || period.number != 0;
+}
+
+/* The kind of work that a title such as «к/р» or «Диктант № 2» names, or `otherwise`. */
+Zhurnal__V1__WorkKind value_work_kind(const char *title, Zhurnal__V1__WorkKind otherwise);
 
 #endif

@@ -46,7 +46,15 @@ struct sheet {
     struct sheet_row *rows; /* Only those that are not empty. */
     size_t row_count, row_room;
     uint32_t width; /* The largest count of a row. */
+    /* Only in a part of a sheet: see finder_part(). */
+    const struct sheet *whole;
+    uint32_t first_column;
 };
+
+static inline const struct sheet *sheet_whole(const struct sheet *sheet)
+{
+    return sheet->whole != NULL ? sheet->whole : sheet;
+}
 
 /* A zeroed struct is an empty workbook. */
 struct workbook {

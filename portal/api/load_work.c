@@ -117,6 +117,19 @@ static json_t *describe_topics(const struct topics_list *list)
     return array;
 }
 
+static json_t *describe_grades(const struct topics_list *list)
+{
+    json_t *array = json_array();
+    for (int grade = 1; list->grades >> grade != 0; grade++) {
+        if ((list->grades >> grade & 1) != 0 &&
+            json_array_append_new(array, json_integer(grade)) != 0) {
+            json_decref(array);
+            return NULL;
+        }
+    }
+    return array;
+}
+
 static int read_topics(struct load_work *work)
 {
     struct arena arena;
@@ -124,21 +137,24 @@ static int read_topics(struct load_work *work)
     struct workbook book = {0};
     struct topics_list list = {0};
     uint32_t begins = (uint32_t)json_integer_value(json_object_get(work->asked, "yearBegins"));
+    const char *grade = json_string_value(json_object_get(work->options.answers, "grade"));
     arena_init(&arena, WORKBOOK_ARENA_LIMIT);
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     int status = topics_open(&book, work->files[0].name, work->files[0].content, &notes);
     const struct table_choices choices = columns_choices(work->options.answers, &book, &notes);
     if (status == STATUS_OK) {
-        topics_read(&list, &book, civil_day_exists(begins) ? begins : 0, &choices, &notes);
+        topics_read(&list, &book, civil_day_exists(begins) ? begins : 0,
+            grade != NULL ? (unsigned)strtoul(grade, NULL, DECIMAL) : 0, &choices, &notes);
     }
     const struct columns_source source = {
         .book = &book, .tables = &list.table, .table_count = list.table.sheet != NULL};
     json_t *answer = arena.status != STATUS_OK
         ? NULL
-        : json_pack("{s:o, s:i, s:o, s:o, s:o, s:o}", "topics", describe_topics(&list),
-              "statedHours", (int)list.stated_hours, "faults", describe_notes(&notes, NOTE_FAULT),
-              "warnings", describe_notes(&notes, NOTE_WARNING), "unread",
-              describe_notes(&notes, NOTE_NOT_READ), "sheets", columns_describe(&source, &notes));
+        : json_pack("{s:o, s:o, s:i, s:o, s:o, s:o, s:o}", "topics", describe_topics(&list),
+              "grades", describe_grades(&list), "statedHours", (int)list.stated_hours, "faults",
+              describe_notes(&notes, NOTE_FAULT), "warnings", describe_notes(&notes, NOTE_WARNING),
+              "unread", describe_notes(&notes, NOTE_NOT_READ), "sheets",
+              columns_describe(&source, &notes));
     status = set_answer(work, answer);
     status = arena.status != STATUS_OK ? arena.status : status;
     arena_reset(&arena);

@@ -81,7 +81,7 @@ const PASTED = {
 		await p.click('text=Прочитать таблицу');
 	}
 	async function compare(p) {
-		await step(p, 'Столбцы');
+		await step(p, 'Таблицы');
 		await p.click('text=Сравнить с журналом');
 		await step(p, 'Проверка');
 	}
@@ -163,7 +163,7 @@ const PASTED = {
 				await ready(secretary);
 				await look(secretary, 'file');
 				await paste(secretary, 'load', LIST);
-				await step(secretary, 'Столбцы');
+				await step(secretary, 'Таблицы');
 				assert.match(await text(secretary, '.cols'), /07\.03\.14 → 07\.03\.2014.*6 а → 6А/);
 				await look(secretary, 'columns');
 				await secretary.selectOption('[aria-label="Столбец F"]', '');
@@ -374,7 +374,7 @@ const PASTED = {
 				];
 				const load = async rows => {
 					await paste(deputy, 'load/timetable', rows);
-					await step(deputy, 'Проверка');
+					await compare(deputy);
 				};
 				await load(grid);
 				await deputy.selectOption('.asks.open select', {label: 'Новый предмет'});
@@ -467,7 +467,7 @@ const PASTED = {
 					...usual,
 					'|Итого|68'
 				]);
-				await step(teacher, 'Столбцы');
+				await step(teacher, 'Таблицы');
 				await look(teacher, 'topics-columns');
 				await compare(teacher);
 				assert.match(await text(teacher, '.lede'), /68 тем, 68 часов, как в строке итога/);
@@ -499,7 +499,10 @@ const PASTED = {
 		[
 			'old marks are loaded in the name of the secretary, once the school has said from which day it is here',
 			async () => {
-				const marks = ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н'];
+				const marks = ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н'].concat(
+					['ОДНКНР', 'ФИО|08.09', 'Дадаев И.|2'],
+					['Ведомость пропусков за 1 четверть', 'ФИО|Математика', 'Дадаев Ислам|3']
+				);
 				await go(secretary, 'load/marks');
 				assert.match(await text(secretary, '.band.warn'), /Сначала завуч или директор указывает/);
 				await go(deputy, 'start');
@@ -507,7 +510,17 @@ const PASTED = {
 				await school.sends(deputy, () => deputy.click('.steps form .go'));
 				await school.reload(secretary);
 				await paste(secretary, 'load/marks', marks);
-				await step(secretary, 'Проверка');
+				await step(secretary, 'Таблицы');
+				assert.match(await text(secretary, '.piece table'), /пн 07\.09\.2026ср 09\.09\.2026Дадаев Ислам.*5н/);
+				assert.match(await text(secretary, '.piece.waiting'), /«ОДНКНР» непонятен/);
+				assert.ok(await secretary.isDisabled('.confirm .go'));
+				await look(secretary, 'tables');
+				await secretary.selectOption('.piece select.ask', 'skip');
+				await idle(secretary);
+				await secretary.click('.piece.waiting header button');
+				await idle(secretary);
+				assert.equal(await secretary.locator('.piece.out').count(), 2);
+				await compare(secretary);
 				await look(secretary, 'marks');
 				await confirm(secretary);
 				const {page} = (await ask(teacher, 'ListPages', {})).body.pages.find(p => p.classId === idOf('5А')),
@@ -530,7 +543,7 @@ const PASTED = {
 				await secretary.click('text=Загрузить список');
 				const [chooser] = await Promise.all([secretary.waitForEvent('filechooser'), secretary.click('text=Выбрать файл')]);
 				await chooser.setFiles(`${dirname(process.argv[2])}/Списки.xlsx`);
-				await secretary.waitForSelector('text=/Нашли 1000.строк на.40.листах/');
+				await secretary.waitForSelector('text=/На.40.листах нашли 40.таблиц/');
 				await compare(secretary);
 				const preview = await text(secretary);
 				await confirm(secretary);

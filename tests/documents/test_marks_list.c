@@ -4,28 +4,43 @@
 #include "tests/documents/reading.h"
 
 static const char *const subjects[] = {"Математика", "Русский язык", "Труд"};
-static const struct marks_options options = {
-    .year_begins = 20260901, .subjects = subjects, .subject_count = 3};
+static const struct marks_options options = {.finder.subjects = {subjects, 3}};
+static struct found_tables found;
+
+static const char *line_of(const struct listed_mark *m, const struct title_facts *facts)
+{
+    const struct class_title class = m->pupil != NULL && m->pupil->class_title.grade != 0
+        ? m->pupil->class_title
+        : facts->class_title;
+    const struct value_period period = value_has_period(m->period) ? m->period : facts->period;
+    const char *subject = m->subject != NULL ? m->subject : facts->subject;
+    const char *pupil = m->pupil != NULL ? m->pupil->name.surname : facts->pupil;
+    return TEXT("%s %u%s %s %s %s%s%s%s\n", pupil != NULL ? pupil : "?", class.grade, class.letter,
+        subject != NULL ? subject : "?",
+        m->day != 0 ? TEXT("%u#%u", m->day, m->position)
+                    : TEXT("%s-%u", words_of(WORDS_PERIOD_KIND, period.kind)->name, period.number),
+        m->number != 0     ? TEXT("%u", m->number)
+            : m->kind != 0 ? words_of(WORDS_MARK_KIND, m->kind)->name
+                           : words_of(WORDS_ATTENDANCE_CODE, m->attendance)->name,
+        m->reason != 0 ? words_of(WORDS_ABSENCE_REASON, m->reason)->screen_short : "", m->work,
+        m->weight != 0 ? TEXT("*%u", m->weight) : "");
+}
 
 /* A line for each mark. */
 static const char *marks(const char *file, const char *text)
 {
-    struct marks_list list = {0};
     const char *all = "";
+    found = (struct found_tables){0};
     assert_int_equal(read_bytes(file, bytes_of_text(text)), STATUS_OK);
-    assert_true(marks_list_fits(&book.sheets[0], &options, &notes));
-    assert_true(marks_list_read(&list, &book.sheets[0], &options, &notes));
-    for (size_t i = 0; i < list.count; i++) {
-        const struct listed_mark *m = &list.at[i];
-        all = TEXT("%s%s %u%s %s %s %s%s%s\n", all, m->pupil->name.surname,
-            m->pupil->class_title.grade, m->pupil->class_title.letter, m->subject,
-            m->day != 0 ? TEXT("%u#%u", m->day, m->position)
-                        : TEXT("%s-%u", words_of(WORDS_PERIOD_KIND, m->period.kind)->name,
-                              m->period.number),
-            m->number != 0     ? TEXT("%u", m->number)
-                : m->kind != 0 ? words_of(WORDS_MARK_KIND, m->kind)->name
-                               : words_of(WORDS_ATTENDANCE_CODE, m->attendance)->name,
-            m->reason != 0 ? words_of(WORDS_ABSENCE_REASON, m->reason)->screen_short : "", m->work);
+    assert_true(marks_list_fits(&book.sheets[0], &notes));
+    marks_list_find(&found, &book.sheets[0], &options, &notes);
+    for (size_t i = 0; i < found.count; i++) {
+        struct marks_table table = {&found.at[i], 20260901, .month = found.at[i].facts.month};
+        marks_table_read(&table, &options, &notes);
+        all = table.has_odd_months ? TEXT("%sodd months\n", all) : all;
+        for (size_t k = 0; k < table.count; k++) {
+            all = TEXT("%s%s", all, line_of(&table.at[k], &found.at[i].facts));
+        }
     }
     return all;
 }
@@ -92,9 +107,8 @@ static void columns_in_any_order(void **state)
 static void what_is_not_said_is_not_guessed(void **state)
 {
     (void)state;
-    assert_string_equal(marks("f.csv", "ФИО;02.09\nКим Ян;5\n"), "");
-    assert_said(NOTE_FAULT, "f.csv:2, column B: nothing names the subject");
-    assert_string_equal(marks("f.csv", "ФИО;Математика\nКим Ян;5\n"), "");
+    assert_string_equal(marks("f.csv", "ФИО;02.09\nКим Ян;5\n"), "Ким 0 ? 20260902#0 5\n");
+    assert_string_equal(marks("f.csv", "1 четверть\nФИО;Дата;Оценка\nКим Ян;;5\n"), "");
     assert_said(NOTE_FAULT, "nothing names the day or the period");
     assert_string_equal(
         marks("Труд.csv", "ФИО;02/10;03.10;04.10;05.10;06.10\nКим Ян;;2026-04-05;4,5;5;5\n"),
@@ -102,6 +116,49 @@ static void what_is_not_said_is_not_guessed(void **state)
     assert_said(NOTE_FAULT, "the date 02/10 may be");
     assert_said(NOTE_WARNING, "Excel has made a date of two marks");
     assert_said(NOTE_WARNING, "'4,5' is not read");
+}
+
+static void a_month_begins_where_the_days_fall(void **state)
+{
+    static const char *const cases[][2] = {
+        {"ФИО;Сентябрь;;Октябрь\n;30;7;14", "0930 1007 1014 "},
+        {"ФИО;;Сентябрь;Октябрь\n;23;30;7", "0923 0930 1007 "},
+        {"ФИО;Сентябрь;Октябрь;\n;2;7;14", "0902 1007 1014 "},
+        {";;Октябрь;\nФИО;2;7;14", "1002 1007 1014 "},
+        {"Октябрь\nФИО;2;7;14", "1002 1007 1014 "},
+        {"Сентябрь\nФИО;30;7;14", "odd 0930 1007 1014 "},
+        {"ФИО;Сентябрь;;Ноябрь\n;30;7;14", "odd 0930 1007 1114 "},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *all = marks("f.csv", TEXT("%s\nКим Ян;5;4;3\n", cases[i][0]));
+        const char *days = strstr(all, "odd") != NULL ? "odd " : "";
+        for (const char *at = all; (at = strchr(at + 1, '#')) != NULL;) {
+            days = TEXT("%s%.4s ", days, at - 4);
+        }
+        assert_string_equal(days, cases[i][1]);
+    }
+}
+
+static void weights_reports_and_tables_side_by_side(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        marks("5А Труд.csv", "2 четверть\nФИО;02.12;03.12;Итог\nВес;1;3;\nКим Ян;5;4;4\n"),
+        "Ким 5А Труд 20261202#0 5*1\nКим 5А Труд 20261203#0 4*3\nКим 5А Труд QUARTER-2 4\n");
+    assert_string_equal(marks("5А Труд.csv", "ФИО;03.12 к/р (вес 2)\nКим Ян;4\n"),
+        "Ким 5А Труд 20261203#0 4к/р*2\n");
+    assert_string_equal(
+        marks("5А.csv",
+            "Ученик:;Ким Ян\nПредмет;Дата;Оценка\nТруд;02.09;5\n;03.09;4\nЛи Ада Львовна\n"
+            "Предмет;I\nТруд;3\n"),
+        "Ким Ян 5А Труд 20260902#0 5\nКим Ян 5А Труд 20260903#0 4\n"
+        "Ли Ада Львовна 5А Труд UNSPECIFIED-1 3\n");
+    assert_string_equal(marks("f.csv",
+                            "5А Труд;;;5Б Математика\nФИО;02.09;;№;ФИО;03.09\nКим Ян;5;;1;Ли "
+                            "Ада;x\n;;;2;Юн Лев;3\n"),
+        "Ким 5А Труд 20260902#0 5\nЮн 5Б Математика 20260903#0 3\n");
+    assert_said(NOTE_WARNING, "f.csv:3, column F: 'x' is not read");
 }
 
 static void a_list_of_people_is_no_table_of_marks(void **state)
@@ -113,7 +170,7 @@ static void a_list_of_people_is_no_table_of_marks(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         assert_int_equal(read_bytes("f.csv", bytes_of_text(lists[i])), STATUS_OK);
-        assert_false(marks_list_fits(&book.sheets[0], &options, &notes));
+        assert_false(marks_list_fits(&book.sheets[0], &notes));
     }
 }
 
@@ -125,6 +182,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_row_for_each_mark),
         TEST_WITH_FIXTURE(columns_in_any_order),
         TEST_WITH_FIXTURE(what_is_not_said_is_not_guessed),
+        TEST_WITH_FIXTURE(a_month_begins_where_the_days_fall),
+        TEST_WITH_FIXTURE(weights_reports_and_tables_side_by_side),
         TEST_WITH_FIXTURE(a_list_of_people_is_no_table_of_marks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -11,10 +11,12 @@ enum { YEAR_BEGINS = 20260901, TOPICS = 68, SEEDS = 300 };
 static struct arena arena;
 static struct notes notes;
 static struct topics_list list;
+static unsigned grade;
 
 static int set_up(void **state)
 {
     (void)state;
+    grade = 0;
     arena_init(&arena, WORKBOOK_ARENA_LIMIT);
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     return 0;
@@ -40,7 +42,7 @@ static const char *read_with(const char *text, const char *answers)
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     assert_int_equal(topics_open(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
     choices = columns_choices(json, &book, &notes);
-    topics_read(&list, &book, YEAR_BEGINS, &choices, &notes);
+    topics_read(&list, &book, YEAR_BEGINS, grade, &choices, &notes);
     json_decref(json);
     const char *lines = "";
     for (size_t i = 0; i < list.count; i++) {
@@ -147,6 +149,29 @@ static void test_a_person_corrects_columns_and_rows(void **state)
         "1|Дроби|2|0|рисунок\n2|Повторение|3|0|\n3|Куб|1|0|модель\n");
 }
 
+static void test_a_programme_gives_the_lessons_of_one_grade(void **state)
+{
+    (void)state;
+    const char *text = "Рабочая программа для обучающихся 5-6 классов\nТЕМАТИЧЕСКОЕ ПЛАНИРОВАНИЕ\n"
+                       "5 КЛАСС\n№\tНаименование разделов и тем\tЧасы\n1\tЧисла\t2\n"
+                       "6 КЛАСС\n№\tНаименование разделов и тем\tЧасы\n1\tПроценты\t2\n"
+                       "ПОУРОЧНОЕ ПЛАНИРОВАНИЕ\n5 КЛАСС\n№\tТема урока\tЧасы\n1\tРяд чисел\t1\n"
+                       "Раздел 2. Дроби\n№\tТема урока\tЧасы\n2\tДоли\t1\n\tИтого\t2\n"
+                       "6 КЛАСС\n№\tТема урока\tЧасы\nПовторение курса 5 класса\n1\tПроцент\t2\n";
+    grade = 5;
+    assert_string_equal(read_plan(text), "1|Ряд чисел|1|0|\n2|Доли|1|0|\n");
+    assert_noted(NOTE_NOT_READ, 17, "другого класса");
+    assert_int_equal(notes.counts[NOTE_FAULT] + notes.counts[NOTE_WARNING], 0);
+    grade = 6;
+    assert_string_equal(read_plan(text), "1|Процент|2|0|\n");
+    grade = 7;
+    (void)read_plan(text);
+    assert_noted(NOTE_FAULT, 0, "выберите один");
+    assert_int_equal(list.grades, 1 << 5 | 1 << 6);
+    assert_string_equal(read_plan("5 класс\n№\tТема\n1\tДоли\n"), "1|Доли|1|0|\n");
+    assert_noted(NOTE_WARNING, 0, "стоит 5 класс");
+}
+
 static void test_the_shape_of_a_plan_does_not_change_its_topics(void **state)
 {
     (void)state;
@@ -193,6 +218,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_lines_of_a_document),
         TEST_WITH_FIXTURE(test_what_is_wrong_names_its_row),
         TEST_WITH_FIXTURE(test_a_person_corrects_columns_and_rows),
+        TEST_WITH_FIXTURE(test_a_programme_gives_the_lessons_of_one_grade),
         TEST_WITH_FIXTURE(test_the_shape_of_a_plan_does_not_change_its_topics),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -27,10 +27,9 @@ static void read_values(const char *text)
 static void read_sheet(const struct sheet *sheet, struct notes *notes)
 {
     static const char *const subjects[] = {"Труд"};
-    const struct marks_options of_marks = {
-        .year_begins = 20260901, .subjects = subjects, .subject_count = 1};
+    const struct marks_options of_marks = {.finder.subjects = {subjects, 1}};
     struct people_list people = {0};
-    struct marks_list marks = {0};
+    struct found_tables found = {0};
     for (size_t column = 0; column < sheet->width; column++) {
         expect_text(sheet_lines(sheet, 0, column));
         read_values(sheet_text(sheet, 0, column));
@@ -40,10 +39,18 @@ static void read_sheet(const struct sheet *sheet, struct notes *notes)
         expect(people.at[i].name.given[0] != '\0' && people.at[i].roles != 0);
         expect_text(person_name_text(notes, &people.at[i].name));
     }
-    (void)marks_list_fits(sheet, &of_marks, notes);
-    (void)marks_list_read(&marks, sheet, &of_marks, notes);
-    for (size_t i = 0; i < marks.count; i++) {
-        expect_text(marks.at[i].subject);
+    (void)marks_list_fits(sheet, notes);
+    marks_list_find(&found, sheet, &of_marks, notes);
+    for (size_t i = 0; i < found.count; i++) {
+        const struct found_table *at = &found.at[i];
+        struct marks_table table = {.found = at, .year_begins = 20260901, .month = at->facts.month};
+        expect(at->begin < at->end && at->end <= at->sheet->row_count);
+        expect_text(at->heading);
+        expect_text(at->facts.subject != NULL ? at->facts.subject : "");
+        marks_table_read(&table, &of_marks, notes);
+        for (size_t k = 0; k < table.count; k++) {
+            expect_text(table.at[k].subject != NULL ? table.at[k].subject : "");
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 /* The tables of marks that a school kept for its classes. They name pupils, classes, subjects and
  * periods in words, so this file finds each of them in the journal. */
-#include "documents/import/marks/old_marks.h"
-#include "documents/tables/marks_list.h"
+#include "documents/import/marks/class_tables.h"
+
 #include "proto/words/fold.h"
 #include "proto/words/words.h"
 
@@ -10,16 +10,6 @@
 #include <string.h>
 
 enum { CHOICES_MAX = 60 };
-
-struct tables {
-    struct old_marks *m;
-    struct lists *l;
-    const Zhurnal__V1__SchoolYearOpened *year;
-    /* Of the row that is being read. */
-    const struct marked_pupil *row;
-    const Zhurnal__V1__ClassFormed *class;
-    uint64_t pupil;
-};
 
 static const struct lookup_item *all_held(const struct lists *l, uint32_t kind)
 {
@@ -30,16 +20,16 @@ static const struct lookup_item *all_held(const struct lists *l, uint32_t kind)
 
 /* Each question is asked once. Returns where its answer is kept, and sets *is_new the first time.
  */
-static uint64_t *answer_to(struct tables *t, const char *question, bool *is_new)
+static struct class_answer *answer_to(struct tables *t, const char *question, bool *is_new)
 {
     const struct lookup_key key = LOOKUP_KEY(OLD_ANSWERED, lookup_name(question), 0);
-    uint64_t *id = lookup_first(&t->m->lookup, key);
-    *is_new = id == NULL;
-    if (id == NULL) {
-        id = job_array(t->l, 1, sizeof *id);
-        lookup_add(t->l, &t->m->lookup, key, id);
+    struct class_answer *answer = lookup_first(&t->m->lookup, key);
+    *is_new = answer == NULL;
+    if (answer == NULL) {
+        answer = job_array(t->l, 1, sizeof *answer);
+        lookup_add(t->l, &t->m->lookup, key, answer);
     }
-    return id;
+    return answer;
 }
 
 static void offer(struct lists *l, struct job_note *note, uint64_t id, const char *text)
@@ -47,11 +37,11 @@ static void offer(struct lists *l, struct job_note *note, uint64_t id, const cha
     job_choice(l, note, job_format(l, "%" PRIu64, id), text);
 }
 
-/* Returns the id that was chosen, or 0. */
-static uint64_t ask(struct lists *l, struct job_note *note, const char *what, const char *about)
+static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about)
 {
+    struct job_note *note = answer->note;
     job_choice(l, note, "skip", SAY(l, "leave these marks out", "Не загружать эти отметки"));
-    return strtoull(job_ask(l, note, job_key(l, what, note->place, about), NULL), NULL, 10);
+    answer->id = strtoull(job_ask(l, note, job_key(l, what, note->place, about), NULL), NULL, 10);
 }
 
 /* ---- subjects ---- */
@@ -74,86 +64,100 @@ static bool abbreviates(const char *text, const char *name)
     return has_words;
 }
 
-static uint64_t find_subject(struct tables *t, const struct listed_mark *mark)
+const char *class_tables_subject_name(const struct lists *l, uint64_t subject)
+{
+    const held_fact *found = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
+    return found != NULL ? held_event(found)->subject_defined->name : "";
+}
+
+const struct class_answer *class_tables_subject(
+    struct tables *t, const char *name, struct place place)
 {
     struct lists *l = t->l;
     bool is_new;
-    uint64_t *id = answer_to(t, job_format(l, "subject %.200s", mark->subject), &is_new);
+    struct class_answer *answer = answer_to(t, job_format(l, "subject %.200s", name), &is_new);
     size_t near = 0;
     if (!is_new) {
-        return *id;
+        return answer;
     }
     for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
          at = at->next) {
         const Zhurnal__V1__SubjectDefined *subject = held_event(at->thing)->subject_defined;
-        if (lookup_name(subject->name) == lookup_name(mark->subject)) {
-            *id = subject->subject;
-            return *id;
+        if (lookup_name(subject->name) == lookup_name(name)) {
+            answer->id = subject->subject;
+            return answer;
         }
-        if (abbreviates(mark->subject, subject->name)) {
-            *id = subject->subject;
+        if (abbreviates(name, subject->name)) {
+            answer->id = subject->subject;
             near++;
         }
     }
     if (near == 1) {
-        const held_fact *found = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), *id, 0);
-        job_warn(l, mark->place,
+        job_warn(l, place,
             SAY(l, "'%s' is read as the subject %s", "«%s» прочитано как предмет «%s»"),
-            notes_excerpt(&l->notes, mark->subject), held_event(found)->subject_defined->name);
-        return *id;
+            notes_excerpt(&l->notes, name), class_tables_subject_name(l, answer->id));
+        return answer;
     }
-    struct job_note *note = job_note(l, SECTION_QUESTIONS, mark->place,
-        SAY(l, "which subject of the journal is '%s'?", "Какой предмет журнала назван здесь «%s»?"),
-        notes_excerpt(&l->notes, mark->subject));
+    answer->note = job_note(l, SECTION_QUESTIONS, place,
+        SAY(l, "which subject of the journal is '%s'?",
+            "В журнале нет предмета «%s». Какой предмет здесь назван?"),
+        notes_excerpt(&l->notes, name));
     for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
          at = at->next) {
-        offer(l, note, held_event(at->thing)->subject_defined->subject,
+        offer(l, answer->note, held_event(at->thing)->subject_defined->subject,
             held_event(at->thing)->subject_defined->name);
     }
-    *id = ask(l, note, "subject", mark->subject);
-    return *id;
+    ask(l, answer, "subject", name);
+    return answer;
 }
 
 /* ---- classes and pupils ---- */
 
-static const Zhurnal__V1__ClassFormed *find_class(struct tables *t, const struct marked_pupil *row)
+uint64_t class_tables_class_id(const struct tables *t, struct class_title title)
+{
+    uint64_t id = 0;
+    for (const struct lookup_item *at = all_held(t->l, EVENT_KIND(CLASS_FORMED)); at != NULL;
+         at = at->next) {
+        const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
+        if (class->year == t->year->year && class->grade == title.grade &&
+            lookup_name(class->letter) == lookup_name(title.letter)) {
+            id = class->class_id;
+        }
+    }
+    return id;
+}
+
+const struct class_answer *class_tables_class(
+    struct tables *t, struct class_title title, struct place place, const char *about)
 {
     struct lists *l = t->l;
-    const char *title = row->class_title.grade != 0
-        ? job_format(l, "%u%s", row->class_title.grade, row->class_title.letter)
-        : "";
-    const char *where = title[0] != '\0'
-        ? title
-        : notes_place(&l->notes, (struct place){row->place.file, row->place.sheet, 0, 0});
+    const char *name = title.grade != 0
+        ? job_format(l, "%u%s", title.grade, title.letter)
+        : job_format(l, "%s%s",
+              notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0}), about);
     bool is_new;
-    uint64_t *id = answer_to(t, job_format(l, "class %s", where), &is_new);
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0);
-         is_new && at != NULL; at = at->next) {
+    struct class_answer *answer =
+        answer_to(t, job_format(l, "class %" PRIu64 " %s", t->year->year, name), &is_new);
+    answer->id = is_new ? class_tables_class_id(t, title) : answer->id;
+    if (!is_new || answer->id != 0) {
+        return answer;
+    }
+    answer->note = title.grade == 0
+        ? job_note(l, SECTION_QUESTIONS, place, "%s",
+              SAY(l, "of which class are these marks?", "Какого класса эти отметки?"))
+        : job_note(l, SECTION_QUESTIONS, place,
+              SAY(l, "the journal has no class %s. Of which class are these marks?",
+                  "Класса %s в журнале нет. Какого класса эти отметки?"),
+              name);
+    for (const struct lookup_item *at = all_held(l, EVENT_KIND(CLASS_FORMED)); at != NULL;
+         at = at->next) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
-        if (class->year == t->year->year && class->grade == row->class_title.grade &&
-            lookup_name(class->letter) == lookup_name(row->class_title.letter)) {
-            *id = class->class_id;
+        if (class->year == t->year->year) {
+            offer(l, answer->note, class->class_id, holdings_class_name(l, class->class_id));
         }
     }
-    if (is_new && *id == 0) {
-        struct job_note *note = title[0] == '\0'
-            ? job_note(l, SECTION_QUESTIONS, row->place, "%s",
-                  SAY(l, "of which class are these marks?", "Какого класса эти отметки?"))
-            : job_note(l, SECTION_QUESTIONS, row->place,
-                  SAY(l, "the journal has no class %s. Of which class are these marks?",
-                      "Класса %s в журнале нет. Какого класса эти отметки?"),
-                  title);
-        for (const struct lookup_item *at = all_held(l, EVENT_KIND(CLASS_FORMED)); at != NULL;
-             at = at->next) {
-            const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
-            if (class->year == t->year->year) {
-                offer(l, note, class->class_id, holdings_class_name(l, class->class_id));
-            }
-        }
-        *id = ask(l, note, "marks-class", where);
-    }
-    const held_fact *formed = *id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), *id, 0) : NULL;
-    return formed != NULL ? held_event(formed)->class_formed : NULL;
+    ask(l, answer, "marks-class", name);
+    return answer;
 }
 
 /* Lists under each class all who were ever in it. */
@@ -199,32 +203,41 @@ static bool fits_pupil(const struct marked_pupil *row, const Zhurnal__V1__Person
         (row->born == 0 || holdings_born(person) == 0 || row->born == holdings_born(person));
 }
 
+size_t class_tables_fitting(
+    const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil)
+{
+    size_t count = 0;
+    for (const struct lookup_item *at =
+             lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, class_id, 0));
+         at != NULL; at = at->next) {
+        if (fits_pupil(row, at->thing)) {
+            *pupil = ((const Zhurnal__V1__Person *)at->thing)->person;
+            count++;
+        }
+    }
+    return count;
+}
+
 /* The class stands in for the date of birth: a name counts if it fits exactly one of its pupils. */
-static uint64_t find_pupil(struct tables *t, const struct marked_pupil *row)
+uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
     struct lists *l = t->l;
     const struct lookup_item *pupils =
         lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, t->class->class_id, 0));
-    const Zhurnal__V1__Person *found = NULL;
-    size_t count = 0;
-    for (const struct lookup_item *at = pupils; at != NULL; at = at->next) {
-        if (fits_pupil(row, at->thing)) {
-            found = at->thing;
-            count++;
-        }
-    }
+    uint64_t found = 0;
+    const size_t count = class_tables_fitting(t, t->class->class_id, row, &found);
     if (count == 1) {
-        return found->person;
+        return found;
     }
     /* A misspelt name is asked about once, but each row of namesakes is another child. */
     bool is_new;
     const char *name = person_name_text(&l->notes, &row->name);
-    uint64_t *id = answer_to(t,
+    struct class_answer *answer = answer_to(t,
         job_format(l, "pupil %" PRIu64 " %s %s", t->class->class_id, name,
             count > 1 ? notes_place(&l->notes, row->place) : ""),
         &is_new);
     if (!is_new) {
-        return *id;
+        return answer->id;
     }
     const char *class_name = holdings_class_name(l, t->class->class_id);
     struct job_note *note = job_note(l, SECTION_QUESTIONS, row->place,
@@ -246,8 +259,9 @@ static uint64_t find_pupil(struct tables *t, const struct marked_pupil *row)
             offered++;
         }
     }
-    *id = ask(l, note, "marks-of", name);
-    return *id;
+    answer->note = note;
+    ask(l, answer, "marks-of", name);
+    return answer->id;
 }
 
 /* ---- pages and periods ---- */
@@ -346,8 +360,14 @@ static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, 
         return;
     }
     if (mark->position > 0 || mark->work[0] != '\0') {
-        work = old_work_of(
-            t->m, mark->place, lesson, job_format(t->l, "%u %.200s", mark->position, mark->work));
+        const char *key = job_format(t->l, "%u %.200s", mark->position, mark->work);
+        const unsigned weight = mark->weight != 0 ? mark->weight : 1;
+        work = old_work_of(t->m, mark->place, lesson, key);
+        /* All marks of a work have its weight. */
+        if (work->place.row != mark->place.row && work->weight != weight) {
+            work = old_work_of(t->m, mark->place, lesson, job_format(t->l, "%s|%u", key, weight));
+        }
+        work->weight = weight;
         work->kind = old_work_kind(mark->work);
         work->title = notes_excerpt(&t->l->notes, mark->work);
     }
@@ -357,20 +377,12 @@ static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, 
             .pupil = t->pupil,
             .work = work,
             .value = {mark->kind, mark->number},
-            .slot = 1});
+            .slot = 1,
+            .weight = mark->weight});
 }
 
-static void collect_mark(struct tables *t, const struct listed_mark *mark)
+static void collect_mark(struct tables *t, const struct listed_mark *mark, uint64_t subject)
 {
-    if (mark->pupil != t->row) {
-        t->row = mark->pupil;
-        t->class = find_class(t, t->row);
-        t->pupil = t->class != NULL ? find_pupil(t, t->row) : 0;
-    }
-    const uint64_t subject = find_subject(t, mark);
-    if (t->pupil == 0 || subject == 0) {
-        return;
-    }
     const Zhurnal__V1__PeriodDefined *period = mark->day == 0 ? find_period(t, mark) : NULL;
     const uint32_t day = period == NULL  ? mark->day
         : period->last_day < t->l->today ? period->last_day
@@ -388,18 +400,51 @@ static void collect_mark(struct tables *t, const struct listed_mark *mark)
     }
 }
 
+static void find_row(struct tables *t, const struct marked_pupil *row)
+{
+    t->row = row;
+    t->class = t->table_class;
+    if (row != NULL && row->class_title.grade != 0 && t->year != NULL) {
+        const uint64_t id = class_tables_class(t, row->class_title, row->place, "")->id;
+        t->class = id != 0 ? holdings_class(t->l, id) : NULL;
+    }
+    t->pupil = t->class == NULL ? 0 : row != NULL ? class_tables_pupil(t, row) : t->table_pupil;
+}
+
+static void collect_table(struct tables *t)
+{
+    size_t counts[OLD_NEWS] = {0};
+    for (size_t i = 0; i < t->table.count; i++) {
+        struct listed_mark *mark = &t->table.at[i];
+        if (i == 0 || mark->pupil != t->row) {
+            find_row(t, mark->pupil);
+        }
+        const uint64_t subject = mark->subject != NULL
+            ? class_tables_subject(t, mark->subject, mark->place)->id
+            : t->table_subject;
+        mark->period = mark->day != 0 || value_has_period(mark->period) ? mark->period : t->period;
+        counts[mark->day == 0 ? NEW_FINAL : mark->attendance != 0 ? NEW_ABSENCE : NEW_MARK]++;
+        table_cells_show(t, mark, subject);
+        if (!t->is_waiting && t->pupil != 0 && subject != 0) {
+            collect_mark(t, mark, subject);
+        }
+    }
+    t->shown->summary = job_format(t->l,
+        SAY(t->l, "marks %zu, absences %zu, final marks %zu",
+            "Отметок %zu, пропусков %zu, итоговых %zu"),
+        counts[NEW_MARK], counts[NEW_ABSENCE], counts[NEW_FINAL]);
+}
+
 /* ---- sheets ---- */
 
 bool class_tables_claim(struct lists *l, const struct sheet *sheet)
 {
-    /* It is asked before the journal is read too, and must answer alike. Any school year will do.
-     */
-    const struct marks_options options = {.year_begins = 20230901};
+    /* It is asked before the journal is read too, and must answer alike. */
     if (l->roster->is_set || job_answer_is(l, "kind", "people") ||
         job_answer_is(l, "kind", "groups")) {
         return false;
     }
-    return job_answer_is(l, "kind", "marks") || marks_list_fits(sheet, &options, &l->notes);
+    return job_answer_is(l, "kind", "marks") || marks_list_fits(sheet, &l->notes);
 }
 
 /* The year that goes on, or else the last that has begun. */
@@ -416,51 +461,50 @@ static const Zhurnal__V1__SchoolYearOpened *find_year(struct lists *l)
     return found;
 }
 
-static struct marks_options options_for(const struct tables *t)
+static void learn_names(struct tables *t)
 {
     struct lists *l = t->l;
-    struct marks_options options = {.year_begins = t->year->first_day,
-        .subject = job_answer(l, "subject"),
-        .choices = l->choices};
+    struct finder_options *options = &t->options.finder;
     const char **names = NULL;
     size_t room = 0;
     const char *class_answer = job_answer(l, "class");
     for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
          at = at->next) {
-        names = job_grow(l, names, options.subject_count, sizeof *names, &room);
-        names[options.subject_count++] = held_event(at->thing)->subject_defined->name;
+        const char *name = held_event(at->thing)->subject_defined->name;
+        names = job_grow(l, names, options->subjects.count, sizeof *names, &room);
+        names[options->subjects.count++] = name;
+        shown_offer(l, &t->subjects, name, name);
     }
-    options.subjects = names;
-    options.subject =
-        options.subject != NULL && options.subject[0] != '\0' ? options.subject : NULL;
-    (void)value_class(class_answer != NULL ? class_answer : "", &options.class_title);
-    return options;
+    options->subjects.at = names;
+    (void)value_class(class_answer != NULL ? class_answer : "", &options->class_title);
 }
 
 void class_tables_collect(struct old_marks *m)
 {
     struct lists *l = m->l;
-    struct tables t = {.m = m, .l = l, .year = find_year(l)};
-    struct marks_list list = {0};
+    struct tables t = {.m = m, .l = l, .usual_year = find_year(l), .options.choices = l->choices};
+    struct found_tables found = {0};
+    learn_names(&t);
     for (size_t i = 0; i < l->book.count; i++) {
         const struct sheet *sheet = &l->book.sheets[i];
         if (!class_tables_claim(l, sheet)) {
             continue;
         }
-        if (t.year == NULL) {
+        if (t.usual_year == NULL) {
             job_fault(l, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
                 SAY(l, "these are marks, but no school year has begun in the journal",
                     "Это отметки, но в журнале нет начавшегося учебного года"));
             return;
         }
-        const struct marks_options options = options_for(&t);
-        (void)marks_list_read(&list, sheet, &options, &l->notes);
+        marks_list_find(&found, sheet, &t.options, &l->notes);
         job_check_memory(l);
     }
-    if (list.count > 0) {
+    if (found.count > 0) {
         list_pupils(&t);
     }
-    for (size_t i = 0; i < list.count; i++) {
-        collect_mark(&t, &list.at[i]);
+    for (size_t i = 0; i < found.count; i++) {
+        if (table_facts_read(&t, &found.at[i])) {
+            collect_table(&t);
+        }
     }
 }

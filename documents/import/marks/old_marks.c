@@ -1,7 +1,6 @@
 #include "documents/import/marks/old_marks.h"
 
 #include "base/civil_day.h"
-#include "proto/words/words.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -97,16 +96,7 @@ void old_add_excuse(struct old_marks *m, struct old_excuse excuse)
 
 Zhurnal__V1__WorkKind old_work_kind(const char *title)
 {
-    const ProtobufCEnumDescriptor *kinds = &zhurnal__v1__work_kind__descriptor;
-    for (unsigned i = 0; i < kinds->n_values; i++) {
-        const struct words_row *row = words_of(WORDS_WORK_KIND, (uint32_t)kinds->values[i].value);
-        if (row->screen[0] != '\0' &&
-            (value_is(title, row->name) || value_is(title, row->screen_short) ||
-                value_has(title, row->report))) {
-            return (Zhurnal__V1__WorkKind)row->value;
-        }
-    }
-    return ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER;
+    return value_work_kind(title, ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER);
 }
 
 struct left_out {

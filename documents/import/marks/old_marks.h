@@ -82,7 +82,8 @@ enum {
     OLD_BROUGHT,     /* (line item, pupil): old_final */
     OLD_NAME,        /* (class, pupil or 0): the Person of a pupil */
     OLD_EXCUSED,     /* (pupil, day): the file gives a reason for that day */
-    OLD_ANSWERED,    /* (text of a question): the id that its answer gives */
+    OLD_ANSWERED,    /* (text of a question): class_answer */
+    OLD_CHOICES,     /* (year, kind of event): the first job_choice */
     OLD_NEW,         /* (pupil, page): what is new for the preview; (0): all of these */
     OLD_VOIDED,      /* (held_fact): the plan takes it back */
     /* The rest are the journal's facts, also those that are gone. */

@@ -176,7 +176,11 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
     struct lists *l = m->l;
     const Zhurnal__V1__Mark *mark =
         cell->is_final ? item->event->final_mark_set->mark : item->event->mark_set->mark;
-    if (held != NULL && is_same_mark(held, mark)) {
+    /* The weight 0 is 1 in the journal, and in a file it says nothing. */
+    const unsigned weight = cell->is_final ? 0 : item->event->mark_set->weight;
+    const unsigned held_weight = cell->is_final ? 0 : held_event(fact)->mark_set->weight;
+    const bool has_other_weight = weight != 0 && weight != (held_weight != 0 ? held_weight : 1);
+    if (held != NULL && is_same_mark(held, mark) && !has_other_weight) {
         plan_stands(l, item->thing);
     } else if (held == NULL) {
         plan_stands(l, item->thing);
@@ -191,10 +195,11 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
     } else {
         plan_replace(item, fact);
         add_old(l, item);
-        struct job_note *note = job_note(l, SECTION_CHANGED, cell->place, "%s, %s: %s → %s",
+        struct job_note *note = job_note(l, SECTION_CHANGED, cell->place, "%s, %s: %s → %s%s",
             holdings_page_name(l, cell->page->page),
             cell->is_final ? SAY(l, "the final mark", "итоговая отметка") : job_day(l, cell->day),
-            mark_text(l, held), mark_text(l, mark));
+            mark_text(l, held), mark_text(l, mark),
+            has_other_weight ? job_format(l, SAY(l, ", weight %u", ", вес %u"), weight) : "");
         note->name = holdings_person_name(l, cell->pupil);
     }
 }

@@ -62,7 +62,7 @@ struct lists {
     struct arena arena;
     struct notes notes; /* Of documents/tables/. They move into the sections. */
     jmp_buf escape;
-    json_t *json; /* A JSON value at work, which lists_free() frees. */
+    json_t *json; /* The tables of the preview, or the loads. lists_free() frees it. */
     struct workbook book;
     const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
     const struct table_choices *choices; /* What a person has chosen for the columns, or NULL. */
@@ -78,6 +78,8 @@ struct lists {
     struct list_plan *plan;
     struct list_school *school; /* NULL unless lists_compare() is at work: see model.h. */
     struct job_notes sections[SECTION_COUNT];
+    struct shown_table *tables, *last_table; /* See shown.h. */
+    struct lookup shown;
     size_t open_count;
     size_t left_over;    /* Pupils who stay behind in a class of an earlier school year. */
     struct lookup asked; /* The keys of the answers that were looked for. */

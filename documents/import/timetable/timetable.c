@@ -1,5 +1,8 @@
 #include "documents/import/timetable/timetable.h"
 
+#include "documents/import/model/shown.h"
+#include "proto/words/words.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -17,6 +20,49 @@ bool timetable_fits(struct lists *l)
     return fits;
 }
 
+static void show_hour(struct lists *l, struct shown_table *shown, const struct listed_hour *hour)
+{
+    const char *class = job_format(l, "%u%s", hour->class_title.grade, hour->class_title.letter);
+    struct shown_line *row = shown_row(l, shown, hour->weekday << 8 | hour->slot);
+    struct shown_line *column = shown_column(l, shown, lookup_text(class));
+    const char *const parts[] = {hour->group, hour->teacher, hour->room,
+        hour->week == 0       ? ""
+            : hour->week == 1 ? SAY(l, "odd weeks", "нечёт.")
+                              : SAY(l, "even weeks", "чёт.")};
+    const char *text = hour->subject;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        text = parts[i][0] != '\0' ? job_format(l, "%s, %s", text, parts[i]) : text;
+    }
+    column->order = column->label != NULL ? column->order : shown->columns.count;
+    column->label = class;
+    row->order = hour->weekday << 8 | hour->slot;
+    row->label =
+        job_format(l, "%s, %u", words_of(WORDS_WEEKDAY, hour->weekday)->screen_short, hour->slot);
+    shown_put(l, row, column, notes_excerpt(&l->notes, text));
+}
+
+/* The preview shows a whole sheet as one table. */
+static void read_sheet(
+    struct timetable_load *load, const struct sheet *sheet, struct class_title title)
+{
+    struct lists *l = load->l;
+    struct found_table *found = job_array(l, 1, sizeof *found);
+    const size_t first = load->list.count;
+    *found = (struct found_table){.sheet = sheet, .end = sheet->row_count, .heading = ""};
+    if (!table_wants(l->choices, sheet, &l->notes)) {
+        return;
+    }
+    struct shown_table *shown = shown_add(l, found, "timetable");
+    if (!shown->is_left_out) {
+        timetable_list_read(&load->list, sheet, l->choices, title, &l->notes);
+    }
+    for (size_t i = first; i < load->list.count; i++) {
+        show_hour(l, shown, &load->list.at[i]);
+    }
+    shown->corner = SAY(l, "lesson", "Урок");
+    shown->summary = job_format(l, SAY(l, "lessons %zu", "Уроков: %zu"), load->list.count - first);
+}
+
 static void read_files(struct timetable_load *load)
 {
     struct lists *l = load->l;
@@ -29,7 +75,7 @@ static void read_files(struct timetable_load *load)
         timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);
     }
     for (size_t i = 0; i < l->book.count; i++) {
-        timetable_list_read(&load->list, &l->book.sheets[i], l->choices, title, &l->notes);
+        read_sheet(load, &l->book.sheets[i], title);
     }
     job_check_memory(l);
     if (load->list.count == 0 && !job_has_faults(l)) {

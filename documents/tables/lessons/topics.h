@@ -21,6 +21,7 @@ struct topics_list {
     size_t count, room;
     unsigned hours;
     unsigned stated_hours; /* What the last row of totals says; 0 if there is none. */
+    unsigned grades;       /* A bit for each grade that the headings of the file name. */
     struct table table;    /* Its sheet is NULL if no sheet was read. */
 };
 
@@ -28,9 +29,10 @@ struct topics_list {
 int topics_open(struct workbook *book, const char *file, struct bytes content, struct notes *notes);
 
 /* Reads one sheet: the chosen one, or the one with the most topics. The others are named as not
- * read. `year_begins` gives "02.09" its year. `choices` may be NULL. The plan can be used if
+ * read. Of a programme for several grades only the tables of `grade` are read; it may be 0.
+ * `year_begins` gives "02.09" its year. `choices` may be NULL. The plan can be used if
  * notes_status() is STATUS_OK afterwards; it then has a topic. */
 void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
-    const struct table_choices *choices, struct notes *notes);
+    unsigned grade, const struct table_choices *choices, struct notes *notes);
 
 #endif

@@ -1,4 +1,4 @@
-// The step «Столбцы»: the first rows of a sheet as the portal has read them. What a person corrects becomes an answer.
+// The columns in the step «Таблицы»: the first rows of a sheet as the portal has read them. What a person corrects becomes an answer.
 import {button, h, many, region, select, tabs} from '../lib/ui.js';
 
 /**

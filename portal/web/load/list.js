@@ -6,6 +6,7 @@ import {classOf, me, refresh, school} from '../lib/me.js';
 import {ask, record} from './send.js';
 import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from './steps.js';
 import {columnsStep} from './columns.js';
+import {tablesStep, waitingTables} from './tables.js';
 import {group, openQuestions, withoutRepeats} from './preview.js';
 
 /**
@@ -163,7 +164,8 @@ function walk(root, kind, from, given, division) {
 		pasted = '',
 		takeBack = '';
 	const unfolded = new Set(),
-		hasColumns = () => !takeBack && sheets.some(s => s.table),
+		hasColumns = () => !takeBack && (preview.tables.length > 0 || sheets.some(s => s.table || s.hidden) || isChosen()),
+		isChosen = () => sheets.some(s => `sheet-${s.number}` in answers),
 		asked = () => ({answers, takeBack}),
 		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
 		sent = () => (takeBack ? [] : sources);
@@ -297,7 +299,7 @@ function walk(root, kind, from, given, division) {
 		}
 	}
 
-	// ---- «Столбцы» ----
+	// ---- «Таблицы» ----
 
 	// What the file may leave unsaid.
 	function settings() {
@@ -324,24 +326,33 @@ function walk(root, kind, from, given, division) {
 		);
 	}
 	function drawColumns() {
-		const rows = sheets.reduce((sum, s) => sum + (s.table?.dataRows || 0), 0),
-			read = sheets.filter(s => s.table).length,
-			where = read > 1 ? ` на ${many(read, 'листе', 'листах', 'листах')}` : '';
+		const {tables} = preview,
+			byColumns = sheets.filter(s => s.table),
+			read = new Set(tables.map(table => table.sheet)).size,
+			found = `${read > 1 ? `На ${many(read, 'листе', 'листах', 'листах')} нашли` : 'Нашли'} ${many(tables.length, 'таблицу', 'таблицы', 'таблиц')}.`,
+			waiting = waitingTables(preview);
 		frame.show(
 			COLUMNS,
 			nameOf(sources),
 			[
-				h('p.lede', `Нашли ${many(rows, 'строку', 'строки', 'строк')}${where}. Столбцы поняты верно?`),
-				columnsStep(sheets, view, answers, choose, drawColumns),
-				!isTimetable &&
+				h('p.lede', tables.length ? `${found} Вот как ${tables.length > 1 ? 'они будут записаны' : 'она будет записана'}.` : 'Таблиц не нашли.'),
+				tablesStep(preview, sheets, talk()),
+				byColumns.length > 0 &&
 					h(
-						'p.under',
-						'Точка отделяет фамилию, стрелка показывает, как мы прочли клетку. ',
-						'Людей узнаём по имени и дате рождения, а не по номеру строки.'
+						'section.group',
+						h('div.cap', h('h2', 'Столбцы поняты верно?')),
+						columnsStep(byColumns, view, answers, choose, drawColumns),
+						!isTimetable &&
+							h(
+								'p.under',
+								'Точка отделяет фамилию, стрелка показывает, как мы прочли клетку. ',
+								'Людей узнаём по имени и дате рождения, а не по номеру строки.'
+							)
 					),
 				settings(),
-				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не читать эти строки'}),
-				confirmBar(NOTHING_YET, leave, 'Сравнить с журналом', () => turn(drawPreview))
+				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
+				!byColumns.length && group('Не прочитано', withoutRepeats(preview.unread), talk(), {isFolded: true}),
+				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)))
 			],
 			[() => turn(drawFile)]
 		);
@@ -418,7 +429,7 @@ function walk(root, kind, from, given, division) {
 				group('Получат доступ к дневнику', p.access, talk()),
 				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
 				group('Останется как в журнале', kept, talk()),
-				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: hasColumns()}),
+				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: sheets.some(s => s.table)}),
 				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
 				isSame
 					? confirmBar('Записывать нечего.', leave, '', false, 'Закрыть')

@@ -9,10 +9,14 @@ import {me} from '../lib/me.js';
  *   key?: string, open?: boolean, answer?: string, input?: string, choices?: {value: string, text: string}[]}} Note
  * @typedef {{number: number, kind: string, cells: string[], read: string[]}} Row
  * @typedef {{fields: string[][], columns: string[], rows: Row[], dataRows: number}} Table
- * @typedef {{number: number, title?: string, table?: Table}} Sheet
+ * @typedef {{number: number, title?: string, hidden: boolean, table?: Table}} Sheet
+ * @typedef {{what: string, label: string, key: string, state: string, value?: string, question?: string, choices: number}} Setting
+ * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
+ *   left_out: boolean, summary: string, settings: Setting[], head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],
+ *   tables: Shown[], choices: {value: string, text: string}[][],
  *   counts: {what: string, file: number, journal: number, record: number}[]}} Preview
  * @typedef {{recorded: number, entries: number, index: string, load: string, error?: {ru: string}}} Progress
  */

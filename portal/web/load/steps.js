@@ -8,7 +8,7 @@ export const FILE = 0,
 	COLUMNS = 1,
 	PREVIEW = 2,
 	DONE = 3;
-const STEPS = ['Файл', 'Столбцы', 'Проверка', 'Готово'];
+const STEPS = ['Файл', 'Таблицы', 'Проверка', 'Готово'];
 
 /**
  * An answer may arrive while somebody types. What is typed stays, and counts when the field is left.

@@ -1,5 +1,5 @@
 // The plan of a journal page: topics in their order. Each lesson's form begins with the next one.
-import {button, column, fill, go, h, join, many} from '../lib/ui.js';
+import {button, column, field, fill, go, h, join, many, select} from '../lib/ui.js';
 import {addDays, dayInput, dayText, today} from '../lib/dates.js';
 import {call, timetable, whole} from '../lib/api.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
@@ -87,12 +87,12 @@ function compare(plan, topics, {held, left}) {
 	if (held.length && !last)
 		notes.warnings.push({
 			name: 'Уроки уже шли',
-			text: 'Следующему уроку журнал предложит первую тему. Пройденные темы можно не читать на шаге «Столбцы»'
+			text: 'Следующему уроку журнал предложит первую тему. Пройденные темы можно не читать на шаге «Таблицы»'
 		});
 	return notes;
 }
 
-function loadPlan(root, page, {title, plan, twins, pages}, pasted) {
+function loadPlan(root, page, {title, plan, twins, pages, grade}, pasted) {
 	const frame = makeFrame(root, 'Загрузить КТП'),
 		leave = () => go('topics', page),
 		unfolded = new Set(),
@@ -126,11 +126,18 @@ function loadPlan(root, page, {title, plan, twins, pages}, pasted) {
 	}
 	function drawFile() {
 		const take = (chosen, text) => {
-			[sources, pasted, answers, view] = [chosen, text, {}, {}];
+			[sources, pasted, answers, view] = [chosen, text, {grade: `${grade || ''}`}, {}];
 			reread();
 		};
 		const hint = 'Word, Excel или CSV: номер, тема, часы, дата, домашнее задание.';
 		frame.show(FILE, title, fileStep({hint, multiple: false, text: pasted}, take, frame.say));
+	}
+	// A programme may have the plans of several grades.
+	function gradeChooser() {
+		const options = read.grades.map(n => [`${n}`, `${n} класс`]),
+			onchange = e => choose('grade', e.target.value);
+		if (!read.grades.includes(+answers.grade)) options.unshift(['', 'Выберите…']);
+		return h('div.tools', field('Чей план загрузить', select(options, {'data-key': 'grade', onchange}, answers.grade)));
 	}
 	function drawColumns() {
 		frame.show(
@@ -138,6 +145,7 @@ function loadPlan(root, page, {title, plan, twins, pages}, pasted) {
 			`${title}, ${nameOf(sources)}`,
 			[
 				h('p.lede', `Нашли: ${sumOf(read.topics)}. Столбцы поняты верно?`),
+				read.grades.length > 1 && gradeChooser(),
 				columnsStep(read.sheets, view, answers, choose, drawColumns),
 				group('Нужно исправить', read.faults, talk(drawColumns), {look: '.faulty', hint: 'в файле, или не читать эти строки'}),
 				confirmBar('Пока ничего не записано.', leave, 'Сравнить с журналом', !read.faults.length && drawPreview)
@@ -224,7 +232,7 @@ export default async function topics(root, page, how) {
 		isOfPupil = pages.some(p => p.page === page && p.pupil),
 		twins = pages.filter(p => !isOfPupil && p.page !== page && p.subject === answer.subject && gradeOf(p) === gradeOf(answer));
 	if (how) {
-		loadPlan(root, page, {title, plan, twins, pages}, how === 'edit' ? asText(plan) : '');
+		loadPlan(root, page, {title, plan, twins, pages, grade: gradeOf(answer)}, how === 'edit' ? asText(plan) : '');
 		return;
 	}
 	column(

@@ -1,0 +1,62 @@
+/* What the files share that load a class's tables of marks. Memory and threads: see
+ * documents/import/model/job.h. */
+#ifndef DOCUMENTS_IMPORT_MARKS_CLASS_TABLES_H
+#define DOCUMENTS_IMPORT_MARKS_CLASS_TABLES_H
+
+#include "documents/import/marks/old_marks.h"
+#include "documents/import/model/shown.h"
+#include "documents/tables/marks_list.h"
+
+/* What a name of the file is in the journal. */
+struct class_answer {
+    uint64_t id;           /* 0: its marks are left out, or the question is open. */
+    struct job_note *note; /* NULL if there was nothing to ask. */
+};
+
+struct tables {
+    struct old_marks *m;
+    struct lists *l;
+    struct marks_options options;
+    const Zhurnal__V1__SchoolYearOpened *usual_year;
+    struct job_choice *years, *subjects, *months;
+    /* Of the table that is being read. What its rows tell themselves may be zero. */
+    struct shown_table *shown;
+    struct marks_table table;
+    const Zhurnal__V1__SchoolYearOpened *year; /* NULL while it is asked for. */
+    const Zhurnal__V1__ClassFormed *table_class;
+    uint64_t table_pupil, table_subject;
+    struct value_period period;
+    bool is_waiting; /* For an answer. */
+    /* Of the row that is being read. */
+    const struct marked_pupil *row;
+    const Zhurnal__V1__ClassFormed *class;
+    uint64_t pupil;
+};
+
+/* ---- class_tables.c: names in the journal. They ask where one is in doubt. ---- */
+
+const struct class_answer *class_tables_subject(
+    struct tables *t, const char *name, struct place place);
+/* `about` tells apart the tables of one sheet that name no class. */
+const struct class_answer *class_tables_class(
+    struct tables *t, struct class_title title, struct place place, const char *about);
+/* The class of this name in t->year, or 0. It asks nothing. */
+uint64_t class_tables_class_id(const struct tables *t, struct class_title title);
+/* How many pupils of the class the name fits, and the last of them. It asks nothing. */
+size_t class_tables_fitting(
+    const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil);
+/* Among the pupils of t->class. */
+uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row);
+const char *class_tables_subject_name(const struct lists *l, uint64_t subject);
+
+/* ---- table_facts.c ---- */
+
+/* Reads a table, and settles what holds for all of it. Returns false if it is left out. */
+bool table_facts_read(struct tables *t, const struct found_table *found);
+
+/* ---- table_cells.c ---- */
+
+/* Shows the mark of t->pupil in t->shown. `subject` may be 0. */
+void table_cells_show(struct tables *t, const struct listed_mark *mark, uint64_t subject);
+
+#endif

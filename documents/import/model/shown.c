@@ -1,0 +1,279 @@
+#include "documents/import/model/shown.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    /* The tables that come after so many cells show only their first rows. */
+    CELLS_SHOWN = 30000,
+    ROWS_SHOWN = 100,
+    ROWS_SHOWN_AT_LEAST = 3,
+    ROWS_SHOWN_IF_ASKED = 2000,
+    COLUMNS_SHOWN = 400,
+};
+enum { KEY_OF_ROW, KEY_OF_COLUMN, KEY_OF_QUESTION, KEY_OF_CHOICES };
+
+struct shown_cell {
+    const struct shown_line *column;
+    const char *text;
+    struct shown_cell *next;
+};
+
+static size_t sheet_number(const struct lists *l, const struct found_table *found)
+{
+    return (size_t)(sheet_whole(found->sheet) - l->book.sheets) + 1;
+}
+
+struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind)
+{
+    struct shown_table *table = job_array(l, 1, sizeof *table);
+    *table = (struct shown_table){.found = found, .kind = kind, .corner = ""};
+    table->key = job_key(l, "table", sheet_place(found->sheet, found->begin, 0),
+        job_format(l, "%zu|%s", sheet_number(l, found), found->heading));
+    table->is_left_out = job_answer_is(l, table->key, "skip");
+    if (table->is_left_out) {
+        (void)job_note(l, SECTION_UNREAD, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
+            "%s",
+            SAY(l, "the table is not read, as you have chosen",
+                "Таблица не прочитана по вашему выбору"));
+    }
+    *(l->last_table != NULL ? &l->last_table->next : &l->tables) = table;
+    l->last_table = table;
+    return table;
+}
+
+/* ---- settings ---- */
+
+const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what)
+{
+    return job_answer(l, job_format(l, "%s-%s", table->key, what));
+}
+
+static bool has_choice(const struct job_choice *choices, const char *value)
+{
+    while (choices != NULL && strcmp(choices->value, value) != 0) {
+        choices = choices->next;
+    }
+    return choices != NULL;
+}
+
+void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text)
+{
+    struct job_note note = {.choices = *choices};
+    if (!has_choice(*choices, value)) {
+        job_choice(l, &note, value, text);
+        *choices = note.choices;
+    }
+}
+
+static struct job_note *ask(
+    struct lists *l, const struct found_table *found, const struct shown_setting *setting)
+{
+    const struct lookup_key key = LOOKUP_KEY(KEY_OF_QUESTION, lookup_text(setting->key), 0);
+    struct job_note *note = lookup_first(&l->shown, key);
+    if (note == NULL) {
+        note = job_note(l, SECTION_QUESTIONS, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
+            "%s", setting->question);
+        note->input = setting->input;
+        for (const struct job_choice *at = setting->choices; at != NULL; at = at->next) {
+            job_choice(l, note, at->value, at->text);
+        }
+        job_choice(l, note, "skip", SAY(l, "leave the table out", "Не загружать эту таблицу"));
+        (void)job_ask(l, note, setting->key, NULL);
+        lookup_add(l, &l->shown, key, note);
+    }
+    return note;
+}
+
+const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting)
+{
+    setting.key = job_format(l, "%s-%s", table->key, setting.what);
+    const char *answer = job_answer(l, setting.key);
+    if (setting.note == NULL && answer != NULL &&
+        (setting.input != NULL || has_choice(setting.choices, answer))) {
+        setting.value = answer;
+        setting.is_own = true;
+    } else if (setting.note == NULL && answer != NULL) {
+        setting.question = job_format(l, SAY(l, "%s: which one?", "%s: выберите"), setting.label);
+        setting.note = ask(l, table->found, &setting);
+    } else if (setting.note == NULL && setting.value == NULL) {
+        setting.key =
+            job_key(l, job_format(l, "tables-%s", setting.what), NOWHERE, setting.shared_by);
+        setting.note = ask(l, table->found, &setting);
+    }
+    if (setting.note != NULL) {
+        setting.key = setting.note->key;
+        setting.value = setting.note->answer;
+        setting.is_own = true;
+        table->is_left_out |= setting.value != NULL && strcmp(setting.value, "skip") == 0;
+    }
+    struct shown_setting **end = &table->settings;
+    while (*end != NULL) {
+        end = &(*end)->next;
+    }
+    *end = job_array(l, 1, sizeof **end);
+    **end = setting;
+    return table->is_left_out ? NULL : setting.value;
+}
+
+/* ---- cells ---- */
+
+static struct shown_line *line_of(
+    struct lists *l, struct shown_lines *lines, struct lookup_key key, uint64_t order)
+{
+    struct shown_line *line = lookup_first(&l->shown, key);
+    if (line == NULL) {
+        line = job_array(l, 1, sizeof *line);
+        line->order = order;
+        lines->at = job_grow(l, lines->at, lines->count, sizeof *lines->at, &lines->room);
+        lines->at[lines->count++] = line;
+        lookup_add(l, &l->shown, key, line);
+    }
+    return line;
+}
+
+struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key)
+{
+    return line_of(
+        l, &table->rows, LOOKUP_KEY(KEY_OF_ROW, (uintptr_t)table, key), table->rows.count);
+}
+
+struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key)
+{
+    return line_of(l, &table->columns, LOOKUP_KEY(KEY_OF_COLUMN, (uintptr_t)table, key), key);
+}
+
+void shown_put(
+    struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text)
+{
+    struct shown_cell *cell = job_array(l, 1, sizeof *cell);
+    *cell = (struct shown_cell){column, text, row->cells};
+    row->cells = cell;
+}
+
+/* ---- JSON ---- Each value hangs below l->json before anything can jump back. */
+
+static json_t *append(struct lists *l, json_t *array, json_t *value)
+{
+    if (json_array_append_new(array, value) != 0) {
+        longjmp(l->escape, 1);
+    }
+    return value;
+}
+
+/* The name of a file need not be UTF-8. */
+static const char *clean(struct lists *l, const char *text)
+{
+    return notes_format(&l->notes, "%s", text != NULL ? text : "");
+}
+
+static int compare_lines(const void *left, const void *right)
+{
+    const uint64_t a = (*(struct shown_line *const *)left)->order;
+    const uint64_t b = (*(struct shown_line *const *)right)->order;
+    return (a > b) - (a < b);
+}
+
+static void sort_lines(struct shown_lines *lines)
+{
+    if (lines->count > 0) {
+        qsort(lines->at, lines->count, sizeof *lines->at, compare_lines);
+    }
+    for (size_t i = 0; i < lines->count; i++) {
+        lines->at[i]->number = i;
+    }
+}
+
+static void describe_row(struct lists *l, json_t *cells, const struct shown_line *row, size_t width)
+{
+    const char *texts[COLUMNS_SHOWN] = {0};
+    for (const struct shown_cell *cell = row->cells; cell != NULL; cell = cell->next) {
+        if (cell->column->number < width) {
+            const char **text = &texts[cell->column->number];
+            *text = *text == NULL ? cell->text
+                                  : notes_format(&l->notes, "%s / %.300s", cell->text, *text);
+        }
+    }
+    (void)append(l, cells, json_string(row->label));
+    for (size_t i = 0; i < width; i++) {
+        (void)append(l, cells, json_string(texts[i] != NULL ? texts[i] : ""));
+    }
+}
+
+/* Returns how many cells it has shown. */
+static size_t describe_cells(
+    struct lists *l, json_t *object, struct shown_table *table, size_t rows)
+{
+    const size_t width =
+        table->columns.count < COLUMNS_SHOWN ? table->columns.count : COLUMNS_SHOWN;
+    json_t *head = json_object_get(object, "head");
+    sort_lines(&table->columns);
+    sort_lines(&table->rows);
+    rows = rows < table->rows.count ? rows : table->rows.count;
+    (void)append(l, head, json_string(table->corner));
+    for (size_t i = 0; i < width; i++) {
+        (void)append(l, head, json_string(table->columns.at[i]->label));
+    }
+    for (size_t i = 0; i < rows; i++) {
+        describe_row(
+            l, append(l, json_object_get(object, "rows"), json_array()), table->rows.at[i], width);
+    }
+    return rows * (width + 1);
+}
+
+/* A workbook may have hundreds of tables, so each list of choices is written once. */
+static json_int_t describe_choices(struct lists *l, const struct job_choice *choices)
+{
+    const struct lookup_key key = LOOKUP_KEY(KEY_OF_CHOICES, (uintptr_t)choices, 0);
+    json_t *lists = json_object_get(l->json, "choices");
+    size_t *number = lookup_first(&l->shown, key);
+    if (number == NULL) {
+        number = job_array(l, 1, sizeof *number);
+        *number = json_array_size(lists);
+        lookup_add(l, &l->shown, key, number);
+        json_t *list = append(l, lists, json_array());
+        for (const struct job_choice *at = choices; at != NULL; at = at->next) {
+            (void)append(l, list, json_pack("{s:s, s:s}", "value", at->value, "text", at->text));
+        }
+    }
+    return (json_int_t)*number;
+}
+
+static void describe_setting(struct lists *l, json_t *settings, const struct shown_setting *setting)
+{
+    const struct job_note *note = setting->note;
+    const json_int_t choices = describe_choices(l, note != NULL ? note->choices : setting->choices);
+    const char *state = setting->value == NULL ? "unknown" : setting->is_own ? "known" : "guessed";
+    (void)append(l, settings,
+        json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s*, s:s*, s:I}", "what", setting->what, "label",
+            setting->label, "key", setting->key, "state", state, "value", setting->value,
+            "question", note != NULL ? note->text : NULL, "input", setting->input, "choices",
+            choices));
+}
+
+void shown_describe(struct lists *l)
+{
+    const char *wanted = job_answer(l, "show");
+    size_t cells = 0;
+    json_decref(l->json);
+    l->json = json_pack("{s:[], s:[]}", "tables", "choices");
+    for (struct shown_table *table = l->tables; table != NULL; table = table->next) {
+        const struct found_table *found = table->found;
+        const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
+        const char *where = notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0});
+        json_t *object = append(l, json_object_get(l->json, "tables"),
+            json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:[], s:[], s:[], s:I}", "key",
+                table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
+                "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
+                (json_int_t)found->sheet->rows[found->end - 1].number, "heading", found->heading,
+                "left_out", table->is_left_out, "summary", clean(l, table->summary), "settings",
+                "head", "rows", "row_count", (json_int_t)table->rows.count));
+        for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
+            describe_setting(l, json_object_get(object, "settings"), at);
+        }
+        cells += describe_cells(l, object, table,
+            wanted != NULL && strcmp(wanted, table->key) == 0 ? ROWS_SHOWN_IF_ASKED
+                : cells < CELLS_SHOWN                         ? ROWS_SHOWN
+                                                              : ROWS_SHOWN_AT_LEAST);
+    }
+}

@@ -1,0 +1,68 @@
+/* The tables of the files as the preview shows them: as they will be recorded, each with its
+ * choices and questions. ../README.md describes the JSON. Memory and threads: see job.h. */
+#ifndef DOCUMENTS_IMPORT_MODEL_SHOWN_H
+#define DOCUMENTS_IMPORT_MODEL_SHOWN_H
+
+#include "documents/import/model/job.h"
+#include "documents/tables/finder.h"
+
+/* One thing that holds for a whole table, such as its class. */
+struct shown_setting {
+    const char *what, *label;   /* "class", «Класс» */
+    const char *value;          /* That of a choice. NULL: it is unknown. */
+    bool is_own;                /* The table's own heading says it. Otherwise it is a guess. */
+    struct job_choice *choices; /* Several settings may share them. */
+    const char *input;          /* As in a note. */
+    const char *question;       /* For an unknown value. */
+    const char *shared_by;      /* Tables that agree in this text share the question. */
+    struct job_note *note;      /* Set it if the question has been asked already. */
+    const char *key;            /* shown_settle() sets these two. */
+    struct shown_setting *next;
+};
+
+/* A row or a column. The caller gives a new one its label. They are shown in their `order`. */
+struct shown_line {
+    const char *label;
+    uint64_t order;
+    struct shown_cell *cells; /* Of a row, the last first. */
+    size_t number;            /* Of a column, when they are sorted. */
+};
+
+struct shown_lines {
+    struct shown_line **at;
+    size_t count, room;
+};
+
+struct shown_table {
+    const struct found_table *found;
+    const char *key, *kind;
+    const char *corner;  /* The heading of the labels of the rows. */
+    const char *summary; /* May be NULL. */
+    bool is_left_out;
+    struct shown_setting *settings;
+    struct shown_lines rows, columns;
+    struct shown_table *next;
+};
+
+/* `found` must live as long as the load. */
+struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
+
+/* What a person has chosen for this setting of the table, or NULL. */
+const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);
+/* Adds a setting, and asks for its value if that is unknown. Returns the value that holds, or NULL
+ * while the question is open, and if the answer leaves the table out. */
+const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
+/* Adds to a list of choices, unless it has the value. */
+void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text);
+
+/* The line of this key. The order of a new row is that of its coming, and of a column its key. */
+struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key);
+struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key);
+/* Several texts of one cell are shown beside each other. */
+void shown_put(
+    struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text);
+
+/* Sets l->json to the members "tables" and "choices" of the preview. */
+void shown_describe(struct lists *l);
+
+#endif

@@ -1,0 +1,56 @@
+/* Cuts a sheet into tables, and gives each its class, subject, period, year, month, weekday and
+ * pupil. The reader of a kind of table only says which rows are headers, data and headings.
+ *
+ * A table begins at each header, and below each heading that says something. It inherits from the
+ * table above it, and the first one from the names of the sheet and the file. Nothing is inherited
+ * across a heading that is not understood. Memory and threads: see notes.h. */
+#ifndef DOCUMENTS_TABLES_FINDER_H
+#define DOCUMENTS_TABLES_FINDER_H
+
+#include "documents/tables/table.h"
+#include "documents/tables/title.h"
+
+/* Rows are indexes into sheet->rows. */
+struct found_table {
+    const struct sheet *sheet;
+    const enum table_row_kind *kinds; /* Of all rows of the sheet. */
+    size_t begin, end;                /* From its first heading to behind its last data. */
+    size_t header, header_end;        /* Perhaps shared with the table above. Equal if none. */
+    bool is_first;                    /* Of its sheet. */
+    const char *heading;              /* Its own headings as one text, or "". */
+    struct title_facts own;           /* What these say. */
+    struct title_facts facts;         /* The same with what it inherits: that is a guess. */
+    struct title_facts above;         /* The same across unknown headings: that is only a hint. */
+    /* The heading that is not understood, or NULL. It may be that of a table above. */
+    const char *unknown;
+    bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
+    bool is_of_absences;     /* «Ведомость пропусков» */
+};
+
+/* A zeroed struct is an empty list. */
+struct found_tables {
+    struct found_table *at;
+    size_t count, room;
+};
+
+struct finder_options {
+    struct title_subjects subjects;
+    struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
+    bool skips_file_name;
+};
+
+/* Adds the tables that have data. Rows of the kinds TABLE_TITLE and TABLE_HEADING are headings.
+ * `kinds` must live as long as the tables. */
+void finder_cut(struct found_tables *tables, const struct sheet *sheet,
+    const enum table_row_kind *kinds, const struct finder_options *options, struct notes *notes);
+
+/* The cells of a row as one text: «Предмет: История; 5А». */
+const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes);
+
+/* A sheet that has only the columns from `begin` to before `end`, and of the rows those for which
+ * `keeps` is true; all if it is NULL. Places and choices are still those of the whole sheet. It
+ * serves for tables that stand side by side. Returns NULL if the arena is used up. */
+const struct sheet *finder_part(
+    const struct sheet *sheet, const bool *keeps, size_t begin, size_t end, struct notes *notes);
+
+#endif

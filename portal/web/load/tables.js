@@ -1,0 +1,142 @@
+// The step «Таблицы»: each table of the files as it will be recorded. What a person chooses becomes an answer.
+import {button, field, h, join, many, region, select} from '../lib/ui.js';
+import {sentence} from './preview.js';
+
+/**
+ * @typedef {import('./send.js').Preview} Preview
+ * @typedef {import('./send.js').Setting} Setting
+ * @typedef {import('./send.js').Sheet} Sheet
+ * @typedef {import('./send.js').Shown} Shown
+ * @typedef {import('./preview.js').Talk} Talk
+ */
+
+const ROWS_AT_FIRST = 3,
+	TABLES_UNFOLDED = 10;
+/** @type {Record<string, string>} */
+const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание'};
+
+/** @param {Shown} table */
+const isWaiting = table => !table.left_out && table.settings.some(s => s.state === 'unknown');
+
+/**
+ * @param {Setting} setting
+ * @param {Preview} preview
+ * @param {Talk} talk
+ */
+function chooserOf({label, key, state, value = '', choices}, preview, {choose}) {
+	const options = preview.choices[choices].map(c => [c.value, sentence(c.text)]),
+		onchange = (/** @type {{target: HTMLSelectElement}} */ e) => choose(key, e.target.value || undefined);
+	if (!options.some(([known]) => known === value)) options.unshift([value, value || 'Выберите…']);
+	return field(
+		state === 'guessed' ? `${label}, по догадке` : label,
+		select(options, {'data-key': key, class: state === 'unknown' ? 'ask' : null, onchange}, value)
+	);
+}
+
+/**
+ * @param {Shown} table
+ * @param {Talk} talk
+ */
+function cellsOf({key, head, rows, row_count: count, summary}, talk) {
+	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
+	const unfold = () => {
+		talk.unfolded.add(key);
+		if (rows.length < count && talk.answers.show !== key) talk.choose('show', key);
+		else talk.redraw();
+	};
+	const line = (/** @type {string[]} */ [label, ...cells]) =>
+		h('tr', h('th', {scope: 'row'}, label), cells, (/** @type {string} */ text) => h('td', text));
+	const heads = h('tr', head, (/** @type {string} */ text) => h('th', {scope: 'col'}, text));
+	return [
+		rows.length > 0 && region('Таблица, как она будет записана', h('table', h('thead', heads), h('tbody', shown, line))),
+		h('p', summary, '. ', shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'))
+	];
+}
+
+/**
+ * @param {Shown} table
+ * @param {number} number
+ * @param {Preview} preview
+ * @param {Talk} talk
+ */
+function pieceOf(table, number, preview, talk) {
+	const {key, where, heading, settings, left_out: isOut} = table,
+		place = join([where.replace(talk.file || '', '').replace(/^, /, ''), `строки ${table.first_row}–${table.last_row}`]),
+		isFolded = preview.tables.length > TABLES_UNFOLDED && !isWaiting(table) && !talk.unfolded.has(`${key} open`),
+		skipped = settings.find(s => s.value === 'skip')?.key || key,
+		flip = () => (isOut ? talk.choose(skipped, undefined) : talk.choose(key, 'skip'));
+	const unfold = () => {
+		talk.unfolded.add(`${key} open`);
+		talk.redraw();
+	};
+	/** @param {Setting} s */
+	const textOf = s => preview.choices[s.choices].find(c => c.value === s.value)?.text || s.value;
+	const header = h(
+		'header',
+		h('h2', `${number}. ${sentence(place)}`, isOut && ': не загружаем'),
+		h(
+			'span.dim',
+			isFolded && !isOut
+				? join([...settings.map(textOf), table.summary])
+				: join([KINDS[table.kind], heading && `В файле: «${heading}»`], '. ')
+		),
+		isFolded && !isOut && h('button.link', {onclick: unfold, 'data-key': `${key}-open`}, 'Показать'),
+		h('button.small', {onclick: flip, 'data-key': key}, isOut ? 'Загружать' : 'Не загружать')
+	);
+	return h(
+		isOut ? 'section.piece.out' : isWaiting(table) ? 'section.piece.waiting' : 'section.piece',
+		{id: key},
+		header,
+		!isOut &&
+			!isFolded && [
+				h('div.settings', settings, (/** @type {Setting} */ s) => chooserOf(s, preview, talk)),
+				settings.map(s => s.state === 'unknown' && h('p.question', sentence(s.question))),
+				cellsOf(table, talk)
+			]
+	);
+}
+
+/**
+ * A sheet with several tables can be left out at once. One without any is named.
+ * @param {Sheet} sheet
+ * @param {number} count Of its tables.
+ * @param {Talk} talk
+ */
+function sheetLine({number, title, hidden}, count, {answers, choose}) {
+	const key = `sheet-${number}`,
+		name = title ? `«${title}»` : number,
+		isOut = key in answers ? !answers[key] : hidden,
+		flip = () => choose(key, key in answers ? undefined : isOut ? 'read' : ''),
+		act = h('button.small', {onclick: flip, 'data-key': `${key}-whole`}, isOut ? 'Загружать' : 'Не загружать весь лист');
+	if (count) return count > 1 && h('p.sheet', `Лист ${name}: ${many(count, 'таблица', 'таблицы', 'таблиц')} `, act);
+	const why = !isOut ? 'Таблицы на нём не нашли' : hidden && 'Он скрыт в файле';
+	return h('section.piece.out', h('header', h('h2', `Лист ${name}: не загружаем`), h('span.dim', why), isOut && act));
+}
+
+/**
+ * @param {Preview} preview
+ * @param {Sheet[]} sheets
+ * @param {Talk} talk
+ */
+export const tablesStep = (preview, sheets, talk) =>
+	sheets.map(sheet => {
+		const own = preview.tables.filter(table => table.sheet === sheet.number);
+		return [
+			(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk),
+			own.map(table => pieceOf(table, preview.tables.indexOf(table) + 1, preview, talk))
+		];
+	});
+
+/**
+ * What the bar says of the tables that wait for an answer, or false. It leads to the first one.
+ * @param {Preview} preview
+ */
+export function waitingTables({tables}) {
+	const numbers = tables.flatMap((table, i) => (isWaiting(table) ? i + 1 : [])),
+		go = () => /** @type {?HTMLElement} */ (document.querySelector('.piece select.ask'))?.focus(),
+		text =
+			numbers.length > 1
+				? `Ждут ответа таблицы ${numbers.slice(0, TABLES_UNFOLDED).join(', ')}${numbers.length > TABLES_UNFOLDED ? '…' : ''}`
+				: `Ждёт ответа таблица ${numbers[0]}`;
+	return numbers.length > 0 && button(text, go, 'button.link');
+}

@@ -1,0 +1,231 @@
+"""zhurnalctl import cuts sheets into tables, and shows each as it will be recorded. A value lands in its true place, or
+is asked about."""
+import datetime
+import pathlib
+import random
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import Count, Node, call, journal_pb2  # noqa: E402
+from lists import School, changed, write_xlsx  # noqa: E402
+
+SUBJECTS = {"history": "История", "maths": "Математика", "russian": "Русский язык"}
+KEPT = {"kept-from": "01.02.2026"}
+
+
+def school_of(node, **more):
+    pages = "\n".join(f"{of}-{key},scheduled,,{key},{of}" for of in ("6a", "6b") for key in ("maths", "russian"))
+    return School(node, changed(courses="+maths,Математика\nrussian,Русский язык", classes=f"+{pages}", **more))
+
+
+def marks(school):
+    """Tuples (surname, subject, day or number of the period, mark, weight)."""
+    request, events, names = journal_pb2.GetRosterRequest(school=school.number, with_old_marks=True), [], {}
+    with school.node.channel("auditor") as channel:
+        while True:
+            answer = journal_pb2.GetRosterResponse.FromString(
+                call(channel, "/zhurnal.v1.JournalService/GetRoster", request))
+            names.update((person.person, person.surname) for person in answer.persons)
+            events += [told.fact.event for told in answer.facts if not told.HasField("gone_by")]
+            request.token = answer.next_token
+            if not request.token:
+                break
+
+    def all_of(kind):
+        return [(getattr(event, kind), event.day) for event in events if event.HasField(kind)]
+
+    subjects = {e.subject: e.name for e, _ in all_of("subject_defined")}
+    of = {e.page: subjects[e.subject] for e, _ in all_of("page_opened")}
+    of.update((e.lesson, of[e.page]) for e, _ in all_of("lesson_held"))
+    of.update((e.work, of[e.lesson]) for e, _ in all_of("work_set"))
+    weights = {e.work: e.weight for e, _ in all_of("work_set")}
+    periods = {e.period: e.number for e, _ in all_of("period_defined")}
+    return {(names[e.pupil], of[e.lesson or e.work], day, e.mark.number, weights.get(e.work) or e.weight or 1)
+            for e, day in all_of("mark_set")} | {
+        (names[e.pupil], of[e.page], periods[e.period], e.mark.number, 1) for e, _ in all_of("final_mark_set")}
+
+
+def setting(table, what):
+    return next(each for each in table["settings"] if each["what"] == what)
+
+
+def plain_tables(count, node):
+    school = school_of(node)
+    cases = {
+        "a second table has its own subject": (
+            "Класс:;6А\nПредмет:;Математика\n№;ФИО;02.09\n1;Громов Фёдор;5\n\nПредмет:;История\n№;ФИО;03.09\n"
+            "1;Громов Фёдор;2\n", [("Математика", 20250902, 5, 1), ("История", 20250903, 2, 1)]),
+        "a month stands above the middle of its days": (
+            "Класс: 6А\nПредмет: Математика\nФИО;Сентябрь;;;Октябрь\n;23;30;7;14\nГромов Фёдор;;4;3;\n",
+            [("Математика", 20250930, 4, 1), ("Математика", 20251007, 3, 1)]),
+        "the mark of the period comes too": (
+            "Класс: 6А\nПредмет: Математика\nПериод: 1 четверть\nФИО;04.09;Оценка за период\nГромов Фёдор;4;5\n",
+            [("Математика", 20250904, 4, 1), ("Математика", 1, 5, 1)]),
+        "and so do weights": (
+            "ФИО;Класс;Предмет;Дата;Оценка;Вес\nГромов Фёдор;6А;История;09.09.2025;2;3\n"
+            "Громов Фёдор;6А;История;09.09.2025;4;2\n", [("История", 20250909, 2, 3), ("История", 20250909, 4, 2)]),
+        "and a pupil's report": (
+            "Класс: 6А\nУченик: Громов Фёдор\nПредмет;Сентябрь;\n;16;17\nМатематика;;4\nРусский язык;3;\n",
+            [("Математика", 20250917, 4, 1), ("Русский язык", 20250916, 3, 1)]),
+    }
+    for name, (text, expected) in cases.items():
+        before = marks(school)
+        result = school.load(text, **KEPT)
+        new = marks(school) - before
+        count.expect(name, new == {("Громов", *mark) for mark in expected}, result, new)
+    school.load("6А, Математика\nФИО;02.09 (вес 2)\nГромов Фёдор;5\n")
+    count.expect("a mended file corrects a weight", ("Громов", "Математика", 20250902, 5, 2) in marks(school))
+
+
+def doubtful_tables(count, node):
+    school = school_of(node)
+    finals = "ФИО;Математика;История\nГромов Фёдор;2;3\nСоколов Матвей;3;2\n"
+    for words, text in {
+        "ОДНКНР": "6А класс\nМатематика\nФИО;02.09\nГромов Фёдор;5\n\nОДНКНР\nФИО;03.09;10.09\nГромов Фёдор;2;2\n",
+        "Родной русский язык": "6А класс, Родной русский язык\nФИО;02.09;09.09\nГромов Фёдор;5;4\n",
+        "2024/25": f"Сводная ведомость 6А класса за 1 четверть 2024-2025 учебного года\n{finals}",
+        "absences": f"Ведомость пропусков 6А класса за 1 четверть\n{finals}",
+        "долгов": f"Ведомость долгов\n6А класс, 1 четверть\n{finals}6Б класс\nЕршова Таисия;2;2\n",
+        "which period": f"6А класс\n{finals}",
+        "which month": "6А класс, История\nФИО;2;9\nГромов Фёдор;5;4\n",
+        "smaller": "6А класс, История, сентябрь\nФИО;30;7\nГромов Фёдор;5;4\n",
+        "whose": "6А класс\nПредмет;02.09\nИстория;5\n",
+        "Кадетский класс": "6А класс\nФИО\nКим Ян\nКадетский класс\nЛи Ада\nЮн Лев\n",
+    }.items():
+        result = school.load(text, **KEPT)
+        count.expect(f"one question, and no default: {words}",
+                     result.code == 1 and len(result.open) == 1 and words in result.open[0]["text"], result)
+    count.expect("  and nothing is recorded", not marks(school))
+
+    path = school.write("6А класс\nМатематика\nФИО;02.09\nГромов Ф.;5\nОДНКНР\nФИО;03.09\nГромов Ф.;2\n"
+                        "6Б класс\nОДНКНР\nФИО;04.09\nЕршова Т.;3\nРусский язык\nФИО;05.09\nЕршова Т.;4\n")
+    result = school.load(path, "--dry-run", **KEPT)
+    tables = result.json["tables"]
+    count.expect("each table is shown with its days and values",
+                 [(table["head"][1], table["rows"][0][1]) for table in tables] ==
+                 [("вт 02.09.2025", "5"), ("ср 03.09.2025", "2"), ("чт 04.09.2025", "3"), ("пт 05.09.2025", "4")], tables)
+    count.expect("  and with what is known, guessed and unknown",
+                 [[setting(table, what)["state"] for what in ("class", "subject")] for table in tables] ==
+                 [["known", "known"], ["guessed", "unknown"], ["known", "unknown"], ["guessed", "known"]], tables)
+    text = school.run(path, "--dry-run").stdout
+    count.expect("  also as text", "ср 03.09.2025" in text and f"{tables[3]['key']}=skip" in text, text)
+    result = school.load(path, **KEPT, **{result.open[0]["key"]: "История", tables[3]["key"]: "skip",
+                                          setting(tables[0], "subject")["key"]: "Русский язык"})
+    count.expect("equal headings share an answer, a choice holds, and a table is left out", marks(school) == {
+        ("Громов", "Русский язык", 20250902, 5, 1), ("Громов", "История", 20250903, 2, 1),
+        ("Ершова", "История", 20250904, 3, 1)} and not result.json["warnings"], result)
+    result = school.load(path, **{setting(tables[0], "year")["key"]: "1999/00", tables[1]["key"]: "skip",
+                                  tables[2]["key"]: "skip"})
+    count.expect("an answer that is no choice blocks the load", len(result.open) == 1, result)
+
+
+def other_kinds(count, node):
+    school = school_of(node)
+    result = school.load("6Б класс\n№;ФИО\n1;Рогов Лев Ильич\n\nКласс: 6а;Кл. руководитель: Лапина В.С.\n№;ФИО\n"
+                         "1;Панина Зоя Львовна\n", "--dry-run")
+    count.expect("a heading is no pupil", [table["rows"] for table in result.json["tables"]] == [
+        [["Рогов Лев Ильич", "6Б"]], [["Панина Зоя Львовна", "6А"]]], result.json["tables"])
+    path = write_xlsx(school.here / "Уроки.xlsx", {
+        "Классы": [["День", "Урок", "6А", "6Б"], ["Пн", 1, "История", "Математика"]],
+        "Учителя": [["Учитель", "Понедельник", "Вторник"], ["Климов Ю. П.", "6А", "6Б"]]})
+    result = school.load(path, "--dry-run")
+    tables = result.json["tables"]
+    count.expect("each sheet of a timetable is shown", result.json["faults"] and len(tables) == 2
+                 and tables[0]["rows"] == [["пн, 1", "История", "Математика"]], result, tables)
+    result = school.load(path, "--dry-run", **{tables[1]["key"]: "skip"})
+    count.expect("  and can be left out", not result.has("faults", "Учителя"), result)
+
+
+# ---- any layout ----
+
+UNKNOWN = ["ОДНКНР", "Разговоры о важном", "Шахматы", "Родной русский язык", "История родного края", "Черчение",
+           "Практикум по математике", "Школа волонтёра", "Математика (факультатив)", "Основы Мировых Культур"]
+MONTHS = {9: "Сентябрь", 10: "Октябрь", 11: "Ноябрь", 12: "Декабрь"}
+
+
+def headings(chance, class_name, subject, names_class):
+    of_class = chance.choice([[f"{class_name} класс"], ["Класс:", class_name], [f"Журнал {class_name} класса"]])
+    of_subject = chance.choice([[subject], ["Предмет:", subject], [f"Предмет: {subject}"], ["", "", "", subject]])
+    rows = chance.choice([[of_class, of_subject], [of_subject, of_class], [[f"{class_name} класс, {subject}"]]])
+    return (rows if names_class else [of_subject]) + chance.choice([[], [], [["Учитель: Климов Ю. П."]]])
+
+
+def header(chance, left, days):
+    if chance.random() < 0.5:
+        form = chance.choice(["%d.%m", "%d.%m.%Y", "%Y-%m-%d"])
+        return [left + [day.strftime(form) for day in days]]
+    months = [""] * len(days)
+    for month in {day.month for day in days}:
+        own = [i for i, day in enumerate(days) if day.month == month]
+        falls = own[0] == 0 or days[own[0]].day < days[own[0] - 1].day
+        ends = own[-1] + 1 == len(days) or days[own[-1] + 1].day < days[own[-1]].day
+        months[chance.choice(own) if falls and ends else own[0]] = MONTHS[month]
+    return [left + months, [""] * len(left) + [day.day for day in days]]
+
+
+def sheet_of(seed, pupils):
+    """The rows, and for each mark its row and whether every heading above it can be understood."""
+    chance = random.Random(seed)
+    free = [datetime.date(2025, 9, 1) + datetime.timedelta(day) for day in range(110)]
+    rows, truth, class_name, is_plain = [], {}, None, True
+    rows += chance.choice([[], [["МБОУ «Гимназия № 4»"]], [["Журнал за 2025/26 учебный год"]]])
+    for _ in range(chance.randint(2, 4)):
+        before, class_name = class_name, chance.choice(["6А", "6Б"])
+        subject = chance.choice(UNKNOWN if chance.random() < 0.3 else list(SUBJECTS.values()))
+        is_plain = subject not in UNKNOWN
+        days = sorted(free.pop(chance.randrange(len(free))) for _ in range(chance.randint(2, 6)))
+        weights = [chance.randint(1, 3) for _ in days] if chance.random() < 0.3 else None
+        left = chance.choice([["ФИО"], ["№", "Фамилия, имя"], ["№ п/п", "Ученик"]])
+        rows += headings(chance, class_name, subject, class_name != before or chance.random() < 0.3)
+        rows += header(chance, left, days) + ([[""] * (len(left) - 1) + ["Вес"] + weights] if weights else [])
+        for number, surname in enumerate(pupils[class_name], 1):
+            values = [chance.choice([2, 3, 4, 5, ""]) for _ in days] if chance.random() < 0.8 else []
+            rows.append([number][:len(left) - 1] + [f"{surname} Ян"] + values)
+            for day, value, weight in zip(days, values, weights or [1] * len(days)):
+                if value:
+                    truth[surname, subject, int(day.strftime("%Y%m%d")), value, weight] = len(rows), is_plain
+        rows += chance.choice([[], [[""] * (len(left) - 1) + ["Средний балл", "4,5"]], [["Подпись ________"]]])
+    return rows, truth
+
+
+def any_layout(count, node):
+    surnames = [f"Ко{a}{b}{c}ин" for a in "блмнр" for b in "аеиоуы" for c in "вгдзкпстх"]
+    pupils = [{name: [surnames.pop(), surnames.pop()] for name in ("6А", "6Б")} for _ in range(60)]
+    users = "\n".join(f"{s},student,{s},Ян,,2014-01-01," for each in pupils for two in each.values() for s in two)
+    seats = "\n".join(f"{'6a' if name == '6А' else '6b'},{s},student,,"
+                      for each in pupils for name, two in each.items() for s in two)
+    school = school_of(node, users=f"+{users}", enrollments=f"+{seats}")
+    sheets = [sheet_of(seed, each) for seed, each in enumerate(pupils)]
+    path = write_xlsx(school.here / "Журнал.xlsx", {f"Лист{i}": rows for i, (rows, _) in enumerate(sheets, 1)})
+    asked = school.load(path, "--dry-run", kind="marks", **KEPT)
+    result = school.load(path, kind="marks", **KEPT, **{note["key"]: "skip" for note in asked.open})
+    recorded = marks(school)
+    strays = recorded - {mark for _, truth in sheets for mark in truth}
+    count.expect("no mark goes to another place", result.code == 0 and not strays, result, strays)
+    waiting = [(table["sheet"], range(table["first_row"], table["last_row"] + 1)) for table in asked.json["tables"]
+               if any(each["state"] == "unknown" for each in table["settings"])]
+    lost = [(sheet, row, mark, rows) for sheet, (rows, truth) in enumerate(sheets, 1)
+            for mark, (row, _) in truth.items()
+            if mark not in recorded and not any(sheet == at and row in span for at, span in waiting)]
+    count.expect("each other one is asked about", not lost, lost[:1])
+    plain = [mark for _, truth in sheets for mark, (_, is_plain) in truth.items() if is_plain]
+    count.expect("most plain tables need no question", len(recorded) > 0.9 * len(plain), len(recorded), len(plain),
+                 [note["text"] for note in asked.open])
+
+
+class QuietCount(Count):
+    def expect(self, name, good, *what):
+        super().expect(name, good, *([] if good else what))
+
+
+def main():
+    count = QuietCount()
+    with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
+        for check in (plain_tables, doubtful_tables, other_kinds, any_layout):
+            check(count, node)
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
