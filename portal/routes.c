@@ -20,6 +20,7 @@
 #include "portal/closed_notice.h"
 #include "portal/common/sub_names.h"
 #include "portal/http/files.h"
+#include "portal/stored_pages.h"
 #include "portal/unsubscribe.h"
 
 #include <assert.h>
@@ -69,6 +70,7 @@ static const struct route {
     {"/api/session", .take = signin_take, .users = FOR_FAMILIES_TOO},
     {"/api/session/code", "POST", .take = mail_code_take, .users = FOR_ANYBODY},
     {"/api/session/device", "POST", .take = signin_take_device, .users = FOR_ANYBODY},
+    {"/api/session/pages", "POST", .take = stored_pages_take, .users = FOR_ANYBODY},
     {"/api/school", "GET", .take = signin_take_school, .users = FOR_ANYBODY},
     {"/api/session/password", "POST", .take = settings_take_password, .users = FOR_FAMILIES_TOO},
     {"/api/sessions", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},

@@ -8,6 +8,7 @@
 #include "portal/api/family.h"
 #include "portal/api/genuine.h"
 #include "portal/api/sign_out.h"
+#include "portal/auth/device_token.h"
 #include "portal/http/body.h"
 
 #include <jansson.h>
@@ -74,11 +75,13 @@ json_t *signin_describe(const struct portal_session *session)
 void signin_answer(
     const struct portal *portal, struct http_request *request, const struct portal_session *session)
 {
-    char key[KEYS_BROWSER_KEY_SIZE];
+    char key[KEYS_BROWSER_KEY_SIZE], token[TICKET_TEXT_SIZE];
     const struct keys_owner owner = {.school = session->school, .person = session->person};
     json_t *object = signin_describe(session);
     keys_browser_key(&portal->keys, &owner, key);
     (void)json_object_set_new(object, "key", json_string(key));
+    device_token_write(&portal->keys, session, token);
+    (void)json_object_set_new(object, "token", json_string(token));
     answer_json(request, object);
 }
 

@@ -266,6 +266,13 @@ void keys_browser_key(
     key[base64_encode(bytes_of(mac, sizeof mac), key)] = '\0';
 }
 
+/* Each use of the browser key has an input of another size, so none can stand for another. */
+void keys_device_token(
+    const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE])
+{
+    (void)crypto_auth_hmacsha256(mac, hash, KEYS_KEY_SIZE, keys->browser_key);
+}
+
 void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint64_t pupil,
     int64_t made_at_ms, uint8_t secret[KEYS_CALENDAR_SIZE])
 {

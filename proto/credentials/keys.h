@@ -98,6 +98,10 @@ bool keys_is_mail_code(const struct keys *keys, const struct keys_owner *owner,
 void keys_browser_key(
     const struct keys *keys, const struct keys_owner *owner, char key[KEYS_BROWSER_KEY_SIZE]);
 
+/* Signs the hash of what an own device keeps of its session. */
+void keys_device_token(
+    const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
+
 /* The secret in the address of a calendar, which the owner has made for this pupil at that time. */
 void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint64_t pupil,
     int64_t made_at_ms, uint8_t secret[KEYS_CALENDAR_SIZE]);

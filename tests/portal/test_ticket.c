@@ -1,4 +1,5 @@
 /* The text of a session's cookie: what was written is read, and nothing else is. */
+#include "portal/auth/device_token.h"
 #include "portal/auth/ticket.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -89,11 +90,40 @@ static void another_text_has_another_hash_or_signature(void **state)
     }
 }
 
+static void a_token_is_read_only_whole_and_under_its_keys(void **state)
+{
+    struct random_stream random = {3};
+    (void)state;
+    for (unsigned run = 0; run < RUNS; run++) {
+        struct portal_session written, read;
+        struct ticket_signature signature;
+        struct keys keys, others;
+        char text[TICKET_TEXT_SIZE];
+        make(&random, &written, &signature);
+        fill(&random, &keys, sizeof keys);
+        fill(&random, &others, sizeof others);
+        ticket_write(&written, &signature, text);
+        assert_false(device_token_read(&keys, text, &read));
+
+        device_token_write(&keys, &written, text);
+        assert_false(device_token_read(&others, text, &read));
+        assert_true(device_token_read(&keys, text, &read));
+        assert_true(read.id == written.id && read.school == written.school &&
+            read.person == written.person && read.epoch == written.epoch && read.ends_ms == 0);
+        assert_string_equal(read.login, written.login);
+        assert_memory_equal(read.credential, written.credential, sizeof read.credential);
+        size_t at = random_below(&random, (unsigned)strlen(text));
+        text[at] = (char)(text[at] + 1 + (int)random_below(&random, UINT8_MAX));
+        assert_false(device_token_read(&keys, text, &read));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_was_written_is_read),
         cmocka_unit_test(another_text_has_another_hash_or_signature),
+        cmocka_unit_test(a_token_is_read_only_whole_and_under_its_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
