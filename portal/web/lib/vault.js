@@ -11,17 +11,25 @@ const done = request =>
 		request.onsuccess = () => resolve(request.result);
 		request.onerror = () => reject(request.error);
 	});
+// The entries have a database of their own. A window of an older release may hold it open, so it cannot get more tables.
+const databaseOf = table => (table === 'entries' ? 'zhurnal' : 'zhurnal-device');
+const connections = {};
 // Private windows may forbid the store. Then entries wait in memory, as long as the window is open.
-async function open(name, tables = ['entries']) {
-	const request = indexedDB.open(name, 1);
-	request.onupgradeneeded = () => tables.forEach(table => request.result.createObjectStore(table, {keyPath: 'id'}));
+async function open(name, table) {
+	const request = indexedDB.open(name, 1),
+		tables = table === 'entries' ? [table] : ['drafts', 'pages'];
+	request.onupgradeneeded = () => tables.forEach(each => request.result.createObjectStore(each, {keyPath: 'id'}));
 	return done(request);
 }
-// The entries have a database of their own. A window of an older release may hold it open, so it cannot get more tables.
-const opened = open(storeName('zhurnal')).catch(() => null);
-let second = null;
-const databaseOf = table =>
-	table === 'entries' ? opened : (second ||= open(storeName('zhurnal-device'), ['drafts', 'pages']).catch(() => null));
+function run(db, table, act, value) {
+	if (act.startsWith('get')) return done(db.transaction(table).objectStore(table)[act](value));
+	const writing = db.transaction(table, 'readwrite', {durability: table === 'entries' ? 'strict' : 'default'});
+	writing.objectStore(table)[act](value);
+	return new Promise((resolve, reject) => {
+		writing.oncomplete = resolve;
+		writing.onabort = () => reject(writing.error);
+	});
+}
 /**
  * Calls a method of a table, such as 'put'. What it writes is on the disk when it answers.
  * @param {'entries' | 'drafts' | 'pages'} table
@@ -29,15 +37,14 @@ const databaseOf = table =>
  * @param {unknown} [value]
  * @returns {Promise<any>}
  */
-export async function ask(table, act, value, database = databaseOf(table)) {
-	const db = await database;
-	if (!db) throw Error('This browser keeps nothing.');
-	if (act.startsWith('get')) return done(db.transaction(table).objectStore(table)[act](value));
-	const writing = db.transaction(table, 'readwrite', {durability: table === 'entries' ? 'strict' : 'default'});
-	writing.objectStore(table)[act](value);
-	return new Promise((resolve, reject) => {
-		writing.oncomplete = resolve;
-		writing.onabort = () => reject(writing.error);
+export function ask(table, act, value, name = storeName(databaseOf(table))) {
+	const connect = () => (connections[name] ||= open(name, table)),
+		attempt = async () => run(await connect(), table, act, value),
+		first = connect();
+	// An iPhone closes the connection of an app in the background.
+	return attempt().catch(() => {
+		if (connections[name] === first) delete connections[name];
+		return attempt();
 	});
 }
 // Writes keep their order. So a draft is deleted only after the entry that it has become is stored.
@@ -99,10 +106,10 @@ export const remove = id => inTurn(() => ask('entries', 'delete', id));
 
 // The school may have had a portal of its own at this host. What waits from then is moved here, if the key opens it: the
 // key is one of this school and this person.
-async function takeOver(table, name, tables) {
-	const known = await indexedDB.databases?.();
-	if (known?.every(db => db.name !== name)) return;
-	const before = open(name, tables);
+async function takeOver(table) {
+	const before = databaseOf(table),
+		known = await indexedDB.databases?.();
+	if (known?.every(db => db.name !== before)) return;
 	for (const row of await ask(table, 'getAll', undefined, before)) {
 		if (row.person !== me || !(await decrypt(row).catch(() => null))) continue;
 		await ask(table, 'put', row);
@@ -119,8 +126,7 @@ export async function mine(table) {
 	const [person, by] = [me, key];
 	if (!by) return [];
 	await last;
-	const before = table === 'entries' ? ['zhurnal'] : ['zhurnal-device', ['drafts', 'pages']];
-	if (schoolInPath) await takeOver(table, ...before).catch(() => {});
+	if (schoolInPath) await takeOver(table).catch(() => {});
 	const rows = (await ask(table, 'getAll').catch(() => [])).filter(row => row.person === person);
 	// What was written under a key that the school has changed since stays, and is counted.
 	return (await Promise.all(rows.map(row => unseal(row, by).catch(() => null)))).filter(Boolean);
