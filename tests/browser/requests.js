@@ -342,6 +342,7 @@ async function download(where) {
 				await go(head, 'requests/closed');
 				await follow(head, () => head.getByText('Открыть акт').click(), '.act-sheet');
 				assert.match(await textOf(head.locator('.act-sheet').first()), /вместо имени в журнале: «Данные скрыты, № 4»/);
+				assert.match(await textOf(head.locator('.act-sheet').first()), /На личных устройствах без сети могут оставаться копии/);
 			}
 		],
 		[
