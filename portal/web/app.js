@@ -220,7 +220,7 @@ async function show() {
 	if (place === 'signin') {
 		bar.hidden = true;
 		document.body.className = 'at-signin';
-		signin(main, enter);
+		signin(main, enter).then(() => explain('offerPages'));
 		release.startWorker();
 		return;
 	}
@@ -297,6 +297,8 @@ async function enter(session) {
 	if (location.hash === next) show();
 	else location.hash = next;
 }
+const explain = what => navigator.serviceWorker?.controller && import('./offline.js').then(rare => rare[what](main, {show, signIn}));
+api.onLink(() => explain('drawLine'));
 function broken(error) {
 	if (error.code === 16) {
 		signIn();
@@ -315,6 +317,7 @@ function broken(error) {
 	if (error.isFile || /module/i.test(error.message)) release.askIfOld().then(isOld => isOld && mayClose() && location.reload());
 	if (!isOffline && error.name !== 'Error') console.error(error);
 	fill(main, empty(title, hint ? `${text} ${hint}` : text, button('Попробовать снова', show)));
+	if (isOffline) explain('drawLock');
 }
 
 addEventListener('hashchange', show);

@@ -9,11 +9,12 @@ const FILES = ['FILES'];
 const worker = /** @type {any} */ (self);
 const SCOPE = new URL('./', location.href).href;
 const CACHE = `${SCOPE} ${FOLDER}`;
-// How long a start waits for the network before it takes the stored page.
-const PATIENCE_MS = 1500;
 
 /** The portal answers any version with the files that it has, but calls them immutable only for its own. @param {Response} answer */
 const isOfItsVersion = answer => answer.ok && /immutable/.test(answer.headers.get('Cache-Control') || '');
+
+/** @param {Response} page */
+const isThisRelease = async page => page.ok && !page.redirected && (await page.clone().text()).includes(FOLDER);
 
 /** Stores all files of the release, or fails. Then the worker before this one stays. */
 async function install() {
@@ -30,7 +31,7 @@ async function install() {
 	// Two at a time leave the other connections to the page.
 	await Promise.all([fetchSome(), fetchSome()]);
 	const page = await fetch(SCOPE, {cache: 'no-cache'});
-	if (!page.ok || !(await page.clone().text()).includes(FOLDER)) throw Error('The portal has another release.');
+	if (!(await isThisRelease(page))) throw Error('The portal has another release.');
 	await cache.put(SCOPE, page);
 	await worker.skipWaiting();
 }
@@ -48,18 +49,19 @@ async function activate() {
 
 /** The page lists the machines of its name, which may change within a release. @param {Response} answer */
 async function keepPage(answer) {
-	const page = answer.clone();
-	if (page.ok && (await page.clone().text()).includes(FOLDER)) await (await caches.open(CACHE)).put(SCOPE, page);
+	if (await isThisRelease(answer)) await (await caches.open(CACHE)).put(SCOPE, answer);
 }
 
-/** The network comes first, because it may have a new release. @param {any} event */
+/**
+ * The network may hang, show a filter's page, or break in the middle of a new release. So the stored release starts, and a new
+ * one comes with its own worker.
+ * @param {any} event
+ */
 async function start(event) {
-	const asking = fetch(event.request);
-	event.waitUntil(asking.then(keepPage).catch(() => {}));
-	const late = new Promise(done => setTimeout(done, PATIENCE_MS)),
-		answer = await Promise.race([asking, late]).catch(() => {});
-	if (answer instanceof Response && answer.status < 500) return answer;
-	return (await caches.match(SCOPE, {cacheName: CACHE})) || asking;
+	const stored = await caches.match(SCOPE, {cacheName: CACHE});
+	if (!stored) return fetch(event.request);
+	event.waitUntil(fetch(SCOPE, {cache: 'no-cache'}).then(keepPage).catch(() => {}));
+	return stored;
 }
 
 /** A window gets a file of its own release, or none. @param {Request} request */

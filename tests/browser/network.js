@@ -1,9 +1,12 @@
-// A network between a browser and the portal that a test can cut, also for the service worker, and a browser with a profile
-// that outlives it.
+// A network between a browser and the portal that a test can cut, also for the service worker; a browser with a profile that
+// outlives it; and how to wait for what that browser stores.
+const assert = require('node:assert/strict');
 const {once} = require('node:events');
 const {createServer, request: ask} = require('node:http');
 const {chromium} = require('playwright-core');
 const {PROGRAM, QUIET, observe} = require('./windows.js');
+
+/** @typedef {import('playwright-core').Page} Page */
 
 /**
  * Starts a proxy on the loopback. It keeps its port while it is cut, so that the origin stays.
@@ -81,4 +84,35 @@ async function startBrowser(profile, errors, options = {}) {
 	return context.pages()[0] || context.newPage();
 }
 
-module.exports = {startNetwork, startBrowser};
+/** waitForFunction() does not wait for a promise. @param {Page} p @param {Function} check @param {unknown} [value] */
+async function until(p, check, value) {
+	for (let tries = 0; !(await p.evaluate(check, value)); tries++) {
+		assert.ok(tries < 900, `waited in vain for ${check}`);
+		await p.waitForTimeout(100);
+	}
+}
+/** Gives the page its modules as window.lib(name), and the rows of its tables as window.rows(table). */
+function installHelpers() {
+	window.lib = name => import(new URL(`lib/${name}.js`, document.querySelector('script[type=module]').src).href);
+	window.rows = async table => (await window.lib('vault')).ask(table, 'getAll');
+}
+/** @param {Page} p @param {string} table */
+const count = (p, table) => p.evaluate(async name => (await window.rows(name)).length, table);
+/** Waits until the browser has stored all that was typed. @param {Page} p */
+const stored = p =>
+	until(p, async () => {
+		await (await window.lib('vault')).inTurn(async () => {});
+		return !(await window.lib('drafts')).isAtRisk();
+	});
+/** @param {Page} p */
+const hasWorker = p => p.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+/** Waits until an own device has all that it needs. @param {Page} p */
+async function isPrepared(p) {
+	await hasWorker(p);
+	await until(p, async () => (await window.lib('ahead')).fetched.person !== '');
+}
+/** @param {Page} p @param {RegExp} sentence */
+const says = (p, sentence) =>
+	p.waitForFunction(x => x.test(document.querySelector('.state')?.textContent.replace(/\s/g, ' ')), sentence);
+
+module.exports = {startNetwork, startBrowser, until, installHelpers, count, stored, hasWorker, isPrepared, says};

@@ -5,34 +5,12 @@ const {mkdtempSync, readdirSync, readFileSync} = require('node:fs');
 const {tmpdir} = require('node:os');
 const {join} = require('node:path');
 const {checkScreen, open, run, settled, PHONE} = require('./lib.js');
-const {startBrowser, startNetwork} = require('./network.js');
+const {count, hasWorker, installHelpers, isPrepared, says, startBrowser, startNetwork, stored, until} = require('./network.js');
 
 /** @typedef {import('playwright-core').Page} Page */
 const TODAY = 20261217;
 const DAY_MS = 864e5;
 
-/** waitForFunction() does not wait for a promise. @param {Page} p @param {Function} check @param {unknown} [value] */
-async function until(p, check, value) {
-	for (let tries = 0; !(await p.evaluate(check, value)); tries++) {
-		assert.ok(tries < 900, `waited in vain for ${check}`);
-		await p.waitForTimeout(100);
-	}
-}
-/** Gives the page its modules as window.lib(name), and the rows of its tables as window.rows(table). */
-function installHelpers() {
-	window.lib = name => import(new URL(`lib/${name}.js`, document.querySelector('script[type=module]').src).href);
-	window.rows = async table => (await window.lib('vault')).ask(table, 'getAll');
-}
-/** @param {Page} p @param {string} table */
-const count = (p, table) => p.evaluate(async name => (await window.rows(name)).length, table);
-/** Waits until the browser has stored all that was typed. @param {Page} p */
-const stored = p =>
-	until(p, async () => {
-		await (await window.lib('vault')).inTurn(async () => {});
-		return !(await window.lib('drafts')).isAtRisk();
-	});
-/** @param {Page} p */
-const hasWorker = p => p.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
 /**
  * Lets the page look for a new release, and waits until its worker has taken over.
  *
@@ -58,14 +36,6 @@ async function takeRelease(p) {
 	}
 	await hasWorker(p);
 }
-/** Waits until an own device has all that it needs. @param {Page} p */
-async function isPrepared(p) {
-	await hasWorker(p);
-	await until(p, async () => (await window.lib('ahead')).fetched.person !== '');
-}
-/** @param {Page} p @param {RegExp} sentence */
-const says = (p, sentence) =>
-	p.waitForFunction(x => x.test(document.querySelector('.state')?.textContent.replace(/\s/g, ' ')), sentence);
 /** @param {Page} p @param {string} name */
 async function look(p, name) {
 	await checkScreen(p, name);
@@ -93,7 +63,8 @@ function foundIn(profile, texts) {
 (async () => {
 	const school = await open(process.argv[2]),
 		network = await startNetwork(school.address),
-		{ready, ask} = school;
+		{ready, ask} = school,
+		schoolAheadMs = Date.parse((await fetch(school.address)).headers.get('Date')) - Date.now();
 	// witness: the teacher at another computer, whose network is in order. lessons: one in each of three classes.
 	let witness, lessons, p, profile;
 
@@ -105,7 +76,7 @@ function foundIn(profile, texts) {
 		await p.context().addInitScript(ms => {
 			const {now} = Date;
 			Date.now = () => now() + ms;
-		}, daysLater * DAY_MS);
+		}, schoolAheadMs + daysLater * DAY_MS);
 		if (isPatient)
 			await p.context().addInitScript(() => {
 				const timeout = AbortSignal.timeout.bind(AbortSignal);
@@ -260,7 +231,7 @@ function foundIn(profile, texts) {
 			'requests fail'
 		],
 		[
-			'all her pages open through a network that hangs, and for seven days; then only what waits is left',
+			'all her pages open through a network that hangs, and for 21 days; a wrong clock locks them, and deletes nothing',
 			async () => {
 				await signIn('teacher', 'own');
 				const lesson = await markOffline(11);
@@ -278,18 +249,48 @@ function foundIn(profile, texts) {
 					await go(`page/${page}`);
 					assert.ok((await p.locator('main tbody tr').count()) > 0);
 				}
-				await reopen('', {daysLater: 7.1});
-				await p.waitForSelector('h1 >> text=Нужна сеть');
-				assert.equal(await count(p, 'pages'), 0);
+				const pages = await count(p, 'pages');
+				for (const [daysLater, title] of [
+					[-2, 'Проверьте дату на устройстве'],
+					[21.1, 'Страницы закрыты']
+				]) {
+					await reopen('', {daysLater});
+					await p.waitForSelector(`h1 >> text=${title}`);
+					assert.match(await p.innerText('main'), new RegExp(`${lesson.page.className}, .*: 1\\sзапись\\s+1\\sчерновик`));
+					assert.equal(await count(p, 'pages'), pages);
+				}
+				await look(p, 'offline-locked');
+				await reopen('today', {daysLater: 20.9});
+				await p.waitForSelector('header.bar nav a');
+				// The school's clock says that the time is not over, although the session has run out.
+				await p.context().clearCookies();
 				network.turn('up');
-				await p.click('text=Попробовать снова');
+				await reopen('today', {daysLater: 400});
+				await says(p, /^Войдите снова\. Ждёт 1 запись/);
+				// That contact has left a wrong time, and the clock is set right.
+				network.turn('cut');
+				await reopen('today');
+				await ready(p);
+				assert.equal(await p.evaluate(async () => (await window.lib('dates')).today()), TODAY);
+				assert.equal(await count(p, 'pages'), pages);
+				// Now it says that the time is over.
+				await p.evaluate(async () => {
+					const device = await window.lib('device'),
+						{person, skew} = await device.ownerRow();
+					await device.amend(person, {skew: skew - 21 * 864e5});
+				});
+				network.turn('up');
+				await reopen();
+				await p.waitForSelector('#n');
+				assert.equal(await count(p, 'pages'), 0);
+				await school.signIn(p, 'teacher');
 				await says(p, /^Черновик: /);
 				assert.deepEqual(await marksOf(lesson), [5]);
 			},
 			'requests fail'
 		],
 		[
-			'signing out and a refused session delete the stored pages, and neither a draft nor an entry',
+			'signing out and a closed session delete the stored pages, and neither a draft nor an entry',
 			async () => {
 				await signIn('teacher', 'own');
 				const lesson = await markOffline(10);
@@ -328,6 +329,80 @@ function foundIn(profile, texts) {
 				assert.equal(await p.inputValue('.hw'), 'Не пропадёт');
 				assert.deepEqual(await marksOf(second), [5]);
 				assert.equal((await recorded(lesson))[0].homework, undefined, 'a draft never sends itself');
+			},
+			'requests fail'
+		],
+		[
+			'a session that has run out deletes nothing, and she goes on with the stored pages until she signs in',
+			async () => {
+				await signIn('teacher', 'own');
+				// The release before has left no token. The next session brings one.
+				await p.evaluate(async () => (await window.lib('device')).amend((await window.lib('me')).me.person, {token: undefined}));
+				network.turn('cut');
+				await reopen();
+				await ready(p);
+				network.turn('up');
+				await reopen();
+				await until(p, async () => Boolean((await (await window.lib('device')).ownerRow()).token));
+				await ready(p);
+				await p.context().clearCookies();
+				await reopen(at(lessons[1]));
+				await ready(p);
+				await begin(10);
+				await press('4', 'Enter');
+				await says(p, /^Войдите снова\. Ждёт 1 запись/);
+				await p.waitForSelector('.old >> text=Вход закончился');
+				await look(p, 'offline-run-out');
+				await p.click('.old >> text="Войти"');
+				await p.waitForSelector('text=Работать с сохранёнными страницами');
+				await look(p, 'offline-signin');
+				network.turn('cut');
+				await p.click('text=Работать с сохранёнными страницами');
+				await ready(p);
+				network.turn('up');
+				await p.click('.state');
+				await school.signIn(p, 'teacher');
+				await says(p, /Всё записано$/);
+				assert.deepEqual(await marksOf({...lessons[1], slot: 10}), [4]);
+				await p.waitForSelector('.old >> text=Вход закончился', {state: 'hidden'});
+			},
+			'requests fail'
+		],
+		[
+			'the page of a filter replaces neither the app nor its date, and a store that was closed opens again',
+			async () => {
+				await signIn('teacher', 'own');
+				for (const status of [200, 302, 401, 403]) {
+					network.instead = (request, answer) => {
+						const headers = {'Content-Type': 'text/html', Date: 'Thu, 01 Jan 2099 00:00:00 GMT', Location: '/filter'};
+						return answer.writeHead(request.url === '/filter' ? 200 : status, headers).end('<h1>Blocked</h1>');
+					};
+					await reopen(at(lessons[2]));
+					await ready(p);
+					await says(p, /^Нет сети/);
+					await p.waitForSelector('.old >> text=отвечает другая страница');
+					assert.equal(await p.evaluate(async () => (await window.lib('dates')).today()), TODAY);
+				}
+				await look(p, 'offline-filter');
+				// As an iPhone does it to an app in the background.
+				await p.evaluate(() => {
+					const {transaction} = IDBDatabase.prototype,
+						closed = new Set();
+					IDBDatabase.prototype.transaction = function closeOnce(...values) {
+						if (!closed.has(this.name)) this.close();
+						closed.add(this.name);
+						return transaction.apply(this, values);
+					};
+				});
+				await go(at(lessons[1]));
+				await begin(9);
+				await press('3', 'Enter');
+				await says(p, /Ждёт 1 запись/);
+				await stored(p);
+				assert.equal(await count(p, 'entries'), 1);
+				network.instead = null;
+				await says(p, /Всё записано$/);
+				assert.deepEqual(await marksOf({...lessons[1], slot: 9}), [3]);
 			},
 			'requests fail'
 		],

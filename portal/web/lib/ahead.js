@@ -7,6 +7,7 @@ import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
 import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
 import * as store from './store.js';
+import * as vault from './vault.js';
 
 /** @typedef {Record<string, any>} Message */
 /** @typedef {(method: string, request?: Message, role?: string) => Promise<any>} Read */
@@ -15,7 +16,7 @@ import * as store from './store.js';
 /** @typedef {{days: number[], periodsOf: (grade: number) => Message[]}} Kept the days on which a copy may be opened, and their periods */
 
 const AGAIN_MS = 15 * 60000,
-	DAYS_KEPT = 21;
+	DAYS_KEPT = device.KEEP_MS / 864e5;
 // The journal tells of 62 days at once. A page shows the timetable of so many, up to three weeks after today.
 const DAYS_AT_ONCE = 62,
 	DAYS_PLANNED = 21;
@@ -195,6 +196,10 @@ let isRunning = false,
 	emptyings = 0;
 const mayRun = () => device.isOwn() && me.person !== '' && !link.state;
 
+/** Deletes the copies that no run has renewed. The school has just answered, so the time is its own. */
+async function expire() {
+	for (const {id, at, key} of await vault.ask('pages', 'getAll')) if (!key && now() - at > device.KEEP_MS) await device.drop(id);
+}
 /** @returns {Promise<boolean>} whether the copies are whole now */
 async function renewAll() {
 	const [{value: last = {}} = {}] = await device.find(PROGRESS),
@@ -208,14 +213,13 @@ async function renewAll() {
 		indexes = [last.week === week && last.index, roles && now() - roles.storedAtMs < AGAIN_MS && roles.index],
 		news = await readNews([...new Set(indexes.filter(Boolean))]),
 		before = emptyings;
-	await device.prolong();
 	// A run that the network breaks off goes on from here.
 	await device.keep(PROGRESS, {week, index: news.after});
 	await readAll(news);
 	if (before !== emptyings || isOtherYear()) return false;
 	await device.keep(PROGRESS, {week, index: news.index, needs, at: Date.now()});
 	await store.settleStored(news.index);
-	await device.expire();
+	await expire();
 	return true;
 }
 async function run() {
@@ -237,7 +241,7 @@ device.onEmpty(() => {
 	emptyings++;
 	fetched.person = '';
 });
-setInterval(() => (link.state ? device.expire() : run()), 60000);
+setInterval(run, 60000);
 addEventListener('visibilitychange', run);
 onLink((/** @type {boolean} */ isBack) => isBack && run());
 

@@ -63,7 +63,7 @@ for (const kind of ['online', 'visibilitychange']) addEventListener(kind, () => 
 // The requests of this window's session. Before the session ends they are aborted, and no more are sent until the next one
 // begins: the portal would refuse them, or take them in the name of the next person.
 let requests = new AbortController();
-const NEEDS_NO_SESSION = /^api\/(school|session|session\/code)$/;
+const NEEDS_NO_SESSION = /^api\/(school|session(\/code|\/pages)?)$/;
 // A screen that was left behind by a sign-out or by the network has nobody to tell.
 addEventListener('unhandledrejection', e => {
 	if (e.reason instanceof Failure && (e.reason.code === 16 || e.reason.offline)) e.preventDefault();
@@ -76,9 +76,15 @@ export function either(a, b) {
 		else signal.addEventListener('abort', () => both.abort(signal.reason), {signal: both.signal});
 	return both.signal;
 }
+let deciding;
+const askIfPagesStay = () =>
+	(deciding ||= device
+		.askIfPagesStay(question => send('session/pages', question))
+		.catch(() => {})
+		.then(() => (deciding = null)));
 function refused() {
-	device.refuse(person);
 	setLink({isRefused: true});
+	return askIfPagesStay();
 }
 
 // The other machines of this name. turn.js leaves one that is lost. It comes after a first page, unless that is stored.
@@ -92,6 +98,7 @@ export async function reach(path, options) {
 
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
+const hasType = (answer, type) => answer.headers.get('Content-Type')?.includes(type);
 export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {
 	const ours = NEEDS_NO_SESSION.test(path) ? null : requests.signal;
 	let answer;
@@ -99,21 +106,24 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 		if (ours?.aborted) throw ours.reason;
 		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
 		answer = await reach(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
+		// A filter's page is no answer.
+		if (answer.status < 500 && hasType(answer, 'html') && !answer.headers.has('Content-Disposition')) throw unreached();
 	} catch (error) {
 		if (ours?.aborted) throw new Failure({code: 16, message: 'Войдите снова.'}, true);
 		if (error.name !== 'AbortError') setLink({state: 'offline'});
 		throw unreached();
 	}
 	// A wrong old password is a 401 too.
-	if (answer.status === 401 && ours?.aborted === false && path !== 'api/session/password') refused();
+	const refusal = answer.status === 401 && ours?.aborted === false && path !== 'api/session/password' && refused();
 	if (answer.status < 500 && (ours || link.state === 'offline')) setLink({state: ''});
 	else if (link.state && answer.status >= 500) setLink({state: 'silent'});
 	const date = Date.parse(answer.headers.get('Date'));
-	if (date) setServerTime(date);
+	if (date && hasType(answer, 'json')) setServerTime(date);
 	enter(answer.headers.get('Epoch'));
 	// Old data is never shown without the line that says so.
 	const asOf = +answer.headers.get('Data-As-Of');
 	if (asOf && path !== 'api/session') (await import('./old.js')).default(asOf);
+	await refusal;
 	return answer;
 }
 // An answer with JSON on each line, as the lines come.
@@ -151,6 +161,7 @@ const turn = async (method, path, body, signal) => {
 	if (!person) return now;
 	if (requests.signal.aborted) requests = new AbortController();
 	setLink({isRefused: false});
+	await device.amend(person, {token: now.token});
 	return {...now, epoch};
 };
 // How long somebody waits for the network before she gets the stored copy.
@@ -174,21 +185,22 @@ export const session = {
 		if (localStorage[LEAVING]) await session.end();
 		const asking = turn('GET', 'session'),
 			checked = asking.then(async now => {
-				if (!now.person) await device.forget();
+				if (!now.person) await askIfPagesStay();
 				return now;
 			});
 		checked.catch(() => {});
-		const last = await device.lastSession(),
-			now = await (last ? inTime(checked) : checked);
-		if (now) return now;
+		const now = await ((await device.lastSession()) ? inTime(checked) : checked),
+			last = !now?.person && (await device.lastSession());
+		if (!last) return checked;
 		// An own device goes on with the session of the last time, until the school says otherwise.
 		({person, epoch} = last);
 		const ours = requests.signal;
-		checked.then(late => {
-			if (late.person === last.person || ours.aborted) return;
-			person = last.person;
-			refused();
-		});
+		if (!now)
+			asking.then(late => {
+				if (late.person === last.person || ours.aborted) return;
+				person = last.person;
+				refused();
+			});
 		return {...last, isResumed: true};
 	},
 	// The session of the person whom this window shows. Unlike get(), it never lets the window go on as somebody else, or
@@ -261,7 +273,7 @@ export async function call(method, request = {}, role = undefined) {
 		copy = await stored();
 		// Without a copy a slow answer is better than none, unless the link is known to be lost.
 		if (!copy && !link.state) return asking;
-		const late = await inTime(asking, copy ? 0 : 3 * PATIENCE_MS);
+		const late = !(copy && link.isRefused) && (await inTime(asking, copy ? 0 : 3 * PATIENCE_MS));
 		if (late) return late;
 		if (!copy) throw unreached();
 	}

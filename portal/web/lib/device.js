@@ -4,14 +4,14 @@ import * as vault from './vault.js';
 import {addDays, now, setServerTime} from './dates.js';
 import {storeName} from './place.js';
 
-const DAY_MS = 864e5,
-	KEEP_MS = 7 * DAY_MS;
+const DAY_MS = 864e5;
+export const KEEP_MS = 21 * DAY_MS;
 // Whose device this is. Somebody who stays signed in and has said no has a minus before the id.
 const MARK = storeName('own');
-// The id of the row that has the key.
+// The id of the first row, which has the key.
 const OWNER = '!owner';
 
-/** @typedef {{person: string, stays: boolean, epoch: string, blockedIndex?: number}} Session */
+/** @typedef {{person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number}} Session */
 /** The session whose pages are stored. @type {?Session} */
 let owner = null;
 export const isOwn = () => owner !== null;
@@ -26,8 +26,13 @@ export const unmark = () => localStorage.removeItem(MARK);
 
 /** A browser that keeps nothing has no copies, and that is no error. @param {string} act @param {unknown} [value] */
 const pages = (act, value) => vault.ask('pages', act, value).catch(() => undefined);
-/** A clock that was set back must not prolong the seven days. @param {{at: number}} row */
-const isFresh = ({at}) => Date.now() - at < KEEP_MS && at - Date.now() < DAY_MS;
+export const ownerRow = () => pages('get', OWNER);
+/** @typedef {{at: number, skew?: number}} Contact */
+const contact = () => ({at: Date.now(), skew: now() - Date.now()});
+/** A clock that was set back must not prolong the time. @param {Contact} row @param {number} ms the school's time */
+const isFresh = ({at, skew = 0}, ms) => ms - at - skew < KEEP_MS && at + skew - ms < DAY_MS;
+/** The clock may have been set right since. No result: the pages are locked. @param {Contact} row */
+const skewOf = row => [row.skew || 0, 0].find(skew => isFresh(row, Date.now() + skew));
 /** @param {string} prefix */
 const beginningWith = prefix => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
 
@@ -35,9 +40,9 @@ const beginningWith = prefix => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
 const emptied = new Set();
 /** @param {() => void} f is called when all copies are deleted */
 export const onEmpty = f => emptied.add(f);
-function clear() {
+function clear(keepsKey = true) {
 	emptied.forEach(f => f());
-	return pages('clear');
+	return pages('delete', IDBKeyRange.lowerBound(OWNER, keepsKey));
 }
 /** @type {Set<() => void>} */
 const owned = new Set();
@@ -46,41 +51,43 @@ export const onOwn = f => owned.add(f);
 /** Deletes the key and all stored pages. Drafts and waiting entries are in other tables. */
 export async function forget() {
 	owner = null;
-	await clear();
+	await vault.inTurn(() => clear(false));
 }
-/** The same, unless the pages are somebody else's, who has signed in in another tab. @param {string} person */
-export async function refuse(person) {
-	owner = null;
-	if ((await pages('get', OWNER))?.person === person) await clear();
-}
-/** Deletes what is older than seven days. */
-export async function expire() {
-	const row = await pages('get', OWNER);
-	if (row && !isFresh(row)) await forget();
-	else if (row) for (const copy of (await pages('getAll')) || []) if (!isFresh(copy)) await pages('delete', copy.id);
+/** @param {string} person @param {object} change */
+export const amend = (person, change) =>
+	vault.inTurn(async () => {
+		const row = await ownerRow();
+		if (row?.person === person) await pages('put', {...row, ...change});
+	});
+/**
+ * A session that has only run out deletes nothing, and neither does the device's clock.
+ * @param {(question: object) => Promise<Message>} ask
+ */
+export async function askIfPagesStay(ask) {
+	const row = await ownerRow();
+	if (row?.person !== owner?.person) owner = null;
+	if (!row) return;
+	const {token, blockedIndex, isOfStaff} = row,
+		mayStay = token && (await ask({token, blockedIndex, isOfStaff})).mayStay && isFresh(row, now());
+	// Another tab may have signed in.
+	if ((await ownerRow())?.token === token) await (mayStay ? amend(row.person, contact()) : forget());
 }
 
-async function keepKey() {
-	if (owner) await pages('put', {id: OWNER, ...owner, key: vault.keyInUse(), at: Date.now(), skew: now() - Date.now()});
-}
 /** Another tab may have signed out, or signed somebody else in. @param {?Session} whose */
-const isStillOwner = async whose => whose !== null && (await pages('get', OWNER))?.person === whose.person && owner === whose;
-/** The school has confirmed the session again: the seven days count from here. */
-export async function prolong() {
-	if (await isStillOwner(owner)) await keepKey();
-}
+const isStillOwner = async whose => whose !== null && (await ownerRow())?.person === whose.person && owner === whose;
 /**
  * The school has confirmed this session, and the vault is unlocked for it.
  * @param {Session} session
  */
-export async function begin({person, stays, epoch}) {
-	const row = await pages('get', OWNER),
-		isKept = isMarked({person, stays}) && vault.keyInUse() !== null;
-	const holds = row && isKept && row.person === person && row.epoch === epoch && isFresh(row);
+export async function begin({person, stays, epoch, token}) {
+	const row = await ownerRow(),
+		key = vault.keyInUse(),
+		isKept = isMarked({person, stays}) && key !== null;
+	const holds = row && isKept && row.person === person && row.epoch === epoch && isFresh(row, now());
 	if (row && !holds) await forget();
 	owner = isKept ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
-	await keepKey();
 	if (!owner) return;
+	await pages('put', {...(holds && row), id: OWNER, ...owner, key, token, ...contact()});
 	owned.forEach(f => f());
 	// Otherwise a browser that is short of room may delete what waits. Firefox asks the person first.
 	navigator.storage?.persist?.().catch(() => {});
@@ -88,28 +95,20 @@ export async function begin({person, stays, epoch}) {
 /** After a restore the copies may show what the journal has lost. @param {string} epoch */
 export async function restored(epoch) {
 	if (!owner) return;
-	Object.assign(owner, {epoch, blockedIndex: 0});
+	const {person} = Object.assign(owner, {epoch, blockedIndex: 0});
 	await clear();
-	await keepKey();
+	await amend(person, {epoch, blockedIndex: 0});
 }
-/** The copies may have texts that the head has blocked at this index. @param {number} index */
-async function blocked(index) {
-	const whose = owner;
-	if (!whose || index <= (whose.blockedIndex || 0) || !(await isStillOwner(whose))) return;
-	whose.blockedIndex = index;
-	await clear();
-	await keepKey();
-}
-/** The session of the last time, for a start without a network. @returns {Promise<(Session & {key: CryptoKey}) | undefined>} */
+/** The session of the last time, unless its pages are locked. */
 export async function lastSession() {
-	const row = await pages('get', OWNER);
-	if (row && !isFresh(row)) await forget();
-	return row && isFresh(row) && isMarked(row) ? row : undefined;
+	const row = await ownerRow();
+	return row && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
 }
-/** @param {Session & {skew?: number}} session of lastSession() */
-export function resume({person, stays, epoch, blockedIndex, skew = 0}) {
+/** @param {Session & Contact} session of lastSession() */
+export function resume(session) {
+	const {person, stays, epoch, blockedIndex} = session;
 	owner = {person, stays, epoch, blockedIndex};
-	setServerTime(Date.now() + skew);
+	setServerTime(Date.now() + (skewOf(session) || 0));
 }
 
 /**
@@ -121,14 +120,14 @@ export async function keep(id, value, ms = now()) {
 	const whose = owner;
 	if (!whose) return;
 	const sealed = await vault.seal({value, ms}, vault.keyInUse());
-	if (await isStillOwner(whose)) await pages('put', {id, at: Date.now(), ...sealed});
+	if (await isStillOwner(whose)) await pages('put', {id, at: now(), ...sealed});
 }
 /** @param {string} id */
 export const drop = id => pages('delete', id);
 /** The copies whose ids begin so, the newest first. @param {string} prefix @returns {Promise<{value: any, ms: number}[]>} */
 export async function find(prefix) {
-	const rows = /** @type {{at: number}[]} */ ((owner && (await pages('getAll', beginningWith(prefix)))) || []);
-	const copies = await Promise.all(rows.filter(isFresh).map(row => vault.unseal(row).catch(() => null)));
+	const rows = /** @type {object[]} */ ((owner && (await lastSession()) && (await pages('getAll', beginningWith(prefix)))) || []);
+	const copies = await Promise.all(rows.map(row => vault.unseal(row).catch(() => null)));
 	return copies.filter(Boolean).sort((a, b) => b.ms - a.ms);
 }
 
@@ -151,16 +150,22 @@ const isByDays = (method, request) => method === 'GetTimetable' && request.fromD
 const nameOfDays = (method, request) => `days ${nameOf(method, {...request, fromDay: 0, toDay: 0})}`;
 
 /** @param {Message} [access] */
-const isOfStaff = access => (access?.grants || []).some((/** @type {Message} */ g) => !/GUARDIAN|PUPIL/.test(g.role));
+const hasPost = access => (access?.grants || []).some((/** @type {Message} */ g) => !/GUARDIAN|PUPIL/.test(g.role));
+/** Copies go after a block of texts, a dismissal, or too long a time. @param {Message} access */
+async function noteAccess(access) {
+	const whose = owner,
+		row = await ownerRow(),
+		isOfStaff = hasPost(access);
+	if (!whose || row?.person !== whose.person) return;
+	const blockedIndex = (whose.blockedIndex = Math.max(row.blockedIndex || 0, access.blockedIndex || 0)),
+		wasOfStaff = row.isOfStaff ?? hasPost(await findAnswer('GetAccess', {}));
+	if (blockedIndex > (row.blockedIndex || 0) || (wasOfStaff && !isOfStaff) || !isFresh(row, now())) await clear();
+	await amend(row.person, {blockedIndex, isOfStaff, ...contact()});
+}
 
 /** @param {string} method @param {Message} request @param {Message} answer @param {number} [ms] */
 export async function keepAnswer(method, request, answer, ms) {
-	if (answer.blockedIndex) await blocked(+answer.blockedIndex);
-	// Whoever has left the staff keeps no copies of pages.
-	if (method === 'GetAccess' && !isOfStaff(answer) && isOfStaff(await findAnswer(method, request))) {
-		await clear();
-		await keepKey();
-	}
+	if (method === 'GetAccess') await noteAccess(answer);
 	// A slow answer may be from before the block.
 	if (+answer.index < (owner?.blockedIndex || 0)) return undefined;
 	if (!isByDays(method, request)) return keep(nameOf(method, request), answer, ms);

@@ -99,7 +99,7 @@ export function append({role, events: said, what, due = 0, page = '', pupil = ''
 		href: location.hash,
 		at: now(),
 		isAtRisk: 'writing',
-		state: wait || api.link.state ? 'waiting' : 'saving'
+		state: wait || api.link.state || status.signedOut ? 'waiting' : 'saving'
 	};
 	entry.done = new Promise(resolve => {
 		entry.resolve = resolve;

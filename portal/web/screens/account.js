@@ -52,14 +52,20 @@ export default async function account(root) {
 	await draw();
 }
 
+// WebKit's protection against tracking spares only an app on the home screen.
+const safariAdvice = () =>
+	/Apple/.test(navigator.vendor) &&
+	!matchMedia('(display-mode: standalone)').matches &&
+	h('p.warn', 'Safari может стереть страницы и ждущие записи, если неделю не открывать журнал. Поставьте журнал на экран «Домой»: там этого не бывает.');
+
 function ownDevice() {
 	const error = alert(),
 		box = h('input', {type: 'checkbox', checked: isOwn(), onchange: turn}),
-		means = 'Ваши страницы хранятся здесь до семи дней и открываются без сети и без пароля. Выход стирает их.';
+		means = 'Ваши страницы хранятся здесь и три недели открываются без сети и без пароля. Выход стирает их.';
 	async function turn() {
 		fill(error);
 		await markDevice(box.checked).catch(failure => fill(error, failure.message));
 		box.checked = isOwn();
 	}
-	return h('div', h('label.own', box, h('span', 'Это моё устройство', h('small', means))), error);
+	return h('div', h('label.own', box, h('span', 'Это моё устройство', h('small', means))), error, safariAdvice());
 }
