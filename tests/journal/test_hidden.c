@@ -419,8 +419,10 @@ static void copy_scrubbed(struct rules_fixture *f, struct rules_fixture *copy)
         const struct erased_order order = {
             .payload = record.payload, .covers = is_erased, .context = &parts};
         assert_int_equal(erased_make(&order, &out, &count), STATUS_OK);
-        (void)ledger_append_record(&copy->ledger, count > 0 ? RECORD_ERASED : record.kind,
-            count > 0 ? buffer_bytes(&out) : record.payload);
+        const struct bytes kept = count > 0 ? buffer_bytes(&out) : record.payload;
+        (void)ledger_append_record(&copy->ledger, count > 0 ? RECORD_ERASED : record.kind, kept);
+        /* The head never reads the text of an illness, so only the log shows that it is gone. */
+        assert_null(memmem(kept.data, kept.size, "тайна-болезни", strlen("тайна-болезни")));
         buffer_deinit(&out);
         all += count;
     }

@@ -413,6 +413,23 @@ static void a_blocked_text_is_shown_as_such(void **state)
     PERSON_LACKS(about(f, BORIS, 0), "Texts");
 }
 
+static void the_text_of_an_illness_is_there_for_its_author_until_it_is_erased(void **state)
+{
+    struct rules_fixture *f = *state;
+    PERSON_SAYS(f, GUARDIAN, GUARDIAN, "41:Высокий жар",
+        "{'absence_reported': {'pupil': 41, 'from_day': 20261123, 'to_day': 20261125, "
+        "'absence_reason': 2, 'text_part': 1}}");
+    PERSON_HAS(about(f, ANNA, GUARDIAN), "Высокий жар");
+    const struct rules_event block =
+        STORY(f, HEAD, MONDAY, "{'texts_blocked': {'person': 41, 'categories': [3], 'reason': 3}}");
+    rules_wait_until(f, MONDAY + 4, AT(9, 0));
+    STORY(f, HEAD, MONDAY + 4, "{'texts_erased': {'blocked': %s, 'act_number': '3-У'}}",
+        story_ref(block));
+    PERSON_HAS(about(f, ANNA, GUARDIAN), "AbsenceReported");
+    PERSON_HAS(about(f, ANNA, GUARDIAN), "Текст удалён");
+    PERSON_LACKS(about(f, ANNA, GUARDIAN), "Высокий жар");
+}
+
 /* ---- who gets it ---- */
 
 static void only_the_head_gets_it_without_a_request(void **state)
@@ -477,6 +494,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_letter_that_may_be_about_a_sibling_is_left_out),
         TEST_WITH_FIXTURE(a_teachers_export_counts_what_he_recorded_about_pupils),
         TEST_WITH_FIXTURE(a_blocked_text_is_shown_as_such),
+        TEST_WITH_FIXTURE(the_text_of_an_illness_is_there_for_its_author_until_it_is_erased),
         TEST_WITH_FIXTURE(only_the_head_gets_it_without_a_request),
         TEST_WITH_FIXTURE(a_guardian_gets_it_after_a_granted_request_until_he_is_restricted),
     };
