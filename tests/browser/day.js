@@ -160,7 +160,7 @@ function killLeader() {
 					const one = klass.locator('.talks li').first();
 					await one.locator('select').selectOption({index: 1});
 					await one.locator('input').fill('Справка № 5 от 17.12.2026');
-					await one.locator('button').click();
+					await one.locator('form button').click();
 					await klass.waitForSelector('text=/Справка.№.5.*Записано/');
 				};
 				const remark = async () => {

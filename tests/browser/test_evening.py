@@ -148,7 +148,7 @@ def fill(node, deputy):
     )
 
 
-def main():
+def main(script="evening.js"):
     if not has_browser():
         return SKIPPED
     set_clock(EVENING)
@@ -158,7 +158,7 @@ def main():
         fill(node, staff["deputy"])
         with Portal(node, directory) as portal:
             return run(
-                "evening.js", directory, portal, mother=MOTHER, pupil=UMAR, lapina=LAPINA, isaeva=ISAEVA, **staff
+                script, directory, portal, mother=MOTHER, pupil=UMAR, lapina=LAPINA, isaeva=ISAEVA, **staff
             )
 
 

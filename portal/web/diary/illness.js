@@ -36,8 +36,14 @@ function stateOf({answer, fromDay, toDay, absenceReason}) {
 export function illnessPart(child, reports, changed) {
 	if (!(me.level >= 11)) return {};
 	/** @param {{absenceReason?: string, fromDay: number, toDay: number}} report */
-	const title = ({absenceReason, fromDay, toDay}) =>
-		h('h2', `${child.given} ${absenceReason === ILLNESS ? 'болеет' : 'не придёт'}, ${spanText(fromDay, toDay)}`);
+	const title = ({absenceReason, fromDay, toDay}) => {
+		// A verb of the past would need the child's sex.
+		const [coming, past] = absenceReason === ILLNESS ? [' болеет', ': болезнь'] : [' не придёт', ': пропуск'];
+		return h('h2', `${child.given}${toDay < today() ? past : coming}, ${spanText(fromDay, toDay)}`);
+	};
+	/** @param {Report} report */
+	const changeText = ({answer, toDay, absenceReason}) =>
+		absenceReason === ILLNESS && toDay <= today() && answer ? 'Ещё болеет' : answer ? 'Продлить' : 'Изменить';
 	/** @param {Report} report */
 	const card = report =>
 		h(
@@ -48,7 +54,7 @@ export function illnessPart(child, reports, changed) {
 			h(
 				'div.choice',
 				report.author === me.person && [
-					h('a.press', {href: `#/home/${child.id}/ill/${report.recordedAtMs}`}, report.answer ? 'Продлить' : 'Изменить'),
+					h('a.press', {href: `#/home/${child.id}/ill/${report.recordedAtMs}`}, changeText(report)),
 					!report.answer &&
 						press(
 							'Отозвать',

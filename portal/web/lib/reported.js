@@ -35,6 +35,7 @@ export function reportCard(report, {calls, excused}, then) {
 		there = hasGone ? atLessons(present) : join([...new Set(present.map(c => c.day))].map(dayText)),
 		missed = within.filter(c => c.isAbsent && c.day === today()),
 		confirm = hasGone ? `Подтвердить ${last.slot === 1 ? 'со' : 'с'} ${last.slot + 1}-го урока` : 'Подтвердить',
+		[coming, past] = reason === 'ABSENCE_REASON_ILLNESS' ? ['болеет', 'болезнь'] : ['не придёт', 'пропуск'],
 		more = h('div');
 	/** @type {(first: number, end: number, absenceReason?: string) => unknown[]} */
 	const excuse = (first, end, absenceReason) => {
@@ -49,9 +50,13 @@ export function reportCard(report, {calls, excused}, then) {
 			fields = {С: dayField(fromDay), по: dayField(toDay), Причина: select(options, {}, reason)};
 		more.replaceChildren(line(fields, 'Записать', excuse, then));
 	};
+	const reply = () => {
+		more.replaceChildren(letter('Ответить', {guardians: [report.author]}, undefined, 'Здравствуйте! '));
+		more.querySelector('textarea').focus();
+	};
 	return h(
 		'section.due.reported',
-		h('h2', `${pupilName}: ${reason === 'ABSENCE_REASON_ILLNESS' ? 'болеет' : 'не придёт'}`),
+		h('h2', `${pupilName}: ${toDay < today() ? past : coming}`),
 		h('small', `${report.authorName}, ${when(+report.recordedAtMs)}`),
 		report.text && h('blockquote', richText(report.text)),
 		h(
@@ -62,9 +67,8 @@ export function reportCard(report, {calls, excused}, then) {
 		),
 		there && h('p.warn', `Но ${hasGone && fromDay !== today() ? `${dayText(fromDay)} ` : ''}${there} ученик отмечен на месте. Эти отметки не изменятся.`),
 		reason && [
-			shortForm('form.add', () => excuse(fromDay, toDay, reason), then, h('button.go', confirm), button('Изменить', change)),
-			more,
-			letter('Ответить', {guardians: [report.author]})
+			shortForm('form.add', () => excuse(fromDay, toDay, reason), then, h('button.go', confirm), button('Изменить', change), button('Ответить', reply)),
+			more
 		]
 	);
 }
