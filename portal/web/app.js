@@ -94,6 +94,7 @@ let leave = null,
 
 const bar = h('header.bar', {hidden: true}),
 	otherYear = h('aside.other-year', {'aria-label': 'Выбранный год'});
+store.rest.load = () => import('./queue/list.js');
 const placeStatus = makeStatus(bar, {signIn, readAnew: show});
 const skip = e => {
 	e.preventDefault();

@@ -104,34 +104,36 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 			}
 		],
 		[
-			'homework that was refused stays in its field, a roll call can still be read',
+			'homework and a roll call that somebody has changed meanwhile are joined or asked about',
 			async () => {
 				await atLesson();
-				const elsewhere = await school.page(teacher.context()),
+				const elsewhere = await visit('teacher'),
 					{
 						attendanceRef,
 						homework: [first]
 					} = (await read()).lessons.find(l => l.lesson === lesson),
-					bad = teacher.locator('.lessonbox .top .bad'),
+					exceptions = [{pupil: pupils.at(-1).person, code: 'ATTENDANCE_CODE_LATE'}],
 					instead = (replaces, event) => record({replaces, correctionReason: 'CORRECTION_REASON_SLIP', ...event}, elsewhere);
-				await go(elsewhere, 'today');
 				await teacher.route('**/api/**', route => route.abort());
 				await teacher.click('text=Исправить тему или задание');
 				await teacher.fill('.hw', '§ 16');
 				await press('Control+Enter', 'y');
 				await state(teacher, 'Нет сети');
 				await instead(first.ref, {homeworkSet: {lesson, text: '§ 17', dueDay: first.dueDay}});
-				await instead(attendanceRef, {attendanceTaken: {lesson, exceptions: []}});
-				await elsewhere.close();
+				await instead(attendanceRef, {attendanceTaken: {lesson, exceptions}});
 				await teacher.unroute('**/api/**');
-				await state(teacher, 'Не записано: 2');
-				assert.match(await bad.textContent(), /Нет: /);
-				await bad.locator('button').click();
-				assert.equal(await teacher.inputValue('.hw'), '§ 16', 'it stays in its field');
-				await bad.locator('button').click();
-				await state(teacher, 'Всё записано');
+				await teacher.waitForFunction(() => /^1.запись.расходится\. Выберите.верную$/.test(document.querySelector('.state').textContent));
 				await teacher.waitForSelector('.lessonbox dd >> text=§ 17');
-				await teacher.waitForSelector('.lessonbox dd >> text=Все на месте');
+				await teacher.waitForSelector('.lessonbox dd >> text=/Нет: .*Опоздали: /');
+				await teacher.click('.state');
+				await teacher.click('text=Соединить и поправить');
+				assert.equal(await teacher.inputValue('.conflict textarea'), '§ 17\n§ 16');
+				await teacher.fill('.conflict textarea', '§ 16 и 17');
+				await sent(() => teacher.click('text=Задание соединить'));
+				assert.deepEqual((await given()).map(x => x.text), ['§ 16 и 17']);
+				const now = (await read()).lessons.find(l => l.lesson === lesson);
+				await instead(now.attendanceRef, {attendanceTaken: {lesson, exceptions: []}});
+				await teacher.keyboard.press('Escape');
 			},
 			'requests fail'
 		],

@@ -133,10 +133,11 @@ const LAST_DAY = 20270526,
 						lessonHeld = {lesson: '77', page: '7100', slot: 1, topic: 'Дроби'};
 					append({role: 'ROLE_SUBJECT_TEACHER', what: 'Урок', page: '7100', events: [{day, lessonHeld}]});
 				}, LAST_DAY);
-				await school.state(teacher, 'Не записано: 1');
+				await school.state(teacher, 'Не записан 1 урок');
 				await teacher.click('.state');
-				assert.match(await teacher.innerText('.waits.refused'), /Урок: страница.за[^\d\n]*пересдачи\nДроби/);
-				await press(teacher.locator('dialog'), 'Убрать');
+				await teacher.click('.waits.refused summary');
+				assert.match(await teacher.innerText('.waits.refused'), /Урок: страница.за[^\d\n]*пересдачи\n[^]*\nДроби/);
+				for (const text of ['Убрать', 'Да, убрать урок']) await press(teacher.locator('dialog'), text);
 				await school.reload(teacher);
 			},
 			'requests fail'

@@ -520,7 +520,7 @@ function foundIn(profile, texts) {
 				assert.equal(await p.evaluate(() => window.later[0].state), 'waiting', 'it may build on the lesson');
 				await p.evaluate(async () => window.later.forEach((await window.lib('store')).dismiss));
 				refuseFiles(409, {code: 9, ru: 'Место кончилось.'});
-				await says(p, /^Не записано: 1/);
+				await says(p, /^Не записан 1 урок/);
 				await p.click('.state');
 				assert.match(await p.textContent('.waits.refused'), /Место.кончилось.*Лист/);
 			},

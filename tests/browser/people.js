@@ -247,13 +247,13 @@ async function readsHelp(p, heading) {
 			}
 		],
 		[
-			'of two tabs on one mark the later one is refused, and says so until it is dismissed',
+			'of two devices on one mark the later one says so, until it is dismissed',
 			async () => {
 				await withMark('3');
-				const other = await school.page(teacher.context());
+				const other = await visit('teacher');
 				await go(other, `page/${pageId}`);
 				await shows(other, '3');
-				// The second tab neither hears of the first one's mark nor reaches the school before it.
+				// The second device neither hears of the first one's mark nor reaches the school before it.
 				await other.route('**/api/**', route => route.abort());
 				await cell(other).click();
 				await other.keyboard.press('2');
@@ -264,7 +264,7 @@ async function readsHelp(p, heading) {
 				await teacher.keyboard.press('Enter');
 				await state(teacher, 'Всё записано');
 				await other.unroute('**/api/**');
-				await state(other, 'Не записана 1 отметка');
+				await state(other, '1 запись расходится');
 				assert.match(await cell(other).getAttribute('class'), /refused/);
 				await cell(other).click();
 				await other.click('text=Понятно, убрать');

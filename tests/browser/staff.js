@@ -148,15 +148,13 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 
 				await decide('Отменить увольнение');
 				await submit();
-				// Both windows have the refused entries, and both send them.
+				// Both windows have the refused entries, and one sends them for both.
 				const windows = [teacher, await school.page(teacher.context())];
 				await reload(teacher);
 				for (const p of windows) await go(p, `page/${PAGE}/${TODAY}/3`);
-				for (const p of windows) {
-					await p.click('.state');
-					await again(p);
-					await school.state(p, 'Всё записано');
-				}
+				for (const p of windows) await p.click('.state');
+				await again(windows[1]);
+				for (const p of windows) await school.state(p, 'Всё записано');
 				const {marks} = (await school.ask(deputy, 'GetPage', {page: PAGE})).body.lessons.find(l => l.lesson === '7001');
 				assert.deepEqual(marks.map(m => [m.mark.number, m.corrections]), [[4, 1]]);
 				await reload(teacher);

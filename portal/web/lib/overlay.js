@@ -18,9 +18,9 @@ export function overlay(answer, entries) {
 
 function apply(answer, by, event, ref) {
 	const kind = Object.keys(event).find(k => KINDS[k]);
-	if (kind) KINDS[kind](answer, event[kind], {by, ref, event});
+	if (kind && (!by.conflict || /markSet/i.test(kind))) KINDS[kind](answer, event[kind], {by, ref, event});
 }
-const lessonOf = (answer, id) => answer.lessons.find(l => l.lesson === id);
+const lessonOf = (answer, id) => answer.lessons.find(l => l.lesson === id || l.aliases?.includes(id));
 const textOf = (by, part) => (part ? by.personal[part - 1].text : '');
 
 // Adds a fact, or replaces the one that it speaks of: without isIt the one that the event names.
@@ -38,11 +38,14 @@ function putInto(answer, list, fact, c, isIt) {
 
 const KINDS = {
 	lessonHeld(answer, held, c) {
-		const old = lessonOf(answer, held.lesson),
+		const old = lessonOf(answer, held.lesson) || answer.lessons.find(l => l.day === c.event.day && l.slot === held.slot),
 			isRefused = c.by.state === 'refused';
+		// It was begun in two places.
+		if (old && old.lesson !== held.lesson) (old.aliases ||= []).push(held.lesson);
 		if (!old) answer.lessons.push({...held, day: c.event.day, by: c.by, ref: c.ref, isRefused, refused: isRefused && c.by});
 		else if (isRefused) old.refused = c.by;
-		else Object.assign(old, {topic: '', planNumber: 0, isRefused: false}, held, {by: c.by, ref: c.ref});
+		else if (held.topic || c.event.replaces || old.isRefused)
+			Object.assign(old, {topic: '', planNumber: 0, isRefused: false}, held, {lesson: old.lesson, by: c.by, ref: c.ref});
 	},
 	attendanceTaken(answer, taken, c) {
 		const lesson = lessonOf(answer, taken.lesson);

@@ -1,22 +1,26 @@
-// Entries on their way into the journal. Each is kept, sent in its turn, and sent again byte for byte until there is an
-// answer: so it is recorded once, however often the network breaks.
+// Entries on their way into the journal: one queue for all tabs. Each is kept, sent in its turn, and sent again byte for byte
+// until there is an answer: so it is recorded once, whoever sends it. ../queue/README.md describes an entry.
 import * as api from './api.js';
 import * as device from './device.js';
 import * as drafts from './drafts.js';
 import * as vault from './vault.js';
 import {now, today} from './dates.js';
 import {me} from './me.js';
+import {storeName} from './place.js';
 
-// An entry: {id, n, path text of the request, events, personal, role, what, due, page, href, at, files, state, why, index,
-// isUnknown, isUploaded, code, isAtRisk: the browser has not stored it}
-// state: saving (on its way), waiting (no network), recorded (a majority has it), refused.
 const list = [],
-	watchers = new Set();
+	gone = new Set(),
+	// Rows that a full store has kept in place of newer entries.
+	outdated = [],
+	watchers = new Set(),
+	tabs = new BroadcastChannel(storeName('entries'));
 let sending = false,
 	wait = 0,
 	timer = 0;
 // cause: why entries wait, as api.causeOf() says it.
 export const status = {signedOut: false, cause: ''};
+/** The frame says how to load the rest of the queue, which joins entries and lists them. @type {any} */
+export const rest = {};
 // What had to wait in this window, and is recorded.
 export const arrived = [];
 
@@ -25,10 +29,12 @@ export const watch = f => {
 	f();
 	return () => watchers.delete(f);
 };
-const tell = () => watchers.forEach(f => f());
+export const tell = () => watchers.forEach(f => f());
 drafts.watch(tell);
 export const entries = () => list;
 export const having = state => list.filter(e => e.state === state);
+const find = id => list.find(e => e.id === id),
+	isUnsent = e => e.state === 'saving' || e.state === 'waiting';
 
 // UUIDv7: 48 bits of time, then chance.
 function newId() {
@@ -74,51 +80,122 @@ export function onPageOf(pupil, said) {
 	);
 }
 
-// Puts events into the journal as one entry: all or none. They are of today unless they say another day.
-// what, due: for the list of what waits. page: whose table shows it. files: [{blob}], which the events name by their hashes.
 // pupil: as for onPageOf(). Only the request has these texts apart, so tables draw the entry as on any page.
-export function append({role, events: said, what, due = 0, page = '', pupil = '', files = []}) {
+export function makeEntry({role, events: said, pupil = '', files = [], ...more}) {
 	const parts = [],
 		number = (key, value) => (value instanceof About ? parts.push({...value}) : value),
 		events = JSON.parse(JSON.stringify(said, number)).map(e => ({day: today(), ...e})),
 		personal = [...parts];
-	const id = btoa(String.fromCharCode(...newId())); // As JSON carries bytes.
+	const id = more.id || btoa(String.fromCharCode(...newId())); // As JSON carries bytes.
 	const request = {draft: {entryId: id, actor: {role}, events: JSON.parse(JSON.stringify(onPageOf(pupil, events), number))}};
 	if (parts.length) request.personal = parts;
-	const entry = {
+	return {
 		id,
-		n: (list.at(-1)?.n || 0) + 1,
+		n: Math.max(now(), (list.at(-1)?.n || 0) + 1),
 		text: JSON.stringify(request),
 		events,
 		personal,
-		what,
-		due,
-		page,
 		role,
+		pupil,
 		files: files.map(file => ({...file})),
 		href: location.hash,
 		at: now(),
 		isAtRisk: 'writing',
-		state: wait || api.link.state || status.signedOut ? 'waiting' : 'saving'
+		state: wait || api.link.state || status.signedOut ? 'waiting' : 'saving',
+		...more
 	};
+}
+// Puts events into the journal as one entry: all or none. They are of today unless they say another day.
+export function append(said) {
+	const entry = makeEntry(said);
 	entry.done = new Promise(resolve => {
 		entry.resolve = resolve;
 	});
-	list.push(entry);
-	tell();
-	entry.kept = keep(entry);
-	send();
+	replace([], [entry]);
 	return entry;
 }
+
 // Without what belongs to this window alone.
 const plain = entry => ({...entry, done: undefined, resolve: undefined, kept: undefined, isAtRisk: undefined});
-async function keep(entry) {
-	entry.isAtRisk = await vault.put(plain(entry), me.short).then(
-		() => '',
-		() => 'failed'
-	);
-	if (entry.isAtRisk) tell();
+function drop(entry) {
+	if (list.includes(entry)) list.splice(list.indexOf(entry), 1);
+	entry?.resolve?.(entry);
 }
+function add(entry) {
+	if (!list.includes(entry)) list.push(entry);
+	list.sort((a, b) => a.n - b.n);
+}
+// Changes the queue in one step. A changed entry stands in both lists.
+export function replace(olds, news) {
+	const person = owner,
+		dropped = olds.filter(e => !news.includes(e)),
+		ids = dropped.map(e => e.id);
+	ids.forEach(id => gone.add(id));
+	dropped.forEach(drop);
+	for (const e of news) e.rev = (e.rev || 0) + 1;
+	news.forEach(add);
+	const kept = vault
+		.swap(olds, news.map(plain), me.short)
+		.then(async isFirst => {
+			for (const e of news) Object.assign(e, isFirst ? {isAtRisk: '', isStored: true} : {rev: -1});
+			if (isFirst) return tabs.postMessage({person, ids});
+			// Another tab was faster, and its change holds.
+			ids.forEach(id => gone.delete(id));
+			await look();
+			return news.filter(e => e.rev < 0).forEach(drop);
+		})
+		.catch(() => {
+			for (const e of news) e.isAtRisk = 'failed';
+			outdated.push(...dropped);
+		})
+		.then(tell);
+	for (const e of news) e.kept = kept;
+	tell();
+	send();
+	return kept;
+}
+const keep = entry => replace([entry], [entry]);
+export const dismiss = entry => replace([entry], []);
+
+// Takes in a stored entry. Older releases did not join refused ones, so those are sent once more.
+function take(stored, isNews) {
+	const entry = find(stored.id) || {},
+		isRefused = stored.state === 'refused',
+		state = isRefused ? (stored.page && !stored.rev ? 'waiting' : 'refused') : isNews && !wait ? stored.state : 'waiting';
+	if (gone.has(stored.id) || entry.rev >= (stored.rev || 0)) return;
+	add(Object.assign(entry, {rev: 0}, stored, {state, isUnknown: !isRefused}));
+	if (isRefused) entry.resolve?.(entry);
+}
+async function look(isNews) {
+	const key = vault.keyInUse(),
+		rows = await vault.inTurn(() => vault.ask('entries', 'getAll')),
+		newer = rows.filter(row => row.person === owner && !(find(row.id)?.rev >= (row.rev || 0))),
+		stored = await Promise.all(newer.map(row => vault.unseal(row, key).catch(() => null)));
+	if (key !== vault.keyInUse() || !stored.some(Boolean)) return;
+	for (const entry of stored) if (entry) take({...entry, isStored: true, isAtRisk: ''}, isNews);
+	tell();
+	// Its own tab sends it first.
+	clearTimeout(timer);
+	timer = setTimeout(send, 2000);
+}
+tabs.onmessage = async ({data: {person, ids, index}}) => {
+	if (person !== owner) return;
+	if (index) return arrive(ids[0], index);
+	await look(true).then(
+		() => ids.forEach(id => gone.add(id) && drop(find(id))),
+		() => {}
+	);
+	tell();
+};
+// A tab may close before it has told the others, and a full store may have room again.
+function tidy() {
+	const failed = list.filter(e => e.isAtRisk === 'failed' && e.state !== 'recorded');
+	failed.forEach(keep);
+	if (!failed.length) outdated.splice(0).forEach(dismiss);
+	look().catch(() => {});
+}
+setInterval(tidy, 15000);
+addEventListener('visibilitychange', tidy);
 
 // All events of a lesson have its day. A final mark is judged by the marks of all days, and a void may name one.
 const mayBuildOn = (entry, first) =>
@@ -129,11 +206,10 @@ async function send() {
 	clearTimeout(timer);
 	// A file that does not go up holds back only the entries that may build on its lesson: a full disk may last for weeks.
 	const held = [],
-		isUnsent = e => e.state === 'saving' || e.state === 'waiting',
 		mayGo = e => isUnsent(e) && !held.some(first => mayBuildOn(e, first));
 	for (let entry; !status.signedOut && (entry = list.find(mayGo));) {
 		await entry.kept;
-		if (await sendOne(entry)) continue;
+		if (!isUnsent(entry) || (await sendOne(entry))) continue;
 		for (const e of having('saving')) e.state = 'waiting';
 		tell();
 		if (!entry.files?.some(file => !uploaded.has(file))) break;
@@ -143,15 +219,16 @@ async function send() {
 	wait = list.some(isUnsent) ? Math.min(Math.max(wait * 2, 1000), 15000) : 0;
 	if (wait) timer = setTimeout(send, wait);
 }
+const unreached = () => {
+	throw Object.assign(new api.Failure({}, true), {isUnreached: true});
+};
 // A majority has the files before it gets the entry that names them. Each attempt sends those that this window has not
 // sent: the school may have deleted a file that nothing named for weeks.
 const uploaded = new WeakSet();
 async function deliver(entry) {
 	for (const file of entry.files || []) {
 		if (uploaded.has(file)) continue;
-		const {upload} = await import('./files.js').catch(() => {
-			throw Object.assign(new api.Failure({}, true), {isUnreached: true});
-		});
+		const {upload} = await import('./files.js').catch(unreached);
 		try {
 			await upload(file, entry.role);
 		} catch (error) {
@@ -166,38 +243,59 @@ async function deliver(entry) {
 		entry.isUploaded = true;
 		await keep(entry);
 	}
-	return list.includes(entry) ? api.send('JournalService/Append', entry.text) : undefined;
+	// The journal would take these twice.
+	const mayDouble = entry.state === 'waiting' && entry.events.some(e => !e.replaces && (e.homeworkSet || e.workSet || e.commentAdded)),
+		page = mayDouble && (await readDay(entry)),
+		joining = () => rest.load().catch(unreached);
+	if (!list.includes(entry)) return undefined;
+	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
+		if (error.rule && (entry.page || entry.isAgain)) await (await joining()).rejoin(entry, error.rule);
+		throw error;
+	});
+}
+export function passRefusal(error) {
+	if (error.offline || error.code === 8 || error.code === 16) throw error;
+}
+export const readDay = ({page, events: [{day}]}) => api.fresh('GetPage', {page, fromDay: day, toDay: day}).catch(passRefusal);
+function arrive(id, index) {
+	const entry = find(id);
+	gone.add(id);
+	api.knows(index);
+	if (entry?.state === 'recorded') return;
+	if (entry?.state === 'waiting' || entry?.hasWaited) arrived.push(entry);
+	if (entry) Object.assign(entry, {state: 'recorded', index}).resolve?.(entry);
+	tell();
 }
 // A stored page may be older than an entry that is recorded. So an own device keeps the entry until all pages are read anew.
 const RECORDED = 'recorded ';
 // True when the next one may go.
 async function sendOne(entry) {
-	const answer = await deliver(entry).catch(error => error);
-	// Its author has left meanwhile. It is sent again when he is back, and has the same answer.
-	if (!list.includes(entry)) return true;
-	if (!(answer instanceof Error)) {
-		if (entry.page) await device.keep(RECORDED + entry.id, {...plain(entry), files: [], state: 'recorded', index: answer.index});
-		if (entry.state === 'waiting') arrived.push(entry);
-		Object.assign(entry, {state: 'recorded', index: answer.index});
-		wait = 0;
-		status.cause = '';
-		api.knows(answer.index);
-		await vault.remove(entry.id).catch(() => {});
-	} else {
-		status.signedOut ||= answer.code === 16;
+	const answer = await deliver(entry).catch(error => error),
+		{id} = entry,
+		person = owner;
+	// Its author may have left meanwhile. It is sent again when he is back, and has the same answer.
+	if (!list.includes(entry) || entry.state === 'recorded') return true;
+	const {index, code, rule} = answer;
+	if (answer instanceof Error) {
+		status.signedOut ||= code === 16;
 		// Only a verdict says what became of an earlier attempt. A wrong form (3) was never recorded.
-		entry.isUnknown = answer.offline || (entry.isUnknown && !answer.rule && !answer.isVerdict && answer.code !== 3);
-		if (status.signedOut || entry.isUnknown || answer.code === 8) {
+		entry.isUnknown = answer.offline || (entry.isUnknown && !rule && !answer.isVerdict && code !== 3);
+		if (status.signedOut || entry.isUnknown || code === 8) {
 			status.cause = api.causeOf(answer);
 			return false;
 		}
-		wait = 0;
-		status.cause = '';
-		Object.assign(entry, {state: 'refused', why: answer.message, code: answer.code});
-		await keep(entry);
 	}
-	entry.resolve?.(entry);
-	tell();
+	wait = 0;
+	status.cause = '';
+	if (index) {
+		if (entry.page) await device.keep(RECORDED + id, {...plain(entry), files: [], state: 'recorded', index});
+		await vault.remove(id).catch(() => {});
+		tabs.postMessage({person, ids: [id], index});
+		arrive(id, index);
+	} else {
+		await keep(Object.assign(entry, {state: 'refused', why: answer.message, code, rule, isAgain: false}));
+		entry.resolve?.(entry);
+	}
 	return true;
 }
 addEventListener('online', send);
@@ -229,24 +327,13 @@ export async function settleStored(index) {
 }
 // After a restore only the journal knows what is recorded.
 api.onRestore(() => {
-	for (const entry of having('recorded')) list.splice(list.indexOf(entry), 1);
+	having('recorded').forEach(drop);
 });
 // What somebody has written in an entry.
 export const textsIn = ({events, personal}) => [
 	...events.map(({homeworkSet, lessonHeld}) => homeworkSet?.text || lessonHeld?.topic),
 	...personal.map(p => p.text)
 ];
-export function dismiss(entry) {
-	list.splice(list.indexOf(entry), 1);
-	vault.remove(entry.id).catch(() => {});
-	tell();
-}
-export function replace(old, entry) {
-	list[list.indexOf(old)] = entry;
-	entry.kept = keep(entry).then(() => entry.isAtRisk || vault.remove(old.id).catch(() => {}));
-	tell();
-	send();
-}
 
 // What could not be kept in the browser's store waits here for its author, as long as the window is open.
 let owner = '';
@@ -258,6 +345,7 @@ function forget() {
 
 // Before the vault gets another key, so that no entry is sent or stored in another name.
 export function setAside() {
+	outdated.length = 0;
 	left.set(owner, [...(left.get(owner) || []), ...list.splice(0)]);
 }
 // The vault must be unlocked for this person.
@@ -269,11 +357,10 @@ export async function signedIn(person) {
 	owner = person;
 	status.signedOut = false;
 	const [kept, recorded] = await Promise.all([vault.mine('entries'), device.find(RECORDED), drafts.turnTo(person)]);
-	list.push(...recorded.map(copy => copy.value).filter(r => !kept.some(k => k.id === r.id)));
-	list.sort((a, b) => a.index - b.index);
-	for (const entry of [...kept, ...old.filter(o => !kept.some(k => k.id === o.id))].sort((a, b) => a.n - b.n))
-		if (entry.state !== 'recorded')
-			list.push({...entry, isUnknown: true, state: entry.state === 'refused' ? 'refused' : 'waiting'});
+	for (const {value} of recorded.sort((a, b) => a.value.index - b.value.index))
+		if (!kept.some(k => k.id === value.id) && gone.add(value.id)) add({...value, n: 0});
+	for (const e of kept) take({...e, isStored: true});
+	for (const e of old) take({...e, isStored: false, isAtRisk: 'failed'});
 	tell();
 	send();
 }

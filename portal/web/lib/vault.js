@@ -22,9 +22,10 @@ async function open(name, table) {
 	return done(request);
 }
 function run(db, table, act, value) {
-	if (act.startsWith('get')) return done(db.transaction(table).objectStore(table)[act](value));
+	if (act.startsWith?.('get')) return done(db.transaction(table).objectStore(table)[act](value));
 	const writing = db.transaction(table, 'readwrite', {durability: table === 'entries' ? 'strict' : 'default'});
-	writing.objectStore(table)[act](value);
+	if (act.call) act(writing.objectStore(table));
+	else writing.objectStore(table)[act](value);
 	return new Promise((resolve, reject) => {
 		writing.oncomplete = resolve;
 		writing.onabort = () => reject(writing.error);
@@ -33,7 +34,7 @@ function run(db, table, act, value) {
 /**
  * Calls a method of a table, such as 'put'. What it writes is on the disk when it answers.
  * @param {'entries' | 'drafts' | 'pages'} table
- * @param {string} act
+ * @param {string | Function} act a function gets the table, for one transaction
  * @param {unknown} [value]
  * @returns {Promise<any>}
  */
@@ -97,10 +98,22 @@ export async function unseal(row, by = key) {
 	);
 }
 
-// Fails if the entry is not stored.
-export function put(entry, name) {
+// Stores news in place of olds, or fails. False: another tab has taken one of olds away, and nothing is changed.
+export function swap(olds, news, name) {
 	const [person, by] = [me, key];
-	return inTurn(async () => ask('entries', 'put', {id: entry.id, person, name, ...(await seal(entry, by))}));
+	return inTurn(async () => {
+		const rows = await Promise.all(news.map(async e => ({id: e.id, rev: e.rev, person, name, ...(await seal(e, by))})));
+		let isFirst;
+		await ask('entries', table => {
+			table.getAllKeys().onsuccess = ({target}) => {
+				isFirst = olds.some(e => !e.isStored) || olds.every(e => target.result.includes(e.id));
+				if (!isFirst) return;
+				olds.forEach(e => table.delete(e.id));
+				rows.forEach(row => table.put(row));
+			};
+		});
+		return isFirst;
+	});
 }
 export const remove = id => inTurn(() => ask('entries', 'delete', id));
 

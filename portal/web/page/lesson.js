@@ -135,6 +135,8 @@ export function makeLessons(page) {
 		for (const key of FIELDS) if (isEqual(form, form.was, key)) Object.assign(form, {[key]: now[key]});
 		form.was = now;
 		if (lesson.refused && form.refused !== lesson.refused) restore(form, lesson);
+		// What was refused has been sent again.
+		if (form.refused && !lesson.refused && !drafts.get(draftKey(page.id, lesson))) page.pencil.delete(lesson.place);
 		form.refused = lesson.refused;
 		forms.set(lesson.place, form);
 		return form;
@@ -174,6 +176,8 @@ export function makeLessons(page) {
 			what: `${page.title}: ${what}`,
 			due,
 			page: page.id,
+			slot: lesson.slot,
+			works: (lesson.works || []).map((/** @type {Json} */ w) => w.work),
 			pupil: page.here.pupil,
 			files: /** @type {any} */ (files)
 		});

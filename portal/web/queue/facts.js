@@ -1,0 +1,120 @@
+// The facts of a page, as an event says them and as GetPage shows them: which two speak of the same, and what each says.
+import {isAnnounced, nameOf} from '../lib/book.js';
+import {dayText} from '../lib/dates.js';
+import {ATT, markWord} from '../lib/marks.js';
+import {join} from '../lib/ui.js';
+
+/** @typedef {Record<string, any>} Json What a call answers, or an entry of the queue. */
+/**
+ * @typedef {object} Kind
+ * @property {(lesson: Json, page: Json) => Json[] | undefined} standing the facts in force, with the fields of the event
+ * @property {(mine: Json, theirs: Json, entry: Json, event: Json) => unknown} isRival whether only one of both may stand
+ * @property {(fact: Json, page: Json, other?: Json) => string} text for people, who see it beside the other
+ * @property {(fact: Json) => unknown} [value] what is compared, where the text is not enough
+ * @property {(fact: Json, page: Json, lesson: Json) => string} title
+ */
+
+/** @type {(page: Json, pupil: string) => string} */
+const pupilName = (page, pupil) =>
+	(page.pupils?.find((/** @type {Json} */ p) => p.person === pupil)?.name || 'Без имени').split(' ').slice(0, 2).join(' ');
+/** @param {string} text */
+export const capital = text => text.replace(/./, c => c.toUpperCase());
+/** @param {Json} roll */
+const codesOf = ({exceptions = []}) => exceptions.map((/** @type {Json} */ a) => `${a.pupil} ${a.code}`).sort();
+/** @param {Json} fact */
+const commentOf = fact => fact.textPart?.text ?? fact.text ?? '';
+/** @param {Json} homework @returns {Json[]} */
+export const filesOf = homework => homework.attachments || [];
+/** What the form writes for a homework that has only files. @param {Json} homework */
+export const wordsOf = ({text = ''}) => (/^Задание (на фото|в файле)$/.test(text) ? '' : text);
+
+/** By the field of Event. @type {Record<string, Kind>} */
+export const KINDS = {
+	lessonHeld: {
+		standing: lesson => (lesson.ref ? [{ref: lesson.ref, topic: lesson.topic, author: lesson.author, recordedAtMs: lesson.recordedAtMs}] : []),
+		isRival: () => true,
+		text: fact => fact.topic || '',
+		title: () => 'Тема'
+	},
+	attendanceTaken: {
+		standing: lesson => (lesson.attendanceTaken ? [{ref: lesson.attendanceRef, exceptions: lesson.attendance}] : []),
+		isRival: () => true,
+		value: codesOf,
+		text: ({exceptions = []}, page) =>
+			join(exceptions.map((/** @type {Json} */ a) => `${pupilName(page, a.pupil)} – ${ATT[a.code]}`).sort()) || 'Все на месте',
+		title: () => 'Перекличка'
+	},
+	homeworkSet: {
+		standing: lesson => lesson.homework,
+		// A lesson may give homework for several days, and announce works besides.
+		isRival: (mine, theirs, entry, event) =>
+			!theirs.pupils?.length &&
+			(isAnnounced(mine) || isAnnounced(theirs)
+				? mine.text === theirs.text && mine.dueDay === theirs.dueDay
+				: mine.dueDay === theirs.dueDay || mine.text === theirs.text || event.replaces),
+		value: fact => [fact.text, fact.dueDay, filesOf(fact).map(file => file.sha256).sort()],
+		text: (fact, page, other) =>
+			join([fact.text, ...filesOf(fact).map(file => file.name), fact.dueDay !== other?.dueDay && `к ${dayText(fact.dueDay)}`], '\n'),
+		title: () => 'Домашнее задание'
+	},
+	workSet: {
+		standing: lesson => lesson.works,
+		// She has added it beside the works that she saw. Older releases did not note those, and columns for answers repeat.
+		isRival: (mine, theirs, {works}) =>
+			mine.work === theirs.work ||
+			(mine.workKind === theirs.workKind &&
+				nameOf(mine) === nameOf(theirs) &&
+				(mine.marks || 1) === (theirs.marks || 1) &&
+				(works ? !works.includes(theirs.work) : mine.workKind !== 'WORK_KIND_ANSWER')),
+		text: fact => `вес ${fact.weight || 1}`,
+		title: fact => nameOf(fact)
+	},
+	writtenWorkChecked: {
+		standing: lesson => lesson.works?.filter((/** @type {Json} */ w) => w.checkedDay).map((/** @type {Json} */ w) => ({work: w.work})),
+		isRival: (mine, theirs) => mine.work === theirs.work,
+		text: () => 'проверена',
+		title: () => 'Проверка работ'
+	},
+	markSet: {
+		standing: lesson => lesson.marks,
+		isRival: (mine, theirs) =>
+			mine.pupil === theirs.pupil && (mine.work || '0') === (theirs.work || '0') && (mine.slot || 1) === (theirs.slot || 1),
+		text: fact => markWord(fact.mark),
+		title(fact, page, lesson) {
+			const work = lesson.works?.find((/** @type {Json} */ w) => w.work === fact.work);
+			return join([pupilName(page, fact.pupil), work ? nameOf(work).toLowerCase() : 'ответ на уроке', fact.slot > 1 && 'вторая отметка']);
+		}
+	},
+	commentAdded: {
+		standing: lesson => lesson.comments,
+		// Two comments on a pupil do not contradict each other.
+		isRival: (mine, theirs, entry, event) => mine.pupil === theirs.pupil && (event.replaces || commentOf(mine) === commentOf(theirs)),
+		text: commentOf,
+		title: (fact, page) => `${pupilName(page, fact.pupil)}, комментарий`
+	},
+	finalMarkSet: {
+		standing: (lesson, page) => page.results?.filter((/** @type {Json} */ r) => r.finalMark).map((/** @type {Json} */ r) => ({...r, mark: r.finalMark})),
+		isRival: (mine, theirs) => mine.pupil === theirs.pupil && mine.period === theirs.period,
+		text: fact => markWord(fact.mark),
+		title: (fact, page) => `${pupilName(page, fact.pupil)}, отметка за период`
+	}
+};
+/** @param {Json} event @returns {string} '' for a void, and for what is no fact of a page */
+export const kindOf = event => Object.keys(event).find(key => KINDS[key]) || '';
+/** @type {(kind: string, a: Json, b: Json, page: Json) => boolean} */
+export function isEqual(kind, a, b, page) {
+	const {text, value = (/** @type {Json} */ fact) => text(fact, page)} = KINDS[kind];
+	return JSON.stringify(value(a)) === JSON.stringify(value(b));
+}
+
+/** The id of the lesson that an entry writes in, as far as the queue tells. @type {(entry: Json, queue: Json[]) => string | undefined} */
+export function lessonIdOf(entry, queue) {
+	/** @type {Json} */
+	const {lesson, work} = entry.events.map((/** @type {Json} */ e) => e[kindOf(e)]).find(Boolean) || {};
+	return lesson || (work && queue.flatMap(e => e.events).find(e => e.workSet?.work === work)?.workSet.lesson);
+}
+/** The bell of that lesson. Older releases did not note it. @type {(entry: Json, queue: Json[]) => number | undefined} */
+export function slotOf(entry, queue) {
+	const id = entry.slot ? undefined : lessonIdOf(entry, queue);
+	return entry.slot || (id && [entry, ...queue].flatMap(e => e.events).find(e => e.lessonHeld?.lesson === id)?.lessonHeld.slot);
+}

@@ -1,0 +1,98 @@
+// The list behind the status line: what was refused, what waits, and the drafts.
+import {link} from '../lib/api.js';
+import {now, until} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
+import * as store from '../lib/store.js';
+import {dialog, fill, h, join, many, small} from '../lib/ui.js';
+import {isMark, sections} from './refused.js';
+
+export {summary} from './refused.js';
+export {rejoin, sendUnlessDouble} from './resend.js';
+
+/** @typedef {import('../lib/status.js').Entry} Entry */
+
+const marks = (/** @type {number} */ n) => many(n, 'отметка', 'отметки', 'отметок');
+
+/** One line for each entry, and one for several marks of a page. @param {Entry[]} list @param {string} look */
+function lines(list, look) {
+	/** @type {Map<unknown, Entry[]>} */
+	const groups = new Map();
+	for (const e of list) {
+		const key = isMark(e) ? e.what.split(':')[0] : e;
+		groups.set(key, [...(groups.get(key) || []), e]);
+	}
+	return h('ul.waits', [...groups], (/** @type {[string, Entry[]]} */ [title, group]) => {
+		const [{what, files}] = group,
+			text = group.length > 1 ? `${title}: ${marks(group.length)}` : join([what, files?.length && 'с файлом']),
+			times = new Set([group[0], group[group.length - 1]].map(e => e.at && time(e.at)));
+		return h('li', h(look, text), h('span.dim', join([...times], '–')));
+	});
+}
+/** @param {string} title @param {number} count @param {unknown[]} kids */
+const section = (title, count, ...kids) => count > 0 && h('section', h('h3', title, ' ', h('span.dim', count)), kids);
+
+function waits() {
+	const list = unsent(),
+		first = limit(list);
+	return section(
+		'Ждут отправки',
+		list.length,
+		h('p.dim', 'Отправка начнётся сама, когда вернётся сеть или вы снова войдёте здесь.'),
+		lines(list, 'span.waiting'),
+		first > now() &&
+			first < Infinity &&
+			h('p', h('b.warn', `Срок первой – ${until(first)}.`), ' Позже она запишется как поздняя. Срок может продлить завуч.')
+	);
+}
+function begun() {
+	const list = drafts.all(),
+		// The open page may show another lesson than that of the draft.
+		reach = (/** @type {string} */ href) => href && href !== location.hash && h('a', {href}, 'Открыть'),
+		// The open screen has the draft in its fields, and would store it again.
+		erase = (/** @type {(typeof list)[0]} */ d) => {
+			const sure = small('Да, стереть', () => drafts.remove(d.key)),
+				ask = small('Стереть', () => {
+					ask.replaceWith(sure);
+					sure.focus();
+				});
+			return !isOpen(d.href) && ask;
+		},
+		item = (/** @type {(typeof list)[0]} */ d) =>
+			h('li', h('span', h('b', d.what), h('br'), h('i.typed', d.text)), h('span.do', reach(d.href), erase(d)));
+	return section('Черновики', list.length, h('p.dim', 'Черновик сам не отправится.'), h('ul.waits', list, item));
+}
+function whereItIs() {
+	if (drafts.hasFailed() || unsent().some(e => e.isAtRisk === 'failed'))
+		return h('p.bad', 'Этот браузер ничего не сохраняет. Не закрывайте страницу, пока всё не записано.');
+	const text = 'Черновики и ждущие записи есть только в этом браузере. Его можно закрыть. Не стирайте его данные.';
+	return drafts.all().length + unsent().length > 0 && h('p.dim', text);
+}
+/** All that is not recorded, for a dialog. */
+export const details = () => h('div.unrecorded', sections(), waits(), begun(), whereItIs());
+
+/** @param {() => void} readAnew */
+export function explain(readAnew) {
+	const box = h('div'),
+		el = dialog(count() ? 'Что не записано' : 'Сохранённая копия', box);
+	let drawn = '';
+	function draw() {
+		// Each attempt to send tells of a change, and a new drawing would take the focus.
+		const state = JSON.stringify([sentence(), count(), store.arrived.length, store.having('refused').map(e => e.id)]);
+		if (state === drawn) return;
+		drawn = state;
+		if (!count() && !link.asOf && !store.arrived.length) el.close();
+		const again = () => {
+			el.close();
+			readAnew();
+		};
+		fill(
+			box,
+			details(),
+			h('div.unrecorded', section('Записано после ожидания', store.arrived.length, lines(store.arrived, 'span'))),
+			link.asOf > 0 && h('p', `На экране данные на ${time(link.asOf)}. Позже они могли измениться. `, !link.state && small('Обновить', again))
+		);
+		if (el.open && !el.contains(document.activeElement)) el.querySelector('.choice .go').focus();
+	}
+	el.addEventListener('close', store.watch(draw));
+}

@@ -1,0 +1,152 @@
+// What the status line and its list say of refused entries.
+import {persons} from '../lib/api.js';
+import {dayText} from '../lib/dates.js';
+import {me} from '../lib/me.js';
+import {isOpen} from '../lib/status.js';
+import * as store from '../lib/store.js';
+import {button, fill, fullName, h, initials, join, many, newLines, small} from '../lib/ui.js';
+import {questions} from './conflicts.js';
+import {capital} from './facts.js';
+import {byLesson, conflicts, isOverdue, refused} from './refusals.js';
+import {resend} from './resend.js';
+
+/** @typedef {import('./facts.js').Json} Json */
+
+// The roles in which somebody writes to a deputy.
+const WRITERS = ['ROLE_SUBJECT_TEACHER', 'ROLE_CLASS_TEACHER'];
+const PERMISSION_DENIED = 7;
+
+document.head.append(h('link', {rel: 'stylesheet', href: new URL('../styles/queue.css', import.meta.url)}));
+
+/** @param {Json} entry */
+export const isMark = entry => entry.events.some((/** @type {Json} */ e) => e.markSet || e.finalMarkSet);
+/** Whether these entries stand or fall together. @param {Json[]} group */
+const isLesson = group =>
+	group.some(
+		entry => entry.page && entry.events.some((/** @type {Json} */ e) => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet))
+	);
+function sorted() {
+	const groups = byLesson(refused());
+	return {lessons: groups.filter(isLesson), others: groups.filter(group => !isLesson(group)).flat()};
+}
+/** @type {(n: number, one: string, few: string, lots: string) => string} */
+const agreeing = (n, ...forms) => many(n, ...forms).replace(/^\d+./, '');
+
+/** For the status line. */
+export function summary() {
+	const {lessons, others} = sorted(),
+		n = lessons.length + others.length,
+		{length: open} = conflicts(),
+		text = !others.length
+			? `${agreeing(n, 'Не записан', 'Не записаны', 'Не записано')} ${many(n, 'урок', 'урока', 'уроков')}`
+			: !lessons.length && others.every(isMark)
+				? `${agreeing(n, 'Не записана', 'Не записаны', 'Не записано')} ${many(n, 'отметка', 'отметки', 'отметок')}`
+				: `Не записано: ${n}`,
+		differ = many(open, 'запись расходится', 'записи расходятся', 'записей расходятся');
+	return join([n && text, open && `${differ}. Выберите ${open > 1 ? 'верные' : 'верную'}`], '. ');
+}
+
+/** «Тема, перекличка и 3 отметки» @param {Json[]} group */
+function contents(group) {
+	const events = group.flatMap(entry => entry.events),
+		cells = new Set(events.flatMap(({markSet: m}) => (m ? join([m.pupil, m.work, m.slot]) : []))),
+		has = (/** @type {string} */ kind) => events.some(e => e[kind]),
+		words = [
+			events.some(e => e.lessonHeld?.topic) && 'тема',
+			has('attendanceTaken') && 'перекличка',
+			has('homeworkSet') && 'задание',
+			has('workSet') && 'работа',
+			has('commentAdded') && 'комментарий',
+			has('entryVoided') && 'исправление',
+			cells.size && many(cells.size, 'отметка', 'отметки', 'отметок')
+		].filter(Boolean);
+	return capital(join([words.slice(0, -1).join(', '), words.at(-1)], ' и '));
+}
+/** It is gone for good, so this asks once more. @param {Json[]} group */
+function dropButton(group) {
+	const sure = button('Да, убрать урок', () => group.forEach(store.dismiss)),
+		ask = button('Убрать', () => {
+			ask.replaceWith(sure);
+			sure.focus();
+		});
+	return ask;
+}
+/** Who extends a limit: the deputies, or the head of a school that has none. @returns {Promise<Json[]>} */
+async function extenders() {
+	const deputies = await persons({role: 'ROLE_DEPUTY'});
+	return deputies.length ? deputies : (await persons({role: 'ROLE_HEAD'})).map(p => ({...p, isHead: true}));
+}
+/** Says whom to ask, and asks. @param {Json[]} group @param {string} title */
+function extension(group, title) {
+	const isSubstitute = group[0].role === 'ROLE_SUBSTITUTE',
+		role = WRITERS.find(r => /** @type {string[]} */ (me.roles).includes(r)),
+		who = h('span', 'завуч'),
+		act = h('p.acts'),
+		done = () => fill(act, h('span.dim', 'Вы попросили продлить срок.'));
+	/** @param {Json[]} staff */
+	function ask(staff) {
+		const text = `Прошу продлить срок записи: ${title}. Урок набран, но журнал не принял его из-за срока.`,
+			messageSent = {staff: staff.map(p => p.person), textPart: store.about(me.person, text)};
+		store.append({role, what: 'Просьба продлить срок', events: [{messageSent}]});
+		store.replace([group[0]], [Object.assign(group[0], {isAsked: true})]);
+		done();
+	}
+	if (group[0].isAsked) done();
+	extenders().then(
+		staff => {
+			if (!staff.length) return;
+			fill(who, `${staff[0].isHead ? 'директор' : 'завуч'} ${join(staff.map(p => initials(fullName(p))), ' или ')}`);
+			if (role && !group[0].isAsked) fill(act, button('Попросить продлить срок', () => ask(staff), 'button.go'));
+		},
+		() => {}
+	);
+	return [
+		h('p', `Срок записи ${isSubstitute ? 'замены' : 'урока'} истёк. Его может продлить `, who),
+		h('p', 'Всё набранное цело на этом устройстве, и после продления уйдёт само.'),
+		act
+	];
+}
+/** @type {(href: string | undefined, text: string) => unknown} */
+const linkTo = (href, text) => href && me.roles.length > 0 && !isOpen(href) && h('a', {href}, text);
+
+/** @type {(group: Json[]) => Node} */
+function lessonItem(group) {
+	const [first] = group,
+		title = `${first.what.split(':')[0]}, ${first.role === 'ROLE_SUBSTITUTE' ? 'замена ' : ''}${dayText(first.events[0].day)}`,
+		// The others say only that the lesson is missing.
+		why = [h('p', first.why), h('p', 'Всё набранное цело на этом устройстве. Если причина непонятна, спросите завуча.')],
+		typed = group.flatMap(entry => [isMark(entry) && entry.what.replace(/^[^:]*: /, ''), ...store.textsIn(/** @type {any} */ (entry))]);
+	return h(
+		'li.lesson',
+		h('b.bad', title),
+		h('small', contents(group)),
+		group.some(isOverdue) ? extension(group, title) : why,
+		h('details', h('summary', 'Посмотреть'), h('p', newLines(typed).flat().slice(1)), linkTo(first.href, 'Открыть страницу')),
+		h('p.acts', button('Отправить снова', () => resend(group)), dropButton(group))
+	);
+}
+/** @type {(entry: Json) => Node} */
+const entryItem = entry =>
+	h(
+		'li',
+		h('span', h('b', entry.what), newLines([entry.why, ...store.textsIn(/** @type {any} */ (entry))])),
+		h('span.do', linkTo(entry.href, 'Открыть'), small('Убрать', () => store.dismiss(entry)))
+	);
+
+/** The conflicts, and what was refused. */
+export function sections() {
+	const {lessons, others} = sorted(),
+		// A right can come back, and a page can be unlocked.
+		hopeful = others.filter(e => e.page || e.code === PERMISSION_DENIED),
+		count = lessons.length + others.length;
+	return [
+		questions(),
+		count > 0 &&
+			h(
+				'section',
+				h('h3.bad', 'Не записано ', h('span.dim', count)),
+				h('ul.waits.refused', lessons.map(lessonItem), others.map(entryItem)),
+				hopeful.length > 0 && small('Отправить снова', () => resend(hopeful))
+			)
+	];
+}

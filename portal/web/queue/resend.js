@@ -1,0 +1,206 @@
+// Makes new entries of a refused one. A refusal uses up an entry's id, and only a verdict makes it certain. So an entry that
+// was sent gets a new id nowhere but in rejoin().
+import * as api from '../lib/api.js';
+import {me} from '../lib/me.js';
+import {isSame} from '../lib/overlay.js';
+import * as store from '../lib/store.js';
+import {KINDS, filesOf, slotOf} from './facts.js';
+import {compare, eventsOf, filesOfBoth, refKey, replacing, targetOf} from './join.js';
+
+/** @typedef {import('./facts.js').Json} Json */
+/** @typedef {NonNullable<ReturnType<typeof compare>>} Plan */
+
+// Somebody else has written there.
+const CLASHES = ['RULE_STANDS_ALREADY', 'RULE_STALE'];
+// The entry builds on another one that was refused, or its id was used up by sendUnlessDouble() or by another tab.
+const FOLLOWS = ['RULE_LESSON_UNKNOWN', 'RULE_WORK_UNKNOWN', 'RULE_EVENT_UNKNOWN', 'RULE_ENTRY_ID_TAKEN'];
+// How often a page is read again that does not show yet what the entry has clashed with.
+const READS_MAX = 3;
+// Each refusal stays in the log. So an entry is not renewed for ever if page and rules disagree.
+const JOINS_MAX = 20;
+/** @type {WeakMap<Json, number>} */
+const reads = new WeakMap();
+const IN_CONFLICT = 'В журнале стоит другое. Нажмите на надпись о записях и выберите верное.';
+
+/**
+ * New ids follow from the old one: two tabs that cannot tell each other still record the same once.
+ * @param {string} id
+ * @param {number} part which of the entries that this one becomes
+ */
+export function nextId(id, part = 0) {
+	const bytes = Uint8Array.from(atob(id), c => c.charCodeAt(0)),
+		view = new DataView(bytes.buffer);
+	view.setUint32(12, Math.imul(view.getUint32(12), 1664525) + 1013904223 + part);
+	return btoa(String.fromCharCode(...bytes));
+}
+/**
+ * An entry that takes the place of old in the queue.
+ * @param {Json} old
+ * @param {Json[]} events as eventsOf() gives them
+ * @param {number} part
+ * @returns {Json}
+ */
+function successor(old, events, part = 0) {
+	const {role, pupil, page, works, what, due, href, at, n} = old,
+		named = events.flatMap(e => filesOf(e.homeworkSet || {})).map(file => file.sha256),
+		files = (old.files || []).filter((/** @type {Json} */ file) => named.includes(file.sha256)),
+		slot = slotOf(old, store.entries()),
+		same = {role, pupil, page, slot, works, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
+	return store.makeEntry({...same, id: nextId(old.id, part), events, files, state: 'saving', joins: (old.joins || 0) + 1, conflict: null});
+}
+
+/** What the question about a conflict shows. It needs no network. @type {(step: Plan['steps'][0], lesson: Json, page: Json) => Json} */
+function describe({event, kind, theirs}, lesson, page) {
+	const {text, title} = KINDS[kind],
+		teacher = page.teachers?.find((/** @type {Json} */ t) => t.person === theirs?.author);
+	return {
+		kind,
+		theirs,
+		page: `${page.className}, ${page.subjectName}`,
+		title: title(event[kind] || theirs, page, lesson),
+		myText: event[kind] ? text(event[kind], page, theirs) : '',
+		theirText: theirs ? text(theirs, page, event[kind]) : '',
+		author: theirs?.author && theirs.author !== me.person ? teacher?.name || 'Другой учитель' : ''
+	};
+}
+/**
+ * Lets the other entries name things as the journal does. Their requests stay as they are, until each has its own verdict.
+ * @param {Json} old
+ * @param {Map<string, string>} ids
+ * @param {Map<string, Json>} refs
+ * @returns {Json[]} those that have changed
+ */
+function renameInOthers(old, ids, refs) {
+	const queue = store.entries(),
+		/** @type {(key: string, value: any) => unknown} */
+		rename = (key, value) => (/^(lesson|work)$/.test(key) ? ids.get(value) : value?.entryId && refs.get(refKey(value))) || value,
+		changed = [];
+	for (const entry of queue.filter(e => e !== old && e.page === old.page && e.state !== 'recorded')) {
+		const events = JSON.parse(JSON.stringify(entry.events), rename),
+			works = entry.works?.map((/** @type {string} */ id) => ids.get(id) || id),
+			// A roll call that was merged never stands in the journal as she knew it.
+			named = events.find((/** @type {Json} */ e) => e.attendanceTaken && e.replaces?.entryId === old.id)?.replaces,
+			base = named ? old.events[named.event - 1].attendanceTaken : entry.base;
+		if (JSON.stringify([events, works, base]) !== JSON.stringify([entry.events, entry.works, entry.base]))
+			changed.push(Object.assign(entry, {slot: slotOf(entry, queue), events, works, base}));
+	}
+	return changed;
+}
+/** Puts into the queue what the plan makes of the entry. @type {(entry: Json, plan: Plan, page: Json) => Promise<unknown>} */
+function carryOut(entry, {steps, lesson, ids}, page) {
+	/** @type {Map<string, Json>} */
+	const refs = new Map(),
+		// A substitute may not correct another teacher. That refusal must not take her other facts along.
+		parts = ['new', 'merged'].map(outcome => steps.filter(step => step.outcome === outcome)),
+		news = parts.flatMap((part, k) => (part.length ? successor(entry, part.map(step => step.event), k) : []));
+	for (const [i, step] of steps.entries()) {
+		const key = refKey({entryId: entry.id, event: i + 1}),
+			part = parts.length + i;
+		if (step.outcome === 'equal' && step.theirs?.ref) refs.set(key, step.theirs.ref);
+		// A later correction knows nothing of the other side of a merged fact, so it is compared anew. A topic has no other side.
+		if (step.outcome === 'merged' && step.kind === 'lessonHeld') refs.set(key, {entryId: nextId(entry.id, 1), event: parts[1].indexOf(step) + 1});
+		if (step.outcome === 'new') refs.set(key, {entryId: nextId(entry.id), event: parts[0].indexOf(step) + 1});
+		if (step.outcome !== 'conflict') continue;
+		refs.set(key, {entryId: nextId(entry.id, part), event: 1});
+		news.push({...successor(entry, [step.event], part), state: 'refused', why: IN_CONFLICT, conflict: describe(step, lesson, page)});
+	}
+	const others = renameInOthers(entry, ids, refs),
+		undone = steps.flatMap(step => step.undoes || []);
+	return store.replace([entry, ...new Set([...others, ...undone])], [...news, ...others.filter(e => !undone.includes(e))]);
+}
+/** @param {Plan} plan */
+const changesNothing = ({steps, ids}) => !ids.size && steps.every(step => step.outcome === 'new' && !step.undoes);
+/** @param {Json} entry @returns {Plan} */
+const unchanged = entry => ({steps: eventsOf(entry).map(event => ({outcome: 'new', event, kind: ''})), lesson: {}, ids: new Map()});
+
+/** @param {Json} entry @returns {Promise<{page: Json, histories: Map<string, Json[]>} | undefined>} nothing, if she may not read it */
+async function readFor(entry) {
+	const page = entry.page && (await store.readDay(/** @type {any} */ (entry))),
+		histories = new Map(),
+		/** @type {Json[]} */
+		events = entry.events.filter((/** @type {Json} */ e) => e.entryVoided || (e.attendanceTaken && e.replaces));
+	if (!page) return undefined;
+	for (const named of events.flatMap(e => targetOf(e) || [])) {
+		const open = store.entries().find(e => e.id === named.entryId && e.conflict),
+			ref = open ? targetOf(open.events[0]) : named;
+		if (ref) histories.set(refKey(ref), (await api.fresh('GetHistory', {ref}).catch(store.passRefusal))?.versions || []);
+	}
+	return {page, histories};
+}
+const later = () => new api.Failure({rule: undefined}, true);
+
+/**
+ * Takes the journal's verdict on an entry, and puts in its place what can still be recorded of it. If that is nothing, the
+ * entry stays. It fails if the entry must wait.
+ * @param {Json} entry
+ * @param {string} rule
+ */
+export async function rejoin(entry, rule) {
+	if (!entry.isAgain && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
+	// Entries are written by the school's feature level, which a start is still reading.
+	if (!me.person) throw later();
+	const read = await readFor(entry),
+		plan = read && compare(entry, read.page, read.histories);
+	if (!store.entries().includes(entry) || entry.state === 'recorded') return;
+	// A verdict of long ago may have missed what the page has now.
+	const mayPass = plan && (!changesNothing(plan) || FOLLOWS.includes(rule)) && (entry.joins || 0) < JOINS_MAX;
+	if (read && plan && (mayPass || entry.isAgain)) await carryOut(entry, plan, read.page);
+	else if (entry.isAgain) await carryOut(entry, unchanged(entry), {});
+	else if (read && (reads.get(entry) || 0) < READS_MAX && CLASHES.includes(rule)) {
+		reads.set(entry, (reads.get(entry) || 0) + 1);
+		throw later();
+	}
+}
+
+/**
+ * The journal takes the same homework, work or comment twice. If the page has one, the entry must be joined. But an earlier
+ * attempt may still be on its way. So this uses up the id by a request that is refused, because its lesson stands already.
+ * @param {Json} entry
+ * @param {Json} page GetPage of its day
+ * @returns {Promise<Json>} the journal's answer
+ */
+export async function sendUnlessDouble(entry, page) {
+	const send = (/** @type {unknown} */ request) => api.send('JournalService/Append', request),
+		plan = !JSON.stringify(page).includes(entry.id) && compare(entry, page);
+	if (!plan || changesNothing(plan) || !plan.lesson.lesson) return send(entry.text);
+	const request = JSON.parse(entry.text),
+		{lesson, day, slot} = plan.lesson;
+	request.draft.events.unshift({day, lessonHeld: {lesson, page: entry.page, slot}});
+	return send(request).catch(error => {
+		if (error.rule !== 'RULE_ENTRY_ID_TAKEN') throw error;
+		return send(entry.text);
+	});
+}
+
+/** Sends refused entries again. Each first gets its old verdict once more. @param {Json[]} entries */
+export function resend(entries) {
+	for (const entry of entries) Object.assign(entry, {state: 'saving', isAgain: true});
+	return store.replace(entries, entries);
+}
+
+/** Asks anew if the journal's side of a conflict has changed. @param {Json} entry @returns {Promise<boolean>} whether it still stands */
+export async function recheck(entry) {
+	const read = await readFor(entry).catch(() => undefined),
+		plan = read && compare(entry, read.page, read.histories);
+	if (!store.entries().includes(entry)) return false;
+	if (!read || !plan) return true;
+	const [{outcome, theirs}] = plan.steps,
+		shown = entry.conflict.theirs;
+	if (outcome === 'conflict' && (theirs ? isSame(theirs.ref, shown?.ref) : !shown)) return true;
+	await carryOut(entry, plan, read.page);
+	return false;
+}
+/**
+ * Sends her side of a conflict, as a correction of the value that she has seen. If that has changed since, it is refused.
+ * @param {Json} entry
+ * @param {string} [text] of a homework that joins both sides
+ */
+export async function choose(entry, text) {
+	const {theirs} = entry.conflict,
+		[said] = eventsOf(entry),
+		// A correction keeps the day.
+		/** @type {Json} */ event = {...said, day: theirs?.day || said.day};
+	if (text) event.homeworkSet = {...said.homeworkSet, text, attachments: filesOfBoth(theirs, said.homeworkSet)};
+	const chosen = said.entryVoided ? {...event, entryVoided: {...said.entryVoided, ref: theirs.ref}} : replacing(event, theirs?.ref);
+	if (store.entries().includes(entry)) await carryOut(entry, {...unchanged(entry), steps: [{outcome: 'new', event: chosen, kind: ''}]}, {});
+}
