@@ -112,9 +112,10 @@ static bool add(void *arg, const struct fact *fact)
     own->session = fact->subscription.session;
     own->n_topics = set->n_topics;
     own->topics = set->topics;
-    own->n_digest_topics = set->n_digest_topics;
+    /* Below level 11 the judge has not seen these fields. */
+    own->n_digest_topics = fact->subscription.digest_hour != 0 ? set->n_digest_topics : 0;
     own->digest_topics = set->digest_topics;
-    own->digest_hour = set->digest_hour;
+    own->digest_hour = fact->subscription.digest_hour;
     own->code = set->code;
     own->address = source_part(r->source, fact, set->address_part);
     own->before_code =
