@@ -7,7 +7,6 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_hours.h"
-#include "journal/reads/digests.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
 #include "journal/reads/subscribers.h"
@@ -24,6 +23,8 @@ enum {
      * out. */
     NOTICES_OF_ENTRY_MAX = 2000,
     HOMEWORK_LETTERS = 300,
+    /* If no digest could be sent for so long, the next one leaves out what was recorded earlier. */
+    DIGEST_DAYS_MAX = 7,
     NOON = 12, /* A later digest leaves out what was for that day's lessons. */
 };
 
@@ -448,7 +449,7 @@ static bool is_past(const struct response *r, const struct fact *fact)
     const bool is_afternoon =
         digest != NULL && r->reply->school_time_ms % MS_IN_DAY / MS_IN_HOUR >= NOON;
     const bool is_too_old = digest != NULL && fact->index == r->index &&
-        r->source->reader->now_ms - fact->recorded_at_ms > (int64_t)DIGESTS_DAYS_MAX * MS_IN_DAY;
+        r->source->reader->now_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
     return is_too_old ||
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }
@@ -515,12 +516,12 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     const uint64_t last =
         digest != NULL && digest->through_index < out->index ? digest->through_index : out->index;
     reading->with_push = asked->with_push;
-    out->school_time_ms = digests_school_time_ms(&source->facts, source->reader->now_ms);
+    out->school_time_ms = subscribers_school_time_ms(&source->facts, source->reader->now_ms);
     out->progress_index = notices_through(&source->facts);
     out->through_index = asked->after_index != 0 ? asked->after_index
-        : digest != NULL                         ? digests_start(&source->facts, digest)
+        : digest != NULL                         ? subscribers_digests_start(&source->facts, digest)
                                                  : out->progress_index;
-    bool ok = !asked->with_due_digest || digests_put_due(source, out);
+    bool ok = !asked->with_due_digest || subscribers_put_due_digest(source, out);
     for (size_t i = 0; ok && i < ENTRIES_MAX && out->through_index < last &&
          out->n_notices < NOTICES_MAX && source->arena->used < ARENA_MAX;
          i++) {

@@ -1,6 +1,7 @@
 /* ListSubscriptions, and the search for subscribers. */
 #include "journal/reads/subscribers.h"
 
+#include "base/civil_day.h"
 #include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
@@ -8,6 +9,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/contacts.h"
+#include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 
 const Zhurnal__V1__SubscriptionSet *subscribers_event(
@@ -91,6 +93,89 @@ bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_c
         subscribers_guardians(reading, pupil, each, arg);
 }
 
+/* ---- digests ---- */
+
+/* A school that is closed for so long has no more news, and needs no DigestProgress each day. */
+enum { CLOSED_DAYS = 31 };
+
+int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms)
+{
+    return at_ms + (int64_t)deadlines_offset_minutes(facts, at_ms) * MS_IN_MINUTE;
+}
+
+/* The school's next subscription that has a digest; NULL: there is no more. */
+static const struct fact *next_with_digest(struct facts_walk *walk)
+{
+    struct fact_row row;
+    struct fact_list list;
+    while (facts_walk_next(walk, &row, &list)) {
+        if (list.count > 0 && list.at[0].kind == KIND(SUBSCRIPTION_SET) &&
+            list.at[0].subscription.digest_hour != 0) {
+            return &list.at[0];
+        }
+    }
+    return NULL;
+}
+
+/* The day of the digest that the subscriber waits for; 0: he waits for none. It is yesterday if no
+ * front end has run since that hour. */
+static uint32_t due_day_of(struct facts *facts, const struct fact *subscription, int64_t school_ms)
+{
+    const int64_t hour_ms = (int64_t)subscription->subscription.digest_hour * MS_IN_HOUR;
+    const int64_t day_number = (school_ms - hour_ms) / MS_IN_DAY;
+    const uint32_t day = civil_day_of_number(day_number);
+    const struct fact *taken = notices_digests(facts, subscription->subscription.digest_hour);
+    const bool is_due = (taken == NULL || taken->day < day) &&
+        subscribers_school_time_ms(facts, subscription->recorded_at_ms) <
+            day_number * MS_IN_DAY + hour_ms;
+    return is_due ? day : 0;
+}
+
+bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesResponse *reply)
+{
+    struct facts *facts = &source->facts;
+    struct facts_walk walk;
+    const struct fact *subscription;
+    uint32_t hour = 0;
+    if (closing_is_before(
+            facts, civil_day_of_number(reply->school_time_ms / MS_IN_DAY - CLOSED_DAYS))) {
+        return true;
+    }
+    facts_walk_open(&walk, facts, ROW_SUBSCRIPTION, 0, 0);
+    while (reply->due_digest_day == 0 && (subscription = next_with_digest(&walk)) != NULL) {
+        hour = subscription->subscription.digest_hour;
+        reply->due_digest_day = due_day_of(facts, subscription, reply->school_time_ms);
+    }
+    facts_walk_close(&walk);
+    if (reply->due_digest_day == 0) {
+        return true;
+    }
+    const struct fact *taken = notices_digests(facts, hour);
+    reply->due_digest = source_new(source, &zhurnal__v1__digest_progress__descriptor);
+    if (reply->due_digest != NULL) {
+        reply->due_digest->hour = hour;
+        reply->due_digest->from_index = taken != NULL ? taken->notices.through_index : 0;
+        reply->due_digest->through_index = reply->index;
+    }
+    return reply->due_digest != NULL;
+}
+
+uint64_t subscribers_digests_start(struct facts *facts, const Zhurnal__V1__DigestProgress *digests)
+{
+    struct facts_walk walk;
+    const struct fact *subscription;
+    uint64_t start = digests->through_index;
+    facts_walk_open(&walk, facts, ROW_SUBSCRIPTION, 0, 0);
+    while ((subscription = next_with_digest(&walk)) != NULL) {
+        const uint64_t own = notices_digest_start(subscription, digests->from_index);
+        if (subscription->subscription.digest_hour == digests->hour && own < start) {
+            start = own;
+        }
+    }
+    facts_walk_close(&walk);
+    return start;
+}
+
 /* ---- ListSubscriptions ---- */
 
 struct response {
@@ -133,8 +218,7 @@ int reads_get_subscriptions(struct reading *reading, const void *request, void *
     const int64_t now_ms = reading->source.reader->now_ms;
     struct response r = {
         .source = &reading->source, .today = reading->access.today, .reply = reply};
-    r.reply->school_time_ms =
-        now_ms + (int64_t)deadlines_offset_minutes(facts, now_ms) * MS_IN_MINUTE;
+    r.reply->school_time_ms = subscribers_school_time_ms(facts, now_ms);
     reading->with_push = asked->with_push;
     return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
                                                                : reading_no_memory(reading);

@@ -1,4 +1,4 @@
-/* Who has subscribed to what concerns a pupil, and where it is sent. */
+/* Who has subscribed to what concerns a pupil, where it is sent, and whose digest is due. */
 #ifndef JOURNAL_READS_SUBSCRIBERS_H
 #define JOURNAL_READS_SUBSCRIBERS_H
 
@@ -15,5 +15,12 @@ typedef bool (*subscribers_cb)(void *arg, const struct fact *subscription);
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
 bool subscribers_guardians(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
 bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg);
+
+/* What the school's clocks show at that moment, in milliseconds since 1970. */
+int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms);
+/* Fills in due_digest and its day, if there is one. False: no memory. */
+bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesResponse *reply);
+/* The entry after which the oldest of these digests begins. */
+uint64_t subscribers_digests_start(struct facts *facts, const Zhurnal__V1__DigestProgress *digests);
 
 #endif

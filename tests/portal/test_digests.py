@@ -51,7 +51,8 @@ def name_children(node):
         named = request.draft.events.add(day=FIRST_DAY).person_updated
         for text in ("Ёлкины", name):
             request.personal.add(subject=pupil, basis=entry_pb2.BASIS_LAW, text=text)
-        named.person, named.surname_part, named.given_name_part = pupil, len(request.personal) - 1, len(request.personal)
+        parts = len(request.personal)
+        named.person, named.surname_part, named.given_name_part = pupil, parts - 1, parts
     append_surely(node.channel("frontend"), request)
 
 
@@ -133,7 +134,8 @@ def killed_at_the_hour(node, here, clock, portals, mail):
     for portal in portals:
         portal.__exit__()
     kept = [path.name + path.read_text(encoding="utf-8") for path in spooled(here)]
-    count.expect("the spool has only numbers", kept and all(re.fullmatch("digests-18-[-0-9a-f]+", k) for k in kept), kept)
+    count.expect("the spool has only numbers",
+                 kept and all(re.fullmatch("digests-18-[-0-9a-f]+", k) for k in kept), kept)
     mail.answer = lambda command, argument: None
     for portal in portals:
         portal.__enter__()
@@ -166,7 +168,8 @@ def main():
             more = [settings(here / f"spool-{i}", mail, f"sms = {provider.url}\n") for i in range(3)]
             portals = [Portal(node, directory, each.replace("retry = 1\n", "")) for each in more]
             with portals[0], portals[1], portals[2]:
-                subscribe(portals[0], EMAIL, ADDRESS, lambda: mail.messages.pop().text, digestTopics=MARKS, digestHour=18)
+                subscribe(portals[0], EMAIL, ADDRESS, lambda: mail.messages.pop().text,
+                          digestTopics=MARKS, digestHour=18)
                 await_rest(node, 1, *portals)
                 an_ordinary_day(node, here, clock, portals, mail)
                 killed_at_the_hour(node, here, clock, portals, mail)

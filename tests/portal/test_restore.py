@@ -15,7 +15,7 @@ from alone import APPEND, YEAR_BEGINS, TEACHER, WAIT_S, Count, append, call  # n
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
-from test_notices import ADDRESS, EMAIL, is_taken_over, settings, subscribe  # noqa: E402
+from test_notices import ADDRESS, EMAIL, is_taken_over, settings, subscribe, todays_mark  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
 Code = grpc.StatusCode
@@ -23,7 +23,7 @@ count = Count()
 
 
 def mark(node, number):
-    return append(node.channel("frontend"), node.mark(number)).index
+    return append(node.channel("frontend"), todays_mark(node, number)).index
 
 
 def first_line(browser, **request):
