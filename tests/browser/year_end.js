@@ -111,9 +111,9 @@ const TODAY = 20270524;
 				// Another screen stores newer results of the class. The stored groups do not fit them.
 				await p.evaluate(async () => {
 					const device = await import(new URL('lib/device.js', document.querySelector('script[type=module]').src).href),
-						answer = await device.findAnswer('GetClass', {classId: '91'});
+						[{value: answer}] = await device.find('GetClass');
 					answer.results[0].mean = 200;
-					await device.keepAnswer('GetClass', {classId: '91'}, answer);
+					await device.keepAnswer('GetClass', {classId: '91', period: answer.results[0].period}, answer);
 				});
 				await go(p, 'class/91');
 				await p.waitForSelector('text=Не удалось узнать');
