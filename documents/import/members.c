@@ -48,6 +48,23 @@ static const char *column_of(const struct member *m)
         m->cell->heading);
 }
 
+/* A move into the next year may be recorded already, and then ends the class and its groups. */
+static bool lasts(struct held_span span, const struct list_year *year)
+{
+    return span.to == 0 || span.to >= year->last_day;
+}
+
+/* In the class in which the pupil ends the year. Its `of` is 0 if there is none. */
+static struct held_span last_stay(struct held_spans stays, const struct list_year *year)
+{
+    struct held_span found = {0};
+    for (size_t i = 0; i < stays.count; i++) {
+        found =
+            stays.at[i].from <= year->last_day && lasts(stays.at[i], year) ? stays.at[i] : found;
+    }
+    return found;
+}
+
 /* ---- events ---- */
 
 static bool is_taught(const struct lists *l, const struct division *division)
@@ -95,7 +112,7 @@ static struct past past_of(
             holdings_spans(m->l, EVENT_KIND(GROUP_JOINED), m->id, g->id);
         for (size_t i = 0; i < spans.count; i++) {
             const struct held_span span = spans.at[i];
-            if (span.to == 0) {
+            if (lasts(span, m->year)) {
                 past.is_inside |= g == group;
                 past.other = g;
                 past.span = span;
@@ -134,6 +151,9 @@ static void join_group(
     uint32_t day = stays_usual_day(l, m->year, !is_first && is_taught(l, division));
     day = day > m->stay.from ? day : m->stay.from;
     day = day > past.first_free ? day : past.first_free;
+    if (past.span.to != 0 && day <= past.span.from) { /* What a move has ended cannot be voided. */
+        day = holdings_day_after(past.span.from, 1);
+    }
     struct planned *item = PLAN_MAKE(l, GROUPS, m->cell->place, day, group_joined, GROUP_JOINED);
     item->event->group_joined->group = group->id;
     item->event->group_joined->pupil = m->id;
@@ -333,7 +353,7 @@ void members_plan(struct lists *l)
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         struct list_person *pupil = people_first(p);
         if (p->listed == NULL || p->is_skipped || !persons_counts(pupil) ||
-            pupil->stays.count == 0 || pupil->homeroom == NULL) {
+            pupil->homeroom == NULL) {
             continue;
         }
         struct member m = {.l = l,
@@ -341,9 +361,9 @@ void members_plan(struct lists *l)
             .row = pupil,
             .name = pupil->text,
             .class_name = pupil->homeroom->name,
-            .stay = pupil->stays.at[pupil->stays.count - 1],
+            .stay = last_stay(pupil->stays, pupil->homeroom->year),
             .year = pupil->homeroom->year};
-        if (m.stay.to == 0 && m.stay.of == pupil->homeroom->id) {
+        if (m.stay.of == pupil->homeroom->id) {
             plan_member(&m, p->listed->groups);
         }
     }
@@ -361,8 +381,8 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
 {
     for (size_t i = 0; i < l->holdings->person_count; i++) {
         const Zhurnal__V1__Person *person = l->holdings->persons[i];
-        const struct held_spans stays = holdings_stays(l, person->person);
-        const uint64_t class_id = holdings_class_of(l, person->person);
+        const struct held_span stay = last_stay(holdings_stays(l, person->person), year);
+        const uint64_t class_id = stay.of;
         const Zhurnal__V1__ClassFormed *class = holdings_class(l, class_id);
         if (class == NULL || class->year != year->id) {
             continue;
@@ -373,10 +393,10 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
             own = own->next;
         }
         struct enrolled *pupil = job_array(l, 1, sizeof *pupil);
-        *pupil = (struct enrolled){
-            {l, person->person, NULL, holdings_person_name(l, person->person),
-                holdings_class_name(l, class_id), stays.at[stays.count - 1], year, NULL},
-            likeness_of_held(l, person)};
+        *pupil =
+            (struct enrolled){{l, person->person, NULL, holdings_person_name(l, person->person),
+                                  holdings_class_name(l, class_id), stay, year, NULL},
+                likeness_of_held(l, person)};
         /* Who is outside the division is found only by a row that names the class. */
         lookup_add(l, &l->school->lookup,
             LOOKUP_KEY(MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],

@@ -344,6 +344,26 @@ const PASTED = {
 			'requests fail'
 		],
 		[
+			'brothers and sisters are proposed as one family, and one answer parts them',
+			async () => {
+				const parents = 'Дубова Анна Олеговна|Дубов Илья Петрович';
+				await paste(secretary, 'load', [
+					'Имя Фамилия|Класс|Мать|Отец',
+					`Лев Дубов|5А|${parents}`,
+					`Ада Дубова|5Б|${parents}`,
+					'Зоя Дубова|5Б|Дубова Анна Олеговна|Сведения отсутствуют'
+				]);
+				await compare(secretary);
+				assert.match(await text(secretary, '.lede'), /3 ученика, 3 взрослых/);
+				assert.match(await section(secretary, 'Нужно решить'), /не похоже на фамилию.*Дубова Зоя 5Б.*Дубов Лев 5А/);
+				await secretary.click('summary >> text=/Братья.и.сёстры/');
+				await look(secretary, 'families');
+				await answer(secretary, /одна.семья/, 'тёзки');
+				assert.match(await text(secretary, '.lede'), /5 взрослых/);
+				assert.ok(await secretary.isVisible('label >> text=/Одна.семья/'));
+			}
+		],
+		[
 			'a file that is too large is not sent, and one that is no table offers pasting',
 			async () => {
 				const choose = (name, buffer) => secretary.setInputFiles('[type=file]', {name, mimeType: 'text/csv', buffer});
