@@ -239,6 +239,17 @@ static struct agreement compare(
     return found;
 }
 
+static bool name_others(const struct agreement *a, const struct agreement *b)
+{
+    for (size_t i = 0; i < PARENTS_MAX; i++) {
+        if (a->same[i] != NULL && b->same[i] != NULL &&
+            identity_of(a->same[i]) != identity_of(b->same[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns one without `with` if no family agrees, or if two do that have different parents. */
 static struct agreement find_sibling(const struct lists *l, const struct family *family)
 {
@@ -251,11 +262,8 @@ static struct agreement find_sibling(const struct lists *l, const struct family 
                 (best.by_phone && !found.by_phone)) {
                 continue;
             }
-            for (size_t k = 0; k < family->count && found.by_phone == best.by_phone; k++) {
-                if (found.same[k] != NULL && best.same[k] != NULL &&
-                    identity_of(found.same[k]) != identity_of(best.same[k])) {
-                    return (struct agreement){0};
-                }
+            if (found.by_phone == best.by_phone && name_others(&found, &best)) {
+                return (struct agreement){0};
             }
             best = found.open > best.open ||
                     (found.open == best.open && found.by_phone > best.by_phone)

@@ -57,12 +57,12 @@ static bool lasts(struct held_span span, const struct list_year *year)
 /* In the class in which the pupil ends the year. Its `of` is 0 if there is none. */
 static struct held_span last_stay(struct held_spans stays, const struct list_year *year)
 {
-    struct held_span found = {0};
-    for (size_t i = 0; i < stays.count; i++) {
-        found =
-            stays.at[i].from <= year->last_day && lasts(stays.at[i], year) ? stays.at[i] : found;
+    for (size_t i = stays.count; i-- > 0;) {
+        if (stays.at[i].from <= year->last_day && lasts(stays.at[i], year)) {
+            return stays.at[i];
+        }
     }
-    return found;
+    return (struct held_span){0};
 }
 
 /* ---- events ---- */
