@@ -11,7 +11,6 @@
 
 #include <jansson.h>
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -98,14 +97,8 @@ static void end(struct wish *wish)
 
 static void on_sent(void *arg, const struct courier_answer *answer)
 {
-    struct wish *wish = arg;
-    if (answer->outcome != COURIER_SENT) {
-        (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a parent's code was not sent by e-mail (answer "
-            "%u): %s\n",
-            wish->portal->config.school, answer->code, answer->reason);
-    }
-    end(wish);
+    (void)answer; /* The stranger must not learn it. The log has a failure. */
+    end(arg);
 }
 
 /* The text has nothing that the stranger has typed, not even the login. */

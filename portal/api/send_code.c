@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "base/uuid.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,8 +23,7 @@ struct sending {
     TAILQ_ENTRY(sending) link;
 };
 
-static const struct courier_answer unsent = {
-    .outcome = COURIER_DOWN, .reason = "the portal stops, or is out of memory"};
+static const struct courier_answer unsent = {.outcome = COURIER_DOWN, .reason = "out of memory"};
 
 static void end(struct sending *sending)
 {
@@ -50,6 +50,12 @@ static void on_sent(uv_work_t *work, int status)
     struct sending *sending = work->data;
     struct portal_shared *shared = sending->portal->shared;
     (void)status; /* Nobody cancels the work. */
+    if (sending->answer.outcome != COURIER_SENT) {
+        (void)fprintf(stderr,
+            "zhurnal-portal: school %" PRIu64 ": a code was not sent by %s: %s (answer %u)\n",
+            sending->config.school, courier_channel_name(sending->message.channel),
+            sending->answer.reason, sending->answer.code);
+    }
     shared->sendings--;
     end(sending);
     start_next(shared);

@@ -109,7 +109,12 @@ static bool is_within(int64_t since_ms, int64_t length_ms, int64_t now_ms)
     return since_ms <= now_ms && now_ms - since_ms < length_ms;
 }
 
-/* Also ends what a clock that was set back would keep for too long. */
+/* A later end is that of a wrong clock. */
+static bool is_block(int64_t until_ms, int64_t now_ms)
+{
+    return until_ms > now_ms && until_ms - now_ms <= MAILBOX_BLOCK_MAX_MS + MS_IN_HOUR;
+}
+
 static void end_what_is_over(struct usage *u, int64_t now_ms)
 {
     if (u->reserved != 0 && u->is_confirmed && !is_within(u->asked_ms, UNUSED_MS, now_ms)) {
@@ -120,9 +125,7 @@ static void end_what_is_over(struct usage *u, int64_t now_ms)
         u->full_ms = 0;
         note_news(u);
     }
-    if (u->blocked_until_ms != 0 &&
-        (u->blocked_until_ms <= now_ms ||
-            u->blocked_until_ms - now_ms > MAILBOX_BLOCK_MAX_MS + MS_IN_HOUR)) {
+    if (u->blocked_until_ms != 0 && !is_block(u->blocked_until_ms, now_ms)) {
         u->blocked_until_ms = 0;
         note_news(u);
     }
@@ -244,7 +247,7 @@ static void read_report(struct mailbox *m, const Zhurnal__V1__MailboxReport *rep
     for (size_t i = 0; i < report->n_counts && i < MAILBOX_PERIODS; i++) {
         tally->counts[i] = report->counts[i];
     }
-    if (report->blocked_settings == m->settings && report->blocked_until_ms > now_ms &&
+    if (report->blocked_settings == m->settings && is_block(report->blocked_until_ms, now_ms) &&
         report->blocked_until_ms > m->usage.blocked_until_ms) {
         m->usage.blocked_until_ms = report->blocked_until_ms;
         note_news(&m->usage);

@@ -312,9 +312,8 @@ static bool is_channel_open(struct notices *n, enum courier_channel channel)
 {
     bool is_open = true;
     if (channel == COURIER_EMAIL) {
-        const enum mailbox_state state = mailbox_ask(n->config->mailbox, wall_clock_ms());
-        n->is_mailbox_closed = state == MAILBOX_FULL || state == MAILBOX_BLOCKED;
-        is_open = state == MAILBOX_OPEN;
+        is_open = mailbox_ask(n->config->mailbox, wall_clock_ms()) == MAILBOX_OPEN;
+        n->is_mailbox_closed = !is_open;
     } else if (channel == COURIER_SMS && n->unsent.knows_time) {
         is_open =
             !sms_setting_is_quiet(&n->config->of_sms, wall_clock_ms() + n->unsent.school_ahead_ms);

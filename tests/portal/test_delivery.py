@@ -253,7 +253,8 @@ def block(stage, parent):
     before = len(attempts)
     first.restart()
     asked = {"channel": EMAIL, "address": "other@example.org"}
-    count.expect("during a block no code is tried", parent.api("POST", "notices", asked)[0] == 503)
+    count.expect("during a block no code is tried", parent.api("POST", "notices", asked)[0] == 503
+                 and "a code was not sent by e-mail: the provider has blocked" in first.said())
     count.expect("  and no test message", "would prolong" in stage.try_notice(GOOD).stderr)
     index = mark(stage.school)
     wait_for(lambda: is_taken_over(stage.school, index))

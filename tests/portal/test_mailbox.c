@@ -158,6 +158,16 @@ static void all_portals_wait_out_a_block_also_after_a_restart(void **state)
     assert_int_equal(mailbox_take(senders[2].mailbox, MAILBOX_CODE, now_ms), MAILBOX_OPEN);
 }
 
+static void a_block_by_a_wrong_clock_stops_nobody_else(void **state)
+{
+    (void)state;
+    mailbox_block(senders[0].mailbox, MAILBOX_BLOCK_MAX_MS, now_ms + MS_IN_DAY);
+    assert_non_null(mailbox_report(senders[0].mailbox, &senders[0].at_node, now_ms + MS_IN_DAY));
+    exchange(&senders[1]);
+    assert_false(mailbox_has_news(senders[1].mailbox, now_ms));
+    assert_int_equal(mailbox_take(senders[1].mailbox, MAILBOX_CODE, now_ms), MAILBOX_OPEN);
+}
+
 static void only_an_answer_about_the_sender_is_a_block(void **state)
 {
     (void)state;
@@ -179,6 +189,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_one_portal_has_not_used_goes_to_another),
         TEST_WITH_FIXTURE(no_24_hours_have_more_than_the_limit),
         TEST_WITH_FIXTURE(all_portals_wait_out_a_block_also_after_a_restart),
+        TEST_WITH_FIXTURE(a_block_by_a_wrong_clock_stops_nobody_else),
         cmocka_unit_test(only_an_answer_about_the_sender_is_a_block),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
