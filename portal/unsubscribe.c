@@ -19,8 +19,8 @@ enum { ARENA_LIMIT = 4 << 20 };
 
 enum page { PAGE_QUESTION, PAGE_ENDED, PAGE_NOTHING_TO_END, PAGE_WRONG_LINK, PAGE_FAILED };
 
-#define BUTTON                                                                 \
-    "<form method=\"post\"><p><button class=\"go\" name=\"List-Unsubscribe\" " \
+#define BUTTON                                                                     \
+    "<form method=\"post\"><br><p><button class=\"go\" name=\"List-Unsubscribe\" " \
     "value=\"One-Click\">Отписаться</button></p></form>\n"
 
 static void answer_page(const struct portal *portal, struct http_request *request, enum page page)

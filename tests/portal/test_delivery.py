@@ -98,7 +98,8 @@ class Stage:
         channel = EMAIL if "@" in address else SMS
         status, answer = parent.api("POST", "notices", {"channel": channel, "address": address})
         assert status == 200, answer
-        code = re.search(r"\d{6}", self.mail.messages.pop().text if channel == EMAIL else self.gateway.taken.pop()[1])[0]
+        text = self.mail.messages.pop().text if channel == EMAIL else self.gateway.taken.pop()[1]
+        code = re.search(r"\d{6}", text)[0]
         record(parent, {"subscriptionSet": {"channel": channel, "topics": ["NOTICE_TOPIC_MARK"], "addressPart": 1,
                                             "code": code}},
                personal=[{"subject": str(person), "basis": "BASIS_CONSENT", "text": address}])
@@ -114,7 +115,8 @@ class Stage:
 
 def examples(gateway):
     """The manual's lines for each provider, with the gateway in its place."""
-    found_there = re.findall(r"^    sms = https://([\w.]+)(.*\n(?:    sms_.*\n)+)", MANUAL.read_text(encoding="utf-8"), re.M)
+    manual = MANUAL.read_text(encoding="utf-8")
+    found_there = re.findall(r"^    sms = https://([\w.]+)(.*\n(?:    sms_.*\n)+)", manual, re.M)
     return {host: f"sms = {gateway.origin}" + rest.replace("    ", "").replace("KEY", gateway.KEY)
             for host, rest in found_there}
 
@@ -157,9 +159,9 @@ def dead_mailboxes(stage, parent):
 
 def unsubscribing(stage, parent):
     def click(link, method="POST"):
-        """As a mail service does it, at another portal than the one that has sent the link."""
-        request = urllib.request.Request(f"http://127.0.0.1:{stage.portals[2].port}/{link[len(ADDRESS):]}", method=method,
-                                         data=b"List-Unsubscribe=One-Click" if method == "POST" else None)
+        """As a mail service does it, at a portal that need not have sent the link."""
+        url = f"http://127.0.0.1:{stage.portals[2].port}/{link[len(ADDRESS):]}"
+        request = urllib.request.Request(url, b"List-Unsubscribe=One-Click" if method == "POST" else None)
         try:
             with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as answer:
                 return answer.status, answer.read().decode()
@@ -179,8 +181,10 @@ def unsubscribing(stage, parent):
     count.expect("an old link does not end the subscription to another address",
                  click(old)[0] == 200 and subscriptions_of(parent))
     stage.await_rest(mark(stage.school))
-    new, ended = stage.mail.messages[-1]["List-Unsubscribe"].strip("<> "), len(events_of(stage.school, "subscription_ended"))
-    count.expect("one POST without a session ends it", "Вы отписались" in click(new)[1] and not subscriptions_of(parent))
+    new = stage.mail.messages[-1]["List-Unsubscribe"].strip("<> ")
+    ended = len(events_of(stage.school, "subscription_ended"))
+    count.expect("one POST without a session ends it",
+                 "Вы отписались" in click(new)[1] and not subscriptions_of(parent))
     count.expect("  and a second one records nothing more",
                  click(new)[0] == 200 and len(events_of(stage.school, "subscription_ended")) == ended + 1)
     stage.mail.messages.clear()
@@ -222,7 +226,8 @@ def quiet_hours(stage, parent):
     stage.gateway.refusal = "number"
     stage.await_rest(mark(stage.school))
     count.expect("a number that the provider refuses rests", "restsUntilDay" in subscriptions_of(parent)[1])
-    count.expect("no log has its key or the number", stage.gateway.KEY not in stage.said() and NUMBER[1:] not in stage.said())
+    count.expect("no log has its key or the number",
+                 stage.gateway.KEY not in stage.said() and NUMBER[1:] not in stage.said())
     stage.mail.messages.clear()
 
 
@@ -239,7 +244,8 @@ def daily_limit(stage, parent):
     with stage.only(None):
         pass
     asked = {"channel": EMAIL, "address": "other@example.org"}
-    count.expect("there is room for a code when notices wait", wait_for(lambda: parent.api("POST", "notices", asked)[0] == 200))
+    count.expect("there is room for a code when notices wait",
+                 wait_for(lambda: parent.api("POST", "notices", asked)[0] == 200))
     sent = sum(message.to == GOOD for message in stage.mail.messages)
     count.expect("three portals that restart keep it together", sent == 18 and stage.has_waiting(), sent)
 
@@ -266,7 +272,8 @@ def block(stage, parent):
     stage.mail.answer = lambda command, argument: None
     stage.set_mail(sender="other@school.example")
     stage.await_rest(index)
-    count.expect("another mailbox takes what has waited", sum(message.to == GOOD for message in stage.mail.messages) == 23)
+    count.expect("another mailbox takes what has waited",
+                 sum(message.to == GOOD for message in stage.mail.messages) == 23)
 
 
 def main():

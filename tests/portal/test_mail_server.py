@@ -37,12 +37,14 @@ def a_notice(count, node, portal, exim):
     text = notice.get_content()
     link = notice["List-Unsubscribe"].strip("<> ")
     count.expect("From has the school's name, and both addresses go out in ASCII",
-                 notice["To"] == ASCII_ADDRESS and notice["From"] == "Школа <journal@xn--80atdl2c.xn--p1ai>", notice["From"])
+                 notice["To"] == ASCII_ADDRESS
+                 and notice["From"] == "Школа <journal@xn--80atdl2c.xn--p1ai>", notice["From"])
     count.expect("a notice names the school and the way to end it",
                  re.search(f"отметка 4.*дневник: Школа.*отписаться.*{link}", text, re.DOTALL), text)
     count.expect("a notice has List-Unsubscribe, and a code has none",
                  link.startswith(f"{PORTAL}unsubscribe/")
-                 and notice["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click" and code["List-Unsubscribe"] is None)
+                 and notice["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
+                 and code["List-Unsubscribe"] is None)
 
 
 def await_rest(portal):
