@@ -281,3 +281,16 @@ void ini_close(struct ini *ini)
     ini->lines = NULL;
     ini->count = 0;
 }
+
+const char *ini_value(
+    const struct ini *ini, const char *section, const char *name, const char *absent)
+{
+    for (size_t i = ini->count; i-- > 0;) {
+        const struct ini_line *line = &ini->lines[i];
+        if (line->kind == INI_SETTING && strcmp(line->section, section) == 0 &&
+            strcmp(line->name, name) == 0) {
+            return line->value;
+        }
+    }
+    return absent;
+}

@@ -49,4 +49,8 @@ int ini_split(struct ini *ini, struct bytes content, struct error *err);
 int ini_load(struct ini *ini, const char *path, struct error *err);
 void ini_close(struct ini *ini);
 
+/* Of a key that stands twice, the last line holds. Returns `absent` if no line sets it. */
+const char *ini_value(
+    const struct ini *ini, const char *section, const char *name, const char *absent);
+
 #endif

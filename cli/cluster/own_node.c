@@ -15,20 +15,6 @@ static struct {
     char endpoint[ENDPOINT_SIZE];
 } own;
 
-/* The last value, as for the node. For `listen`, which is a list, any will do. */
-static const char *value_of(const struct ini *ini, const char *section, const char *name)
-{
-    const char *value = NULL;
-    for (size_t i = 0; i < ini->count; i++) {
-        const struct ini_line *line = &ini->lines[i];
-        if (line->kind == INI_SETTING && strcmp(line->section, section) == 0 &&
-            strcmp(line->name, name) == 0) {
-            value = line->value;
-        }
-    }
-    return value;
-}
-
 static void set_path(
     char path[CLI_PATH_SIZE], const char *given, const char *data, const char *file)
 {
@@ -58,13 +44,14 @@ static int load(const char *config, struct error *err)
 {
     struct ini ini;
     int status = ini_load(&ini, config, err);
-    const char *data = status == STATUS_OK ? value_of(&ini, "node", "data") : NULL;
+    const char *data = status == STATUS_OK ? ini_value(&ini, "node", "data", NULL) : NULL;
     if (data != NULL) {
-        set_path(own.authority, value_of(&ini, "tls", "authority"), data, "tls/ca.pem");
-        set_path(own.certificate, value_of(&ini, "tls", "certificate"), data, "tls/node.pem");
-        set_path(own.key, value_of(&ini, "tls", "key"), data, "tls/node.key");
+        set_path(own.authority, ini_value(&ini, "tls", "authority", NULL), data, "tls/ca.pem");
+        set_path(
+            own.certificate, ini_value(&ini, "tls", "certificate", NULL), data, "tls/node.pem");
+        set_path(own.key, ini_value(&ini, "tls", "key", NULL), data, "tls/node.key");
         set_path(own.orders, NULL, data, ORDERS_FILE);
-        set_endpoint(value_of(&ini, "node", "listen"));
+        set_endpoint(ini_value(&ini, "node", "listen", NULL));
     } else if (status == STATUS_OK) {
         status = error_set(err, STATUS_INVALID, "it has no data under [node]");
     }

@@ -17,19 +17,6 @@ enum { DECIMAL = 10, NAME_SIZE = 48 };
 
 /* ---- the configurations ---- */
 
-/* "": the file does not set it. */
-static const char *value_of(const struct ini *config, const char *section, const char *name)
-{
-    for (size_t i = 0; i < config->count; i++) {
-        const struct ini_line *line = &config->lines[i];
-        if (line->kind == INI_SETTING && strcmp(line->section, section) == 0 &&
-            strcmp(line->name, name) == 0) {
-            return line->value;
-        }
-    }
-    return "";
-}
-
 static int load(struct ini *config, const struct join_program *program, struct error *err)
 {
     int status = ini_load(config, program->config, err);
@@ -48,7 +35,7 @@ static int check_places(
     int status = load(&config, program, err);
     for (const struct place *place = places; place->name != NULL && status == STATUS_OK; place++) {
         char path[CLI_PATH_SIZE];
-        const char *value = value_of(&config, place->section, place->name);
+        const char *value = ini_value(&config, place->section, place->name, "");
         (void)snprintf(path, sizeof path, "%s%s", place->directory, place->file);
         if (value[0] != '\0' && strcmp(value, path) != 0) {
             status = error_set(err, STATUS_PRECONDITION,
@@ -57,7 +44,7 @@ static int check_places(
                 value, path, place->name, place->section, program->config);
         }
     }
-    if (status == STATUS_OK && value_of(&config, "backup", "recipient")[0] != '\0') {
+    if (status == STATUS_OK && ini_value(&config, "backup", "recipient", "")[0] != '\0') {
         status = error_set(err, STATUS_PRECONDITION,
             "recipient under [backup] in %s would win over the new key of the backups. Remove that "
             "line, and run join again. If the node has no other recipient, stop it first",
@@ -72,10 +59,10 @@ int join_authority_site(const struct join_machine *machine, char site[ASSIGNMENT
 {
     struct ini config;
     int status = load(&config, &machine->portal, err);
-    const char *scheme_end = strstr(value_of(&config, "portal", "address"), "://");
+    const char *scheme_end = strstr(ini_value(&config, "portal", "address", ""), "://");
     const char *name = scheme_end != NULL ? scheme_end + strlen("://") : "";
     (void)snprintf(site, ASSIGNMENT_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
-    *school = strtoull(value_of(&config, "portal", "school"), NULL, DECIMAL);
+    *school = strtoull(ini_value(&config, "portal", "school", ""), NULL, DECIMAL);
     ini_close(&config);
     if (status == STATUS_OK && !assignment_name_is_valid(site)) {
         return error_set(err, STATUS_PRECONDITION,

@@ -11,22 +11,12 @@ static bool is_key(const struct ini_line *line, const char *section, const char 
         (name == NULL || strcmp(line->name, name) == 0);
 }
 
-/* Of a key that stands twice, the last line holds. NULL: there is none. */
-static const char *value_of(const struct ini *ini, const char *section, const char *name)
-{
-    const char *value = NULL;
-    for (size_t i = 0; i < ini->count; i++) {
-        value = is_key(&ini->lines[i], section, name) ? ini->lines[i].value : value;
-    }
-    return value;
-}
-
 bool join_portal_has(const struct join_machine *machine, const char *section, const char *name,
     char *out, size_t size)
 {
     struct ini old;
     const char *value = ini_load(&old, machine->portal.config, NULL) == STATUS_OK
-        ? value_of(&old, section, name)
+        ? ini_value(&old, section, name, NULL)
         : NULL;
     const bool has = value != NULL && strlen(value) < size;
     (void)snprintf(out, size, "%s", has ? value : "");
@@ -78,7 +68,7 @@ void join_keep_keys(struct join_machine *machine, struct buffer *text)
         if (line->kind != INI_SETTING || is_assigned(line)) {
             continue;
         }
-        const char *written = value_of(&new, line->section, line->name);
+        const char *written = ini_value(&new, line->section, line->name, NULL);
         if (written == NULL && !would_break(line)) {
             add_line(&lines, line, &section);
             add_name(&kept, line);
@@ -89,7 +79,8 @@ void join_keep_keys(struct join_machine *machine, struct buffer *text)
     if (kept.size > 0) {
         join_remark(machine, "Your keys in portal.conf are kept, but only on this machine: %.*s.%s",
             (int)kept.size, (const char *)kept.bytes,
-            value_of(&old, "notices", "smtp") != NULL || value_of(&old, "notices", "sms") != NULL
+            ini_value(&old, "notices", "smtp", NULL) != NULL ||
+                    ini_value(&old, "notices", "sms", NULL) != NULL
                 ? " To let all machines send mail: zhurnalctl set mail"
                 : "");
     }
