@@ -260,6 +260,18 @@ static bool has_heir(const struct served *served, const struct served_portal *po
     return false;
 }
 
+/* Otherwise the advice to remove a record would leave the name without any. */
+static bool has_working_sibling(const struct served *served, const struct served_portal *portal)
+{
+    for (const struct served_portal *at = served->portals; at < served->portals + served->count;
+         at++) {
+        if (at->state == SERVED_REPORTS && share_address(at, portal) && !served_address_fails(at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Browsers that come for the first time may try the dead address first, and wait for minutes. */
 static void judge_record(
     struct health *health, const struct served *served, const struct served_portal *portal)
@@ -288,7 +300,7 @@ void health_judge_served(struct health *health, const struct health_view *view)
         }
         if (portal->report != NULL && portal->report->sub_name[0] != '\0' &&
             portal->state != SERVED_REMOVED && (at[0] != '\0' || portal->state == SERVED_SILENT) &&
-            !has_heir(&served, portal)) {
+            !has_heir(&served, portal) && has_working_sibling(&served, portal)) {
             judge_record(health, &served, portal);
         }
     }

@@ -183,6 +183,7 @@ static void schools_are_out_only_with_their_last_portal(void **state)
     assert_true(says("school 78 has no working address"));
     silence(C);
     assert_true(says(OUT));
+    assert_false(says("remove its A record"));
 }
 
 static void a_node_alone_says_it_too(void **state)
