@@ -83,7 +83,19 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				assert.equal(await parent.locator('text=Сюда не доходят').count(), 0);
 			}
 		],
-		['everybody can use the screen', async () => assert.deepEqual(await flaws(parent), [])]
+		['everybody can use the screen', async () => assert.deepEqual(await flaws(parent), [])],
+		[
+			'below level 11 no digest is offered',
+			async () => {
+				await parent.route('**/GetAccess', async route => {
+					const response = await route.fetch();
+					await route.fulfill({response, json: {...(await response.json()), level: 10}});
+				});
+				await school.reload(parent);
+				await says(`${address}, подтверждён`);
+				assert.doesNotMatch(await parent.textContent('main'), /сводк|перенос/i);
+			}
+		]
 	];
 	await run(tests, school.windows, setUp);
 	await school.close();

@@ -15,7 +15,8 @@ from alone import BEGAN, FIRST_DAY, PUPIL, SECOND_PUPIL, SECRETARY, Count, Node,
 from alone import entry_pb2, lesson_pb2, school_pb2  # noqa: E402
 from portals import clock_library  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
-from test_notices import ADDRESS, EMAIL, NUMBER, SMS, await_rest, events_of, settings, slots  # noqa: E402
+from test_notices import ADDRESS, EMAIL, NUMBER, SMS, await_rest, events_of, is_taken_over  # noqa: E402
+from test_notices import settings, slots  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 from waits import wait_for  # noqa: E402
 
@@ -150,7 +151,7 @@ def a_backlog(node, clock, portals, provider):
     for days in range(-8, 4):
         _, index = mark(node, days, PUPIL, 4)
         time.sleep(0.2)  # So each portal finds the entries one by one.
-    wait_for(lambda: clock.move(clock.ahead_s + 5) or provider.requests)
+    wait_for(lambda: is_taken_over(node, index) or clock.move(clock.ahead_s + 5))
     await_rest(node, index, *portals)
     texts = [request["text"] for request in provider.requests]
     count.expect("the marks of twelve days are one SMS",
