@@ -34,7 +34,7 @@ export const ROLE = {
 export const holds = (g, day = today()) => (!g.fromDay || g.fromDay <= day) && (!g.toDay || day <= g.toDay);
 export const grantsOf = (...roles) => me.grants.filter(g => roles.includes(g.role));
 
-// A long session has only the roles of a family. me.lacksRoles: the person has come to work in the school since.
+// A long session has only the roles of a family. me.lacksRoles: she has others.
 let isFamilyOnly = false;
 export const isStaying = () => isFamilyOnly;
 const isGiven = g => !isFamilyOnly || ['ROLE_GUARDIAN', 'ROLE_PUPIL'].includes(g.role);
