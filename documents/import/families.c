@@ -415,9 +415,9 @@ static void offer_namesakes(
             notes_place(&l->notes, other->place));
         job_choice(l, note, same_value(l, count),
             job_format(l, SAY(l, "one person: %s", "Один человек — %s"),
-                theirs != NULL
-                    ? job_format(l, SAY(l, "also of %s", "тот, у кого %s"), child_text(l, theirs))
-                    : SAY(l, "of the staff", "сотрудник")));
+                theirs != NULL ? job_format(l, SAY(l, "the guardian of %s", "родитель ученика %s"),
+                                     child_text(l, theirs))
+                               : SAY(l, "of the staff", "сотрудник")));
         if (likely == NULL && held.count < 2 && !contradict(l, family, theirs)) {
             likely = same_value(l, count);
         }

@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <utf8proc.h>
 
 enum { PHONE_DIGITS = 10, LOCAL_PHONE_DIGITS = 5 };
 
@@ -120,6 +121,28 @@ static const char *only_name(const char *text, char out[PIECE_SIZE])
     return out;
 }
 
+static bool is_in_capitals(const char *word)
+{
+    int32_t c = 0;
+    for (utf8proc_ssize_t size = 1; *word != '\0' && size > 0 && !utf8proc_islower(c);) {
+        size = utf8proc_iterate((const uint8_t *)word, -1, &c);
+        word += size > 0 ? size : 0;
+    }
+    return !utf8proc_islower(c);
+}
+
+/* «ИП Орлов Глеб Ильич», «МБОУ Сосновская»: the surname stands behind an abbreviation. */
+static bool has_word_before_surname(const char *text)
+{
+    char first[PIECE_SIZE];
+    char second[PIECE_SIZE];
+    const char *rest = people_next_piece(text, " ", first);
+    const bool is_last = rest == NULL || people_next_piece(rest, " ", second) == NULL;
+    return rest != NULL && strlen(first) <= strlen("МБДОУ") && person_name_is_surname(second) &&
+        !person_name_is_given(first) && !person_name_is_surname(first) &&
+        strchr(first, '.') == NULL && (!is_last || is_in_capitals(first));
+}
+
 /* A parent gains access to a diary, so something must speak for a name: a patronymic, initials, a
  * common given name, the ending of a surname, or the surname of the child. */
 static bool looks_like_name(
@@ -127,6 +150,9 @@ static bool looks_like_name(
 {
     const bool has_surname =
         person_name_is_surname(name->surname) || people_is_kin(name->surname, child->name.surname);
+    if (has_word_before_surname(text)) {
+        return false;
+    }
     if (person_name_is_patronymic(name->patronymic)) {
         return true;
     }
