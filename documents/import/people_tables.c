@@ -3,12 +3,10 @@
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/shown.h"
 #include "documents/import/steps.h"
-
-#include <string.h>
+#include "documents/import/timetable/timetable.h"
 
 struct people_tables {
     struct lists *l;
-    struct job_choice *classes;
     struct shown_table *last;
     size_t first; /* The first of l->people who stands in it. */
 };
@@ -48,34 +46,6 @@ static void show_people(struct people_tables *t)
     t->first = l->people.count;
 }
 
-/* A list may well have no classes. It is a question only where a heading has ended one. */
-static void settle_class(struct people_tables *t, struct class_title *title)
-{
-    struct lists *l = t->l;
-    const struct found_table *found = t->last->found;
-    const char *above = class_text(l, found->above.class_title);
-    const bool is_lost = title->grade == 0 && found->above.class_title.grade != 0;
-    const char *unknown = notes_excerpt(&l->notes, found->unknown != NULL ? found->unknown : "");
-    shown_offer(l, &t->classes, above, above);
-    const char *value = shown_settle(l, t->last,
-        (struct shown_setting){"class", SAY(l, "class", "Класс"),
-            is_lost ? NULL : class_text(l, *title), found->own.class_title.grade != 0, t->classes,
-            .input = "class",
-            .question = job_format(l,
-                SAY(l,
-                    "the heading '%s' below %s is not understood: in which class are these pupils?",
-                    "Заголовок «%s» после %s непонятен. В каком классе эти ученики?"),
-                unknown, above),
-            .shared_by = job_format(l, "%s|%s", unknown, above)});
-    *title = (struct class_title){0};
-    if (value != NULL && strcmp(value, "-") != 0 && !value_class(value, title)) {
-        job_fault(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
-            SAY(l, "the answer '%s' is no class. Write it as 5А",
-                "Ответ «%s» — не класс. Запишите его так: 5А"),
-            notes_excerpt(&l->notes, value));
-    }
-}
-
 static bool settle_table(void *arg, const struct found_table *found, struct class_title *title)
 {
     struct people_tables *t = arg;
@@ -83,7 +53,7 @@ static bool settle_table(void *arg, const struct found_table *found, struct clas
     t->last = shown_add(t->l, found, "people");
     t->last->corner = SAY(t->l, "name", "ФИО");
     if (title != NULL && !t->last->is_left_out) {
-        settle_class(t, title);
+        (void)shown_settle_class(t->l, t->last, title, true);
     }
     return !t->last->is_left_out;
 }
@@ -94,14 +64,9 @@ void people_tables_read(struct lists *l)
     struct people_options options = l->people_options;
     options.settle = settle_table;
     options.arg = &t;
-    shown_offer(l, &t.classes, "-", SAY(l, "no class", "Без класса"));
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
-         at = at->next) {
-        const char *name = holdings_class_name(l, held_event(at->thing)->class_formed->class_id);
-        shown_offer(l, &t.classes, name, name);
-    }
     for (size_t i = 0; i < l->book.count; i++) {
         if (!marks_claims(l, &l->book.sheets[i])) {
+            timetable_warn_of_load(l, &l->book.sheets[i]);
             (void)people_list_read(&l->people, &l->book.sheets[i], &options, &l->notes);
         }
     }

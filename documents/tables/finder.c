@@ -24,11 +24,12 @@ static void overlay(struct title_facts *facts, const struct title_facts *over)
         facts->class_title = over->class_title;
     }
     facts->subject = over->subject != NULL ? over->subject : facts->subject;
-    facts->pupil = over->pupil != NULL ? over->pupil : facts->pupil;
+    facts->person = over->person != NULL ? over->person : facts->person;
     facts->period = value_has_period(over->period) ? over->period : facts->period;
     facts->is_calendar_year = over->year != 0 ? over->is_calendar_year : facts->is_calendar_year;
     facts->year = over->year != 0 ? over->year : facts->year;
     facts->month = over->month != 0 ? over->month : facts->month;
+    facts->shift = over->shift != 0 ? over->shift : facts->shift;
     facts->weekday = over->weekday != 0 ? over->weekday : facts->weekday;
 }
 
@@ -70,6 +71,7 @@ static void take_heading(struct cutting *c, size_t row)
     }
     if (title.unknown != NULL && (has_facts || !next->is_half_understood)) {
         next->unknown = text;
+        next->is_cut_off = true;
         next->is_half_understood = has_facts;
     }
     next->is_of_absences |= title.names_absences && !title.names_marks;
@@ -90,7 +92,7 @@ static void inherit(const struct cutting *c, struct found_table *next)
     }
     /* A doubt goes on, unless the unknown words have stood where a name stands now. */
     const bool is_replaced = (next->own.subject != NULL && last->facts.subject == NULL) ||
-        (next->own.pupil != NULL && last->facts.pupil == NULL);
+        (next->own.person != NULL && last->facts.person == NULL);
     if (next->unknown == NULL && !c->next_names_marks && !is_replaced) {
         next->unknown = last->unknown;
         next->is_half_understood = last->is_half_understood;

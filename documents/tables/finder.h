@@ -1,5 +1,5 @@
-/* Cuts a sheet into tables, and gives each its class, subject, period, year, month, weekday and
- * pupil. The reader of a kind of table only says which rows are headers, data and headings.
+/* Cuts a sheet into tables, and gives each its class, subject, period, year, month, weekday, shift
+ * and person. The reader of a kind of table only says which rows are headers, data and headings.
  *
  * A table begins at each header, and below each heading that says something. It inherits from the
  * table above it, and the first one from the names of the sheet and the file. Nothing is inherited
@@ -23,6 +23,7 @@ struct found_table {
     struct title_facts above;         /* The same across unknown headings: that is only a hint. */
     /* The heading that is not understood, or NULL. It may be that of a table above. */
     const char *unknown;
+    bool is_cut_off;         /* That heading is its own. */
     bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
     bool is_of_absences;     /* «Ведомость пропусков» */
 };

@@ -132,7 +132,7 @@ static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
     /* «Ким Ян 5А класс» is a pupil. */
     return title.facts.class_title.grade != 0 &&
         (is_labelled || name[0] == '\0' ||
-            (title.unknown == NULL && title.facts.pupil == NULL &&
+            (title.unknown == NULL && title.facts.person == NULL &&
                 (r->table->fields[first] != PEOPLE_CLASS || strchr(name, ':') != NULL ||
                     is_remark_word(name))));
 }

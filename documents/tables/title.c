@@ -34,7 +34,7 @@ static const char PLAIN_WORDS[] =
     "году|гг|за|по|на|об|от|из|до|для|го|ый|ой|ую|ое|группа|группы|подгруппа|гр|первая|вторая|"
     "мальчик*|девоч*|чел|человек*|всего|смена|кабинет|каб|дата|время|печати|сформирован*|состоянию|"
     "подпись|утверждаю|согласовано|зам|заместитель|увр|sheet|worksheet|page|export|report|journal|"
-    "subject|of|for";
+    "расписание|уроков|уроки|занятий|недел*|тарификация|нагрузка|subject|of|for";
 
 enum word_use { WORD_OPEN, WORD_OF_SUBJECT, WORD_READ };
 
@@ -50,6 +50,7 @@ struct title_reading {
     size_t count;
     const char *known; /* The subject of the school that has the words WORD_OF_SUBJECT. */
     size_t known_words;
+    bool has_shift;
     struct title title;
     struct notes *notes;
 };
@@ -68,6 +69,7 @@ static const char *text_of(const struct title_reading *r, size_t begin, size_t e
 {
     const char *from = r->at[begin].begin;
     const char *to = r->at[end - 1].end;
+    to += *to == '.' && is_letter(&r->at[end - 1]);
     to += *to == ')' && memchr(from, '(', (size_t)(to - from)) != NULL;
     return notes_format(r->notes, "%.*s", (int)(to - from), from);
 }
@@ -136,6 +138,19 @@ static void read_year(struct title_reading *r, size_t i)
     facts->year = facts->year == 0 && month != 0 ? year - (month < AUGUST) : facts->year;
 }
 
+/* «1 и 2 смены» and «1 смена; 2 смена» name none. */
+static void read_shift(struct title_reading *r, size_t i)
+{
+    const size_t at = i - 1 - (i > 1 && value_is(r->at[i - 1].text, "я|ая"));
+    const unsigned shift = value_is(r->at[at].text, "1|i|первая|первой") ? 1
+        : value_is(r->at[at].text, "2|ii|вторая|второй")                 ? 2
+                                                                         : 0;
+    const bool has_other = r->has_shift || (at > 0 && value_is(r->at[at - 1].text, "и|1|i"));
+    r->title.facts.shift = has_other ? 0 : shift;
+    r->has_shift = true;
+    mark_read(r, shift != 0 ? at : i, i + 1);
+}
+
 static void read_times(struct title_reading *r)
 {
     struct title_facts *facts = &r->title.facts;
@@ -152,6 +167,8 @@ static void read_times(struct title_reading *r)
         } else if (month != 0) {
             facts->month = facts->month != 0 || follows_day ? facts->month : month;
             mark_read(r, i, i + 1);
+        } else if (i > 0 && value_is(word->text, "смена|смены")) {
+            read_shift(r, i);
         } else if (word->use == WORD_OPEN && value_weekday(word->text, &facts->weekday)) {
             word->use = WORD_READ;
         }
@@ -203,11 +220,11 @@ static void read_names(struct title_reading *r, size_t i)
         mark_read(r, i, end_of_name(r, end));
     } else if (value_is(word->text, PUPIL_WORDS)) {
         end = end_of_name(r, i + 1);
-        r->title.facts.pupil = end > i + 1 ? text_of(r, i + 1, end) : r->title.facts.pupil;
+        r->title.facts.person = end > i + 1 ? text_of(r, i + 1, end) : r->title.facts.person;
         mark_read(r, i, end);
     } else if (!is_letter(word) && end_of_name(r, i) == i + NAME_WORDS &&
         ((is_letter(word + 1) && is_letter(word + 2)) || person_name_is_patronymic(word[2].text))) {
-        r->title.facts.pupil = text_of(r, i, i + NAME_WORDS);
+        r->title.facts.person = text_of(r, i, i + NAME_WORDS);
         mark_read(r, i, i + NAME_WORDS);
     }
 }
@@ -350,9 +367,9 @@ struct title title_read(const char *text, struct title_subjects subjects, struct
 
 bool title_has_facts(const struct title_facts *facts)
 {
-    return facts->class_title.grade != 0 || facts->subject != NULL || facts->pupil != NULL ||
+    return facts->class_title.grade != 0 || facts->subject != NULL || facts->person != NULL ||
         value_has_period(facts->period) || facts->year != 0 || facts->month != 0 ||
-        facts->weekday != 0;
+        facts->weekday != 0 || facts->shift != 0;
 }
 
 bool title_has_usual_subject(const char *text)

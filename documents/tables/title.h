@@ -11,11 +11,11 @@ struct title_facts {
     struct class_title class_title;
     /* A subject is a whole name: «Родной русский язык» is never «Русский язык». */
     const char *subject;
-    const char *pupil;
+    const char *person; /* The pupil of a report, or the teacher of a timetable. */
     struct value_period period;
     unsigned year;         /* In which the school year begins. */
     bool is_calendar_year; /* «2026 год»: the school year may also end in it. */
-    unsigned month, weekday;
+    unsigned month, weekday, shift;
 };
 
 struct title {

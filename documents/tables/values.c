@@ -303,9 +303,9 @@ bool value_range(const char *text, unsigned *from, unsigned *to)
 bool value_weekday(const char *text, unsigned *weekday)
 {
     static const char *const more[WEEKDAYS] = {"monday|mon|mo|пон|пнд",
-        "tuesday|tue|tues|tu|вто|втор|втр", "wednesday|wed|we|сре|сред|срд",
-        "thursday|thu|thur|thurs|th|чет|чтв", "friday|fri|fr|пят|птн", "saturday|sat|sa|суб|сбт",
-        "sunday|sun|su|вос|вск"};
+        "tuesday|tue|tues|tu|вто|втор|втр", "wednesday|wed|we|сре|сред|срд|среду",
+        "thursday|thu|thur|thurs|th|чет|чтв", "friday|fri|fr|пят|птн|пятницу",
+        "saturday|sat|sa|суб|сбт|субботу", "sunday|sun|su|вос|вск"};
     unsigned number = 0;
     (void)value_number(text, &number);
     for (unsigned day = 1; day <= WEEKDAYS; day++) {

@@ -531,7 +531,7 @@ const PASTED = {
 				await school.reload(secretary);
 				await paste(secretary, 'load/marks', marks);
 				await step(secretary, 'Таблицы');
-				assert.match(await text(secretary, '.piece table'), /пн 07\.09\.2026ср 09\.09\.2026Дадаев Ислам.*5н/);
+				assert.match(await text(secretary, '.piece table'), /пн 07\.09\.2026ср 09\.09\.2026Дадаев Ислам.*5Н/);
 				assert.match(await text(secretary, '.piece.waiting'), /«ОДНКНР» непонятен/);
 				assert.ok(await secretary.isDisabled('.confirm .go'));
 				await look(secretary, 'tables');

@@ -120,21 +120,56 @@ def doubtful_tables(count, node):
     count.expect("an answer that is no choice blocks the load", len(result.open) == 1, result)
 
 
-def other_kinds(count, node):
+def people(count, node):
     school = school_of(node)
     result = school.load("6Б класс\n№;ФИО\n1;Рогов Лев Ильич\n\nКласс: 6а;Кл. руководитель: Лапина В.С.\n№;ФИО\n"
                          "1;Панина Зоя Львовна\n", "--dry-run")
     count.expect("a heading is no pupil", [table["rows"] for table in result.json["tables"]] == [
         [["Рогов Лев Ильич", "6Б"]], [["Панина Зоя Львовна", "6А"]]], result.json["tables"])
+
+
+def timetables(count, node):
+    """In next year, because a timetable changes no day that is past."""
+    year = datetime.date.today().year + 1
+    sessions = f"sourcedId,type,title,startDate,endDate\nyear,schoolYear,Год,{year}-09-01,{year + 1}-05-26\n"
+    school = school_of(node, academicSessions=sessions, holidays=None, bells=None, timetable=None)
+
+    def hours():
+        return sorted(line.split(" ", 2)[2] for line in school.lines("timetable_set"))
+
     path = write_xlsx(school.here / "Уроки.xlsx", {
         "Классы": [["День", "Урок", "6А", "6Б"], ["Пн", 1, "История", "Математика"]],
         "Учителя": [["Учитель", "Понедельник", "Вторник"], ["Климов Ю. П.", "6А", "6Б"]]})
     result = school.load(path, "--dry-run")
     tables = result.json["tables"]
-    count.expect("each sheet of a timetable is shown", result.json["faults"] and len(tables) == 2
+    count.expect("each sheet of a timetable is shown, and a faulty one has one fault",
+                 len(result.json["faults"]) == 1 and len(tables) == 2
                  and tables[0]["rows"] == [["пн, 1", "История", "Математика"]], result, tables)
     result = school.load(path, "--dry-run", **{tables[1]["key"]: "skip"})
-    count.expect("  and can be left out", not result.has("faults", "Учителя"), result)
+    count.expect("  and can be left out", result.code == 0, result)
+
+    path = school.write("Расписание на понедельник\n№;6А;6Б\n1;История;Математика\n"
+                        "Завтра\n№;6А;6Б\n0;Математика;\n1;Русский язык;История\n")
+    result = school.load(path)
+    count.expect("an unknown day is one question", len(result.open) == 1 and result.has("questions", "Завтра"), result)
+    answers = {result.open[0]["key"]: "2"}
+    count.expect("and so is a lesson 0", [note["key"] for note in school.load(path, **answers).open] == ["lesson-0"])
+    result = school.load(path, "--dry-run", **answers, **{"lesson-0": "first"})
+    count.expect("  which may become the first", result.has("new", "6А, Математика", "Tue lesson 1")
+                 and result.has("new", "6А, История", "Mon lesson 2"), result, result.json["new"])
+
+    result = school.load("День;Урок;Время;6А\nПн;1;8:00-8:40;История Климов Ю. П. 12\n"
+                         "День;Урок;Время;6Б\nПн;1;14:00-14:40;История Климов Ю. П. 12\n")
+    count.expect("two shifts get their bells, and do not clash", result.code == 0 and not result.json["warnings"]
+                 and {(e.shift, e.bells[0].from_minute) for e in school.events("bell_schedule_set")} == {(0, 480), (2, 840)}
+                 and {(e.letter, e.shift) for e in school.events("class_formed")} == {("А", 1), ("Б", 2)}, result)
+
+    before = hours()
+    load = "Тарификация\nФИО;Предмет;Класс;Часов\nНечаева Лидия Ивановна;Математика;6Б;5\n"
+    result = school.load(load)
+    count.expect("a teaching load assigns teachers, and changes nothing else", result.recorded == 1
+                 and school.lines("teaching_assigned", "Нечаева", "6Б/Математика") and hours() == before, result)
+    count.expect("  once", school.load(load).recorded == 0)
 
 
 # ---- any layout ----
@@ -222,7 +257,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, doubtful_tables, other_kinds, any_layout):
+        for check in (plain_tables, doubtful_tables, people, timetables, any_layout):
             check(count, node)
     return count.end()
 

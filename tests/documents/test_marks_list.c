@@ -14,7 +14,7 @@ static const char *line_of(const struct listed_mark *m, const struct title_facts
         : facts->class_title;
     const struct value_period period = value_has_period(m->period) ? m->period : facts->period;
     const char *subject = m->subject != NULL ? m->subject : facts->subject;
-    const char *pupil = m->pupil != NULL ? m->pupil->name.surname : facts->pupil;
+    const char *pupil = m->pupil != NULL ? m->pupil->name.surname : facts->person;
     return TEXT("%s %u%s %s %s %s%s%s%s\n", pupil != NULL ? pupil : "?", class.grade, class.letter,
         subject != NULL ? subject : "?",
         m->day != 0 ? TEXT("%u#%u", m->day, m->position)

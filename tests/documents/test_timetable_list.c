@@ -46,7 +46,7 @@ static const char *read_file(const char *text)
     } else {
         assert_int_equal(workbook_read(&book, NULL, content, &notes), STATUS_OK);
         assert_true(timetable_list_fits(&book.sheets[0], &notes));
-        timetable_list_read(&list, &book.sheets[0], NULL, (struct class_title){0}, &notes);
+        timetable_list_read(&list, &book.sheets[0], &(struct timetable_options){0}, &notes);
     }
     const char **lines = arena_alloc(&arena, (list.count + 1) * sizeof *lines);
     assert_non_null(lines);
@@ -200,10 +200,46 @@ static const char *with_a_row_for_each_class(const struct made *made)
     return text;
 }
 
+static const char *with_a_title_for_each_day(const struct made *made)
+{
+    static const char *const days[] = {"понедельник", "вторник", "среду", "четверг", "пятницу"};
+    const char *text = "";
+    for (size_t i = 0; i < (size_t)DAYS * SLOTS; i++) {
+        if (i % SLOTS == 0) {
+            ADD(text, "Расписание на %s\n№\t5А (матем.)\tБалл\t\t5Б\tБалл\t\t10А\tБалл\n",
+                days[i / SLOTS]);
+        }
+        ADD(text, "%s", i % SLOTS == 2 ? "Большая перемена\n" : "");
+        for (size_t c = 0; c < CLASSES; c++) {
+            ADD(text, "%zu\t%s\t7%s", i % SLOTS + 1, made->at[c][i / SLOTS][i % SLOTS].all,
+                c + 1 < CLASSES ? "\t" : "\n");
+        }
+    }
+    return text;
+}
+
+static const char *with_a_list_for_each_day(const struct made *made)
+{
+    const char *text = "";
+    for (size_t i = 0; i < (size_t)CLASSES * DAYS * SLOTS; i++) {
+        const size_t c = i / SLOTS / DAYS;
+        const size_t d = i / SLOTS % DAYS;
+        const size_t s = i % SLOTS;
+        if (s == 0) {
+            ADD(text, "%s%s%s\nНомер\tНазвание\tКабинет\tУчитель\n", d == 0 ? class_names[c] : "",
+                d == 0 ? " класс\n" : "", made->days[d]);
+        }
+        ADD(text, "%zu\t%s\t%s\t%s\n", s + 1, made->at[c][d][s].subject, made->at[c][d][s].room,
+            made->at[c][d][s].teacher);
+    }
+    return text;
+}
+
 static void check_shapes(unsigned seed)
 {
-    const char *(*const shapes[])(const struct made *) = {
-        as_list, with_classes_above, with_a_grid_for_each_class, with_a_row_for_each_class};
+    const char *(*const shapes[])(const struct made *) = {as_list, with_classes_above,
+        with_a_grid_for_each_class, with_a_row_for_each_class, with_a_title_for_each_day,
+        with_a_list_for_each_day};
     struct made made;
     size_t count = 0;
     make(&made, seed);
@@ -226,6 +262,40 @@ static void test_all_shapes_give_the_same_lessons(void **state)
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         arena_reset(&arena);
         check_shapes(seed);
+    }
+}
+
+static void test_grids_as_schools_draw_them(void **state)
+{
+    static const char *const cases[][2] = {
+        {"Расписание для 5А\nУрок;;День недели\n№;Время;Пн;Вт\n1;08.45-09.30;Химия;Труд\n"
+         "Расписание для 5Б\nУрок;;День недели\n№;Время;Пн;Вт\n1;08.45-09.30;ИЗО;\n",
+            "5А 1.1.0|Химия|||\n5А 2.1.0|Труд|||\n5Б 1.1.0|ИЗО|||\n"},
+        {";;5А;;;5Б;\nПонедельник;1;Химия;32;1;Труд;41\n;2;ИЗО;32;2;;\n",
+            "5А 1.1.0|Химия||32|\n5А 1.2.0|ИЗО||32|\n5Б 1.1.0|Труд||41|\n"},
+        {"Учитель;Предмет;Понедельник;;Вторник\n;;1;2;1\nЦой И. Л.;Химия;5А;5б 12;\n;Труд;;;6А\n"
+         "Ким А. А.;ИЗО;5Б;;5А-Музыка\n",
+            "5А 1.1.0|Химия|Цой И. Л.||\n5А 2.1.0|Музыка|Ким А. А.||\n5Б 1.1.0|ИЗО|Ким А. А.||\n"
+            "5Б 1.2.0|Химия|Цой И. Л.|12|\n6А 2.1.0|Труд|Цой И. Л.||\n"},
+        {"День;Урок;Цой И. Л.;Ким А. А.\nПн;1;5А Химия;5Б ИЗО\n",
+            "5А 1.1.0|Химия|Цой И. Л.||\n5Б 1.1.0|ИЗО|Ким А. А.||\n"},
+        {"Учитель;Предмет;Пн;;Вт\n;;1;2;1\nЦой И. Л.;ИЗО;5А;5Б;\n;Труд;;6А;6Б\n",
+            "5А 1.1.0|ИЗО|Цой И. Л.||\n5Б 1.2.0|ИЗО|Цой И. Л.||\n6А 1.2.0|Труд|Цой И. Л.||\n"
+            "6Б 2.1.0|Труд|Цой И. Л.||\n"},
+        {"Цой И. Л., химия\n№;Пн;Вт\n1;5А;5Б\n",
+            "5А 1.1.0|химия|Цой И. Л.||\n5Б 2.1.0|химия|Цой И. Л.||\n"},
+        {"Цой И. Л.\n№;Пн;Вт\n1;5А-Химия;\n", "5А 1.1.0|Химия|Цой И. Л.||\n"},
+        {"5А класс;;;5Б класс\n№;Пн;Вт;№;Пн;Вт\n1;Химия;;1;;Труд\n",
+            "5А 1.1.0|Химия|||\n5Б 2.1.0|Труд|||\n"},
+        {"ФИО;Предмет;Классы;Часов\nЦой И. Л.;Химия;8А, 8б;4\n;Итого;;4\n",
+            "8А 0.0.0|Химия|Цой И. Л.||\n8Б 0.0.0|Химия|Цой И. Л.||\n"},
+        {"Учитель;Предмет;8А;8Б\nЦой И. Л.;Химия;2;\n;Труд;0;1\n",
+            "8А 0.0.0|Химия|Цой И. Л.||\n8Б 0.0.0|Труд|Цой И. Л.||\n"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(read_file(cases[i][0]), cases[i][1]);
+        assert_int_equal(notes.counts[NOTE_FAULT] + notes.counts[NOTE_WARNING], 0);
     }
 }
 
@@ -268,7 +338,7 @@ static void test_asc_of_2012(void **state)
                       "<card lessonid='L9' period='2' days='10000'/>")),
         "5А 2.1.0|Труд|Цой Инна|14|\n5А 5.3.2|Труд|Ким Анна||\n5А 5.3.2|Труд|Цой Инна||\n"
         "5Б 2.1.0|Труд|Цой Инна|14|1 группа\n");
-    assert_int_equal(list.bells[1].from_minute, 510);
+    assert_int_equal(list.bells[0][1].from_minute, 510);
     assert_noted(NOTE_NOT_READ, 1, "«Хор» – не название класса");
     assert_noted(NOTE_NOT_READ, 2, "уроки считают");
     assert_noted(NOTE_NOT_READ, 3, "только нечётные и чётные");
@@ -309,6 +379,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_what_a_cell_says),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
+        TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
         TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),
         TEST_WITH_FIXTURE(test_asc_of_2012),

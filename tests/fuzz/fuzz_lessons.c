@@ -39,8 +39,9 @@ static void check_hours(const struct timetable_list *list)
 {
     for (size_t i = 0; i < list->count; i++) {
         const struct listed_hour *hour = &list->at[i];
-        expect(hour->weekday >= 1 && hour->weekday <= WEEKDAYS && hour->week <= 2);
-        expect(hour->slot >= 1 && hour->slot <= TIMETABLE_SLOTS_MAX);
+        expect((hour->is_of_load || hour->weekday >= 1) && hour->weekday <= WEEKDAYS);
+        expect(hour->week <= 2 && hour->shift <= TIMETABLE_SHIFTS);
+        expect((hour->is_of_load || hour->slot >= 1) && hour->slot <= TIMETABLE_SLOTS_MAX);
         expect(hour->class_title.grade != 0 && hour->subject[0] != '\0');
         expect_text(hour->subject);
         expect_text(hour->teacher);
@@ -63,7 +64,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     } else if (topics_open(&book, NULL, content, &notes) == STATUS_OK) {
         read_topics(&book, &notes);
         for (size_t i = 0; i < book.count; i++) {
-            timetable_list_read(&list, &book.sheets[i], NULL, (struct class_title){0}, &notes);
+            timetable_list_read(&list, &book.sheets[i], &(struct timetable_options){0}, &notes);
         }
     }
     if (arena.status == STATUS_OK) {

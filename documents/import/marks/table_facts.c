@@ -29,16 +29,6 @@ static const char *settle(struct tables *t, struct shown_setting setting)
     return value;
 }
 
-static const char *after_heading(struct tables *t, const char *question)
-{
-    const char *unknown = t->table.found->unknown;
-    return unknown == NULL
-        ? question
-        : job_format(t->l,
-              SAY(t->l, "the heading '%s' is not understood: %s", "Заголовок «%s» непонятен. %s"),
-              notes_excerpt(&t->l->notes, unknown), question);
-}
-
 /* The choices that all tables of a year share. */
 static struct job_choice **choices_of_year(struct tables *t, uint32_t kind)
 {
@@ -160,10 +150,10 @@ static struct lacks lacks_of(const struct marks_table *table)
 static const struct marked_pupil *pupil_of_report(struct tables *t)
 {
     const struct found_table *found = t->table.found;
-    const char *name = found->facts.pupil != NULL ? found->facts.pupil : found->unknown;
+    const char *name = found->facts.person != NULL ? found->facts.person : found->unknown;
     struct marked_pupil *row = job_array(t->l, 1, sizeof *row);
     row->place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
-    return name != NULL && (name == found->facts.pupil || person_name_words(name) > 1) &&
+    return name != NULL && (name == found->facts.person || person_name_words(name) > 1) &&
             person_name_split(&t->l->arena, name, &row->name) != PERSON_NAME_NONE
         ? row
         : NULL;
@@ -238,7 +228,8 @@ static void settle_pupil(struct tables *t)
     }
     const char *value = settle(t,
         (struct shown_setting){"pupil", SAY(l, "pupil", "Ученик"), .choices = choices,
-            .question = after_heading(t, SAY(l, "whose marks are these?", "Чьи это отметки?")),
+            .question =
+                shown_question(l, t->shown, SAY(l, "whose marks are these?", "Чьи это отметки?")),
             .shared_by = t->shown->key});
     t->table_pupil = value != NULL ? strtoull(value, NULL, DECIMAL) : 0;
 }
@@ -261,8 +252,8 @@ static bool settle_subject(struct tables *t, const struct listed_mark *mark)
         setting.value = class_tables_subject_name(l, subject->id);
         (void)settle(t, setting);
     } else {
-        setting.question = after_heading(
-            t, SAY(l, "of which subject are these marks?", "По какому предмету эти отметки?"));
+        setting.question = shown_question(l, t->shown,
+            SAY(l, "of which subject are these marks?", "По какому предмету эти отметки?"));
         name = settle(t, setting);
         t->table_subject = name != NULL ? class_tables_subject(t, name, mark->place)->id : 0;
     }
@@ -292,8 +283,8 @@ static bool settle_period(struct tables *t)
     value = settle(t,
         (struct shown_setting){"period", SAY(l, "period", "Период"), value,
             value_has_period(t->table.found->own.period), *choices,
-            .question = after_heading(
-                t, SAY(l, "for which period are these marks?", "За какой период эти отметки?"))});
+            .question = shown_question(l, t->shown,
+                SAY(l, "for which period are these marks?", "За какой период эти отметки?"))});
     (void)value_period(value != NULL ? value : "", &t->period);
     return !value_has_period(said);
 }
@@ -315,7 +306,7 @@ static void settle_kind(struct tables *t, bool is_explained)
             .question = found->is_of_absences
                 ? SAY(l, "the table seems to count absences. Are its numbers marks?",
                       "Похоже, это числа пропущенных уроков. Или это отметки?")
-                : after_heading(t, SAY(l, "are these marks?", "Это отметки?")),
+                : shown_question(l, t->shown, SAY(l, "are these marks?", "Это отметки?")),
             .shared_by = found->is_of_absences ? "absences" : NULL});
 }
 
@@ -341,7 +332,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
     job_check_memory(l);
     const struct lacks lacks = lacks_of(&t->table);
     if (t->year != NULL && !t->shown->is_left_out) {
-        bool is_explained = lacks.pupil != NULL && found->facts.pupil == NULL;
+        bool is_explained = lacks.pupil != NULL && found->facts.person == NULL;
         if (lacks.class != NULL) {
             settle_class(t, lacks.class);
         }

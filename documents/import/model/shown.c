@@ -1,5 +1,7 @@
 #include "documents/import/model/shown.h"
 
+#include "documents/import/model/holdings.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +13,7 @@ enum {
     ROWS_SHOWN_IF_ASKED = 2000,
     COLUMNS_SHOWN = 400,
 };
-enum { KEY_OF_ROW, KEY_OF_COLUMN, KEY_OF_QUESTION, KEY_OF_CHOICES };
+enum { KEY_OF_ROW, KEY_OF_COLUMN, KEY_OF_QUESTION, KEY_OF_CHOICES, KEY_OF_CLASSES };
 
 struct shown_cell {
     const struct shown_line *column;
@@ -114,6 +116,65 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     *end = job_array(l, 1, sizeof **end);
     **end = setting;
     return table->is_left_out ? NULL : setting.value;
+}
+
+const char *shown_question(struct lists *l, const struct shown_table *table, const char *question)
+{
+    const char *unknown = table->found->unknown;
+    return unknown == NULL
+        ? question
+        : job_format(l,
+              SAY(l, "the heading '%s' is not understood: %s", "Заголовок «%s» непонятен. %s"),
+              notes_excerpt(&l->notes, unknown), question);
+}
+
+static struct job_choice *classes_to_choose(struct lists *l, bool may_be_none)
+{
+    const struct lookup_key key = LOOKUP_KEY(KEY_OF_CLASSES, may_be_none, 0);
+    struct job_choice *choices = lookup_first(&l->shown, key);
+    if (choices != NULL) {
+        return choices;
+    }
+    if (may_be_none) {
+        shown_offer(l, &choices, "-", SAY(l, "no class", "Без класса"));
+    }
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
+         at = at->next) {
+        const char *name = holdings_class_name(l, held_event(at->thing)->class_formed->class_id);
+        shown_offer(l, &choices, name, name);
+    }
+    if (choices != NULL) {
+        lookup_add(l, &l->shown, key, choices);
+    }
+    return choices;
+}
+
+bool shown_settle_class(
+    struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none)
+{
+    const struct found_table *found = table->found;
+    const struct class_title *above = &found->above.class_title;
+    const char *value = title->grade != 0  ? job_format(l, "%u%s", title->grade, title->letter)
+        : may_be_none && above->grade == 0 ? "-"
+                                           : NULL;
+    value = shown_settle(l, table,
+        (struct shown_setting){"class", SAY(l, "class", "Класс"), value,
+            found->own.class_title.grade != 0, classes_to_choose(l, may_be_none), .input = "class",
+            .question =
+                shown_question(l, table, SAY(l, "which class is this?", "Какой это класс?")),
+            /* «Прибывшие» may stand below each class. */
+            .shared_by = found->unknown != NULL && !found->is_first
+                ? job_format(l, "%s|%u%s", found->unknown, above->grade, above->letter)
+                : table->key});
+    *title = (struct class_title){0};
+    if (value != NULL && !(may_be_none && strcmp(value, "-") == 0) && !value_class(value, title)) {
+        job_fault(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
+            SAY(l, "the answer '%s' is no class. Write it as 5А",
+                "Ответ «%s» — не класс. Запишите его так: 5А"),
+            notes_excerpt(&l->notes, value));
+        return false;
+    }
+    return value != NULL;
 }
 
 /* ---- cells ---- */

@@ -52,6 +52,12 @@ const char *shown_answer(struct lists *l, const struct shown_table *table, const
 /* Adds a setting, and asks for its value if that is unknown. Returns the value that holds, or NULL
  * while the question is open, and if the answer leaves the table out. */
 const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
+/* The same for the class of pupils or of lessons. Returns whether it is settled. Where none is
+ * needed, it is a question only below a heading that has ended a class. */
+bool shown_settle_class(
+    struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
+/* Names the heading that is not understood, if there is one, before the question. */
+const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
 /* Adds to a list of choices, unless it has the value. */
 void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text);
 

@@ -1,12 +1,9 @@
 #include "documents/import/timetable/timetable.h"
 
-#include "documents/import/model/shown.h"
-#include "proto/words/words.h"
-
 #include <inttypes.h>
 #include <string.h>
 
-enum { HOURS_OF_PAGE_MAX = 200 };
+enum { HOURS_OF_PAGE_MAX = 200, LEVEL_OF_SHIFTS = 10 };
 
 /* ---- the file, and its first day ---- */
 
@@ -18,74 +15,6 @@ bool timetable_fits(struct lists *l)
         fits = !l->book.sheets[i].is_hidden && timetable_list_fits(&l->book.sheets[i], &l->notes);
     }
     return fits;
-}
-
-static void show_hour(struct lists *l, struct shown_table *shown, const struct listed_hour *hour)
-{
-    const char *class = job_format(l, "%u%s", hour->class_title.grade, hour->class_title.letter);
-    struct shown_line *row = shown_row(l, shown, hour->weekday << 8 | hour->slot);
-    struct shown_line *column = shown_column(l, shown, lookup_text(class));
-    const char *const parts[] = {hour->group, hour->teacher, hour->room,
-        hour->week == 0       ? ""
-            : hour->week == 1 ? SAY(l, "odd weeks", "нечёт.")
-                              : SAY(l, "even weeks", "чёт.")};
-    const char *text = hour->subject;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-        text = parts[i][0] != '\0' ? job_format(l, "%s, %s", text, parts[i]) : text;
-    }
-    column->order = column->label != NULL ? column->order : shown->columns.count;
-    column->label = class;
-    row->order = hour->weekday << 8 | hour->slot;
-    row->label =
-        job_format(l, "%s, %u", words_of(WORDS_WEEKDAY, hour->weekday)->screen_short, hour->slot);
-    shown_put(l, row, column, notes_excerpt(&l->notes, text));
-}
-
-/* The preview shows a whole sheet as one table. */
-static void read_sheet(
-    struct timetable_load *load, const struct sheet *sheet, struct class_title title)
-{
-    struct lists *l = load->l;
-    struct found_table *found = job_array(l, 1, sizeof *found);
-    const size_t first = load->list.count;
-    *found = (struct found_table){.sheet = sheet, .end = sheet->row_count, .heading = ""};
-    if (!table_wants(l->choices, sheet, &l->notes)) {
-        return;
-    }
-    struct shown_table *shown = shown_add(l, found, "timetable");
-    if (!shown->is_left_out) {
-        timetable_list_read(&load->list, sheet, l->choices, title, &l->notes);
-    }
-    for (size_t i = first; i < load->list.count; i++) {
-        show_hour(l, shown, &load->list.at[i]);
-    }
-    shown->corner = SAY(l, "lesson", "Урок");
-    shown->summary = job_format(l, SAY(l, "lessons %zu", "Уроков: %zu"), load->list.count - first);
-}
-
-static void read_files(struct timetable_load *load)
-{
-    struct lists *l = load->l;
-    struct class_title title = {0};
-    const char *class = job_answer(l, "class");
-    if (class != NULL) {
-        (void)value_class(class, &title);
-    }
-    if (l->xml != NULL) {
-        timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);
-    }
-    for (size_t i = 0; i < l->book.count; i++) {
-        read_sheet(load, &l->book.sheets[i], title);
-    }
-    job_check_memory(l);
-    if (load->list.count == 0 && !job_has_faults(l)) {
-        job_fault(l, NOWHERE, "%s",
-            SAY(l,
-                "no lesson was found: a timetable has columns for class, weekday, lesson and "
-                "subject, or classes or weekdays in its header",
-                "Не нашли ни одного урока. Нужны столбцы «Класс», «День недели», «Номер урока» и "
-                "«Предмет», либо классы или дни недели в шапке таблицы"));
-    }
 }
 
 /* The year is the one of that day, or else the next one. */
@@ -317,10 +246,17 @@ static const char *change_text(struct lists *l, const char *gone, const char *co
                           : job_format(l, "%s → %s", gone, come);
 }
 
+/* A teaching load changes no hours. */
+static bool gets_hours(const struct timetable_page *page)
+{
+    return page->listed != NULL ||
+        (page->class != NULL && page->class->has_hours && !page->is_shared);
+}
+
 static void plan_hours(const struct timetable_load *load, struct timetable_page *page)
 {
     struct lists *l = load->l;
-    const char *gone = hours_text(l, page->held, page->listed);
+    const char *gone = gets_hours(page) ? hours_text(l, page->held, page->listed) : "";
     const char *text = change_text(l, gone, hours_text(l, page->listed, page->held));
     const char *skip = job_key(l, "skip", NOWHERE, page->name);
     const bool is_skipped = job_answer_is(l, skip, "yes");
@@ -344,8 +280,11 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
         text = job_format(l, SAY(l, "%s%steacher: %s", "%s%sУчитель: %s"), text,
             text[0] != '\0' ? ". " : "", teachers);
     }
-    if (text[0] == '\0' && page->listed != NULL) {
-        plan_stands(l, THING_TIMETABLE);
+    if (text[0] == '\0' && page->is_new) {
+        text = SAY(l, "a new page", "Новая страница");
+    }
+    if (text[0] == '\0' && (page->listed != NULL || page->is_in_load)) {
+        plan_stands(l, page->listed != NULL ? THING_TIMETABLE : THING_PAGES);
         job_note(l, SECTION_UNCHANGED, page->place, "%s", "")->name = page->name;
     } else if (text[0] != '\0') {
         struct job_note *note = job_note(
@@ -353,7 +292,7 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
         note->name = page->name;
         note->skip = skip;
     }
-    if (page->later_day != 0) {
+    if (page->later_day != 0 && gets_hours(page)) {
         job_note(l, SECTION_KEPT, page->place,
             SAY(l, "from %s on the journal has other hours, which stay",
                 "С %s в журнале другое расписание, оно останется"),
@@ -362,10 +301,40 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
     }
 }
 
-/* Takes the bells of the file if the school has none. Returns the last slot that has a bell. */
-static unsigned plan_bells(const struct timetable_load *load)
+/* A class that has lessons in both shifts stays in its own. */
+static void plan_shift(
+    const struct timetable_load *load, struct timetable_class *class, struct place place)
 {
     struct lists *l = load->l;
+    const unsigned shift = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
+    const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), class->id, 0);
+    class->listed_shifts = 0;
+    if (shift == 0 || shift == class->shift || class->formed == NULL) {
+        return;
+    }
+    if (held == NULL) {
+        class->shift = class->formed->shift = shift;
+        return;
+    }
+    struct planned *item =
+        PLAN_MAKE(l, CLASSES, place, held_event(held)->day, class_formed, CLASS_FORMED);
+    item->event->class_formed = job_copy(l, &class->formed->base);
+    item->event->class_formed->shift = shift;
+    if (plan_define(l, item, held,
+            job_format(
+                l, SAY(l, "the class %s, shift %u", "класс %s, смена %u"), class->name, shift),
+            job_format(l, SAY(l, "the class %s, shift %u", "класс %s, смена %u"), class->name,
+                class->shift))) {
+        class->shift = shift;
+    }
+}
+
+/* Takes the bells of the file if the journal has none for this shift. Those of the first are the
+ * whole school's. Returns the last slot that has a bell. */
+static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
+{
+    struct lists *l = load->l;
+    const struct listed_bell *bells = load->list.bells[shift - 1];
     struct planned *item =
         PLAN_MAKE(l, YEAR, NOWHERE, load->day, bell_schedule_set, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
@@ -374,17 +343,18 @@ static unsigned plan_bells(const struct timetable_load *load)
         const Zhurnal__V1__Event *event =
             timetable_event_in_force(l, i, EVENT_KIND(BELL_SCHEDULE_SET));
         const Zhurnal__V1__BellScheduleSet *held = event != NULL ? event->bell_schedule_set : set;
-        for (size_t k = 0; k < held->n_bells; k++) {
+        for (size_t k = 0; k < held->n_bells && (shift == 1 || held->shift == shift); k++) {
             last = held->bells[k]->slot > last ? held->bells[k]->slot : last;
         }
     }
+    set->shift = shift > 1 ? shift : 0;
     set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);
     for (unsigned slot = 1; slot <= TIMETABLE_SLOTS_MAX; slot++) {
-        if (load->list.bells[slot].to_minute != 0) {
+        if (bells[slot].to_minute != 0) {
             Zhurnal__V1__Bell *bell = set->bells[set->n_bells++] = JOB_MESSAGE(l, bell);
             bell->slot = slot;
-            bell->from_minute = load->list.bells[slot].from_minute;
-            bell->to_minute = load->list.bells[slot].to_minute;
+            bell->from_minute = bells[slot].from_minute;
+            bell->to_minute = bells[slot].to_minute;
         }
     }
     if (set->n_bells > 0 && (last > 0 || load->list.bells_differ)) {
@@ -401,7 +371,8 @@ static unsigned plan_bells(const struct timetable_load *load)
         (void)plan_add(l, item);
         job_note(l, SECTION_NEW, NOWHERE, "%s",
             SAY(l, "as the file has them", "Время уроков – как в файле"))
-            ->name = SAY(l, "bells", "Звонки");
+            ->name = shift == 1 ? SAY(l, "bells", "Звонки")
+                                : SAY(l, "bells of the second shift", "Звонки второй смены");
         last = set->bells[set->n_bells - 1]->slot;
     }
     return last;
@@ -434,14 +405,14 @@ void timetable_plan(struct lists *l)
     struct timetable_load *load = job_array(l, 1, sizeof *load);
     load->l = l;
     l->timetable = load;
-    read_files(load);
+    timetable_read_files(load);
     if (l->options.founds) {
         return; /* The journal is not read, so only the file can be checked. */
     }
     if (!job_has_faults(l)) {
         find_day(load);
     }
-    if (job_has_faults(l)) {
+    if (job_has_faults(l) || load->list.count == 0) {
         return;
     }
     if (!plan_may(l, RANK_DEPUTY)) {
@@ -452,13 +423,23 @@ void timetable_plan(struct lists *l)
     }
     timetable_learn_names(load);
     for (size_t i = 0; i < load->list.count; i++) {
-        timetable_class_of(load, &load->list.at[i])->is_in_file = true;
+        const struct listed_hour *hour = &load->list.at[i];
+        struct timetable_class *class = timetable_class_of(load, hour);
+        class->is_in_file = true;
+        class->has_hours |= !hour->is_of_load;
+        class->listed_shifts |= 1U << hour->shift & ~1U;
+        load->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_SHIFTS;
+    }
+    for (size_t i = 0; i < load->list.count && load->has_second_shift; i++) {
+        plan_shift(load, timetable_class_of(load, &load->list.at[i]), load->list.at[i].place);
     }
     timetable_learn_pages(load);
     timetable_place_lessons(load);
-    warn_of_odd_hours(load, plan_bells(load));
+    const unsigned last_bell = plan_bells(load, 1);
+    const unsigned last_late_bell = load->has_second_shift ? plan_bells(load, 2) : 0;
+    warn_of_odd_hours(load, last_bell > last_late_bell ? last_bell : last_late_bell);
     for (struct timetable_page *page = load->pages; page != NULL; page = page->next) {
-        if (page->listed != NULL || (page->class != NULL && !page->is_shared)) {
+        if (gets_hours(page) || page->is_in_load) {
             plan_hours(load, page);
         }
     }

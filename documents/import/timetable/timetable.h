@@ -11,6 +11,8 @@
 /* Whether the files that were read are a timetable, by the answer "kind" or else by their
  * contents. */
 bool timetable_fits(struct lists *l);
+/* Warns if a sheet that is read as people seems to be a teaching load. */
+void timetable_warn_of_load(struct lists *l, const struct sheet *sheet);
 /* Reads the lessons, compares them with the journal, and plans the events. */
 void timetable_plan(struct lists *l);
 
@@ -35,6 +37,9 @@ struct timetable_class {
     const char *name;
     unsigned grade, shift;
     bool is_in_file;
+    bool has_hours;                   /* Otherwise only a teaching load names it. */
+    unsigned listed_shifts;           /* A bit for each shift in which the file has its lessons. */
+    Zhurnal__V1__ClassFormed *formed; /* Held or planned. NULL if its lessons are left out. */
 };
 
 struct timetable_subject {
@@ -61,7 +66,7 @@ struct timetable_page {
     uint64_t division;      /* Of its group; may be 0. */
     const char *division_name;
     const struct timetable_class *class;
-    bool is_new;
+    bool is_new, is_in_load;
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
     const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
@@ -94,12 +99,15 @@ struct timetable_load {
     struct timetable_list list;
     const Zhurnal__V1__SchoolYearOpened *year;
     uint32_t day; /* From which it holds. */
-    bool had_classes, had_subjects;
+    bool had_classes, had_subjects, has_second_shift;
     size_t unknown_subjects;
     struct timetable_subject *subjects;
     struct timetable_page *pages, *last_page;
     struct lookup lookup;
 };
+
+/* Reads load->list, and shows its tables in the preview. */
+void timetable_read_files(struct timetable_load *load);
 
 /* Lists the classes, subjects and people of the journal. */
 void timetable_learn_names(struct timetable_load *load);

@@ -104,7 +104,7 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
 
 void timetable_warn_of_clashes(struct timetable_load *load)
 {
-    struct bookings bookings = {.l = load->l};
+    struct bookings bookings = {.l = load->l, .has_shifts = load->has_second_shift};
     const struct holdings *holdings = load->l->holdings;
     for (size_t i = 0; i < holdings->fact_count; i++) {
         const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);

@@ -34,6 +34,7 @@ static void learn_class(struct timetable_load *load, const Zhurnal__V1__ClassFor
     struct timetable_class *class = job_array(load->l, 1, sizeof *class);
     *class = (struct timetable_class){.id = formed->class_id,
         .name = holdings_class_name(load->l, formed->class_id),
+        .formed = job_copy(load->l, &formed->base),
         .grade = formed->grade,
         .shift = formed->shift > 0 ? formed->shift : 1};
     keep(load, TIMETABLE_CLASS_BY_ID, class->id, class);
@@ -132,6 +133,7 @@ struct timetable_class *timetable_class_of(
         formed->grade = title->grade;
         formed->letter = job_format(l, "%s", title->letter);
         formed->shift = 1;
+        class->formed = formed;
         (void)plan_add(l, item);
     }
     return class;

@@ -321,6 +321,11 @@ bool timetable_is_same_time(
 
 static void add_hour(struct lists *l, struct timetable_page *page, const struct listed_hour *listed)
 {
+    if (listed->is_of_load) {
+        page->place = page->is_in_load || page->listed != NULL ? page->place : listed->place;
+        page->is_in_load = true;
+        return;
+    }
     Zhurnal__V1__TimetableHour *hour = JOB_MESSAGE(l, timetable_hour);
     hour->weekday = listed->weekday;
     hour->slot = listed->slot;

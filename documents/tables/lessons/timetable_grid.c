@@ -1,19 +1,30 @@
-/* A timetable as a grid. The header gives each column a class, a weekday or the number of a lesson,
- * and the first cells of a row give the rest. A sheet may have several grids below each other. */
+/* A timetable as a grid. The header gives each column a class, a weekday, a teacher or the number
+ * of a lesson, and the first cells of a row give the rest. A sheet may have several grids below
+ * each other. */
 #include "documents/tables/lessons/timetable_cell.h"
 #include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/person_name.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
-enum { LETTER_SIZE_MAX = 6, HEADER_ROWS_MAX = 30 };
+enum { LETTER_SIZE_MAX = 6, HEADER_ROWS_MAX = 30, NAME_SIZE = 80, MARGIN_COLUMNS = 4 };
 
-enum column_role { COLUMN_MARGIN, COLUMN_LESSON, COLUMN_ROOM, COLUMN_TEACHER, COLUMN_UNKNOWN };
+enum column_role {
+    COLUMN_MARGIN,
+    COLUMN_LESSON,
+    COLUMN_ROOM,
+    COLUMN_TEACHER,
+    COLUMN_IDLE,
+    COLUMN_UNKNOWN
+};
 
 /* When and for whom a lesson is. What is not known is 0. */
 struct position {
     struct class_title class_title;
-    unsigned weekday, slot;
+    unsigned weekday, slot, shift;
+    const char *teacher; /* In a grid of teachers. */
 };
 
 struct grid_column {
@@ -31,7 +42,9 @@ struct grid {
     struct notes *notes;
     struct grid_column *columns;
     struct position position; /* Of the row. */
+    const char *subject;      /* Of the row, in a grid of teachers. */
     bool has_header, is_in_header;
+    bool is_of_teachers; /* Each cell begins with its class. */
 };
 
 static void overlay(struct position *position, const struct position *over)
@@ -41,22 +54,32 @@ static void overlay(struct position *position, const struct position *over)
     }
     position->weekday = over->weekday != 0 ? over->weekday : position->weekday;
     position->slot = over->slot != 0 ? over->slot : position->slot;
+    position->teacher = over->teacher != NULL ? over->teacher : position->teacher;
 }
 
 static bool is_same(const struct position *a, const struct position *b)
 {
-    return a->weekday == b->weekday && a->slot == b->slot &&
+    return a->weekday == b->weekday && a->slot == b->slot && a->teacher == b->teacher &&
         a->class_title.grade == b->class_title.grade &&
         strcmp(a->class_title.letter, b->class_title.letter) == 0;
 }
 
 /* ---- the header ---- */
 
-/* A bare number may be a room or a lesson, and «1 Химия» is a lesson. */
+/* A bare number may be a room or a lesson, and «1 Химия» is a lesson. «5А (матем.)» is 5А. */
 static bool read_class(const char *text, struct class_title *title)
 {
     struct class_title found;
-    bool is_class = value_class(text, &found) && strlen(found.letter) <= LETTER_SIZE_MAX &&
+    char name[NAME_SIZE];
+    const size_t size = strcspn(text, "(");
+    if (size >= sizeof name) {
+        return false;
+    }
+    memcpy(name, text, size);
+    name[size] = '\0';
+    bool is_class =
+        ((value_class(name, &found) && found.letter[0] != '\0') || value_class(text, &found)) &&
+        strlen(found.letter) <= LETTER_SIZE_MAX &&
         (found.letter[0] != '\0' || value_has(text, "класс|кл")) &&
         !timetable_slot(text, &(unsigned){0});
     if (is_class) {
@@ -73,20 +96,27 @@ static enum column_role role_of(const char *text)
             "время урока|звонки|класс|классы|day|lesson|period|time|class")) {
         return COLUMN_MARGIN;
     }
-    return value_is(text, "каб|кабинет|№ каб*|ауд|аудитория|room")    ? COLUMN_ROOM
-        : value_is(text, "учитель|преподаватель|фио учителя|teacher") ? COLUMN_TEACHER
-        : value_is(text, "предмет|subject")                           ? COLUMN_LESSON
-                                                                      : COLUMN_UNKNOWN;
+    return value_is(text, "каб|кабинет|№ каб*|ауд|аудитория|room")                ? COLUMN_ROOM
+        : value_is(text, "учитель|учителя|преподаватель|фио|фио учителя|teacher") ? COLUMN_TEACHER
+        : value_is(text, "балл*|ранг*|трудность|сложность")                       ? COLUMN_IDLE
+        : value_is(text, "предмет|subject")                                       ? COLUMN_LESSON
+                                                                                  : COLUMN_UNKNOWN;
+}
+
+static bool is_teacher(const char *text)
+{
+    const char *last = strrchr(text, ' ');
+    return last != NULL && (strchr(last, '.') != NULL || person_name_is_patronymic(last + 1)) &&
+        person_name_words(text) > 1;
 }
 
 struct census {
-    size_t filled, classes, weekdays, numbers, labels;
-    const char *last; /* The last cell that is not empty. */
+    size_t filled, classes, weekdays, numbers, labels, teachers;
 };
 
 static struct census count_cells(const struct sheet *sheet, size_t row)
 {
-    struct census census = {.last = ""};
+    struct census census = {0};
     for (size_t column = 0; column < sheet->rows[row].count; column++) {
         const char *text = sheet_text(sheet, row, column);
         struct position position = {0};
@@ -94,7 +124,6 @@ static struct census count_cells(const struct sheet *sheet, size_t row)
             continue;
         }
         census.filled++;
-        census.last = text;
         if (role_of(text) != COLUMN_UNKNOWN) {
             census.labels++;
         } else if (timetable_slot(text, &position.slot)) {
@@ -103,6 +132,8 @@ static struct census count_cells(const struct sheet *sheet, size_t row)
             census.classes++;
         } else if (timetable_weekday(text, &position.weekday)) {
             census.weekdays++;
+        } else if (census.labels > 0 && is_teacher(text)) {
+            census.teachers++;
         }
     }
     return census;
@@ -115,6 +146,11 @@ static bool is_header(const struct census *c)
     size_t others = c->filled - c->classes - c->weekdays - c->numbers - c->labels;
     size_t named = c->classes + c->weekdays;
     bool is_lesson = others > 0 && c->labels == 0 && (c->numbers > 0 || c->weekdays == 1);
+    /* Beside «День» and «Урок» there may be columns that mean nothing to us. */
+    if (c->labels > 0 && c->numbers == 0 &&
+        ((c->classes >= 2 && others <= 2 * named) || (c->teachers >= 2 && others == c->teachers))) {
+        return true;
+    }
     return !is_lesson && 2 * others <= named &&
         (c->classes >= 2 || c->weekdays >= 2 || (named == 1 && c->labels > 0));
 }
@@ -135,6 +171,10 @@ bool timetable_grid_fits(const struct sheet *sheet)
 static bool read_name(const char *text, const struct census *census, struct position *named)
 {
     if (read_class(text, &named->class_title) || timetable_weekday(text, &named->weekday)) {
+        return true;
+    }
+    if (census->teachers >= 2 && census->classes == 0 && is_teacher(text)) {
+        named->teacher = text;
         return true;
     }
     return census->classes > 0
@@ -190,7 +230,8 @@ static void end_lesson(struct grid *grid, struct grid_column *column)
     const struct listed_hour at = {.place = column->cell_place,
         .class_title = column->cell_position.class_title,
         .weekday = column->cell_position.weekday,
-        .slot = column->cell_position.slot};
+        .slot = column->cell_position.slot,
+        .shift = column->cell_position.shift};
     timetable_cell_add(&column->cell, &at, grid->list, grid->notes);
     column->cell = (struct timetable_cell){0};
     column->cell_place = (struct place){0};
@@ -208,12 +249,12 @@ static void read_margin(struct grid *grid, size_t row, size_t i, struct position
 {
     const char *text = sheet_spread(grid->sheet, row, i);
     struct listed_bell bell;
-    bool is_known =
-        timetable_weekday(text, &named->weekday) || read_class(text, &named->class_title);
+    bool is_known = timetable_weekday(text, &named->weekday) ||
+        read_class(text, &named->class_title) || value_has(text, "смена");
     if (!is_known && timetable_slot(text, &named->slot)) {
         /* Where a day has its name in the middle of its rows, they must not get the day before. */
-        if (named->slot < grid->position.slot && named->weekday == 0 &&
-            named->class_title.grade == 0) {
+        if (named->slot % TIMETABLE_SLOT_ZERO < grid->position.slot % TIMETABLE_SLOT_ZERO &&
+            named->weekday == 0 && named->class_title.grade == 0) {
             grid->position.weekday = 0;
         }
         grid->position.slot = named->slot;
@@ -221,7 +262,7 @@ static void read_margin(struct grid *grid, size_t row, size_t i, struct position
     }
     overlay(&grid->position, named);
     if (timetable_bell(text, &bell)) {
-        timetable_list_add_bell(grid->list, named->slot, bell);
+        grid->position.shift = timetable_list_add_bell(grid->list, named->slot, bell);
     } else if (!is_known && text[0] != '\0' && !value_time(text, &bell.from_minute)) {
         /* The row must not get the class or the day of the row above. */
         grid->position = (struct position){0};
@@ -239,8 +280,57 @@ static const char *take_slot(const char *text, unsigned *slot)
     if (digits != 1 || (text[1] != '.' && text[1] != ')') || isdigit((unsigned char)text[2])) {
         return text;
     }
-    *slot = (unsigned)(text[0] - '0');
+    *slot = text[0] != '0' ? (unsigned)(text[0] - '0') : TIMETABLE_SLOT_ZERO;
     return text + 2;
+}
+
+/* «5А Алгебра», «5а-Химия», «10 Б». Returns the rest, or NULL if the text begins with no class. */
+static const char *take_class(const char *text, struct class_title *title)
+{
+    char words[2][VALUE_WORD_SIZE];
+    char name[2 * VALUE_WORD_SIZE];
+    const char *rest = text;
+    if (!isdigit((unsigned char)text[0]) || !value_next_word(&rest, words[0]) ||
+        !value_next_word(&rest, words[1]) || strlen(words[1]) > strlen("А") ||
+        isdigit((unsigned char)words[1][0]) || rest - text > (ptrdiff_t)strlen("10 «А»")) {
+        return NULL;
+    }
+    (void)snprintf(name, sizeof name, "%s%s", words[0], words[1]);
+    return value_class(name, title) ? rest + strspn(rest, " -:") : NULL;
+}
+
+static void read_lesson_of_teacher(
+    struct grid *grid, size_t row, size_t i, struct grid_column *column)
+{
+    struct position position = grid->position;
+    struct timetable_cell *cell = &column->cell;
+    const char *text = sheet_spread(grid->sheet, row, i);
+    const char *rest = take_class(text, &position.class_title);
+    if (rest == NULL && column != &grid->columns[i]) {
+        timetable_cell_read(cell, text, grid->notes);
+        return;
+    }
+    end_lesson(grid, column);
+    /* «5А, 5Б» is a lesson of two classes. */
+    if (rest == NULL || take_class(rest + strspn(rest, ",+ "), &(struct class_title){0}) != NULL) {
+        if (!value_is_none(text)) {
+            notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i),
+                NOTES_IN(grid->notes, "'%s' is not read: a cell must begin with one class",
+                    "«%s» не прочитано: клетка должна начинаться с одного класса"),
+                notes_excerpt(grid->notes, text));
+        }
+        return;
+    }
+    overlay(&position, &column->position);
+    column->cell_position = position;
+    column->cell_place = sheet_place(grid->sheet, row, i);
+    timetable_cell_read(cell, rest, grid->notes);
+    if (cell->subjects.count == 0) {
+        cell->subjects = (struct cell_parts){{grid->subject != NULL ? grid->subject : ""}, 1};
+    }
+    if (cell->teachers.count == 0 && position.teacher != NULL) {
+        cell->teachers = (struct cell_parts){{position.teacher}, 1};
+    }
 }
 
 static void read_lesson(struct grid *grid, size_t row, size_t i, struct grid_column *column)
@@ -259,6 +349,11 @@ static void read_lesson(struct grid *grid, size_t row, size_t i, struct grid_col
     timetable_cell_read(&column->cell, text, grid->notes);
 }
 
+static bool has_position(const struct grid_column *column)
+{
+    return !is_same(&column->position, &(struct position){0});
+}
+
 static void read_row(struct grid *grid, size_t row)
 {
     struct position named = {0};
@@ -267,13 +362,21 @@ static void read_row(struct grid *grid, size_t row)
         struct grid_column *column = &grid->columns[i];
         if (column->role == COLUMN_MARGIN) {
             read_margin(grid, row, i, &named);
+        } else if (grid->is_of_teachers && !has_position(column)) {
+            /* An empty cell means the same as in the row above, but not for another teacher. */
+            const char *text = sheet_spread(grid->sheet, row, i);
+            if (column->role == COLUMN_TEACHER && text[0] != '\0') {
+                grid->position.teacher = text;
+                grid->subject = NULL;
+            }
+            grid->subject = column->role == COLUMN_LESSON && text[0] != '\0' ? text : grid->subject;
         } else if (column->role == COLUMN_LESSON) {
             /* All columns of one class and time make one cell: its groups, or its room. */
             if (lesson == NULL || !is_same(&lesson->position, &column->position)) {
                 lesson = column;
             }
-            read_lesson(grid, row, i, lesson);
-        } else if (column->role != COLUMN_UNKNOWN && lesson != NULL) {
+            (grid->is_of_teachers ? read_lesson_of_teacher : read_lesson)(grid, row, i, lesson);
+        } else if (column->role < COLUMN_IDLE && lesson != NULL) {
             struct timetable_cell *cell = &lesson->cell;
             struct cell_parts *parts = column->role == COLUMN_ROOM ? &cell->rooms : &cell->teachers;
             const char *text = parts->count == 0 ? sheet_spread(grid->sheet, row, i)
@@ -283,59 +386,211 @@ static void read_row(struct grid *grid, size_t row)
     }
 }
 
-/* Whether the only cell of a row stands apart from the lessons, and so names a day or a class, or
- * is a remark. */
-static bool is_apart(const struct grid *grid, size_t row, const struct census *census)
+/* ---- the tables ---- */
+
+static bool is_above_header(const struct sheet *sheet, size_t row)
 {
-    if (census->filled != 1) {
-        return false;
-    }
-    enum column_role role = grid->columns[grid->sheet->rows[row].count - 1].role;
-    return census->weekdays + census->classes == 1 ? role != COLUMN_ROOM
-                                                   : census->numbers == 0 && role == COLUMN_MARGIN;
+    const struct census next =
+        row + 1 < sheet->row_count ? count_cells(sheet, row + 1) : (struct census){0};
+    return is_header(&next);
 }
 
-static void read_apart(struct grid *grid, size_t row, const struct census *census)
+static enum table_row_kind kind_of(const struct grid *grid, size_t row, const struct census *census)
 {
+    const struct sheet *sheet = grid->sheet;
+    size_t first;
+    (void)table_filled(sheet, row, &first);
+    const char *text = sheet_text(sheet, row, first);
+    const enum column_role role = grid->columns[first].role;
+    if (census->labels == census->filled) {
+        return TABLE_OTHER; /* «Урок | | День недели» above the next header */
+    }
+    if (!grid->has_header ||
+        (census->filled == 1 && census->weekdays + census->classes == 1 ? role != COLUMN_ROOM
+                                                                        : census->numbers == 0 &&
+                    ((census->filled == 1 && role == COLUMN_MARGIN) ||
+                        value_begins(text, "расписание")))) {
+        return TABLE_HEADING;
+    }
+    /* Above the lessons of a column there may be a heading too. */
+    const bool stands_apart = census->filled == 1
+        ? sheet->rows[row].number > sheet->rows[row - 1].number + 1 ||
+            value_has(text, "класс|смена")
+        : census->filled <= 3 && value_has(text, "класс");
+    return stands_apart && census->numbers == 0 && is_above_header(sheet, row) ? TABLE_HEADING
+                                                                               : TABLE_DATA;
+}
+
+static unsigned slot_of_row(const struct sheet *sheet, size_t row)
+{
+    unsigned slot = 0;
+    for (size_t column = 0; column < MARGIN_COLUMNS && slot == 0; column++) {
+        (void)timetable_slot(sheet_text(sheet, row, column), &slot);
+    }
+    return slot % TIMETABLE_SLOT_ZERO;
+}
+
+/* «Большая перемена» between the third and the fourth lesson begins no table. */
+static void report_headings(
+    const struct sheet *sheet, enum table_row_kind *kinds, struct notes *notes)
+{
+    unsigned slot = 0;
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        if (kinds[row] != TABLE_HEADING) {
+            const unsigned own = kinds[row] == TABLE_DATA ? slot_of_row(sheet, row) : 0;
+            slot = own != 0 || kinds[row] == TABLE_HEADER ? own : slot;
+            continue;
+        }
+        const char *text = finder_row_text(sheet, row, notes);
+        const struct title title = title_read(text, (struct title_subjects){0}, notes);
+        if (!title_has_facts(&title.facts)) {
+            notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, row, SHEET_WHOLE),
+                NOTES_IN(notes, "%s is a title or a remark", "«%s» – заголовок или примечание"),
+                notes_excerpt(notes, text));
+            kinds[row] = slot != 0 && slot_of_row(sheet, row + 1) > slot ? TABLE_OTHER : kinds[row];
+        }
+    }
+}
+
+/* In a grid of teachers a row of lessons is full of classes, as a header is. */
+static bool is_begun_as_lesson(const struct grid *grid, size_t row, const struct census *census)
+{
+    bool is_begun = false;
+    for (size_t i = 0; i < grid->sheet->width && !has_position(&grid->columns[i]); i++) {
+        const enum column_role role = grid->columns[i].role;
+        is_begun |= role == COLUMN_TEACHER ||
+            (role == COLUMN_MARGIN &&
+                timetable_slot(sheet_text(grid->sheet, row, i), &(unsigned){0}));
+    }
+    return is_begun && grid->has_header && census->labels == 0 && census->weekdays < 2;
+}
+
+static void sort_rows(struct grid grid, enum table_row_kind *kinds)
+{
+    struct notes silent;
+    notes_init(&silent, grid.notes->arena, grid.notes->language);
+    grid.notes = &silent;
+    for (size_t row = 0; row < grid.sheet->row_count; row++) {
+        const struct census c = count_cells(grid.sheet, row);
+        /* The second line of a header has «Предмет | Каб.», or the numbers of the lessons. */
+        const bool goes_on = grid.is_in_header && c.filled > 1 &&
+            !timetable_slot(sheet_text(grid.sheet, row, 0), &(unsigned){0}) &&
+            (c.labels + c.numbers == c.filled || (c.labels >= 2 && c.numbers + c.weekdays == 0));
+        if (goes_on || (is_header(&c) && !is_begun_as_lesson(&grid, row, &c))) {
+            read_header(&grid, row, &c);
+            kinds[row] = TABLE_HEADER;
+        } else {
+            grid.is_in_header = false;
+            kinds[row] = kind_of(&grid, row, &c);
+        }
+    }
+}
+
+/* A grid may repeat its numbers of lessons before each class, in a column without a heading. */
+static bool repeats_margin(const struct grid *grid, const struct found_table *found, size_t column)
+{
+    size_t repeats = 0;
+    for (size_t row = found->header; row < found->end; row++) {
+        const char *text = sheet_text(grid->sheet, row, column);
+        bool is_repeated = false;
+        for (size_t i = 0; i < column && i < MARGIN_COLUMNS && text[0] != '\0'; i++) {
+            is_repeated |= grid->columns[i].role == COLUMN_MARGIN &&
+                strcmp(text, sheet_text(grid->sheet, row, i)) == 0;
+        }
+        if (text[0] != '\0' && !is_repeated && found->kinds[row] <= TABLE_HEADER) {
+            return false;
+        }
+        repeats += is_repeated;
+        row = row + 1 == found->header_end && found->begin > row ? found->begin - 1 : row;
+    }
+    return repeats > 0;
+}
+
+/* Finds what the rows and the columns of a table tell themselves. */
+static void look_at_table(struct grid *grid, struct timetable_table *table)
+{
+    const struct found_table *found = table->found;
+    struct position told = {0};
+    size_t cells = 0;
+    size_t with_class = 0;
+    for (size_t i = 0; i < grid->sheet->width; i++) {
+        struct grid_column *column = &grid->columns[i];
+        if (column->role != COLUMN_MARGIN && repeats_margin(grid, found, i)) {
+            column->role = COLUMN_IDLE;
+        }
+        overlay(&told, &column->position);
+        for (size_t row = found->begin; row < found->end; row++) {
+            const char *text =
+                found->kinds[row] == TABLE_DATA ? sheet_spread(grid->sheet, row, i) : "";
+            if (text[0] != '\0' && column->role == COLUMN_MARGIN) {
+                (void)(timetable_weekday(text, &told.weekday) ||
+                    read_class(text, &told.class_title));
+            } else if (text[0] != '\0' && column->role == COLUMN_LESSON && has_position(column)) {
+                cells++;
+                with_class += take_class(text, &(struct class_title){0}) != NULL;
+            }
+        }
+    }
+    grid->is_of_teachers = told.class_title.grade == 0 && 2 * with_class > cells;
+    table->needs_class = told.class_title.grade == 0 && !grid->is_of_teachers;
+    table->needs_weekday = told.weekday == 0;
+}
+
+static void read_table(
+    struct grid *grid, const struct found_table *found, const struct timetable_options *options)
+{
+    const struct position above = grid->position;
+    struct timetable_table table = {
+        found, .class_title = above.class_title, .weekday = above.weekday};
+    struct notes *notes = grid->notes;
+    struct notes silent;
+    notes_init(&silent, notes->arena, notes->language);
+    grid->notes = found->header >= found->begin ? notes : &silent;
+    grid->position = (struct position){0};
+    grid->is_in_header = false;
+    for (size_t row = found->header; row < found->header_end; row++) {
+        const struct census census = count_cells(grid->sheet, row);
+        read_header(grid, row, &census);
+    }
+    const struct position corner = grid->position;
+    grid->notes = notes;
+    look_at_table(grid, &table);
+    table.needs_class &= corner.class_title.grade == 0;
+    table.needs_weekday &= corner.weekday == 0;
+    const bool is_read = timetable_list_begin(grid->list, &table, options);
+    grid->position = (struct position){
+        .class_title = table.class_title, .weekday = table.weekday, .teacher = found->facts.person};
+    grid->subject = found->facts.subject;
+    if (found->header >= found->begin || found->own.weekday + found->own.class_title.grade == 0) {
+        overlay(&grid->position, &corner);
+    }
+    const size_t first = grid->list->count;
+    for (size_t row = found->begin; is_read && row < found->end && !grid->list->is_full; row++) {
+        if (found->kinds[row] == TABLE_DATA) {
+            read_row(grid, row);
+        }
+    }
     end_lessons(grid);
-    bool is_read = census->filled == 1 &&
-        (timetable_weekday(census->last, &grid->position.weekday) ||
-            value_class_within(census->last, &grid->position.class_title));
-    if (is_read) {
-        grid->position.slot = 0;
-    } else {
-        notes_add(grid->notes, NOTE_NOT_READ, sheet_place(grid->sheet, row, SHEET_WHOLE),
-            NOTES_IN(grid->notes, "%s is a title or a remark", "«%s» – заголовок или примечание"),
-            notes_excerpt(grid->notes, census->last));
+    for (size_t i = first; i < grid->list->count && found->facts.shift != 0; i++) {
+        grid->list->at[i].shift = found->facts.shift;
     }
 }
 
 void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
-    struct class_title class_title, struct notes *notes)
+    const struct timetable_options *options, struct notes *notes)
 {
     struct grid grid = {.list = list,
         .sheet = sheet,
         .notes = notes,
-        .columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *grid.columns),
-        .position.class_title = class_title};
-    for (size_t row = 0; grid.columns != NULL && row < sheet->row_count && !list->is_full; row++) {
-        const struct census census = count_cells(sheet, row);
-        /* The second line of a header has «Предмет | Каб.», or the numbers of the lessons. */
-        bool goes_on = grid.is_in_header && census.filled > 1 &&
-            census.labels + census.numbers == census.filled;
-        if (goes_on || is_header(&census)) {
-            end_lessons(&grid);
-            read_header(&grid, row, &census);
-            continue;
-        }
-        grid.is_in_header = false;
-        if (!grid.has_header || is_apart(&grid, row, &census)) {
-            read_apart(&grid, row, &census);
-        } else {
-            read_row(&grid, row);
-        }
+        .columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *grid.columns)};
+    enum table_row_kind *kinds = arena_alloc(notes->arena, sheet->row_count * sizeof *kinds);
+    if (grid.columns == NULL || kinds == NULL) {
+        return;
     }
-    if (grid.columns != NULL) {
-        end_lessons(&grid);
+    sort_rows(grid, kinds);
+    report_headings(sheet, kinds, notes);
+    const struct found_tables found = timetable_list_cut(sheet, kinds, options, notes);
+    for (size_t i = 0; i < found.count; i++) {
+        read_table(&grid, &found.at[i], options);
     }
 }

@@ -37,7 +37,7 @@ bool timetable_slot(const char *text, unsigned *slot)
     bool is_slot = *end == '\0' || strcmp(end, ".") == 0 || strcmp(end, ")") == 0 ||
         value_is(end, "урок|й урок|ур") || strcmp(end, "-й") == 0 ||
         ((*end == ' ' || (*end == '.' && end[1] == ' ')) && timetable_bell(end, &bell));
-    *slot = is_slot ? (unsigned)number : *slot;
+    *slot = !is_slot ? *slot : number != 0 ? (unsigned)number : TIMETABLE_SLOT_ZERO;
     return is_slot;
 }
 
@@ -76,33 +76,88 @@ bool timetable_bell(const char *text, struct listed_bell *bell)
     return count == 2 && minutes[0] < minutes[1];
 }
 
-void timetable_list_add_bell(struct timetable_list *list, unsigned slot, struct listed_bell bell)
+static unsigned counted_slot(const struct timetable_list *list, unsigned slot)
 {
-    if (slot > 0 && slot <= TIMETABLE_SLOTS_MAX) {
-        struct listed_bell *known = &list->bells[slot];
+    return slot == 0 ? 0 : slot % TIMETABLE_SLOT_ZERO + list->counts_from_zero;
+}
+
+unsigned timetable_list_add_bell(
+    struct timetable_list *list, unsigned slot, struct listed_bell bell)
+{
+    /* Counted back by lessons with their breaks, a second shift begins after eleven. */
+    enum { LESSON_MINUTES = 55, ELEVEN = 11 * 60 };
+    const unsigned shift =
+        bell.from_minute + LESSON_MINUTES >= ELEVEN + slot % TIMETABLE_SLOT_ZERO * LESSON_MINUTES
+        ? 2
+        : 1;
+    const unsigned counted = counted_slot(list, slot);
+    if (counted > 0 && counted <= TIMETABLE_SLOTS_MAX) {
+        struct listed_bell *known = &list->bells[shift - 1][counted];
         list->bells_differ |= known->to_minute != 0 &&
             (known->from_minute != bell.from_minute || known->to_minute != bell.to_minute);
         *known = bell;
     }
+    return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
+}
+
+struct found_tables timetable_list_cut(const struct sheet *sheet, const enum table_row_kind *kinds,
+    const struct timetable_options *options, struct notes *notes)
+{
+    struct found_tables found = {0};
+    const struct finder_options finder = {
+        .class_title = options->class_title, .skips_file_name = options->class_title.grade != 0};
+    finder_cut(&found, sheet, kinds, &finder, notes);
+    return found;
+}
+
+bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
+    const struct timetable_options *options)
+{
+    const struct found_table *found = table->found;
+    if (found->is_cut_off || found->own.class_title.grade != 0 || table->class_title.grade == 0) {
+        table->class_title = found->facts.class_title;
+    }
+    if (found->is_cut_off || found->own.weekday != 0 || table->weekday == 0) {
+        table->weekday = found->facts.weekday;
+    }
+    list->has_said_lack = false;
+    return options->settle == NULL || options->settle(options->arg, table);
+}
+
+static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct notes *notes)
+{
+    if (hour->class_title.grade == 0) {
+        return NOTES_IN(notes, "has no class", "не указан класс");
+    }
+    if (hour->subject[0] == '\0') {
+        return NOTES_IN(notes, "has no subject: give the table a column «Предмет»",
+            "не указан предмет: добавьте столбец «Предмет»");
+    }
+    if (!hour->is_of_load && hour->weekday == 0) {
+        return NOTES_IN(notes, "has no weekday: it must stand in the first row of its day",
+            "не указан день недели: он должен стоять в первой строке дня");
+    }
+    return !hour->is_of_load && (hour->slot == 0 || slot > TIMETABLE_SLOTS_MAX)
+        ? NOTES_IN(notes, "has no number: lessons count from 1",
+              "не указан номер: уроки считают с первого")
+        : NULL;
 }
 
 void timetable_list_add(
     struct timetable_list *list, const struct listed_hour *hour, struct notes *notes)
 {
-    const char *lack = NULL;
-    if (hour->class_title.grade == 0) {
-        lack = NOTES_IN(notes, "has no class", "не указан класс");
-    } else if (hour->weekday == 0) {
-        lack = NOTES_IN(notes, "has no weekday: it must stand in the first row of its day",
-            "не указан день недели: он должен стоять в первой строке дня");
-    } else if (hour->slot == 0 || hour->slot > TIMETABLE_SLOTS_MAX) {
-        lack = NOTES_IN(notes, "has no number: lessons count from 1",
-            "не указан номер: уроки считают с первого");
-    }
-    if (lack != NULL) {
+    const unsigned slot = counted_slot(list, hour->slot);
+    const char *lack = lack_of(hour, slot, notes);
+    if (lack != NULL && !list->has_said_lack) {
         notes_add(notes, NOTE_FAULT, hour->place,
             NOTES_IN(notes, "the lesson %s %s", "у урока «%s» %s"),
-            notes_excerpt(notes, hour->subject), lack);
+            notes_excerpt(notes, hour->subject[0] != '\0' ? hour->subject : hour->teacher), lack);
+        list->has_said_lack = true;
+    }
+    if (hour->slot == TIMETABLE_SLOT_ZERO && list->zero_place.row == 0) {
+        list->zero_place = hour->place;
+    }
+    if (lack != NULL || (slot == 0 && !hour->is_of_load)) {
         return;
     }
     if (list->count == TIMETABLE_HOURS_MAX) {
@@ -119,7 +174,8 @@ void timetable_list_add(
         arena_grow(notes->arena, list->at, list->count, sizeof *at, &list->room);
     if (at != NULL) {
         list->at = at;
-        at[list->count++] = *hour;
+        at[list->count] = *hour;
+        at[list->count++].slot = slot;
     }
 }
 
@@ -130,18 +186,39 @@ static bool is_list(const struct table *table)
     return table_column(table, SUBJECT) != SHEET_WHOLE && table_column(table, SLOT) != SHEET_WHOLE;
 }
 
-/* Without a column «Урок», a column «№» beside the weekday has the number of the lesson. */
+static bool has_day_as_heading(const struct sheet *sheet, struct notes *notes)
+{
+    unsigned weekday;
+    bool has_day = sheet->title != NULL && timetable_weekday(sheet->title, &weekday);
+    for (size_t row = 0; row < sheet->row_count && row < SAMPLE_ROWS && !has_day; row++) {
+        size_t first;
+        has_day = table_filled(sheet, row, &first) == 1 &&
+            title_read(sheet_text(sheet, row, first), (struct title_subjects){0}, notes)
+                    .facts.weekday != 0;
+    }
+    return has_day;
+}
+
+/* «№» and «Название» may head anything. They are of lessons beside a weekday, or below one. */
 static bool find_list(struct table *table, const struct sheet *sheet,
     const struct table_choices *choices, struct notes *notes)
 {
     if (!table_find(table, sheet, &form, choices, notes)) {
         return false;
     }
-    size_t next = table_column(table, WEEKDAY) + 1;
-    if (next > 0 && next < sheet->width && table_column(table, SLOT) == SHEET_WHOLE &&
-        strcmp(table->headings[next], "№") == 0 &&
-        table_chosen(choices, sheet, SHEET_WHOLE, next) == NULL) {
-        table->fields[next] = SLOT;
+    const bool is_below_day =
+        table->has_header && !is_list(table) && has_day_as_heading(sheet, notes);
+    for (size_t at = 0; at < sheet->width; at++) {
+        const char *heading = table->headings[at];
+        const bool is_beside_day = at > 0 && table->fields[at - 1] == WEEKDAY;
+        const int field = value_is(heading, "№|№ п/п|номер") ? SLOT
+            : value_is(heading, "название|наименование")     ? SUBJECT
+                                                             : TABLE_NOT_READ;
+        if (field != TABLE_NOT_READ && (is_below_day || (is_beside_day && field == SLOT)) &&
+            table_column(table, field) == SHEET_WHOLE &&
+            table_chosen(choices, sheet, SHEET_WHOLE, at) == NULL) {
+            table->fields[at] = field;
+        }
     }
     return true;
 }
@@ -173,49 +250,77 @@ static bool read_time(
     return wrong == FIELDS;
 }
 
-/* A row of one cell may name the day or the class of the rows below it. */
-static bool read_heading(const struct sheet *sheet, size_t row, struct listed_hour *at)
+/* A row of one cell is a heading, unless it goes on with the lesson above it. */
+static bool is_heading(const struct table *table, size_t row)
 {
-    const char *text = sheet_text(sheet, row, sheet->rows[row].count - 1);
-    for (size_t column = 0; column + 1 < sheet->rows[row].count; column++) {
-        if (sheet_text(sheet, row, column)[0] != '\0') {
-            return false;
-        }
-    }
-    return !timetable_slot(text, &(unsigned){0}) &&
-        (timetable_weekday(text, &at->weekday) || value_class_within(text, &at->class_title));
+    size_t first;
+    struct class_title title;
+    const bool is_alone = table_filled(table->sheet, row, &first) == 1;
+    const char *text = sheet_text(table->sheet, row, first);
+    const int field = table->fields[first];
+    return is_alone && !timetable_slot(text, &(unsigned){0}) &&
+        (timetable_weekday(text, &(unsigned){0}) || value_class_within(text, &title) ||
+            value_has(text, "расписание|смена") ||
+            (first == 0 && field != SUBJECT && field != TEACHER));
 }
 
-static void read_list(
-    struct timetable_list *list, struct table *table, struct listed_hour at, struct notes *notes)
+static void read_row(struct timetable_list *list, const struct table *table, size_t row,
+    struct listed_hour *at, struct notes *notes)
 {
-    for (size_t row = 0; row < table->sheet->row_count; row++) {
-        enum table_row_kind *kind = &table->kinds[row];
-        if (*kind != TABLE_HEADER && read_heading(table->sheet, row, &at)) {
-            *kind = *kind == TABLE_TITLE ? TABLE_TITLE : TABLE_HEADING;
+    struct timetable_cell cell = {0};
+    struct listed_bell bell;
+    const char *subject = table_text(table, row, SUBJECT);
+    timetable_cell_read(&cell, subject, notes);
+    if (table_column(table, ROOM) != SHEET_WHOLE && cell.subjects.count == 1 &&
+        cell.teachers.count + cell.groups.count + cell.weeks[0] == 0) {
+        /* With a column for the room, «Проект 2» is a whole name. */
+        cell = (struct timetable_cell){.subjects = {{subject}, 1}};
+    }
+    timetable_cell_take(&cell, &cell.teachers, table_text(table, row, TEACHER), notes);
+    timetable_cell_take(&cell, &cell.rooms, table_text(table, row, ROOM), notes);
+    if (!value_is(table_text(table, row, GROUP), "весь класс|все|entire class")) {
+        timetable_cell_take(&cell, &cell.groups, table_text(table, row, GROUP), notes);
+    }
+    struct listed_hour hour = *at;
+    if (timetable_bell(table_text(table, row, TIME), &bell)) {
+        const unsigned shift = timetable_list_add_bell(list, at->slot, bell);
+        hour.shift = hour.shift != 0 ? hour.shift : shift;
+    }
+    hour.place = table_place(table, row, SUBJECT);
+    timetable_cell_add(&cell, &hour, list, notes);
+}
+
+static void read_list(struct timetable_list *list, struct table *table,
+    const struct timetable_options *options, struct notes *notes)
+{
+    const struct sheet *sheet = table->sheet;
+    struct listed_hour at = {0};
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        const struct title title = table->kinds[row] == TABLE_TITLE
+            ? title_read(finder_row_text(sheet, row, notes), (struct title_subjects){0}, notes)
+            : (struct title){0};
+        if (title_has_facts(&title.facts) ||
+            (table->kinds[row] == TABLE_DATA && is_heading(table, row) &&
+                table_chosen(table->choices, sheet, row, SHEET_WHOLE) == NULL)) {
+            table->kinds[row] = TABLE_HEADING;
         }
-        if (*kind != TABLE_DATA || !read_time(table, row, &at, notes)) {
-            continue;
+    }
+    const struct found_tables found = timetable_list_cut(sheet, table->kinds, options, notes);
+    for (size_t i = 0; i < found.count; i++) {
+        struct timetable_table next = {.found = &found.at[i],
+            .needs_class = table_column(table, CLASS) == SHEET_WHOLE,
+            .needs_weekday = table_column(table, WEEKDAY) == SHEET_WHOLE,
+            .class_title = at.class_title,
+            .weekday = at.weekday};
+        const bool is_read = timetable_list_begin(list, &next, options);
+        at.class_title = next.class_title;
+        at.weekday = next.weekday;
+        at.shift = next.found->facts.shift;
+        for (size_t row = next.found->begin; is_read && row < next.found->end; row++) {
+            if (table->kinds[row] == TABLE_DATA && read_time(table, row, &at, notes)) {
+                read_row(list, table, row, &at, notes);
+            }
         }
-        struct timetable_cell cell = {0};
-        struct listed_bell bell;
-        const char *subject = table_text(table, row, SUBJECT);
-        timetable_cell_read(&cell, subject, notes);
-        if (table_column(table, ROOM) != SHEET_WHOLE && cell.subjects.count == 1 &&
-            cell.teachers.count + cell.groups.count + cell.weeks[0] == 0) {
-            /* With a column for the room, «Проект 2» is a whole name. */
-            cell = (struct timetable_cell){.subjects = {{subject}, 1}};
-        }
-        timetable_cell_take(&cell, &cell.teachers, table_text(table, row, TEACHER), notes);
-        timetable_cell_take(&cell, &cell.rooms, table_text(table, row, ROOM), notes);
-        if (!value_is(table_text(table, row, GROUP), "весь класс|все|entire class")) {
-            timetable_cell_take(&cell, &cell.groups, table_text(table, row, GROUP), notes);
-        }
-        if (timetable_bell(table_text(table, row, TIME), &bell)) {
-            timetable_list_add_bell(list, at.slot, bell);
-        }
-        at.place = table_place(table, row, SUBJECT);
-        timetable_cell_add(&cell, &at, list, notes);
     }
     table_report(table, notes);
 }
@@ -247,24 +352,24 @@ bool timetable_list_fits(const struct sheet *sheet, struct notes *notes)
     struct table table;
     notes_init(&silent, notes->arena, notes->language);
     return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) ||
-        (find_list(&table, sheet, NULL, &silent) && is_list(&table));
+        (find_list(&table, sheet, NULL, &silent) && is_list(&table)) ||
+        teaching_load_fits(sheet, notes);
 }
 
 void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
-    const struct table_choices *choices, struct class_title class_title, struct notes *notes)
+    const struct timetable_options *options, struct notes *notes)
 {
     struct table table;
+    const struct table_choices *choices = options->choices;
     if (!table_wants(choices, sheet, notes)) {
         return;
     }
-    /* «Лист1» and "2" name no class. */
-    struct class_title named;
-    if (sheet->title != NULL && value_class_within(sheet->title, &named) &&
-        (named.letter[0] != '\0' || value_has(sheet->title, "класс*"))) {
-        class_title = named;
+    if (teaching_load_fits(sheet, notes)) {
+        teaching_load_read(list, sheet, options, notes);
+        return;
     }
     if (timetable_grid_fits(sheet)) {
-        timetable_grid_read(list, sheet, class_title, notes);
+        timetable_grid_read(list, sheet, options, notes);
         return;
     }
     struct table *tables = arena_grow(
@@ -277,7 +382,7 @@ void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
         return;
     }
     if (is_list(&table)) {
-        read_list(list, &table, (struct listed_hour){.class_title = class_title}, notes);
+        read_list(list, &table, options, notes);
     } else {
         notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
             NOTES_IN(notes,

@@ -2,16 +2,18 @@
  * nothing of the journal; ../timetable/ finds the classes, subjects and teachers.
  *
  * A table is a list with a lesson in each row, or a grid. A grid has classes, weekdays or both
- * over its columns, and the rest of a lesson's place at the beginning of its row.
+ * over its columns, and the rest of a lesson's place at the beginning of its row. In a
+ * grid of teachers each cell begins with its class. A teaching load gives hours without a time.
  *
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 #define DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 
-#include "documents/tables/table.h"
-#include "documents/tables/values.h"
+#include "documents/tables/finder.h"
 
-enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000 };
+enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000, TIMETABLE_SHIFTS = 2 };
+/* For the readers: the lesson 0. The slot 0 means that there is none. */
+enum { TIMETABLE_SLOT_ZERO = 1000 };
 
 struct listed_hour {
     struct place place;
@@ -19,6 +21,8 @@ struct listed_hour {
     unsigned weekday; /* 1 is Monday. */
     unsigned slot;    /* From 1 to TIMETABLE_SLOTS_MAX. */
     unsigned week;    /* As in TimetableHour. */
+    unsigned shift;   /* 0 if neither a heading nor the time of the lesson tells it. */
+    bool is_of_load;  /* It only says who teaches, and has neither weekday nor slot. */
     /* As the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
     const char *group; /* "1", "2", «мальчики»; "" for the whole class. */
@@ -32,8 +36,13 @@ struct listed_bell {
 struct timetable_list {
     struct listed_hour *at;
     size_t count, room;
-    struct listed_bell bells[TIMETABLE_SLOTS_MAX + 1]; /* By slot. */
-    bool bells_differ;                                 /* The file gives one slot several times. */
+    struct listed_bell bells[TIMETABLE_SHIFTS]
+                            [TIMETABLE_SLOTS_MAX + 1]; /* By shift - 1 and slot. */
+    bool bells_differ; /* The file gives one slot of a shift several times. */
+    /* The journal has no lesson 0. The caller sets this to count all lessons from it. */
+    bool counts_from_zero;
+    struct place zero_place; /* Of the first lesson 0; its row is 0 if there is none. */
+    bool has_said_lack;      /* A table has one such fault, and not one for each cell. */
     bool is_full;
     /* For the screen of columns: the sheets that are lists. */
     struct table *tables;
@@ -43,10 +52,30 @@ struct timetable_list {
 /* Whether the sheet looks like a timetable. It adds no note. */
 bool timetable_list_fits(const struct sheet *sheet, struct notes *notes);
 
-/* Adds the lessons of one sheet. `choices` may be NULL. `class_title` is the class of the lessons
- * for which the sheet names none; its grade may be 0. */
+/* Whether it looks like a teaching load: teachers with their subjects, classes and hours. */
+bool teaching_load_fits(const struct sheet *sheet, struct notes *notes);
+
+/* A table that is about to be read. */
+struct timetable_table {
+    const struct found_table *found;
+    bool is_load;
+    bool needs_class, needs_weekday; /* Neither its rows nor its columns tell them. */
+    struct class_title class_title;  /* These two may be zero. */
+    unsigned weekday;
+};
+
+struct timetable_options {
+    const struct table_choices *choices; /* May be NULL. */
+    struct class_title class_title;      /* For tables whose class nothing names. May be zero. */
+    /* Is called before each table is read, and returns false to leave it out. It may change the
+     * class and the weekday. May be NULL. */
+    bool (*settle)(void *arg, struct timetable_table *table);
+    void *arg;
+};
+
+/* Adds the lessons of one sheet. */
 void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
-    const struct table_choices *choices, struct class_title class_title, struct notes *notes);
+    const struct timetable_options *options, struct notes *notes);
 
 /* Adds the lessons of an export of aSc Timetables, in the form of 2008 or of 2012. */
 void timetable_asc_read(
@@ -57,9 +86,17 @@ void timetable_asc_read(
 /* Adds the hour, or a note that says what it lacks. */
 void timetable_list_add(
     struct timetable_list *list, const struct listed_hour *hour, struct notes *notes);
-void timetable_list_add_bell(struct timetable_list *list, unsigned slot, struct listed_bell bell);
+/* Returns the shift that has this lesson at this time. */
+unsigned timetable_list_add_bell(
+    struct timetable_list *list, unsigned slot, struct listed_bell bell);
+struct found_tables timetable_list_cut(const struct sheet *sheet, const enum table_row_kind *kinds,
+    const struct timetable_options *options, struct notes *notes);
+/* `table` has the class and the weekday of the rows above it, and gets its own. Returns whether it
+ * is to be read. */
+bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
+    const struct timetable_options *options);
 
-/* "3", "3.", «3-й урок», "3 10:20-11:00". */
+/* "3", "3.", «3-й урок», "3 10:20-11:00". "0" is TIMETABLE_SLOT_ZERO. */
 bool timetable_slot(const char *text, unsigned *slot);
 /* A weekday that is written in letters, also with a date after it. */
 bool timetable_weekday(const char *text, unsigned *weekday);
@@ -69,6 +106,8 @@ bool timetable_bell(const char *text, struct listed_bell *bell);
 /* Whether the sheet has the header of a grid; and its lessons. */
 bool timetable_grid_fits(const struct sheet *sheet);
 void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
-    struct class_title class_title, struct notes *notes);
+    const struct timetable_options *options, struct notes *notes);
+void teaching_load_read(struct timetable_list *list, const struct sheet *sheet,
+    const struct timetable_options *options, struct notes *notes);
 
 #endif

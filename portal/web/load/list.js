@@ -48,6 +48,13 @@ const KINDS = {
 		go: 'Записать состав',
 		isForHeads: true
 	},
+	teaching: {
+		name: 'Нагрузка',
+		hint: 'Учитель, предмет, классы и часы. Расписание от неё не меняется.',
+		answers: {kind: 'timetable'},
+		go: 'Назначить учителей',
+		isForHeads: true
+	},
 	marks: {
 		name: 'Прежние отметки',
 		hint: 'Таблицы классов: ученики в строках, а в столбцах дни, предметы или четверти. Можно несколько файлов сразу.',
@@ -144,8 +151,8 @@ export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
  */
 function walk(root, kind, from, given, division) {
 	const isHead = me.role !== 'ROLE_SECRETARY',
-		isTimetable = kind === KINDS.timetable,
-		title = isTimetable ? 'Загрузить расписание' : kind === KINDS.marks ? 'Загрузить отметки' : 'Загрузить список',
+		isTimetable = kind.answers.kind === 'timetable',
+		title = `Загрузить ${kind === KINDS.teaching ? 'нагрузку' : isTimetable ? 'расписание' : kind === KINDS.marks ? 'отметки' : 'список'}`,
 		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
 		undoText = given ? 'Отменить запись' : 'Отменить загрузку',
 		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам', groups: 'К группам'}[from],
@@ -164,7 +171,7 @@ function walk(root, kind, from, given, division) {
 		pasted = '',
 		takeBack = '';
 	const unfolded = new Set(),
-		hasColumns = () => !takeBack && (preview.tables.length > 0 || sheets.some(s => s.table || s.hidden) || isChosen()),
+		hasColumns = () => !takeBack && (preview.tables.length > 0 || sheets.some(s => s.table) || isChosen()),
 		isChosen = () => sheets.some(s => `sheet-${s.number}` in answers),
 		asked = () => ({answers, takeBack}),
 		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
@@ -365,7 +372,7 @@ function walk(root, kind, from, given, division) {
 		/** @type {(title: string, notes: Note[]) => unknown} */
 		const count = (title, notes) => notes.some(isTaken) && `${title}: ${notes.filter(isTaken).length}.`,
 			people = kind === KINDS.pupils && newcomers(preview.new.filter(isTaken)),
-			added = people ? `Новые: ${people}.` : count(isTimetable ? 'Новых строк расписания' : 'Новых', preview.new),
+			added = people ? `Новые: ${people}.` : count(kind === KINDS.timetable ? 'Новых строк расписания' : 'Новых', preview.new),
 			named = [added, count('Изменений', preview.changed), count('Переводов', preview.moved)];
 		const marked = new Set(kind === KINDS.marks ? preview.new.flatMap(note => note.name || []) : []).size;
 		if (marked) return join([`Отметки и пропуски ${many(marked, 'ученика', 'учеников', 'учеников')}.`, ...named.slice(1)], ' ');

@@ -10,7 +10,8 @@ import {me} from '../lib/me.js';
  * @typedef {{number: number, kind: string, cells: string[], read: string[]}} Row
  * @typedef {{fields: string[][], columns: string[], rows: Row[], dataRows: number}} Table
  * @typedef {{number: number, title?: string, hidden: boolean, table?: Table}} Sheet
- * @typedef {{what: string, label: string, key: string, state: string, value?: string, question?: string, choices: number}} Setting
+ * @typedef {{what: string, label: string, key: string, state: string, value?: string, question?: string, input?: string,
+ *   choices: number}} Setting
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
  *   left_out: boolean, summary: string, settings: Setting[], head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |

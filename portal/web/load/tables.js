@@ -13,7 +13,7 @@ import {sentence} from './preview.js';
 const ROWS_AT_FIRST = 3,
 	TABLES_UNFOLDED = 10;
 /** @type {Record<string, string>} */
-const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание'};
+const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание', teaching: 'Нагрузка'};
 
 /** @param {Shown} table */
 const isWaiting = table => !table.left_out && table.settings.some(s => s.state === 'unknown');
@@ -23,13 +23,15 @@ const isWaiting = table => !table.left_out && table.settings.some(s => s.state =
  * @param {Preview} preview
  * @param {Talk} talk
  */
-function chooserOf({label, key, state, value = '', choices}, preview, {choose}) {
+function chooserOf({label, key, state, value = '', input, choices}, preview, {choose}) {
 	const options = preview.choices[choices].map(c => [c.value, sentence(c.text)]),
 		onchange = (/** @type {{target: HTMLSelectElement}} */ e) => choose(key, e.target.value || undefined);
 	if (!options.some(([known]) => known === value)) options.unshift([value, value || 'Выберите…']);
+	const props = {'data-key': key, class: state === 'unknown' ? 'ask' : null, onchange};
 	return field(
 		state === 'guessed' ? `${label}, по догадке` : label,
-		select(options, {'data-key': key, class: state === 'unknown' ? 'ask' : null, onchange}, value)
+		select(options, props, value),
+		input && state === 'unknown' && h('input', {'aria-label': `${label}, если его нет в списке`, placeholder: 'или впишите: 5А', onchange})
 	);
 }
 

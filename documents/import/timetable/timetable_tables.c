@@ -1,0 +1,151 @@
+/* Reads the files of a timetable or a teaching load. The preview shows each table with its lessons,
+ * and asks for the class or the weekday that nothing tells. */
+#include "documents/import/model/shown.h"
+#include "documents/import/timetable/timetable.h"
+#include "proto/words/words.h"
+
+#include <string.h>
+
+enum { WEEKDAYS = 7, SLOT_BITS = 8 };
+
+struct lesson_tables {
+    struct lists *l;
+    const struct timetable_list *list;
+    struct job_choice *weekdays;
+    struct shown_table *last;
+    size_t first; /* The first hour of the list that stands in it. */
+    bool is_waiting;
+};
+
+static void show_hour(struct lists *l, struct shown_table *shown, const struct listed_hour *hour)
+{
+    const char *class = job_format(l, "%u%s", hour->class_title.grade, hour->class_title.letter);
+    const uint64_t time = hour->weekday << SLOT_BITS | hour->slot;
+    const char *const weeks[] = {"", SAY(l, "odd weeks", "нечёт."), SAY(l, "even weeks", "чёт.")};
+    const char *const parts[] = {
+        hour->group[0] != '\0' ? job_format(l, SAY(l, "group %s", "группа %s"), hour->group) : "",
+        hour->teacher,
+        hour->room[0] != '\0' ? job_format(l, SAY(l, "room %s", "каб. %s"), hour->room) : "",
+        weeks[hour->week], hour->shift == 2 ? SAY(l, "shift 2", "2-я смена") : ""};
+    const char *text = hour->is_of_load ? "" : notes_excerpt(&l->notes, hour->subject);
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        text = parts[i][0] == '\0' ? text
+                                   : job_format(l, "%s%s%s", text, text[0] != '\0' ? ", " : "",
+                                         notes_excerpt(&l->notes, parts[i]));
+    }
+    struct shown_line *column = shown_column(l, shown, lookup_text(class));
+    struct shown_line *row =
+        shown_row(l, shown, hour->is_of_load ? lookup_text(hour->subject) : time);
+    column->order = column->label != NULL ? column->order : shown->columns.count;
+    column->label = class;
+    row->order = hour->is_of_load ? row->order : time;
+    row->label = hour->is_of_load
+        ? notes_excerpt(&l->notes, hour->subject)
+        : job_format(l, "%s, %u", words_of(WORDS_WEEKDAY, hour->weekday)->screen_short, hour->slot);
+    shown_put(l, row, column, text);
+}
+
+static void show_hours(struct lesson_tables *t)
+{
+    const size_t count = t->list->count - t->first;
+    for (size_t i = t->first; t->last != NULL && i < t->list->count; i++) {
+        show_hour(t->l, t->last, &t->list->at[i]);
+    }
+    if (t->last != NULL) {
+        t->last->summary = strcmp(t->last->kind, "teaching") == 0
+            ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
+            : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
+    }
+    t->first = t->list->count;
+}
+
+static bool settle_weekday(struct lesson_tables *t, struct timetable_table *table)
+{
+    struct lists *l = t->l;
+    const char *value = shown_settle(l, t->last,
+        (struct shown_setting){"weekday", SAY(l, "weekday", "День"),
+            table->weekday != 0 ? job_format(l, "%u", table->weekday) : NULL,
+            table->found->own.weekday != 0, t->weekdays,
+            .question = shown_question(l, t->last,
+                SAY(l, "on which weekday are these lessons?", "В какой день недели эти уроки?")),
+            .shared_by = table->found->unknown != NULL && !table->found->is_first
+                ? table->found->unknown
+                : t->last->key});
+    table->weekday = 0;
+    return value != NULL && value_weekday(value, &table->weekday);
+}
+
+static bool settle_table(void *arg, struct timetable_table *table)
+{
+    struct lesson_tables *t = arg;
+    struct lists *l = t->l;
+    show_hours(t);
+    t->last = shown_add(l, table->found, table->is_load ? "teaching" : "timetable");
+    t->last->corner = table->is_load ? SAY(l, "subject", "Предмет") : SAY(l, "lesson", "Урок");
+    bool is_settled = !t->last->is_left_out;
+    if (table->needs_class && !t->last->is_left_out) {
+        is_settled = shown_settle_class(l, t->last, &table->class_title, false);
+    }
+    if (table->needs_weekday && !t->last->is_left_out) {
+        is_settled = settle_weekday(t, table) && is_settled;
+    }
+    t->is_waiting |= !is_settled && !t->last->is_left_out;
+    return is_settled;
+}
+
+static void ask_about_zero(struct lists *l, struct place place)
+{
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, place, "%s",
+        SAY(l, "the file has a lesson 0, but the journal counts from 1",
+            "В файле есть нулевой урок, а журнал считает уроки с первого"));
+    job_choice(l, note, "first",
+        SAY(l, "it is the first, and every lesson and bell gets the next number",
+            "Считать его первым: все уроки и звонки файла получат следующий номер"));
+    job_choice(l, note, "skip", SAY(l, "leave these lessons out", "Пропустить нулевые уроки"));
+    (void)job_ask(l, note, "lesson-0", NULL);
+}
+
+void timetable_read_files(struct timetable_load *load)
+{
+    struct lists *l = load->l;
+    struct lesson_tables t = {.l = l, .list = &load->list};
+    struct timetable_options options = {.choices = l->choices, .settle = settle_table, .arg = &t};
+    const char *class = job_answer(l, "class");
+    (void)value_class(class != NULL ? class : "", &options.class_title);
+    load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
+    for (unsigned day = 1; day <= WEEKDAYS; day++) {
+        shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);
+    }
+    if (l->xml != NULL) {
+        timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);
+    }
+    for (size_t i = 0; i < l->book.count; i++) {
+        timetable_list_read(&load->list, &l->book.sheets[i], &options, &l->notes);
+    }
+    job_check_memory(l);
+    show_hours(&t);
+    if (load->list.zero_place.row != 0) {
+        ask_about_zero(l, load->list.zero_place);
+    } else if (load->list.counts_from_zero && !t.is_waiting) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l, "the answer lesson-0 does not fit: the file has no lesson 0",
+                "В файле больше нет нулевого урока. Выберите его снова"));
+    } else if (load->list.count == 0 && !t.is_waiting && !job_has_faults(l)) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l,
+                "no lesson was found: a timetable has columns for class, weekday, lesson and "
+                "subject, or classes or weekdays in its header",
+                "Не нашли ни одного урока. Нужны столбцы «Класс», «День недели», «Номер урока» и "
+                "«Предмет», либо классы или дни недели в шапке таблицы"));
+    }
+}
+
+void timetable_warn_of_load(struct lists *l, const struct sheet *sheet)
+{
+    if (teaching_load_fits(sheet, &l->notes)) {
+        job_warn(l, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
+            SAY(l, "this seems to be a teaching load: load it without the answer kind",
+                "Похоже, это нагрузка. Чтобы назначить учителей, выберите на первом шаге "
+                "«Нагрузка»"));
+    }
+}
