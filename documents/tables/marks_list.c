@@ -420,7 +420,8 @@ static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
     }
     if (r->header.of[MARKS_NAME] == SHEET_WHOLE) {
         return filled > 1 || title_has_usual_subject(name) ||
-            (!is_last && person_name_words(name) <= 1);
+            (!is_last && !value_period(name, &(struct value_period){0}) &&
+                person_name_words(name) <= 1);
     }
     const size_t words = person_name_words(name);
     return !title_has_usual_subject(name) && !(is_last && filled == 1) &&

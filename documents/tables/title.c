@@ -164,7 +164,7 @@ static void read_times(struct title_reading *r)
             !word->begins_part && !value_has(word->text, "сентябрь|октябрь|ноябрь|декабрь");
         if (is_number(word)) {
             read_year(r, i);
-        } else if (month != 0) {
+        } else if (month != 0 && (follows_day || strcmp(word->text, "Марта") != 0)) {
             facts->month = facts->month != 0 || follows_day ? facts->month : month;
             mark_read(r, i, i + 1);
         } else if (i > 0 && value_is(word->text, "смена|смены")) {
@@ -215,8 +215,10 @@ static void read_names(struct title_reading *r, size_t i)
         }
         mark_read(r, i - (i > 0 && value_is(word[-1].text, "средняя|основная|начальная")), end);
     } else if (value_is(word->text, STAFF_WORDS)) {
-        /* «учитель математики» */
-        end += !is_of_name(word + 1) && value_is(word[1].text, USUAL_SUBJECTS);
+        /* «учитель математики», «директор школы» */
+        end += !is_of_name(word + 1) &&
+            (value_is(word[1].text, USUAL_SUBJECTS) ||
+                value_is(word[1].text, "школы|лицея|гимназии"));
         mark_read(r, i, end_of_name(r, end));
     } else if (value_is(word->text, PUPIL_WORDS)) {
         end = end_of_name(r, i + 1);

@@ -65,7 +65,10 @@ def plain_tables(count, node):
         "and so do weights": (
             "ФИО;Класс;Предмет;Дата;Оценка;Вес\nГромов Фёдор;6А;История;09.09.2025;2;3\n"
             "Громов Фёдор;6А;История;09.09.2025;4;2\n", [("История", 20250909, 2, 3), ("История", 20250909, 4, 2)]),
-        "and a pupil's report": (
+        "the lines of an official title are no questions": (
+            "МБОУ «Средняя школа № 3»\nДиректор школы ____ Р. Л. Орлова\nСводная ведомость учащихся 6 «А» класса\n"
+            "за II четверть 2025-2026 уч. года\nФИО;История\nГромов Фёдор;4\n", [("История", 2, 4, 1)]),
+        "a pupil's report comes too": (
             "Класс: 6А\nУченик: Громов Фёдор\nПредмет;Сентябрь;\n;16;17\nМатематика;;4\nРусский язык;3;\n",
             [("Математика", 20250917, 4, 1), ("Русский язык", 20250916, 3, 1)]),
     }
@@ -104,7 +107,8 @@ def doubtful_tables(count, node):
     tables = result.json["tables"]
     count.expect("each table is shown with its days and values",
                  [(table["head"][1], table["rows"][0][1]) for table in tables] ==
-                 [("вт 02.09.2025", "5"), ("ср 03.09.2025", "2"), ("чт 04.09.2025", "3"), ("пт 05.09.2025", "4")], tables)
+                 [("вт 02.09.2025", "5"), ("ср 03.09.2025", "2"), ("чт 04.09.2025", "3"), ("пт 05.09.2025", "4")],
+                 tables)
     count.expect("  and with what is known, guessed and unknown",
                  [[setting(table, what)["state"] for what in ("class", "subject")] for table in tables] ==
                  [["known", "known"], ["guessed", "unknown"], ["known", "unknown"], ["guessed", "known"]], tables)
@@ -161,7 +165,8 @@ def timetables(count, node):
     result = school.load("День;Урок;Время;6А\nПн;1;8:00-8:40;История Климов Ю. П. 12\n"
                          "День;Урок;Время;6Б\nПн;1;14:00-14:40;История Климов Ю. П. 12\n")
     count.expect("two shifts get their bells, and do not clash", result.code == 0 and not result.json["warnings"]
-                 and {(e.shift, e.bells[0].from_minute) for e in school.events("bell_schedule_set")} == {(0, 480), (2, 840)}
+                 and {(e.shift, e.bells[0].from_minute) for e in school.events("bell_schedule_set")}
+                 == {(0, 480), (2, 840)}
                  and {(e.letter, e.shift) for e in school.events("class_formed")} == {("А", 1), ("Б", 2)}, result)
 
     before = hours()
