@@ -520,7 +520,7 @@ const PASTED = {
 			'old marks are loaded in the name of the secretary, once the school has said from which day it is here',
 			async () => {
 				const marks = ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н'].concat(
-					['ОДНКНР', 'ФИО|08.09', 'Дадаев И.|2'],
+					['Шахматы', 'ФИО|08.09', 'Дадаев И.|2'],
 					['Ведомость пропусков за 1 четверть', 'ФИО|Математика', 'Дадаев Ислам|3']
 				);
 				await go(secretary, 'load/marks');
@@ -532,7 +532,7 @@ const PASTED = {
 				await paste(secretary, 'load/marks', marks);
 				await step(secretary, 'Таблицы');
 				assert.match(await text(secretary, '.piece table'), /пн 07\.09\.2026ср 09\.09\.2026Дадаев Ислам.*5Н/);
-				assert.match(await text(secretary, '.piece.waiting'), /«ОДНКНР» непонятен/);
+				assert.match(await text(secretary, '.piece.waiting'), /«Шахматы» непонятен/);
 				assert.ok(await secretary.isDisabled('.confirm .go'));
 				await look(secretary, 'tables');
 				await secretary.selectOption('.piece select.ask', 'skip');

@@ -34,7 +34,7 @@ static struct class_answer *answer_to(struct tables *t, const char *question, bo
 
 static void offer(struct lists *l, struct job_note *note, uint64_t id, const char *text)
 {
-    job_choice(l, note, job_format(l, "%" PRIu64, id), text);
+    shown_offer(l, &note->choices, job_format(l, "%" PRIu64, id), text);
 }
 
 static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about)

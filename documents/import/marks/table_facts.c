@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { YEAR = 10000, MONTHS = 12, SEPTEMBER = 9, DECIMAL = 10 };
+enum { YEAR = 10000, MONTHS = 12, DECIMAL = 10 };
 
 static const struct lookup_item *all_held(const struct tables *t, uint32_t kind)
 {
@@ -93,8 +93,7 @@ static void settle_months(struct tables *t)
     table->month = table->found->facts.month;
     marks_table_look(table, &t->options, &l->notes);
     if (table->needs_month) {
-        for (unsigned i = t->months != NULL ? MONTHS : 0; i < MONTHS; i++) {
-            const unsigned month = (SEPTEMBER - 1 + i) % MONTHS + 1;
+        for (unsigned month = 1; month <= MONTHS; month++) {
             shown_offer(
                 l, &t->months, job_format(l, "%u", month), words_of(WORDS_MONTH, month)->screen);
         }

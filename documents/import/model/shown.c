@@ -59,13 +59,24 @@ static bool has_choice(const struct job_choice *choices, const char *value)
     return choices != NULL;
 }
 
+/* A number of a month or a weekday tells the order, and an id does not. */
+static const char *order_of(const struct job_choice *choice)
+{
+    return strspn(choice->value, "0123456789") > 2 ? choice->text : choice->value;
+}
+
 void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text)
 {
-    struct job_note note = {.choices = *choices};
-    if (!has_choice(*choices, value)) {
-        job_choice(l, &note, value, text);
-        *choices = note.choices;
+    if (has_choice(*choices, value)) {
+        return;
     }
+    struct job_choice *choice = job_array(l, 1, sizeof *choice);
+    *choice = (struct job_choice){.value = value, .text = text};
+    while (*choices != NULL && strverscmp(order_of(*choices), order_of(choice)) <= 0) {
+        choices = &(*choices)->next;
+    }
+    choice->next = *choices;
+    *choices = choice;
 }
 
 static struct job_note *ask(

@@ -58,7 +58,7 @@ bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
 /* Names the heading that is not understood, if there is one, before the question. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
-/* Adds to a list of choices, unless it has the value. */
+/* Adds to a sorted list of choices, unless it has the value. */
 void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text);
 
 /* The line of this key. The order of a new row is that of its coming, and of a column its key. */
