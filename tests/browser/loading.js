@@ -479,6 +479,11 @@ const PASTED = {
 						...(n % 17 === 1 ? [`Раздел ${(n + 16) / 17}. Числа (17 ч)`] : []),
 						`${n}|Дроби, часть ${n}|1||${String((n % 28) + 1).padStart(2, '0')}.12|§ ${n}`
 					]);
+				await paste(teacher, `topics/${page}/load`, ['5 класс', '№|Тема', '1|Доли', '6 класс', '№|Тема', '1|Модуль', '2|Шар']);
+				await teacher.waitForSelector('text=/Нашли: 1.тема/');
+				await teacher.selectOption('[data-key=grade]', '6');
+				await teacher.waitForSelector('text=/Нашли: 2.темы/');
+				await go(teacher, `topics/${page}`);
 				await paste(teacher, `topics/${page}/load`, dates);
 				await teacher.waitForSelector('text=/Нашли: 68.тем, 68.часов/');
 				await paste(teacher, `topics/${page}/load`, [

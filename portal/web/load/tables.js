@@ -37,9 +37,10 @@ function chooserOf({label, key, state, value = '', input, choices}, preview, {ch
 
 /**
  * @param {Shown} table
+ * @param {number} number
  * @param {Talk} talk
  */
-function cellsOf({key, head, rows, row_count: count, summary}, talk) {
+function cellsOf({key, head, rows, row_count: count, summary}, number, talk) {
 	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
 	const unfold = () => {
 		talk.unfolded.add(key);
@@ -50,7 +51,7 @@ function cellsOf({key, head, rows, row_count: count, summary}, talk) {
 		h('tr', h('th', {scope: 'row'}, label), cells, (/** @type {string} */ text) => h('td', text));
 	const heads = h('tr', head, (/** @type {string} */ text) => h('th', {scope: 'col'}, text));
 	return [
-		rows.length > 0 && region('Таблица, как она будет записана', h('table', h('thead', heads), h('tbody', shown, line))),
+		rows.length > 0 && region(`Таблица ${number}`, h('table', h('thead', heads), h('tbody', shown, line))),
 		h('p', summary, '. ', shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'))
 	];
 }
@@ -93,7 +94,7 @@ function pieceOf(table, number, preview, talk) {
 			!isFolded && [
 				h('div.settings', settings, (/** @type {Setting} */ s) => chooserOf(s, preview, talk)),
 				settings.map(s => s.state === 'unknown' && h('p.question', sentence(s.question))),
-				cellsOf(table, talk)
+				cellsOf(table, number, talk)
 			]
 	);
 }
