@@ -40,6 +40,8 @@ static void copy_for_notices(
     memcpy(to->sms, from->sms, sizeof to->sms);
     memcpy(to->app, from->app, sizeof to->app);
     memcpy(to->sender, from->sender, sizeof to->sender);
+    memcpy(to->push, from->push, sizeof to->push);
+    memcpy(to->push_hosts, from->push_hosts, sizeof to->push_hosts);
     memcpy(to->netrc, from->netrc, sizeof to->netrc);
     memcpy(to->spool, from->spool, sizeof to->spool);
     memcpy(to->address, from->address, sizeof to->address);

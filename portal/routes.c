@@ -76,6 +76,7 @@ static const struct route {
     {"/api/sessions", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},
     {"/api/sessions/", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},
     {"/api/notices", .take = subscriptions_take, .users = FOR_FAMILIES_TOO},
+    {SUBSCRIPTIONS_PUSH_PATH, "POST", .take = subscriptions_take, .users = FOR_FAMILIES_TOO},
     {"/api/calendar", "POST", .take = calendar_feed_take_address, .users = FOR_FAMILIES_TOO},
     {CALENDAR_FEED_PATH, "GET", .take = calendar_feed_take, .users = FOR_ANYBODY},
     {CALENDAR_FEED_PATH, "HEAD", .take = calendar_feed_take, .users = FOR_ANYBODY},

@@ -65,6 +65,7 @@ static int check_replacement(
     const char *lost = old.smtp[0] != '\0' && mail->smtp[0] == '\0' ? "smtp"
         : old.sms[0] != '\0' && mail->sms[0] == '\0'                ? "sms"
         : old.app[0] != '\0' && mail->app[0] == '\0'                ? "app"
+        : old.push[0] != '\0' && mail->push[0] == '\0'              ? "push"
                                                                     : NULL;
     explicit_bzero(&old, sizeof old);
     if (status == STATUS_DENIED) {
@@ -167,8 +168,9 @@ static json_t *channels_of(enum setting_id id)
         !sealed_settings_mail(set.round.district.orders, set.round.context.tls, &mail)) {
         return NULL;
     }
-    json_t *channels = json_pack("[s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
-        mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL);
+    json_t *channels = json_pack("[s* s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
+        mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL,
+        mail.push[0] != '\0' ? "push" : NULL);
     explicit_bzero(&mail, sizeof mail);
     return channels;
 }
@@ -333,7 +335,7 @@ const struct command set_command = {
             "    Where notices and codes go. Only portals for all schools can read it.\n"
             "  --from FILE  has lines KEY = VALUE: smtp, sender, login and password for\n"
             "               e-mail; sms and app for providers. - is standard input.\n"
-            "               man zhurnal-portal explains daily_limit and the keys sms_*\n"
+            "               man zhurnal-portal explains push, daily_limit and sms_*\n"
             "  --confirm    instead: after a restore, lets the notices to families go\n"
             "  --unset      instead of a value: the default holds again\n"
             "  --why TEXT   the reason. Every holder of a certificate can read it\n"

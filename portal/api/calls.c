@@ -111,6 +111,11 @@ int calls_translate(const struct calls_method *method, struct bytes json,
                 return error_set(err, STATUS_DENIED,
                     "set a password by /api/session/password, and give a code by /api/codes");
             }
+            /* A push ends with its session, so no browser may name another one. */
+            if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET &&
+                draft->events[i]->subscription_set->device != 0) {
+                draft->events[i]->subscription_set->session = session->id;
+            }
         }
         acts = &draft->base;
     }

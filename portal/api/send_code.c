@@ -2,6 +2,7 @@
 
 #include "base/hex.h"
 #include "base/uuid.h"
+#include "portal/notices/courier_push.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -15,7 +16,8 @@ struct sending {
     struct portal *portal;
     struct portal_config config; /* A copy, because a reload may change the school's meanwhile. */
     struct courier_message message;
-    char address[COURIER_ADDRESS_SIZE];
+    uint8_t push_key[KEYS_KEY_SIZE];
+    char address[PUSH_ADDRESS_SIZE]; /* The other kinds are shorter. */
     char text[TEXT_SIZE], school_name[PORTAL_NAME_SIZE];
     struct courier_answer answer;
     send_code_cb done;
@@ -29,6 +31,7 @@ static void end(struct sending *sending)
 {
     sending->done(sending->arg, &sending->answer);
     explicit_bzero(sending->text, sizeof sending->text);
+    explicit_bzero(sending->push_key, sizeof sending->push_key);
     free(sending);
 }
 
@@ -36,6 +39,10 @@ static void end(struct sending *sending)
 static void on_send(uv_work_t *work)
 {
     struct sending *sending = work->data;
+    if (sending->message.channel == COURIER_PUSH) {
+        courier_push_send(&sending->config, sending->push_key, &sending->message, &sending->answer);
+        return;
+    }
     struct courier *courier = courier_open(&sending->config, NULL);
     if (courier != NULL) {
         courier_send(courier, &sending->message, &sending->answer);
@@ -89,6 +96,7 @@ void send_code_begin(
     sending->message.text = sending->text;
     sending->message.sender_name = memcpy(sending->school_name, portal->name, PORTAL_NAME_SIZE);
     sending->message.use = MAILBOX_CODE;
+    memcpy(sending->push_key, portal->keys.push_key, sizeof sending->push_key);
     sending->answer = unsent;
     sending->done = done;
     sending->arg = arg;

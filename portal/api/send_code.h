@@ -1,4 +1,4 @@
-/* Sends a code to an address, on the pool. Threads: the loop's. */
+/* Sends a code or a trial push to an address, on the pool. Threads: the loop's. */
 #ifndef PORTAL_API_SEND_CODE_H
 #define PORTAL_API_SEND_CODE_H
 

@@ -9,6 +9,7 @@
 #include "portal/api/signin.h"
 #include "portal/http/body.h"
 #include "portal/notices/courier.h"
+#include "portal/push/push_address.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
@@ -22,6 +23,7 @@ enum {
     ARENA_LIMIT = 4 << 20,
     CHANNEL_SIZE = 40,
     TEXT_SIZE = 400,
+    DEVICES_MAX = 8, /* As SubscriptionSet.device says. */
 };
 
 static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
@@ -33,11 +35,11 @@ static void refuse(struct http_request *request, enum grpc_code code, const char
 
 static const ProtobufCEnumDescriptor *const channels = &zhurnal__v1__notice_channel__descriptor;
 
-/* Those that this portal can send to. */
+/* Those that this portal can send to. Released pages know no push, so that has its own key. */
 static json_t *list_channels(const struct portal_config *config)
 {
     json_t *list = json_array();
-    for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
+    for (int channel = COURIER_EMAIL; channel < COURIER_PUSH; channel++) {
         if (courier_has(config, (enum courier_channel)channel)) {
             (void)json_array_append_new(
                 list, json_string(protobuf_c_enum_descriptor_get_value(channels, channel)->name));
@@ -73,7 +75,7 @@ static json_t *describe(const Zhurnal__V1__Subscription *subscription)
 struct listing {
     struct portal *portal;
     struct http_request *request;
-    uint64_t person;
+    uint64_t person, session;
 };
 
 bool subscriptions_is_proved(
@@ -84,6 +86,42 @@ bool subscriptions_is_proved(
     keys_address_code(
         &portal->keys, &owner, (unsigned)subscription->channel, subscription->address, code);
     return strcmp(code, subscription->code) == 0;
+}
+
+static bool has_pushes(const struct portal *portal)
+{
+    return courier_has(&portal->config, COURIER_PUSH) &&
+        portal->shared->level >= PORTAL_LEVEL_OF_PUSHES;
+}
+
+/* A new device takes a free number, or that of the oldest subscription. NULL: pushes are off. */
+static json_t *describe_pushes(
+    const struct listing *listing, const Zhurnal__V1__ListSubscriptionsResponse *reply)
+{
+    char key[PUSH_PUBLIC_TEXT_SIZE];
+    uint64_t indexes[DEVICES_MAX + 1] = {0};
+    if (!has_pushes(listing->portal) ||
+        !push_crypto_public_key(listing->portal->keys.push_key, key)) {
+        return NULL;
+    }
+    json_t *devices = json_array();
+    for (size_t i = 0; i < reply->n_subscriptions; i++) {
+        const Zhurnal__V1__Subscription *push = reply->subscriptions[i];
+        if (push->device != 0 && push->device <= DEVICES_MAX &&
+            subscriptions_is_proved(listing->portal, listing->person, push)) {
+            json_t *device = describe(push);
+            (void)json_object_set_new(device, "device", json_integer(push->device));
+            (void)json_object_set_new(
+                device, "isOfSession", json_boolean(push->session == listing->session));
+            (void)json_array_append_new(devices, device);
+            indexes[push->device] = push->index;
+        }
+    }
+    int next = 1;
+    for (int device = 2; device <= DEVICES_MAX; device++) {
+        next = indexes[device] < indexes[next] ? device : next;
+    }
+    return json_pack("{s:s, s:o, s:i}", "key", key, "devices", devices, "nextDevice", next);
 }
 
 static void on_list(void *arg, const struct nodes_answer *answer)
@@ -101,14 +139,15 @@ static void on_list(void *arg, const struct nodes_answer *answer)
     } else {
         json_t *list = json_array();
         for (size_t i = 0; i < reply->n_subscriptions; i++) {
-            if (subscriptions_is_proved(
+            if (reply->subscriptions[i]->device == 0 &&
+                subscriptions_is_proved(
                     listing->portal, listing->person, reply->subscriptions[i])) {
                 (void)json_array_append_new(list, describe(reply->subscriptions[i]));
             }
         }
         answer_json(listing->request,
-            json_pack("{s:o, s:o}", "channels", list_channels(&listing->portal->config),
-                "subscriptions", list));
+            json_pack("{s:o, s:o, s:o*}", "channels", list_channels(&listing->portal->config),
+                "subscriptions", list, "push", describe_pushes(listing, reply)));
     }
     arena_reset(&arena);
     free(listing);
@@ -123,7 +162,9 @@ static void list(
         refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
         return;
     }
-    *listing = (struct listing){.portal = portal, .request = request, .person = session->person};
+    *listing = (struct listing){
+        .portal = portal, .request = request, .person = session->person, .session = session->id};
+    asked.with_push = has_pushes(portal);
     asked.school = portal->config.school;
     asked.person = session->person;
     nodes_call(portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions", &asked.base, on_list,
@@ -241,7 +282,7 @@ static void prove(struct portal *portal, struct http_request *request,
     char right[KEYS_ADDRESS_CODE_SIZE];
     const struct keys_owner owner = {.school = portal->config.school, .person = session->person};
     const enum courier_channel chosen = channel != NULL ? (enum courier_channel)channel->value : 0;
-    if (address == NULL || !courier_has(&portal->config, chosen) ||
+    if (address == NULL || chosen == COURIER_PUSH || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
         refuse(request, GRPC_INVALID_ARGUMENT,
             "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
@@ -269,6 +310,32 @@ static void prove(struct portal *portal, struct http_request *request,
     }
 }
 
+/* A browser proves nothing by a code. So the code only says that the portal has checked the
+ * address. */
+static void take_push(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const json_t *body)
+{
+    struct push_address read;
+    char code[KEYS_ADDRESS_CODE_SIZE];
+    const struct keys_owner owner = {.school = portal->config.school, .person = session->person};
+    const struct courier_message trial = {.channel = COURIER_PUSH,
+        .address = body_text(body, "address", PUSH_ADDRESS_SIZE - 1),
+        .text = "Уведомления из дневника работают"};
+    if (!has_pushes(portal) || trial.address == NULL ||
+        !push_address_read(&read, trial.address, portal->config.push_hosts)) {
+        refuse(request, GRPC_INVALID_ARGUMENT,
+            "В этот браузер школа не шлёт уведомлений. Попробуйте другой браузер.");
+    } else if (!json_is_true(json_object_get(body, "trial"))) {
+        keys_address_code(&portal->keys, &owner, COURIER_PUSH, trial.address, code);
+        answer_json(request, json_pack("{s:s}", "code", code));
+    } else if (portal->shared->sendings >= SEND_CODE_MAX ||
+        count_attempt(portal, session->person, false) > 0) {
+        refuse(request, GRPC_RESOURCE_EXHAUSTED, "Слишком много попыток. Подождите немного.");
+    } else {
+        send_code_begin(portal, &trial, on_sent, request);
+    }
+}
+
 void subscriptions_take(struct portal *portal, struct http_request *request)
 {
     const struct portal_session *session = signin_session(portal, request);
@@ -278,7 +345,8 @@ void subscriptions_take(struct portal *portal, struct http_request *request)
         refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
     } else if (strcmp(request->method, "POST") == 0) {
         json_t *body = body_read(request);
-        prove(portal, request, session, body);
+        (strcmp(request->path, SUBSCRIPTIONS_PUSH_PATH) == 0 ? take_push : prove)(
+            portal, request, session, body);
         json_decref(body);
     } else {
         list(portal, request, session);

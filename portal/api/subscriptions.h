@@ -6,6 +6,8 @@
 #include "portal/api/context.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
+#define SUBSCRIPTIONS_PUSH_PATH "/api/notices/push"
+
 void subscriptions_take(struct portal *portal, struct http_request *request);
 
 /* Whether the subscription has the code that was sent to its address. Nothing is sent where the

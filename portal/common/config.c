@@ -118,6 +118,8 @@ const struct config_key portal_config_keys[] = {
     {"notices", "sms_account_fault", CONFIG_TEXT, FIELD(of_sms.account_fault)},
     {"notices", "sms_quiet", CONFIG_TEXT, FIELD(of_sms.quiet)},
     {"notices", "app", CONFIG_TEXT, FIELD(app), .is_secret = true},
+    {"notices", "push", CONFIG_TEXT, FIELD(push)},
+    {"notices", "push_hosts", CONFIG_TEXT, FIELD(push_hosts)},
     {"notices", "netrc", CONFIG_PATH, FIELD(netrc)},
     {"notices", "spool", CONFIG_PATH, FIELD(spool)},
     {"notices", "retry", CONFIG_NUMBER, FIELD(retry_s), .low = 1, .high = 3600, .otherwise = "60"},

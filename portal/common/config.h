@@ -58,11 +58,13 @@ struct portal_config {
 
     /* Where notices go, as URLs; empty: none go there. */
     char smtp[CONFIG_TEXT_SIZE], sms[CONFIG_TEXT_SIZE], app[CONFIG_TEXT_SIZE];
-    char sender[CONFIG_NAME_SIZE]; /* The address from which e-mails come. */
-    char netrc[CONFIG_TEXT_SIZE];  /* A file with names and passwords for these servers, or "". */
-    char spool[CONFIG_TEXT_SIZE];  /* A directory: notices that are taken over. */
-    uint64_t retry_s;              /* Before a notice that was not taken is tried again. */
-    uint64_t daily_limit;          /* Of e-mails from the sender. 0: there is none. */
+    char push[CONFIG_NAME_SIZE]; /* "mailto:…", which push services see. Empty: no pushes. */
+    char push_hosts[CONFIG_TEXT_SIZE]; /* See push_address.h. */
+    char sender[CONFIG_NAME_SIZE];     /* The address from which e-mails come. */
+    char netrc[CONFIG_TEXT_SIZE]; /* A file with names and passwords for these servers, or "". */
+    char spool[CONFIG_TEXT_SIZE]; /* A directory: notices that are taken over. */
+    uint64_t retry_s;             /* Before a notice that was not taken is tried again. */
+    uint64_t daily_limit;         /* Of e-mails from the sender. 0: there is none. */
     struct sms_setting of_sms;
     struct mailbox *mailbox; /* It comes from no file: see mailbox.h. */
     /* These come from no file: see cluster_mail.h. */

@@ -21,6 +21,7 @@ static void put_all(struct portal_config *config, const struct mail_setting *mai
     put(config->password, sizeof config->password, mail->password);
     put(config->sms, sizeof config->sms, mail->sms);
     put(config->app, sizeof config->app, mail->app);
+    put(config->push, sizeof config->push, mail->push);
     config->daily_limit = mail_setting_daily_limit(mail);
     config->of_sms = mail->of_sms;
 }

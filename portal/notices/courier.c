@@ -4,6 +4,7 @@
 #include "base/time/time_text.h"
 #include "base/time/wall_clock.h"
 #include "portal/notices/courier_get.h"
+#include "portal/notices/courier_push.h"
 #include "portal/notices/email.h"
 
 #include <jansson.h>
@@ -56,6 +57,8 @@ static const char *url_of(const struct portal_config *config, enum courier_chann
         return config->sms;
     case COURIER_APP:
         return config->app;
+    case COURIER_PUSH:
+        return config->push;
     case COURIER_CHANNELS:
         break;
     }
@@ -69,8 +72,10 @@ bool courier_has(const struct portal_config *config, enum courier_channel channe
 
 const char *courier_channel_name(enum courier_channel channel)
 {
-    static const char *const names[COURIER_CHANNELS] = {
-        [COURIER_EMAIL] = "e-mail", [COURIER_SMS] = "SMS", [COURIER_APP] = "app"};
+    static const char *const names[COURIER_CHANNELS] = {[COURIER_EMAIL] = "e-mail",
+        [COURIER_SMS] = "SMS",
+        [COURIER_APP] = "app",
+        [COURIER_PUSH] = "push"};
     return names[channel];
 }
 
@@ -118,8 +123,8 @@ void courier_check(const struct portal_config *config, struct config_file *file)
 {
     static const char *const names[] = {
         [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
-    int line = 0; /* Of the last server. */
-    for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
+    int line = config_line(file, "notices", "push"); /* Of the last server. */
+    for (int channel = COURIER_EMAIL; channel < COURIER_PUSH; channel++) {
         if (!courier_has(config, (enum courier_channel)channel)) {
             continue;
         }
@@ -141,6 +146,7 @@ void courier_check(const struct portal_config *config, struct config_file *file)
             "journal@school.example");
     }
     check_further_keys(config, file);
+    courier_push_check(config, file);
     if (line != 0 && config->spool[0] == '\0') {
         config_fault(file, line,
             "set spool under [notices]: a directory that remembers what was handed over");

@@ -21,7 +21,13 @@ enum {
 };
 
 /* As in zhurnal.v1.NoticeChannel. */
-enum courier_channel { COURIER_EMAIL = 1, COURIER_SMS = 2, COURIER_APP = 3, COURIER_CHANNELS };
+enum courier_channel {
+    COURIER_EMAIL = 1,
+    COURIER_SMS = 2,
+    COURIER_APP = 3,
+    COURIER_PUSH = 4, /* courier_push.h checks its addresses, and sends to them. */
+    COURIER_CHANNELS
+};
 
 struct courier_message {
     enum courier_channel channel;

@@ -16,12 +16,20 @@ static bool is_change(const struct item *item)
     return item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE;
 }
 
+/* It has no text of its own, so it stands for all that waits. */
+static bool is_push(const struct item *item)
+{
+    return item->key.channel == COURIER_PUSH;
+}
+
 static bool may_join(const struct item *item, const struct item *due)
 {
     return !item->is_done && item->notice->ref->person == due->notice->ref->person &&
         item->notice->ref->channel == due->notice->ref->channel &&
-        is_in_digest(item) == is_in_digest(due) &&
-        (is_in_digest(due) || is_change(item) == is_change(due)) &&
+        item->notice->ref->device == due->notice->ref->device &&
+        (is_push(due) ||
+            (is_in_digest(item) == is_in_digest(due) &&
+                (is_in_digest(due) || is_change(item) == is_change(due)))) &&
         strcmp(item->notice->address, due->notice->address) == 0;
 }
 
@@ -69,7 +77,7 @@ void message_gather(
             add_batch(message, batch, due);
         }
     }
-    if (!is_in_digest(due) && !is_change(due) && !is_backlog(summary, now_ms)) {
+    if (!is_push(due) && !is_in_digest(due) && !is_change(due) && !is_backlog(summary, now_ms)) {
         summary->count = 0;
         add_item(message, due);
     }

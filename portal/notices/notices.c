@@ -6,6 +6,7 @@
 #include "portal/notices/backlog.h"
 #include "portal/notices/message.h"
 #include "portal/notices/pacing.h"
+#include "portal/notices/pushes.h"
 #include "portal/notices/unsent.h"
 #include "portal/notices/unsubscribe_link.h"
 #include "portal/notices/weekly.h"
@@ -41,6 +42,7 @@ struct notices {
     struct backlog backlog; /* What was found there, and is not taken over yet. */
     uint64_t looked_ms;     /* When the journal last had nothing more. */
     struct pacing pacing;
+    struct pushes pushes;
     bool is_mailbox_closed; /* It is blocked, or has no room for notices. */
     struct {
         size_t open;                   /* Notices that wait, in all batches. */
@@ -151,7 +153,8 @@ static bool is_paused(const struct notices *n, int channel)
 {
     return n->channels[channel].open > 0 &&
         (pacing_is_failing(&n->pacing, (enum courier_channel)channel) ||
-            (channel == COURIER_EMAIL && n->is_mailbox_closed));
+            (channel == COURIER_EMAIL && n->is_mailbox_closed) ||
+            (channel == COURIER_PUSH && pushes_are_failing(&n->pushes)));
 }
 
 static void publish(struct notices *n)
@@ -284,6 +287,12 @@ static bool is_late(const struct item *item, uint64_t now)
     return now - item->taken_ms >= PACING_GIVE_UP_MS;
 }
 
+static bool is_due(const struct notices *n, const struct item *item, uint64_t now)
+{
+    return item->key.channel == COURIER_PUSH ? pushes_is_due(&n->pushes, item, now)
+                                             : pacing_is_due(&n->pacing, item->key, now);
+}
+
 /* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
  * at one message again and again. */
 static struct item *find_due(struct notices *n)
@@ -294,8 +303,7 @@ static struct item *find_due(struct notices *n)
     TAILQ_FOREACH (batch, &n->batches, next) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            if (item->is_done ||
-                (!is_late(item, now) && !pacing_is_due(&n->pacing, item->key, now))) {
+            if (item->is_done || (!is_late(item, now) && !is_due(n, item, now))) {
                 continue;
             }
             if (item->tried_ms == 0 && !pacing_has_failed(&n->pacing, item->key)) {
@@ -446,6 +454,10 @@ static void hand_over(struct notices *n, struct item *item)
         return;
     }
     const enum courier_channel channel = (enum courier_channel)item->notice->ref->channel;
+    if (channel == COURIER_PUSH && !is_given_up) {
+        finish(n, n->message.items, pushes_begin(&n->pushes, &n->message));
+        return;
+    }
     struct courier_message message = {.channel = channel,
         .address = item->notice->address,
         .subject = summary_subject(summary, subject),
@@ -498,11 +510,23 @@ static bool must_look_first(const struct notices *n, const struct item *item)
     return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->looked_ms >= POLL_MS;
 }
 
+/* Waits for at most this time, or until a push that is under way has ended. */
+static void wait_for_pushes(struct notices *n, unsigned ms)
+{
+    if (courier_push_is_busy(n->pushes.courier)) {
+        struct item *item = pushes_wait(&n->pushes, ms);
+        finish(n, &item, item != NULL ? 1 : 0);
+    } else if (ms > 0) {
+        (void)nodes_blocking_wait(&n->unsent.caller, ms);
+    }
+}
+
 static void run(void *arg)
 {
     struct notices *n = arg;
     spool_each(&n->spool, resume, n);
     while (!is_stopped(n)) {
+        wait_for_pushes(n, 0);
         struct item *item = find_due(n);
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
@@ -512,7 +536,7 @@ static void run(void *arg)
         } else if (item != NULL && !is_held_back(n)) {
             hand_over(n, item);
         } else if (is_held_back(n) || !look_for_more(n)) {
-            (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+            wait_for_pushes(n, POLL_MS);
         }
     }
     drop_all(n);
@@ -521,7 +545,7 @@ static void run(void *arg)
 static bool is_wanted(const struct portal_config *config)
 {
     return courier_has(config, COURIER_EMAIL) || courier_has(config, COURIER_SMS) ||
-        courier_has(config, COURIER_APP);
+        courier_has(config, COURIER_APP) || courier_has(config, COURIER_PUSH);
 }
 
 int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,
@@ -549,7 +573,12 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     n->weekly = weekly_open(config);
     status = nodes_blocking_open(&n->unsent.caller, config, err);
     n->courier = courier_open(config, &n->unsent.caller.is_stopped);
-    if (status == STATUS_OK && (n->courier == NULL || uv_thread_create(&n->thread, run, n) != 0)) {
+    n->pushes = (struct pushes){.courier = courier_push_open(config, keys->push_key),
+        .unsent = &n->unsent,
+        .batches = &n->batches};
+    if (status == STATUS_OK &&
+        (n->courier == NULL || n->pushes.courier == NULL ||
+            uv_thread_create(&n->thread, run, n) != 0)) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory for the thread of notices");
     }
     if (status == STATUS_OK) {
@@ -571,6 +600,7 @@ void notices_stop(struct notices *n)
         (void)uv_thread_join(&n->thread);
     }
     courier_close(n->courier);
+    courier_push_close(n->pushes.courier);
     pacing_deinit(&n->pacing);
     nodes_blocking_close(&n->unsent.caller);
     spool_close(&n->spool);

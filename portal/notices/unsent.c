@@ -188,6 +188,9 @@ static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *r
     sha256_update_u64(&sha, ref->pupil);
     sha256_update_u64(&sha, ref->person);
     sha256_update_u32(&sha, (uint32_t)ref->channel);
+    if (ref->device != 0) { /* The spool of an earlier release has ids without it. */
+        sha256_update_u32(&sha, ref->device);
+    }
     sha256_final(&sha, hash);
     (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
 }
@@ -200,7 +203,8 @@ static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *no
         .school = unsent->config->school, .person = notice->ref->person};
     keys_address_code(unsent->keys, &owner, (unsigned)notice->ref->channel, notice->address, code);
     return strcmp(code, notice->code) == 0 &&
-        courier_address_is_valid((enum courier_channel)notice->ref->channel, notice->address);
+        (notice->ref->device != 0 || /* pushes_begin() checks its address. */
+            courier_address_is_valid((enum courier_channel)notice->ref->channel, notice->address));
 }
 
 static bool add_items(
@@ -243,6 +247,7 @@ static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNotic
     request->school = unsent->config->school;
     request->min_index = unsent->min_index;
     request->with_all_topics = true;
+    request->with_push = courier_has(unsent->config, COURIER_PUSH);
     enum grpc_code code =
         nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListNotices",
             &request->base, &zhurnal__v1__list_notices_response__descriptor, arena, reply);
@@ -333,6 +338,7 @@ static enum grpc_code check_subscription(
     const void *message;
     request.school = unsent->config->school;
     request.person = notice->ref->person;
+    request.with_push = notice->ref->device != 0;
     request.min_index = unsent->min_index;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
     enum grpc_code code =
@@ -342,6 +348,7 @@ static enum grpc_code check_subscription(
     bool holds = false;
     for (size_t i = 0; code == GRPC_OK && i < reply->n_subscriptions && !holds; i++) {
         holds = reply->subscriptions[i]->channel == notice->ref->channel &&
+            reply->subscriptions[i]->device == notice->ref->device &&
             strcmp(reply->subscriptions[i]->address, notice->address) == 0 &&
             reply->subscriptions[i]->rests_until_day == 0;
         *index = reply->subscriptions[i]->index;
@@ -398,4 +405,23 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
     rest.code = code;
     return check_subscription(unsent, notice, &rest.subscription_index) == GRPC_OK &&
         record(unsent, entry_id, events, 1, false, &unsent->min_index) == GRPC_OK;
+}
+
+void unsent_end_push(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+{
+    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+    Zhurnal__V1__PushEnded ended = ZHURNAL__V1__PUSH_ENDED__INIT;
+    Zhurnal__V1__Event *events[] = {&event};
+    uint8_t entry_id[UUID_SIZE];
+    uint64_t index;
+    uuid7(wall_clock_ms(), entry_id);
+    event.day = unsent_today();
+    event.kind_case = ZHURNAL__V1__EVENT__KIND_PUSH_ENDED;
+    event.push_ended = &ended;
+    ended.person = notice->ref->person;
+    ended.device = notice->ref->device;
+    /* If this fails, the next push gets the same answer. */
+    if (check_subscription(unsent, notice, &index) == GRPC_OK) {
+        (void)record(unsent, entry_id, events, 1, false, &unsent->min_index);
+    }
 }

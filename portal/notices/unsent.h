@@ -33,6 +33,11 @@ struct item {
     struct spool_line result; /* With the notice's id from the beginning. */
     struct pacing_key key;
     uint64_t taken_ms, tried_ms; /* When it was taken over, and when it last failed. 0: never. */
+    struct {
+        uint64_t number; /* Of the push that is under way. 0: none is. */
+        uint64_t due_ms;
+        unsigned failures;
+    } push; /* See pushes.h. */
 };
 
 struct batch {
@@ -76,6 +81,9 @@ enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *no
 
 /* Records an AddressRested. False: the journal has not taken it, as it does below level 11. */
 bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code);
+
+/* Records a PushEnded, unless the device has subscribed anew. */
+void unsent_end_push(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
 
 /* Records failures, and ids that providers gave. False: the caller was stopped. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch);

@@ -117,6 +117,7 @@ void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE])
     (void)crypto_kdf_derive_from_key(keys->mail_key, KEYS_KEY_SIZE, MAIL_KEY, "zhportal", key);
     (void)crypto_kdf_derive_from_key(keys->calendar_key, KEYS_KEY_SIZE, 1, "zhcalend", key);
     (void)crypto_kdf_derive_from_key(keys->unsubscribe_key, KEYS_KEY_SIZE, 1, "zhunsubs", key);
+    (void)crypto_kdf_derive_from_key(keys->push_key, KEYS_KEY_SIZE, 1, "zhpushes", key);
     /* Salt and hash are zeros. No password gives that, and trying one takes the usual time. */
     (void)snprintf(keys->nobodys_hash, KEYS_HASH_SIZE, "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s",
         MEMORY / KIB, PASSES, "AAAAAAAAAAAAAAAAAAAAAA",

@@ -35,6 +35,7 @@ struct keys {
     uint8_t mail_key[KEYS_KEY_SIZE];
     uint8_t calendar_key[KEYS_KEY_SIZE];
     uint8_t unsubscribe_key[KEYS_KEY_SIZE];
+    uint8_t push_key[KEYS_KEY_SIZE];   /* Browsers subscribe to its public half (RFC 8292). */
     char nobodys_hash[KEYS_HASH_SIZE]; /* Of a password that nobody knows. */
 };
 

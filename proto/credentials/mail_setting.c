@@ -28,7 +28,7 @@ static_assert((int)SMS_SETTING_VALUE_SIZE == MAIL_SETTING_VALUE_SIZE, "all value
 static const struct {
     const char *name;
     size_t offset;
-} FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app),
+} FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app), ROW(push),
     ROW(daily_limit), SMS_ROW(request), SMS_ROW(success), SMS_ROW(wrong_number),
     SMS_ROW(account_fault), SMS_ROW(quiet)};
 enum { FIELD_COUNT = sizeof FIELDS / sizeof *FIELDS };
@@ -81,7 +81,8 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
         return NULL;
     }
     return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app, and "
-           "daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, sms_quiet";
+           "push, daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
+           "sms_quiet";
 }
 
 /* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */
@@ -139,6 +140,12 @@ static const char *fault_of(const struct mail_setting *mail)
     if (!is_provider(mail->sms) || !is_provider(mail->app)) {
         return "sms and app need a URL that begins with https://";
     }
+    if (mail->push[0] != '\0' &&
+        !(is_url(mail->push, "mailto:") &&
+            mail_address_to_ascii(mail->push + strlen("mailto:"), ascii))) {
+        return "push needs the address at which push services reach you, such as "
+               "mailto:admin@district.example";
+    }
     if (has_wrong_port(mail->smtp) || has_wrong_port(mail->sms) || has_wrong_port(mail->app)) {
         return "the port of a URL is a number from 1 to 65535";
     }
@@ -146,7 +153,7 @@ static const char *fault_of(const struct mail_setting *mail)
         return "give both login and password, or neither";
     }
     if (mail->smtp[0] == '\0') {
-        bool has_provider = mail->sms[0] != '\0' || mail->app[0] != '\0';
+        bool has_provider = mail->sms[0] != '\0' || mail->app[0] != '\0' || mail->push[0] != '\0';
         return has_provider && mail->sender[0] == '\0' && mail->login[0] == '\0'
             ? NULL
             : "name the mail server, such as smtp = smtp://mail.school.example:587";

@@ -24,6 +24,7 @@ struct mail_setting {
     char smtp[MAIL_SETTING_VALUE_SIZE], sender[MAIL_SETTING_VALUE_SIZE];
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp alone. */
     char sms[MAIL_SETTING_VALUE_SIZE], app[MAIL_SETTING_VALUE_SIZE];
+    char push[MAIL_SETTING_VALUE_SIZE];
     char daily_limit[MAIL_SETTING_VALUE_SIZE];
     struct sms_setting of_sms;
 };

@@ -313,7 +313,8 @@ static void judge_channels(struct health *health, const char *name,
     static const char *const channels[] = {
         [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL] = "e-mail",
         [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS] = "SMS",
-        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP] = "app"};
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP] = "app",
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH] = "push"};
     uint32_t stuck = 0;
     for (size_t i = 0; i < report->n_schools; i++) {
         stuck |= report->schools[i]->stuck_channels;

@@ -45,7 +45,7 @@ bool settings_overridden(const char *configured, enum setting_id id)
 {
     /* Any of these wins over the whole value. Otherwise the cluster's password could reach the
      * file's server. */
-    static const char *const OF_MAIL[] = {"smtp", "sender", "sms", "app", "netrc"};
+    static const char *const OF_MAIL[] = {"smtp", "sender", "sms", "app", "push", "netrc"};
     bool found = config_keys_have(configured, settings[id].section, settings[id].key);
     for (size_t i = 0; id == SETTING_MAIL && i < sizeof OF_MAIL / sizeof *OF_MAIL; i++) {
         found = found || config_keys_have(configured, settings[id].section, OF_MAIL[i]);

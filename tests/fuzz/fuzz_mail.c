@@ -1,7 +1,9 @@
 /* An address that a parent has typed, a link of the configuration, and a mail server's answer. What
- * is accepted cannot end a command of SMTP or a header. Also the text of the setting `mail`. */
+ * is accepted cannot end a command of SMTP or a header. Also the text of the setting `mail`, and
+ * the address of a push. */
 #include "base/mail_address.h"
 #include "portal/notices/email.h"
+#include "portal/push/push_address.h"
 #include "proto/credentials/mail_setting.h"
 #include "tests/fuzz/input.h"
 
@@ -59,6 +61,19 @@ static void check_sms(const char *text)
     buffer_deinit(&filled);
 }
 
+/* What was accepted has the one listed host, and nothing that could end a line of HTTP. */
+static void check_push(const char *text)
+{
+    struct push_address address;
+    if (push_address_read(&address, text, "push.example")) {
+        expect_harmless(address.origin);
+        expect(strncmp(text, "https://push.example/", strlen("https://push.example/")) == 0 ||
+            strncmp(text, "https://push.example:443/", strlen("https://push.example:443/")) == 0);
+        expect(!address.is_local && strpbrk(address.endpoint, " \r\n\t#\\") == NULL);
+    }
+    (void)push_hosts_are_valid(text);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char ascii[MAIL_LINK_SIZE];
@@ -76,6 +91,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     expect(!email_is_wrong_address(text) || text[0] == '5');
     expect(email_block_ms(text) <= MAILBOX_BLOCK_MAX_MS);
     check_sms(text);
+    check_push(text);
     check_setting(bytes_of(data, size));
     free(text);
     return 0;

@@ -409,6 +409,8 @@ def main():
         write("pairing", seed)
     for text in ("parent@почта.рф", "https://журнал.рф:8443/s/77/#/notices", "550 5.1.1 no such user",
                  "form to={digits}&m=%20{text}\n&a", 'json {"to":"{to}","m":"\\n{text}"}\n"',
+                 "https://push.example/a?b=%2f BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkN"
+                 "toIAiw4 BTBZMqHH6r4Tts7J_aSIgg",
                  "smtp = smtp://m:587\nsender = a@b.ru\nlogin = a\npassword = #b\nsms = https://s/\n"):
         write("mail", text.encode())
     write("printout", f"> zhurnal/{32 * 'a'}/77/1\n9\n{43 * 'A'}=\n\n— zhurnal/{32 * 'a'} {91 * 'A'}=\n".encode())

@@ -81,6 +81,27 @@ static void each_device_is_told_but_only_to_a_caller_that_knows_pushes(void **st
     assert_int_equal(addresses_due(f), 0);
 }
 
+static void a_device_may_have_a_digest(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY,
+        "{'subscription_set': {'channel': 4, 'digest_topics': [1], 'digest_hour': 18, "
+        "'address_part': 1, 'device': 3, 'session': 7}}");
+    STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, LESSON, 4);
+    rules_wait_until(f, MONDAY, AT(18, 0));
+    STORY(f, GUARDIAN, MONDAY, SWITCH_OFF, PHONE);
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.with_push = request.with_due_digest = true;
+    const Zhurnal__V1__ListNoticesResponse *reply =
+        views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), &request);
+    assert_non_null(reply->due_digest);
+    Zhurnal__V1__DigestProgress digests = *reply->due_digest;
+    request.digest = &digests;
+    reply = views_read_as(f, 0, 0, VIEWS_CALL(list_notices, reads_list_notices), &request);
+    assert_int_equal(reply->n_notices, 1);
+    assert_int_equal(reply->notices[0]->ref->device, 3);
+}
+
 static void only_a_push_has_a_device_and_a_session(void **state)
 {
     static const int wrong[][3] = {
@@ -157,6 +178,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(each_device_is_told_but_only_to_a_caller_that_knows_pushes),
+        TEST_WITH_FIXTURE(a_device_may_have_a_digest),
         TEST_WITH_FIXTURE(only_a_push_has_a_device_and_a_session),
         cmocka_unit_test_setup_teardown(
             an_older_level_takes_no_push, rules_set_up_at_level_4, tear_down),

@@ -152,3 +152,32 @@ class SmsGateway:
             return {"error": "refused", "error_code": code, "id": 175}
         self.taken.append((fields["phones"], fields["mes"]))
         return {"id": 9, "cnt": 1}
+
+
+class PushService:
+    """answer(path) gives the status and the headers of the answer. Each request stands in .requests, before it is answered."""
+
+    def __init__(self):
+        self.requests, self.answer = [], lambda path: (201, {})
+        service = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                self.body = self.rfile.read(int(self.headers["Content-Length"]))
+                service.requests.append(self)
+                status, headers = service.answer(self.path)
+                self.send_response(status)
+                for name, value in {"Content-Length": "0", **headers}.items():
+                    self.send_header(name, value)
+                self.end_headers()
+
+            def log_message(self, *_):
+                pass
+
+        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        self.host = f"127.0.0.1:{self.server.server_address[1]}"
+        self.setting = f"push = mailto:admin@district.example\npush_hosts = {self.host}\n"
+        threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
+
+    def got(self, path):
+        return [request for request in self.requests if request.path == path]

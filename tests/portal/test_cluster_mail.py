@@ -16,7 +16,7 @@ from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
 from test_notices import ADDRESS, EMAIL, events_of, is_taken_over, settings  # noqa: E402
-from test_portal import PASSWORD, Browser, Portal, register_guardian  # noqa: E402
+from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 from test_restore import mark, marks_in, subscribed  # noqa: E402
 
 SECRET = "тайна #1 ; =x"
@@ -54,7 +54,7 @@ def ctl(node, *arguments, text=None):
 
 def set_mail(node, mail):
     return ctl(node, "set", "mail", "--from", "-", text=f"smtp = smtp://127.0.0.1:{mail.port}\n"
-               f"sender = journal@school.example\nlogin = journal\npassword = {SECRET}\n")
+               f"sender = journal@school.example\nlogin = journal\npassword = {SECRET}\npush = mailto:admin@school.example\n")
 
 
 def offers_mail(portal):
@@ -85,6 +85,8 @@ def taken_up(node, portal, mail, here):
     subprocess.run(["zhurnal-portal", "init", node.tls / "portal.key"], check=True, capture_output=True)
     count.expect("  and none under another key", "another portal.key" in set_mail(node, mail).stdout)
     shutil.copy(here / "portal.key", node.tls)
+    count.expect("  which also switches pushes on",
+                 "push" in portal.signed_in(GUARDIAN, "parent").ask("GET", "/api/notices")[1])
     subscribed(node, portal, mail)
     mark(node, 5)
     count.expect("  and sends with its password",

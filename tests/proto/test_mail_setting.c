@@ -22,7 +22,7 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
         "smtp=https://SECRET\nsender=a@b.example", "smtp=smtp://m\nsender=SECRET",
         SERVER "login=a\npassword=\"SECRET\"", SERVER "login=a\npassword='SECRET'",
         "smtp=smtp://SECRET:76500\nsender=a@b.example", "sms=https://SECRET:x/send",
-        "sms=https://m\nlogin=a\npassword=SECRET"};
+        "sms=https://m\nlogin=a\npassword=SECRET", "push=SECRET", "push=mailto:SECRET"};
     struct mail_setting mail;
     struct error err;
     (void)state;
@@ -35,6 +35,7 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
     assert_int_equal(
         parse(&mail, "\xef\xbb\xbf# SMS\r\n\r\n sms = https://m\r\n", NULL), STATUS_OK);
     assert_string_equal(mail.sms, "https://m");
+    assert_int_equal(parse(&mail, "push = mailto:admin@district.example", NULL), STATUS_OK);
 }
 
 static void any_password_comes_back_and_only_with_the_key(void **state)
