@@ -15,7 +15,8 @@ const OLDEST = {chrome: '98', firefox: '99', safari_ios: '15.4'};
 const ADDED = ['AbortSignal.timeout', '.findLast', '.findLastIndex'];
 const ALLOWED = new Set([
 	// The code asks whether the browser has these.
-	...['AbortSignal.any'],
+	...['AbortSignal.any', 'Notification', 'Notification.permission', 'Notification.requestPermission'],
+	...['.pushManager', '.getSubscription', '.subscribe', '.unsubscribe', '.toJSON'],
 	// Without these a picture, a field or a printed page only looks worse.
 	...['.imageSmoothingQuality', 'cursor', 'resize', 'field-sizing', 'overscroll-behavior'],
 	...['@page', 'page', 'break-before', 'break-after', 'zoom']

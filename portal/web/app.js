@@ -102,11 +102,14 @@ const skip = e => {
 };
 document.body.append(h('a.skip', {href: '#main', onclick: skip}, 'К содержанию'), bar, otherYear, main);
 
+// Notifications on this device belong to whoever is signed in.
+const tellPush = what => localStorage[storeName('push')] && import('./diary/push.js').then(push => push[what]()).catch(() => {});
 // Signing out never loses an entry or a draft, and never leaves one unsaid.
 async function signOut() {
 	await store.sent();
 	const leaveNow = async () => {
 		turn++;
+		tellPush('unsubscribe');
 		await Promise.all([api.session.end().catch(() => {}), end()]);
 		signIn();
 	};
@@ -292,6 +295,7 @@ api.onLink(isBack => {
 });
 async function enter(session) {
 	await begin(session);
+	tellPush('followSession');
 	const place = interrupted?.hash.split(/[/?]/)[1],
 		next = interrupted?.person === me.person && roles().some(r => has(r, place)) ? interrupted.hash : `#/${home()}`;
 	interrupted = null;

@@ -81,3 +81,28 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 	if (request.mode === 'navigate' && /^(index\.html)?([?#]|$)/.test(path)) event.respondWith(start(event));
 	else if (/^@\w+\//.test(path)) event.respondWith(file(request));
 });
+
+/**
+ * Browsers end a subscription whose push shows nothing, so at night it only has no sound. It replaces the notification before it.
+ * @param {any} event
+ */
+function showPush(event) {
+	const title = event.data?.text() || 'В дневнике есть новое',
+		hour = new Date().getHours(),
+		silent = hour >= 21 || hour < 7;
+	return worker.registration.showNotification(title, {tag: SCOPE, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
+}
+
+/** The browser lists the windows of all schools. The app of this one changes its screen, and is not loaded anew. */
+async function openDiary() {
+	const windows = await worker.clients.matchAll({type: 'window'}),
+		open = windows.find((/** @type {{url: string}} */ {url}) => url.split('#')[0] === SCOPE),
+		diary = `${SCOPE}#/home`;
+	return open ? Promise.all([open.navigate(diary), open.focus()]) : worker.clients.openWindow(diary);
+}
+
+worker.addEventListener('push', (/** @type {any} */ event) => event.waitUntil(showPush(event)));
+worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
+	event.notification.close();
+	event.waitUntil(openDiary());
+});

@@ -13,12 +13,12 @@ const TODAY = 20261217;
 const TRIES = 60;
 
 // output: what make run has printed, with the address and the codes.
-async function open(output) {
+async function open(output, launching) {
 	const text = readFileSync(output, 'utf8');
 	const address = /http:\/\/[\d.:]+\//.exec(text)[0];
 	const codes = new Map([...text.matchAll(/^ {2}(\S+) +(\d{4}-\d{4}-\d{4})$/gm)].map(m => [m[1], m[2]]));
 	const people = [...codes.keys()];
-	const windows = await launch();
+	const windows = await launch(launching);
 	const page = context => context.newPage();
 
 	// The portal reads from any node, and a follower applies an entry a moment after the leader. A window knows the indexes of

@@ -139,8 +139,8 @@ async function observe(context, errors) {
 }
 
 /** Starts Chromium. errors gathers what its pages report. */
-async function launch() {
-	const browser = await chromium.launch({executablePath: PROGRAM, args: QUIET, timeout: PATIENCE_MS}),
+async function launch(how = {}) {
+	const browser = await chromium.launch({executablePath: PROGRAM, args: QUIET, timeout: PATIENCE_MS, ...how}),
 		errors = [],
 		pages = () => browser.contexts().flatMap(context => context.pages());
 	let shared = [];

@@ -5,15 +5,17 @@ import {about, record} from '../lib/store.js';
 import {isStaying, me} from '../lib/me.js';
 import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
+import {PUSH, deviceBox, ownSubscription} from '../diary/push.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
-/** @typedef {{address: string, code: string, beforeCode?: boolean, restsUntilDay?: number}} Address */
+/** @typedef {{address: string, code: string, device?: number, beforeCode?: boolean, restsUntilDay?: number}} Address */
 /** @typedef {Wishes & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
 
 const EMAIL = 'NOTICE_CHANNEL_EMAIL',
 	SMS = 'NOTICE_CHANNEL_SMS',
 	ABSENCE = 'NOTICE_TOPIC_ABSENCE',
-	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE';
+	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE',
+	MESSAGE = 'NOTICE_TOPIC_MESSAGE';
 const CHANNELS = {
 	[EMAIL]: ['Почта', 'Адрес', {type: 'email', autocomplete: 'email'}],
 	[SMS]: ['SMS', 'Номер телефона', {type: 'tel', autocomplete: 'tel'}]
@@ -21,7 +23,7 @@ const CHANNELS = {
 const TOPICS = {
 	[ABSENCE]: 'Нет на уроке',
 	[TIMETABLE]: 'Отмена и перенос уроков',
-	NOTICE_TOPIC_MESSAGE: 'Сообщения и комментарии',
+	[MESSAGE]: 'Сообщения и комментарии',
 	NOTICE_TOPIC_MARK: 'Отметки',
 	NOTICE_TOPIC_HOMEWORK: 'Задания'
 };
@@ -36,7 +38,8 @@ const allTopics = () => Object.keys(TOPICS).filter(topic => topic !== TIMETABLE 
 function usualWishes(channel) {
 	if (channel === SMS) return {topics: allTopics().filter(topic => [ABSENCE, TIMETABLE].includes(topic)), digestTopics: []};
 	if (!hasDigests()) return {topics: allTopics(), digestTopics: []};
-	return {topics: [TIMETABLE], digestTopics: allTopics().filter(topic => topic !== TIMETABLE)};
+	const topics = channel === PUSH ? [ABSENCE, TIMETABLE, MESSAGE] : [TIMETABLE];
+	return {topics, digestTopics: allTopics().filter(topic => !topics.includes(topic))};
 }
 
 /** In Russia people write 8 for +7, or leave it out. @param {string} typed */
@@ -76,10 +79,11 @@ async function onPaper() {
 }
 
 /** @param {Way} way @param {Address} to @param {number} hour */
-function subscriptionSet({channel, topics, digestTopics}, {address, code}, hour) {
-	if (!topics.length && !digestTopics.length) throw Error('Выберите, о чём сообщать. Чтобы не получать ничего, нажмите «Отписаться».');
+function subscriptionSet({channel, topics, digestTopics}, {address, code, device}, hour) {
+	if (!topics.length && !digestTopics.length)
+		throw Error(`Выберите, о чём сообщать. Чтобы не получать ничего, нажмите «${device ? 'Выключить' : 'Отписаться'}».`);
 	const digest = digestTopics.length > 0 && {digestTopics, digestHour: hour};
-	return {subscriptionSet: {channel, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
+	return {subscriptionSet: {channel, device, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
 }
 
 /**
@@ -167,12 +171,12 @@ function addressBox(way, hour) {
 /** For each topic: at once, in the digest, or not at all. @param {Way} way @param {(wishes: Wishes) => void} change */
 function whenTable(way, change) {
 	const times = [['topics', 'Сразу'], ...(hasDigests() ? [['digestTopics', 'В сводке']] : []), ['', 'Нет']],
-		chosen = (/** @type {string} */ time) => allTopics().filter(topic => table.querySelector(`[name=${topic}]:checked`).value === time),
+		chosen = (/** @type {string} */ time) => allTopics().filter(topic => table.querySelector(`[name$=${topic}]:checked`).value === time),
 		onchange = () => change({topics: chosen('topics'), digestTopics: chosen('digestTopics')});
 	const row = (/** @type {string} */ topic) => {
 		const now = way.topics.includes(topic) ? 'topics' : way.digestTopics.includes(topic) ? 'digestTopics' : '';
 		return h('tr', h('th', {scope: 'row'}, TOPICS[topic]), times, ([value, text]) =>
-			h('td', h('label', h('input', {type: 'radio', name: topic, value, 'aria-label': `${TOPICS[topic]}: ${text}`, checked: value === now})))
+			h('td', h('label', h('input', {type: 'radio', name: `${way.channel} ${topic}`, value, 'aria-label': `${TOPICS[topic]}: ${text}`, checked: value === now})))
 		);
 	};
 	const table = h(
@@ -222,7 +226,7 @@ async function recordChange(say, build, undo) {
 /** @param {Way} way @param {() => number} hour */
 function channelSection(way, hour) {
 	const box = h('div'),
-		draw = () => fill(box, (way.channel === EMAIL ? whenTable : smsTicks)(way, change));
+		draw = () => fill(box, (way.channel !== PUSH || way.now) && (way.channel === SMS ? smsTicks : whenTable)(way, change));
 	/** @param {Wishes} wishes */
 	function change(wishes) {
 		const before = {topics: way.topics, digestTopics: way.digestTopics};
@@ -233,8 +237,14 @@ function channelSection(way, hour) {
 			() => Object.assign(way, before) && draw()
 		);
 	}
+	/** @param {Address} [to] */
+	async function putDevice(to) {
+		await record('Уведомления', to ? subscriptionSet(way, to, hour()) : {subscriptionEnded: {channel: PUSH, device: way.now?.device}});
+		way.now = to;
+		draw();
+	}
 	draw();
-	return h('section', addressBox(way, hour), box, way.say);
+	return h('section', way.channel === PUSH ? deviceBox(way, putDevice) : addressBox(way, hour), box, way.say);
 }
 
 /** All digests of a person have one hour. @param {Way[]} ways @param {{hour: number}} digest */
@@ -256,17 +266,18 @@ function hourSection(ways, digest) {
 
 /** @param {HTMLElement} root */
 export default async function screen(root) {
-	const {channels, subscriptions} = await notices(),
+	const {channels, subscriptions: ofAddresses, push} = await notices(),
+		subscriptions = [...ofAddresses, push && (await ownSubscription(push))].filter(Boolean),
 		digest = {hour: subscriptions.find(s => s.digestHour)?.digestHour || USUAL_HOUR};
 	/** @type {Way[]} */
-	const ways = [EMAIL, SMS]
-		.filter(channel => channels.includes(channel))
+	const ways = [PUSH, EMAIL, SMS]
+		.filter(channel => (channel === PUSH ? push : channels.includes(channel)))
 		.map(channel => {
 			const now = subscriptions.find(s => s.channel === channel),
 				{topics, digestTopics} = now || usualWishes(channel);
 			return {channel, now, topics, digestTopics, say: h('output')};
 		});
-	const [first, second] = ways.map(way => channelSection(way, () => digest.hour)),
+	const [first, ...others] = ways.map(way => channelSection(way, () => digest.hour)),
 		names = (await children()).filter(child => child.id !== me.person).map(child => child.given);
 	column(
 		root,
@@ -275,7 +286,7 @@ export default async function screen(root) {
 			'div.notices',
 			first || h('section', h('p', 'Писем и SMS школа пока не рассылает. Всё новое есть в дневнике.')),
 			first && hasDigests() && hourSection(ways, digest),
-			second,
+			others,
 			first && !channels.includes(SMS) && h('section', h('p', h('b', 'SMS'), ' школа не подключила.')),
 			first && h('section', h('small', 'Изменения записываются сразу. Фамилий в уведомлениях нет. Адрес видите только вы.'))
 		),

@@ -1,0 +1,128 @@
+// Notifications on this device, by Web Push: the browser's subscription, and its part of «Уведомления».
+import {button, fill, h} from '../lib/ui.js';
+import {notices, send} from '../lib/api.js';
+import {about, append} from '../lib/store.js';
+import {me} from '../lib/me.js';
+import {alert, attempt} from '../lib/form.js';
+import {storeName} from '../lib/place.js';
+
+/** @typedef {{address: string, code: string, device: number}} Device */
+/** @typedef {Device & {topics: string[], digestTopics: string[], digestHour: number, isOfSession: boolean}} Subscription */
+/** @typedef {{key: string, devices: Subscription[], nextDevice: number}} Pushes As GET /api/notices has them. */
+
+export const PUSH = 'NOTICE_CHANNEL_PUSH';
+// By this app.js knows whether a sign-in concerns this module.
+const MARK = storeName('push');
+
+const manager = async () => {
+	const registration = await navigator.serviceWorker?.getRegistration();
+	return registration?.active ? registration.pushManager : undefined;
+};
+const ofBrowser = async () => (await manager())?.getSubscription();
+/** @param {PushSubscription} subscription */
+function addressOf(subscription) {
+	const {endpoint, keys} = subscription.toJSON();
+	return `${endpoint} ${keys?.p256dh} ${keys?.auth}`;
+}
+
+/** This needs no network. The push service then answers 410, which also ends the subscription in the journal. */
+export async function unsubscribe() {
+	await (await ofBrowser())?.unsubscribe();
+	localStorage.removeItem(MARK);
+}
+
+/**
+ * The subscription of this browser. One of a session that has run out moves to the present session, to end with it.
+ * @param {Pushes} pushes
+ */
+export async function ownSubscription({devices}) {
+	const subscription = await ofBrowser().catch(() => {}),
+		own = subscription ? devices.find(({address}) => address === addressOf(subscription)) : undefined,
+		role = ['ROLE_GUARDIAN', 'ROLE_PUPIL'].find(family => /** @type {string[]} */ (me.roles).includes(family));
+	if (own && !own.isOfSession && role) {
+		const {device, topics, digestTopics, digestHour, code} = own,
+			addressPart = about(me.person, own.address, 'BASIS_CONSENT');
+		append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, addressPart}}]});
+	}
+	return own;
+}
+
+/** After a sign-in. What is of another person, or has ended, must not come here any more. */
+export async function followSession() {
+	const {push} = await notices();
+	if (push && !(await ownSubscription(push))) await unsubscribe();
+}
+
+/** @returns {Promise<Device | undefined>} nothing if the person has not allowed it */
+async function subscribe() {
+	// Safari asks only while the tap is fresh.
+	if ((await Notification.requestPermission()) !== 'granted') return undefined;
+	const pushManager = await manager();
+	if (!pushManager) throw Error('Журнал ещё загружается на это устройство. Попробуйте через минуту.');
+	// Another device may have subscribed since this screen was opened.
+	const {key, nextDevice} = (await notices()).push;
+	// An earlier subscription may be for another key or another person.
+	await unsubscribe();
+	const subscription = await pushManager.subscribe({userVisibleOnly: true, applicationServerKey: key}).catch(() => {
+			throw Error('Браузер не связался со своей службой уведомлений. Попробуйте позже или в другом браузере.');
+		}),
+		address = addressOf(subscription);
+	localStorage[MARK] = 1;
+	return {address, device: nextDevice, code: (await send('notices/push', {address})).code};
+}
+
+/** Why this browser cannot subscribe, as a title and a text. @returns {string[] | undefined} */
+function obstacle() {
+	if ('PushManager' in window && 'Notification' in window) {
+		return Notification.permission === 'denied' ? ['Браузер запретил уведомления', 'Разрешите их в настройках этого сайта.'] : undefined;
+	}
+	// Only Safari has this property, and of its devices only iPhone and iPad are touched.
+	if (!('standalone' in navigator && navigator.maxTouchPoints)) return ['Этот браузер не показывает уведомлений', 'Попробуйте другой браузер.'];
+	return navigator.standalone
+		? ['На iPhone нужна iOS 16.4 или новее', 'Обновите систему, чтобы получать уведомления на этом телефоне.']
+		: ['На iPhone нужен ещё один шаг', 'Нажмите «Поделиться», затем «На экран „Домой“» и откройте дневник оттуда. Нужна iOS 16.4 или новее.'];
+}
+
+/**
+ * Switches this device on and off.
+ * @param {{now?: {address: string}, say: HTMLElement}} way
+ * @param {(to?: Device) => Promise<void>} put records the subscription or its end, and sets way.now
+ */
+export function deviceBox(way, put) {
+	const box = h('div'),
+		title = matchMedia('(pointer: coarse)').matches ? 'На этом телефоне' : 'На этом компьютере';
+	const turn = attempt(async () => {
+		fill(way.say);
+		if (way.now) {
+			await put();
+			await unsubscribe().catch(() => {});
+		} else {
+			const to = await subscribe();
+			if (to) await put(to);
+			else if (!obstacle()) throw Error('Нажмите «Включить» ещё раз и разрешите браузеру показывать уведомления.');
+		}
+		draw();
+		box.querySelector('[type=submit]')?.focus();
+	});
+	const sendTrial = attempt(async () => {
+		await send('notices/push', {address: way.now?.address, trial: true});
+		fill(way.say, 'Пробное уведомление отправлено.');
+	});
+	function draw() {
+		const [why, advice] = (!way.now && obstacle()) || [];
+		if (why) return fill(box, h('div.obstacle', h('h2', why), h('p', advice)));
+		const state = way.now ? ['✓ Включены. ', button('Прислать пробное', sendTrial, 'button.quiet')] : 'Выключены';
+		return fill(
+			box,
+			h(
+				'form',
+				{onsubmit: turn},
+				h('div.pair', h('div', h('h2', title), h('small', state)), h(way.now ? 'button.quiet' : 'button.go', {type: 'submit'}, way.now ? 'Выключить' : 'Включить')),
+				!way.now && h('small', 'Придёт только «В дневнике есть новое», без имён и отметок. Это сообщение идёт через зарубежный сервер браузера.'),
+				alert()
+			)
+		);
+	}
+	draw();
+	return box;
+}
