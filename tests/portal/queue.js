@@ -115,9 +115,16 @@ const cases = {
 		const refusals = journal.answers.size;
 		await world.run(25);
 		assert.deepEqual([tab.says(), journal.answers.size], ['Не записан 1 урок', refusals], 'asking records nothing');
+		assert.equal(tab.store.entries()[1].why, 'RULE_RIGHT_ENDED');
 		journal.isTooLate = false;
 		await world.run(25);
 		assert.deepEqual([(await arrive()).numbers, tab.says()], [['a:3', 'b:4'], 'Всё записано']);
+	},
+	async 'a pupil who has left takes only his own mark along'() {
+		const {tab, arrive} = await offline();
+		tab.write([held('1'), mark('1', 'left', 3)], {slot: 3});
+		tab.write([mark('1', 'b', 4)], {slot: 3});
+		assert.deepEqual([(await arrive()).numbers, tab.says()], [['b:4'], 'Не записана 1 отметка']);
 	},
 	async 'a full store gets its entries when it has room, and another tab sends them'() {
 		const {world, tab, arrive} = await offline(),

@@ -24,6 +24,7 @@ class Journal {
 			target = event.replaces || fact.ref,
 			old = target && facts.find(f => keyOf(f.ref) === keyOf(target)),
 			find = (of, isIt) => this.standing(of, facts).find(f => isIt(f.fact));
+		if (fact.pupil === 'left') return 'PUPIL_NOT_ON_PAGE';
 		if (target && !old) return 'EVENT_UNKNOWN';
 		if (old?.isGone) return 'STALE';
 		if (kind === 'markSet' && fact.work && !find('workSet', w => w.work === fact.work)) return 'WORK_UNKNOWN';

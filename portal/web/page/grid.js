@@ -151,7 +151,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 				state === 'waiting' && 'waiting',
 				(c.attPencil || roll === 'saving') && 'rollpencil',
 				roll === 'waiting' && 'rollwaiting',
-				c.refused && 'refused',
+				c.refused && (c.refused.by.conflict && cellText(c) ? 'differs' : 'refused'),
 				isLate && 'late',
 				(c.comments || fixed) && 'note',
 				b.cols[j].two && 'two',

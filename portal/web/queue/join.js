@@ -7,8 +7,8 @@ import {KINDS, filesOf, isEqual, kindOf, lessonIdOf, slotOf, wordsOf} from './fa
 /**
  * What becomes of an event.
  * new: it is sent. equal: the journal says it already. merged: it is sent as a correction that keeps both sides.
- * conflict: she must choose. moot: it says nothing that the journal lacks.
- * @typedef {{outcome: 'new' | 'equal' | 'merged' | 'conflict' | 'moot', event: Json, kind: string, theirs?: Json, undoes?: Json}} Step
+ * conflict: she must choose. moot: it says nothing that the journal lacks. apart: it is sent, but may be refused.
+ * @typedef {{outcome: 'new' | 'equal' | 'merged' | 'conflict' | 'moot' | 'apart', event: Json, kind: string, theirs?: Json, undoes?: Json}} Step
  */
 /**
  * @typedef {object} Scene

@@ -20,7 +20,6 @@ const READS_MAX = 3;
 const JOINS_MAX = 20;
 /** @type {WeakMap<Json, number>} */
 const reads = new WeakMap();
-const IN_CONFLICT = 'В журнале стоит другое. Нажмите на надпись о записях и выберите верное.';
 
 /**
  * New ids follow from the old one: two tabs that cannot tell each other still record the same once.
@@ -41,7 +40,8 @@ export function nextId(id, part = 0) {
  * @returns {Json}
  */
 function successor(old, events, part = 0) {
-	const {role, pupil, page, works, what, due, href, at, n} = old,
+	const {role, pupil, page, works, due, href, at, n} = old,
+		what = events.every(e => e.lessonHeld) ? old.what.replace(/: .*/, ': урок и его тема') : old.what,
 		named = events.flatMap(e => filesOf(e.homeworkSet || {})).map(file => file.sha256),
 		files = (old.files || []).filter((/** @type {Json} */ file) => named.includes(file.sha256)),
 		slot = slotOf(old, store.entries()),
@@ -90,19 +90,22 @@ function renameInOthers(old, ids, refs) {
 function carryOut(entry, {steps, lesson, ids}, page) {
 	/** @type {Map<string, Json>} */
 	const refs = new Map(),
-		// A substitute may not correct another teacher. That refusal must not take her other facts along.
-		parts = ['new', 'merged'].map(outcome => steps.filter(step => step.outcome === outcome)),
+		// A substitute may not correct another teacher. Such a refusal must not take her other facts along.
+		parts = [/new/, /merged|apart/].map(outcomes => steps.filter(step => outcomes.test(step.outcome))),
 		news = parts.flatMap((part, k) => (part.length ? successor(entry, part.map(step => step.event), k) : []));
 	for (const [i, step] of steps.entries()) {
 		const key = refKey({entryId: entry.id, event: i + 1}),
 			part = parts.length + i;
 		if (step.outcome === 'equal' && step.theirs?.ref) refs.set(key, step.theirs.ref);
 		// A later correction knows nothing of the other side of a merged fact, so it is compared anew. A topic has no other side.
-		if (step.outcome === 'merged' && step.kind === 'lessonHeld') refs.set(key, {entryId: nextId(entry.id, 1), event: parts[1].indexOf(step) + 1});
+		if (step.outcome === 'apart' || (step.outcome === 'merged' && step.kind === 'lessonHeld'))
+			refs.set(key, {entryId: nextId(entry.id, 1), event: parts[1].indexOf(step) + 1});
 		if (step.outcome === 'new') refs.set(key, {entryId: nextId(entry.id), event: parts[0].indexOf(step) + 1});
 		if (step.outcome !== 'conflict') continue;
 		refs.set(key, {entryId: nextId(entry.id, part), event: 1});
-		news.push({...successor(entry, [step.event], part), state: 'refused', why: IN_CONFLICT, conflict: describe(step, lesson, page)});
+		const conflict = describe(step, lesson, page),
+			why = `Здесь набрано «${conflict.myText || 'убрать'}», а в журнале другое. Чтобы выбрать, нажмите на надпись вверху.`;
+		news.push({...successor(entry, [step.event], part), state: 'refused', why, conflict});
 	}
 	const others = renameInOthers(entry, ids, refs),
 		undone = steps.flatMap(step => step.undoes || []);
@@ -127,16 +130,27 @@ async function readFor(entry) {
 	}
 	return {page, histories};
 }
+/** @param {Json} event */
+const namesPupils = event => event.markSet || event.commentAdded || event.attendanceTaken;
+/** The first entry of this one's lesson that is refused. @param {Json} entry */
+function causeOf(entry) {
+	const queue = store.entries(),
+		placeOf = (/** @type {Json} */ e) => `${e.page}/${e.events[0].day}/${slotOf(e, queue)}`;
+	return queue.find(e => e.state === 'refused' && !e.conflict && placeOf(e) === placeOf(entry));
+}
 const later = () => new api.Failure({rule: undefined}, true);
 
 /**
  * Takes the journal's verdict on an entry, and puts in its place what can still be recorded of it. If that is nothing, the
  * entry stays. It fails if the entry must wait.
  * @param {Json} entry
- * @param {string} rule
+ * @param {{rule: string, message: string}} refusal gets the words of the refusal that it follows from
  */
-export async function rejoin(entry, rule) {
-	if (!entry.isAgain && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
+export async function rejoin(entry, refusal) {
+	const {rule} = refusal,
+		// A pupil who has left meanwhile must not cost the others the lesson that begins with his mark.
+		isToSplit = rule === 'RULE_PUPIL_NOT_ON_PAGE' && entry.events.some(namesPupils) && !entry.events.every(namesPupils);
+	if (!entry.isAgain && !isToSplit && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
 	// Entries are written by the school's feature level, which a start is still reading.
 	if (!me.person) throw later();
 	const read = await readFor(entry),
@@ -144,12 +158,13 @@ export async function rejoin(entry, rule) {
 	if (!store.entries().includes(entry) || entry.state === 'recorded') return;
 	// A verdict of long ago may have missed what the page has now.
 	const mayPass = plan && (!changesNothing(plan) || FOLLOWS.includes(rule)) && (entry.joins || 0) < JOINS_MAX;
-	if (read && plan && (mayPass || entry.isAgain)) await carryOut(entry, plan, read.page);
+	if (isToSplit) for (const step of plan?.steps || []) if (step.outcome === 'new' && namesPupils(step.event)) step.outcome = 'apart';
+	if (read && plan && (mayPass || isToSplit || entry.isAgain)) await carryOut(entry, plan, read.page);
 	else if (entry.isAgain) await carryOut(entry, unchanged(entry), {});
 	else if (read && (reads.get(entry) || 0) < READS_MAX && CLASHES.includes(rule)) {
 		reads.set(entry, (reads.get(entry) || 0) + 1);
 		throw later();
-	}
+	} else if (FOLLOWS.includes(rule)) refusal.message = causeOf(entry)?.why || refusal.message;
 }
 
 /**

@@ -291,6 +291,7 @@ function stateOf(l) {
 		[duty] = dutiesOf(l),
 		isLacking = isOver(l) && duty;
 	if (l.cancelled) return ['', 'отменён'];
+	if (having('refused').some(e => e.conflict)) return ['open', 'записи расходятся'];
 	if (having('refused').length) return ['refused', 'не записано: журнал отказал'];
 	const unsent = [...having('waiting'), ...having('saving')],
 		isOfLesson = e => e.events.some(x => x.lessonHeld?.topic || x.attendanceTaken || x.homeworkSet),
