@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What has waited in a browser arrives. A substitution is recorded on a Tuesday, and the script runs on the Monday after."""
+"""What has waited in a browser arrives. A substitution is recorded on a Tuesday, and the script runs six days later."""
 import json
 import sys
 import tempfile

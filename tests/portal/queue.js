@@ -161,8 +161,11 @@ const PLANTS = [
 	['a lost answer counts as an answer', 'lib/store.js', 'deliver(entry).catch(error => error)', "deliver(entry).catch(e => (e.offline ? {index: '1'} : e))"],
 	['a conflict is dropped', 'queue/resend.js', "if (step.outcome !== 'conflict') continue;", 'continue;']
 ];
+// Lives that have shown a bug.
+const FOUND = [95];
 async function live(change) {
-	for (let seed = +first; seed <= last; seed++)
+	const seeds = Array.from({length: last - first + 1}, (_, i) => +first + i);
+	for (const seed of process.argv[3] ? seeds : [...seeds, ...FOUND])
 		await new Life(web, seed, change).live().catch(error => {
 			throw Object.assign(error, {message: `seed ${seed}: ${error.message}`});
 		});

@@ -300,7 +300,7 @@ class World {
 	async run(quarters = 0) {
 		await settle();
 		for (let steps = 0; this.local.length || this.requests.length; steps++) {
-			if (steps > 20000) throw Error('the queue never rests');
+			if (steps > 5000) throw Error('the queue never rests');
 			await (this.local.length ? this.stepLocal() : this.stepRequest());
 		}
 		if (quarters) await this.elapse(15000).then(() => this.run(quarters - 1));

@@ -122,7 +122,10 @@ function drop(entry) {
 	entry?.resolve?.(entry);
 }
 function add(entry) {
-	if (!list.includes(entry)) list.push(entry);
+	if (list.includes(entry)) return;
+	// Two tabs give a joined entry the same id.
+	drop(find(entry.id));
+	list.push(entry);
 	list.sort((a, b) => a.n - b.n);
 }
 // Changes the queue in one step. A changed entry stands in both lists.

@@ -1,7 +1,7 @@
 // The question about facts that contradict the journal: it shows both values, and she chooses.
 import {dayText, when} from '../lib/dates.js';
 import * as store from '../lib/store.js';
-import {button, fill, h, initials, join} from '../lib/ui.js';
+import {fill, h, initials, join} from '../lib/ui.js';
 import {capital, wordsOf} from './facts.js';
 import {eventsOf} from './join.js';
 import {byLesson, conflicts} from './refusals.js';
@@ -97,14 +97,13 @@ function lessonForm(group) {
 		}
 	}
 	changed();
-	const later = button('Решу позже', () => go.closest('dialog')?.close(), 'button.quiet');
 	return h(
 		'form.conflict',
 		{onsubmit},
 		h('h3', conflict.page, ' ', h('span.dim', join([dayText(events[0].day), slot && `${slot}-й урок`]))),
 		h('p', isShared ? 'Здесь писал и другой учитель.' : 'Здесь писали и с другого устройства.', ' Пока вы не выбрали, действует то, что в журнале.'),
 		group.map(entry => question(entry, changed)),
-		h('p.acts', go, later)
+		h('p.acts', go)
 	);
 }
 

@@ -5,6 +5,7 @@ import * as drafts from '../lib/drafts.js';
 import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
 import * as store from '../lib/store.js';
 import {dialog, fill, h, join, many, small} from '../lib/ui.js';
+import {conflicts} from './refusals.js';
 import {isMark, sections} from './refused.js';
 
 export {summary} from './refused.js';
@@ -74,7 +75,7 @@ export const details = () => h('div.unrecorded', sections(), waits(), begun(), w
 /** @param {() => void} readAnew */
 export function explain(readAnew) {
 	const box = h('div'),
-		el = dialog(count() ? 'Что не записано' : 'Сохранённая копия', box);
+		el = dialog(count() ? 'Что не записано' : 'Сохранённая копия', box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
 	let drawn = '';
 	function draw() {
 		// Each attempt to send tells of a change, and a new drawing would take the focus.
@@ -82,6 +83,7 @@ export function explain(readAnew) {
 		if (state === drawn) return;
 		drawn = state;
 		if (!count() && !link.asOf && !store.arrived.length) el.close();
+		if (!conflicts().length) fill(el.querySelector('.choice .go'), 'Закрыть');
 		const again = () => {
 			el.close();
 			readAnew();
