@@ -265,7 +265,7 @@ async function readsHelp(p, heading) {
 				await state(teacher, 'Всё записано');
 				await other.unroute('**/api/**');
 				await state(other, '1 запись расходится');
-				assert.match(await cell(other).getAttribute('class'), /refused/);
+				assert.match(await cell(other).getAttribute('class'), /differs/);
 				await cell(other).click();
 				await other.click('text=Понятно, убрать');
 				await state(other, 'Всё записано');
