@@ -23,14 +23,28 @@ static void overlay(struct title_facts *facts, const struct title_facts *over)
             over->class_title.grade != facts->class_title.grade)) {
         facts->class_title = over->class_title;
     }
-    facts->subject = over->subject != NULL ? over->subject : facts->subject;
-    facts->person = over->person != NULL ? over->person : facts->person;
-    facts->period = value_has_period(over->period) ? over->period : facts->period;
-    facts->is_calendar_year = over->year != 0 ? over->is_calendar_year : facts->is_calendar_year;
-    facts->year = over->year != 0 ? over->year : facts->year;
-    facts->month = over->month != 0 ? over->month : facts->month;
-    facts->shift = over->shift != 0 ? over->shift : facts->shift;
-    facts->weekday = over->weekday != 0 ? over->weekday : facts->weekday;
+    if (over->subject != NULL) {
+        facts->subject = over->subject;
+    }
+    if (over->person != NULL) {
+        facts->person = over->person;
+    }
+    if (value_has_period(over->period)) {
+        facts->period = over->period;
+    }
+    if (over->year != 0) {
+        facts->year = over->year;
+        facts->is_calendar_year = over->is_calendar_year;
+    }
+    if (over->month != 0) {
+        facts->month = over->month;
+    }
+    if (over->weekday != 0) {
+        facts->weekday = over->weekday;
+    }
+    if (over->shift != 0) {
+        facts->shift = over->shift;
+    }
 }
 
 const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes)

@@ -60,19 +60,19 @@ static void add_phone(struct listed_person *person, uint64_t phone)
 }
 
 void people_take_over(
-    struct people_reading *r, struct listed_person *person, const struct listed_person *row)
+    struct people_reading *r, struct listed_person *known, const struct listed_person *again)
 {
-    struct listed_group **end = &person->groups;
-    for (size_t i = 0; i < row->parent_count; i++) {
-        add_parent(r, person, row->parents[i]);
+    struct listed_group **end = &known->groups;
+    for (size_t i = 0; i < again->parent_count; i++) {
+        add_parent(r, known, again->parents[i]);
     }
-    for (size_t i = 0; i < LISTED_PHONES_MAX && row->phones[i] != 0; i++) {
-        add_phone(person, row->phones[i]);
+    for (size_t i = 0; i < LISTED_PHONES_MAX && again->phones[i] != 0; i++) {
+        add_phone(known, again->phones[i]);
     }
     while (*end != NULL) {
         end = &(*end)->next;
     }
-    *end = row->groups;
+    *end = again->groups;
 }
 
 /* «+7 (900) 123-45-67» and 89001234567 are one number. «8 900 000-00-00» only fills a form. */

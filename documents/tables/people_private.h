@@ -106,7 +106,7 @@ bool people_is_same_name(const struct person_name *a, const struct person_name *
 bool people_is_kin(const char *surname, const char *other);
 /* Adds the parents, telephones and groups of another row of the same pupil. */
 void people_take_over(
-    struct people_reading *r, struct listed_person *person, const struct listed_person *row);
+    struct people_reading *r, struct listed_person *known, const struct listed_person *again);
 void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person);
 
 /* ---- people_remarks.c ---- Each adds a note if it returns true. */

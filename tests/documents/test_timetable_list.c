@@ -265,6 +265,39 @@ static void test_all_shapes_give_the_same_lessons(void **state)
     }
 }
 
+/* A title that is not understood stands in place of that of one day. */
+static void test_no_lesson_inherits_across_an_unknown_title(void **state)
+{
+    static const char *const titles[] = {"Завтра", "Расписание на 2-й день", "Втроник", "Замены"};
+    (void)state;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        struct made made;
+        arena_reset(&arena);
+        make(&made, seed);
+        const char *expected = notes_format(&notes, "\n%s", read_file(as_list(&made)));
+        const size_t count = list.count;
+        const char *text = with_a_title_for_each_day(&made);
+        const char *title = text;
+        size_t lost = 0;
+        for (unsigned day = 0; day < seed % DAYS; day++) {
+            title = strstr(title + 1, "Расписание");
+        }
+        for (size_t i = 0; i < (size_t)CLASSES * SLOTS; i++) {
+            lost += made.at[i / SLOTS][seed % DAYS][i % SLOTS].subject[0] != '\0';
+        }
+        const char *read = read_file(notes_format(
+            &notes, "%.*s%s%s", (int)(title - text), text, titles[seed % 4], strchr(title, '\n')));
+        for (; *read != '\0'; read = strchr(read, '\n') + 1) {
+            const int size = (int)strcspn(read, "\n");
+            if (strstr(expected, notes_format(&notes, "\n%.*s\n", size, read)) == NULL) {
+                fail_msg("seed %u: %.*s", seed, size, read);
+            }
+        }
+        assert_int_equal(list.count, count - lost);
+        assert_int_equal(notes.counts[NOTE_FAULT], 1);
+    }
+}
+
 static void test_grids_as_schools_draw_them(void **state)
 {
     static const char *const cases[][2] = {
@@ -379,6 +412,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_what_a_cell_says),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
+        TEST_WITH_FIXTURE(test_no_lesson_inherits_across_an_unknown_title),
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
         TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),

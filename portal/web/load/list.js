@@ -359,7 +359,7 @@ function walk(root, kind, from, given, division) {
 				settings(),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
 				!byColumns.length && group('Не прочитано', withoutRepeats(preview.unread), talk(), {isFolded: true}),
-				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)))
+				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
 			],
 			[() => turn(drawFile)]
 		);
