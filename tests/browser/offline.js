@@ -478,7 +478,9 @@ function foundIn(profile, texts) {
 				await press('4', 'Enter', '5', 'Enter');
 				await p.fill('.hw', 'Упр. 2');
 				await says(p, /^Не записана 1 отметка\. Журнал не отвечает\. Ждут 2 записи\. Черновик: \S+$/);
+				await p.evaluate(() => Object.defineProperty(navigator, 'vendor', {value: 'Apple Computer, Inc.'}));
 				await p.click('.state');
+				await p.waitForSelector('dialog >> text=Safari может стереть');
 				await look(p, 'refused-list');
 				network.instead = null;
 				await p.waitForSelector('dialog >> text=Записано после ожидания');

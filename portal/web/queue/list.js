@@ -2,6 +2,7 @@
 import {link} from '../lib/api.js';
 import {now, until} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
+import {safariAdvice} from '../lib/safari.js';
 import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
 import * as store from '../lib/store.js';
 import {dialog, fill, h, join, many, small} from '../lib/ui.js';
@@ -67,7 +68,7 @@ function whereItIs() {
 	if (drafts.hasFailed() || unsent().some(e => e.isAtRisk === 'failed'))
 		return h('p.bad', 'Этот браузер ничего не сохраняет. Не закрывайте страницу, пока всё не записано.');
 	const text = 'Черновики и ждущие записи есть только в этом браузере. Его можно закрыть. Не стирайте его данные.';
-	return drafts.all().length + unsent().length > 0 && h('p.dim', text);
+	return drafts.all().length + unsent().length > 0 && [h('p.dim', text), safariAdvice()];
 }
 /** All that is not recorded, for a dialog. */
 export const details = () => h('div.unrecorded', sections(), waits(), begun(), whereItIs());

@@ -6,6 +6,7 @@ import {isOwn} from '../lib/device.js';
 import {alert} from '../lib/form.js';
 import {markDevice} from '../lib/me.js';
 import {askEach, silentLines} from '../lib/portals.js';
+import {safariAdvice} from '../lib/safari.js';
 import {ownPassword} from './signin.js';
 
 /** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {any[]} lists */
@@ -51,12 +52,6 @@ export default async function account(root) {
 	column(root, 'Вход и пароль', ownPassword(changed, password('o')), note, h('h2', 'Без сети'), ownDevice(), h('h2', 'Где вы вошли'), list, lacking);
 	await draw();
 }
-
-// WebKit's protection against tracking spares only an app on the home screen.
-const safariAdvice = () =>
-	/Apple/.test(navigator.vendor) &&
-	!matchMedia('(display-mode: standalone)').matches &&
-	h('p.warn', 'Safari может стереть страницы и ждущие записи, если неделю не открывать журнал. Поставьте журнал на экран «Домой»: там этого не бывает.');
 
 function ownDevice() {
 	const error = alert(),
