@@ -289,17 +289,27 @@ static void add_single_sms(const Notice *notice, char out[NOTICE_TEXT_SIZE])
     }
 }
 
-/* NULL: the changes are not all of one pupil and day, or none says when to come. */
-static const Notice *find_start(const struct summary *summary)
+/* The last change that says when this pupil is to come. NULL: none does. */
+static const Notice *find_start_of_pupil(const struct summary *summary, uint64_t pupil)
 {
     const Notice *found = NULL;
     for (size_t i = 0; i < summary->count; i++) {
         const Notice *notice = summary->notices[i];
-        if (notice->ref->pupil != summary->notices[0]->ref->pupil ||
-            notice->day != summary->notices[0]->day) {
+        found = notice->changes_start && notice->ref->pupil == pupil ? notice : found;
+    }
+    return found;
+}
+
+/* NULL: the changes are not all of one day, or do not give all pupils the same time to come. */
+static const Notice *find_start(const struct summary *summary)
+{
+    const Notice *found = find_start_of_pupil(summary, summary->notices[0]->ref->pupil);
+    for (size_t i = 1; i < summary->count && found != NULL; i++) {
+        const Notice *own = find_start_of_pupil(summary, summary->notices[i]->ref->pupil);
+        if (own == NULL || summary->notices[i]->day != summary->notices[0]->day ||
+            own->first_slot != found->first_slot || own->first_minute != found->first_minute) {
             return NULL;
         }
-        found = notice->changes_start ? notice : found;
     }
     return found;
 }

@@ -108,6 +108,21 @@ static void an_sms_says_when_to_come(void **state)
         "Школа 38. Лев: на 13.10 изменений уроков 2, приходить к 8:50");
 }
 
+static void an_sms_says_when_to_come_if_that_holds_for_all_children(void **state)
+{
+    (void)state;
+    cancel_first_lesson();
+    Zhurnal__V1__Notice *other = add(maya, TOPIC(TIMETABLE), TUESDAY);
+    assert_non_null(strstr(summary_sms(&summary, SCHOOL, text), "См. дневник"));
+    other->changes_start = true;
+    other->first_slot = 2;
+    other->first_minute = 540;
+    assert_non_null(strstr(summary_sms(&summary, SCHOOL, text), "См. дневник"));
+    other->first_minute = 530;
+    assert_string_equal(summary_sms(&summary, SCHOOL, text),
+        "Школа 38. Лев и Майя: на 13.10 изменений уроков 2, приходить к 8:50");
+}
+
 static void a_backlog_is_counted(void **state)
 {
     (void)state;
@@ -242,6 +257,7 @@ int main(void)
         TEST(a_digest_has_all_children),
         TEST(a_single_notice_has_its_fact_in_the_subject),
         TEST(an_sms_says_when_to_come),
+        TEST(an_sms_says_when_to_come_if_that_holds_for_all_children),
         TEST(a_backlog_is_counted),
         TEST(any_sms_has_at_most_70_letters),
         TEST(only_a_digest_or_a_backlog_goes_together),
