@@ -1,6 +1,6 @@
-# Alerts for Prometheus, from the metrics of zhurnald (docs/operating/monitoring.md). Each has the words of
-# `zhurnalctl status`, and docs/operating/repair.md says what to do about them.
-# Prometheus reads this file through rule_files in its configuration, and each node is a target.
+# Alerts for Prometheus, from the metrics of nodes and portals (docs/operating/monitoring.md). Each has the
+# words of `zhurnalctl status`, and docs/operating/repair.md says what to do about them.
+# Prometheus reads this file through rule_files in its configuration, and each node and portal is a target.
 groups:
   - name: zhurnal
     rules:
@@ -94,6 +94,14 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "A school has no working address: zhurnalctl check names it"}
+      - alert: ZhurnalNoticesStuck
+        expr: zhurnal_portal_notices_stuck == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The portal {{ $labels.instance }} cannot send notices by {{ $labels.channel }}:
+            zhurnalctl check says what to do
       - alert: ZhurnalNeedsAttention
         expr: max(zhurnal_needs_attention) == 1
         for: 10m

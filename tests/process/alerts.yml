@@ -176,3 +176,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a1}
             exp_annotations: {summary: "A disk of a1 may hang: zhurnalctl check says which"}
+
+  - name: one channel of notices is stuck for long, and another for a moment
+    interval: 1m
+    input_series:
+      - {series: 'zhurnal_portal_notices_stuck{instance="a", channel="e-mail"}', values: 0 1x30}
+      - {series: 'zhurnal_portal_notices_stuck{instance="a", channel="SMS"}', values: 0 1x9 0x20}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ZhurnalNoticesStuck}
+      - eval_time: 20m
+        alertname: ZhurnalNoticesStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, channel: e-mail}
+            exp_annotations: {summary: "The portal a cannot send notices by e-mail: zhurnalctl check says what to do"}

@@ -69,9 +69,9 @@ def idle_callers_hold_nobody_up(count, node):
 
 def is_known_to_prometheus(count, text):
     alerts = ROOT / "deploy/alerts.yml"
-    used = set(re.findall(r"zhurnal_[a-z_]+", alerts.read_text(encoding="utf-8")))
+    used = set(re.findall(r"zhurnal_(?!portal_)[a-z_]+", alerts.read_text(encoding="utf-8")))
     offered = set(re.findall(r"^(zhurnal_[a-z_]+)", text, re.MULTILINE))
-    count.expect("the alerts use metrics that exist", used <= offered, used - offered)
+    count.expect("the alerts use metrics of nodes that exist", used <= offered, used - offered)
     unpacked = subprocess.run([ROOT / "tests/unpack", "prometheus"], stdout=subprocess.PIPE, text=True, check=False)
     if unpacked.returncode == 77:
         print("skipped: the check by promtool, because apt cannot fetch prometheus")
