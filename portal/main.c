@@ -129,12 +129,17 @@ static int hand_over(struct portal_config *config, const char *address, struct e
         .use = MAILBOX_ALERT,
         .subject = "Проверка",
         .text = "Это проверка уведомлений школьного журнала."};
-    if (!courier_has(config, message.channel) ||
-        !courier_address_is_valid(message.channel, address)) {
+    if (!courier_address_is_valid(message.channel, address) ||
+        (message.channel == COURIER_APP && !courier_has(config, COURIER_APP))) {
         return error_set(err, STATUS_INVALID,
-            "%s is no address, or [notices] has no server for such addresses. Nor has the "
-            "cluster's setting mail, as far as this portal has got it",
+            "%s is no address such as you@example.org, and no number such as +79281234567",
             address);
+    }
+    if (!courier_has(config, message.channel)) {
+        return error_set(err, STATUS_INVALID,
+            "[notices] has no server for %s. Nor has the cluster's setting mail, as far as this "
+            "portal has got it",
+            courier_channel_name(message.channel));
     }
     struct mailbox *mailbox = mailbox_create();
     struct courier *courier = mailbox != NULL ? courier_open(config, NULL) : NULL;

@@ -412,7 +412,9 @@ static void judge_request(const struct courier *courier, const struct sms_settin
         return;
     } else if (is_ok || is_refused) {
         /* A wrong template gets 400 for every message, and can be mended. */
-        answer->reason = "the provider refused the message";
+        answer->reason = is_ok
+            ? "the provider refused the message, or sms_success does not fit its answer"
+            : "the provider refused the message";
         answer->outcome = is_ok || tests->request[0] != '\0' ? COURIER_LATER : COURIER_REFUSED;
     }
     answer->russian = answer->outcome == COURIER_REFUSED

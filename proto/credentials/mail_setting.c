@@ -80,7 +80,7 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
         memcpy(field, value.data, value.size);
         return NULL;
     }
-    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms and app, and "
+    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms, app, "
            "push, daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
            "sms_quiet";
 }

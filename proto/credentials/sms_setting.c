@@ -239,6 +239,7 @@ const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, 
     }
     *key = "sms_quiet";
     return has_quiet && !read_quiet(sms->quiet, &from_ms, &to_ms)
-        ? "sms_quiet needs two different times, such as 21:00-08:00"
+        ? "sms_quiet needs two different times below 24:00, with all zeros and no spaces: "
+          "21:00-08:00"
         : NULL;
 }
