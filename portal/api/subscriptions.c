@@ -145,9 +145,11 @@ static void on_list(void *arg, const struct nodes_answer *answer)
                 (void)json_array_append_new(list, describe(reply->subscriptions[i]));
             }
         }
+        const struct portal_config *config = &listing->portal->config;
         answer_json(listing->request,
-            json_pack("{s:o, s:o, s:o*}", "channels", list_channels(&listing->portal->config),
-                "subscriptions", list, "push", describe_pushes(listing, reply)));
+            json_pack("{s:o, s:o, s:o*, s:s*}", "channels", list_channels(config), "subscriptions",
+                list, "push", describe_pushes(listing, reply), "smsQuiet",
+                config->of_sms.quiet[0] != '\0' ? config->of_sms.quiet : NULL));
     }
     arena_reset(&arena);
     free(listing);
@@ -285,7 +287,9 @@ static void prove(struct portal *portal, struct http_request *request,
     if (address == NULL || chosen == COURIER_PUSH || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
         refuse(request, GRPC_INVALID_ARGUMENT,
-            "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
+            chosen == COURIER_EMAIL
+                ? "Проверьте адрес почты. Он выглядит так: mama@example.org."
+                : "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
         return;
     }
     keys_address_code(&portal->keys, &owner, chosen, address, right);

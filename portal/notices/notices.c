@@ -293,17 +293,35 @@ static bool is_due(const struct notices *n, const struct item *item, uint64_t no
                                              : pacing_is_due(&n->pacing, item->key, now);
 }
 
+static bool are_quiet_hours(const struct notices *n)
+{
+    return n->unsent.knows_time &&
+        sms_setting_is_quiet(&n->config->of_sms, wall_clock_ms() + n->unsent.school_ahead_ms);
+}
+
+/* When the quiet hours end, a child may have left for a first lesson that is cancelled. */
+static bool keeps_quiet_hours(const struct item *item)
+{
+    return item->key.channel == COURIER_SMS &&
+        (!item->notice->changes_start || item->batch->spool.digest_hour != 0);
+}
+
 /* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
  * at one message again and again. */
 static struct item *find_due(struct notices *n)
 {
     const uint64_t now = steady_clock_ms();
+    const bool is_quiet = are_quiet_hours(n);
     struct item *first = NULL;
     struct batch *batch;
     TAILQ_FOREACH (batch, &n->batches, next) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            if (item->is_done || (!is_late(item, now) && !is_due(n, item, now))) {
+            if (item->is_done) {
+                continue;
+            }
+            const bool waits = (is_quiet && keeps_quiet_hours(item)) || !is_due(n, item, now);
+            if (waits && !is_late(item, now)) {
                 continue;
             }
             if (item->tried_ms == 0 && !pacing_has_failed(&n->pacing, item->key)) {
@@ -315,21 +333,14 @@ static struct item *find_due(struct notices *n)
     return first;
 }
 
-/* False: the quiet hours or the mailbox hold the whole channel back, and it is asked again soon. */
-static bool is_channel_open(struct notices *n, enum courier_channel channel)
+/* False: it holds all e-mails back, and is asked again soon. */
+static bool is_mailbox_open(struct notices *n)
 {
-    bool is_open = true;
-    if (channel == COURIER_EMAIL) {
-        is_open = mailbox_ask(n->config->mailbox, wall_clock_ms()) == MAILBOX_OPEN;
-        n->is_mailbox_closed = !is_open;
-    } else if (channel == COURIER_SMS && n->unsent.knows_time) {
-        is_open =
-            !sms_setting_is_quiet(&n->config->of_sms, wall_clock_ms() + n->unsent.school_ahead_ms);
+    n->is_mailbox_closed = mailbox_ask(n->config->mailbox, wall_clock_ms()) != MAILBOX_OPEN;
+    if (n->is_mailbox_closed) {
+        pacing_hold(&n->pacing, COURIER_EMAIL, steady_clock_ms() + POLL_MS / 2);
     }
-    if (!is_open) {
-        pacing_hold(&n->pacing, channel, steady_clock_ms() + POLL_MS / 2);
-    }
-    return is_open;
+    return !n->is_mailbox_closed;
 }
 
 /* Those of one batch stand together. The items may be freed. */
@@ -446,7 +457,7 @@ static void hand_over(struct notices *n, struct item *item)
     enum pacing_verdict verdict = PACING_ENDED;
     const struct summary *summary = &n->message.summary;
     const bool is_given_up = is_late(item, steady_clock_ms()); /* Younger notices still wait. */
-    if (!is_given_up && !is_channel_open(n, item->key.channel)) {
+    if (!is_given_up && item->key.channel == COURIER_EMAIL && !is_mailbox_open(n)) {
         return;
     }
     message_gather(&n->message, is_given_up ? NULL : &n->batches, item, wall_clock_ms());

@@ -22,7 +22,10 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 		[
 			'a parent types an address, and the code that came there',
 			async () => {
-				await parent.fill('input[type=email]', address);
+				await parent.fill('[autocomplete=email]', 'parent@mailru');
+				await parent.click('text=Подписаться');
+				await says('Проверьте адрес почты');
+				await parent.fill('[autocomplete=email]', address);
 				await choose('Задания: Нет');
 				await parent.click('text=Подписаться');
 				await parent.waitForSelector(`text=Код, который пришёл на`);
@@ -64,6 +67,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				await parent.fill('[autocomplete=one-time-code]', (await lines.next()).value);
 				await parent.click('text=Подписаться');
 				await says('+7 928 123-45-67, подтверждён');
+				await says(/С\s21:00\sдо\s7:30\sSMS/);
 				if (process.env.PICTURES) await parent.screenshot({path: `${process.env.PICTURES}/notices.png`, fullPage: true});
 				await parent.click('.pick input');
 				await says('Выберите, о чём сообщать');

@@ -193,7 +193,7 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 				const before = await open('s/77/');
 				await signIn(before, 'parent', true);
 				await before.goto(`${address}s/77/#/notices`);
-				await before.fill('input[type=email]', 'parent@example.org');
+				await before.fill('[autocomplete=email]', 'parent@example.org');
 				await before.click('text=Подписаться');
 				await before.fill('input[type=password]', PASSWORD);
 				await look(before, 'address');

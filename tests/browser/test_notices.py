@@ -11,11 +11,13 @@ here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
 from alone import Count, Node  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
-from test_notices import ADDRESS, NUMBER, events_of, mark, settings  # noqa: E402
+from test_notices import NUMBER, events_of, mark, settings  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 SKIPPED = 77
+# The screen shows it as it was typed.
+ADDRESS, ASCII_ADDRESS = "parent@почта.рф", "parent@xn--80a1acny.xn--p1ai"
 
 
 def browse(count, node, portal, directory, mail, provider):
@@ -52,10 +54,11 @@ def main():
     count, mail, provider = Count(), MailServer(), Provider()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)
-        with Portal(node, directory, settings(f"{directory}/spool", mail, f"sms = {provider.url}\n")) as portal:
+        sms = f"sms = {provider.url}\nsms_quiet = 21:00-07:30\n"
+        with Portal(node, directory, settings(f"{directory}/spool", mail, sms)) as portal:
             browse(count, node, portal, directory, mail, provider)
             mark(node)
-            count.expect("the next mark comes by e-mail", mail.wait_for(1) and mail.messages[0].to == ADDRESS)
+            count.expect("the next mark comes by e-mail", mail.wait_for(1) and mail.messages[0].to == ASCII_ADDRESS)
     return count.end()
 
 

@@ -3,6 +3,7 @@
 unsubscribe, the manual's examples for SMS, quiet hours, the daily limit and a block."""
 import collections
 import contextlib
+import datetime
 import email.header
 import pathlib
 import re
@@ -17,7 +18,7 @@ import urllib.request
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, SECRETARY, Count, append_surely, school_pb2  # noqa: E402
+from alone import DEPUTY, FIRST_DAY, PAGE_ID, SECRETARY, Count, append_surely, day_in, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from portals import GUARDIAN, District, link_parent  # noqa: E402
 from ports import free_port  # noqa: E402
@@ -26,7 +27,8 @@ from test_cluster_mail import ctl  # noqa: E402
 from test_district import metrics_of  # noqa: E402
 from test_notices import EMAIL, NUMBER, SMS, events_of, is_taken_over, mark  # noqa: E402
 
-MANUAL = pathlib.Path(__file__).resolve().parents[2] / "docs/operating/notices.md"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+MANUAL = ROOT / "docs/operating/notices.md"
 NAME = 'МБОУ «Школа № 1» <b> "им. Гамзатова", с. Ахты'
 ADDRESS = "https://journal.example/"
 GOOD = "good@example.org"
@@ -100,8 +102,8 @@ class Stage:
         assert status == 200, answer
         text = self.mail.messages.pop().text if channel == EMAIL else self.gateway.taken.pop()[1]
         code = re.search(r"\d{6}", text)[0]
-        record(parent, {"subscriptionSet": {"channel": channel, "topics": ["NOTICE_TOPIC_MARK"], "addressPart": 1,
-                                            "code": code}},
+        topics = ["NOTICE_TOPIC_MARK"] + ["NOTICE_TOPIC_TIMETABLE"] * (channel == SMS)
+        record(parent, {"subscriptionSet": {"channel": channel, "topics": topics, "addressPart": 1, "code": code}},
                personal=[{"subject": str(person), "basis": "BASIS_CONSENT", "text": address}])
 
     def await_rest(self, index):
@@ -205,6 +207,35 @@ def examples_of_the_manual(stage):
             count.expect(f"  and its refusal of {words} is told", tried.returncode == 1
                          and f"refused {words}" in tried.stderr and gateway.KEY not in tried.stderr, tried.stderr)
         gateway.refusal = None
+    config.write_text(config.read_text().replace("cnt:", "count:"))
+    tried = stage.try_notice(NUMBER, config)
+    count.expect("a mistyped sms_success is named", gateway.taken.pop() and "sms_success" in tried.stderr, tried.stderr)
+    tried = stage.try_notice("8" + NUMBER[2:])
+    count.expect("a number with 8 is told its form",
+                 tried.returncode == 2 and "such as +7" in tried.stderr, tried.stderr)
+
+
+def plan_lessons(school):
+    """Three on the next day that is no Sunday. Returns that day."""
+    day = next(day for day in (day_in(1), day_in(2)) if weekday_of(day) != 7)
+    request = school.request(DEPUTY, school_pb2.ROLE_DEPUTY)
+    timetable = request.draft.events.add(day=FIRST_DAY).timetable_set
+    timetable.page = PAGE_ID
+    for slot in (1, 2, 3):
+        timetable.hours.add(weekday=weekday_of(day), slot=slot)
+    append_surely(school.channel("frontend"), request)
+    return day
+
+
+def weekday_of(day):
+    return datetime.datetime.strptime(str(day), "%Y%m%d").isoweekday()
+
+
+def cancel(school, day, slot):
+    request = school.request(DEPUTY, school_pb2.ROLE_DEPUTY)
+    cancelled = request.draft.events.add(day=day).lesson_cancelled
+    cancelled.page, cancelled.slot = PAGE_ID, slot
+    append_surely(school.channel("frontend"), request)
 
 
 def quiet_hours(stage, parent):
@@ -215,13 +246,20 @@ def quiet_hours(stage, parent):
     stage.set_mail(hours(-1, 1))
     stage.subscribe(parent, GUARDIAN, NUMBER)  # Its code does not wait.
     stage.subscribe(parent, GUARDIAN, GOOD)
+    day = plan_lessons(stage.school)
+    cancel(stage.school, day, 3)
     for number in (1, 2):
         index = mark(stage.school)
         stage.mail.wait_for(number)
     count.expect("in the school's quiet hours e-mail goes, and no SMS", not stage.gateway.taken, stage.gateway.taken)
+    cancel(stage.school, day, 1)
+    wait_for(lambda: stage.gateway.taken)
+    count.expect("  but a cancelled first lesson goes at once, without the marks",
+                 ["приходить на 2-й" in text for _, text in stage.gateway.taken] == [True], stage.gateway.taken)
     stage.set_mail(hours(-4, -2))  # By UTC it would be now.
     stage.await_rest(index)
-    count.expect("afterwards they go", [to for to, text in stage.gateway.taken if "4" in text] == [NUMBER[1:]] * 2,
+    count.expect("afterwards they go",
+                 [to for to, text in stage.gateway.taken if "отметка 4" in text] == [NUMBER[1:]] * 2,
                  stage.gateway.taken)
     stage.gateway.refusal = "number"
     stage.await_rest(mark(stage.school))
@@ -268,6 +306,9 @@ def block(stage, parent):
                  first.health() == (200, "ok\nnotices by e-mail are stuck\n")
                  and metrics_of(stage.metrics_port)['zhurnal_portal_notices_stuck{channel="e-mail"}'] == 1
                  and "has blocked the mailbox" in stage.district.check(), (first.health(), stage.district.check()))
+    used = set(re.findall(r"zhurnal_portal_\w+", (ROOT / "deploy/alerts.yml").read_text(encoding="utf-8")))
+    count.expect("the alerts use metrics of portals that exist",
+                 used and used <= {name.split("{")[0] for name in metrics_of(stage.metrics_port)}, used)
     count.expect("each portal has tried at most once", before == len(attempts) <= 3, attempts)
     stage.mail.answer = lambda command, argument: None
     stage.set_mail(sender="other@school.example")

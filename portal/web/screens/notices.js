@@ -17,7 +17,8 @@ const EMAIL = 'NOTICE_CHANNEL_EMAIL',
 	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE',
 	MESSAGE = 'NOTICE_TOPIC_MESSAGE';
 const CHANNELS = {
-	[EMAIL]: ['Почта', 'Адрес', {type: 'email', autocomplete: 'email'}],
+	// In a field of the type email, Chrome turns почта.рф into xn--80a1acny.xn--p1ai.
+	[EMAIL]: ['Почта', 'Адрес', {inputmode: 'email', autocomplete: 'email', autocapitalize: 'none'}],
 	[SMS]: ['SMS', 'Номер телефона', {type: 'tel', autocomplete: 'tel'}]
 };
 const TOPICS = {
@@ -223,8 +224,14 @@ async function recordChange(say, build, undo) {
 	}
 }
 
-/** @param {Way} way @param {() => number} hour */
-function channelSection(way, hour) {
+/** @param {string} hours As the school has set them: 21:00-07:30. */
+function quietHours(hours) {
+	const [from, to] = hours.split('-').map(time => time.replace(/^0/, ''));
+	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, hasDigests() && ' Об отмене первого урока сообщат сразу.'));
+}
+
+/** @param {Way} way @param {() => number} hour @param {string} [smsQuiet] */
+function channelSection(way, hour, smsQuiet) {
 	const box = h('div'),
 		draw = () => fill(box, (way.channel !== PUSH || way.now) && (way.channel === SMS ? smsTicks : whenTable)(way, change));
 	/** @param {Wishes} wishes */
@@ -244,7 +251,8 @@ function channelSection(way, hour) {
 		draw();
 	}
 	draw();
-	return h('section', way.channel === PUSH ? deviceBox(way, putDevice) : addressBox(way, hour), box, way.say);
+	const quiet = way.channel === SMS && smsQuiet && quietHours(smsQuiet);
+	return h('section', way.channel === PUSH ? deviceBox(way, putDevice) : addressBox(way, hour), box, quiet, way.say);
 }
 
 /** All digests of a person have one hour. @param {Way[]} ways @param {{hour: number}} digest */
@@ -266,7 +274,7 @@ function hourSection(ways, digest) {
 
 /** @param {HTMLElement} root */
 export default async function screen(root) {
-	const {channels, subscriptions: ofAddresses, push} = await notices(),
+	const {channels, subscriptions: ofAddresses, push, smsQuiet} = await notices(),
 		subscriptions = [...ofAddresses, push && (await ownSubscription(push))].filter(Boolean),
 		digest = {hour: subscriptions.find(s => s.digestHour)?.digestHour || USUAL_HOUR};
 	/** @type {Way[]} */
@@ -277,7 +285,7 @@ export default async function screen(root) {
 				{topics, digestTopics} = now || usualWishes(channel);
 			return {channel, now, topics, digestTopics, say: h('output')};
 		});
-	const [first, ...others] = ways.map(way => channelSection(way, () => digest.hour)),
+	const [first, ...others] = ways.map(way => channelSection(way, () => digest.hour, smsQuiet)),
 		names = (await children()).filter(child => child.id !== me.person).map(child => child.given);
 	column(
 		root,
