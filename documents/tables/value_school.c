@@ -85,7 +85,7 @@ bool value_class(const char *text, struct class_title *title)
 enum { TITLE_WORDS_MAX = 48 };
 
 struct title_words {
-    char at[TITLE_WORDS_MAX + 2][VALUE_WORD_SIZE]; /* Empty words follow the last. */
+    char at[TITLE_WORDS_MAX + 3][VALUE_WORD_SIZE]; /* Empty words follow the last. */
     char before[TITLE_WORDS_MAX + 2];              /* The byte before each. */
     size_t count;
 };
@@ -114,8 +114,11 @@ static bool class_at(const struct title_words *w, size_t i, struct class_title *
         !isdigit((unsigned char)w->at[i + 1][0]) && !is_word_taken;
     bool is_close = w->before[i + 1] != ' ' || utf8proc_isupper(letter);
     if (has_letter && (is_before_word || is_close || (is_after_word && i + 2 == w->count))) {
-        set_one_letter(title, letter);
-        return true;
+        /* «8М1» and «8М2» are two classes. */
+        const bool has_number = w->before[i + 2] == w->at[i + 1][strlen(w->at[i + 1]) - 1] &&
+            isdigit((unsigned char)w->at[i + 2][0]) && w->at[i + 2][1] == '\0' &&
+            !value_is(w->at[i + 3], "четв*|пол*|трим*|гр*");
+        return set_letter(title, w->at[i + 1], has_number ? w->at[i + 2] : "");
     }
     if (is_before_word && !has_letter && is_one_letter(w->at[i + 2], &letter) &&
         utf8proc_isupper(letter)) {

@@ -89,6 +89,14 @@ static void test_what_a_cell_says(void **state)
             "5А 1.1.0|Англ. яз.|Ким А. А.|14|2\n5А 1.1.0|Англ. яз.|Цой И. Л.|12|1\n"},
         {"Труд (2 гр.) / Информатика (1 гр.)", "5А 1.1.0|Информатика|||1\n5А 1.1.0|Труд|||2\n"},
         {"Музыка (нечёт.) / ИЗО (чёт.)", "5А 1.1.1|Музыка|||\n5А 1.1.2|ИЗО|||\n"},
+        {"Химия Б204", "5А 1.1.0|Химия||Б204|\n"},
+        {"Физкультура Сп.зал 2", "5А 1.1.0|Физкультура||Сп.зал 2|\n"},
+        {"Химия-II", "5А 1.1.0|Химия|||2\n"},
+        {"Химия Цой И.Л.:2", "5А 1.1.0|Химия|Цой И.Л.||2\n"},
+        {"Подготовка к экзамену", "5А 1.1.0|Подготовка к экзамену|||\n"},
+        {"Черч.чет", "5А 1.1.2|Черч.|||\n"},
+        {"Труд / Химия 1/2/3", "5А 1.1.0|Труд||1/2/3|1\n5А 1.1.0|Химия||1/2/3|2\n"},
+        {"====", ""},
         {"—", ""},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -407,6 +415,68 @@ static void test_a_list_of_pupils_is_no_timetable(void **state)
     }
 }
 
+static void test_what_only_the_cells_tell(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        /* Days side by side, each with a band of classes below the first. */
+        {";Расписание на среду;;;Расписание на четверг\n;5А;5Б;;5А;5Б\n1;Химия;;1;Труд\n2;;;2\n"
+         ";6А;6Б;;6А;6Б\n1;;ИЗО;1;;Физика\n2;;;2\n",
+            "5А 3.1.0|Химия|||\n5А 4.1.0|Труд|||\n6Б 3.1.0|ИЗО|||\n6Б 4.1.0|Физика|||\n"},
+        /* Each class has its own numbers, and its rooms have no heading. */
+        {";;5А;;;5Б\nПн;1;Химия;12;1;ИЗО;14\n;2;Труд;Подвал;2;;\n;3;ИЗО;14;3;;\n;;;;4;Труд;7\n",
+            "5А 1.1.0|Химия||12|\n5А 1.2.0|Труд||Подвал|\n5А 1.3.0|ИЗО||14|\n5Б 1.1.0|ИЗО||14|\n"
+            "5Б 1.4.0|Труд||7|\n"},
+        /* The room stands below the teacher. */
+        {"День;№;5А;;5Б\nВторн.;1;Химия;Цой И.Л.\n;;;В206 (корпус)\n",
+            "5А 2.1.0|Химия|Цой И.Л.|В206 корпус|\n"},
+        {"Расписание для 8M2\nУрок;Пн;Вт\n1;Проектная;Химия\n;работа\n2;;ИЗО\n",
+            "8М2 1.1.0|Проектная работа|||\n8М2 2.1.0|Химия|||\n8М2 2.2.0|ИЗО|||\n"},
+        /* Each group has a column with its name. */
+        {"День;Урок;10А;;;\n;;Гум.;Каб.;Техн.;Каб.\nПн;1;Химия;4;химия;4\n;2;;;Физика;5\n"
+         ";3;Право;6/1;ИЗО;7\n",
+            "10А 1.1.0|Химия||4|\n10А 1.2.0|Физика||5|2\n10А 1.3.0|ИЗО||7|2\n"
+            "10А 1.3.0|Право||6/1|1\n"},
+        /* A whole day in a cell. */
+        {"<table><tr><td>День<td>5 класс<td>6 класс<tr><td>Пн<td><div>1.<b>Химия</b>каб.2</div>"
+         "<div>2.Русский<br>язык</div><td></table>",
+            "5 1.1.0|Химия||2|\n5 1.2.0|Русский язык|||\n"},
+        /* A lesson of the whole class is merged over both rows, and that of a group is not. */
+        {"<table><tr><td>День<td>Урок<td>5А<td>5Б<td>5В<tr><td rowspan=2>Пн<td rowspan=2>1"
+         "<td rowspan=2>Химия<td>Труд<td><tr><td><td>ИЗО</table>",
+            "5А 1.1.0|Химия|||\n5Б 1.1.0|Труд|||1\n5В 1.1.0|ИЗО|||2\n"},
+        {"Цой И. Л.\nУрок;Пн;Вт\n1;-;5А-Химия-I\n2;-;-\n", "5А 2.1.0|Химия|Цой И. Л.||1\n"},
+        {"Класс;День;Урок;Предмет;Учитель\n5А;Пн;1;Инф/Черчение;Цой И. Л.\n",
+            "5А 1.1.0|Инф/Черчение|Цой И. Л.||\n"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(read_file(cases[i][0]), cases[i][1]);
+        assert_int_equal(notes_status(&notes), STATUS_OK);
+    }
+}
+
+static void test_bells_and_what_is_doubtful(void **state)
+{
+    (void)state;
+    assert_string_equal(read_file("День;Урок;Время;5А;Каб.\nПн;;8.00-8.40;Классный час\n"
+                                  ";1;8.50-9.30;Химия;2026-09-22\n;2;9.40-10.20;ИЗО\n;;;Концерт\n"
+                                  ";0;8.00-8.40;Хор\nВт;1;8.50-9.30;;14\n"),
+        "5А 1.1.0|Химия|||\n5А 1.2.0|ИЗО|||1\n5А 1.2.0|Концерт|||2\n");
+    assert_int_equal(notes_status(&notes), STATUS_OK);
+    assert_int_equal(list.zero_place.row, 2);
+    assert_noted(NOTE_WARNING, 3, "превратил в даты");
+    assert_noted(NOTE_WARNING, 5, "как группа 2-го урока");
+    assert_noted(NOTE_WARNING, 7, "нет урока");
+
+    (void)read_file("1;8:30-9:10\nДень;Урок;5А\nПн;1;Химия\n");
+    assert_int_equal(list.bells[0][1].to_minute, 550);
+    (void)read_file("Класс;День;Урок;Предмет;Начало;Конец\n5А;Пн;1;Химия;08:30;09:15\n");
+    assert_int_equal(list.bells[0][1].to_minute, 555);
+
+    assert_string_equal(read_file("Химия;Физика;Алгебра\nИстория;Музыка;Химия\n"), "");
+    assert_noted(NOTE_NOT_READ, 0, "ни классов или дней недели в шапке");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -414,6 +484,8 @@ int main(void)
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
         TEST_WITH_FIXTURE(test_no_lesson_inherits_across_an_unknown_title),
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
+        TEST_WITH_FIXTURE(test_what_only_the_cells_tell),
+        TEST_WITH_FIXTURE(test_bells_and_what_is_doubtful),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
         TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),
         TEST_WITH_FIXTURE(test_asc_of_2012),

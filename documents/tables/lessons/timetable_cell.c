@@ -1,13 +1,14 @@
 #include "documents/tables/lessons/timetable_cell.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 #include <utf8proc.h>
 
 enum { WORDS_MAX = 60, ROOM_SIZE_MAX = 8 };
 
-static const char HALLS[] = "спортзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
-static const char ODD[] = "нечет|нечетная|нечетн|числитель|числ|odd";
+static const char HALLS[] = "спортзал|спзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
+static const char ODD[] = "неч|нечет|нечетная|нечетн|числитель|числ|odd";
 static const char EVEN[] = "чет|четная|четн|знаменатель|знам|even";
 
 struct words {
@@ -32,11 +33,21 @@ static size_t word_size(const char *text)
     if (text[size] == '/' && is_in_word(text, text + size)) {
         return size + 1 + strcspn(text + size + 1, " ,;()/");
     }
-    /* «каб.14» has two words. */
-    const char *dot = memchr(text, '.', size);
-    bool is_joined =
-        dot != NULL && !isdigit((unsigned char)text[0]) && isdigit((unsigned char)dot[1]);
-    return is_joined ? (size_t)(dot + 1 - text) : size;
+    /* «каб.14», «Химиякаб.14» from a web page, and «И.Л.:2» and «Алгебра-II» have two words. */
+    for (size_t i = 1; i < size && !isdigit((unsigned char)text[0]); i++) {
+        const size_t numeral = text[i] == '-' ? strspn(text + i + 1, "I") : 0;
+        if (strncmp(text + i, "каб.", strlen("каб.")) == 0 ||
+            (text[i] == ':' && isdigit((unsigned char)text[i + 1])) ||
+            (numeral > 0 && i + 1 + numeral == size)) {
+            return i;
+        }
+        if (text[i] == '.' &&
+            (isdigit((unsigned char)text[i + 1]) || strcmp(text + i + 1, "чет") == 0 ||
+                strcmp(text + i + 1, "нечет") == 0)) {
+            return i + 1;
+        }
+    }
+    return size;
 }
 
 /* A slash or a semicolon becomes the word "/". Returns false if the text has too many words. */
@@ -164,6 +175,11 @@ static size_t take_detail(
         push(cell, &cell->groups, notes_format(notes, "%.*s", digits, piece));
         return value_is(next, group) ? 2 : 1;
     }
+    const size_t numeral = piece[0] == '-' ? strspn(piece + 1, "I") : 0;
+    if ((piece[0] == ':' && isdigit((unsigned char)piece[1])) || numeral > 0) {
+        push(cell, &cell->groups, numeral > 0 ? notes_format(notes, "%zu", numeral) : piece + 1);
+        return 1;
+    }
     bool is_group = value_is(piece, group);
     if ((is_group || value_is(piece, room)) && isdigit((unsigned char)next[0])) {
         push(cell, is_group ? &cell->groups : &cell->rooms, next);
@@ -173,17 +189,22 @@ static size_t take_detail(
         push(cell, &cell->groups, piece);
         return 1;
     }
-    if (value_is(piece, "спортивный|актовый|спорт|малый|большой") && value_is(next, "зал")) {
+    if ((value_is(piece, "спортивный|актовый|спорт|малый|большой") && value_is(next, "зал")) ||
+        (value_is(piece, HALLS) && strlen(next) == 1 && isdigit((unsigned char)next[0]) &&
+            !value_is(word_at(words, i + 2), group))) {
         push(cell, &cell->rooms, joined(words, i, 2, notes));
         return 2;
     }
     /* «Мастерская слова» and «3D-моделирование» are subjects. */
     bool is_last = next[0] == '\0' || strcmp(next, "/") == 0;
-    if ((digits > 0 && strlen(piece) <= ROOM_SIZE_MAX) || (is_last && value_is(piece, HALLS))) {
+    const size_t letter = capital_size(piece); /* «А108», but «Английский B1» is a subject. */
+    const bool has_wing = letter > 0 && strspn(piece + letter, "0123456789-") >= strlen("108");
+    if (((digits > 0 || has_wing) && strlen(piece) <= ROOM_SIZE_MAX) ||
+        (is_last && value_is(piece, HALLS))) {
         push(cell, &cell->rooms, piece);
         return 1;
     }
-    return value_is(piece, room) && i > 0 ? 1 : 0;
+    return value_is(piece, room) && i > 0 && (strcmp(piece, "к") != 0 || is_last) ? 1 : 0;
 }
 
 void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes)
@@ -204,7 +225,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
             size = take_detail(cell, &words, i, notes);
         }
         if (size > 0 || strcmp(piece, "/") == 0 || value_is_none(piece) ||
-            value_is(piece, "неделя|нед")) {
+            piece[strspn(piece, "=")] == '\0' || value_is(piece, "неделя|нед")) {
             is_in_subject = false;
         } else if (subjects->count > 0 && (value_is(piece, ODD) || value_is(piece, EVEN))) {
             (void)timetable_cell_week(piece, &cell->weeks[subjects->count - 1]);
@@ -217,6 +238,45 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
             is_in_subject = true;
         }
         i += size > 0 ? size : 1;
+    }
+}
+
+/* The rooms from this one on become one: «12/14». */
+static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
+{
+    for (; rooms->count > from + 1; rooms->count--) {
+        const char **last = &rooms->at[rooms->count - 2];
+        *last = notes_format(notes, "%s/%s", last[0], last[1]);
+    }
+}
+
+void timetable_cell_read_next(struct timetable_cell *cell, const char *text, struct notes *notes)
+{
+    const size_t before = cell->subjects.count;
+    const size_t rooms = cell->rooms.count;
+    struct timetable_cell alone = {0};
+    timetable_cell_read(&alone, before > 0 ? text : "", notes);
+    if (alone.subjects.count == 1 && cell->teachers.count + rooms == 0 && before == 1 &&
+        capital_size(cell->subjects.at[0]) > 0 && capital_size(text) == 0 &&
+        !title_has_usual_subject(text) && !title_has_usual_subject(cell->subjects.at[0]) &&
+        strcmp(alone.subjects.at[0], text) == 0) {
+        /* A long name goes on in the next cell: «Проектная», «деятельность». */
+        cell->subjects.at[0] = notes_format(notes, "%s %s", cell->subjects.at[0], text);
+        return;
+    }
+    if (alone.subjects.count > 0) {
+        cell->piece_begins = before;
+        join_rooms(&cell->rooms, before - 1, notes);
+    }
+    timetable_cell_read(cell, text, notes);
+    cell->pieces++;
+    if (cell->subjects.count == before + 1 && cell->pieces > before + 1 &&
+        cell->pieces <= CELL_PARTS_MAX) {
+        cell->piece_of[before] = cell->pieces;
+    }
+    /* The room that follows is not that of a group before, which has none. */
+    while (cell->subjects.count > before && rooms > 0 && cell->rooms.count < before) {
+        push(cell, &cell->rooms, "");
     }
 }
 
@@ -245,6 +305,49 @@ void timetable_cell_take(
     }
 }
 
+/* ---- what a cell begins with ---- */
+
+const char *timetable_cell_slot(const char *text, unsigned *slot)
+{
+    size_t digits = strspn(text, "0123456789");
+    if (digits != 1 || (text[1] != '.' && text[1] != ')') || isdigit((unsigned char)text[2])) {
+        return text;
+    }
+    *slot = text[0] != '0' ? (unsigned)(text[0] - '0') : TIMETABLE_SLOT_ZERO;
+    return text + 2;
+}
+
+const char *timetable_cell_class(const char *text, struct class_title *title)
+{
+    char words[2][VALUE_WORD_SIZE];
+    char name[2 * VALUE_WORD_SIZE];
+    const char *rest = text;
+    if (!isdigit((unsigned char)text[0]) || !value_next_word(&rest, words[0]) ||
+        !value_next_word(&rest, words[1]) || strlen(words[1]) > strlen("А") ||
+        isdigit((unsigned char)words[1][0]) || rest - text > (ptrdiff_t)strlen("10 «А»")) {
+        return NULL;
+    }
+    (void)snprintf(name, sizeof name, "%s%s", words[0], words[1]);
+    return value_class(name, title) ? rest + strspn(rest, " -:") : NULL;
+}
+
+const char *timetable_cell_lesson(const char **lines, struct notes *notes)
+{
+    char *text = arena_copy(notes->arena, *lines, strlen(*lines));
+    const bool is_numbered = timetable_cell_slot(*lines, &(unsigned){0}) != *lines;
+    char *end = text != NULL ? strchr(text, '\n') : NULL;
+    while (
+        end != NULL && (!is_numbered || timetable_cell_slot(end + 1, &(unsigned){0}) == end + 1)) {
+        *end = ' ';
+        end = strchr(end, '\n');
+    }
+    *lines = end != NULL ? *lines + (end + 1 - text) : NULL;
+    if (end != NULL) {
+        *end = '\0';
+    }
+    return text != NULL ? text : "";
+}
+
 /* ---- hours ---- */
 
 /* One part holds for all groups. */
@@ -253,14 +356,32 @@ static const char *part_of(const struct cell_parts *parts, size_t i)
     return parts->count == 1 ? parts->at[0] : i < parts->count ? parts->at[i] : "";
 }
 
+/* Where each group has its own column, a lesson of the whole class stands in all, with one room. */
+static bool is_together(const struct timetable_cell *cell)
+{
+    const size_t count = cell->subjects.count;
+    bool is_same = cell->is_side_by_side && count > 1 && count == cell->pieces &&
+        count == cell->rooms.count && cell->teachers.count + cell->groups.count == 0;
+    for (size_t i = 1; is_same && i < count; i++) {
+        is_same = value_is(cell->subjects.at[i], cell->subjects.at[0]) &&
+            cell->weeks[i] == cell->weeks[0] && strcmp(cell->rooms.at[i], cell->rooms.at[0]) == 0;
+    }
+    return is_same;
+}
+
 void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes)
 {
-    size_t subjects = cell->subjects.count;
+    const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
     size_t count = subjects > cell->teachers.count ? subjects : cell->teachers.count;
     if (cell->has_too_many || subjects == 0 ||
         (subjects > 1 && cell->teachers.count > 0 && cell->teachers.count != subjects)) {
-        if (count + cell->rooms.count > 0 || cell->has_too_many) {
+        if (count == 0 && !cell->has_too_many && cell->rooms.count > 0) {
+            notes_add(notes, NOTE_WARNING, at->place,
+                NOTES_IN(notes, "the room %s has no lesson, and is not read",
+                    "у кабинета «%s» нет урока, он не прочитан"),
+                notes_excerpt(notes, cell->rooms.at[0]));
+        } else if (count > 0 || cell->has_too_many) {
             notes_add(notes, NOTE_FAULT, at->place, "%s",
                 NOTES_IN(notes,
                     "it is not clear which subject this is and who teaches it: write the subject, "
@@ -270,19 +391,24 @@ void timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         }
         return;
     }
+    struct cell_parts rooms = cell->rooms;
+    if (subjects < cell->subjects.count) {
+        rooms.count = 1;
+    } else if (rooms.count > count) {
+        /* Nothing tells which room is whose, unless the last group has its own cell. */
+        join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
+    }
     for (size_t i = 0; i < count; i++) {
         struct listed_hour hour = *at;
         unsigned week = cell->weeks[subjects > 1 ? i : 0];
         hour.week = week != 0 ? week : at->week;
         hour.subject = part_of(&cell->subjects, i);
         hour.teacher = part_of(&cell->teachers, i);
-        hour.room = part_of(&cell->rooms, i);
-        for (size_t k = 1; count == 1 && k < cell->rooms.count; k++) {
-            hour.room = notes_format(notes, "%s/%s", hour.room, cell->rooms.at[k]);
-        }
+        hour.room = part_of(&rooms, i);
         hour.group = cell->groups.count == count ? cell->groups.at[i] : "";
-        if (hour.group[0] == '\0' && count > 1 && (week == 0 || subjects == 1)) {
-            hour.group = notes_format(notes, "%zu", i + 1);
+        const size_t piece = count == subjects && week == 0 ? cell->piece_of[i] : 0;
+        if (hour.group[0] == '\0' && (piece > 0 || (count > 1 && (week == 0 || subjects == 1)))) {
+            hour.group = notes_format(notes, "%zu", piece > 0 ? piece : i + 1);
         }
         timetable_list_add(list, &hour, notes);
     }

@@ -16,6 +16,10 @@ struct cell_parts {
 struct timetable_cell {
     struct cell_parts subjects, teachers, rooms, groups;
     unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
+    /* Of a lesson in several cells: how many were read, and in which each subject stood. */
+    unsigned pieces, piece_of[CELL_PARTS_MAX];
+    size_t piece_begins; /* The first subject of the last cell that had one. */
+    bool is_side_by_side;
     bool has_too_many;
 };
 
@@ -25,8 +29,21 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
 void timetable_cell_take(
     struct timetable_cell *cell, struct cell_parts *parts, const char *text, struct notes *notes);
 
+/* The same as timetable_cell_read() for the next of the cells that lie side by side or below each
+ * other, one for each group. Behind an empty one a subject is that of a later group. */
+void timetable_cell_read_next(struct timetable_cell *cell, const char *text, struct notes *notes);
+
 /* «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
 bool timetable_cell_week(const char *text, unsigned *week);
+
+/* In a grid without a column of numbers, a cell begins with its own: «1. Алгебра». Returns the
+ * rest. */
+const char *timetable_cell_slot(const char *text, unsigned *slot);
+/* «5А Алгебра», «5а-Химия», «10 Б». Returns the rest, or NULL if the text begins with no class. */
+const char *timetable_cell_class(const char *text, struct class_title *title);
+/* A cell may hold a whole day, with a numbered line for each lesson. Returns the first lesson, and
+ * moves *lines to the next one, or to NULL. */
+const char *timetable_cell_lesson(const char **lines, struct notes *notes);
 
 /* Adds an hour for each group of the cell. `at` has the place, the class and the time. */
 void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,

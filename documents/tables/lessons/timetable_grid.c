@@ -2,20 +2,21 @@
  * of a lesson, and the first cells of a row give the rest. A sheet may have several grids below
  * each other. */
 #include "documents/tables/lessons/timetable_cell.h"
-#include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/lessons/timetable_columns.h"
 #include "documents/tables/person_name.h"
 
-#include <ctype.h>
-#include <stdio.h>
 #include <string.h>
 
 enum { LETTER_SIZE_MAX = 6, HEADER_ROWS_MAX = 30, NAME_SIZE = 80, MARGIN_COLUMNS = 4 };
+enum { TALL_SHARE = 8 };
 
 enum column_role {
     COLUMN_MARGIN,
     COLUMN_LESSON,
     COLUMN_ROOM,
     COLUMN_TEACHER,
+    COLUMN_DETAILS, /* Teachers or rooms, without a heading. */
+    COLUMN_TIMES,   /* The numbers of lessons again, for the columns behind it. */
     COLUMN_IDLE,
     COLUMN_UNKNOWN
 };
@@ -34,6 +35,7 @@ struct grid_column {
     struct timetable_cell cell;
     struct position cell_position;
     struct place cell_place;
+    bool has_heading;
 };
 
 struct grid {
@@ -43,8 +45,10 @@ struct grid {
     struct grid_column *columns;
     struct position position; /* Of the row. */
     const char *subject;      /* Of the row, in a grid of teachers. */
-    bool has_header, is_in_header;
-    bool is_of_teachers; /* Each cell begins with its class. */
+    bool has_header, is_in_header, has_said_date;
+    bool is_slot_covered;  /* The number of the lesson stands in the row above too. */
+    bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
+    bool is_of_teachers;   /* Each cell begins with its class. */
 };
 
 static void overlay(struct position *position, const struct position *over)
@@ -208,6 +212,9 @@ static void read_header(struct grid *grid, size_t row, const struct census *cens
             role = COLUMN_LESSON;
         } else if (text[0] == '\0') {
             role = is_first_row ? before : column->role;
+        } else if (role == COLUMN_UNKNOWN && column->position.class_title.grade != 0 &&
+            role_of(sheet_text(grid->sheet, row, i + 1)) == COLUMN_ROOM) {
+            role = COLUMN_LESSON; /* The name of a group: «Хим.-био. | Каб.» */
         } else if (role == COLUMN_UNKNOWN && i < 2 && before == COLUMN_MARGIN) {
             role = COLUMN_MARGIN; /* «День / класс» */
         } else if (role == COLUMN_UNKNOWN) {
@@ -217,6 +224,7 @@ static void read_header(struct grid *grid, size_t row, const struct census *cens
                 notes_excerpt(grid->notes, text));
         }
         column->role = before = role;
+        column->has_heading |= text[0] != '\0';
         overlay(&column->position, &named);
     }
     grid->has_header = grid->is_in_header = true;
@@ -244,6 +252,15 @@ static void end_lessons(struct grid *grid)
     }
 }
 
+static unsigned slot_of_row(const struct sheet *sheet, size_t row)
+{
+    unsigned slot = 0;
+    for (size_t column = 0; column < MARGIN_COLUMNS && slot == 0; column++) {
+        (void)timetable_slot(sheet_text(sheet, row, column), &slot);
+    }
+    return slot % TIMETABLE_SLOT_ZERO;
+}
+
 /* Reads a cell of the margin. `named` has what the row itself has named so far. */
 static void read_margin(struct grid *grid, size_t row, size_t i, struct position *named)
 {
@@ -258,7 +275,19 @@ static void read_margin(struct grid *grid, size_t row, size_t i, struct position
             grid->position.weekday = 0;
         }
         grid->position.slot = named->slot;
+        grid->is_slot_covered = sheet_text(grid->sheet, row, i)[0] == '\0';
         is_known = true;
+    }
+    /* A row with a time but no number, before the first lesson of its day, is the lesson 0. */
+    if (named->slot == 0 && timetable_bell(text, &bell) && slot_of_row(grid->sheet, row + 1) == 1 &&
+        slot_of_row(grid->sheet, row) == 0 &&
+        timetable_weekday(sheet_text(grid->sheet, row, 0), &named->weekday)) {
+        named->slot = TIMETABLE_SLOT_ZERO;
+    }
+    /* A lesson 0 may stand above the name of its day. */
+    if (named->slot == TIMETABLE_SLOT_ZERO && named->weekday == 0 &&
+        slot_of_row(grid->sheet, row + 1) == 1) {
+        (void)timetable_weekday(sheet_text(grid->sheet, row + 1, 0), &named->weekday);
     }
     overlay(&grid->position, named);
     if (timetable_bell(text, &bell)) {
@@ -273,46 +302,21 @@ static void read_margin(struct grid *grid, size_t row, size_t i, struct position
     }
 }
 
-/* In a grid without a column of numbers, a cell begins with its own: «1. Алгебра». */
-static const char *take_slot(const char *text, unsigned *slot)
-{
-    size_t digits = strspn(text, "0123456789");
-    if (digits != 1 || (text[1] != '.' && text[1] != ')') || isdigit((unsigned char)text[2])) {
-        return text;
-    }
-    *slot = text[0] != '0' ? (unsigned)(text[0] - '0') : TIMETABLE_SLOT_ZERO;
-    return text + 2;
-}
-
-/* «5А Алгебра», «5а-Химия», «10 Б». Returns the rest, or NULL if the text begins with no class. */
-static const char *take_class(const char *text, struct class_title *title)
-{
-    char words[2][VALUE_WORD_SIZE];
-    char name[2 * VALUE_WORD_SIZE];
-    const char *rest = text;
-    if (!isdigit((unsigned char)text[0]) || !value_next_word(&rest, words[0]) ||
-        !value_next_word(&rest, words[1]) || strlen(words[1]) > strlen("А") ||
-        isdigit((unsigned char)words[1][0]) || rest - text > (ptrdiff_t)strlen("10 «А»")) {
-        return NULL;
-    }
-    (void)snprintf(name, sizeof name, "%s%s", words[0], words[1]);
-    return value_class(name, title) ? rest + strspn(rest, " -:") : NULL;
-}
-
 static void read_lesson_of_teacher(
     struct grid *grid, size_t row, size_t i, struct grid_column *column)
 {
     struct position position = grid->position;
     struct timetable_cell *cell = &column->cell;
     const char *text = sheet_spread(grid->sheet, row, i);
-    const char *rest = take_class(text, &position.class_title);
+    const char *rest = timetable_cell_class(text, &position.class_title);
     if (rest == NULL && column != &grid->columns[i]) {
         timetable_cell_read(cell, text, grid->notes);
         return;
     }
     end_lesson(grid, column);
     /* «5А, 5Б» is a lesson of two classes. */
-    if (rest == NULL || take_class(rest + strspn(rest, ",+ "), &(struct class_title){0}) != NULL) {
+    if (rest == NULL ||
+        timetable_cell_class(rest + strspn(rest, ",+ "), &(struct class_title){0}) != NULL) {
         if (!value_is_none(text)) {
             notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i),
                 NOTES_IN(grid->notes, "'%s' is not read: a cell must begin with one class",
@@ -335,18 +339,65 @@ static void read_lesson_of_teacher(
 
 static void read_lesson(struct grid *grid, size_t row, size_t i, struct grid_column *column)
 {
-    struct position position = grid->position;
-    overlay(&position, &column->position);
-    const char *text = take_slot(sheet_spread(grid->sheet, row, i), &position.slot);
-    bool is_covered = sheet_text(grid->sheet, row, i)[0] == '\0';
-    if (column->cell_place.row == 0 || !is_same(&column->cell_position, &position)) {
-        end_lesson(grid, column);
-        column->cell_position = position;
-        column->cell_place = sheet_place(grid->sheet, row, i);
-    } else if (is_covered && column->cell.subjects.count > 0) {
-        return;
+    const bool is_covered = sheet_text(grid->sheet, row, i)[0] == '\0';
+    const char *lines = sheet_lines(grid->sheet, row, i);
+    for (unsigned count = 0; lines != NULL && count <= TIMETABLE_SLOTS_MAX; count++) {
+        struct position position = grid->position;
+        overlay(&position, &column->position);
+        const char *text =
+            timetable_cell_slot(timetable_cell_lesson(&lines, grid->notes), &position.slot);
+        if (column->cell_place.row == 0 || !is_same(&column->cell_position, &position)) {
+            end_lesson(grid, column);
+            column->cell_position = position;
+            column->cell_place = sheet_place(grid->sheet, row, i);
+        } else if (is_covered && text[0] != '\0' && column->cell.subjects.count > 0) {
+            return;
+        } else if (text[0] == '\0' && grid->has_tall_lessons && grid->is_slot_covered &&
+            column == &grid->columns[i] && column->cell.pieces == 1) {
+            column->cell.piece_of[0] = 1; /* The upper half alone is the first group. */
+        }
+        column->cell.is_side_by_side |= column != &grid->columns[i];
+        timetable_cell_read_next(&column->cell, text, grid->notes);
     }
-    timetable_cell_read(&column->cell, text, grid->notes);
+}
+
+static void read_details(struct grid *grid, size_t row, size_t i, struct timetable_cell *cell)
+{
+    const enum column_role role = grid->columns[i].role;
+    struct cell_parts *parts = role == COLUMN_TEACHER ? &cell->teachers : &cell->rooms;
+    const char *text =
+        parts->count == 0 ? sheet_spread(grid->sheet, row, i) : sheet_text(grid->sheet, row, i);
+    struct timetable_cell alone = {0};
+    if (text == sheet_spread(grid->sheet, row, i - 1)) {
+        return; /* The lesson is merged over this column. */
+    }
+    timetable_cell_read(&alone, role == COLUMN_DETAILS ? text : "", grid->notes);
+    if (alone.teachers.count > 0) {
+        timetable_cell_read(
+            cell, cell->teachers.count == 0 ? text : sheet_text(grid->sheet, row, i), grid->notes);
+    } else if (strlen(text) != strlen("2026-09-22") ||
+        value_date(text, &(struct value_dates){0}, &(uint32_t){0}) != VALUE_DATE_OK) {
+        timetable_cell_take(cell, parts, text, grid->notes);
+    } else if (!grid->has_said_date) {
+        grid->has_said_date = true;
+        notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i), "%s",
+            NOTES_IN(grid->notes,
+                "rooms that Excel has turned into dates are not read: give their columns the "
+                "format Text, and type them again",
+                "кабинеты, которые Excel превратил в даты, не прочитаны: задайте их столбцам "
+                "текстовый формат и впишите их снова"));
+    }
+}
+
+/* Below the last lesson of a day, a row without a number is seldom its second group. */
+static void warn_of_last_row(struct grid *grid, size_t row, size_t i)
+{
+    notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i),
+        NOTES_IN(grid->notes,
+            "%s is read as a group of lesson %u. If it is a lesson of its own, give it a number",
+            "«%s» прочитано как группа %u-го урока. Если это отдельный урок, впишите его номер"),
+        notes_excerpt(grid->notes, sheet_text(grid->sheet, row, i)),
+        grid->position.slot % TIMETABLE_SLOT_ZERO);
 }
 
 static bool has_position(const struct grid_column *column)
@@ -354,14 +405,32 @@ static bool has_position(const struct grid_column *column)
     return !is_same(&column->position, &(struct position){0});
 }
 
+static void read_own_slot(struct grid *grid, size_t row, size_t i, struct position *named)
+{
+    if (timetable_slot(sheet_spread(grid->sheet, row, i), &grid->position.slot)) {
+        if (named->slot != 0 && named->slot != grid->position.slot) {
+            notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i), "%s",
+                NOTES_IN(grid->notes, "this lesson has another number than the one to its left",
+                    "у этого урока не тот номер, что у урока слева"));
+        }
+        named->slot = grid->position.slot;
+    }
+}
+
 static void read_row(struct grid *grid, size_t row)
 {
     struct position named = {0};
     struct grid_column *lesson = NULL;
+    unsigned slot = grid->position.slot; /* Of the margin. */
+    grid->is_slot_covered = false;
+    bool is_doubtful = slot > 1 && slot_of_row(grid->sheet, row + 1) <= 1;
     for (size_t i = 0; i < grid->sheet->width; i++) {
         struct grid_column *column = &grid->columns[i];
         if (column->role == COLUMN_MARGIN) {
             read_margin(grid, row, i, &named);
+            slot = grid->position.slot;
+        } else if (column->role == COLUMN_TIMES) {
+            read_own_slot(grid, row, i, &named);
         } else if (grid->is_of_teachers && !has_position(column)) {
             /* An empty cell means the same as in the row above, but not for another teacher. */
             const char *text = sheet_spread(grid->sheet, row, i);
@@ -375,15 +444,18 @@ static void read_row(struct grid *grid, size_t row)
             if (lesson == NULL || !is_same(&lesson->position, &column->position)) {
                 lesson = column;
             }
+            const size_t subjects = lesson->cell.subjects.count;
             (grid->is_of_teachers ? read_lesson_of_teacher : read_lesson)(grid, row, i, lesson);
-        } else if (column->role < COLUMN_IDLE && lesson != NULL) {
-            struct timetable_cell *cell = &lesson->cell;
-            struct cell_parts *parts = column->role == COLUMN_ROOM ? &cell->rooms : &cell->teachers;
-            const char *text = parts->count == 0 ? sheet_spread(grid->sheet, row, i)
-                                                 : sheet_text(grid->sheet, row, i);
-            timetable_cell_take(cell, parts, text, grid->notes);
+            if (is_doubtful && named.slot == 0 && lesson->cell.subjects.count > subjects &&
+                lesson->cell_place.row != grid->sheet->rows[row].number) {
+                warn_of_last_row(grid, row, i);
+                is_doubtful = false;
+            }
+        } else if (column->role < COLUMN_TIMES && lesson != NULL) {
+            read_details(grid, row, i, &lesson->cell);
         }
     }
+    grid->position.slot = slot;
 }
 
 /* ---- the tables ---- */
@@ -421,24 +493,23 @@ static enum table_row_kind kind_of(const struct grid *grid, size_t row, const st
                                                                                : TABLE_DATA;
 }
 
-static unsigned slot_of_row(const struct sheet *sheet, size_t row)
-{
-    unsigned slot = 0;
-    for (size_t column = 0; column < MARGIN_COLUMNS && slot == 0; column++) {
-        (void)timetable_slot(sheet_text(sheet, row, column), &slot);
-    }
-    return slot % TIMETABLE_SLOT_ZERO;
-}
-
 /* «Большая перемена» between the third and the fourth lesson begins no table. */
-static void report_headings(
-    const struct sheet *sheet, enum table_row_kind *kinds, struct notes *notes)
+static void report_headings(struct grid *grid, enum table_row_kind *kinds)
 {
+    const struct sheet *sheet = grid->sheet;
+    struct notes *notes = grid->notes;
     unsigned slot = 0;
     for (size_t row = 0; row < sheet->row_count; row++) {
         if (kinds[row] != TABLE_HEADING) {
             const unsigned own = kinds[row] == TABLE_DATA ? slot_of_row(sheet, row) : 0;
             slot = own != 0 || kinds[row] == TABLE_HEADER ? own : slot;
+            continue;
+        }
+        struct listed_bell bell;
+        if (sheet->rows[row].count == 2 && slot_of_row(sheet, row) != 0 &&
+            timetable_bell(sheet_text(sheet, row, 1), &bell)) {
+            (void)timetable_list_add_bell(grid->list, slot_of_row(sheet, row), bell);
+            kinds[row] = TABLE_OTHER; /* A table of bells above the grids. */
             continue;
         }
         const char *text = finder_row_text(sheet, row, notes);
@@ -486,37 +557,23 @@ static void sort_rows(struct grid grid, enum table_row_kind *kinds)
     }
 }
 
-/* A grid may repeat its numbers of lessons before each class, in a column without a heading. */
-static bool repeats_margin(const struct grid *grid, const struct found_table *found, size_t column)
-{
-    size_t repeats = 0;
-    for (size_t row = found->header; row < found->end; row++) {
-        const char *text = sheet_text(grid->sheet, row, column);
-        bool is_repeated = false;
-        for (size_t i = 0; i < column && i < MARGIN_COLUMNS && text[0] != '\0'; i++) {
-            is_repeated |= grid->columns[i].role == COLUMN_MARGIN &&
-                strcmp(text, sheet_text(grid->sheet, row, i)) == 0;
-        }
-        if (text[0] != '\0' && !is_repeated && found->kinds[row] <= TABLE_HEADER) {
-            return false;
-        }
-        repeats += is_repeated;
-        row = row + 1 == found->header_end && found->begin > row ? found->begin - 1 : row;
-    }
-    return repeats > 0;
-}
-
-/* Finds what the rows and the columns of a table tell themselves. */
-static void look_at_table(struct grid *grid, struct timetable_table *table)
+/* Finds what the rows and the columns of a table tell themselves. False for a blank form. */
+static bool look_at_table(struct grid *grid, struct timetable_table *table)
 {
     const struct found_table *found = table->found;
     struct position told = {0};
     size_t cells = 0;
     size_t with_class = 0;
+    size_t tall = 0;
     for (size_t i = 0; i < grid->sheet->width; i++) {
         struct grid_column *column = &grid->columns[i];
-        if (column->role != COLUMN_MARGIN && repeats_margin(grid, found, i)) {
-            column->role = COLUMN_IDLE;
+        if (column->role != COLUMN_MARGIN &&
+            (column->role != COLUMN_ROOM || !column->has_heading) &&
+            timetable_column_has_times(found, i)) {
+            column->role = COLUMN_TIMES;
+        } else if (i > 0 && !column->has_heading && column[-1].role != COLUMN_TIMES &&
+            column->role == COLUMN_LESSON && timetable_column_has_details(found, i, grid->notes)) {
+            column->role = COLUMN_DETAILS;
         }
         overlay(&told, &column->position);
         for (size_t row = found->begin; row < found->end; row++) {
@@ -525,15 +582,19 @@ static void look_at_table(struct grid *grid, struct timetable_table *table)
             if (text[0] != '\0' && column->role == COLUMN_MARGIN) {
                 (void)(timetable_weekday(text, &told.weekday) ||
                     read_class(text, &told.class_title));
-            } else if (text[0] != '\0' && column->role == COLUMN_LESSON && has_position(column)) {
+            } else if (!value_is_none(text) && column->role == COLUMN_LESSON &&
+                has_position(column)) {
                 cells++;
-                with_class += take_class(text, &(struct class_title){0}) != NULL;
+                tall += text == sheet_spread(grid->sheet, row - 1, i);
+                with_class += timetable_cell_class(text, &(struct class_title){0}) != NULL;
             }
         }
     }
+    grid->has_tall_lessons = tall > cells / TALL_SHARE;
     grid->is_of_teachers = told.class_title.grade == 0 && 2 * with_class > cells;
     table->needs_class = told.class_title.grade == 0 && !grid->is_of_teachers;
     table->needs_weekday = told.weekday == 0;
+    return cells > 0;
 }
 
 static void read_table(
@@ -554,7 +615,9 @@ static void read_table(
     }
     const struct position corner = grid->position;
     grid->notes = notes;
-    look_at_table(grid, &table);
+    if (!look_at_table(grid, &table)) {
+        table.needs_class = table.needs_weekday = false;
+    }
     table.needs_class &= corner.class_title.grade == 0;
     table.needs_weekday &= corner.weekday == 0;
     const bool is_read = timetable_list_begin(grid->list, &table, options);
@@ -576,7 +639,7 @@ static void read_table(
     }
 }
 
-void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
+static void read_grids(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
     struct grid grid = {.list = list,
@@ -588,9 +651,29 @@ void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
         return;
     }
     sort_rows(grid, kinds);
-    report_headings(sheet, kinds, notes);
+    report_headings(&grid, kinds);
     const struct found_tables found = timetable_list_cut(sheet, kinds, options, notes);
     for (size_t i = 0; i < found.count; i++) {
         read_table(&grid, &found.at[i], options);
+    }
+}
+
+void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
+    const struct timetable_options *options, struct notes *notes)
+{
+    size_t row = 0;
+    while (row < sheet->row_count && !is_above_header(sheet, row)) {
+        row++;
+    }
+    if (row == sheet->row_count || !timetable_heads_grids(sheet, row, notes)) {
+        read_grids(list, sheet, options, notes);
+        return;
+    }
+    for (size_t begin = 0, end; begin < sheet->width; begin = end) {
+        end = timetable_next_grid(sheet, row, begin);
+        const struct sheet *part = finder_part(sheet, NULL, begin, end, notes);
+        if (part != NULL) {
+            read_grids(list, part, options, notes);
+        }
     }
 }

@@ -9,7 +9,7 @@
 
 enum { DECIMAL = 10, WORD_SIZE = 40, SAMPLE_ROWS = 60 };
 
-enum { CLASS, WEEKDAY, SLOT, SUBJECT, TEACHER, ROOM, GROUP, WEEK, TIME, FIELDS };
+enum { CLASS, WEEKDAY, SLOT, SUBJECT, TEACHER, ROOM, GROUP, WEEK, TIME, END, FIELDS };
 
 static const struct table_field fields[FIELDS] = {
     [CLASS] = {"class", "Класс", "кл|классы|form", false},
@@ -20,7 +20,8 @@ static const struct table_field fields[FIELDS] = {
     [ROOM] = {"room", "Кабинет", "каб|№ каб*|номер кабинета|аудитория|classroom", false},
     [GROUP] = {"group", "Группа", "подгруппа|гр", false},
     [WEEK] = {"week", "Неделя", "четность|четность недели", false},
-    [TIME] = {"time", "Время", "время урока|звонки", false},
+    [TIME] = {"time", "Время", "время урока|звонки|начало|начало урока", false},
+    [END] = {"end", "Конец урока", "конец|окончание|окончание урока", false},
 };
 static const struct table_form form = {fields, FIELDS};
 
@@ -56,6 +57,13 @@ bool timetable_weekday(const char *text, unsigned *weekday)
         }
     }
     word[kept] = '\0';
+    static const char *const cut[] = {"понед|понедел", "вторн", "сред", "четв", "пятн", "субб"};
+    for (unsigned i = 0; i < sizeof cut / sizeof *cut; i++) {
+        if (value_is(word, cut[i])) {
+            *weekday = i + 1;
+            return true;
+        }
+    }
     return value_weekday(word, weekday);
 }
 
@@ -276,13 +284,20 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
         /* With a column for the room, «Проект 2» is a whole name. */
         cell = (struct timetable_cell){.subjects = {{subject}, 1}};
     }
+    const bool is_bare =
+        cell.teachers.count + cell.groups.count + cell.rooms.count + cell.weeks[0] == 0;
     timetable_cell_take(&cell, &cell.teachers, table_text(table, row, TEACHER), notes);
+    if (is_bare && cell.subjects.count > 1 && cell.teachers.count == 1) {
+        /* One teacher has no two groups at once, so the slash belongs to the name. */
+        cell.subjects = (struct cell_parts){{subject}, 1};
+    }
     timetable_cell_take(&cell, &cell.rooms, table_text(table, row, ROOM), notes);
     if (!value_is(table_text(table, row, GROUP), "весь класс|все|entire class")) {
         timetable_cell_take(&cell, &cell.groups, table_text(table, row, GROUP), notes);
     }
     struct listed_hour hour = *at;
-    if (timetable_bell(table_text(table, row, TIME), &bell)) {
+    const char *end = table_text(table, row, END);
+    if (timetable_bell(notes_format(notes, "%s %s", table_text(table, row, TIME), end), &bell)) {
         const unsigned shift = timetable_list_add_bell(list, at->slot, bell);
         hour.shift = hour.shift != 0 ? hour.shift : shift;
     }
@@ -346,12 +361,26 @@ static bool is_about_lessons(const struct sheet *sheet)
     return has_weekday && !has_pupils;
 }
 
+/* Rows of nothing but subjects are lessons without a header, and no surnames and given names. */
+static bool is_full_of_subjects(const struct sheet *sheet)
+{
+    size_t rows = 0;
+    for (size_t row = 0; row < sheet->row_count && row < SAMPLE_ROWS; row++) {
+        size_t subjects = 0;
+        while (subjects < 3 && title_has_usual_subject(sheet_text(sheet, row, subjects))) {
+            subjects++;
+        }
+        rows += subjects == 3;
+    }
+    return rows > 1;
+}
+
 bool timetable_list_fits(const struct sheet *sheet, struct notes *notes)
 {
     struct notes silent;
     struct table table;
     notes_init(&silent, notes->arena, notes->language);
-    return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) ||
+    return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) || is_full_of_subjects(sheet) ||
         (find_list(&table, sheet, NULL, &silent) && is_list(&table)) ||
         teaching_load_fits(sheet, notes);
 }
