@@ -68,6 +68,13 @@ static void assert_noted(enum note_kind kind, uint32_t row, const char *words)
     fail_msg("no note of row %u says: %s", row, words);
 }
 
+static void test_numbers_need_no_heading(void **state)
+{
+    (void)state;
+    assert_string_equal(read_plan(";Тема;Дата\n41;Циклы;15.01.2027\n42;Графы;20.01.2027\n"),
+        "41|Циклы|1|20270115|\n42|Графы|1|20270120|\n");
+}
+
 static void test_a_date_is_not_taken_for_hours(void **state)
 {
     (void)state;
@@ -212,6 +219,7 @@ static void test_the_shape_of_a_plan_does_not_change_its_topics(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(test_numbers_need_no_heading),
         TEST_WITH_FIXTURE(test_a_date_is_not_taken_for_hours),
         TEST_WITH_FIXTURE(test_heads_sections_and_totals_are_no_topics),
         TEST_WITH_FIXTURE(test_a_head_that_word_has_shifted),

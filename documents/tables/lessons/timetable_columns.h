@@ -5,7 +5,7 @@
 
 #include "documents/tables/lessons/timetable_list.h"
 
-/* Whether it has weekdays, times, or numbers that count the lessons. `kinds` may be NULL. */
+/* Whether it has weekdays, times, or numbers that count the lessons. table->kinds may be NULL. */
 bool timetable_column_has_times(const struct found_table *table, size_t column);
 /* Whether it has teachers and rooms rather than subjects. */
 bool timetable_column_has_details(

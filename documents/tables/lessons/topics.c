@@ -485,6 +485,9 @@ static void read_sheet(
     }
     if (!table->has_header || table_column(table, TOPIC) == SHEET_WHOLE) {
         guess_columns(reader);
+    } else if (table->headings[0][0] == '\0' && table_column(table, NUMBER) == SHEET_WHOLE &&
+        !is_chosen(table, SHEET_WHOLE, 0) && content_of(reader, 0) == NUMBER) {
+        table->fields[0] = NUMBER;
     }
     keep_first_columns(table);
     if (table_column(table, TOPIC) != SHEET_WHOLE) {
