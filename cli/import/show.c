@@ -68,8 +68,15 @@ static void say_with_choices(const json_t *note, const char *kind)
     }
     if (text_of(note, "input")[0] != '\0') {
         const bool is_class = strcmp(text_of(note, "input"), "class") == 0;
-        say("    --answer %s=%-8s the right %s%s%s", key, is_class ? "CLASS" : "DATE",
-            is_class ? "class" : "date", answer[0] != '\0' ? "; given: " : "", answer);
+        const bool is_date = strcmp(text_of(note, "input"), "date") == 0;
+        say("    --answer %s=%-8s the right %s%s%s", key,
+            is_class      ? "CLASS"
+                : is_date ? "DATE"
+                          : "NAME",
+            is_class      ? "class"
+                : is_date ? "date"
+                          : "name",
+            answer[0] != '\0' ? "; given: " : "", answer);
     }
 }
 

@@ -273,6 +273,13 @@ static void test_all_shapes_give_the_same_lessons(void **state)
     }
 }
 
+static void assert_has_line(const char *lines, const char *line, unsigned seed)
+{
+    if (strstr(lines, line) == NULL) {
+        fail_msg("seed %u:%s", seed, line);
+    }
+}
+
 /* A title that is not understood stands in place of that of one day. */
 static void test_no_lesson_inherits_across_an_unknown_title(void **state)
 {
@@ -297,9 +304,7 @@ static void test_no_lesson_inherits_across_an_unknown_title(void **state)
             &notes, "%.*s%s%s", (int)(title - text), text, titles[seed % 4], strchr(title, '\n')));
         for (; *read != '\0'; read = strchr(read, '\n') + 1) {
             const int size = (int)strcspn(read, "\n");
-            if (strstr(expected, notes_format(&notes, "\n%.*s\n", size, read)) == NULL) {
-                fail_msg("seed %u: %.*s", seed, size, read);
-            }
+            assert_has_line(expected, notes_format(&notes, "\n%.*s\n", size, read), seed);
         }
         assert_int_equal(list.count, count - lost);
         assert_int_equal(notes.counts[NOTE_FAULT], 1);
