@@ -21,7 +21,7 @@ static void show_cell(struct people_tables *t, struct shown_line *row, unsigned 
 {
     struct shown_line *column = shown_column(t->l, t->last, number);
     column->label = label;
-    shown_put(t->l, row, column, text);
+    (void)shown_put(t->l, row, column, text);
 }
 
 static void show_people(struct people_tables *t)
@@ -38,6 +38,9 @@ static void show_people(struct people_tables *t)
         for (size_t k = 0; k < person->parent_count; k++) {
             show_cell(t, row, 2, SAY(l, "parents", "Родители"),
                 person_name_text(&l->notes, &person->parents[k].name));
+        }
+        for (const struct listed_group *at = person->groups; at != NULL; at = at->next) {
+            show_cell(t, row, 3 + at->place.column, at->heading, at->text);
         }
     }
     if (t->last != NULL) {

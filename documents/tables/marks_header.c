@@ -45,6 +45,35 @@ static bool names_weights(const char *text)
     return value_is(text, "вес|вес оценки|вес отметки|вес работы|коэффициент|weight");
 }
 
+static bool names_works(const char *text)
+{
+    return value_is(text, "работа|вид работы|тип работы|форма контроля|work");
+}
+
+unsigned marks_weight_read(const char *text, struct place place, struct notes *notes)
+{
+    unsigned weight = 0;
+    if (value_is_none(text) ||
+        (value_number(text, &weight) && weight > 0 && weight <= MARKS_WEIGHT_MAX)) {
+        return weight;
+    }
+    notes_add(notes, NOTE_WARNING, place,
+        NOTES_IN(notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
+            "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
+        notes_excerpt(notes, text), MARKS_WEIGHT_MAX);
+    return 0;
+}
+
+unsigned marks_year_within(const char *text, struct notes *notes)
+{
+    if (strstr(text, "20") == NULL || strlen(text) < strlen("2025/26") ||
+        value_date(text, &(struct value_dates){0}, &(uint32_t){0}) != VALUE_DATE_WRONG) {
+        return 0;
+    }
+    const struct title title = title_read(text, (struct title_subjects){0}, notes);
+    return title.facts.is_calendar_year || title.unknown != NULL ? 0 : title.facts.year;
+}
+
 /* ---- the rows of the header ---- */
 
 static bool names_pupils(const char *text)
@@ -80,7 +109,7 @@ static bool heads_report(const struct sheet *sheet, size_t row, size_t column)
         : next;
     return names_subjects(sheet_text(sheet, row, column)) &&
         (names_time(next) || month_within(next) != 0 ||
-            value_is(next, "дата|дата урока|оценка|отметка|период|четверть"));
+            value_is(next, "дата|дата урока|оценка|отметка|оценки|отметки|период|четверть"));
 }
 
 static bool find_corner(const struct sheet *sheet, size_t row, size_t *corner)
@@ -120,7 +149,8 @@ static bool is_line_below(const struct sheet *sheet, size_t row, size_t corner)
 {
     size_t first;
     (void)table_filled(sheet, row, &first);
-    return first > corner || names_weights(sheet_text(sheet, row, first));
+    const char *text = sheet_text(sheet, row, first);
+    return first > corner || names_weights(text) || names_works(text);
 }
 
 bool marks_header_find(
@@ -188,8 +218,8 @@ static enum marks_column_kind kind_named(const char *heading)
         : value_is(heading, "дата|дата урока|дата оценки|дата отметки|число|date|day") ? MARKS_DAY
         : value_is(heading, "период|учебный период|четверть|триместр|полугодие|period|term")
         ? MARKS_PERIOD
-        : value_is(heading, "работа|вид работы|тип работы|форма контроля|work") ? MARKS_WORK
-                                                                                : MARKS_CELLS;
+        : names_works(heading) ? MARKS_WORK
+                               : MARKS_CELLS;
 }
 
 struct heading_reader {
@@ -248,8 +278,15 @@ static void take_heading(
             h, notes_format(h->notes, "%.*s", (int)(space - text), text), place); /* «14.10 к/р» */
         about->work = day != 0 ? space + 1 : about->work;
     }
+    const unsigned year = day == 0 ? marks_year_within(text, h->notes) : 0;
     if (day != 0) {
         about->day = day;
+    } else if (year != 0) {
+        const struct title_facts facts =
+            title_read(text, h->options->finder.subjects, h->notes).facts;
+        about->year = year;
+        about->period = value_has_period(facts.period) ? facts.period : about->period;
+        about->subject = facts.subject != NULL ? facts.subject : about->subject;
     } else if (month_within(text) != 0 || value_period(text, &about->period) ||
         value_is(text, "оценка|отметка|оценки|отметки|балл|mark|score|предметы|даты|дата|число")) {
         return;
@@ -291,12 +328,12 @@ static void read_lines(struct heading_reader *h, const struct marks_header *head
         const char *text = heading_at(h->sheet, header, row, at);
         const char *own = sheet_spread(h->sheet, row, at);
         size_t first;
-        unsigned weight;
         (void)table_filled(h->sheet, row, &first);
         if (row > header->begin && first <= header->corner &&
             names_weights(sheet_text(h->sheet, row, first))) {
-            column->about.weight =
-                value_number(own, &weight) && weight <= MARKS_WEIGHT_MAX ? weight : 0;
+            column->about.weight = at > header->corner
+                ? marks_weight_read(own, sheet_place(h->sheet, row, at), h->notes)
+                : 0;
             continue;
         }
         column->month = month_within(own) != 0 ? month_within(own) : column->month;
@@ -397,9 +434,8 @@ static void give_months(
     }
 }
 
-/* Beside days, a heading that is no subject names a work, and «Итог» is that of the period. */
-static void settle_beside_days(struct heading_reader *h, const struct marks_table *table,
-    const struct marks_header *header, struct marks_column *column)
+/* Beside days, a heading that is no subject names a work. */
+static void settle_beside_days(struct heading_reader *h, struct marks_column *column)
 {
     struct marks_about *about = &column->about;
     if (column->kind == MARKS_CELLS && about->subject != NULL &&
@@ -408,11 +444,30 @@ static void settle_beside_days(struct heading_reader *h, const struct marks_tabl
         about->work = about->subject;
         about->subject = NULL;
     }
-    if (header->of[MARKS_DAY] == SHEET_WHOLE && table->found != NULL &&
-        table->found->facts.period.number != 0 &&
-        about->period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
-        about->period = (struct value_period){0};
-        column->is_final = true;
+}
+
+/* «Итог» is that of the table's period, unless it follows «Год». «Оценки» beside it, or in a
+ * report, are those of lessons, and cannot be recorded without their days. */
+static void settle_finals(
+    const struct marks_table *table, struct marks_header *header, size_t width)
+{
+    bool is_of_period = table->found != NULL && table->found->facts.period.number != 0;
+    bool has_final = header->of[MARKS_NAME] == SHEET_WHOLE;
+    for (size_t at = width; at-- > 0;) {
+        is_of_period &=
+            header->columns[at].about.period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+    }
+    for (size_t at = width; at-- > 0;) {
+        struct marks_column *column = &header->columns[at];
+        if (is_of_period &&
+            column->about.period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
+            column->about.period = (struct value_period){0};
+            column->is_final = true;
+        } else if (has_final && header->of[MARKS_PERIOD] == SHEET_WHOLE &&
+            value_is(column->heading, "оценки|отметки") && column->about.day == 0) {
+            column->kind = MARKS_NOT_READ;
+        }
+        has_final |= column->is_final || value_has_period(column->about.period);
     }
 }
 
@@ -448,7 +503,10 @@ bool marks_header_read(const struct sheet *sheet, const struct marks_options *op
     }
     give_months(&h, table, header->columns, width);
     for (size_t at = 0; at < width && table->has_days; at++) {
-        settle_beside_days(&h, table, header, &header->columns[at]);
+        settle_beside_days(&h, &header->columns[at]);
+    }
+    if (header->of[MARKS_DAY] == SHEET_WHOLE) {
+        settle_finals(table, header, width);
     }
     table->has_subjects_in_rows = header->of[MARKS_SUBJECT] != SHEET_WHOLE;
     return true;

@@ -22,7 +22,7 @@ struct marks_reading {
     struct value_dates dates, births;
     const struct marked_pupil *pupil; /* Of the row before. */
     const char *subject;              /* The same, in a report. */
-    bool has_said_signs, has_said_lack;
+    bool has_said_signs, has_said_lack, has_said_year;
 };
 
 struct cell_marks {
@@ -152,20 +152,15 @@ static struct marks_about about_row(struct marks_reading *r, size_t row)
 {
     struct marks_about about = {.subject = text_of(r, row, MARKS_SUBJECT)};
     const char *period = text_of(r, row, MARKS_PERIOD);
-    const char *weight = text_of(r, row, MARKS_WEIGHT);
     about.subject = about.subject[0] != '\0' ? about.subject : r->subject;
     r->subject = r->header.of[MARKS_NAME] == SHEET_WHOLE ? about.subject : NULL;
     about.work = text_of(r, row, MARKS_WORK);
     about.day =
         value_date_at(text_of(r, row, MARKS_DAY), &r->dates, place_of(r, row, MARKS_DAY), r->notes);
-    if (!value_is_none(weight) &&
-        (!value_number(weight, &about.weight) || about.weight == 0 ||
-            about.weight > MARKS_WEIGHT_MAX)) {
-        about.weight = 0;
-        notes_add(r->notes, NOTE_WARNING, place_of(r, row, MARKS_WEIGHT),
-            NOTES_IN(r->notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
-                "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
-            notes_excerpt(r->notes, weight), MARKS_WEIGHT_MAX);
+    about.weight =
+        marks_weight_read(text_of(r, row, MARKS_WEIGHT), place_of(r, row, MARKS_WEIGHT), r->notes);
+    for (size_t at = 0; at < r->sheet->rows[row].count && about.year == 0; at++) {
+        about.year = marks_year_within(sheet_spread(r->sheet, row, at), r->notes);
     }
     if (period[0] != '\0' && about.day == 0 && !value_period(period, &about.period) &&
         !value_period(notes_format(r->notes, "%.40s %.40s", period,
@@ -204,6 +199,21 @@ static bool lacks_day(struct marks_reading *r, const struct marks_about *about, 
     return lacks;
 }
 
+static bool is_of_other_year(struct marks_reading *r, unsigned year, struct place place)
+{
+    const bool is_other = year != 0 && year != r->table->year_begins / 10000;
+    if (is_other && !r->has_said_year) {
+        notes_add(r->notes, NOTE_WARNING, place,
+            NOTES_IN(r->notes,
+                "the marks of %u/%02u are not read. To load them, choose that year for the table",
+                "Отметки за %u/%02u год не прочитаны. Чтобы загрузить их, выберите этот год над "
+                "таблицей"),
+            year, (year + 1) % 100);
+        r->has_said_year = true;
+    }
+    return is_other;
+}
+
 static void refuse_cell(struct marks_reading *r, const char *text, struct place place)
 {
     uint32_t day;
@@ -225,6 +235,10 @@ static void read_marks(struct marks_reading *r, size_t row, size_t column, struc
     const char *text = sheet_text(r->sheet, row, column);
     struct place place = sheet_place(r->sheet, row, column);
     struct cell_marks marks;
+    if (marks_year_within(text, r->notes) != 0 ||
+        is_of_other_year(r, own->year != 0 ? own->year : about.year, place)) {
+        return;
+    }
     about.subject = own->subject != NULL ? own->subject : about.subject;
     about.work = own->work != NULL ? own->work : about.work;
     about.weight = own->weight != 0 ? own->weight : about.weight;
@@ -340,7 +354,8 @@ static void report_columns(struct marks_reading *r)
         for (size_t row = found->begin; row < found->end && !is_used; row++) {
             is_used = found->kinds[row] == TABLE_DATA && sheet_text(r->sheet, row, at)[0] != '\0';
         }
-        if (column->kind == MARKS_NOT_READ && is_used) {
+        if (column->kind == MARKS_NOT_READ && is_used &&
+            strncmp(column->heading, "№", strlen("№")) != 0) {
             notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, r->header.begin, at),
                 NOTES_IN(r->notes,
                     "the column '%s' is not read: it names no day, period or subject",

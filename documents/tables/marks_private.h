@@ -27,6 +27,7 @@ struct marks_about {
     uint32_t day;
     struct value_period period;
     unsigned weight;
+    unsigned year; /* In which the school year begins. */
 };
 
 struct marks_column {
@@ -48,6 +49,10 @@ enum { MARKS_WEIGHT_MAX = 255 };
 
 /* ---- marks_header.c ---- */
 
+/* Returns 0 for an empty cell, and with a warning for what is no weight. */
+unsigned marks_weight_read(const char *text, struct place place, struct notes *notes);
+/* The school year that a cell names, such as «2025/26» or «Январь 2026», or 0. */
+unsigned marks_year_within(const char *text, struct notes *notes);
 /* Finds the rows of the first header that is at or below row `from`, and above `to`. Returns false
  * if there is none. */
 bool marks_header_find(

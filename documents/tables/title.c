@@ -8,6 +8,7 @@
 #include <string.h>
 
 enum { WORDS_MAX = 48, NAME_WORDS = 3, FIRST_YEAR = 1990, LAST_YEAR = 2199, AUGUST = 8 };
+enum { CENTURY = 2000, SHORT_YEARS_FROM = 15 }; /* «10-11» are grades. */
 
 static const char USUAL_SUBJECTS[] =
     "матем*|алгебра|алгебре|геометри*|русск*|рус|литерат*|чтение|англ*|немецк*|французск*|иностр*|"
@@ -119,10 +120,16 @@ static void read_year(struct title_reading *r, size_t i)
     struct title_facts *facts = &r->title.facts;
     const struct title_word *word = &r->at[i];
     const unsigned year = strlen(word->text) == 4 ? (unsigned)strtoul(word->text, NULL, 10) : 0;
+    const unsigned next = (unsigned)strtoul(word[1].text, NULL, 10);
+    /* «25-26» alone, or before «уч. год» */
+    if (strlen(word->text) == 2 && next == strtoul(word->text, NULL, 10) + 1 &&
+        next > SHORT_YEARS_FROM && facts->year == 0 &&
+        (r->count == 2 || value_is(word[2].text, "уч|учебн*|год|года|г|гг"))) {
+        facts->year = CENTURY + next - 1;
+    }
     if (year < FIRST_YEAR || year > LAST_YEAR || facts->year != 0) {
         return;
     }
-    const unsigned next = (unsigned)strtoul(word[1].text, NULL, 10);
     unsigned month = i > 0 && facts->month != 0 ? value_month(word[-1].text) : 0;
     if (is_in_date(r, i)) {
         const size_t last = i + 3 + value_is(word[1].text, "по|до");
@@ -167,6 +174,10 @@ static void read_times(struct title_reading *r)
         } else if (month != 0 && (follows_day || strcmp(word->text, "Марта") != 0)) {
             facts->month = facts->month != 0 || follows_day ? facts->month : month;
             mark_read(r, i, i + 1);
+        } else if (value_is(word->text, "прошл*|прошедш*") &&
+            value_is(word[1].text, "уч|учебн*|год*")) {
+            facts->year = facts->year != 0 ? facts->year : TITLE_LAST_YEAR;
+            word->use = WORD_READ;
         } else if (i > 0 && value_is(word->text, "смена|смены")) {
             read_shift(r, i);
         } else if (word->use == WORD_OPEN && value_weekday(word->text, &facts->weekday)) {

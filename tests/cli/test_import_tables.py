@@ -71,6 +71,20 @@ def plain_tables(count, node):
         "a pupil's report comes too": (
             "Класс: 6А\nУченик: Громов Фёдор\nПредмет;Сентябрь;\n;16;17\nМатематика;;4\nРусский язык;3;\n",
             [("Математика", 20250917, 4, 1), ("Русский язык", 20250916, 3, 1)]),
+        "a report without days gives only the mark of its period": (
+            "Класс: 6А\nУченик: Громов Фёдор\n3 четверть\nПредмет;Оценки;Средний балл;Итог\nИстория;2;2;3\n",
+            [("История", 3, 3, 1)]),
+        "the header may have a line for the kinds of work": (
+            "6А, История\nФИО;18.09;19.09\nТип работы;к/р;\nВес;2;3\nГромов Фёдор;5;4\n",
+            [("История", 20250918, 5, 2), ("История", 20250919, 4, 3)]),
+        "a column of another year stays out": (
+            "6А, Русский язык\nФИО;2024-2025;;2025/26\n;1 четверть;2 четверть;1 четверть\nГромов Фёдор;5;4;3\n",
+            [("Русский язык", 1, 3, 1)]),
+        "and so does a month": (
+            "6А, История\nФИО;Декабрь 2024;;Январь 2026\n;2;9;13\nГромов Фёдор;5;4;3\n", [("История", 20260113, 3, 1)]),
+        "and a row": (
+            "ФИО;Класс;Предмет;Учебный год;Период;Оценка\nГромов Фёдор;6А;Математика;2024-2025;2 четверть;2\n"
+            "Громов Фёдор;6А;Математика;2025-2026;3 четверть;4\n", [("Математика", 3, 4, 1)]),
     }
     for name, (text, expected) in cases.items():
         before = marks(school)
@@ -79,6 +93,28 @@ def plain_tables(count, node):
         count.expect(name, new == {("Громов", *mark) for mark in expected}, result, new)
     school.load("6А, Математика\nФИО;02.09 (вес 2)\nГромов Фёдор;5\n")
     count.expect("a mended file corrects a weight", ("Громов", "Математика", 20250902, 5, 2) in marks(school))
+    result = school.load("6А, История\nФИО;22.09;23.09;02.02\nВес;1,5\nГромов Фёдор;7 5;б;б\n")
+    [table] = result.json["tables"]
+    count.expect("a table shows what the journal will refuse", table["summary"].endswith("left out 2")
+                 and table["rows"][0][1:] == ["7 (left out) / 5", "Б", "Б (left out)"], table)
+    count.expect("  and records two lessons, a work, a mark, an absence and its reason", result.recorded == 6, result)
+    count.expect("  and a weight that is not read is named", result.has("warnings", "1,5"), result)
+
+
+def last_year(count, node):
+    school = school_of(node)
+    school.load(changed(
+        academicSessions="sourcedId,type,title,startDate,endDate\nnext,schoolYear,2026/27,2026-05-27,2027-05-26\n",
+        holidays=None, bells=None, timetable=None, classes="sourcedId,classType,title\n7a,homeroom,7А\n",
+        enrollments="classSourcedId,userSourcedId,role\n7a,p1,student\n"))
+    for day, name in enumerate(("2025-2026", "25-26", "Прошлый год"), 1):
+        rows = [["6А класс, История"], ["ФИО", f"0{day}.09", f"{day} четверть"], ["Громов Фёдор", 4, 5]]
+        path = write_xlsx(school.here / "Журнал.xlsx", {name: rows})
+        asked, before = school.load(path, **KEPT).open, marks(school)
+        result = school.load(path, **KEPT, **{note["key"]: "2025/26" for note in asked})
+        count.expect(f"the sheet {name} is asked about, and goes into last year", len(asked) == 1 and
+                     marks(school) - before == {("Громов", "История", 20250900 + day, 4, 1),
+                                                ("Громов", "История", day, 5, 1)}, asked, result)
 
 
 def doubtful_tables(count, node):
@@ -130,6 +166,8 @@ def people(count, node):
                          "1;Панина Зоя Львовна\n", "--dry-run")
     count.expect("a heading is no pupil", [table["rows"] for table in result.json["tables"]] == [
         [["Рогов Лев Ильич", "6Б"]], [["Панина Зоя Львовна", "6А"]]], result.json["tables"])
+    [table] = school.load("ФИО;Класс;Группа по немецкому\nРогов Лев;6Б;2\n", "--dry-run").json["tables"]
+    count.expect("a group is shown", table["rows"] == [["Рогов Лев", "6Б", "2"]], table)
 
 
 def timetables(count, node):
@@ -175,6 +213,11 @@ def timetables(count, node):
     count.expect("a teaching load assigns teachers, and changes nothing else", result.recorded == 1
                  and school.lines("teaching_assigned", "Нечаева", "6Б/Математика") and hours() == before, result)
     count.expect("  once", school.load(load).recorded == 0)
+    result = school.load("ФИО;Предмет;Класс;Часов\nКлимов Ю. П.;Немецкий язык;6Б (2 гр.), 6А;3\n", "--dry-run")
+    count.expect("  a group may stand behind its class", result.has("new", "6Б", "группа 2")
+                 and not result.has("new", "6А", "группа"), result, result.json["new"])
+    said = school.run(school.write("День;Урок;6А\nПн;1;Шахматы\n"), "--dry-run").stderr
+    count.expect("a question about a subject asks for no date", "=NAME" in said and "DATE" not in said, said)
 
 
 # ---- any layout ----
@@ -262,7 +305,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, doubtful_tables, people, timetables, any_layout):
+        for check in (plain_tables, last_year, doubtful_tables, people, timetables, any_layout):
             check(count, node)
     return count.end()
 

@@ -335,17 +335,16 @@ static const Zhurnal__V1__PeriodDefined *find_period(
 static void collect_absence(
     struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
 {
-    const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, t->pupil, mark->day);
     (void)old_add_item(t->m, lesson,
         (struct old_item){.kind = OLD_ABSENCE,
             .place = mark->place,
             .pupil = t->pupil,
+            .shown = t->cell,
             .code = mark->attendance});
-    if (mark->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED &&
-        mark->day <= t->l->today && lookup_first(&t->m->lookup, key) == NULL) {
-        lookup_add(t->l, &t->m->lookup, key, mark);
+    if (mark->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED) {
         old_add_excuse(t->m,
-            (struct old_excuse){mark->place, t->pupil, mark->day, mark->day, mark->reason, NULL});
+            (struct old_excuse){
+                mark->place, t->pupil, mark->day, mark->day, mark->reason, .shown = t->cell});
     }
 }
 
@@ -375,6 +374,7 @@ static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, 
         (struct old_item){.kind = OLD_MARK,
             .place = mark->place,
             .pupil = t->pupil,
+            .shown = t->cell,
             .work = work,
             .value = {mark->kind, mark->number},
             .slot = 1,
@@ -392,6 +392,7 @@ static void collect_mark(struct tables *t, const struct listed_mark *mark, uint6
         (void)old_add_final(t->m,
             (struct old_final){.place = mark->place,
                 .pupil = t->pupil,
+                .shown = t->cell,
                 .page = page,
                 .period = period->period,
                 .value = {mark->kind, mark->number}});
@@ -424,7 +425,8 @@ static void collect_table(struct tables *t)
             : t->table_subject;
         mark->period = mark->day != 0 || value_has_period(mark->period) ? mark->period : t->period;
         counts[mark->day == 0 ? NEW_FINAL : mark->attendance != 0 ? NEW_ABSENCE : NEW_MARK]++;
-        table_cells_show(t, mark, subject);
+        t->cell = table_cells_show(t, mark, subject);
+        t->cell->is_left_out = !t->is_waiting; /* Until record.c takes it. */
         if (!t->is_waiting && t->pupil != 0 && subject != 0) {
             collect_mark(t, mark, subject);
         }

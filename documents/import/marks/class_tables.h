@@ -31,6 +31,7 @@ struct tables {
     const struct marked_pupil *row;
     const Zhurnal__V1__ClassFormed *class;
     uint64_t pupil;
+    struct shown_cell *cell; /* Of the mark that is being read. */
 };
 
 /* ---- class_tables.c: names in the journal. They ask where one is in doubt. ---- */
@@ -57,6 +58,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found);
 /* ---- table_cells.c ---- */
 
 /* Shows the mark of t->pupil in t->shown. `subject` may be 0. */
-void table_cells_show(struct tables *t, const struct listed_mark *mark, uint64_t subject);
+struct shown_cell *table_cells_show(
+    struct tables *t, const struct listed_mark *mark, uint64_t subject);
 
 #endif

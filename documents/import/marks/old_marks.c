@@ -121,6 +121,7 @@ void old_leave_out(struct old_marks *m, struct place place, const char *format, 
         lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0), known);
     }
     known->count++;
+    m->left_out++;
 }
 
 static void count_left_out(struct old_marks *m)

@@ -6,6 +6,7 @@
 #define DOCUMENTS_IMPORT_MARKS_OLD_MARKS_H
 
 #include "documents/import/marks/marks.h"
+#include "documents/import/model/shown.h"
 
 #define MARK_KIND_OF(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
@@ -27,7 +28,8 @@ struct old_work {
 struct old_item {
     enum { OLD_WORK, OLD_MARK, OLD_ABSENCE, OLD_HOMEWORK } kind;
     struct place place;
-    uint64_t pupil; /* 0 in homework for all. */
+    uint64_t pupil;           /* 0 in homework for all. */
+    struct shown_cell *shown; /* NULL unless it comes from a table. */
     struct old_work *work;
     struct old_value value;
     unsigned slot, weight;
@@ -56,6 +58,7 @@ struct old_final {
     struct place place;
     uint64_t pupil, page, period;
     struct old_value value;
+    struct shown_cell *shown;
     bool is_brought;
     struct old_value *marks;
     size_t mark_count, mark_room;
@@ -68,6 +71,7 @@ struct old_excuse {
     uint32_t from, to; /* `to` is 0 if it is open. */
     Zhurnal__V1__AbsenceReason reason;
     struct old_excuse *next;
+    const struct shown_cell *shown; /* The absence in a table, or NULL. */
 };
 
 /* The kinds of keys in old_marks.lookup. */
@@ -104,6 +108,7 @@ struct old_marks {
     struct old_final *finals, *last_final;
     struct old_excuse *excuses, *last_excuse;
     uint32_t kept_from; /* The first day on which the journal is kept here. */
+    size_t left_out;    /* Counts the calls of old_leave_out(). */
 };
 
 /* ---- old_marks.c ---- */

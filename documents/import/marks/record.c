@@ -62,6 +62,13 @@ static void add_old(struct lists *l, struct planned *item)
     (void)plan_add(l, item);
 }
 
+static void show_outcome(struct shown_cell *shown, bool is_taken)
+{
+    if (shown != NULL) {
+        shown->is_left_out = !is_taken;
+    }
+}
+
 /* ---- marks ---- */
 
 static Zhurnal__V1__Mark *make_mark(struct lists *l, struct old_value value)
@@ -351,6 +358,8 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
             exception->code = old->code;
             exception->late_minutes = old->late_minutes;
             (void)add_exception(l, taken, &room, exception);
+            show_outcome(
+                old->shown, standing.fact != NULL ? !standing.fact->veiled : !standing.was_there);
         }
     }
     if (taken->n_exceptions == 0 && !lesson->has_roll_call) {
@@ -441,7 +450,9 @@ static void record_items(
         if (old->kind == OLD_WORK) {
             record_work(m, lesson, page, old->work);
         } else if (old->kind == OLD_MARK) {
+            const size_t left_out = m->left_out;
             record_mark(m, lesson, old, cell);
+            show_outcome(old->shown, m->left_out == left_out);
         } else if (old->kind == OLD_HOMEWORK) {
             record_homework(m, lesson, old, cell);
         }
@@ -631,6 +642,14 @@ static void record_final(struct old_marks *m, const struct old_final *final)
 static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
 {
     struct standing standing = {0};
+    if (excuse->shown != NULL) {
+        /* Tables repeat the reason at each lesson of the day. */
+        const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, excuse->pupil, excuse->from);
+        if (excuse->shown->is_left_out || lookup_first(&m->lookup, key) != NULL) {
+            return;
+        }
+        lookup_add(m->l, &m->lookup, key, excuse);
+    }
     for (const struct lookup_item *at =
              lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0));
          at != NULL; at = at->next) {
@@ -666,6 +685,8 @@ void record_old_marks(struct old_marks *m)
         record_excuse(m, excuse);
     }
     for (const struct old_final *final = m->finals; final != NULL; final = final->next) {
+        const size_t left_out = m->left_out;
         record_final(m, final);
+        show_outcome(final->shown, m->left_out == left_out);
     }
 }

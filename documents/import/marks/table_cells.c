@@ -60,7 +60,8 @@ static const char *pupil_text(struct tables *t)
         : job_format(l, SAY(l, "%s (in the file: %s)", "%s (в файле «%s»)"), name, written);
 }
 
-void table_cells_show(struct tables *t, const struct listed_mark *mark, uint64_t subject)
+struct shown_cell *table_cells_show(
+    struct tables *t, const struct listed_mark *mark, uint64_t subject)
 {
     enum { COLUMN_BIT = 48, TIME_BIT = 8, PERIODS = 100000000, KIND = 100 };
     struct lists *l = t->l;
@@ -82,5 +83,5 @@ void table_cells_show(struct tables *t, const struct listed_mark *mark, uint64_t
             ? job_format(l, "%s, %s", pupil_text(t), subject_text(l, mark, subject))
             : pupil_text(t);
     }
-    shown_put(l, row, column, mark_text(l, mark));
+    return shown_put(l, row, column, mark_text(l, mark));
 }

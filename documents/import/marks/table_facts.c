@@ -53,8 +53,9 @@ static void settle_year(struct tables *t)
     struct lists *l = t->l;
     const struct title_facts *facts = &t->table.found->above;
     const unsigned usual = t->usual_year->first_day / YEAR;
-    const bool is_usual = facts->year == 0 || facts->year == usual ||
-        (facts->is_calendar_year && facts->year == usual + 1);
+    const unsigned named = facts->year == TITLE_LAST_YEAR ? usual - 1 : facts->year;
+    const bool is_usual =
+        named == 0 || named == usual || (facts->is_calendar_year && named == usual + 1);
     for (const struct lookup_item *at = all_held(t, EVENT_KIND(SCHOOL_YEAR_OPENED)); at != NULL;
          at = at->next) {
         const uint32_t first_day = held_event(at->thing)->school_year_opened->first_day;
@@ -63,8 +64,7 @@ static void settle_year(struct tables *t)
                 l, &t->years, year_text(l, first_day / YEAR), year_text(l, first_day / YEAR));
         }
     }
-    const char *said =
-        facts->is_calendar_year ? job_format(l, "%u", facts->year) : year_text(l, facts->year);
+    const char *said = facts->is_calendar_year ? job_format(l, "%u", named) : year_text(l, named);
     const char *value = settle(t,
         (struct shown_setting){"year", SAY(l, "year", "Учебный год"),
             is_usual ? year_text(l, usual) : NULL, t->table.found->own.year != 0, t->years,
@@ -83,7 +83,7 @@ static void settle_year(struct tables *t)
     t->year = t->year != NULL && t->year->first_day / YEAR == usual ? t->usual_year : t->year;
     t->table.year_begins = t->year != NULL
         ? t->year->first_day
-        : (is_usual ? usual : facts->year) * YEAR + t->usual_year->first_day % YEAR;
+        : (is_usual ? usual : named) * YEAR + t->usual_year->first_day % YEAR;
 }
 
 static void settle_months(struct tables *t)

@@ -15,12 +15,6 @@ enum {
 };
 enum { KEY_OF_ROW, KEY_OF_COLUMN, KEY_OF_QUESTION, KEY_OF_CHOICES, KEY_OF_CLASSES };
 
-struct shown_cell {
-    const struct shown_line *column;
-    const char *text;
-    struct shown_cell *next;
-};
-
 static size_t sheet_number(const struct lists *l, const struct found_table *found)
 {
     return (size_t)(sheet_whole(found->sheet) - l->book.sheets) + 1;
@@ -215,12 +209,13 @@ struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint
     return line_of(l, &table->columns, LOOKUP_KEY(KEY_OF_COLUMN, (uintptr_t)table, key), key);
 }
 
-void shown_put(
+struct shown_cell *shown_put(
     struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text)
 {
     struct shown_cell *cell = job_array(l, 1, sizeof *cell);
-    *cell = (struct shown_cell){column, text, row->cells};
+    *cell = (struct shown_cell){column, text, .next = row->cells};
     row->cells = cell;
+    return cell;
 }
 
 /* ---- JSON ---- Each value hangs below l->json before anything can jump back. */
@@ -262,8 +257,10 @@ static void describe_row(struct lists *l, json_t *cells, const struct shown_line
     for (const struct shown_cell *cell = row->cells; cell != NULL; cell = cell->next) {
         if (cell->column->number < width) {
             const char **text = &texts[cell->column->number];
-            *text = *text == NULL ? cell->text
-                                  : notes_format(&l->notes, "%s / %.300s", cell->text, *text);
+            const char *own = cell->is_left_out
+                ? notes_format(&l->notes, SAY(l, "%s (left out)", "%s (не запишем)"), cell->text)
+                : cell->text;
+            *text = *text == NULL ? own : notes_format(&l->notes, "%s / %.300s", own, *text);
         }
     }
     (void)append(l, cells, json_string(row->label));
@@ -291,6 +288,21 @@ static size_t describe_cells(
             l, append(l, json_object_get(object, "rows"), json_array()), table->rows.at[i], width);
     }
     return rows * (width + 1);
+}
+
+static const char *summary_of(struct lists *l, const struct shown_table *table)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < table->rows.count; i++) {
+        for (const struct shown_cell *at = table->rows.at[i]->cells; at != NULL; at = at->next) {
+            count += at->is_left_out;
+        }
+    }
+    return count == 0 ? clean(l, table->summary)
+                      : notes_format(&l->notes,
+                            SAY(l, "%s; of them left out %zu",
+                                "%s. Из них не запишем %zu: причины названы на шаге «Проверка»"),
+                            table->summary, count);
 }
 
 /* A workbook may have hundreds of tables, so each list of choices is written once. */
@@ -338,8 +350,8 @@ void shown_describe(struct lists *l)
                 table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
                 "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
                 (json_int_t)found->sheet->rows[found->end - 1].number, "heading", found->heading,
-                "left_out", table->is_left_out, "summary", clean(l, table->summary), "settings",
-                "head", "rows", "row_count", (json_int_t)table->rows.count));
+                "left_out", table->is_left_out, "summary", summary_of(l, table), "settings", "head",
+                "rows", "row_count", (json_int_t)table->rows.count));
         for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
             describe_setting(l, json_object_get(object, "settings"), at);
         }

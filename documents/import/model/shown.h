@@ -20,6 +20,13 @@ struct shown_setting {
     struct shown_setting *next;
 };
 
+struct shown_cell {
+    const struct shown_line *column;
+    const char *text;
+    bool is_left_out; /* It may be set until the preview is written. */
+    struct shown_cell *next;
+};
+
 /* A row or a column. The caller gives a new one its label. They are shown in their `order`. */
 struct shown_line {
     const char *label;
@@ -65,7 +72,7 @@ void shown_offer(struct lists *l, struct job_choice **choices, const char *value
 struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key);
 struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key);
 /* Several texts of one cell are shown beside each other. */
-void shown_put(
+struct shown_cell *shown_put(
     struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text);
 
 /* Sets l->json to the members "tables" and "choices" of the preview. */

@@ -70,9 +70,17 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
     for (const char *at = table_text(table, row, CLASS); !value_is_none(at);) {
         const size_t size = strcspn(at, ",;");
         const char *name = notes_format(notes, "%.*s", (int)size, at);
-        if (value_class(name, &hour->class_title) &&
-            strlen(hour->class_title.letter) <= strlen("ИТ")) {
-            timetable_list_add(list, hour, notes);
+        /* «6А (1 гр.)» */
+        const char *remark = name + strcspn(name, "(");
+        const char *number =
+            value_has(remark, "гр|группа|подгруппа") ? strpbrk(remark, "123456789") : NULL;
+        struct listed_hour own = *hour;
+        own.group = number != NULL ? notes_format(notes, "%c", *number) : hour->group;
+        if (value_class(
+                number != NULL ? notes_format(notes, "%.*s", (int)(remark - name), name) : name,
+                &own.class_title) &&
+            strlen(own.class_title.letter) <= strlen("ИТ")) {
+            timetable_list_add(list, &own, notes);
         } else {
             notes_add(notes, NOTE_WARNING, table_place(table, row, CLASS),
                 NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
