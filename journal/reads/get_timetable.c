@@ -163,6 +163,15 @@ static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t da
     return 0;
 }
 
+/* Its id, also where a substitute has written it on another page; 0: it is not recorded. */
+static uint64_t recorded_lesson(struct timetable *t, const struct planned_page *page,
+    const struct schedule_lesson *lesson, const struct schedule_holder *who)
+{
+    return lesson->held == 0 && who->page != page->opened
+        ? lesson_held_on(t->source, who->page->page.page, lesson->day, lesson->slot)
+        : lesson->held;
+}
+
 /* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
  * One of them who is away is not missed. */
 static bool find_holder(struct timetable *t, struct planned_page *page,
@@ -222,16 +231,14 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
     lesson->room = found->room != NULL ? found->room : lesson->room;
     lesson->cancelled = found->is_cancelled;
     lesson->substitute = who->substitution != NULL ? who->person : 0;
-    lesson->lesson = found->held == 0 && who->page != page->opened
-        ? lesson_held_on(t->source, who->page->page.page, found->day, found->slot)
-        : found->held;
+    lesson->lesson = recorded_lesson(t, page, found, who);
     bells_find(&t->bells, page->opened, found->day, lesson);
     put_limit(t, lesson, who);
     if (lesson->lesson == 0 && !lesson->cancelled) {
         if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
             lesson->absent = who->person;
         }
-        plan_next(&page->plan, &lesson->plan_number, &lesson->plan_topic);
+        plan_next(&page->plan, lesson->day, &lesson->plan_number, &lesson->plan_topic);
     }
     bool ok = !t->with_gaps || lesson_gaps_add(t->source, t->reading->access.facts, who, lesson);
     for (size_t i = 0; ok && i < found->n_changes; i++) {
@@ -298,10 +305,38 @@ static bool read_day(struct timetable *t, struct planned_page *page, uint32_t da
     return ok;
 }
 
+/* The lessons between the last recorded one and the days that are asked for take their topics too.
+ * Otherwise each answer would begin with the same topic. */
+static bool pass_earlier_topics(struct timetable *t, struct planned_page *page)
+{
+    if (page->plan.day == 0) {
+        return true;
+    }
+    const int64_t end = civil_day_number(page->days.from);
+    const int64_t last_held = civil_day_number(page->plan.day);
+    bool ok = true;
+    for (int64_t day = end - last_held > DAYS_MAX ? end - DAYS_MAX : last_held; ok && day < end;
+         day++) {
+        struct schedule_day lessons;
+        ok = schedule_read_day(&page->schedule, civil_day_of_number(day), &lessons);
+        for (size_t i = 0; ok && i < lessons.n_at; i++) {
+            struct schedule_lesson *lesson = lessons.at[i];
+            struct holder holder;
+            uint32_t number = 0;
+            char *topic = NULL;
+            ok = find_holder(t, page, lesson, &holder);
+            if (ok && !lesson->is_cancelled && recorded_lesson(t, page, lesson, &holder.who) == 0) {
+                plan_next(&page->plan, lesson->day, &number, &topic);
+            }
+        }
+    }
+    return ok;
+}
+
 static bool read_page(struct timetable *t, struct planned_page *page)
 {
     int64_t last = civil_day_number(page->days.to);
-    bool ok = true;
+    bool ok = pass_earlier_topics(t, page);
     for (int64_t day = civil_day_number(page->days.from); ok && day <= last; day++) {
         ok = read_day(t, page, civil_day_of_number(day));
     }

@@ -114,6 +114,29 @@ static void a_week_is_planned_by_weekday_bell_and_plan(void **state)
     assert_int_equal(week->n_lessons, 1);
 }
 
+/* The plan's number that is offered for this day, by a request that begins on an earlier one. */
+static uint32_t offered_topic(struct rules_fixture *f, uint32_t from_day, uint32_t day)
+{
+    Zhurnal__V1__GetTimetableRequest request = ZHURNAL__V1__GET_TIMETABLE_REQUEST__INIT;
+    request.from_day = from_day;
+    request.to_day = day;
+    const Zhurnal__V1__GetTimetableResponse *days =
+        views_read_as(f, TEACHER, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
+    assert_true(days->n_lessons > 0);
+    return days->lessons[days->n_lessons - 1]->plan_number;
+}
+
+static void a_topic_does_not_depend_on_the_days_that_are_asked(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, MONDAY, 2);
+    assert_int_equal(offered_topic(f, TUESDAY, TUESDAY), 1);
+    /* The lessons of the week before were never recorded. */
+    assert_int_equal(offered_topic(f, MONDAY - 7, TUESDAY), 1);
+    assert_int_equal(offered_topic(f, TUESDAY, MONDAY + 7), 2);
+    assert_int_equal(offered_topic(f, MONDAY + 7, MONDAY + 7), 2);
+}
+
 static void what_was_held_is_named(void **state)
 {
     struct rules_fixture *f = *state;
@@ -393,6 +416,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_week_is_planned_by_weekday_bell_and_plan),
+        TEST(a_topic_does_not_depend_on_the_days_that_are_asked),
         TEST(what_was_held_is_named),
         TEST(a_teacher_learns_what_a_lesson_lacks),
         TEST(the_end_of_checking_closes_the_gap_of_its_work),

@@ -44,14 +44,17 @@ void plan_open(struct plan *plan, struct source *source, const struct fact *open
         for (size_t i = 0; i < list.count; i++) {
             if (list.at[i].kind == KIND(LESSON_HELD) && source_holds(source, &list.at[i])) {
                 count_lesson(plan, list.at[i].lesson.plan_number);
+                plan->day = day;
             }
         }
     }
     days_close(&days);
 }
 
-void plan_next(struct plan *plan, uint32_t *number, char **topic)
+void plan_next(struct plan *plan, uint32_t day, uint32_t *number, char **topic)
 {
+    struct plan copy = *plan;
+    plan = day < plan->day ? &copy : plan;
     if (plan->set == NULL || plan->at >= plan->set->n_topics) {
         return;
     }
