@@ -2,6 +2,7 @@
 import {link} from './lib/api.js';
 import {dayOf, dayText} from './lib/dates.js';
 import * as device from './lib/device.js';
+import {me} from './lib/me.js';
 import {button, empty, fill, h, many, small} from './lib/ui.js';
 import * as vault from './lib/vault.js';
 
@@ -12,7 +13,11 @@ import * as vault from './lib/vault.js';
 const line = h('output.old', {hidden: true});
 document.querySelector('header.bar')?.before(line);
 let isForeign = false,
-	lastState = '';
+	lastState = '',
+	drawAgain = () => {};
+// The school says a moment after its refusal whether the pages may stay.
+device.onEmpty(() => drawAgain());
+addEventListener('hashchange', () => drawAgain());
 
 /** A filter answers so, and so does a proxy that wants its own sign-in. */
 async function meetsForeignPage() {
@@ -24,8 +29,16 @@ async function meetsForeignPage() {
 	}
 }
 
+/** What it means for an own device that its session has ended. */
+function endedText() {
+	if (!link.isRefused || !me.person || location.hash === '#/signin') return '';
+	if (device.isOwn()) return link.asOf ? 'Вход закончился, и вы работаете с сохранёнными страницами. Записи уйдут в журнал, когда вы войдёте.' : '';
+	return device.isMarked({person: me.person, stays: false}) ? 'Вход закрыт, и сохранённые страницы стёрты. Ваши записи целы. Войдите, пока есть сеть.' : '';
+}
+
 /** Call it whenever the link has changed. @param {HTMLElement} main @param {Acts} acts */
-export async function drawLine(main, {signIn}) {
+export async function drawLine(main, acts) {
+	drawAgain = () => drawLine(main, acts);
 	const isJustLost = link.state === 'offline' && lastState !== 'offline';
 	lastState = link.state;
 	if (isJustLost) isForeign = await meetsForeignPage();
@@ -33,12 +46,10 @@ export async function drawLine(main, {signIn}) {
 	const [text, act] =
 		isForeign && link.state === 'offline'
 			? ['Вместо журнала отвечает другая страница: фильтр или вход в сеть. ', h('a', {href: 'help/offline.html', target: '_blank'}, 'Открыть её')]
-			: link.isRefused && link.asOf && device.isOwn()
-				? ['Вход закончился, и вы работаете с сохранёнными страницами. Записи уйдут в журнал, когда вы войдёте.', small('Войти', signIn)]
-				: [];
+			: [endedText(), small('Войти', acts.signIn)];
 	// A screen reader says each change.
-	if (line.dataset.text !== (text || '')) fill(line, h('span', text), act);
-	line.dataset.text = text || '';
+	if (line.dataset.text !== text) fill(line, text && [h('span', text), act]);
+	line.dataset.text = text;
 	line.hidden = !text;
 }
 

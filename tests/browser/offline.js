@@ -320,6 +320,8 @@ function foundIn(profile, texts) {
 				await ready(p);
 				network.turn('up');
 				await until(p, async () => !(await window.rows('pages')).length);
+				await p.waitForSelector('.old >> text=страницы стёрты');
+				await look(p, 'offline-erased');
 				await reopen();
 				await p.waitForSelector('#n');
 				assert.deepEqual([await count(p, 'entries'), await count(p, 'drafts')], [1, 1]);
@@ -365,6 +367,36 @@ function foundIn(profile, texts) {
 				await says(p, /Всё записано$/);
 				assert.deepEqual(await marksOf({...lessons[1], slot: 10}), [4]);
 				await p.waitForSelector('.old >> text=Вход закончился', {state: 'hidden'});
+			},
+			'requests fail'
+		],
+		[
+			'a reason and a message say that they wait, so that she does not write them again',
+			async () => {
+				await signIn('teacher', 'own');
+				network.turn('cut');
+				await reopen('absences');
+				await p.selectOption('.absences [aria-label=Причина]', 'ABSENCE_REASON_NOT_VALID');
+				// Her press on the list would load this.
+				await p.evaluate(async () => (await window.lib('store')).rest.load().then(() => {}));
+				await p.click('.absences >> text="Записать"');
+				await p.waitForSelector('.absences form >> text=Ждёт отправки');
+				await look(p, 'offline-reason');
+				await go('messages');
+				await p.click('text=Написать семьям');
+				await p.fill('textarea', 'Завтра собрание');
+				await p.click('text="Отправить"');
+				await p.waitForSelector('.write >> text=Ждёт отправки');
+				await stored(p);
+				await reopen('messages');
+				await p.waitForSelector('.msg:has-text("Ждёт отправки") >> text=Завтра собрание');
+				await look(p, 'offline-message');
+				await p.click('.state');
+				await p.waitForSelector('dialog h2 >> text=Что не записано');
+				network.turn('up');
+				await p.waitForSelector('dialog h2 >> text=Всё записано');
+				await p.waitForSelector('.msg:has-text("Вы написали") >> text=Завтра собрание');
+				assert.equal(await p.locator('.msg:has-text("Завтра собрание")').count(), 1);
 			},
 			'requests fail'
 		],

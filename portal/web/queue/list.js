@@ -6,6 +6,7 @@ import {safariAdvice} from '../lib/safari.js';
 import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
 import * as store from '../lib/store.js';
 import {dialog, fill, h, join, many, small} from '../lib/ui.js';
+import './forms.js';
 import {conflicts} from './refusals.js';
 import {isMark, sections} from './refused.js';
 
@@ -76,7 +77,8 @@ export const details = () => h('div.unrecorded', sections(), waits(), begun(), w
 /** @param {() => void} readAnew */
 export function explain(readAnew) {
 	const box = h('div'),
-		el = dialog(count() ? 'Что не записано' : 'Сохранённая копия', box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
+		title = () => (count() ? 'Что не записано' : link.asOf && !store.arrived.length ? 'Сохранённая копия' : 'Всё записано'),
+		el = dialog(title(), box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
 	let drawn = '';
 	function draw() {
 		// Each attempt to send tells of a change, and a new drawing would take the focus.
@@ -84,6 +86,8 @@ export function explain(readAnew) {
 		if (state === drawn) return;
 		drawn = state;
 		if (!count() && !link.asOf && !store.arrived.length) el.close();
+		el.setAttribute('aria-label', title());
+		fill(el.querySelector('h2'), title());
 		if (!conflicts().length) fill(el.querySelector('.choice .go'), 'Закрыть');
 		const again = () => {
 			el.close();

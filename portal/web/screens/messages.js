@@ -2,7 +2,7 @@
 import {choice, column, fill, fullName, h, initials, join, many} from '../lib/ui.js';
 import {dayText, today, when} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
-import {append} from '../lib/store.js';
+import {append, having, watch} from '../lib/store.js';
 import {classOf, grantsOf, holds, me, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {children, dot} from '../lib/family.js';
@@ -29,11 +29,29 @@ export async function ahead(read) {
 	await Promise.all(namedIn(answer.messages).map(person => read('GetPerson', {person}).catch(error => error.offline && Promise.reject(error))));
 }
 
+/**
+ * Shows her messages that wait for the network, so that she writes none twice.
+ * @param {HTMLElement} box
+ * @param {() => unknown} arrived is called when one has gone for which no form waits
+ * @returns {() => void} stops it
+ */
+function showWaiting(box, arrived) {
+	let shown = [];
+	return watch(() => {
+		const waiting = having('waiting').filter(e => e.events[0].messageSent);
+		if (waiting.length === shown.length && waiting.every(e => shown.includes(e))) return;
+		if (shown.some(e => !waiting.includes(e) && !e.done)) arrived();
+		shown = waiting;
+		fill(box, waiting, e => h('article.msg', h('h2.warn', 'Ждёт отправки'), h('p', h('small', e.at && when(e.at)), richText(e.personal[0]?.text || ''))));
+	});
+}
+
 // day: of the absence that a parent explains. subject: to whose teacher a parent writes.
 export default async function messages(root, child, day, subject) {
 	const {role} = me,
 		isOffice = /HEAD|DEPUTY/.test(role),
 		list = h('div'),
+		unsent = h('div'),
 		names = {};
 	let all = [];
 	async function load() {
@@ -204,7 +222,8 @@ export default async function messages(root, child, day, subject) {
 			last && !/SECRETARY|SUBSTITUTE/.test(role) && letter('Ответить', {replyTo: last.ref}, load)
 		);
 	}
-	column(root, 'Сообщения', await begin(), list);
+	column(root, 'Сообщения', await begin(), unsent, list);
 	await load();
 	root.querySelector('textarea')?.focus();
+	return showWaiting(unsent, load);
 }

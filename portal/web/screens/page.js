@@ -109,7 +109,7 @@ export default async function page(root, id, day, slot) {
 		typed = now;
 		const {pupils, cols} = grid.book(),
 			href = `#/page/${id}/${cols[j].lesson?.place || day || today()}`;
-		if (value) drafts.set(markKey, {value, what: `отметка ${me.name}`, name: me.name, href, text: pupils[i].name});
+		if (value) drafts.set(markKey, {value, what: `отметка ${me.name}`, name: me.name, href, text: `${pupils[i].name}: ${draft}`});
 		else drafts.remove(markKey);
 	}
 	document.querySelector('.bar .pagehead').after(phone.head);
