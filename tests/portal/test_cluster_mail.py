@@ -54,7 +54,8 @@ def ctl(node, *arguments, text=None):
 
 def set_mail(node, mail):
     return ctl(node, "set", "mail", "--from", "-", text=f"smtp = smtp://127.0.0.1:{mail.port}\n"
-               f"sender = journal@school.example\nlogin = journal\npassword = {SECRET}\npush = mailto:admin@school.example\n")
+               f"sender = journal@school.example\nlogin = journal\npassword = {SECRET}\n"
+               "push = mailto:admin@school.example\n")
 
 
 def offers_mail(portal):
