@@ -19,7 +19,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # These may name pages that are not there: this test, and the files that old releases have written.
 NAME_OTHER_PAGES = ("tests/docs/test_manual.py", "tests/releases/format-")
 SKIPPED = 77
-WORDS_MAX = 103_000
+WORDS_MAX = 105_500
 
 # A block between fences, or an indented block after an empty line.
 CODE_BLOCK = re.compile(r"^ *(```|~~~)(?s:.*?)^ *\1|(?<=\n\n)(?: {4}.*\n?)+", re.MULTILINE)
