@@ -10,7 +10,7 @@ addEventListener(
 	'submit',
 	({target}) => {
 		const form = /** @type {HTMLElement} */ (target),
-			note = sent.get(form)?.note || h('output.warn', 'Ждёт отправки и уйдёт само. Повторять не нужно.');
+			note = sent.get(form)?.note || h('output.warn', 'Ждёт отправки и уйдёт само, даже если закрыть форму. Повторять не нужно.');
 		sent.set(form, {before: new Set(store.entries()), note});
 	},
 	{capture: true}
