@@ -416,6 +416,7 @@ static void judge_request(const struct courier *courier, const struct sms_settin
             ? "the provider refused the message, or sms_success does not fit its answer"
             : "the provider refused the message";
         answer->outcome = is_ok || tests->request[0] != '\0' ? COURIER_LATER : COURIER_REFUSED;
+        answer->may_be_sent = is_ok;
     }
     answer->russian = answer->outcome == COURIER_REFUSED
         ? "Такой номер не принят. Проверьте его."

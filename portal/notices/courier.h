@@ -52,10 +52,12 @@ enum courier_outcome {
 struct courier_answer {
     enum courier_outcome outcome;
     bool is_wrong_address; /* With COURIER_REFUSED: no other message would be taken there. */
-    bool
-        blames_address; /* With COURIER_LATER: the server itself is well, as with a full mailbox. */
-    bool is_held;  /* With COURIER_DOWN: the mailbox is blocked or at its limit, and knows for how
-                      long. */
+    /* With COURIER_LATER: the server itself is well, as with a full mailbox. */
+    bool blames_address;
+    /* With COURIER_LATER: the answer passed none of the tests, so the SMS may have gone out. */
+    bool may_be_sent;
+    /* With COURIER_DOWN: the mailbox is blocked or at its limit, and knows for how long. */
+    bool is_held;
     unsigned code; /* The server's last answer: 550. 0: there was none. */
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
     /* What went wrong, for whoever tests. May quote the address, so it is never logged. */

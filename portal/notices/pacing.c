@@ -192,7 +192,8 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
         return PACING_ENDED;
     }
     postpone(address, pacing->retry_ms, now_ms);
-    return PACING_AGAIN;
+    return answer->may_be_sent && address->failures >= PACING_UNCLEAR_ATTEMPTS_MAX ? PACING_ENDED
+                                                                                   : PACING_AGAIN;
 }
 
 enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,

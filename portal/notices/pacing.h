@@ -13,6 +13,8 @@ enum {
     PACING_PAUSE_MAX_MS = 600000,
     /* A server that refuses so many new addresses in a row may have a fault of its own. */
     PACING_REFUSALS_MAX = 3,
+    /* An SMS that may have gone out costs money at each attempt, and its reader gets it again. */
+    PACING_UNCLEAR_ATTEMPTS_MAX = 3,
     /* A notice is given up after this, and an address that has failed for so long rests. */
     PACING_GIVE_UP_MS = 3 * 24 * 60 * 60 * 1000,
 };

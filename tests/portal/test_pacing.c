@@ -62,6 +62,15 @@ static void a_refused_address_waits_longer_each_time(void **state)
     assert_false(pacing_has_failed(*state, parent(1)));
 }
 
+static void an_sms_that_may_have_gone_out_is_not_repeated_for_days(void **state)
+{
+    const struct courier_answer unclear = {.outcome = COURIER_LATER, .may_be_sent = true};
+    for (uint64_t hour = 1; hour < 6; hour++) {
+        assert_int_equal(pacing_note(*state, parent(1), &unclear, hour * 60 * MS_IN_MINUTE),
+            hour < PACING_UNCLEAR_ATTEMPTS_MAX ? PACING_AGAIN : PACING_ENDED);
+    }
+}
+
 static void a_server_that_is_away_is_left_alone(void **state)
 {
     uint64_t now_ms = 1, pause_ms = PACING_PAUSE_MS;
@@ -121,6 +130,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(no_refusal_delays_another_address),
         TEST_WITH_FIXTURE(a_refused_address_waits_longer_each_time),
+        TEST_WITH_FIXTURE(an_sms_that_may_have_gone_out_is_not_repeated_for_days),
         TEST_WITH_FIXTURE(a_server_that_is_away_is_left_alone),
         TEST_WITH_FIXTURE(a_server_that_fails_at_one_address_gets_no_long_pause),
         TEST_WITH_FIXTURE(a_server_that_refuses_all_is_named_and_no_address_rests),
