@@ -53,6 +53,6 @@ NEW_CLUSTER = RECORDED_ANEW + [
 ONLY_SO = {
     "GetPage.messages.plan.topic": lambda _, new: new == "Текст скрыт",
     "GetAct.messages.sheets.rows": lambda old, new: old == [row for row in new if row["label"] != "Не уничтожено"],
-    # An act did not say what stays in the journal.
+    # An act did not say what stays in the journal, and on devices.
     "GetAct.messages.sheets.footer": lambda old, new: new.startswith(old),
 }
