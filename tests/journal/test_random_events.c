@@ -40,7 +40,7 @@ enum {
 struct recorded {
     Zhurnal__V1__Event *event;
     struct rules_event ref;
-    uint64_t person;
+    uint64_t index, person;
     unsigned by; /* The number of a bit of enum event_by. */
 };
 
@@ -157,8 +157,11 @@ static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
     static const int begins[KINDS_MAX] = {[KIND(GROUP_LEFT)] = KIND(GROUP_JOINED),
         [KIND(WRITTEN_WORK_CHECKED)] = KIND(WORK_SET),
         [KIND(WITNESS_ENDED)] = KIND(WITNESS_RECORDED),
-        [KIND(REMARK_ANSWERED)] = KIND(INSPECTION_RECORDED)};
-    const Zhurnal__V1__Event *begun = choose_accepted(s, begins[event->kind_case])->event;
+        [KIND(REMARK_ANSWERED)] = KIND(INSPECTION_RECORDED),
+        [KIND(ADDRESS_RESTED)] = KIND(SUBSCRIPTION_SET),
+        [KIND(PUSH_ENDED)] = KIND(SUBSCRIPTION_SET)};
+    const struct recorded *recorded = choose_accepted(s, begins[event->kind_case]);
+    const Zhurnal__V1__Event *begun = recorded->event;
     switch ((int)begun->kind_case == begins[event->kind_case] ? (int)event->kind_case : 0) {
     case KIND(GROUP_LEFT):
         event->group_left->group = begun->group_joined->group;
@@ -176,6 +179,15 @@ static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
         if (begun->inspection_recorded->n_remarks > 0) {
             event->remark_answered->remark = begun->inspection_recorded->remarks[0]->remark;
         }
+        break;
+    case KIND(PUSH_ENDED):
+        event->push_ended->person = recorded->person;
+        event->push_ended->device = begun->subscription_set->device;
+        break;
+    case KIND(ADDRESS_RESTED):
+        event->address_rested->person = recorded->person;
+        event->address_rested->channel = begun->subscription_set->channel;
+        event->address_rested->subscription_index = recorded->index;
         break;
     default:
         break;
@@ -223,6 +235,11 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
         choose_actor(s, &next);
         event->day = below(s, 3) == 0 ? random_fields_day(&s->fields) : s->fields.today;
         follow_accepted(s, event);
+    }
+    /* Chance alone seldom gives a push all that it needs. */
+    if (event->kind_case == KIND(SUBSCRIPTION_SET) && below(s, 2) == 0) {
+        event->subscription_set->channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
+        event->subscription_set->session = event->subscription_set->device = 1;
     }
     event->replaces = is_again && below(s, 2) == 0 ? rules_ref(draft, &next.ref) : NULL;
     event->correction_reason = (Zhurnal__V1__CorrectionReason)(event->replaces != NULL);
@@ -293,6 +310,7 @@ static void record_entry(struct random_school *s, const struct recorded *model)
         corrections += next.event->replaces != NULL;
         next.event = copy_event(s, next.event);
         next.ref = rules_event(s->f, 1);
+        next.index = s->f->ledger.last;
         s->accepted[s->count++] = next;
     }
 }
@@ -402,7 +420,7 @@ static void note_set_up(struct random_school *s)
         for (uint32_t k = 0; draft->actor != NULL && k < draft->n_events; k++) {
             assert_true(s->count < SET_UP_EVENTS_MAX);
             s->accepted[s->count] = (struct recorded){copy_event(s, draft->events[k]),
-                {.number = k + 1}, draft->actor->person, draft->actor->role};
+                {.number = k + 1}, index, draft->actor->person, draft->actor->role};
             memcpy(
                 s->accepted[s->count++].ref.entry_id, draft->entry_id.data, SCHOOL_ENTRY_ID_SIZE);
         }
