@@ -25,10 +25,10 @@ export function isOpen(href) {
 	return screen(href) === screen(location.hash);
 }
 
-/** The list is no part of a first page. It comes with the first press, before the network can go. @type {any} */
+/** The list is no part of a first page. It comes with the first press after the sign-in, before the network can go. @type {any} */
 let behind;
 const load = async () => (behind ||= await store.rest.load().catch(() => undefined));
-for (const kind of ['click', 'keydown']) addEventListener(kind, load, {once: true});
+for (const kind of ['click', 'keydown']) addEventListener(kind, () => me.person && load());
 store.watch(async () => !behind && count() && (await load()) && store.tell());
 /** All that is not recorded, for a dialog. */
 export const details = () => behind?.details();
