@@ -39,13 +39,15 @@ const ifOpen = error => (error.code === 7 ? {} : Promise.reject(error));
 
 /**
  * The roll calls of a period by pupil. They come from the pages of the class, of which an own device reads anew only those that
- * have changed. Only a pupil who has come later has some on other pages, and needs his diary.
+ * have changed. A pupil who has come later has some on other pages, and needs his diary. So do all after a pupil has left:
+ * a page of his groups may be closed to her now, and the record of reads would name her attempt.
  * @param {Read} read @param {string} classId @param {string[]} pupils @param {any} of the period
  * @returns {Promise<(RollCall & {pupil: string})[]>}
  */
 async function readRollCalls(read, classId, pupils, {period, firstDay: fromDay, lastDay: toDay}) {
 	const {pupils: then = [], pages = []} = await read('GetClass', {classId, period}),
-		came = pupils.filter(pupil => !then.some(p => p.person === pupil && !p.fromDay)),
+		areOpen = then.every(p => pupils.includes(p.person)) || pages.every(page => +page.classId),
+		byDiary = pupils.filter(pupil => !areOpen || !then.some(p => p.person === pupil && !p.fromDay)),
 		callOf = (pupil, {lesson, day, slot, attendanceTaken, attendance = [], notCalled = []}, subjectName) => {
 			const isAbsent = attendance.some(a => a.pupil === pupil && a.code === 'ATTENDANCE_CODE_ABSENT');
 			return {pupil, lesson, day, slot, subjectName, isAbsent, isPresent: !!attendanceTaken && !isAbsent && !notCalled.includes(pupil)};
@@ -53,14 +55,14 @@ async function readRollCalls(read, classId, pupils, {period, firstDay: fromDay, 
 	const ofPage = async ({page, subjectName}) => {
 		const {pupils: listed = [], lessons = []} = await whole('GetPage', {page, fromDay, toDay}, read).catch(ifOpen);
 		return listed
-			.filter(p => !came.includes(p.person))
+			.filter(p => !byDiary.includes(p.person))
 			.flatMap(p => lessons.filter(l => holds(p, l.day)).map(l => callOf(p.person, l, subjectName)));
 	};
 	const ofDiary = async pupil => {
 		const {lessons = []} = await whole('GetDiary', {pupil, fromDay, toDay}, read).catch(ifOpen);
 		return lessons.flatMap(({lesson, subjectName}) => (lesson ? callOf(pupil, lesson, subjectName) : []));
 	};
-	return (await Promise.all([...pages.map(ofPage), ...came.map(ofDiary)])).flat();
+	return (await Promise.all([...(areOpen ? pages : []).map(ofPage), ...byDiary.map(ofDiary)])).flat();
 }
 
 /** Today's pupils, each with the roll calls of these periods and the reasons that are recorded. @param {Read} read */
