@@ -121,7 +121,8 @@ function replacePushService({endpoint, keys: own}) {
 				await parent.waitForFunction(() => !localStorage['subscribed to']);
 				await school.signIn(parent, 'parent');
 				await until(async () => !(await devices()).length, 'the subscription to end');
-			}
+			},
+			'a read may be under way when the session ends'
 		],
 		[
 			'«Выключить» ends it in the journal and in the browser',
