@@ -56,7 +56,7 @@ async function classTeacher(school) {
 	await p.waitForSelector('.chips:not(:has-text("…"))');
 	await p.click('.over tbody tr >> nth=2 >> button >> nth=0');
 	await save(p, 'class');
-	await p.setViewportSize({width: 900, height: 600});
+	await p.setViewportSize({width: 1060, height: 600});
 	await school.go(p, 'absences');
 	await save(p, 'absences', await downTo(p, '.talks > li >> nth=2'));
 }
@@ -130,7 +130,7 @@ async function lists(school) {
 	await p.fill('textarea', ['Список учащихся', 'Ф.И.О.\tД. р.\tКл.\tМать', ...rows.map(row => row.join('\t'))].join('\n'));
 	await p.click('text=Прочитать таблицу');
 	await p.waitForSelector('.cols');
-	await save(p, 'load-columns', await downTo(p, '.scroll', 8));
+	await save(p, 'load-columns', await downTo(p, '.cols thead'));
 	await p.click('.confirm .go');
 	await p.mouse.move(0, 0);
 	await save(p, 'load-preview', await downTo(p, '.confirm', 8));
