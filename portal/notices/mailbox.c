@@ -64,9 +64,9 @@ static void advance(struct tally *tally, int64_t now_ms)
 {
     const uint32_t period = period_of(now_ms);
     const uint32_t passed = period > tally->newest_period ? period - tally->newest_period : 0;
-    for (uint32_t i = MAILBOX_PERIODS; passed > 0 && i-- > 0;) {
-        tally->counts[i] = i >= passed ? tally->counts[i - passed] : 0;
-    }
+    const size_t moved = passed < MAILBOX_PERIODS ? passed : MAILBOX_PERIODS;
+    memmove(tally->counts + moved, tally->counts, (MAILBOX_PERIODS - moved) * sizeof(uint32_t));
+    memset(tally->counts, 0, moved * sizeof(uint32_t));
     tally->newest_period = period;
 }
 
