@@ -49,9 +49,9 @@ once        = $(eval $(1) := $(2))$($(1))
 PKG_CFLAGS  = $(call once,PKG_CFLAGS,$(patsubst -I%,-isystem %,$(filter-out %/minizip, \
                   $(shell $(PKG_CONFIG) --cflags $(PACKAGES)))))
 PKG_LIBS    = $(call once,PKG_LIBS,$(shell $(PKG_CONFIG) --libs $(PACKAGES)))
-# mbedTLS has no pkg-config file in Debian 12. libraft is linked statically, because only then can the
+# mbedTLS and zxcvbn have no pkg-config file in Debian 12. libraft is linked statically, because only then can the
 # program check its version. --as-needed leaves out libraries that a program does not use.
-LIBS        = -Wl,--as-needed -l:libraft.a $(PKG_LIBS) -lmbedtls -lmbedx509 -lmbedcrypto
+LIBS        = -Wl,--as-needed -l:libraft.a $(PKG_LIBS) -lmbedtls -lmbedx509 -lmbedcrypto -lzxcvbn
 TEST_LIBS   = -lcmocka
 
 W := -Wall -Wextra -Wpedantic -Werror \
