@@ -3,9 +3,15 @@
 const {configs} = require('@eslint/js');
 const globals = require('globals');
 
+const COMMENT_IN_TEXT = {
+	selector: String.raw`TemplateElement[value.raw=/\n\s*\x2f(\x2f|\*\*)/]`,
+	message: 'portal/http/embed.sh would take this line of a text for a comment, and leave it out.'
+};
+
 module.exports = [
 	configs.recommended,
 	{files: ['portal/**'], languageOptions: {ecmaVersion: 2022, sourceType: 'module', globals: globals.browser}},
+	{files: ['portal/**'], rules: {'no-restricted-syntax': ['error', COMMENT_IN_TEXT]}},
 	{files: ['portal/web/oldest.js'], languageOptions: {ecmaVersion: 5, sourceType: 'script'}},
 	{files: ['tests/**/*.{js,cjs}', '.ci/**'], languageOptions: {sourceType: 'commonjs'}},
 	{ignores: ['portal/**'], languageOptions: {globals: {...globals.node, ...globals.browser}}}
