@@ -152,12 +152,14 @@ static void pause_server(struct pacing_server *server, uint64_t hash, uint64_t n
     server->until_ms = now_ms + server->pause_ms;
 }
 
+uint64_t pacing_pause_ms(uint64_t first_ms, unsigned failures)
+{
+    return first_ms << (failures < DOUBLINGS_MAX ? failures : DOUBLINGS_MAX);
+}
+
 static void postpone(struct pacing_address *address, uint64_t pause_ms, uint64_t now_ms)
 {
-    const unsigned doublings =
-        address->failures < DOUBLINGS_MAX ? address->failures : DOUBLINGS_MAX;
-    address->failures++;
-    address->due_ms = now_ms + (pause_ms << doublings);
+    address->due_ms = now_ms + pacing_pause_ms(pause_ms, address->failures++);
 }
 
 /* A server with wrong settings refuses everybody. So the address is to blame only while the server

@@ -51,6 +51,8 @@ enum pacing_verdict {
 void pacing_deinit(struct pacing *pacing);
 struct pacing_key pacing_key_of(enum courier_channel channel, const char *address);
 
+/* The pause before the next attempt. Each earlier failure doubles it, up to 64 times the first. */
+uint64_t pacing_pause_ms(uint64_t first_ms, unsigned failures);
 /* Whether a message for this address may be tried now. */
 bool pacing_is_due(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);
 /* Whether its last attempt has failed. Such an address comes after all others. */

@@ -6,10 +6,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum {
-    DOUBLINGS_MAX = 6,         /* Of `retry`: at last the pause is about an hour. */
-    LOG_PAUSE_MS = 10 * 60000, /* A service that is blocked fails for thousands of devices. */
-};
+enum { LOG_PAUSE_MS = 10 * 60000 }; /* A service that is blocked fails for thousands of devices. */
 
 static const char TEXT[] = "В дневнике есть новое";
 
@@ -26,10 +23,8 @@ bool pushes_is_due(const struct pushes *pushes, const struct item *item, uint64_
 
 static void postpone(const struct pushes *pushes, struct item *item, uint64_t asked_ms)
 {
-    const unsigned doublings =
-        item->push.failures < DOUBLINGS_MAX ? item->push.failures : DOUBLINGS_MAX;
-    const uint64_t pause_ms = pushes->unsent->config->retry_s * MS_IN_S << doublings;
-    item->push.failures++;
+    const uint64_t pause_ms =
+        pacing_pause_ms(pushes->unsent->config->retry_s * MS_IN_S, item->push.failures++);
     item->push.due_ms = steady_clock_ms() + (asked_ms > pause_ms ? asked_ms : pause_ms);
 }
 

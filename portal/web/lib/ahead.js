@@ -7,6 +7,7 @@ import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
 import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
 import * as store from './store.js';
+import {passRefusal} from './store.js';
 import * as vault from './vault.js';
 
 /** @typedef {Record<string, any>} Message */
@@ -94,10 +95,6 @@ function reader(news) {
 		last.catch(() => {});
 		return answer.then(structuredClone);
 	};
-}
-/** A page that she may not read any more must not keep the others from being fetched. @param {any} error */
-function passRefusal(error) {
-	if (error.offline || error.code === 16 || error.code === 8) throw error;
 }
 
 /** The changes after the first of these indexes for which the school can tell them. @param {string[]} indexes @returns {Promise<News>} */

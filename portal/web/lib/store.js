@@ -256,6 +256,7 @@ async function deliver(entry) {
 		throw error;
 	});
 }
+/** A page that she may not read any more must not keep the others from being read. @param {any} error */
 export function passRefusal(error) {
 	if (error.offline || error.code === 8 || error.code === 16) throw error;
 }
