@@ -1,5 +1,5 @@
-/* The witnesses of a school. Neither event can be corrected or voided, because a forger can write
- * as the head: a witness that was once recorded stays in every answer. */
+/* The witnesses and the auditors of a school. No event here can be corrected or voided, because a
+ * forger can write as the head: what was once recorded stays in every answer. */
 #include "base/base64.h"
 #include "base/hex.h"
 #include "base/sha256.h"
@@ -10,6 +10,7 @@
 
 enum {
     WITNESS_RECORDS_MAX = 100,
+    AUDIT_RECORDS_MAX = 2000,
     WITNESS_TITLE_MAX = 400,
     KEY_NAME_MAX = 100,
     KEY_ID_SIZE = 4,
@@ -125,5 +126,36 @@ const struct event_row event_witness_ended = {
     .rule = rule_witness_ended,
     .derive = derive_witness_ended,
     .stored_in = rows_of_witness,
+    .scope = event_scope_of_school,
+};
+
+static void rows_of_audit(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_AUDITS);
+}
+
+static bool rule_audit_recorded(struct judgement *j)
+{
+    const char *title = j->event->audit_recorded->title;
+    return known_day(j) &&
+        known_value(j, known_is_text(title) && strlen(title) <= WITNESS_TITLE_MAX) &&
+        (j->event->day <= j->today || judge_refuse(j, RULE_IN_FUTURE)) &&
+        (facts_of(j->facts, ROW_AUDITS, 0, 0).count < AUDIT_RECORDS_MAX ||
+            judge_refuse(j, RULE_ROW_FULL));
+}
+
+const struct event_row event_audit_recorded = {
+    .kind = KIND(AUDIT_RECORDED),
+    .level = 11,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "an auditor outside the district has compared entries and pages on that day "
+               "(внешняя проверка)",
+    .russian = "Внешняя проверка",
+    .rule = rule_audit_recorded,
+    .derive = derive_add,
+    .stored_in = rows_of_audit,
     .scope = event_scope_of_school,
 };

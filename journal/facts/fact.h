@@ -59,6 +59,7 @@ enum fact_row_kind {
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
     ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
     ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
+    ROW_AUDITS = 36,    /* (): each AuditRecorded. */
     ROW_KINDS,
 };
 

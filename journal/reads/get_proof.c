@@ -130,6 +130,9 @@ int get_proof_answer(struct txn *txn, struct journal *journal,
     answer->reply.index = progress.index;
     answer->checkpoint.school = request->school;
     answer->checkpoint.size = merkle.size;
+    if (request->old_size > 0 && request->old_size <= merkle.size) {
+        answer->reply.old_index = tree_log_index(&tree, request->old_size - 1);
+    }
     int status = merkle_root(&merkle, answer->checkpoint.root);
     if (status == STATUS_OK) {
         status = put_proofs(&merkle, request, answer);

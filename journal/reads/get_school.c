@@ -133,6 +133,7 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     out->kept_from_day = imports_kept_from(facts);
     const struct fact *closed = closing_find(facts);
     out->closed_day = closed != NULL ? closed->day : 0;
+    out->index_ms = asked->with_time ? source_index_ms(r.source) : 0;
     out->facts = r.facts.at;
     out->n_facts = r.facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -1,5 +1,5 @@
-/* ListWitnesses: all witnesses that the head has ever recorded. The answer has no personal data, so
- * the call needs no actor. */
+/* ListWitnesses: all witnesses and audits that the head has ever recorded. The answer has no
+ * personal data, so the call needs no actor. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 
@@ -15,6 +15,27 @@ static int64_t find_end(struct fact_list list, size_t i)
         }
     }
     return 0;
+}
+
+static bool add_audits(struct source *source, Zhurnal__V1__ListWitnessesResponse *out)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_AUDITS, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);
+        if (event->kind_case != KIND(AUDIT_RECORDED)) {
+            continue;
+        }
+        Zhurnal__V1__RecordedAudit *audit =
+            source_new(source, &zhurnal__v1__recorded_audit__descriptor);
+        if (!SOURCE_ADD(source, out, audits, audit)) {
+            return false;
+        }
+        audit->title = event->audit_recorded->title;
+        audit->agreed = event->audit_recorded->agreed;
+        audit->day = event->day;
+        audit->recorded_at_ms = list.at[i].recorded_at_ms;
+    }
+    return true;
 }
 
 int reads_list_witnesses(struct reading *reading, const void *request, void *reply)
@@ -38,5 +59,5 @@ int reads_list_witnesses(struct reading *reading, const void *request, void *rep
         witness->recorded_at_ms = list.at[i].recorded_at_ms;
         witness->ended_at_ms = find_end(list, i);
     }
-    return STATUS_OK;
+    return add_audits(source, out) ? STATUS_OK : reading_no_memory(reading);
 }

@@ -339,6 +339,15 @@ uint32_t source_level(struct source *source)
     return level != 0 ? level : 1;
 }
 
+int64_t source_index_ms(struct source *source)
+{
+    int64_t ms = 0;
+    for (uint64_t i = source_index(source); i > 0 && ms == 0 && open_entry(source, i); i--) {
+        ms = source->entry->payload.size > 0 ? entry_recorded_at(source->entry->payload) : 0;
+    }
+    return ms;
+}
+
 uint64_t source_role(struct source *source, uint64_t index)
 {
     struct bytes draft;
