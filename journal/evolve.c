@@ -291,8 +291,10 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
 /* The rule has seen to it that these rows hold no records. */
 static void retire_person(struct evolution *e, uint64_t person, size_t k)
 {
-    static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT};
-    for (size_t r = 0; r < sizeof kinds / sizeof *kinds; r++) {
+    static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT, ROW_CARDS};
+    /* Reading a row costs, so the levels without cards leave the last one out. */
+    const size_t count = sizeof kinds / sizeof *kinds - (e->level < LEVEL_OF_SECOND_YEAR);
+    for (size_t r = 0; r < count; r++) {
         const struct fact_list list = stored(e, kinds[r], person);
         for (size_t i = list.count; i > 0; i--) {
             if (list.at[i - 1].gone_index == 0) {

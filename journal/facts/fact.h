@@ -60,6 +60,8 @@ enum fact_row_kind {
     ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
     ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
     ROW_AUDITS = 36,    /* (): each AuditRecorded. */
+    ROW_CARDS = 37,     /* (person): its cards of codes. */
+    ROW_DRAWS = 38,     /* (person, index of a card): the sessions that have drawn its numbers. */
     ROW_KINDS,
 };
 
@@ -298,6 +300,14 @@ struct fact {
             bool one_time;
         } credential;
         struct {
+            uint64_t person, nonce;
+            bool by_acting_head;
+        } card;
+        struct {
+            uint32_t from_day;
+            bool on;
+        } protection;
+        struct {
             uint64_t person, session;
         } session_ended;
         struct {
@@ -413,7 +423,7 @@ static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
 {
     return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||
         kind == ROW_ENDED_SESSIONS || kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT ||
-        kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS;
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS || kind == ROW_DRAWS;
 }
 
 /* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher

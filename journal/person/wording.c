@@ -41,7 +41,7 @@ static const struct {
         {KIND(CREDENTIAL_SET), KIND(SESSION_ENDED), KIND(SUBSCRIPTION_SET),
             KIND(SUBSCRIPTION_ENDED), KIND(PUSH_ENDED), KIND(NOTICE_DELIVERED), KIND(NOTICE_FAILED),
             KIND(ADDRESS_RESTED), KIND(CALENDAR_ADDRESS_SET), KIND(PRINTOUT_REQUESTED),
-            KIND(PRINTOUT_ENDED), KIND(PRINTOUT_ISSUED)}},
+            KIND(PRINTOUT_ENDED), KIND(PRINTOUT_ISSUED), KIND(CARD_ISSUED)}},
     {SECTION(REQUESTS),
         {KIND(DATA_REQUESTED), KIND(REQUEST_ANSWERED), KIND(TEXTS_BLOCKED), KIND(TEXTS_ERASED)}},
 };
@@ -119,6 +119,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("reason_part", REASON_PART, "Пояснение"),
     FIELD("correction_reason_part", REASON_PART, "Пояснение"),
     FIELD("secret_part", LEFT_OUT, SECRET),
+    FIELD("nonce", LEFT_OUT, TECHNICAL),
     FIELD("login_hmac", LEFT_OUT, SECRET),
     FIELD("session", LEFT_OUT, SECRET),
     FIELD_OF("SubscriptionSet", "code", LEFT_OUT, SECRET),

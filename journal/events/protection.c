@@ -1,0 +1,122 @@
+/* The head switches the protection, and issues the cards of codes. */
+#include "journal/protection/protection.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/facts/derive.h"
+#include "journal/protection/cards.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/known.h"
+
+static bool rule_protection_set(struct judgement *j)
+{
+    const Zhurnal__V1__ProtectionSet *set = j->event->protection_set;
+    const uint64_t head = j->entry->draft->actor->person;
+    if (!protection_is_head(j->facts, head, j->today)) {
+        return judge_refuse(j, RULE_NOT_THE_HEAD);
+    }
+    if (set->from_day != 0 && !civil_day_exists(set->from_day)) {
+        return judge_refuse(j, RULE_DAY_MISSING);
+    }
+    if (set->from_day != 0 && set->from_day < j->today) {
+        return judge_refuse(j, RULE_IN_PAST);
+    }
+    return !set->on || cards_in_force(j->facts, head, j->today).issued != NULL ||
+        judge_refuse_about(j, RULE_HEAD_WITHOUT_CARD, head);
+}
+
+static void derive_protection_set(struct derivation *d)
+{
+    const Zhurnal__V1__ProtectionSet *e = d->event->protection_set;
+    d->fact.protection.on = e->on;
+    d->fact.protection.from_day =
+        e->from_day != 0 ? e->from_day : deadlines_day_at(d->facts, d->fact.recorded_at_ms);
+    derive_add(d);
+}
+
+static void rows_of_protection(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+const struct event_row event_protection_set = {
+    .kind = KIND(PROTECTION_SET),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the head's own card",
+    .meaning = "from a day on the staff need a card of codes (защита входа), or no longer do",
+    .russian = "Защита входа",
+    .rule = rule_protection_set,
+    .derive = derive_protection_set,
+    .stored_in = rows_of_protection,
+    .scope = event_scope_of_school,
+};
+
+/* ---- cards ---- */
+
+/* With an earlier nonce, the codes that were used would be good again. */
+static bool check_nonce(struct judgement *j, const Zhurnal__V1__CardIssued *issued)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_CARDS, issued->person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].card.nonce == issued->nonce) {
+            return judge_refuse_clash(j, &list.at[i]);
+        }
+    }
+    return true;
+}
+
+/* The head need not be registered yet: so a new school begins. */
+static bool rule_card_issued(struct judgement *j)
+{
+    const Zhurnal__V1__CardIssued *issued = j->event->card_issued;
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    const struct accounts_giver giver = {actor->person, (uint32_t)actor->role, j->today};
+    if (issued->person == 0 || issued->nonce == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    if (!accounts_may_give_code(j->facts, &giver, issued->person, j->today)) {
+        return judge_refuse_about(j, RULE_MAY_NOT_GIVE_CARD, issued->person);
+    }
+    return (issued->person == actor->person ||
+               (known_person(j, issued->person) != NULL &&
+                   known_as_employed(j, issued->person, j->today, 0))) &&
+        check_nonce(j, issued);
+}
+
+/* The fact's day is that of the entry, whatever the event claims. */
+static void derive_card_issued(struct derivation *d)
+{
+    d->fact.day = deadlines_day_at(d->facts, d->fact.recorded_at_ms);
+    d->fact.card.person = d->event->card_issued->person;
+    d->fact.card.nonce = d->event->card_issued->nonce;
+    d->fact.card.by_acting_head = !protection_is_head(d->facts, d->fact.author, d->fact.day);
+    derive_add(d);
+}
+
+static void rows_of_card(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_CARDS, fact->card.person, 0);
+}
+
+static struct event_scope scope_of_card(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->card.person, .is_private = true};
+}
+
+const struct event_row event_card_issued = {
+    .kind = KIND(CARD_ISSUED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_HEAD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the person",
+    .meaning = "a printed card of codes (карточка с кодами); the newest holds",
+    .russian = "Карточка с кодами",
+    .rule = rule_card_issued,
+    .derive = derive_card_issued,
+    .stored_in = rows_of_card,
+    .scope = scope_of_card,
+};

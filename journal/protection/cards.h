@@ -1,0 +1,22 @@
+/* The printed cards of codes (CardIssued). Of each person the newest one holds, until it ends.
+ * Threads: those of the facts' transaction. */
+#ifndef JOURNAL_PROTECTION_CARDS_H
+#define JOURNAL_PROTECTION_CARDS_H
+
+#include "journal/facts/facts.h"
+
+/* Verdicts depend on the first two. */
+enum {
+    CARDS_CODES = 300,
+    CARDS_DRAWS_A_DAY = 20, /* For each password. */
+    CARDS_SKIPPED = 20,     /* By a restore, which may have lost draws. */
+};
+
+struct card {
+    const struct fact *issued; /* NULL: there is no card in force. */
+    uint32_t last_day;         /* 0: no end is known. */
+};
+
+struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day);
+
+#endif
