@@ -13,6 +13,8 @@ enum {
     FIELD_RECORDED_AT = 4,
     FIELD_PRINCIPAL = 5,
     FIELD_LEVEL = 8,
+    FIELD_SESSION = 13,
+    LEVEL_OF_SESSION = 11,
 
     SEALED_SUBJECT = 1,
     SEALED_BASIS = 2,
@@ -128,6 +130,7 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     message.level = stamp->level;
     message.clock_epoch = stamp->clock_epoch;
     message.clock_untrusted = stamp->clock_untrusted;
+    message.session = stamp->level >= LEVEL_OF_SESSION ? submission->session : 0;
 
     int status = STATUS_NO_MEMORY;
     *payload = NULL;
@@ -154,6 +157,11 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
 int64_t entry_recorded_at(struct bytes payload)
 {
     return (int64_t)wire_scalar(payload, FIELD_RECORDED_AT, 0);
+}
+
+uint64_t entry_session(struct bytes payload)
+{
+    return wire_scalar(payload, FIELD_SESSION, 0);
 }
 
 uint32_t entry_stamped_level(struct bytes payload)

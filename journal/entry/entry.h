@@ -33,6 +33,7 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
 
 /* Reads this one field. 0 where it is missing. */
 int64_t entry_recorded_at(struct bytes payload);
+uint64_t entry_session(struct bytes payload);
 
 /* The level that its leader stamped. That may be older than the one that judged it, but an entry
  * is not on its way while several levels are raised. */
@@ -70,8 +71,9 @@ void entry_hash(
     const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE]);
 
 /* True if the submission repeats the recorded entry: the bytes of the draft and all parts are
- * equal. Salts are compared only where the client sent them. So the text of an erased part is
- * compared only if the client has sent the salt, which the log no longer has. */
+ * equal, whichever session sends them. Salts are compared only where the client sent them. So the
+ * text of an erased part is compared only if the client has sent the salt, which the log no longer
+ * has. */
 bool entry_same(const struct submission *submission, struct bytes payload);
 
 /* True if the entry holds personal text, encrypted or not. */

@@ -16,6 +16,7 @@ enum {
     FIELD_PERSONAL = 2,
     FIELD_SIGNATURE = 3,
     FIELD_CHECK_ONLY = 4,
+    FIELD_SESSION = 5,
 };
 
 void submission_part_hash(
@@ -225,6 +226,12 @@ static int take_field(const struct wire_field *field, struct arena *arena,
         return field->type == WIRE_VARINT
             ? STATUS_OK
             : error_set(err, STATUS_MALFORMED, "AppendRequest.check_only has the wrong type");
+    case FIELD_SESSION:
+        submission->session = field->value;
+        return field->type == WIRE_FIXED64 && field->value <= SUBMISSION_ID_MAX
+            ? STATUS_OK
+            : error_set(err, STATUS_INVALID,
+                  "AppendRequest.session is no id: send a fixed64 in 1 … 2^53 - 1, or none");
     default:
         return STATUS_OK; /* The draft, which is taken already, or a field of a newer schema. */
     }

@@ -36,6 +36,7 @@ struct submission {
     Zhurnal__V1__Personal **personal;
     size_t personal_count;
     struct bytes signature;
+    uint64_t session; /* 0: none. */
     bool check_only;
     /* The field at fault, such as "draft.events[2].mark_set.pupil". Elements count from 1. Empty:
      * the request as a whole is at fault, or nothing is. */

@@ -1,4 +1,4 @@
-/* Passwords and one-time codes, by which people sign in to a front end, and ended sessions. */
+/* Passwords and one-time codes, by which people sign in to a front end. */
 #include "journal/facts/accounts.h"
 
 #include "journal/entry/kind.h"
@@ -108,45 +108,4 @@ const struct event_row event_credential_set = {
     .derive = derive_credential_set,
     .stored_in = rows_of_credential,
     .scope = scope_of_credential,
-};
-
-/* ---- the end of a session ---- */
-
-/* The person need not be registered: a new school's head signs in before he is. */
-static bool rule_session_ended(struct judgement *j)
-{
-    const Zhurnal__V1__SessionEnded *ended = j->event->session_ended;
-    return (ended->person != 0 && ended->session != 0) || judge_refuse(j, RULE_VALUE_MISSING);
-}
-
-static void derive_session_ended(struct derivation *d)
-{
-    d->fact.session_ended.person = d->event->session_ended->person;
-    d->fact.session_ended.session = d->event->session_ended->session;
-    derive_add(d);
-}
-
-static void rows_of_session_ended(struct fact_rows *rows, const struct fact *fact)
-{
-    fact_rows_add(rows, ROW_ENDED_SESSIONS, fact->session_ended.person,
-        accounts_period(fact->recorded_at_ms));
-}
-
-static struct event_scope scope_of_session_ended(const struct fact *fact)
-{
-    return (struct event_scope){.person = fact->session_ended.person, .is_private = true};
-}
-
-const struct event_row event_session_ended = {
-    .kind = KIND(SESSION_ENDED),
-    .level = 10,
-    .by = BY_SYSTEM,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
-    .needs = "",
-    .meaning = "a person has signed out (выход), so no front end takes this session again",
-    .russian = "Выход из журнала",
-    .rule = rule_session_ended,
-    .derive = derive_session_ended,
-    .stored_in = rows_of_session_ended,
-    .scope = scope_of_session_ended,
 };

@@ -1,5 +1,6 @@
 #include "journal/facts/accounts.h"
 
+#include "base/time/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 
@@ -58,4 +59,9 @@ uint64_t accounts_period(int64_t ms)
 {
     static const int64_t period_ms = INT64_C(30) * 24 * 3600 * 1000;
     return ms > 0 ? (uint64_t)(ms / period_ms) + 1 : 1;
+}
+
+uint64_t accounts_day(int64_t ms)
+{
+    return ms > 0 ? (uint64_t)(ms / MS_IN_DAY) + 1 : 1;
 }

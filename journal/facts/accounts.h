@@ -33,5 +33,7 @@ bool accounts_may_give_code(
 
 /* Ended sessions stand together for 30 days each, so that no row grows without end. Never 0. */
 uint64_t accounts_period(int64_t ms);
+/* Sign-ins stand together for one day of UTC each. Never 0. */
+uint64_t accounts_day(int64_t ms);
 
 #endif

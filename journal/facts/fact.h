@@ -57,11 +57,14 @@ enum fact_row_kind {
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
-    ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
-    ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
-    ROW_AUDITS = 36,    /* (): each AuditRecorded. */
-    ROW_CARDS = 37,     /* (person): its cards of codes. */
-    ROW_DRAWS = 38,     /* (person, index of a card): the sessions that have drawn its numbers. */
+    ROW_LAST_LOAD = 34,  /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
+    ROW_DIGESTS = 35,    /* (hour): its newest DigestProgress alone. */
+    ROW_AUDITS = 36,     /* (): each AuditRecorded. */
+    ROW_CARDS = 37,      /* (person): its cards of codes. */
+    ROW_DRAWS = 38,      /* (person, index of a card): the sessions that have drawn its numbers. */
+    ROW_SESSIONS = 39,   /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
+    ROW_DISOWNED = 40,   /* (person): EntriesDisowned. */
+    ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
     ROW_KINDS,
 };
 
@@ -299,6 +302,11 @@ struct fact {
             int64_t expires_ms;
             bool one_time;
         } credential;
+        /* SessionBegun, SessionConfirmed, SessionEnded, EntriesDisowned. */
+        struct {
+            uint64_t person, id;
+            uint64_t from_index, to_index; /* Of the entries that are disowned. 0: no bound. */
+        } session;
         struct {
             uint64_t person, nonce;
             bool by_acting_head;
@@ -307,9 +315,6 @@ struct fact {
             uint32_t from_day;
             bool on;
         } protection;
-        struct {
-            uint64_t person, session;
-        } session_ended;
         struct {
             uint64_t person;
             uint64_t since_index; /* Since when it holds without a break. */
@@ -423,7 +428,8 @@ static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
 {
     return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||
         kind == ROW_ENDED_SESSIONS || kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT ||
-        kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS || kind == ROW_DRAWS;
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS || kind == ROW_DRAWS ||
+        kind == ROW_SESSIONS;
 }
 
 /* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher

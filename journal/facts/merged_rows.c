@@ -177,8 +177,7 @@ static struct fact_list show_person(
         return show_dropped(facts, stored);
     }
     if (row->kind == ROW_ACCOUNT || row->kind == ROW_SUBSCRIPTION || row->kind == ROW_CARDS ||
-        row->kind == ROW_DRAWS ||
-        (!merges_name(facts, row->a) && !is_touched(facts, stored))) {
+        row->kind == ROW_DRAWS || (!merges_name(facts, row->a) && !is_touched(facts, stored))) {
         return stored;
     }
     return row->kind == ROW_PUPIL ? merges_moves_of(facts, row->a) : show_union(facts, row, stored);

@@ -47,7 +47,7 @@ static bool add_ended(struct source *source, struct fact_list list, uint64_t sin
     }
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].index >= since_index) {
-            ids[count++] = list.at[i].session_ended.session;
+            ids[count++] = list.at[i].session.id;
         }
     }
     reply->ended_sessions = ids;

@@ -33,7 +33,7 @@ static bool is_signed_in(struct facts *facts, const struct fact *push)
         accounts_period(push->recorded_at_ms) - 1);
     while (holds && facts_walk_next(&walk, &row, &list)) {
         for (size_t i = 0; i < list.count; i++) {
-            holds = holds && list.at[i].session_ended.session != push->subscription.session;
+            holds = holds && list.at[i].session.id != push->subscription.session;
         }
     }
     facts_walk_close(&walk);

@@ -138,8 +138,9 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     const struct event_scope about = event_scope_fact(r->source, fact);
     (void)k;
     if (fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(DIGEST_PROGRESS) ||
+        fact->kind == KIND(SESSION_BEGUN) || fact->kind == KIND(SESSION_CONFIRMED) ||
         fact->kind == KIND(SESSION_ENDED)) {
-        return true; /* They follow most marks and each sign-out, and no screen shows them. */
+        return true; /* They follow most marks and each sign-in, and no screen follows them. */
     }
     if (fact->kind == KIND(TEXTS_BLOCKED) || fact->kind == KIND(TEXTS_ERASED)) {
         return add_change(r, fact, 0, 0); /* Any page or diary may have such a text. */

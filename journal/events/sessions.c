@@ -1,0 +1,162 @@
+/* Sessions at front ends: their beginning, their end, and «Это не я». */
+#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/facts/derive.h"
+#include "journal/rules/judge.h"
+
+enum { SESSION_DEVICE_MAX = 64, DISOWNINGS_A_DAY = 30 };
+
+static struct event_scope scope_of_session(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->session.person, .is_private = true};
+}
+
+/* ---- the beginning ---- */
+
+/* The person need not be registered: a new school's head signs in before he is. */
+static bool rule_session_begun(struct judgement *j)
+{
+    const Zhurnal__V1__SessionBegun *begun = j->event->session_begun;
+    if (begun->person == 0 || begun->session == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    return strlen(begun->device) <= SESSION_DEVICE_MAX || judge_refuse(j, RULE_DEVICE_TOO_LONG);
+}
+
+static void derive_session_begun(struct derivation *d)
+{
+    d->fact.session.person = d->event->session_begun->person;
+    d->fact.session.id = d->event->session_begun->session;
+    derive_add(d);
+}
+
+static void rows_of_session_begun(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_SESSIONS, fact->session.person, accounts_day(fact->recorded_at_ms));
+}
+
+const struct event_row event_session_begun = {
+    .kind = KIND(SESSION_BEGUN),
+    .level = 11,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "a member of the staff has given the right password (вход)",
+    .russian = "Вход в журнал",
+    .rule = rule_session_begun,
+    .derive = derive_session_begun,
+    .stored_in = rows_of_session_begun,
+    .scope = scope_of_session,
+};
+
+static bool rule_session_confirmed(struct judgement *j)
+{
+    const Zhurnal__V1__SessionConfirmed *confirmed = j->event->session_confirmed;
+    return (confirmed->person != 0 && confirmed->session != 0) ||
+        judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static void derive_session_confirmed(struct derivation *d)
+{
+    d->fact.session.person = d->event->session_confirmed->person;
+    d->fact.session.id = d->event->session_confirmed->session;
+    derive_add(d);
+}
+
+const struct event_row event_session_confirmed = {
+    .kind = KIND(SESSION_CONFIRMED),
+    .level = 11,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "a session has given the code of the card (код с карточки)",
+    .russian = "Код с карточки принят",
+    .rule = rule_session_confirmed,
+    .derive = derive_session_confirmed,
+    .stored_in = rows_of_session_begun,
+    .scope = scope_of_session,
+};
+
+/* ---- the end ---- */
+
+static bool rule_session_ended(struct judgement *j)
+{
+    const Zhurnal__V1__SessionEnded *ended = j->event->session_ended;
+    return (ended->person != 0 && ended->session != 0) || judge_refuse(j, RULE_VALUE_MISSING);
+}
+
+static void derive_session_ended(struct derivation *d)
+{
+    d->fact.session.person = d->event->session_ended->person;
+    d->fact.session.id = d->event->session_ended->session;
+    derive_add(d);
+}
+
+static void rows_of_session_ended(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(
+        rows, ROW_ENDED_SESSIONS, fact->session.person, accounts_period(fact->recorded_at_ms));
+}
+
+const struct event_row event_session_ended = {
+    .kind = KIND(SESSION_ENDED),
+    .level = 10,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "a person has signed out (выход), so no front end takes this session again",
+    .russian = "Выход из журнала",
+    .rule = rule_session_ended,
+    .derive = derive_session_ended,
+    .stored_in = rows_of_session_ended,
+    .scope = scope_of_session,
+};
+
+/* ---- «Это не я» ---- */
+
+/* The limit keeps one stolen account from filling the row of the whole school. */
+static bool rule_entries_disowned(struct judgement *j)
+{
+    const Zhurnal__V1__EntriesDisowned *disowned = j->event->entries_disowned;
+    if ((disowned->session == 0 && (disowned->from_index == 0 || disowned->to_index == 0)) ||
+        (disowned->to_index != 0 && disowned->to_index < disowned->from_index)) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    const struct fact_list list =
+        facts_of(j->facts, ROW_DISOWNED, j->entry->draft->actor->person, 0);
+    return list.count < DISOWNINGS_A_DAY ||
+        accounts_day(list.at[list.count - DISOWNINGS_A_DAY].recorded_at_ms) !=
+        accounts_day(j->entry->recorded_at_ms) ||
+        judge_refuse(j, RULE_TOO_MANY_DISOWNINGS);
+}
+
+static void derive_entries_disowned(struct derivation *d)
+{
+    const Zhurnal__V1__EntriesDisowned *e = d->event->entries_disowned;
+    d->fact.session.person = d->fact.author;
+    d->fact.session.id = e->session;
+    d->fact.session.from_index = e->from_index;
+    d->fact.session.to_index = e->to_index;
+    derive_add(d);
+}
+
+static void rows_of_entries_disowned(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_DISOWNED, fact->session.person, 0);
+    fact_rows_add(rows, ROW_DISOWNINGS, accounts_period(fact->recorded_at_ms), 0);
+}
+
+const struct event_row event_entries_disowned = {
+    .kind = KIND(ENTRIES_DISOWNED),
+    .level = 11,
+    .by = BY_ALL_WHO_RECORD | BY_TECH,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "",
+    .meaning = "the actor denies entries in his name (это не я): they are flagged, and their "
+               "session ends",
+    .russian = "«Это не я»",
+    .rule = rule_entries_disowned,
+    .derive = derive_entries_disowned,
+    .stored_in = rows_of_entries_disowned,
+    .scope = scope_of_session,
+};
