@@ -4,6 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/protection/protection.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 
@@ -20,17 +21,11 @@ static bool is_of_office(struct judgement *j, uint64_t person)
     return false;
 }
 
-static bool is_granted_head(struct judgement *j, uint64_t person)
-{
-    const struct fact *head = people_role(j->facts, person, ROLE(HEAD), j->today);
-    return head != NULL && head->kind == KIND(ROLE_GRANTED);
-}
-
 /* An acting head who signs in as the head could prolong his own days. */
 static bool may_as_head(struct judgement *j, uint64_t person)
 {
-    return j->level < LEVEL_OF_LEAVERS || !is_granted_head(j, person) ||
-        is_granted_head(j, j->entry->draft->actor->person);
+    return j->level < LEVEL_OF_LEAVERS || !protection_is_head(j->facts, person, j->today) ||
+        protection_is_head(j->facts, j->entry->draft->actor->person, j->today);
 }
 
 /* The older levels look only at the roles of today. */

@@ -2,6 +2,8 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/derive.h"
+#include "journal/protection/cards.h"
+#include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 
 enum { SESSION_DEVICE_MAX = 64, DISOWNINGS_A_DAY = 30 };
@@ -13,6 +15,20 @@ static struct event_scope scope_of_session(const struct fact *fact)
 
 /* ---- the beginning ---- */
 
+/* The numbers that a restore skips do not count here: no verdict depends on the epoch. */
+static bool check_draw(struct judgement *j, uint64_t person)
+{
+    const struct fact *issued = cards_in_force(j->facts, person, j->today).issued;
+    if (issued == NULL) {
+        return judge_refuse_about(j, RULE_NO_CARD, person);
+    }
+    if (cards_draws(j->facts, issued).count >= CARDS_CODES) {
+        return judge_refuse_about(j, RULE_CARD_SPENT, person);
+    }
+    return cards_draws_left(j->facts, issued, j->today) > 0 ||
+        judge_refuse_about(j, RULE_DRAWS_SPENT, person);
+}
+
 /* The person need not be registered: a new school's head signs in before he is. */
 static bool rule_session_begun(struct judgement *j)
 {
@@ -20,19 +36,30 @@ static bool rule_session_begun(struct judgement *j)
     if (begun->person == 0 || begun->session == 0) {
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
-    return strlen(begun->device) <= SESSION_DEVICE_MAX || judge_refuse(j, RULE_DEVICE_TOO_LONG);
+    if (strlen(begun->device) > SESSION_DEVICE_MAX) {
+        return judge_refuse(j, RULE_DEVICE_TOO_LONG);
+    }
+    return !begun->draws_code || check_draw(j, begun->person);
 }
 
 static void derive_session_begun(struct derivation *d)
 {
     d->fact.session.person = d->event->session_begun->person;
     d->fact.session.id = d->event->session_begun->session;
+    if (d->event->session_begun->draws_code) {
+        d->fact.day = deadlines_day_at(d->facts, d->fact.recorded_at_ms);
+        const struct card card = cards_in_force(d->facts, d->fact.session.person, d->fact.day);
+        d->fact.session.card_index = card.issued != NULL ? card.issued->index : 0;
+    }
     derive_add(d);
 }
 
 static void rows_of_session_begun(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add(rows, ROW_SESSIONS, fact->session.person, accounts_day(fact->recorded_at_ms));
+    if (fact->session.card_index != 0) {
+        fact_rows_add(rows, ROW_DRAWS, fact->session.person, fact->session.card_index);
+    }
 }
 
 const struct event_row event_session_begun = {

@@ -60,7 +60,9 @@ struct epochs_recovery *epochs_list(struct txn *txn, struct checked_table table,
         if (*count > 0) {
             list[*count - 1].epoch = ended;
         }
-        list[(*count)++] = (struct epochs_recovery){.epoch = present, .certain = row_get_u64(&row)};
+        list[(*count)++] = (struct epochs_recovery){.epoch = present,
+            .certain = row_get_u64(&row),
+            .index = key.size == KEY_SIZE ? get_u64_be(key.data + 1) : 0};
         if (row.malformed) {
             checked_fail(txn, table);
         }

@@ -21,6 +21,7 @@ uint64_t epochs_certain(struct txn *txn, struct checked_table table, uint64_t ep
 struct epochs_recovery {
     uint64_t epoch;   /* The one that began. */
     uint64_t certain; /* An index of the log. */
+    uint64_t index;   /* Of the first record of that epoch. */
 };
 
 /* All restores and recoveries, the oldest first. present is the epoch of the last record that was

@@ -57,13 +57,13 @@ enum fact_row_kind {
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
-    ROW_LAST_LOAD = 34,  /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
-    ROW_DIGESTS = 35,    /* (hour): its newest DigestProgress alone. */
-    ROW_AUDITS = 36,     /* (): each AuditRecorded. */
-    ROW_CARDS = 37,      /* (person): its cards of codes. */
-    ROW_DRAWS = 38,      /* (person, index of a card): the sessions that have drawn its numbers. */
-    ROW_SESSIONS = 39,   /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
-    ROW_DISOWNED = 40,   /* (person): EntriesDisowned. */
+    ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
+    ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
+    ROW_AUDITS = 36,    /* (): each AuditRecorded. */
+    ROW_CARDS = 37,     /* (person): its cards of codes. */
+    ROW_DRAWS = 38,     /* (person, index of the card): the sessions that have drawn its numbers. */
+    ROW_SESSIONS = 39,  /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
+    ROW_DISOWNED = 40,  /* (person): EntriesDisowned. */
     ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
     ROW_KINDS,
 };
@@ -306,6 +306,7 @@ struct fact {
         struct {
             uint64_t person, id;
             uint64_t from_index, to_index; /* Of the entries that are disowned. 0: no bound. */
+            uint64_t card_index; /* Of the card from which it draws. 0: it draws nothing. */
         } session;
         struct {
             uint64_t person, nonce;

@@ -176,8 +176,8 @@ static struct fact_list show_person(
     if (merges_dropping(facts, row->a) != NULL) {
         return show_dropped(facts, stored);
     }
-    if (row->kind == ROW_ACCOUNT || row->kind == ROW_SUBSCRIPTION || row->kind == ROW_CARDS ||
-        row->kind == ROW_DRAWS || (!merges_name(facts, row->a) && !is_touched(facts, stored))) {
+    if (row->kind == ROW_ACCOUNT || row->kind == ROW_SUBSCRIPTION ||
+        (!merges_name(facts, row->a) && !is_touched(facts, stored))) {
         return stored;
     }
     return row->kind == ROW_PUPIL ? merges_moves_of(facts, row->a) : show_union(facts, row, stored);

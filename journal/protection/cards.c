@@ -1,7 +1,8 @@
 #include "journal/protection/cards.h"
 
-#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
 #include "journal/facts/people.h"
+#include <zhurnal/v1/entry.pb-c.h>
 
 /* A day before all others: the card is over. */
 enum { LONG_AGO = 1 };
@@ -47,11 +48,31 @@ static uint32_t end_by_dismissal(struct facts *facts, const struct fact *card)
 struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day)
 {
     const struct fact_list list = facts_of(facts, ROW_CARDS, person, 0);
-    const struct fact *newest = people_in_force(list, KIND(CARD_ISSUED));
+    const struct fact *newest = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        newest = fact_stood_at(&list.at[i], facts->as_of) ? &list.at[i] : newest;
+    }
     if (newest == NULL) {
         return (struct card){0};
     }
     const uint32_t last_day =
         earlier_end(end_by_giver(facts, newest, day), end_by_dismissal(facts, newest));
     return last_day == 0 || day <= last_day ? (struct card){newest, last_day} : (struct card){0};
+}
+
+struct fact_list cards_draws(struct facts *facts, const struct fact *issued)
+{
+    return facts_of(facts, ROW_DRAWS, issued->card.person, issued->index);
+}
+
+uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day)
+{
+    const struct fact *credential = accounts_of_person(facts, issued->card.person);
+    const struct fact_list draws = cards_draws(facts, issued);
+    uint32_t left = CARDS_DRAWS_A_DAY;
+    for (size_t i = 0; i < draws.count && left > 0; i++) {
+        left -=
+            draws.at[i].day == day && (credential == NULL || draws.at[i].index > credential->index);
+    }
+    return left;
 }

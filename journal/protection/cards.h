@@ -18,5 +18,9 @@ struct card {
 };
 
 struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day);
+/* The SessionBegun that have drawn a number of this card, the oldest first. */
+struct fact_list cards_draws(struct facts *facts, const struct fact *issued);
+/* How many more the holder's present password may draw on this day, if the card has as many. */
+uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day);
 
 #endif

@@ -23,25 +23,30 @@ bool protection_holds(struct facts *facts, uint32_t day)
     return false;
 }
 
+static uint32_t since_day_of(const struct facts *facts, struct fact_list list, uint32_t day)
+{
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (counts(facts, fact) && fact->protection.from_day <= day) {
+            if (!fact->protection.on) {
+                break;
+            }
+            day = fact->protection.from_day;
+        }
+    }
+    return day;
+}
+
 struct protection protection_find(struct facts *facts, uint32_t day)
 {
     struct protection found = {.on = protection_holds(facts, day)};
     const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    found.since_day = found.on ? since_day_of(facts, list, day) : 0;
     for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!counts(facts, fact)) {
-            continue;
-        }
-        const uint32_t from_day = fact->protection.from_day;
-        if (from_day > day) {
-            const bool is_first = found.changes_day == 0 || from_day < found.changes_day;
-            if (is_first && protection_holds(facts, from_day) != found.on) {
-                found.changes_day = from_day;
-            }
-        } else if (!fact->protection.on) {
-            found.since_day = 0;
-        } else if (found.since_day == 0 || from_day < found.since_day) {
-            found.since_day = from_day;
+        const uint32_t from_day = counts(facts, &list.at[i]) ? list.at[i].protection.from_day : 0;
+        if (from_day > day && (found.changes_day == 0 || from_day < found.changes_day) &&
+            protection_holds(facts, from_day) != found.on) {
+            found.changes_day = from_day;
         }
     }
     return found;

@@ -1,6 +1,7 @@
 /* GetCredential and SampleCredentials: by which password or code a person may sign in. */
 #include "journal/facts/accounts.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/protection/card_answers.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/rules/deadlines.h"
 
@@ -94,7 +95,10 @@ int reads_get_credential(struct reading *reading, const void *request, void *rep
     credential->expires_ms = expiry_of(reading, fact);
     credential->epoch = progress.epoch;
     credential->level = progress.level;
-    return list_ended(&reading->source, fact, credential) ? STATUS_OK : reading_no_memory(reading);
+    return list_ended(&reading->source, fact, credential) &&
+            card_answers_credential(reading, fact, asked->session, credential)
+        ? STATUS_OK
+        : reading_no_memory(reading);
 }
 
 /* ---- SampleCredentials ---- */

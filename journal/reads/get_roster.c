@@ -3,6 +3,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/protection/protection.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
 #include "journal/reads/shared/quote.h"
@@ -389,6 +390,31 @@ static bool add_records(struct roster_answer *a)
     return ok;
 }
 
+/* ---- what the protection leaves to the head ---- */
+
+static bool add_left_to_head(struct roster_answer *a)
+{
+    struct facts *facts = &a->source->facts;
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    if (a->only_year != 0 || !protection_holds(facts, a->out->today)) {
+        return true;
+    }
+    Zhurnal__V1__LeftToHead *left = source_new(a->source, &zhurnal__v1__left_to_head__descriptor);
+    bool ok = left != NULL;
+    a->out->left_to_head = left;
+    facts_walk_open(&walk, facts, ROW_PERSON, 0, 0);
+    while (ok && facts_walk_next(&walk, &row, &list)) {
+        ok = (people_rank_from(facts, row.a, a->out->today) == RANK_OF_OTHERS ||
+                 add_id(a->source, &left->office, &left->n_office, row.a)) &&
+            (!records_has_marks(facts, row.a, 0) ||
+                add_id(a->source, &left->pupils_with_marks, &left->n_pupils_with_marks, row.a));
+    }
+    facts_walk_close(&walk);
+    return ok;
+}
+
 /* ---- the call ---- */
 
 /* The token is the number of the part, a hyphen, and the id of the next row. */
@@ -431,8 +457,9 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
         a.of_year = facts_of(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
     }
     a.kept_from = imports_kept_from(&a.source->facts);
-    bool ok =
-        add_last_load(&a) && (!asked->with_records || asked->token[0] != '\0' || add_records(&a));
+    bool ok = add_last_load(&a) &&
+        (asked->token[0] != '\0' ||
+            (add_left_to_head(&a) && (!asked->with_records || add_records(&a))));
     for (; ok && number < COUNT(parts) && a.out->next_token[0] == '\0'; number++, from = 0) {
         const bool is_of_marks = parts[number].row == ROW_LESSON || parts[number].row == ROW_FINALS;
         ok = (is_of_marks && !a.with_old_marks) || add_part(&a, number, from);

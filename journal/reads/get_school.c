@@ -1,6 +1,7 @@
 /* GetSchool: what changes a few times a year, as the events said it. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/protection/card_answers.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
@@ -129,7 +130,8 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
         quote(&r, facts_of(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
         quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
         quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
-        quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out);
+        quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out) &&
+        card_answers_protection(reading, &out->protection);
     out->kept_from_day = imports_kept_from(facts);
     const struct fact *closed = closing_find(facts);
     out->closed_day = closed != NULL ? closed->day : 0;

@@ -4,6 +4,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/protection/card_answers.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
@@ -111,7 +112,7 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
         person->has_password =
             set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
     }
-    return ok && person->birth_date != NULL;
+    return ok && person->birth_date != NULL && card_answers_person(reading, person);
 }
 
 /* ---- GetPerson ---- */

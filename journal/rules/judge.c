@@ -136,5 +136,6 @@ bool judge_event(struct judgement *j, size_t k, const struct fact *named)
     assert(j->row != NULL); /* The kinds were checked before. */
     j->is_import = imports_are_open(j, j->row);
     return rights_check_role(j) && check_dropped_id(j, kept) && corrections_check(j, named) &&
-        (!j->is_import || imports_check(j)) && (j->row->rule == NULL || j->row->rule(j));
+        rights_check_protection(j) && (!j->is_import || imports_check(j)) &&
+        (j->row->rule == NULL || j->row->rule(j));
 }

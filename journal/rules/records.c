@@ -63,9 +63,10 @@ struct search {
     void *arg;
 };
 
-/* Gives all facts of the page's lessons from that day on. */
-static bool scan_lessons(
-    struct facts *facts, uint64_t page, uint32_t first_day, facts_each_cb each, void *arg)
+/* Gives all facts of the page's lessons from that day on. Only lessons count that stood at the
+ * index; 0: now. */
+static bool scan_lessons(struct facts *facts, uint64_t page, uint32_t first_day, uint64_t index,
+    facts_each_cb each, void *arg)
 {
     struct days days;
     struct fact_list list;
@@ -75,7 +76,7 @@ static bool scan_lessons(
     while (goes_on && days_next(&days, &day, &list)) {
         for (size_t i = 0; goes_on && i < list.count; i++) {
             const struct fact *fact = &list.at[i];
-            goes_on = fact->kind != KIND(LESSON_HELD) || fact->gone_index != 0 ||
+            goes_on = fact->kind != KIND(LESSON_HELD) || !fact_stood_at(fact, index) ||
                 facts_scan(facts, ROW_LESSON, fact->lesson.lesson, each, arg);
         }
     }
@@ -100,7 +101,7 @@ bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each,
     bool goes_on = true;
     add_pages(facts, pupil, &pages);
     for (size_t i = 0; goes_on && i < pages.count; i++) {
-        goes_on = scan_lessons(facts, pages.at[i].page.page, first_day, give_own, &search);
+        goes_on = scan_lessons(facts, pages.at[i].page.page, first_day, 0, give_own, &search);
     }
     return goes_on;
 }
@@ -151,6 +152,54 @@ bool records_clashing(
 {
     struct comparing comparing = {facts, {.person = person, .each = each, .arg = arg}};
     return records_of_periods(facts, dropped, give_clashing, &comparing);
+}
+
+/* ---- any mark ---- */
+
+struct marks_search {
+    uint64_t pupil, index;
+};
+
+static bool is_no_mark(void *arg, const struct fact *fact)
+{
+    const struct marks_search *s = arg;
+    const bool is_mark = (fact->kind == KIND(MARK_SET) && fact->mark.pupil == s->pupil) ||
+        fact->kind == KIND(FINAL_MARK_SET) || fact->kind == KIND(MARKS_BROUGHT) ||
+        fact->kind == KIND(EARLIER_MARKS_COPIED);
+    return !is_mark || !fact_stood_at(fact, s->index);
+}
+
+static bool has_mark_in(struct fact_list list, struct marks_search *search)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        if (!is_no_mark(search, &list.at[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
+{
+    struct marks_search search = {.pupil = pupil, .index = index};
+    struct merges_list pages = {0};
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool has = has_mark_in(facts_of(facts, ROW_PERSON, pupil, 0), &search);
+    facts_walk_open(&walk, facts, ROW_FINALS, pupil, 0);
+    while (!has && facts_walk_next(&walk, &row, &list)) {
+        has = has_mark_in(list, &search);
+    }
+    facts_walk_close(&walk);
+    if (!has) {
+        add_pages(facts, pupil, &pages);
+    }
+    const uint32_t first_day = span_of(merges_moves_of(facts, pupil)).first;
+    for (size_t i = 0; !has && i < pages.count; i++) {
+        has = !scan_lessons(facts, pages.at[i].page.page, first_day, index, is_no_mark, &search);
+    }
+    return has;
 }
 
 /* ---- the person ---- */
@@ -232,7 +281,7 @@ bool records_has_written(struct facts *facts, uint64_t person, uint64_t page)
 {
     const struct fact_list list = facts_of(facts, ROW_PAGE, page, 0);
     const struct fact *opened = people_in_force(list, KIND(PAGE_OPENED));
-    return has_author(list, person) || !scan_lessons(facts, page, 0, is_by_another, &person) ||
+    return has_author(list, person) || !scan_lessons(facts, page, 0, 0, is_by_another, &person) ||
         (opened != NULL && has_given_final_mark(facts, person, opened));
 }
 

@@ -16,6 +16,10 @@ bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each,
 bool records_clashing(
     struct facts *facts, uint64_t person, uint64_t dropped, facts_each_cb each, void *arg);
 
+/* Whether the pupil had a mark of any kind when the entry at this index had been applied. 0: now.
+ */
+bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index);
+
 /* Whether the person was merged, has chosen a password, or has an excused absence or an own page.
  */
 bool records_keep_person(struct facts *facts, uint64_t person);

@@ -2,6 +2,8 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/protection/protection.h"
+#include "journal/rules/records.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -117,6 +119,80 @@ bool rights_to_pupil(struct judgement *j, uint64_t pupil)
         (class_id != 0 &&
             people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL) ||
         judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+}
+
+/* ---- what the protection leaves to the head ---- */
+
+static bool says_name(uint32_t surname, uint32_t given_name, uint32_t patronymic)
+{
+    return surname != 0 || given_name != 0 || patronymic != 0;
+}
+
+/* Whose name the event changes; 0: nobody's. The judge reads no text, so a part counts even if it
+ * says the same as before. */
+static uint64_t renamed_by(const struct judgement *j)
+{
+    const struct fact *old = j->replaced;
+    const Zhurnal__V1__PersonUpdated *e = j->event->person_updated;
+    if (j->event->kind_case == KIND(PERSON_UPDATED) &&
+        says_name(e->surname_part, e->given_name_part, e->patronymic_part)) {
+        return e->person;
+    }
+    const bool ends_name = old != NULL &&
+        (old->kind == KIND(PERSON_REGISTERED) ||
+            says_name(old->person.surname, old->person.given_name, old->person.patronymic));
+    return ends_name ? old->person.person : 0;
+}
+
+static bool check_not_of_office(struct judgement *j, uint64_t person, enum rule rule)
+{
+    return people_rank_from(j->facts, person, j->today) == RANK_OF_OTHERS ||
+        judge_refuse_about(j, rule, person);
+}
+
+/* For an actor who is not the head. What only ends a role or a link stays open to him, but he may
+ * not take such an end back. */
+static bool check_not_heads_act(struct judgement *j, uint32_t kind)
+{
+    const struct fact *old = j->replaced;
+    uint64_t pupil;
+    switch (kind) {
+    case KIND(ROLE_GRANTED):
+    case KIND(ACTING_HEAD_APPOINTED):
+        return event_table_is_idle(j->event) || judge_refuse(j, RULE_HEAD_APPOINTS);
+    case KIND(ROLE_REVOKED):
+        return old == NULL || judge_refuse(j, RULE_HEAD_APPOINTS);
+    case KIND(STAFF_DISMISSED):
+        return old == NULL || check_not_of_office(j, old->dismissal.person, RULE_HEAD_APPOINTS);
+    case KIND(PERSONS_MERGED):
+        return judge_refuse(j, RULE_HEAD_MERGES);
+    case KIND(PERSON_REGISTERED):
+    case KIND(PERSON_UPDATED):
+        pupil = renamed_by(j);
+        return pupil == 0 || !records_has_marks(j->facts, pupil, 0) ||
+            judge_refuse_about(j, RULE_HEAD_RENAMES, pupil);
+    case KIND(GUARDIAN_LINKED):
+        return check_not_of_office(j,
+            old != NULL ? old->guardian.guardian : j->event->guardian_linked->guardian,
+            RULE_HEAD_LINKS);
+    case KIND(GUARDIAN_UNLINKED):
+        return old == NULL || check_not_of_office(j, old->guardian.guardian, RULE_HEAD_LINKS);
+    default:
+        return true;
+    }
+}
+
+bool rights_check_protection(struct judgement *j)
+{
+    const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
+    /* No other role records such events, so a teacher's entry reads nothing here. */
+    if (actor == NULL || (BY_OFFICE & 1U << actor->role) == 0 ||
+        !protection_holds(j->facts, j->today) ||
+        protection_is_head(j->facts, actor->person, j->today)) {
+        return true;
+    }
+    return check_not_heads_act(
+        j, j->replaced != NULL ? j->replaced->kind : (uint32_t)j->event->kind_case);
 }
 
 /* ---- since when ---- */

@@ -12,6 +12,9 @@ bool rights_check_actor(struct judgement *j);
  * one of those, and the journal must hold it for the person today. Otherwise the entry is refused.
  */
 bool rights_check_role(struct judgement *j);
+/* Under the protection some events, with their corrections and voids, are for the head alone. Call
+ * it when j->replaced is set. */
+bool rights_check_protection(struct judgement *j);
 
 /* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
 bool rights_to_pupil(struct judgement *j, uint64_t pupil);
