@@ -46,8 +46,16 @@ static void add_link(
     linked->pupil = link->pupil->id;
     linked->guardian_kind = kind;
     linked->restricted = link->is_restricted;
-    (void)plan_add(l, item);
     link->pupil->is_touched = link->guardian->is_touched = true;
+    if (!plan_add(l, item)) {
+        (void)note_on(l, SECTION_DEPUTY, link,
+            job_format(l,
+                SAY(l, "is of the office: under the protection only the head links him to %s",
+                    "При защите входа работника администрации записывает родителем только "
+                    "директор. Ребёнок — %s"),
+                link->pupil->text));
+        return;
+    }
     (void)note_on(l, link->is_restricted ? SECTION_CHANGED : SECTION_ACCESS, link,
         job_format(l,
             link->is_restricted ? SAY(l, "is a guardian of %s, and may not read the diary",

@@ -103,6 +103,12 @@ static void update(struct lists *l, struct list_person *person)
     } else if (plan_add(l, item)) {
         person->is_touched = true;
         (void)people_note(l, SECTION_CHANGED, person, changes);
+    } else {
+        (void)people_note(l, SECTION_DEPUTY, person,
+            job_format(l,
+                SAY(l, "%s. Under the protection only the head renames a pupil who has marks",
+                    "%s. При защите входа имя ученика с отметками меняет только директор"),
+                changes));
     }
 }
 

@@ -197,7 +197,8 @@ static void register_officer(struct lists *l, struct list_person *person)
 {
     const struct planned *before = l->plan->last;
     persons_register(l, person);
-    if (l->options.person == 0 && !l->options.founds && l->plan->last != before) {
+    if (l->options.person == 0 && !l->options.founds && l->plan->last != before &&
+        l->plan->last->rank < RANK_HEAD) {
         l->plan->last->rank = RANK_HEAD;
     }
 }

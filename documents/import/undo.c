@@ -463,7 +463,9 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
         item = plan_void(l, NOWHERE, fact);
     }
     item->thing = thing_of(holdings_key(l, e).kind);
-    item->rank = u->has_decisions ? RANK_DEPUTY : plan_rank_of((uint32_t)e->kind_case);
+    item->rank = holdings_is_left_to_head(l, e) ? RANK_HEAD_HERSELF
+        : u->has_decisions                      ? RANK_DEPUTY
+                                                : plan_rank_of((uint32_t)e->kind_case);
     return item;
 }
 
@@ -516,7 +518,10 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
         say(l, u, SECTION_KEPT, fact, why);
     } else if (!plan_add(l, opposite_of(l, u, fact))) {
         say(l, u, SECTION_DEPUTY, fact,
-            SAY(l, "your role may not take it back", "нужен завуч или директор"));
+            holdings_is_left_to_head(l, e)
+                ? SAY(l, "under the protection only the head takes it back",
+                      "при защите входа это отменяет только директор")
+                : SAY(l, "your role may not take it back", "нужен завуч или директор"));
     } else {
         lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
         if (e->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {

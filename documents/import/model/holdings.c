@@ -9,7 +9,18 @@
 #include <inttypes.h>
 
 /* Keys that are no kind of event. */
-enum { PERSONS = 1 << 16, PAGES_OF, TAUGHT, RECORDS, EVER_GRANTED, KEPT_AS, CHILDREN, FINISHED };
+enum {
+    PERSONS = 1 << 16,
+    PAGES_OF,
+    TAUGHT,
+    RECORDS,
+    EVER_GRANTED,
+    KEPT_AS,
+    CHILDREN,
+    FINISHED,
+    MARKED,
+    OFFICE
+};
 
 /* ---- keys ---- */
 
@@ -141,6 +152,21 @@ static void take_fact(struct lists *l, const held_fact *fact)
     }
 }
 
+static void note_left_to_head(struct lists *l, const Zhurnal__V1__LeftToHead *left)
+{
+    struct holdings *h = l->holdings;
+    if (left == NULL) {
+        return;
+    }
+    h->is_protected = true;
+    for (size_t i = 0; i < left->n_pupils_with_marks; i++) {
+        lookup_add(l, &h->lookup, LOOKUP_KEY(MARKED, left->pupils_with_marks[i], 0), left);
+    }
+    for (size_t i = 0; i < left->n_office; i++) {
+        holdings_note_office(l, left->office[i]);
+    }
+}
+
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response)
 {
     struct holdings *h = l->holdings;
@@ -161,6 +187,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
         lookup_add(
             l, &h->lookup, LOOKUP_KEY(RECORDS, copy->records[i]->person, 0), copy->records[i]);
     }
+    note_left_to_head(l, copy->left_to_head);
     l->today = civil_day_exists(copy->today) ? copy->today : l->today;
     h->last_load = h->index == 0 ? copy->last_load : h->last_load;
     h->index = copy->index;
@@ -320,6 +347,33 @@ static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role)
 {
     return has_role(l, person, (uint32_t)role, UINT32_MAX);
+}
+
+bool holdings_is_head(const struct lists *l, uint64_t person)
+{
+    return has_role(l, person, ROLE_OF(HEAD), l->today);
+}
+
+void holdings_note_office(struct lists *l, uint64_t person)
+{
+    lookup_add(l, &l->holdings->lookup, LOOKUP_KEY(OFFICE, person, 0), l->holdings);
+}
+
+bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e)
+{
+    switch (l->holdings->is_protected ? (int)e->kind_case : 0) {
+    case EVENT_KIND(ROLE_GRANTED):
+        return true;
+    case EVENT_KIND(PERSON_UPDATED):
+        return (e->person_updated->surname_part | e->person_updated->given_name_part |
+                   e->person_updated->patronymic_part) != 0 &&
+            holdings_all(l, MARKED, holdings_kept_id(l, e->person_updated->person), 0) != NULL;
+    case EVENT_KIND(GUARDIAN_LINKED):
+        return holdings_all(l, OFFICE, holdings_kept_id(l, e->guardian_linked->guardian), 0) !=
+            NULL;
+    default:
+        return false;
+    }
 }
 
 bool holdings_had_role(const struct lists *l, uint64_t person)

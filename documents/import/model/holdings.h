@@ -35,6 +35,7 @@ struct holdings {
     bool is_whole;
     uint64_t index;
     uint32_t level;
+    bool is_protected;
     /* Of the first answer, since the later ones may show only a part of a newer load. */
     ProtobufCBinaryData last_load;
     const held_fact **facts; /* All of them. */
@@ -82,6 +83,12 @@ const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id);
 uint64_t holdings_kept_id(const struct lists *l, uint64_t id);
 /* Whether the person has the role today, or will get it. */
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
+/* Whether the person is the head today, and not only an acting one. */
+bool holdings_is_head(const struct lists *l, uint64_t person);
+/* Whether the protection leaves this event, and its void, to the head herself. */
+bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e);
+/* For that: the person is of the office, or the plan makes him so. */
+void holdings_note_office(struct lists *l, uint64_t person);
 /* Whether a role was ever granted to the person, also by a load that was taken back. */
 bool holdings_had_role(const struct lists *l, uint64_t person);
 /* Somebody who has the role today: `wanted` if that person does. 0: nobody has it. */

@@ -75,6 +75,11 @@ struct planned *plan_void(struct lists *l, struct place place, const held_fact *
 
 bool plan_may(const struct lists *l, enum plan_rank rank)
 {
+    if (rank == RANK_HEAD_HERSELF) {
+        return l->options.person == 0
+            ? holdings_is_head(l, holdings_holder(l, ROLE_OF(HEAD), l->plan->head))
+            : l->options.role == ROLE_OF(HEAD) && holdings_is_head(l, l->options.person);
+    }
     if (l->options.person == 0) {
         return l->options.founds || rank != RANK_FOUNDER;
     }
@@ -86,9 +91,15 @@ bool plan_may(const struct lists *l, enum plan_rank rank)
 bool plan_add(struct lists *l, struct planned *item)
 {
     struct list_plan *plan = l->plan;
+    if (item->rank != RANK_FOUNDER && holdings_is_left_to_head(l, item->event)) {
+        item->rank = RANK_HEAD_HERSELF;
+    }
     if (!plan_may(l, item->rank)) {
         plan->withheld[item->thing]++;
         return false;
+    }
+    if (item->event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
+        holdings_note_office(l, item->event->role_granted->person);
     }
     if (l->options.founds && item->rank != RANK_FOUNDER) {
         return true; /* The rest of the file is only checked. */

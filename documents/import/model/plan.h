@@ -30,7 +30,7 @@ enum plan_thing { PLAN_THINGS(PLAN_THING) THING_COUNT };
 #undef PLAN_THING
 
 /* Who may record an event. Each may record what those before may, but for the founder. */
-enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_FOUNDER };
+enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_HEAD_HERSELF, RANK_FOUNDER };
 
 enum { PLANNED_PARTS_MAX = 4 };
 
