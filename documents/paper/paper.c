@@ -288,6 +288,7 @@ static int register_paper(struct paper *paper)
     draft->events = events;
     draft->n_events = paper->document_count;
     request->draft = draft;
+    request->session = paper->options.session;
     request->check_only = paper->options.kind == PAPER_SHEET && !paper->is_revision_known;
     return job_call(paper, "Append", request, take_registered);
 }

@@ -36,6 +36,7 @@ struct paper_options {
     uint32_t day;    /* Any day of the diary's week, or of the period. 0: today. */
     int64_t now_ms;  /* Since 1970 UTC. */
     uint64_t school, person;
+    uint64_t session; /* For AppendRequest. */
     Zhurnal__V1__Role role;
     uint64_t as_of; /* Pages and diaries as they stood when this index had been applied. 0: now. */
     bool is_registered;

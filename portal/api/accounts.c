@@ -329,6 +329,7 @@ struct change {
     char login[KEYS_SECRET_MAX + 1];
     char secret[KEYS_SECRET_MAX + 1];
     struct credential_entry entry;
+    uint64_t session;
     uint8_t *hash_out;
     bool is_hashed;
     nodes_cb done;
@@ -380,6 +381,7 @@ static void on_hashed(uv_work_t *work, int status)
         if (change->hash_out != NULL) {
             sha256_of(bytes_of(sealed, strlen(sealed)), change->hash_out);
         }
+        change->entry.builder.request.session = change->session;
         nodes_append(
             change->portal->cluster, &change->entry.builder.request.base, on_recorded, change);
     } else {
@@ -446,6 +448,7 @@ void accounts_set(
         .secret = own->secret,
         .one_time = change->one_time,
         .expires_ms = change->expires_ms};
+    own->session = change->session;
     own->hash_out = change->credential;
     own->done = done;
     own->arg = arg;

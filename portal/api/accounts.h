@@ -49,8 +49,9 @@ size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE])
 /* ---- a new password or code ---- */
 
 struct accounts_change {
-    uint64_t actor;  /* The person who sets it. */
-    uint64_t person; /* The person who signs in by it. */
+    uint64_t actor;   /* The person who sets it. */
+    uint64_t session; /* The actor's. */
+    uint64_t person;  /* The person who signs in by it. */
     const char *login, *secret;
     bool one_time;
     int64_t expires_ms; /* 0: never. */

@@ -4,6 +4,7 @@
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
 #include "portal/api/watch.h"
+#include "portal/sign_ins/sign_in_entry.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include <zhurnal/v1/act.pb-c.h>
@@ -101,7 +102,9 @@ int calls_translate(const struct calls_method *method, struct bytes json,
     }
     ProtobufCMessage *acts = *request;
     if (acts->descriptor == &zhurnal__v1__append_request__descriptor) {
-        Zhurnal__V1__Draft *draft = ((Zhurnal__V1__AppendRequest *)acts)->draft;
+        Zhurnal__V1__AppendRequest *append = (Zhurnal__V1__AppendRequest *)acts;
+        Zhurnal__V1__Draft *draft = append->draft;
+        append->session = session->id; /* Whatever the browser has said. */
         if (draft == NULL) {
             return error_set(err, STATUS_INVALID, "draft is missing");
         }
@@ -213,6 +216,7 @@ void calls_take(struct portal *portal, struct http_request *request,
                 .retry_after_s = RETRY_S});
         return;
     }
+    sign_in_entry_begin(portal->cluster, &portal->sessions, session);
     arena_init(&arena, ARENA_LIMIT);
     int status = calls_translate(&method, request->body, session, &arena, &message, &err);
     if (status == STATUS_UNAUTHENTICATED) {

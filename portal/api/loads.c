@@ -22,6 +22,7 @@ struct load {
     struct load_work work;
     uint64_t index; /* What is read is at least as new; then the index of the last entry. */
     size_t recorded;
+    uint64_t session;
     bool is_over;
 };
 
@@ -135,6 +136,7 @@ static void record_next(struct load *load)
         return;
     }
     const struct lists_entry *entry = lists_entry(load->work.lists, load->recorded);
+    entry->request->session = load->session;
     nodes_append(load->portal->cluster, &entry->request->base, on_recorded, load);
 }
 
@@ -332,6 +334,7 @@ void loads_take(struct portal *portal, struct http_request *request)
     } else {
         load->work.options.school = session->school;
         load->work.options.person = session->person;
+        load->session = session->id;
         load->work.options.now_ms = signin_now_ms();
         nodes_newest(portal->cluster, on_newest, load);
     }

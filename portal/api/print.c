@@ -202,6 +202,7 @@ void print_take(struct portal *portal, struct http_request *request)
         print->options.now_ms = signin_now_ms();
         print->options.school = session->school;
         print->options.person = session->person;
+        print->options.session = session->id;
         print->paper = paper_create(&print->options);
         refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
     }

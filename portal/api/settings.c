@@ -83,6 +83,7 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
 static void renew(struct renewal *renewal)
 {
     const struct accounts_change change = {.actor = renewal->of.person,
+        .session = renewal->of.id,
         .person = renewal->of.person,
         .login = renewal->login,
         .secret = renewal->secret,
@@ -241,6 +242,7 @@ void settings_take_code(struct portal *portal, struct http_request *request)
         snprintf(issue->login, sizeof issue->login, "%s", login);
         keys_make_code(issue->code);
         const struct accounts_change change = {.actor = session->person,
+            .session = session->id,
             .person = strtoull(person, NULL, DECIMAL),
             .login = login,
             .secret = issue->code,

@@ -10,6 +10,7 @@
 #include "portal/api/sign_out.h"
 #include "portal/auth/device_token.h"
 #include "portal/http/body.h"
+#include "portal/sign_ins/sign_in_entry.h"
 
 #include <jansson.h>
 
@@ -185,6 +186,10 @@ static void let_in(struct entrance *entrance)
     const struct accounts_found *found = &entrance->found;
     char mark[KEYS_MARK_SIZE];
     uint8_t login[KEYS_LOGIN_SIZE];
+    keys_login(&portal->keys, portal->config.school, entrance->session.login, login);
+    entrance->session.browser =
+        keys_browser_of(&portal->keys, login, cookies_get(portal, entrance->request, COOKIE_MARK));
+    entrance->session.is_unrecorded = found->level >= SIGN_IN_ENTRY_LEVEL;
     entrance->session.person = found->person;
     entrance->session.needs_password =
         (found->one_time || found->by_mail) && !entrance->session.by_proxy;
@@ -201,9 +206,9 @@ static void let_in(struct entrance *entrance)
         refuse(entrance->request, GRPC_RESOURCE_EXHAUSTED, NULL);
         return;
     }
-    keys_login(&portal->keys, session->school, session->login, login);
-    keys_mark(&portal->keys, login, session->id, mark);
+    keys_mark(&portal->keys, login, session->browser, mark);
     cookies_set(portal, entrance->request, COOKIE_MARK, mark, YEAR_S);
+    sign_in_entry_begin(portal->cluster, &portal->sessions, session);
     signin_answer(portal, entrance->request, session);
 }
 

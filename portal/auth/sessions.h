@@ -17,7 +17,7 @@
 enum {
     SESSION_TOKEN_SIZE = 44, /* 32 random bytes in base64, with the NUL. */
     SESSION_LOGIN_SIZE = 100,
-    SESSION_AGENT_SIZE = 120,
+    SESSION_AGENT_SIZE = 200,
     SESSION_ADDRESS_SIZE = 46,
     SESSION_IDLE_MS = 12 * 3600 * 1000, /* It ends when nothing came for so long. */
     SESSION_ISSUER_SIZE = 16,
@@ -35,6 +35,8 @@ struct portal_session {
     char login[SESSION_LOGIN_SIZE];
     char agent[SESSION_AGENT_SIZE]; /* The browser, as it calls itself. */
     char address[SESSION_ADDRESS_SIZE];
+    uint64_t browser;   /* The number in the browser's mark (keys_mark()). Known after sign-in. */
+    bool is_unrecorded; /* The journal may lack its SessionBegun (sign_in_entry.h). */
     /* Signed in by a one-time code: may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */

@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "base/hex.h"
 #include "base/integer.h"
+#include "base/uuid.h"
 
 #include <sodium.h>
 
@@ -301,17 +302,30 @@ void keys_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], ui
     rest[base64_encode(bytes_of(mac, sizeof mac), rest)] = '\0';
 }
 
-bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark)
+static uint64_t number_of_mark(const char *mark)
 {
     enum { HEX = 16 };
     char browser[BROWSER_DIGITS + 1] = "";
+    memcpy(browser, mark, BROWSER_DIGITS);
+    return strtoull(browser, NULL, HEX);
+}
+
+bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark)
+{
     char right[KEYS_MARK_SIZE];
     if (strlen(mark) != KEYS_MARK_SIZE - 1) {
         return false;
     }
-    memcpy(browser, mark, BROWSER_DIGITS);
-    keys_mark(keys, login, strtoull(browser, NULL, HEX), right);
+    keys_mark(keys, login, number_of_mark(mark), right);
     return sodium_memcmp(right, mark, sizeof right) == 0;
+}
+
+uint64_t keys_browser_of(
+    const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark)
+{
+    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal takes no larger one. */
+    uint64_t known = mark != NULL && keys_is_mark(keys, login, mark) ? number_of_mark(mark) : 0;
+    return known != 0 && known <= id_max ? known : random_id() % id_max + 1;
 }
 
 void keys_address_code(const struct keys *keys, const struct keys_owner *owner, unsigned channel,

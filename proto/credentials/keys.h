@@ -112,5 +112,8 @@ void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint
 void keys_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], uint64_t browser,
     char mark[KEYS_MARK_SIZE]);
 bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark);
+/* The number in a right mark, or else a new one. mark may be NULL. */
+uint64_t keys_browser_of(
+    const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark);
 
 #endif
