@@ -72,6 +72,14 @@ const {open, run, settled} = require('./lib.js');
 			await school.sends(head, () => head.click('.talks li:has-text("5А") >> text=Снять'));
 			assert.deepEqual(await head.locator('.talks b').allTextContents(), ['6А, Математика']);
 		},
+		async 'a teacher answers a remark on «Сегодня»'() {
+			await go(teacher, 'today');
+			await school.reload(teacher);
+			await teacher.fill('[aria-label="Ответ завучу"]', 'Темы внесены');
+			await school.sends(teacher, () => teacher.keyboard.press('Enter'));
+			await school.reload(teacher);
+			await teacher.waitForSelector('text=Вы ответили: «Темы внесены»');
+		},
 		async 'a class teacher reads the former class'() {
 			const leader = await visit('class-teacher');
 			await go(leader, 'today');

@@ -309,7 +309,7 @@ function stateOf(l) {
 function remark(r) {
 	const item = h('li.remark'),
 		text = words(500, {'aria-label': 'Ответ завучу', placeholder: 'Ответ завучу'});
-	const build = () => ['Ответ на замечание', {remarkAnswered: {remark: r.remark, textPart: about(me.person, text.value)}}];
+	const build = () => ['Ответ на замечание', {remarkAnswered: {remark: r.remark, textPart: store.about(me.person, text.value)}}];
 	const then = () => {
 		r.answers = [{text: text.value.trim()}];
 		draw();
