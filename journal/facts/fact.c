@@ -64,3 +64,20 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
         return false; /* Any number may be in force; or the latest one holds. */
     }
 }
+
+size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, uint64_t last_index)
+{
+    if (kind == ROW_BLOCKS || fact_row_is_single(kind)) {
+        return count;
+    }
+    size_t left = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].gone_index > last_index) {
+            list[i].gone_index = list[i].gone_event = 0;
+        }
+        if (list[i].index <= last_index) {
+            memmove(&list[left++], &list[i], sizeof *list);
+        }
+    }
+    return left;
+}

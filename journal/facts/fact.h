@@ -401,6 +401,10 @@ static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
                       : fact->index <= index && (fact->gone_index == 0 || fact->gone_index > index);
 }
 
+/* Undoes what the entries after last_index have done to the facts of a row, and returns how many
+ * are left. Blocks stay as they are, and so does a single row, which has forgotten its past. */
+size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, uint64_t last_index);
+
 static inline bool fact_row_equals(const struct fact_row *a, const struct fact_row *b)
 {
     return a->a == b->a && a->b == b->b && a->kind == b->kind && a->school == b->school;

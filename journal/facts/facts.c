@@ -101,14 +101,18 @@ static struct fact *take_list(struct facts *facts, struct arena *arena, struct b
     return list;
 }
 
-/* The facts of a stored row. NULL: txn has failed. */
-static struct fact *read_row(
-    struct facts *facts, struct arena *arena, const struct fact_row *row, struct bytes packed)
+/* The facts of a stored row. NULL: txn has failed, and *count is 0. */
+static struct fact *read_row(struct facts *facts, struct arena *arena, const struct fact_row *row,
+    struct bytes packed, size_t *count)
 {
     struct fact *list = take_list(facts, arena, packed);
     if (list != NULL && !packed_read(row, packed, list)) {
         checked_fail(facts->txn, facts->table);
-        return NULL;
+        list = NULL;
+    }
+    *count = list != NULL ? packed_count(packed) : 0;
+    if (facts->last_index != 0) {
+        *count = fact_cut_row(row->kind, list, *count, facts->last_index);
     }
     return list;
 }
@@ -248,17 +252,19 @@ static void load(
     const struct fact_row *row = &loaded->row;
     struct row_cache *kept = kept_of(facts, row->kind);
     struct bytes value;
+    size_t count = 0;
     if (kept != NULL && row_cache_find(kept, row, &value)) {
         loaded->list = take_list(facts, arena, value);
+        count = loaded->list != NULL ? packed_count(value) : 0;
         loaded->packed = packed_facts(value);
     } else if (get_row(facts, row, &value)) {
-        loaded->list = read_row(facts, arena, row, value);
+        loaded->list = read_row(facts, arena, row, value, &count);
         if (kept != NULL &&
             (only_beginning || (row->kind != ROW_PERSON && row->kind != ROW_CLASS))) {
             row_cache_put(kept, row, value);
         }
     }
-    loaded->capacity = loaded->count = loaded->list != NULL ? (uint32_t)packed_count(value) : 0;
+    loaded->capacity = loaded->count = (uint32_t)count;
     if (facts->table.rows != NULL) {
         note_read(facts, loaded);
     }
@@ -414,7 +420,7 @@ bool facts_scan(
     }
     struct arena_start start;
     arena_init_in(&arena, SIZE_MAX, &start);
-    struct fact *list = read_row(facts, &arena, &row, value);
+    struct fact *list = read_row(facts, &arena, &row, value, &count);
     bool ok = list != NULL;
     if (ok && merges_concern(facts, kind)) {
         count = merges_rename_all(facts, list, count);
@@ -655,9 +661,10 @@ bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row)
 
 bool facts_walk_read(struct facts_walk *walk, struct fact_list *list)
 {
-    const struct fact *copy = read_row(walk->facts, walk->facts->arena, &walk->row, walk->value);
-    *list = (struct fact_list){.at = copy, .count = copy != NULL ? packed_count(walk->value) : 0};
-    if (copy != NULL && !walk->as_stored && merges_concern(walk->facts, walk->row.kind)) {
+    const struct fact *copy =
+        read_row(walk->facts, walk->facts->arena, &walk->row, walk->value, &list->count);
+    list->at = copy;
+    if (list->count > 0 && !walk->as_stored && merges_concern(walk->facts, walk->row.kind)) {
         *list = merges_show(walk->facts, &walk->row, *list);
     }
     return copy != NULL;
@@ -666,7 +673,11 @@ bool facts_walk_read(struct facts_walk *walk, struct fact_list *list)
 bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_list *list)
 {
     if (!walk->is_of_merged || walk->as_stored) {
-        return step(walk, row) && facts_walk_read(walk, list);
+        bool is_read;
+        do { /* A row that was made after last_index is not there. */
+            is_read = step(walk, row) && facts_walk_read(walk, list);
+        } while (is_read && list->count == 0 && walk->facts->last_index != 0);
+        return is_read;
     }
     if (!merges_next_row(walk->facts, &walk->row)) {
         return false;

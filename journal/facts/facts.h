@@ -56,6 +56,9 @@ struct facts {
     uint64_t school;
     /* For readers of the past: people.h answers as the journal stood at this index. 0: now. */
     uint64_t as_of;
+    /* For the same readers: rows are given as they were after this index, so no code that reads
+     * them can see a later entry. Blocks are those of now all the same. 0: all is given. */
+    uint64_t last_index;
     /* For an entry before feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
     bool until_level_9;  /* The same for an entry before feature level 10. */

@@ -108,6 +108,7 @@ static void renew_brief(struct export *e)
     arena_reset(&e->brief_arena);
     source_init(&e->brief, e->answer->reader, facts->school, facts->as_of, &e->brief_arena);
     e->brief.facts.merges.as_of = facts->merges.as_of;
+    e->brief.facts.last_index = facts->last_index;
 }
 
 static bool read_event(
@@ -282,7 +283,7 @@ int reads_export_person(struct reading *reading, const void *request, void *repl
     struct facts *facts = &reading->source.facts;
     uint64_t guardian;
     /* At an earlier index, a merge that was a mistake would give the records of another child. */
-    facts->merges.as_of = 0;
+    facts->merges.as_of = facts->last_index = 0;
     int status = check_rights(reading, asked, &guardian);
     if (status != STATUS_OK) {
         return status;

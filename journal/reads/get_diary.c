@@ -271,18 +271,6 @@ static int check_pupil(struct reading *reading, uint64_t pupil)
         pupil, reading->source.facts.school);
 }
 
-/* As of a past index the diary may hold the marks of an id that is another child's again today. */
-static bool may_read(struct reading *reading, uint64_t pupil)
-{
-    const struct merges_ids ids = merges_ids_of(&reading->source.facts, pupil);
-    bool may = true;
-    for (size_t i = 0; may && i < ids.count; i++) {
-        may = read_rights_to_person(
-            &reading->access, READ_RIGHTS_DIARY, merges_kept(reading->access.facts, ids.at[i]));
-    }
-    return may;
-}
-
 int reads_get_diary(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetDiaryRequest *asked = request;
@@ -293,7 +281,7 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
         .reply = reply};
     struct period_list periods = {0};
     struct page_list pages = {0};
-    if (!may_read(reading, d.pupil)) {
+    if (!reading_may_read_person(reading, READ_RIGHTS_DIARY, d.pupil)) {
         return reading_refuse(reading);
     }
     int status = check_pupil(reading, d.pupil);

@@ -280,7 +280,7 @@ int reads_get_report_card(struct reading *reading, const void *request, void *re
     r.pupil = merges_kept(&r.source->facts, r.asked->pupil);
     find_class(&r, access->today);
     /* A class teacher still prints for a pupil who has left her class. */
-    if (!read_rights_to_person(access, READ_RIGHTS_DIARY, r.pupil) &&
+    if (!reading_may_read_person(reading, READ_RIGHTS_DIARY, r.pupil) &&
         !read_rights_to_class(access, r.reply->class_id)) {
         return reading_refuse(reading);
     }

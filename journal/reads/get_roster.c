@@ -450,6 +450,7 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
             reading->err, STATUS_INVALID, "this is no token of GetRoster: begin without one");
     }
     a.out->level = journal_progress(a.source->reader->views, a.source->reader->journal).level;
+    a.out->known_level = JOURNAL_LEVEL_MAX;
     a.out->today = reading->access.today;
     a.with_old_marks = asked->with_old_marks;
     a.only_year = asked->only_year;

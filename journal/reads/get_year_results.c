@@ -376,7 +376,8 @@ static bool add_pupil(struct response *r, const struct fact *formed, uint64_t pu
     struct response own = *r;
     struct bytes encoded;
     arena_init(&arena, r->source->arena->limit);
-    source_init(&reading.source, r->source->reader, r->source->facts.school, 0, &arena);
+    source_init(&reading.source, r->source->reader, r->source->facts.school, r->source->facts.as_of,
+        &arena);
     own.source = &reading.source;
     own.year.reading = &reading;
     bool ok = read_pupil(&own, formed, pupil, &row);
@@ -469,7 +470,7 @@ int reads_get_year_results(struct reading *reading, const void *request, void *r
     const bool is_of_school = asked->pupil == 0 && asked->class_id == 0;
     r.own_pages = !read_rights_to_all(access, READ_RIGHTS_CLASS) &&
         (asked->class_id == 0 || !read_rights_to_class(access, asked->class_id)) &&
-        (asked->pupil == 0 || !read_rights_to_person(access, READ_RIGHTS_DIARY, asked->pupil));
+        (asked->pupil == 0 || !reading_may_read_person(reading, READ_RIGHTS_DIARY, asked->pupil));
     if (r.own_pages && (!is_of_school || !read_rights_to_anything(access, READ_RIGHTS_PAGE))) {
         return reading_refuse(reading);
     }

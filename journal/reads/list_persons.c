@@ -47,7 +47,7 @@ static bool read_grants(struct reading *reading, Zhurnal__V1__Person *person, ui
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     bool ok = true;
     actor.person = person->person;
-    read_rights_init(&theirs, reading->access.facts, &actor, false, day);
+    read_rights_init(&theirs, &reading->source.facts, &actor, false, day);
     for (size_t i = 0; ok && i < theirs.count; i++) {
         uint64_t pupil = theirs.grants[i]->pupil;
         ok = (pupil != 0 && !read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) ||
@@ -98,7 +98,7 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
 {
     struct source_name name;
     bool ok = true;
-    if (read_rights_to_private(&reading->access, person->person)) {
+    if (reading_may_read_private(reading, person->person)) {
         const struct merges_ids ids = merges_ids_of(&reading->source.facts, person->person);
         source_name_of(&reading->source, person->person, &name);
         person->birth_date = source_text(&reading->source, name.birth_date);
@@ -108,7 +108,7 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
         }
     }
     if (read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
-        const struct fact *set = accounts_of_person(reading->access.facts, person->person);
+        const struct fact *set = accounts_of_person(&reading->source.facts, person->person);
         person->has_password =
             set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
     }
@@ -120,15 +120,15 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
 /* Whom the pupil's family writes to. */
 static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct quote_list *facts)
 {
-    struct facts *now = reading->access.facts;
-    const struct fact *enrolled = people_enrolment(now, pupil, reading->access.today);
+    struct facts *known = &reading->source.facts;
+    const struct fact *enrolled = people_enrolment(known, pupil, reading->access.today);
     uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
-    const struct fact_list list = facts_of(now, ROW_CLASS, class_id, 0);
+    const struct fact_list list = facts_of(known, ROW_CLASS, class_id, 0);
     bool ok = true;
     for (size_t i = 0; ok && class_id != 0 && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         const struct fact *held = fact->kind == KIND(CLASS_TEACHER_ASSIGNED)
-            ? people_class_teacher(now, fact->post.person, class_id, reading->access.today)
+            ? people_class_teacher(known, fact->post.person, class_id, reading->access.today)
             : NULL;
         if (held != NULL && held->index == fact->index && held->event == fact->event) {
             Zhurnal__V1__Fact *quote = quote_fact(&reading->source, fact, false);
@@ -200,7 +200,7 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
     struct source *source = &reading->source;
     const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
     const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
-    return !read_rights_to_private(&reading->access, person) ||
+    return !reading_may_read_private(reading, person) ||
         (quote_kinds(source, pupil, kinds, COUNT(kinds), true, facts) &&
             quote_left_groups(source, pupil, facts) &&
             quote_kinds(source, row, kinds, COUNT(kinds), true, facts) &&
@@ -218,7 +218,7 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     Zhurnal__V1__GetPersonResponse *out = reply;
     uint64_t id = merges_kept(&reading->source.facts, asked->person);
     struct quote_list facts = {0};
-    if (!read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, id)) {
+    if (!reading_may_read_person(reading, READ_RIGHTS_ROSTER, id)) {
         return reading_refuse(reading);
     }
     const struct fact_list row = facts_of(&reading->source.facts, ROW_PERSON, id, 0);
@@ -233,7 +233,7 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
         read_grants(reading, out->person, reading->access.today) &&
         quote_person(reading, id, &facts) &&
-        (!read_rights_to_private(&reading->access, id) || quote_class_teacher(reading, id, &facts));
+        (!reading_may_read_private(reading, id) || quote_class_teacher(reading, id, &facts));
     out->facts = facts.at;
     out->n_facts = facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);
@@ -320,7 +320,7 @@ static bool add_pupil(struct listing *l, uint64_t pupil)
     for (size_t i = 0; ok && i < list.count; i++) {
         uint64_t guardian = list.at[i].guardian.guardian;
         if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
-            people_guardian(l->reading->access.facts, guardian, pupil, l->day) != NULL) {
+            people_guardian(&l->source->facts, guardian, pupil, l->day) != NULL) {
             ok = add_person(l, guardian);
         }
     }

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
 
 #include <assert.h>
@@ -81,6 +82,28 @@ int reading_refuse(struct reading *reading)
 {
     return error_set(reading->err, STATUS_DENIED,
         "the journal does not let this person read it: GetAccess lists what the person may read");
+}
+
+bool reading_may_read_person(struct reading *reading, enum read_rights_thing thing, uint64_t person)
+{
+    const struct merges_ids ids = merges_ids_of(&reading->source.facts, person);
+    bool may = true;
+    for (size_t i = 0; may && i < ids.count; i++) {
+        may = read_rights_to_person(
+            &reading->access, thing, merges_kept(reading->access.facts, ids.at[i]));
+    }
+    return may;
+}
+
+bool reading_may_read_private(struct reading *reading, uint64_t person)
+{
+    const struct merges_ids ids = merges_ids_of(&reading->source.facts, person);
+    bool may = true;
+    for (size_t i = 0; may && i < ids.count; i++) {
+        may =
+            read_rights_to_private(&reading->access, merges_kept(reading->access.facts, ids.at[i]));
+    }
+    return may;
 }
 
 int reading_no_memory(struct reading *reading)

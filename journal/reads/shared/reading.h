@@ -49,6 +49,12 @@ int reading_answer(const struct journal_reader *reader, const struct reading_cal
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err);
 
+/* As read_rights_to_person() and read_rights_to_private(), for each id that is this person in the
+ * answer. As of a past index it may hold the records of an id that is another child's again. */
+bool reading_may_read_person(
+    struct reading *reading, enum read_rights_thing thing, uint64_t person);
+bool reading_may_read_private(struct reading *reading, uint64_t person);
+
 /* ---- for the calls; each returns its status ---- */
 
 /* The journal does not let the actor read this. Says nothing about whether it exists. */

@@ -36,7 +36,7 @@ void source_init(struct source *source, const struct journal_reader *reader, uin
 {
     *source = (struct source){.reader = reader, .arena = arena};
     facts_init(&source->facts, reader->views, reader->journal->facts, arena, school);
-    source->facts.as_of = source->facts.merges.as_of = as_of;
+    source->facts.as_of = source->facts.last_index = source->facts.merges.as_of = as_of;
 }
 
 int source_status(const struct source *source)
@@ -89,8 +89,7 @@ const struct fact *source_latest(
  */
 static bool uses_cache(const struct source *source, const struct cache_key *key)
 {
-    return source->facts.as_of == 0 || key->kind == CACHE_ENTRY_ID || key->kind == CACHE_TEXTS ||
-        key->kind == CACHE_WORKS;
+    return source->facts.as_of == 0 || key->kind == CACHE_ENTRY_ID || key->kind == CACHE_TEXTS;
 }
 
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part)
@@ -106,6 +105,7 @@ void source_begin_part(struct source *part, const struct source *source, struct 
 {
     source_init(part, source->reader, source->facts.school, source->facts.as_of, source->arena);
     part->facts.merges.as_of = source->facts.merges.as_of;
+    part->facts.last_index = source->facts.last_index;
     part->facts.table.rows = rows;
     part->is_shared = true;
 }
