@@ -1,17 +1,16 @@
-/* Schools record random events of all kinds, with corrections, voids, merges and absurd values, at
- * all feature levels. Applying, reading and reporting must hit no assertion, and must stay within
- * bounds. An event is a changed copy of its example in rights_events.json, or of an accepted one.
+/* Random schools (random_school.h) are applied, read and reported. That must hit no assertion, and
+ * must stay within bounds. A read as of an index must give what it gave at that index.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school, and ZHURNAL_TRACE=1 prints each step. */
-#include "base/civil_day.h"
 #include "journal/entry/kind.h"
-#include "journal/entry/submission.h"
+#include "journal/erasure/blocks.h"
 #include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
+#include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "tests/lib/environment.h"
-#include "tests/lib/random_fields.h"
+#include "tests/lib/random_school.h"
 #include "tests/lib/read_calls.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -19,63 +18,18 @@
 #include <ftw.h>
 #include <inttypes.h>
 #include <stdlib.h>
-#include <sys/time.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum {
     SCHOOLS = 6,
     MORE_SCHOOLS_MAX = 20, /* Until each event was accepted, and each call answered. */
-    ROUNDS = 4,
-    ENTRIES_IN_ROUND = 250,
-    ATTEMPTS = 6, /* For one event, until the rules accept it. */
-    SET_UP_EVENTS_MAX = 100,
     READS_IN_ROUND = 300,
-    KINDS_MAX = 1024,
-    ARENA_LIMIT = 64 << 20,
     DISK_MAX = 40 << 20, /* For the views, which reserve 32 MiB, and the tables of reports. */
-    STEP_CPU_S = 20,     /* A step takes milliseconds. This only ends one that runs away. */
 };
 
-struct recorded {
-    Zhurnal__V1__Event *event;
-    struct rules_event ref;
-    uint64_t index, person;
-    unsigned by; /* The number of a bit of enum event_by. */
-};
-
-struct random_school {
-    struct rules_fixture *f;
-    struct random_fields fields;
-    struct arena arena;
-    struct recorded accepted[SET_UP_EVENTS_MAX + ROUNDS * ENTRIES_IN_ROUND];
-    unsigned count;
-    unsigned round, first_rounds[KINDS_MAX]; /* By the number of the example. */
-    bool has_kind[KINDS_MAX];
-    uint32_t closed_day; /* 0: the school is open. */
-};
-
-static Zhurnal__V1__Event *examples[KINDS_MAX];
-static unsigned example_count;
-static unsigned accepted_of_kind[KINDS_MAX];
 static unsigned answers_of_call[READ_CALLS];
-static unsigned corrections;
+static unsigned answers_of_past;
 static uint64_t watched_index;
 static size_t watched_changes;
-
-/* `message` may be NULL. */
-static void begin_step(const char *name, const ProtobufCMessage *message)
-{
-    char *text = NULL;
-    assert_int_equal(
-        setitimer(ITIMER_PROF, &(struct itimerval){.it_value.tv_sec = STEP_CPU_S}, NULL), 0);
-    if (from_environment("ZHURNAL_TRACE", 0) != 0) {
-        bool has_text = message != NULL && json_encode(message, &text, NULL) == STATUS_OK;
-        (void)fprintf(stderr, "%ld ms: %s %s\n", clock() / (CLOCKS_PER_SEC / 1000), name,
-            has_text ? text : "");
-        free(text);
-    }
-}
 
 static unsigned below(struct random_school *s, unsigned bound)
 {
@@ -87,232 +41,6 @@ static void *field_of(ProtobufCMessage *message, const char *name)
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
     return field != NULL ? (char *)message + field->offset : NULL;
-}
-
-/* ---- entries ---- */
-
-static Zhurnal__V1__Event *copy_event(struct random_school *s, const Zhurnal__V1__Event *event)
-{
-    uint8_t *packed = arena_alloc(&s->arena, protobuf_c_message_get_packed_size(&event->base) + 1);
-    const size_t size = protobuf_c_message_pack(&event->base, packed);
-    void *copy = guard_decode(event->base.descriptor, bytes_of(packed, size), &s->arena, NULL);
-    assert_non_null(copy);
-    return copy;
-}
-
-/* Mostly an accepted event of this kind, if there is one. */
-static const struct recorded *choose_accepted(struct random_school *s, int kind)
-{
-    const unsigned first = below(s, s->count + 1);
-    for (unsigned i = below(s, 8) == 0 ? s->count : 0; i < s->count; i++) {
-        const struct recorded *one = &s->accepted[(first + i) % s->count];
-        if ((int)one->event->kind_case == kind) {
-            return one;
-        }
-    }
-    return &s->accepted[first > 0 ? first - 1 : 0];
-}
-
-static void choose_actor(struct random_school *s, struct recorded *next)
-{
-    static const uint64_t usual[16] = {
-        0, HEAD, DEPUTY, TEACHER, CLASS_TEACHER, TEACHER, SECRETARY, 0, ANNA, GUARDIAN};
-    const struct event_row *row = event_table_find((uint32_t)next->event->kind_case);
-    const uint32_t allowed = row->by | ((row->flags & EVENT_IS_IMPORTED) != 0 ? BY_DEPUTY : 0);
-    do {
-        next->by = below(s, 16);
-    } while ((allowed >> next->by & 1) == 0);
-    next->person = below(s, 8) == 0 ? random_fields_id(&s->fields, "teacher") : usual[next->by];
-}
-
-/* Fills the reference of an event that names another one. */
-static void choose_reference(struct random_school *s, struct recorded *next, ProtobufCMessage *body)
-{
-    static const struct {
-        const char *field;
-        int kind, named;
-    } rows[] = {{"ref", KIND(MESSAGE_READ), KIND(MESSAGE_SENT)},
-        {"reply_to", KIND(MESSAGE_SENT), KIND(MESSAGE_SENT)},
-        {"request", KIND(REQUEST_ANSWERED), KIND(DATA_REQUESTED)},
-        {"blocked", KIND(TEXTS_ERASED), KIND(TEXTS_BLOCKED)},
-        {"ref", KIND(ENTRY_CORRECTED), KIND(HOMEWORK_SET)}, {"ref", KIND(ENTRY_VOIDED), 0}};
-    const int kind = (int)next->event->kind_case;
-    if (kind == KIND(MESSAGE_SENT)) {
-        if (below(s, 2) == 0) {
-            return;
-        }
-        next->event->message_sent->class_id = 0;
-    }
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        if (rows[i].kind == kind) {
-            const struct recorded *named = choose_accepted(s, rows[i].named);
-            *(void **)field_of(body, rows[i].field) = rules_ref(s->f->ledger.draft, &named->ref);
-        }
-    }
-}
-
-/* Chance alone seldom names what these events end or answer. */
-static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
-{
-    static const int begins[KINDS_MAX] = {[KIND(GROUP_LEFT)] = KIND(GROUP_JOINED),
-        [KIND(WRITTEN_WORK_CHECKED)] = KIND(WORK_SET),
-        [KIND(WITNESS_ENDED)] = KIND(WITNESS_RECORDED),
-        [KIND(REMARK_ANSWERED)] = KIND(INSPECTION_RECORDED),
-        [KIND(ADDRESS_RESTED)] = KIND(SUBSCRIPTION_SET),
-        [KIND(PUSH_ENDED)] = KIND(SUBSCRIPTION_SET)};
-    const struct recorded *recorded = choose_accepted(s, begins[event->kind_case]);
-    const Zhurnal__V1__Event *begun = recorded->event;
-    switch ((int)begun->kind_case == begins[event->kind_case] ? (int)event->kind_case : 0) {
-    case KIND(GROUP_LEFT):
-        event->group_left->group = begun->group_joined->group;
-        event->group_left->pupil = begun->group_joined->pupil;
-        break;
-    case KIND(WRITTEN_WORK_CHECKED):
-        event->day = begun->day;
-        event->written_work_checked->work = begun->work_set->work;
-        event->written_work_checked->finished_day = s->fields.today;
-        break;
-    case KIND(WITNESS_ENDED):
-        event->witness_ended->key = begun->witness_recorded->key;
-        break;
-    case KIND(REMARK_ANSWERED):
-        if (begun->inspection_recorded->n_remarks > 0) {
-            event->remark_answered->remark = begun->inspection_recorded->remarks[0]->remark;
-        }
-        break;
-    case KIND(PUSH_ENDED):
-        event->push_ended->person = recorded->person;
-        event->push_ended->device = begun->subscription_set->device;
-        break;
-    case KIND(ADDRESS_RESTED):
-        event->address_rested->person = recorded->person;
-        event->address_rested->channel = begun->subscription_set->channel;
-        event->address_rested->subscription_index = recorded->index;
-        break;
-    default:
-        break;
-    }
-}
-
-/* Rare kinds come in round by round. Otherwise every school would soon have no teacher and no open
- * page, and its marks would all be refused. */
-static Zhurnal__V1__Event *choose_example(struct random_school *s)
-{
-    static const int frequent[] = {KIND(ENTRY_VOIDED), KIND(LESSON_HELD), KIND(ATTENDANCE_TAKEN),
-        KIND(HOMEWORK_SET), KIND(MARK_SET), KIND(MARK_SET), KIND(WORK_SET), KIND(FINAL_MARK_SET),
-        KIND(PERSON_REGISTERED), KIND(PUPIL_ENROLLED), KIND(PERSONS_MERGED),
-        KIND(INSPECTION_RECORDED)};
-    const unsigned choice = below(s, 32);
-    for (unsigned i = 0; choice < sizeof frequent / sizeof *frequent && i < example_count; i++) {
-        if ((int)examples[i]->kind_case == frequent[choice]) {
-            return examples[i];
-        }
-    }
-    /* Kinds that this school has not accepted yet are tried more often. */
-    unsigned i = below(s, example_count);
-    while (s->first_rounds[i] > s->round ||
-        (s->has_kind[examples[i]->kind_case] && below(s, 3) != 0)) {
-        i = below(s, example_count);
-    }
-    return examples[i];
-}
-
-/* What the next event is made from. One that was recorded has a reference. */
-static struct recorded choose_model(struct random_school *s)
-{
-    Zhurnal__V1__Event *example = choose_example(s);
-    return below(s, 3) == 0 ? *choose_accepted(s, (int)example->kind_case)
-                            : (struct recorded){.event = example};
-}
-
-static struct recorded add_event(struct random_school *s, struct recorded next)
-{
-    struct school_draft *draft = s->f->ledger.draft;
-    const bool is_again = next.ref.number != 0;
-    Zhurnal__V1__Event *event = next.event = copy_event(s, next.event);
-    ProtobufCMessage *body = &event->lesson_held->base; /* All kinds share this place. */
-    if (!is_again) {
-        choose_actor(s, &next);
-        event->day = below(s, 3) == 0 ? random_fields_day(&s->fields) : s->fields.today;
-        follow_accepted(s, event);
-    }
-    /* Chance alone seldom gives a push all that it needs. */
-    if (event->kind_case == KIND(SUBSCRIPTION_SET) && below(s, 2) == 0) {
-        event->subscription_set->channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
-        event->subscription_set->session = event->subscription_set->device = 1;
-    }
-    event->replaces = is_again && below(s, 2) == 0 ? rules_ref(draft, &next.ref) : NULL;
-    event->correction_reason = (Zhurnal__V1__CorrectionReason)(event->replaces != NULL);
-    if (event->kind_case == KIND(PAGE_SIGNED_OFF)) {
-        event->page_signed_off->seen_index = s->f->ledger.last;
-    }
-    s->fields.subject = next.person;
-    random_fields_change(&s->fields, body, 3 + below(s, 8));
-    choose_reference(s, &next, body);
-    draft->events[draft->draft.n_events++] = event;
-    return next;
-}
-
-/* The first release did not check the form of a request. */
-static bool would_be_recorded(struct random_school *s)
-{
-    struct school_entry entry = {0};
-    struct submission submission;
-    struct error err;
-    draft_end(s->f->ledger.draft, &entry);
-    arena_reset(&s->f->arena);
-    return (s->f->ledger.level == 1 ? submission_decode : submission_parse)(
-               entry.request, &s->f->arena, &submission, &err) == STATUS_OK;
-}
-
-/* No accepted entry has anything of a lesson after the school's last day. */
-static void follow_closing(struct random_school *s, const struct school_draft *draft)
-{
-    for (size_t i = 0; i < draft->draft.n_events; i++) {
-        const Zhurnal__V1__Event *event = draft->events[i];
-        const int kind = (int)event->kind_case;
-        if (kind == KIND(SCHOOL_CLOSED) || kind == KIND(SCHOOL_REOPENED)) {
-            s->closed_day = kind == KIND(SCHOOL_CLOSED) ? event->day : 0;
-        } else if (s->closed_day != 0 &&
-            (kind == KIND(LESSON_HELD) || kind == KIND(MARK_SET) || kind == KIND(WORK_SET) ||
-                kind == KIND(ATTENDANCE_TAKEN) || kind == KIND(HOMEWORK_SET))) {
-            assert_in_range(event->day, 0, s->closed_day);
-        }
-    }
-}
-
-static void record_entry(struct random_school *s, const struct recorded *model)
-{
-    static const Zhurnal__V1__Principal *const certificates[] = {
-        &ledger_founder, &ledger_operator, &ledger_node};
-    struct school_draft *draft = ledger_begin(&s->f->ledger, s->fields.today);
-    struct recorded next = add_event(s, *model);
-    while (below(s, 8) == 0) {
-        (void)add_event(s, choose_model(s));
-    }
-    const bool is_person = next.by <= ROLE(SYSTEM);
-    if (is_person) {
-        draft_set_actor(draft, next.person, (Zhurnal__V1__Role)next.by);
-    }
-    if ((event_table_find((uint32_t)next.event->kind_case)->flags & EVENT_IS_OF_CLUSTER) != 0) {
-        draft->draft.school = 0;
-    }
-    if (!would_be_recorded(s)) {
-        return;
-    }
-    begin_step("entry", &draft->draft.base);
-    if (rules_end_as(
-            s->f, is_person ? &ledger_front_end : certificates[next.by - ROLE(SYSTEM) - 1]) == 0) {
-        begin_step("accepted", NULL);
-        follow_closing(s, draft);
-        accepted_of_kind[next.event->kind_case]++;
-        s->has_kind[next.event->kind_case] = true;
-        corrections += next.event->replaces != NULL;
-        next.event = copy_event(s, next.event);
-        next.ref = rules_event(s->f, 1);
-        next.index = s->f->ledger.last;
-        s->accepted[s->count++] = next;
-    }
 }
 
 /* ---- reads and reports ---- */
@@ -338,9 +66,9 @@ static bool read_randomly(struct random_school *s, reading_cb reading,
         *(void **)field_of(request, "actor") = &memory->actor;
     }
     if (field_of(request, "ref") != NULL) {
-        *(void **)field_of(request, "ref") = rules_ref(memory, &choose_accepted(s, 0)->ref);
+        *(void **)field_of(request, "ref") = rules_ref(memory, &random_school_choose(s, 0)->ref);
     }
-    const Zhurnal__V1__Event *set = choose_accepted(s, KIND(CREDENTIAL_SET))->event;
+    const Zhurnal__V1__Event *set = random_school_choose(s, KIND(CREDENTIAL_SET))->event;
     if (field_of(request, "login_hmac") != NULL && set->kind_case == KIND(CREDENTIAL_SET)) {
         *(ProtobufCBinaryData *)field_of(request, "login_hmac") = set->credential_set->login_hmac;
     }
@@ -349,7 +77,7 @@ static bool read_randomly(struct random_school *s, reading_cb reading,
     const ProtobufCMessage *reply;
     struct arena arena;
     struct error err = {0};
-    begin_step(request->descriptor->short_name, request);
+    random_school_begin_step(request->descriptor->short_name, request);
     arena_init(&arena, READING_ARENA_LIMIT);
     const int status = ledger_read(&s->f->ledger, &s->f->journal, &call, &arena, &reply, &err);
     arena_reset(&arena);
@@ -390,7 +118,7 @@ static void run_report(struct random_school *s, const struct report *report)
         used +=
             snprintf(step + used, sizeof step - (size_t)used, " %" PRId64, call.arguments[i].value);
     }
-    begin_step(step, NULL);
+    random_school_begin_step(step, NULL);
     expect_answer(step, report_try(s->f, &call, &err), &err);
 }
 
@@ -403,42 +131,123 @@ static int count_file(const char *path, const struct stat *file, int type)
     return 0;
 }
 
-/* ---- a school ---- */
+/* ---- reads of the past ---- */
 
-/* So that the school's year, classes and pages are corrected and voided too. */
-static void note_set_up(struct random_school *s)
+struct past_read {
+    struct ledger_call call;
+    int status;
+    struct bytes answer;
+};
+
+static struct past_read read_as_auditor(struct random_school *s, struct ledger_call call)
 {
-    struct log_reader log;
-    struct record record;
-    log_reader_open(&log, &s->f->ledger.log);
-    for (uint64_t index = 2; index <= s->f->ledger.last; index++) {
-        assert_true(log_read(&log, index, &record));
-        const Zhurnal__V1__Entry *entry =
-            (void *)guard_decode(&zhurnal__v1__entry__descriptor, record.payload, &s->arena, NULL);
-        const Zhurnal__V1__Draft *draft = (void *)guard_decode(&zhurnal__v1__draft__descriptor,
-            bytes_of(entry->draft.data, entry->draft.len), &s->arena, NULL);
-        for (uint32_t k = 0; draft->actor != NULL && k < draft->n_events; k++) {
-            assert_true(s->count < SET_UP_EVENTS_MAX);
-            s->accepted[s->count] = (struct recorded){copy_event(s, draft->events[k]),
-                {.number = k + 1}, index, draft->actor->person, draft->actor->role};
-            memcpy(
-                s->accepted[s->count++].ref.entry_id, draft->entry_id.data, SCHOOL_ENTRY_ID_SIZE);
+    struct past_read read = {.call = call};
+    const ProtobufCMessage *reply;
+    struct arena arena;
+    random_school_begin_step("the past", call.request);
+    arena_init(&arena, READING_ARENA_LIMIT);
+    read.status = ledger_read(&s->f->ledger, &s->f->journal, &call, &arena, &reply, NULL);
+    if (read.status == STATUS_OK && call.reading == reads_get_roster) { /* A load wants today's. */
+        ((Zhurnal__V1__GetRosterResponse *)(uintptr_t)reply)->last_load.len = 0;
+    }
+    assert_true(read.status != STATUS_OK || encode_message(reply, &s->arena, &read.answer));
+    arena_reset(&arena);
+    return read;
+}
+
+/* Returns how many reads it has made. The export about a person knows only today's merges. */
+static size_t read_present(struct random_school *s, struct past_read reads[READS_IN_ROUND])
+{
+    size_t count = 0;
+    for (unsigned i = 0; i < READS_IN_ROUND; i++) {
+        const unsigned k = below(s, READ_CALLS);
+        ProtobufCMessage *request =
+            draft_message(ledger_begin(&s->f->ledger, 0), read_calls[k].request);
+        if (field_of(request, "as_of_index") == NULL ||
+            read_calls[k].reading == reads_export_person) {
+            continue;
+        }
+        random_fields_change(&s->fields, request, 1 + below(s, 2));
+        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+        *(uint64_t *)field_of(request, "as_of_index") = 0;
+        *(void **)field_of(request, "actor") = NULL;
+        reads[count++] = read_as_auditor(s,
+            (struct ledger_call){&ledger_auditor, read_calls[k].reading,
+                ledger_as_received(request, &s->arena), read_calls[k].reply});
+    }
+    return count;
+}
+
+/* Blocks and the school's day are those of now in every answer. */
+static bool changes_all_answers(struct random_school *s, uint64_t index)
+{
+    struct arena arena;
+    struct facts facts;
+    struct txn txn;
+    bool changes = false;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    txn_begin_read(&txn, &s->f->journal.views.env);
+    facts_init(&facts, &txn, s->f->journal.facts, &arena, LEDGER_SCHOOL);
+    const struct fact_list lists[] = {blocks_list(&facts, KIND(TEXTS_BLOCKED)),
+        blocks_list(&facts, KIND(TEXTS_ERASED)), facts_of(&facts, ROW_SCHOOL, 0, 0)};
+    for (size_t k = 0; k < sizeof lists / sizeof *lists; k++) {
+        for (size_t i = 0; i < lists[k].count; i++) {
+            const struct fact *fact = &lists[k].at[i];
+            changes |= (fact->index > index || fact->gone_index > index) &&
+                (k < 2 || fact->kind == KIND(UTC_OFFSET_SET));
         }
     }
-    assert_int_equal(log_reader_close(&log), STATUS_OK);
+    txn_abort(&txn);
+    arena_reset(&arena);
+    return changes;
 }
+
+static void print_answers(
+    const struct past_read *then, const struct past_read *again, struct arena *arena)
+{
+    const ProtobufCMessage *messages[] = {then->call.request,
+        guard_decode(then->call.reply, then->answer, arena, NULL),
+        guard_decode(then->call.reply, again->answer, arena, NULL)};
+    for (size_t i = 0; i < sizeof messages / sizeof *messages; i++) {
+        char *text = NULL;
+        if (messages[i] != NULL && json_encode(messages[i], &text, NULL) == STATUS_OK) {
+            (void)fprintf(stderr, "%s\n", text);
+        }
+        free(text);
+    }
+}
+
+/* Records the entries of a round, in some steps. After each, the reads before it are repeated. */
+static void record_after_reads(struct random_school *s)
+{
+    enum { STEPS = 5 };
+    static struct past_read reads[READS_IN_ROUND];
+    /* An entry that raises the level is stamped with the level before it. */
+    random_school_record(s, ENTRIES_IN_ROUND / STEPS);
+    for (unsigned step = 1; step < STEPS; step++) {
+        const uint64_t index = s->f->ledger.last;
+        const size_t count = read_present(s, reads);
+        random_school_record(s, ENTRIES_IN_ROUND / STEPS);
+        for (size_t i = changes_all_answers(s, index) ? count : 0; i < count; i++) {
+            ProtobufCMessage *request = (ProtobufCMessage *)(uintptr_t)reads[i].call.request;
+            *(uint64_t *)field_of(request, "as_of_index") = index;
+            const struct past_read again = read_as_auditor(s, reads[i].call);
+            if (again.status != reads[i].status || !bytes_equal(again.answer, reads[i].answer)) {
+                print_answers(&reads[i], &again, &s->arena);
+                fail_msg("%s as of index %" PRIu64 " gives another answer than it gave then",
+                    request->descriptor->short_name, index);
+            }
+            answers_of_past += again.status == STATUS_OK;
+        }
+    }
+}
+
+/* ---- a school ---- */
 
 static void run_round(struct random_school *s)
 {
     struct report report;
-    rules_wait_until(s->f, s->fields.today, AT(10, 0));
-    for (unsigned i = 0; i < ENTRIES_IN_ROUND; i++) {
-        const struct recorded model = choose_model(s);
-        const unsigned before = s->count;
-        for (unsigned k = 0; k < ATTEMPTS && s->count == before; k++) {
-            record_entry(s, &model);
-        }
-    }
+    record_after_reads(s);
     for (unsigned i = 0; i < READS_IN_ROUND; i++) {
         const unsigned k = below(s, READ_CALLS);
         answers_of_call[k] +=
@@ -459,7 +268,7 @@ static void run_round(struct random_school *s)
 static void expect_same_rebuild(struct rules_fixture *f)
 {
     static struct journal other;
-    begin_step("rebuild", NULL);
+    random_school_begin_step("rebuild", NULL);
     (void)ledger_open_journal(&f->ledger, &other, "other");
     assert_int_equal(ledger_apply(&f->ledger, &other, f->ledger.last, 100), STATUS_OK);
     assert_memory_equal(ledger_state(&other).digest, ledger_state(&f->journal).digest, SHA256_SIZE);
@@ -468,52 +277,16 @@ static void expect_same_rebuild(struct rules_fixture *f)
 
 static void run_school(uint64_t seed)
 {
-    static int (*const set_ups[])(void **) = {
-        rules_set_up, rules_set_up_at_level_4, rules_set_up, rules_set_up_whole_at_level_1};
-    static const int pauses[] = {1, 1, 4, 4, 40, 300};
     static struct random_school s;
-    void *state;
-    print_message("seed %" PRIu64 "\n", seed);
-    assert_int_equal(set_ups[seed % 4](&state), 0);
-    s = (struct random_school){.f = state, .fields = {.random = {seed}, .today = MONDAY}};
-    s.fields.ledger = &s.f->ledger;
-    arena_init(&s.arena, ARENA_LIMIT);
-    if (s.f->ledger.level > 1) {
-        report_set_timetable(s.f, OTHER_PAGE, SET_UP_DAY, 8);
-    }
-    rules_hold_lesson(s.f, LESSON, MONDAY, 1);
-    note_set_up(&s);
-    for (unsigned i = 1; i < example_count; i++) {
-        s.first_rounds[i] = below(&s, ROUNDS);
-    }
-    for (; s.round < ROUNDS; s.round++) {
+    random_school_open(&s, seed);
+    while (s.round < ROUNDS) {
         run_round(&s);
-        s.fields.today =
-            civil_day_of_number(civil_day_number(s.fields.today) + pauses[below(&s, 6)]);
-        const uint32_t level = s.f->ledger.level;
-        rules_raise_level(s.f, level + below(&s, JOURNAL_LEVEL_MAX + 1 - level));
+        random_school_end_round(&s);
     }
     expect_same_rebuild(s.f);
-    begin_step("export", NULL);
+    random_school_begin_step("export", NULL);
     report_check_export(s.f);
-    arena_reset(&s.arena);
-    (void)rules_tear_down(&state);
-}
-
-static void read_examples(struct arena *arena)
-{
-    struct error err;
-    ProtobufCMessage *message;
-    struct json_source source = {.file = fopen("tests/journal/rights_events.json", "r")};
-    assert_non_null(source.file);
-    while (json_decode_next(&zhurnal__v1__event__descriptor, &source, arena, &message, &err) ==
-        STATUS_OK) {
-        examples[example_count] = (Zhurnal__V1__Event *)message;
-        assert_in_range(examples[example_count]->kind_case, 1, KINDS_MAX - 1);
-        /* run_school() raises the level, because the ledger must know it. */
-        example_count += examples[example_count]->kind_case != KIND(FEATURE_LEVEL_RAISED);
-    }
-    (void)fclose(source.file);
+    random_school_close(&s);
 }
 
 /* A test whose entries are all refused would show nothing. NULL: everything has succeeded once. */
@@ -521,7 +294,7 @@ static const char *find_untried(void)
 {
     for (uint32_t kind = 0; kind < KINDS_MAX; kind++) {
         if (event_table_find(kind) != NULL && kind != KIND(FEATURE_LEVEL_RAISED) &&
-            accepted_of_kind[kind] == 0) {
+            random_school_accepted[kind] == 0) {
             return event_table_name(kind);
         }
     }
@@ -530,24 +303,24 @@ static const char *find_untried(void)
             return read_calls[i].request->short_name;
         }
     }
-    return corrections == 0 ? "a correction" : watched_changes == 0 ? "WatchChanges" : NULL;
+    return random_school_corrections == 0 ? "a correction"
+        : watched_changes == 0            ? "WatchChanges"
+        : answers_of_past == 0            ? "a read of the past"
+                                          : NULL;
 }
 
 static void no_events_break_a_node(void **state)
 {
     const uint64_t schools = from_environment("ZHURNAL_SCHOOLS", SCHOOLS);
-    struct arena arena;
     (void)state;
-    arena_init(&arena, ARENA_LIMIT);
-    read_examples(&arena);
     for (uint64_t i = 0; i < schools || (schools >= SCHOOLS && find_untried() != NULL); i++) {
         if (i == schools + MORE_SCHOOLS_MAX) {
-            fail_msg(
-                "%s never succeeds. An event may need a case in follow_accepted()", find_untried());
+            fail_msg("%s never succeeds. An event may need a case in follow_accepted() of "
+                     "random_school.c",
+                find_untried());
         }
         run_school(from_environment("ZHURNAL_SEED", 1) + i);
     }
-    arena_reset(&arena);
 }
 
 int main(void)
