@@ -7,7 +7,10 @@
 #include "portal/api/cookies.h"
 #include "portal/api/sign_out.h"
 #include "portal/api/signin.h"
+#include "portal/auth/weak_password.h"
 #include "portal/http/body.h"
+#include "proto/codec/guard.h"
+#include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
 
@@ -20,6 +23,7 @@ enum {
     PASSWORD_MIN = 10,
     DECIMAL = 10,
     CODE_DAYS = 30,
+    ARENA_LIMIT = 8 << 20,
 };
 
 static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
@@ -46,6 +50,7 @@ struct renewal {
     struct portal_session of;
     char login[SESSION_LOGIN_SIZE];
     char secret[KEYS_SECRET_MAX + 1];
+    bool is_weak;
 };
 
 static void on_renewed(void *arg, const struct nodes_answer *answer)
@@ -74,7 +79,9 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
         if (session->ends_ms != 0) { /* The old ticket names the old credential. */
             (void)cookies_issue(renewal->portal, renewal->request, session, ticket);
         }
-        signin_answer(renewal->portal, renewal->request, session);
+        json_t *object = signin_describe_own(renewal->portal, session);
+        (void)json_object_set_new(object, "isWeak", json_boolean(renewal->is_weak));
+        answer_json(renewal->request, object);
     }
     explicit_bzero(renewal, sizeof *renewal);
     free(renewal);
@@ -91,6 +98,37 @@ static void renew(struct renewal *renewal)
     accounts_set(renewal->portal, &change, on_renewed, renewal);
 }
 
+/* If the names cannot be read, the password is judged without them. */
+static void on_names(void *arg, const struct nodes_answer *answer)
+{
+    static const Zhurnal__V1__Person nobody = ZHURNAL__V1__PERSON__INIT;
+    struct renewal *renewal = arg;
+    struct arena arena;
+    arena_init(&arena, ARENA_LIMIT);
+    const Zhurnal__V1__GetPersonResponse *reply = answer->code == GRPC_OK
+        ? (const void *)guard_decode(
+              &zhurnal__v1__get_person_response__descriptor, answer->reply, &arena, NULL)
+        : NULL;
+    const Zhurnal__V1__Person *person =
+        reply != NULL && reply->person != NULL ? reply->person : &nobody;
+    const char *const known[] = {renewal->login, person->surname, person->given_name,
+        person->patronymic, renewal->portal->name};
+    renewal->is_weak = password_is_weak(renewal->secret, known, sizeof known / sizeof *known);
+    arena_reset(&arena);
+    renew(renewal);
+}
+
+static void ask_names(struct renewal *renewal)
+{
+    Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    actor.person = request.person = renewal->of.person;
+    request.actor = &actor;
+    request.school = renewal->of.school;
+    nodes_call(renewal->portal->cluster, "/zhurnal.v1.JournalService/GetPerson", &request.base,
+        on_names, renewal);
+}
+
 /* The old password was checked, or the code that opened the session: another one may have replaced
  * it, because a stranger had found it. */
 static void on_old_checked(void *arg, const struct accounts_found *found)
@@ -101,7 +139,7 @@ static void on_old_checked(void *arg, const struct accounts_found *found)
         (!of->needs_password ||
             memcmp(found->credential, of->credential, sizeof of->credential) == 0);
     if (holds) {
-        renew(renewal);
+        ask_names(renewal);
         return;
     }
     if (found->code != GRPC_OK && found->code != GRPC_UNAUTHENTICATED) {

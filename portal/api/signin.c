@@ -73,8 +73,7 @@ json_t *signin_describe(const struct portal_session *session)
         session->family_role != 0);
 }
 
-void signin_answer(
-    const struct portal *portal, struct http_request *request, const struct portal_session *session)
+json_t *signin_describe_own(const struct portal *portal, const struct portal_session *session)
 {
     char key[KEYS_BROWSER_KEY_SIZE], token[TICKET_TEXT_SIZE];
     const struct keys_owner owner = {.school = session->school, .person = session->person};
@@ -83,7 +82,13 @@ void signin_answer(
     (void)json_object_set_new(object, "key", json_string(key));
     device_token_write(&portal->keys, session, token);
     (void)json_object_set_new(object, "token", json_string(token));
-    answer_json(request, object);
+    return object;
+}
+
+void signin_answer(
+    const struct portal *portal, struct http_request *request, const struct portal_session *session)
+{
+    answer_json(request, signin_describe_own(portal, session));
 }
 
 /* Root on the members can put the journal under another authority, so the heads must learn of it.

@@ -404,6 +404,15 @@ const {fillIn} = require('./teaching_lib.js');
 				await other.fill('#s', code);
 				await other.click('button[type=submit]');
 				await other.waitForSelector('text=Придумайте пароль');
+				const choose = async password => {
+					await other.fill('#s', password);
+					await other.fill('#a', password);
+					await other.click('button[type=submit]');
+				};
+				await choose('йцукенгшщз');
+				await other.waitForSelector('text=его легко угадать');
+				await choose('синий чайник летит');
+				await other.waitForSelector('header.bar nav a');
 				await other.context().close();
 			}
 		],

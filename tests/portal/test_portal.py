@@ -122,7 +122,7 @@ def signing_in(count, portal):
     status, _ = browser.ask("POST", "/api/session/password", {"password": "короткий"})
     count.expect("a short password is refused", status == 400)
     status, session = browser.ask("POST", "/api/session/password", {"password": PASSWORD})
-    count.expect("a password is chosen", status == 200 and not session["needsPassword"], session)
+    count.expect("a password is chosen", status == 200 and not session["needsPassword"] and not session["isWeak"], session)
     count.expect("the code is used up", Browser(portal.port).sign_in("Соколов", code)[0] == 401)
     other = Browser(portal.port)
     other.headers_sent = {"User-Agent": "Обозреватель".encode()}
@@ -134,6 +134,8 @@ def signing_in(count, portal):
     count.expect("a changed password needs the old one",
           [other.ask("POST", "/api/session/password", {"password": PASSWORD + "!", **old})[0]
            for old in ({}, {"old": "не тот пароль"}, {"old": PASSWORD})] == [400, 403, 200])
+    status, session = other.ask("POST", "/api/session/password", {"password": "Соколов1985", "old": PASSWORD + "!"})
+    count.expect("the portal notices a password that a pupil would guess, and takes it", status == 200 and session["isWeak"], session)
     other.ask("DELETE", "/api/session")
     count.expect("signing out ends the session", other.call("JournalService/GetAccess")[0] == 401)
 

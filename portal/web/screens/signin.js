@@ -105,22 +105,45 @@ export default async function signin(root, done) {
 // A one-time code opens this and nothing else. Later the old password is asked for too.
 export function ownPassword(done, old) {
 	const secret = password('s', true),
-		again = password('a', true);
-	const save = async form => {
-		if (secret.value !== again.value) throw Error('Пароли не совпали.');
-		const changed = await api.session.setPassword({password: secret.value, ...(old && {old: old.value})}).catch(error => {
-			throw error.offline && !error.ru ? Error('Нет связи. Пароль мог смениться: запомните и прежний, и новый.') : error;
-		});
+		again = password('a', true),
+		warning = h('div', {role: 'status'}),
+		asked = old ? field('Прежний пароль', old) : h('p', 'Код больше не понадобится.');
+	// A weak password is saved too. It is the old one for the next attempt.
+	let saved;
+	const finish = async changed => {
 		await done(changed);
+		fill(warning);
+		asked.hidden = false;
+		saved = undefined;
 		form.reset();
 	};
-	return h(
+	const save = async () => {
+		if (secret.value !== again.value) throw Error('Пароли не совпали.');
+		const chosen = secret.value,
+			changed = await api.session.setPassword({password: chosen, old: saved ?? old?.value}).catch(error => {
+				throw error.offline && !error.ru ? Error('Нет связи. Пароль мог смениться: запомните и прежний, и новый.') : error;
+			});
+		if (!changed.isWeak) return finish(changed);
+		saved = chosen;
+		asked.hidden = true;
+		secret.value = again.value = '';
+		fill(
+			warning,
+			h('p.due', h('b', 'Пароль сохранён, но его легко угадать.'), ' Лучше придумать другой: три-четыре случайных слова, без имён и дат.'),
+			h('p', button('Оставить этот', () => finish(changed)))
+		);
+		return secret.focus();
+	};
+	const form = h(
 		old ? 'form' : 'form.signin',
 		{onsubmit: attempt(save)},
-		old ? field('Прежний пароль', old) : [h('h1', 'Придумайте пароль'), h('p', 'Код больше не понадобится.')],
+		!old && h('h1', 'Придумайте пароль'),
+		asked,
+		warning,
 		field('Новый пароль, не меньше 10 знаков', secret),
 		field('Ещё раз', again),
 		alert(),
 		h('button.go', old ? 'Изменить пароль' : 'Сохранить и войти')
 	);
+	return form;
 }
