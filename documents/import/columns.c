@@ -88,7 +88,8 @@ static json_t *describe_row(struct description *description, const struct table 
         [TABLE_HEADER] = "header",
         [TABLE_TOTAL] = "total",
         [TABLE_HEADING] = "heading",
-        [TABLE_OTHER] = "other"};
+        [TABLE_OTHER] = "other",
+        [TABLE_LINE] = "header"};
     const struct columns_source *source = description->source;
     json_t *cells = json_array();
     json_t *read = json_array();
@@ -121,7 +122,7 @@ static json_t *describe_table(struct description *description, const struct tabl
     size_t most = description->rows_shown < ROWS_SHOWN_IN_ALL ? ROWS_SHOWN : ROWS_SHOWN_AT_LEAST;
     size_t data = 0;
     size_t others = 0;
-    for (size_t row = 0; row < table->sheet->row_count; row++) {
+    for (size_t row = table->begin; row < table->end; row++) {
         size_t *count = table->kinds[row] == TABLE_DATA ? &data : &others;
         if (++*count <= most) {
             append(description, rows, describe_row(description, table, row));

@@ -18,7 +18,7 @@ static const struct table_field fields[FIELDS] = {
     [LEAVING] = {"leaving", "Выбытие", "причина выбытия", false},
     [DESTINATION] = {"destination", "Куда", "куда выбыл", false},
 };
-static const struct table_form form = {fields, FIELDS};
+static const struct table_form form = {fields, FIELDS, NULL};
 
 /* A summary sheet of marks has a column of decisions too, but none for the next class. */
 bool decisions_fit(struct lists *l)

@@ -1,5 +1,6 @@
 /* Reads the people from the tables users and enrollments, or from a secretary's plain lists. */
 #include "documents/import/marks/marks.h"
+#include "documents/import/model/shown.h"
 #include "documents/import/steps.h"
 
 #include <string.h>
@@ -327,8 +328,13 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
 void people_read_sheets(struct lists *l)
 {
     const char *role = job_answer(l, "role");
-    l->people_options = (struct people_options){
-        .today = l->today, .class_title = people_usual_class(l), .choices = l->choices};
+    const struct class_title class_title = people_usual_class(l);
+    l->people_options = (struct people_options){.today = l->today,
+        .finder = {.class_title = class_title,
+            .skips_file_name = class_title.grade != 0,
+            .choices = l->choices,
+            .stands_below = shown_stands_below,
+            .arg = l}};
     if (role != NULL && !read_role(role, &l->people_options.role)) {
         job_fault(
             l, NOWHERE, SAY(l, "%s is no role", "«%s» — не роль"), notes_excerpt(&l->notes, role));

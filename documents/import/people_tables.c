@@ -70,7 +70,7 @@ void people_tables_read(struct lists *l)
     for (size_t i = 0; i < l->book.count; i++) {
         if (!marks_claims(l, &l->book.sheets[i])) {
             timetable_warn_of_load(l, &l->book.sheets[i]);
-            (void)people_list_read(&l->people, &l->book.sheets[i], &options, &l->notes);
+            people_list_read(&l->people, &l->book.sheets[i], &options, &l->notes);
         }
     }
     show_people(&t);

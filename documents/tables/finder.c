@@ -5,15 +5,28 @@
 
 enum { TEXT_SIZE = 512, SUBJECT_SIZE_MAX = 80 };
 
+/* The facts by which one table differs from the next. */
+enum { OF_CLASS = 1, OF_WEEKDAY = 2, OF_SUBJECT = 4, OF_PERIOD = 8, OF_MONTH = 16, OF_PERSON = 32 };
+
 struct cutting {
     struct found_tables *tables;
     const struct finder_options *options;
     struct notes *notes;
-    struct found_table table; /* The last one that has begun. */
+    struct found_table last;  /* What the open table inherits from. */
+    struct found_table table; /* The open one. */
+    struct found_table next;  /* What the headings since then say. */
     bool has_begun, has_data;
-    struct found_table next; /* What the headings since then say. */
-    bool next_names_marks;
+    unsigned below; /* The facts that stand below their tables. */
+    bool has_caption_below, is_closed;
 };
+
+static unsigned facts_named(const struct title_facts *facts)
+{
+    return (facts->class_title.grade != 0 ? OF_CLASS : 0U) |
+        (facts->weekday != 0 ? OF_WEEKDAY : 0U) | (facts->subject != NULL ? OF_SUBJECT : 0U) |
+        (value_has_period(facts->period) ? OF_PERIOD : 0U) | (facts->month != 0 ? OF_MONTH : 0U) |
+        (facts->person != NULL ? OF_PERSON : 0U);
+}
 
 static void overlay(struct title_facts *facts, const struct title_facts *over)
 {
@@ -62,23 +75,25 @@ const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes 
 static void take_name(struct cutting *c, const char *name)
 {
     const struct title title = title_read(name != NULL ? name : "", c->options->subjects, c->notes);
-    c->table.facts.subject = title.unknown != NULL ? NULL : c->table.facts.subject;
-    c->table.is_of_absences =
-        !title.names_marks && (title.names_absences || c->table.is_of_absences);
-    overlay(&c->table.facts, &title.facts);
-    c->table.above = c->table.facts;
+    c->last.facts.subject = title.unknown != NULL ? NULL : c->last.facts.subject;
+    c->last.is_of_absences = !title.names_marks && (title.names_absences || c->last.is_of_absences);
+    overlay(&c->last.facts, &title.facts);
+    c->last.above = c->last.facts;
 }
 
 static void take_heading(struct cutting *c, size_t row)
 {
-    struct found_table *next = &c->next;
+    const bool is_below = c->below != 0 && c->has_data && !c->is_closed;
+    struct found_table *next = is_below ? &c->table : &c->next;
     const char *text = finder_row_text(c->table.sheet, row, c->notes);
     const struct title title = title_read(text, c->options->subjects, c->notes);
     const bool has_facts = title_has_facts(&title.facts);
     if (!has_facts && title.unknown == NULL && !title.names_marks && !title.names_absences) {
         return;
     }
-    next->begin = next->heading == NULL ? row : next->begin;
+    c->has_caption_below |= is_below;
+    c->is_closed |= is_below && (facts_named(&title.facts) & c->below) != 0;
+    next->begin = next->heading == NULL && !is_below ? row : next->begin;
     if (next->heading == NULL || strlen(next->heading) < TEXT_SIZE) {
         next->heading =
             next->heading == NULL ? text : notes_format(c->notes, "%s. %s", next->heading, text);
@@ -89,13 +104,12 @@ static void take_heading(struct cutting *c, size_t row)
         next->is_half_understood = has_facts;
     }
     next->is_of_absences |= title.names_absences && !title.names_marks;
-    c->next_names_marks |= title.names_marks;
+    next->names_marks |= title.names_marks;
     overlay(&next->own, &title.facts);
 }
 
-static void inherit(const struct cutting *c, struct found_table *next)
+static void inherit(const struct found_table *last, struct found_table *next)
 {
-    const struct found_table *last = &c->table;
     if (next->unknown == NULL || next->is_first) {
         next->facts = last->facts;
     }
@@ -107,11 +121,11 @@ static void inherit(const struct cutting *c, struct found_table *next)
     /* A doubt goes on, unless the unknown words have stood where a name stands now. */
     const bool is_replaced = (next->own.subject != NULL && last->facts.subject == NULL) ||
         (next->own.person != NULL && last->facts.person == NULL);
-    if (next->unknown == NULL && !c->next_names_marks && !is_replaced) {
+    if (next->unknown == NULL && !next->names_marks && !is_replaced) {
         next->unknown = last->unknown;
         next->is_half_understood = last->is_half_understood;
     }
-    next->is_of_absences |= last->is_of_absences && !c->next_names_marks;
+    next->is_of_absences |= last->is_of_absences && !next->names_marks;
     next->above = last->above;
     overlay(&next->facts, &next->own);
     overlay(&next->above, &next->own);
@@ -120,6 +134,12 @@ static void inherit(const struct cutting *c, struct found_table *next)
 static void end_table(struct cutting *c)
 {
     struct found_tables *tables = c->tables;
+    if (!c->has_begun) {
+        return;
+    }
+    c->table.heading = c->table.heading != NULL ? c->table.heading : "";
+    inherit(&c->last, &c->table);
+    c->last = c->table;
     struct found_table *at = c->has_data
         ? arena_grow(c->notes->arena, tables->at, tables->count, sizeof *at, &tables->room)
         : NULL;
@@ -129,52 +149,160 @@ static void end_table(struct cutting *c)
     }
 }
 
-static void begin_table(struct cutting *c, size_t row, bool is_header)
+static void begin_table(struct cutting *c, const struct header *header, size_t row, bool is_header)
 {
     struct found_table next = c->next;
     end_table(c);
-    next.sheet = c->table.sheet;
-    next.kinds = c->table.kinds;
-    next.is_first = !c->has_begun;
+    next.sheet = header->sheet;
+    next.kinds = header->kinds;
+    next.head = header;
+    next.is_first = !c->has_begun && c->last.sheet == NULL;
     next.begin = next.heading != NULL ? next.begin : row;
-    next.heading = next.heading != NULL ? next.heading : "";
     next.header = is_header ? row : c->table.header;
     next.header_end = is_header ? row : c->table.header_end;
-    inherit(c, &next);
     c->table = next;
     c->next = (struct found_table){0};
     c->has_begun = true;
-    c->has_data = c->next_names_marks = false;
+    c->has_data = c->has_caption_below = c->is_closed = false;
 }
 
-void finder_cut(struct found_tables *tables, const struct sheet *sheet,
-    const enum table_row_kind *kinds, const struct finder_options *options, struct notes *notes)
+static void cut_rows(struct cutting *c, const struct header *header)
+{
+    const enum table_row_kind *kinds = header->kinds;
+    c->table.sheet = header->sheet;
+    for (size_t row = 0; row < header->sheet->row_count && c->notes->arena->status == STATUS_OK;
+         row++) {
+        const bool is_next = header->next != NULL && row == header->next->begin;
+        header = is_next ? header->next : header;
+        if (kinds[row] == TABLE_TITLE || kinds[row] == TABLE_HEADING) {
+            take_heading(c, row);
+        } else if (kinds[row] == TABLE_HEADER) {
+            if (is_next || row == 0 || kinds[row - 1] != TABLE_HEADER) {
+                begin_table(c, header, row, true);
+            }
+            c->table.header_end = row + 1;
+        } else if (kinds[row] == TABLE_DATA) {
+            if (!c->has_begun || c->next.heading != NULL || c->has_caption_below) {
+                begin_table(c, header, row, false);
+            }
+            c->has_data = true;
+            c->table.end = row + 1;
+        }
+    }
+    end_table(c);
+}
+
+/* Whether the caption is close to the table above it, and has an empty row below it. */
+static bool clings_above(const struct found_table *table)
+{
+    const struct sheet_row *rows = table->sheet->rows;
+    size_t row = table->begin;
+    while (table->kinds[row] == TABLE_HEADING && rows[row - 1].number + 1 == rows[row].number) {
+        row++;
+    }
+    return row > table->begin && table->kinds[row] != TABLE_HEADING &&
+        rows[row - 1].number + 1 < rows[row].number;
+}
+
+/* Captions seem to stand below if the first table lacks what the next ones have, and one is left
+ * over at the end. Returns the facts of which that is so. `left_over` has the last headings. */
+static unsigned facts_below(const struct found_table *tables, size_t count,
+    const struct found_table *left_over, bool is_list)
+{
+    /* Below a table with names in its rows, a name is that of who signs. */
+    const unsigned wanted = is_list ? OF_CLASS | OF_WEEKDAY
+        : tables->head->has_key     ? OF_PERSON - 1
+                                    : ~0U;
+    const unsigned unnamed = ~facts_named(&tables->facts);
+    unsigned lacking = 0;
+    unsigned signs =
+        facts_named(&left_over->own) | (left_over->unknown != NULL ? OF_SUBJECT & unnamed : 0);
+    for (size_t i = 1; i < count; i++) {
+        lacking |= facts_named(&tables[i].own) & ~facts_named(&tables->own) & wanted;
+        signs |= clings_above(&tables[i]) ? facts_named(&tables[i].own) & unnamed : 0;
+    }
+    /* «Классный руководитель 5Б класса» only repeats the class. */
+    const struct class_title *last = &tables[count - 1].facts.class_title;
+    if ((unnamed & OF_CLASS) == 0 && last->grade == left_over->own.class_title.grade &&
+        strcmp(last->letter, left_over->own.class_title.letter) == 0) {
+        signs &= ~(unsigned)OF_CLASS;
+    }
+    return lacking & signs;
+}
+
+static void cut_part(struct cutting *c, const struct header *header, bool is_list)
+{
+    const struct finder_options *options = c->options;
+    struct found_tables *tables = c->tables;
+    const size_t first = tables->count;
+    struct cutting above = *c;
+    cut_rows(&above, header);
+    struct cutting below = *c;
+    below.below = tables->count > first + 1
+        ? facts_below(&tables->at[first], tables->count - first, &above.next, is_list)
+        : 0;
+    const struct found_table *second = below.below != 0 ? &tables->at[first + 1] : NULL;
+    if (second != NULL &&
+        (options->stands_below == NULL ||
+            options->stands_below(options->arg,
+                sheet_place(second->sheet, second->begin, SHEET_WHOLE), second->heading))) {
+        tables->count = first;
+        cut_rows(&below, header);
+    }
+    /* A year at the foot of a sheet is better than none. */
+    for (size_t i = first; i < tables->count && !above.next.own.is_calendar_year; i++) {
+        unsigned *year = &tables->at[i].above.year;
+        *year = *year != 0 ? *year : above.next.own.year;
+    }
+    c->last = tables->count > first ? tables->at[first] : c->last;
+}
+
+static struct cutting begin_cutting(struct found_tables *tables, const struct sheet *sheet,
+    const struct finder_options *options, struct notes *notes)
 {
     struct cutting c = {.tables = tables,
         .options = options,
         .notes = notes,
-        .table = {.sheet = sheet, .kinds = kinds, .facts.class_title = options->class_title}};
+        .last.facts.class_title = options->class_title};
     if (!options->skips_file_name) {
         take_name(&c, sheet->file_title);
     }
     take_name(&c, sheet->title);
-    for (size_t row = 0; row < sheet->row_count && notes->arena->status == STATUS_OK; row++) {
-        if (kinds[row] == TABLE_TITLE || kinds[row] == TABLE_HEADING) {
-            take_heading(&c, row);
-        } else if (kinds[row] == TABLE_HEADER) {
-            if (row == 0 || kinds[row - 1] != TABLE_HEADER) {
-                begin_table(&c, row, true);
-            }
-            c.table.header_end = row + 1;
-        } else if (kinds[row] == TABLE_DATA) {
-            if (!c.has_begun || c.next.heading != NULL) {
-                begin_table(&c, row, false);
-            }
-            c.has_data = true;
-            c.table.end = row + 1;
+    return c;
+}
+
+bool finder_find(struct found_tables *tables, const struct sheet *sheet,
+    const struct table_kind *kind, const struct finder_options *options, struct notes *notes)
+{
+    struct cutting c = begin_cutting(tables, sheet, options, notes);
+    for (const struct sheet *rest = sheet; rest != NULL;) {
+        struct header *header = arena_alloc(notes->arena, sizeof *header);
+        if (header == NULL || (!header_find(header, rest, kind) && kind->form == NULL)) {
+            return rest != sheet;
         }
+        const size_t end = header->width;
+        const struct sheet *part =
+            end < rest->width ? finder_part(rest, NULL, 0, end, notes) : rest;
+        if (part != NULL && part != rest) {
+            (void)header_find(header, part, kind);
+        }
+        if (part != NULL && header_find_rows(header, kind, options->choices, notes)) {
+            cut_part(&c, header, kind->form != NULL);
+        }
+        rest = part != rest ? finder_part(rest, NULL, end, rest->width, notes) : NULL;
     }
-    end_table(&c);
+    return true;
+}
+
+void finder_cut(struct found_tables *tables, const struct sheet *sheet, enum table_row_kind *kinds,
+    const struct finder_options *options, struct notes *notes)
+{
+    struct cutting c = begin_cutting(tables, sheet, options, notes);
+    struct header *header = arena_alloc(notes->arena, sizeof *header);
+    if (header != NULL) {
+        *header = (struct header){.sheet = sheet, .kinds = kinds};
+        cut_rows(&c, header);
+    }
 }
 
 const struct sheet *finder_part(

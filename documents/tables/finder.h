@@ -1,13 +1,14 @@
 /* Cuts a sheet into tables, and gives each its class, subject, period, year, month, weekday, shift
- * and person. The reader of a kind of table only says which rows are headers, data and headings.
+ * and person. header.h finds the headers and rows, and says what a kind of table must tell.
  *
  * A table begins at each header, and below each heading that says something. It inherits from the
- * table above it, and the first one from the names of the sheet and the file. Nothing is inherited
+ * table above it, and the first one from the names of the sheet and the file. A table to the right
+ * of another inherits from that. Nothing is inherited
  * across a heading that is not understood. Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_FINDER_H
 #define DOCUMENTS_TABLES_FINDER_H
 
-#include "documents/tables/table.h"
+#include "documents/tables/header.h"
 #include "documents/tables/title.h"
 
 /* Rows are indexes into sheet->rows. */
@@ -16,6 +17,7 @@ struct found_table {
     const enum table_row_kind *kinds; /* Of all rows of the sheet. */
     size_t begin, end;                /* From its first heading to behind its last data. */
     size_t header, header_end;        /* Perhaps shared with the table above. Equal if none. */
+    const struct header *head;        /* The same, with the columns that the kind has read. */
     bool is_first;                    /* Of its sheet. */
     const char *heading;              /* Its own headings as one text, or "". */
     struct title_facts own;           /* What these say. */
@@ -26,6 +28,7 @@ struct found_table {
     bool is_cut_off;         /* That heading is its own. */
     bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
     bool is_of_absences;     /* «Ведомость пропусков» */
+    bool names_marks;        /* Its own headings speak of marks. */
 };
 
 /* A zeroed struct is an empty list. */
@@ -38,12 +41,21 @@ struct finder_options {
     struct title_subjects subjects;
     struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
     bool skips_file_name;
+    const struct table_choices *choices; /* May be NULL. */
+    /* Is asked if the captions of a sheet seem to stand below their tables. `caption` is the first
+     * of them. May be NULL: then they do. */
+    bool (*stands_below)(void *arg, struct place place, const char *caption);
+    void *arg;
 };
 
-/* Adds the tables that have data. Rows of the kinds TABLE_TITLE and TABLE_HEADING are headings.
- * `kinds` must live as long as the tables. */
-void finder_cut(struct found_tables *tables, const struct sheet *sheet,
-    const enum table_row_kind *kinds, const struct finder_options *options, struct notes *notes);
+/* Adds the tables of a sheet that have data. Returns false if it is a grid without a header. */
+bool finder_find(struct found_tables *tables, const struct sheet *sheet,
+    const struct table_kind *kind, const struct finder_options *options, struct notes *notes);
+
+/* The same for a caller that has sorted the rows. Those of the kinds TABLE_TITLE and TABLE_HEADING
+ * are headings. `kinds` must live as long as the tables. */
+void finder_cut(struct found_tables *tables, const struct sheet *sheet, enum table_row_kind *kinds,
+    const struct finder_options *options, struct notes *notes);
 
 /* The cells of a row as one text: «Предмет: История; 5А». */
 const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes);

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LINES_MAX = 4, TEXT_MAX = 300 };
+enum { TEXT_MAX = 300, RUN_MAX = 64 };
 
 /* Columns that hold numbers, but no marks. */
 #define NO_MARKS                                                                                                                                                            \
@@ -74,7 +74,7 @@ unsigned marks_year_within(const char *text, struct notes *notes)
     return title.facts.is_calendar_year || title.unknown != NULL ? 0 : title.facts.year;
 }
 
-/* ---- the rows of the header ---- */
+/* ---- what a cell means ---- */
 
 static bool names_pupils(const char *text)
 {
@@ -86,119 +86,41 @@ static bool names_pupils(const char *text)
         !value_has(text, PEOPLE_STAFF_WORDS);
 }
 
-/* Whether the row has days or periods above empty cells for the names. */
-static bool is_bare_header(const struct sheet *sheet, size_t row, size_t *name_column)
+static bool has_year(const char *text)
 {
-    size_t first;
-    (void)table_filled(sheet, row, &first);
-    first += strcmp(sheet_text(sheet, row, first), "№") == 0 ? 2 : 0;
-    const char *text = sheet_text(sheet, row, first);
-    *name_column = first - 1;
-    const char *name = sheet_text(sheet, row + 1, first - 1);
-    return first > 0 && strlen(sheet_text(sheet, row, first + 1)) != 1 &&
-        person_name_words(name) > 1 && !names_pupils(name) &&
-        (names_time(text) || title_has_usual_subject(text));
+    return strstr(text, "20") != NULL && value_has(text, "учебный|уч|год|года") &&
+        strpbrk(text, "-/") != NULL && isdigit((unsigned char)text[0]);
 }
 
-/* «Предмет | Сентябрь» heads a pupil's report, and «Предмет | История» is a heading. */
-static bool heads_report(const struct sheet *sheet, size_t row, size_t column)
+struct heading marks_heading_of(const void *arg, const char *text)
 {
-    const char *next = sheet_text(sheet, row, column + 1);
-    next = value_is(next, "учитель|преподаватель") || next[0] == '\0'
-        ? sheet_text(sheet, row, column + 2)
-        : next;
-    return names_subjects(sheet_text(sheet, row, column)) &&
-        (names_time(next) || month_within(next) != 0 ||
-            value_is(next, "дата|дата урока|оценка|отметка|оценки|отметки|период|четверть"));
-}
-
-static bool find_corner(const struct sheet *sheet, size_t row, size_t *corner)
-{
-    enum { LEFT_COLUMNS = 10 };
-    size_t first;
-    const size_t filled = table_filled(sheet, row, &first);
-    const char *text = sheet_text(sheet, row, first);
-    /* «Ученик: | Белкин Артём» */
-    if (filled < 2 ||
-        (text[strlen(text) - 1] == ':' && !names_time(sheet_text(sheet, row, first + 1))) ||
-        (filled == 2 && value_begins(text, PEOPLE_PUPIL_WORDS "|фио") &&
-            person_name_words(sheet_text(sheet, row, first + 1)) > 1)) {
-        return false;
+    (void)arg;
+    if (strlen(text) <= 2 && text[0] != 'I' && text[0] != 'V' && text[0] != 'Q') {
+        return (struct heading){
+            .sense = isdigit((unsigned char)text[0]) ? HEADING_PLAIN : HEADING_UNKNOWN};
     }
-    for (*corner = first; *corner < first + LEFT_COLUMNS; ++*corner) {
-        if (names_pupils(sheet_text(sheet, row, *corner))) {
-            return true;
-        }
+    const enum heading_sense sense = names_pupils(text) ? HEADING_KEY
+        : names_subjects(text)                          ? HEADING_MARGIN
+        : names_weights(text) || names_works(text)      ? HEADING_LINE
+        : value_is(text, "учитель|преподаватель")       ? HEADING_FIELD
+        : names_time(text) || has_year(text) ||
+            value_is(text, "дата|дата урока|оценка|отметка|оценки|отметки|период|четверть")
+        ? HEADING_VALUE
+        : HEADING_UNKNOWN;
+    if (sense != HEADING_UNKNOWN) {
+        return (struct heading){.sense = sense};
     }
-    *corner = first + (strncmp(text, "№", strlen("№")) == 0);
-    return heads_report(sheet, row, *corner) || is_bare_header(sheet, row, corner);
-}
-
-/* The other lines of a header are empty from the corner to the left. Above it, a single cell is
- * rather a heading: it may be a subject that nobody knows. */
-static bool is_line_above(const struct sheet *sheet, size_t row, size_t corner)
-{
-    size_t first;
-    const size_t filled = table_filled(sheet, row, &first);
-    const char *text = sheet_text(sheet, row, first);
-    return first > corner && !people_is_sentence(text) &&
-        (filled > 1 || month_within(text) != 0 || value_work_kind(text, 0) != 0);
-}
-
-static bool is_line_below(const struct sheet *sheet, size_t row, size_t corner)
-{
-    size_t first;
-    (void)table_filled(sheet, row, &first);
-    const char *text = sheet_text(sheet, row, first);
-    return first > corner || names_weights(text) || names_works(text);
-}
-
-bool marks_header_find(
-    const struct sheet *sheet, size_t from, size_t to, struct marks_header *header)
-{
-    size_t row = from;
-    to = to < sheet->row_count ? to : sheet->row_count;
-    while (row < to && !find_corner(sheet, row, &header->corner)) {
-        row++;
+    /* «Марта Иванова» is no month. */
+    const bool is_name = person_name_words(text) > 1;
+    const bool is_text = !is_name && people_is_sentence(text);
+    if (!is_name && month_within(text) != 0 && strchr(text, ':') == NULL) {
+        return (struct heading){is_text ? HEADING_TEXT : HEADING_VALUE, .is_placed = true};
     }
-    if (row >= to) {
-        return false;
-    }
-    header->begin = row;
-    header->end = row + 1;
-    while (header->end < sheet->row_count && header->end - header->begin < LINES_MAX &&
-        is_line_below(sheet, header->end, header->corner)) {
-        header->end++;
-    }
-    while (header->begin > from && header->end - header->begin < LINES_MAX &&
-        is_line_above(sheet, header->begin - 1, header->corner)) {
-        header->begin--;
-    }
-    return true;
-}
-
-static const char *corner_text(const struct sheet *sheet, const struct marks_header *header)
-{
-    const char *text = "";
-    for (size_t row = header->begin; row < header->end && text[0] == '\0'; row++) {
-        text = sheet_text(sheet, row, header->corner);
-    }
-    return text;
-}
-
-size_t marks_header_next_table(const struct sheet *sheet, const struct marks_header *header)
-{
-    const char *corner = corner_text(sheet, header);
-    for (size_t row = header->begin; row < header->end && corner[0] != '\0'; row++) {
-        for (size_t column = header->corner + 2; column < sheet->rows[row].count; column++) {
-            const char *text = sheet_text(sheet, row, column);
-            if (strcmp(text, corner) == 0 || (names_pupils(text) && value_is(text, "фио*"))) {
-                return column -
-                    (strncmp(sheet_text(sheet, row, column - 1), "№", strlen("№")) == 0);
-            }
-        }
-    }
-    return sheet->width;
+    const bool is_work = !is_name && value_work_kind(text, 0) != 0;
+    return (struct heading){is_text                    ? HEADING_TEXT
+            : is_work || title_has_usual_subject(text) ? HEADING_PLAIN
+                                                       : HEADING_UNKNOWN,
+        .is_placed = is_work};
 }
 
 /* ---- its columns ---- */
@@ -224,21 +146,22 @@ static enum marks_column_kind kind_named(const char *heading)
 
 struct heading_reader {
     const struct sheet *sheet;
-    const struct marks_options *options;
+    const struct header *head;
+    struct title_subjects subjects;
     struct notes *notes;
     struct value_dates dates;
 };
 
-static uint32_t day_of(struct heading_reader *h, const char *text, struct place place)
+static bool take_day(struct heading_reader *h, const char *text, struct marks_column *column)
 {
-    uint32_t day = 0;
     size_t size = strlen(text);
     if (h->sheet->name != NULL && size >= 3 && size <= 4 && strcmp(text + size - 2, ".1") == 0) {
-        text = notes_format(
-            h->notes, "%s0", text); /* A spreadsheet keeps "05.10" as the number 5.1. */
+        /* A spreadsheet keeps "05.10" as the number 5.1. */
+        text = notes_format(h->notes, "%s0", text);
     }
-    enum value_date_result result = value_date(text, &h->dates, &day);
-    return result == VALUE_DATE_AMBIGUOUS ? value_date_at(text, &h->dates, place, h->notes) : day;
+    const bool is_day = value_date(text, &h->dates, &column->about.day) != VALUE_DATE_WRONG;
+    column->day_text = is_day ? text : column->day_text;
+    return is_day;
 }
 
 /* Takes «вес 2» from the end of a heading, and returns the rest. */
@@ -261,34 +184,58 @@ static const char *take_weight(struct heading_reader *h, const char *text, unsig
     return text;
 }
 
-static void take_heading(
-    struct heading_reader *h, const char *text, struct place place, struct marks_column *column)
+/* «Итог» below «1 четверть» is the mark of the quarter, unless the column to its left has that. */
+static bool take_period(const char *text, struct marks_column *column)
+{
+    struct value_period period;
+    if (!value_period(text, &period)) {
+        return false;
+    }
+    const struct marks_column *left = column - 1;
+    const bool follows_final = left->kind == MARKS_CELLS && left->about.day == 0 &&
+        left->day_number == 0 && value_has_period(left->about.period) &&
+        left->about.subject == column->about.subject;
+    if (period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL ||
+        column->about.period.number == 0 || follows_final) {
+        column->about.period = period;
+    }
+    column->is_final |= column->about.period.number != period.number;
+    return true;
+}
+
+static void take_heading(struct heading_reader *h, const char *text, struct marks_column *column)
 {
     struct marks_about *about = &column->about;
     const char *space = strchr(text, ' ');
     unsigned number;
     if (value_number(text, &number) && number <= 31) {
-        column->day_number = column->day_number != 0 ? column->day_number : number;
+        /* «Четверть» above «1 | 2» */
+        const char *last = strrchr(column->heading, ' ');
+        if (column->heading[0] == '\0' ||
+            !value_period(
+                notes_format(h->notes, "%s %.40s", text, last != NULL ? last : column->heading),
+                &about->period)) {
+            column->day_number = column->day_number != 0 ? column->day_number : number;
+        }
         return;
     }
-    uint32_t day = day_of(h, text, place);
-    if (day == 0 && space != NULL && isdigit((unsigned char)text[0]) &&
-        memchr(text, '.', (size_t)(space - text))) {
-        day = day_of(
-            h, notes_format(h->notes, "%.*s", (int)(space - text), text), place); /* «14.10 к/р» */
-        about->work = day != 0 ? space + 1 : about->work;
+    if (take_day(h, text, column)) {
+        return;
     }
-    const unsigned year = day == 0 ? marks_year_within(text, h->notes) : 0;
-    if (day != 0) {
-        about->day = day;
+    const unsigned year = marks_year_within(text, h->notes);
+    if (space != NULL && isdigit((unsigned char)text[0]) &&
+        memchr(text, '.', (size_t)(space - text)) &&
+        take_day(h, notes_format(h->notes, "%.*s", (int)(space - text), text), column)) {
+        about->work = space + 1; /* «14.10 к/р» */
     } else if (year != 0) {
-        const struct title_facts facts =
-            title_read(text, h->options->finder.subjects, h->notes).facts;
+        const struct title_facts facts = title_read(text, h->subjects, h->notes).facts;
         about->year = year;
         about->period = value_has_period(facts.period) ? facts.period : about->period;
         about->subject = facts.subject != NULL ? facts.subject : about->subject;
-    } else if (month_within(text) != 0 || value_period(text, &about->period) ||
-        value_is(text, "оценка|отметка|оценки|отметки|балл|mark|score|предметы|даты|дата|число")) {
+    } else if (month_within(text) != 0 || take_period(text, column) ||
+        value_is(text,
+            "оценка|отметка|оценки|отметки|балл|mark|score|предметы|даты|дата|число|"
+            "четверть|четверти|триместр|полугодие")) {
         return;
     } else if (value_has(text, NO_MARKS) || value_begins(text, "n|no") ||
         strncmp(text, "№", strlen("№")) == 0) {
@@ -303,63 +250,160 @@ static void take_heading(
     }
 }
 
-/* A text file has no merged cells: there a wide cell is followed by empty ones. */
-static const char *heading_at(
-    const struct sheet *sheet, const struct marks_header *header, size_t row, size_t column)
+/* ---- wide cells that are not merged ---- */
+
+/* The place of a day or a period in the school year, or 0. */
+static uint32_t rank_of(const struct heading_reader *h, const char *text, bool *is_day)
 {
-    const char *text = sheet_spread(sheet, row, column);
-    if (row > header->begin && text == sheet_spread(sheet, row - 1, column)) {
-        return "";
-    }
-    bool is_first_of_several =
-        row == header->begin && row + 1 < header->end && sheet->rows[row].merged == NULL;
-    while (is_first_of_several && text[0] == '\0' && column > header->corner + 1 &&
-        sheet_text(sheet, row + 1, column)[0] != '\0') {
-        text = sheet_text(sheet, row, --column);
-    }
-    return text;
+    enum { AFTER_NUMBERS = 10 };
+    struct value_period period;
+    uint32_t day = 0;
+    *is_day = value_number(text, &day) || value_date(text, &h->dates, &day) != VALUE_DATE_WRONG;
+    return *is_day                     ? day
+        : !value_period(text, &period) ? 0
+        : period.number != 0           ? period.number
+                                       : AFTER_NUMBERS + period.kind;
 }
 
-static void read_lines(struct heading_reader *h, const struct marks_header *header, size_t at)
+/* The columns of one wide cell end where the line below it begins anew: «I | II | I». */
+static size_t end_of_run(const struct heading_reader *h, const char *const *below, size_t begin)
 {
-    struct marks_column *column = &header->columns[at];
-    *column = (struct marks_column){.kind = MARKS_CELLS, .heading = ""};
-    for (size_t row = header->begin; row < header->end; row++) {
-        const char *text = heading_at(h->sheet, header, row, at);
-        const char *own = sheet_spread(h->sheet, row, at);
-        size_t first;
-        (void)table_filled(h->sheet, row, &first);
-        if (row > header->begin && first <= header->corner &&
-            names_weights(sheet_text(h->sheet, row, first))) {
-            column->about.weight = at > header->corner
-                ? marks_weight_read(own, sheet_place(h->sheet, row, at), h->notes)
-                : 0;
+    uint32_t last = 0;
+    bool was_day = false;
+    size_t end = begin;
+    for (; end < h->head->width && below[end][0] != '\0' && kind_named(below[end]) == MARKS_CELLS;
+         end++) {
+        bool is_day;
+        const uint32_t rank = rank_of(h, below[end], &is_day);
+        bool is_repeated = false;
+        for (size_t at = end; !is_day && at-- > begin && at + RUN_MAX > end;) {
+            is_repeated |= below[at] != below[end] && strcmp(below[at], below[end]) == 0;
+        }
+        if (is_repeated || (rank != 0 && rank < last && is_day == was_day)) {
+            break;
+        }
+        was_day = rank != 0 ? is_day : was_day;
+        last = rank != 0 ? rank : last;
+    }
+    return end;
+}
+
+/* Whether a mark would go to another place without the heading. Days need no period. */
+static bool is_wide(const struct heading_reader *h, const char *text, const char *below)
+{
+    if (text[0] == '\0') {
+        return false;
+    }
+    const struct title_facts facts = title_read(text, h->subjects, h->notes).facts;
+    return facts.year != 0 || facts.subject != NULL ||
+        (value_has_period(facts.period) && !names_time(below) &&
+            !value_number(below, &(unsigned){0}));
+}
+
+/* People also type a year, a period or a subject above the middle of its columns. Days may fall
+ * below one subject too, so they tell that only if the first heading of the line is typed so. */
+static void center_line(struct heading_reader *h, size_t row, const char **texts,
+    const char *const *below, struct marks_column *columns)
+{
+    bool is_first = true;
+    bool is_centered = false;
+    for (size_t at = h->head->margin, end; at<h->head->width; at = end> at ? end : at + 1) {
+        size_t count = 0;
+        size_t last = at;
+        bool is_day;
+        end = end_of_run(h, below, at);
+        for (size_t i = at; i < end; i++) {
+            const bool is_heading = is_wide(h, sheet_text(h->sheet, row, i), below[i]);
+            count += is_heading;
+            last = is_heading ? i : last;
+        }
+        if (end == at || sheet_text(h->sheet, row, at)[0] != '\0') {
+            is_first = is_first && end == at;
             continue;
         }
-        column->month = month_within(own) != 0 ? month_within(own) : column->month;
-        text = take_weight(h, text, &column->about.weight);
+        (void)rank_of(h, below[at], &is_day);
+        for (size_t i = at; is_first && i < h->head->width && !is_centered; i++) {
+            is_centered = below[i][0] != '\0' && is_wide(h, sheet_text(h->sheet, row, i), below[i]);
+        }
+        for (size_t i = at; i < end && (is_centered || (!is_day && count == 1)); i++) {
+            texts[i] = count == 1 && i < last ? texts[last] : texts[i];
+            columns[i].is_unsure |= count != 1;
+        }
+        is_first = false;
+    }
+}
+
+/* The heading of each column in one line. A wide cell that is not merged is followed by empty ones.
+ * `below` is the line below it, or NULL. */
+static const char **read_line(
+    struct heading_reader *h, size_t row, const char *const *below, struct marks_column *columns)
+{
+    const struct sheet *sheet = h->sheet;
+    const char **texts = arena_alloc(h->notes->arena, (sheet->width + 1) * sizeof *texts);
+    bool is_merged = false;
+    for (size_t at = 0; texts != NULL && at < sheet->width; at++) {
+        const char *text = sheet_spread(sheet, row, at);
+        is_merged |=
+            at > h->head->margin && text[0] != '\0' && text == sheet_spread(sheet, row, at - 1);
+        texts[at] = row > h->head->begin && text == sheet_spread(sheet, row - 1, at) ? "" : text;
+    }
+    if (texts == NULL || below == NULL || is_merged) {
+        return texts;
+    }
+    for (size_t at = h->head->margin + 1; at < sheet->width; at++) {
+        /* A work is of one day, and a heading ends with the one above it. */
+        if (sheet_spread(sheet, row, at)[0] == '\0' && below[at][0] != '\0' &&
+            value_work_kind(texts[at - 1], 0) == 0 &&
+            (row == h->head->begin || !is_wide(h, sheet_text(sheet, row - 1, at), "") ||
+                value_number(below[at], &(unsigned){0}))) {
+            texts[at] = texts[at - 1];
+        }
+    }
+    center_line(h, row, texts, below, columns);
+    return texts;
+}
+
+/* ---- the whole header ---- */
+
+/* MARKS_WEIGHT or MARKS_WORK for a line that has such a name. */
+static enum marks_column_kind name_of_line(const struct header *head, size_t row)
+{
+    size_t first;
+    (void)table_filled(head->sheet, row, &first);
+    const char *text =
+        row != head->main && first <= head->corner ? sheet_text(head->sheet, row, first) : "";
+    return names_weights(text) ? MARKS_WEIGHT : names_works(text) ? MARKS_WORK : MARKS_NOT_READ;
+}
+
+static void read_column(
+    struct heading_reader *h, const char **const *lines, struct marks_column *column, size_t at)
+{
+    const struct header *header = h->head;
+    const struct marks_about *about = &column->about;
+    column->kind = MARKS_CELLS;
+    column->heading = "";
+    for (size_t line = 0; line < header->lines; line++) {
+        if (lines[line] == NULL) {
+            continue;
+        }
+        const unsigned month = month_within(sheet_spread(h->sheet, header->begin + line, at));
+        const char *text = take_weight(h, lines[line][at], &column->about.weight);
+        column->month = month != 0 ? month : column->month;
         /* A remark such as «(дд.мм)» does not change what the column is. */
         if (!value_is_none(text) && text[0] != '(' && text[0] != '[') {
-            take_heading(h, text, sheet_place(h->sheet, row, at), column);
+            take_heading(h, text, column);
             column->heading = column->heading[0] == '\0'
                 ? text
                 : notes_format(h->notes, "%.200s %.200s", column->heading, text);
         }
     }
-}
-
-static void read_column(struct heading_reader *h, const struct marks_header *header, size_t at)
-{
-    struct marks_column *column = &header->columns[at];
-    const struct marks_about *about = &column->about;
-    read_lines(h, header, at);
     /* A number below a whole date counts its lessons, and one below «Год» numbers the columns. */
     if (about->day != 0 || at <= header->corner || column->is_final ||
         (value_has_period(about->period) && column->month == 0)) {
         column->day_number = 0;
     }
     if (at == header->corner) {
-        column->kind = names_subjects(corner_text(h->sheet, header)) ? MARKS_SUBJECT : MARKS_NAME;
+        column->kind = header->has_key ? MARKS_NAME : MARKS_SUBJECT;
         return;
     }
     if (column->heading[0] == '\0' || kind_named(column->heading) != MARKS_CELLS) {
@@ -371,9 +415,43 @@ static void read_column(struct heading_reader *h, const struct marks_header *hea
         !value_has(column->heading, "оценк*|отметк*|балл|mark|score")) {
         column->kind = MARKS_NOT_READ;
     }
-    const char *chosen = table_chosen(h->options->choices, h->sheet, SHEET_WHOLE, at);
+    column->kind = column->is_unsure || at >= header->width ? MARKS_NOT_READ : column->kind;
     column->day_number = column->kind == MARKS_CELLS ? column->day_number : 0;
-    column->kind = chosen != NULL && chosen[0] == '\0' ? MARKS_NOT_READ : column->kind;
+}
+
+void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes)
+{
+    const struct sheet *sheet = head->sheet;
+    struct heading_reader h = {
+        sheet, head, subjects, notes, {.year_begins = MARKS_ANY_YEAR_BEGINS}};
+    struct marks_header *header = arena_alloc(notes->arena, sizeof *header);
+    /* Each column has one to its left. */
+    struct marks_column *columns = arena_alloc(notes->arena, (sheet->width + 2) * sizeof *columns);
+    const char ***lines = arena_alloc(notes->arena, head->lines * sizeof *lines);
+    const char **below = NULL;
+    if (header == NULL || columns++ == NULL || lines == NULL) {
+        return;
+    }
+    for (size_t row = head->begin; row < head->end; row++) {
+        for (size_t column = 0; column < sheet->rows[row].count; column++) {
+            value_dates_learn(&h.dates, sheet_text(sheet, row, column));
+        }
+    }
+    for (size_t row = head->end; row-- > head->begin;) {
+        if (name_of_line(head, row) == MARKS_NOT_READ) {
+            lines[row - head->begin] = below = read_line(&h, row, below, columns);
+        }
+    }
+    *header = (struct marks_header){.dates = h.dates, .columns = columns};
+    for (enum marks_column_kind kind = 0; kind < MARKS_COLUMN_KINDS; kind++) {
+        header->of[kind] = SHEET_WHOLE;
+    }
+    for (size_t at = 0; at < sheet->width; at++) {
+        read_column(&h, lines, &columns[at], at);
+        size_t *first = &header->of[columns[at].kind];
+        *first = *first == SHEET_WHOLE ? at : *first;
+    }
+    head->columns = header;
 }
 
 /* ---- days below months ---- */
@@ -439,7 +517,7 @@ static void settle_beside_days(struct heading_reader *h, struct marks_column *co
 {
     struct marks_about *about = &column->about;
     if (column->kind == MARKS_CELLS && about->subject != NULL &&
-        title_read(about->subject, h->options->finder.subjects, h->notes).facts.subject == NULL) {
+        title_read(about->subject, h->subjects, h->notes).facts.subject == NULL) {
         column->kind = about->day != 0 ? MARKS_CELLS : MARKS_NOT_READ;
         about->work = about->subject;
         about->subject = NULL;
@@ -451,7 +529,7 @@ static void settle_beside_days(struct heading_reader *h, struct marks_column *co
 static void settle_finals(
     const struct marks_table *table, struct marks_header *header, size_t width)
 {
-    bool is_of_period = table->found != NULL && table->found->facts.period.number != 0;
+    bool is_of_period = table->found->facts.period.number != 0;
     bool has_final = header->of[MARKS_NAME] == SHEET_WHOLE;
     for (size_t at = width; at-- > 0;) {
         is_of_period &=
@@ -471,42 +549,80 @@ static void settle_finals(
     }
 }
 
-bool marks_header_read(const struct sheet *sheet, const struct marks_options *options,
-    struct marks_table *table, struct marks_header *header, struct notes *notes)
+static void take_named_line(struct heading_reader *h, size_t row, struct marks_column *columns)
 {
-    struct heading_reader h = {sheet, options, notes, {.year_begins = table->year_begins}};
-    const size_t width = marks_header_next_table(sheet, header);
-    header->columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *header->columns);
-    if (header->columns == NULL) {
-        return false;
-    }
-    for (size_t row = header->begin; row < header->end; row++) {
-        for (size_t column = 0; column < sheet->rows[row].count; column++) {
-            value_dates_learn(&h.dates, sheet_text(sheet, row, column));
+    const enum marks_column_kind name = name_of_line(h->head, row);
+    for (size_t at = h->head->corner + 1; name != MARKS_NOT_READ && at < h->head->width; at++) {
+        const char *text = sheet_spread(h->sheet, row, at);
+        if (name == MARKS_WEIGHT && !value_is_none(text)) {
+            columns[at].about.weight =
+                marks_weight_read(text, sheet_place(h->sheet, row, at), h->notes);
+        } else if (!value_is_none(text)) {
+            columns[at].about.work = take_weight(h, text, &columns[at].about.weight);
         }
     }
-    for (enum marks_column_kind kind = 0; kind < MARKS_COLUMN_KINDS; kind++) {
-        header->of[kind] = SHEET_WHOLE;
+}
+
+/* «Вес» stands in the header, between the rows, or below the last. */
+static void take_named_lines(
+    struct heading_reader *h, const struct found_table *found, struct marks_column *columns)
+{
+    const struct sheet *sheet = h->sheet;
+    for (size_t row = h->head->begin; row < h->head->end; row++) {
+        take_named_line(h, row, columns);
     }
+    for (size_t row = found->begin;
+         row < h->head->rows_end && (row < found->end || found->kinds[row] != TABLE_DATA); row++) {
+        if (found->kinds[row] != TABLE_LINE) {
+            continue;
+        }
+        take_named_line(h, row, columns);
+        if (row + 1 == h->head->rows_end && h->head->next != NULL &&
+            sheet->rows[row].number + 1 == sheet->rows[row + 1].number) {
+            notes_add(h->notes, NOTE_WARNING, sheet_place(sheet, row, SHEET_WHOLE), "%s",
+                NOTES_IN(h->notes,
+                    "this line is read with the table above it. If it belongs to the next one, put "
+                    "an empty row above it",
+                    "Эта строка отнесена к таблице над ней. Если она из следующей, вставьте над "
+                    "ней пустую строку"));
+        }
+    }
+}
+
+bool marks_header_settle(struct marks_header *header, struct marks_table *table,
+    struct title_subjects subjects, struct notes *notes)
+{
+    const struct header *head = table->found->head;
+    const size_t size = (head->sheet->width + 1) * sizeof *header->columns;
+    struct marks_column *columns = head->columns != NULL ? arena_alloc(notes->arena, size) : NULL;
+    if (columns == NULL) {
+        return false;
+    }
+    *header = *(const struct marks_header *)head->columns;
+    header->columns = memcpy(columns, header->columns, size);
+    header->dates.year_begins = table->year_begins;
+    struct heading_reader h = {head->sheet, head, subjects, notes, header->dates};
     bool has_months = table->month != 0;
-    for (size_t at = 0; at < sheet->width; at++) {
-        struct marks_column *column = &header->columns[at];
-        read_column(&h, header, at);
+    for (size_t at = 0; at < head->width; at++) {
+        struct marks_column *column = &columns[at];
+        if (column->day_text != NULL) {
+            column->about.day = value_date_at(
+                column->day_text, &h.dates, sheet_place(head->sheet, head->main, at), notes);
+            column->kind = column->about.day != 0 ? column->kind : MARKS_NOT_READ;
+        }
         has_months = has_months || column->month != 0;
         /* Numbers below a subject may be quarters too. */
         column->day_number = column->about.subject != NULL && !has_months ? 0 : column->day_number;
-        column->kind = at < width ? column->kind : MARKS_NOT_READ;
-        header->of[column->kind] =
-            header->of[column->kind] == SHEET_WHOLE ? at : header->of[column->kind];
         table->has_days = table->has_days || column->about.day != 0 || column->day_number != 0 ||
             column->kind == MARKS_DAY;
     }
-    give_months(&h, table, header->columns, width);
-    for (size_t at = 0; at < width && table->has_days; at++) {
-        settle_beside_days(&h, &header->columns[at]);
+    give_months(&h, table, columns, head->width);
+    for (size_t at = 0; at < head->width && table->has_days; at++) {
+        settle_beside_days(&h, &columns[at]);
     }
+    take_named_lines(&h, table->found, columns);
     if (header->of[MARKS_DAY] == SHEET_WHOLE) {
-        settle_finals(table, header, width);
+        settle_finals(table, header, head->width);
     }
     table->has_subjects_in_rows = header->of[MARKS_SUBJECT] != SHEET_WHOLE;
     return true;

@@ -12,12 +12,14 @@
 #define CODE(name)      ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 #define REASON(name)    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
 
-enum { CELL_MARKS_MAX = 6, SAMPLE_ROWS = 60, ANY_YEAR_BEGINS = 20230901 };
+enum { CELL_MARKS_MAX = 6, SAMPLE_ROWS = 60 };
 
 struct marks_reading {
     struct marks_table *table;
     const struct sheet *sheet;
     struct notes *notes;
+    const struct finder_options *options;
+    const struct header *head;
     struct marks_header header;
     struct value_dates dates, births;
     const struct marked_pupil *pupil; /* Of the row before. */
@@ -356,42 +358,42 @@ static void report_columns(struct marks_reading *r)
         }
         if (column->kind == MARKS_NOT_READ && is_used &&
             strncmp(column->heading, "№", strlen("№")) != 0) {
-            notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, r->header.begin, at),
-                NOTES_IN(r->notes,
-                    "the column '%s' is not read: it names no day, period or subject",
-                    "Столбец «%s» не прочитан: это не день, не период и не предмет"),
-                notes_excerpt(r->notes, column->heading));
+            notes_add(r->notes, column->is_unsure ? NOTE_WARNING : NOTE_NOT_READ,
+                sheet_place(r->sheet, r->head->begin, at),
+                NOTES_IN(
+                    r->notes, "the column '%s' is not read: %s", "Столбец «%s» не прочитан: %s"),
+                notes_excerpt(r->notes, column->heading),
+                column->is_unsure ? NOTES_IN(r->notes,
+                                        "it is not clear which heading above it is its own. Write "
+                                        "each above its first column",
+                                        "неясно, какой заголовок над ним – его. Поставьте каждый "
+                                        "над его первым столбцом")
+                                  : NOTES_IN(r->notes, "it names no day, period or subject",
+                                        "это не день, не период и не предмет"));
         }
     }
 }
 
-static bool read_header(struct marks_table *table, const struct marks_options *options,
-    struct marks_header *header, struct notes *notes)
-{
-    const struct found_table *found = table->found;
-    return marks_header_find(found->sheet, found->header, found->header_end, header) &&
-        marks_header_read(found->sheet, options, table, header, notes);
-}
-
 void marks_table_look(
-    struct marks_table *table, const struct marks_options *options, struct notes *notes)
+    struct marks_table *table, const struct finder_options *options, struct notes *notes)
 {
     struct notes silent;
     struct marks_header header;
     notes_init(&silent, notes->arena, notes->language);
-    (void)read_header(table, options, &header, &silent);
+    (void)marks_header_settle(&header, table, options->subjects, &silent);
 }
 
 void marks_table_read(
-    struct marks_table *table, const struct marks_options *options, struct notes *notes)
+    struct marks_table *table, const struct finder_options *options, struct notes *notes)
 {
     const struct found_table *found = table->found;
     struct marks_reading r = {.table = table,
         .sheet = found->sheet,
+        .head = found->head,
         .notes = notes,
         .dates = {.year_begins = table->year_begins},
         .births = {.near = table->year_begins}};
-    if (!read_header(table, options, &r.header, notes)) {
+    if (!marks_header_settle(&r.header, table, options->subjects, notes)) {
         return;
     }
     report_columns(&r);
@@ -427,7 +429,7 @@ static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
 {
     size_t first;
     unsigned number;
-    const size_t corner = r->header.corner;
+    const size_t corner = r->head->corner;
     const size_t filled = table_filled(r->sheet, row, &first);
     const char *name = sheet_spread(r->sheet, row, corner);
     if (first < corner && value_number(sheet_text(r->sheet, row, first), &number)) {
@@ -445,20 +447,19 @@ static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
 }
 
 /* is_last: a header follows. */
-static enum table_row_kind kind_of(
-    const struct marks_reading *r, const enum table_row_kind *kinds, size_t row, bool is_last)
+static enum table_row_kind kind_of(const struct marks_reading *r, size_t row, bool is_last)
 {
     size_t first;
-    const char *name = sheet_spread(r->sheet, row, r->header.corner);
+    const char *name = sheet_spread(r->sheet, row, r->head->corner);
     const size_t filled = table_filled(r->sheet, row, &first);
     const bool is_marked = has_marks(r->sheet, &r->header, row);
-    if (kinds[row - 1] == TABLE_DATA && sheet_text(r->sheet, row, r->header.corner)[0] == '\0' &&
+    if (r->head->kinds[row - 1] == TABLE_DATA &&
+        sheet_text(r->sheet, row, r->head->corner)[0] == '\0' &&
         (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0') &&
         filled > 1) {
         return TABLE_DATA;
     }
-    if (table_is_total(r->sheet, row) ||
-        (filled > 1 &&
+    if ((filled > 1 &&
             value_begins(name[0] != '\0' ? name : sheet_text(r->sheet, row, first),
                 "средний|средняя|тема|домашнее|качество|успеваемость")) ||
         (name[0] == '\0' && is_marked)) {
@@ -471,103 +472,76 @@ static enum table_row_kind kind_of(
     return is_name && (is_marked || is_idle_row(r, row, is_last)) ? TABLE_DATA : TABLE_HEADING;
 }
 
-static void sort_rows(const struct sheet *sheet, enum table_row_kind *kinds,
-    const struct marks_options *options, struct notes *notes)
+/* A caption that says nothing is named too: the finder only keeps what it says. */
+static void report_row(const struct marks_reading *r, size_t row)
 {
-    struct notes silent;
-    struct marks_reading r = {.sheet = sheet};
-    struct marks_header next;
-    notes_init(&silent, notes->arena, notes->language);
-    bool has_next = marks_header_find(sheet, 0, sheet->row_count, &next);
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        kinds[row] = TABLE_HEADING;
-    }
-    while (has_next) {
-        struct marks_table table = {.year_begins = ANY_YEAR_BEGINS, .month = 1};
-        r.header = next;
-        has_next = marks_header_find(sheet, r.header.end, sheet->row_count, &next);
-        if (!marks_header_read(sheet, options, &table, &r.header, &silent)) {
-            return;
-        }
-        const size_t end = has_next ? next.begin : sheet->row_count;
-        for (size_t row = r.header.begin; row < end; row++) {
-            const char *chosen = table_chosen(options->choices, sheet, row, SHEET_WHOLE);
-            kinds[row] = row < r.header.end ? (end > r.header.end ? TABLE_HEADER : TABLE_OTHER)
-                : chosen != NULL            ? (chosen[0] != '\0' ? TABLE_DATA : TABLE_OTHER)
-                                            : kind_of(&r, kinds, row, has_next && row + 1 == end);
-        }
+    const char *text = finder_row_text(r->sheet, row, r->notes);
+    const struct title title = title_read(text, r->options->subjects, r->notes);
+    if (r->head->kinds[row] == TABLE_OTHER || r->head->kinds[row] == TABLE_TOTAL ||
+        !title_has_facts(&title.facts)) {
+        notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, row, SHEET_WHOLE),
+            NOTES_IN(r->notes, "the row is not read: '%s'", "Строка не прочитана: «%s»"),
+            notes_excerpt(r->notes, text));
     }
 }
 
-static void find_in_part(struct found_tables *tables, const struct sheet *sheet,
-    const struct marks_options *options, struct notes *notes)
+static void read_header(void *arg, struct header *head)
 {
-    enum table_row_kind *kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *kinds);
-    if (kinds == NULL) {
+    struct marks_reading *r = arg;
+    const struct table_choices *choices = r->options->choices;
+    marks_header_read(head, r->options->subjects, r->notes);
+    if (head->columns == NULL) {
         return;
     }
-    sort_rows(sheet, kinds, options, notes);
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        if (kinds[row] != TABLE_HEADING && kinds[row] != TABLE_OTHER) {
-            continue;
-        }
-        const char *text = finder_row_text(sheet, row, notes);
-        const struct title title = title_read(text, options->finder.subjects, notes);
-        if (kinds[row] == TABLE_OTHER || !title_has_facts(&title.facts)) {
-            notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, row, SHEET_WHOLE),
-                NOTES_IN(notes, "the row is not read: '%s'", "Строка не прочитана: «%s»"),
-                notes_excerpt(notes, text));
+    r->sheet = head->sheet;
+    r->head = head;
+    r->header = *(struct marks_header *)head->columns;
+    for (size_t at = 0; at < r->sheet->width; at++) {
+        const char *chosen = table_chosen(choices, r->sheet, SHEET_WHOLE, at);
+        if (chosen != NULL && chosen[0] == '\0' && at != head->corner) {
+            size_t *first = &((struct marks_header *)head->columns)->of[r->header.columns[at].kind];
+            *first = *first == at ? SHEET_WHOLE : *first;
+            r->header.columns[at].kind = MARKS_NOT_READ;
         }
     }
-    finder_cut(tables, sheet, kinds, &options->finder, notes);
+    for (size_t row = head->rows_begin; row < head->rows_end; row++) {
+        enum table_row_kind *kind = &head->kinds[row];
+        if (*kind == TABLE_DATA && table_chosen(choices, r->sheet, row, SHEET_WHOLE) == NULL) {
+            *kind = kind_of(r, row, head->next != NULL && row + 1 == head->rows_end);
+        }
+        if (*kind != TABLE_DATA && *kind != TABLE_HEADER && *kind != TABLE_LINE) {
+            report_row(r, row);
+        }
+    }
 }
 
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
-    const struct marks_options *options, struct notes *notes)
+    const struct finder_options *options, struct notes *notes)
 {
-    struct marks_header header;
-    if (!table_wants(options->choices, sheet, notes)) {
-        return;
-    }
-    if (!marks_header_find(sheet, 0, SAMPLE_ROWS, &header)) {
+    struct marks_reading r = {.notes = notes, .options = options};
+    const struct table_kind kind = {.heading_of = marks_heading_of, .read = read_header, .arg = &r};
+    if (table_wants(options->choices, sheet, notes) &&
+        !finder_find(tables, sheet, &kind, options, notes)) {
         notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
             NOTES_IN(notes, "not read: no column has the names of pupils. Call one «ФИО»",
                 "Не прочитано: нет столбца с именами учеников. Назовите его «ФИО»"));
-        return;
-    }
-    for (size_t end; sheet != NULL; sheet = finder_part(sheet, NULL, end, sheet->width, notes)) {
-        end = marks_header_find(sheet, 0, SAMPLE_ROWS, &header)
-            ? marks_header_next_table(sheet, &header)
-            : sheet->width;
-        const struct sheet *part =
-            end < sheet->width ? finder_part(sheet, NULL, 0, end, notes) : sheet;
-        if (part != NULL) {
-            find_in_part(tables, part, options, notes);
-        }
-        if (end == sheet->width) {
-            break;
-        }
     }
 }
 
-static size_t count_marks(
-    const struct sheet *sheet, const struct marks_header *header, size_t column, size_t *others)
+static size_t count_marks(const struct header *head, size_t column, size_t *others)
 {
+    const struct sheet *sheet = head->sheet;
     size_t count = 0;
-    struct marks_header next;
-    const size_t end = header->end + SAMPLE_ROWS;
-    for (size_t row = header->end; row < sheet->row_count && row < end; row++) {
+    for (size_t row = head->end; row < sheet->row_count; row++) {
         struct cell_marks marks;
         size_t first;
         const char *text = sheet_text(sheet, row, column);
-        if (is_empty(text) || value_has(text, "м|ж")) {
+        /* The headings and the header of the next table do not count. */
+        if (head->kinds[row] != TABLE_DATA || is_empty(text) || value_has(text, "м|ж")) {
             continue;
         }
-        /* The headings and the header of the next table do not count. */
         if (read_cell(text, &marks) && marks.at[0].number <= 100) {
             count++;
-        } else if (marks_header_find(sheet, row, row + 1, &next)) {
-            row = next.end - 1;
         } else {
             *others += table_filled(sheet, row, &first) > 1 &&
                 strchr(sheet_text(sheet, row, first), ':') == NULL;
@@ -578,23 +552,25 @@ static size_t count_marks(
 
 bool marks_list_fits(const struct sheet *sheet, struct notes *notes)
 {
-    struct notes silent;
-    struct marks_header header;
-    struct marks_table table = {.year_begins = ANY_YEAR_BEGINS, .month = 1};
+    const struct table_kind kind = {.heading_of = marks_heading_of};
+    struct sheet top = *sheet;
+    struct header head;
     size_t marks = 0;
     size_t others = 0;
-    notes_init(&silent, notes->arena, notes->language);
-    if (!marks_header_find(sheet, 0, SAMPLE_ROWS, &header) ||
-        !marks_header_read(sheet, &(struct marks_options){0}, &table, &header, &silent)) {
+    if (!header_find(&head, &top, &kind)) {
         return false;
     }
-    for (size_t at = 0; at < sheet->width; at++) {
-        const struct marks_column *column = &header.columns[at];
+    marks_header_read(&head, (struct title_subjects){0}, notes);
+    top.row_count = top.row_count < head.end + SAMPLE_ROWS ? top.row_count : head.end + SAMPLE_ROWS;
+    const struct marks_header *header = head.columns;
+    for (size_t at = 0; header != NULL && at < sheet->width; at++) {
+        const struct marks_column *column = &header->columns[at];
         const char *subject = column->about.subject;
-        if (column->about.day != 0 ||
-            (column->kind == MARKS_CELLS &&
-                (subject == NULL || title_has_usual_subject(subject)))) {
-            marks += count_marks(sheet, &header, at, &others);
+        if ((column->about.day != 0 || column->day_number != 0 || column->is_unsure ||
+                (column->kind == MARKS_CELLS &&
+                    (subject == NULL || title_has_usual_subject(subject)))) &&
+            (head.kinds != NULL || header_find_rows(&head, &kind, NULL, notes))) {
+            marks += count_marks(&head, at, &others);
         }
     }
     return marks > 0 && marks >= others;

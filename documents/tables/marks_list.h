@@ -36,11 +36,6 @@ struct listed_mark {
     Zhurnal__V1__AbsenceReason reason; /* Of «Б», «УП» and «НП». */
 };
 
-struct marks_options {
-    struct finder_options finder;
-    const struct table_choices *choices; /* May be NULL. */
-};
-
 struct marks_table {
     const struct found_table *found;
     /* The caller sets these three. */
@@ -60,11 +55,11 @@ bool marks_list_fits(const struct sheet *sheet, struct notes *notes);
 
 /* Adds the tables of one sheet, and names the rows that belong to none. */
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
-    const struct marks_options *options, struct notes *notes);
-/* Reads only the header, and adds no note. */
+    const struct finder_options *options, struct notes *notes);
+/* Only finds what the header leaves open, and adds no note. */
 void marks_table_look(
-    struct marks_table *table, const struct marks_options *options, struct notes *notes);
+    struct marks_table *table, const struct finder_options *options, struct notes *notes);
 void marks_table_read(
-    struct marks_table *table, const struct marks_options *options, struct notes *notes);
+    struct marks_table *table, const struct finder_options *options, struct notes *notes);
 
 #endif

@@ -35,17 +35,19 @@ struct marks_column {
     const char *heading;
     struct marks_about about;
     unsigned day_number, month; /* Where they stand apart. The month is that of its own cell. */
+    const char *day_text;       /* Otherwise. It gets its year from the table. */
+    bool is_unsure;             /* It is not clear which heading above it is its own. */
     bool is_final;              /* «Оценка за период» */
 };
 
 struct marks_header {
-    size_t begin, end; /* Its rows. */
-    size_t corner;     /* The column of the names. In a report it is that of the subjects. */
+    struct value_dates dates;
     struct marks_column *columns;
     size_t of[MARKS_COLUMN_KINDS]; /* The first column of each kind, or SHEET_WHOLE. */
 };
 
-enum { MARKS_WEIGHT_MAX = 255 };
+/* The year has a 29 February. */
+enum { MARKS_WEIGHT_MAX = 255, MARKS_ANY_YEAR_BEGINS = 20230901 };
 
 /* ---- marks_header.c ---- */
 
@@ -53,14 +55,13 @@ enum { MARKS_WEIGHT_MAX = 255 };
 unsigned marks_weight_read(const char *text, struct place place, struct notes *notes);
 /* The school year that a cell names, such as «2025/26» or «Январь 2026», or 0. */
 unsigned marks_year_within(const char *text, struct notes *notes);
-/* Finds the rows of the first header that is at or below row `from`, and above `to`. Returns false
- * if there is none. */
-bool marks_header_find(
-    const struct sheet *sheet, size_t from, size_t to, struct marks_header *header);
-/* Reads its columns, and tells the table what they leave open. Returns false without memory. */
-bool marks_header_read(const struct sheet *sheet, const struct marks_options *options,
-    struct marks_table *table, struct marks_header *header, struct notes *notes);
-/* Where a table begins that stands to the right of the one in column `corner`, or sheet->width. */
-size_t marks_header_next_table(const struct sheet *sheet, const struct marks_header *header);
+/* For a table_kind. `arg` is not used. */
+struct heading marks_heading_of(const void *arg, const char *text);
+/* Sets head->columns to a marks_header, or to NULL without memory. It adds no note. */
+void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);
+/* Makes a copy for one table: with its year, months, period and weights. It tells the table what
+ * is left open. Returns false without memory. */
+bool marks_header_settle(struct marks_header *header, struct marks_table *table,
+    struct title_subjects subjects, struct notes *notes);
 
 #endif

@@ -41,7 +41,7 @@ static const struct table_field fields[PEOPLE_FIELDS] = {
     [PEOPLE_GROUP] = {"studyGroup", "Учебная группа", NULL, true},
 };
 
-const struct table_form people_form = {fields, PEOPLE_FIELDS};
+const struct table_form people_form = {fields, PEOPLE_FIELDS, people_field_of};
 
 /* ---- by headings ---- */
 
@@ -117,7 +117,7 @@ static bool has_field(const struct table *table, int field)
 static bool is_of_parents(const struct table *table)
 {
     bool found = value_has(table->sheet->title, PEOPLE_PARENT_WORDS);
-    for (size_t row = 0; row < table->header && !found; row++) {
+    for (size_t row = table->begin; row < table->header && !found; row++) {
         size_t first;
         (void)table_filled(table->sheet, row, &first);
         found = value_has(sheet_text(table->sheet, row, first), PEOPLE_PARENT_WORDS);
@@ -128,7 +128,7 @@ static bool is_of_parents(const struct table *table)
 static bool has_only_years(const struct table *table, size_t column)
 {
     size_t years = 0;
-    for (size_t row = 0; row < table->sheet->row_count; row++) {
+    for (size_t row = table->begin; row < table->end; row++) {
         const char *text = sheet_text(table->sheet, row, column);
         if (table->kinds[row] == TABLE_DATA && !value_is_none(text)) {
             if (strspn(text, "0123456789") != 4 || strpbrk(text + 4, "0123456789") != NULL) {
@@ -279,14 +279,17 @@ static enum content content_of(const struct table *table, size_t column)
     const struct sheet *sheet = table->sheet;
     size_t counts[CONTENTS] = {0};
     size_t all = 0;
-    for (size_t row = 0; row < sheet->row_count && row < SAMPLE_ROWS; row++) {
+    for (size_t row = table->begin; row < table->end && row < table->begin + SAMPLE_ROWS; row++) {
         size_t first;
         const char *text = sheet_text(sheet, row, column);
         if (table->kinds[row] == TABLE_DATA && !value_is_none(text) &&
             (sheet->width == 1 || table_filled(sheet, row, &first) > 1 ||
                 person_name_words(text) > 1)) {
-            counts[content_of_cell(text, sheet->width == 1 && sheet->name == NULL)]++;
-            all++;
+            const enum content content =
+                content_of_cell(text, sheet->width == 1 && sheet->name == NULL);
+            const bool is_caption = content == CONTENT_CLASS && sheet->width == 1;
+            counts[content] += !is_caption;
+            all += !is_caption;
         }
     }
     if (2 * counts[CONTENT_PATRONYMIC] > all) {
@@ -338,7 +341,7 @@ static bool holds_kin(const struct table *table, size_t column)
     char surnames[2][PIECE_SIZE];
     size_t rows = 0;
     size_t kin = 0;
-    for (size_t row = 0; row < table->sheet->row_count && row < SAMPLE_ROWS; row++) {
+    for (size_t row = table->begin; row < table->end && row < table->begin + SAMPLE_ROWS; row++) {
         const char *text = sheet_text(table->sheet, row, column);
         const char *pupil = sheet_text(table->sheet, row, people_name_column(table));
         if (person_name_words(text) > 1) {
@@ -384,14 +387,10 @@ size_t people_name_column(const struct table *table)
     return column != SHEET_WHOLE ? column : table_column(table, PEOPLE_SURNAME);
 }
 
-bool people_columns_find(struct table *table, const struct sheet *sheet,
-    const struct table_choices *choices, struct notes *notes)
+void people_columns_settle(struct table *table, struct notes *notes)
 {
-    if (!table_find_by(table, sheet, &people_form, people_field_of, choices, notes)) {
-        return false;
-    }
     /* A chosen order is applied at the end. Until then the column is one of names like any. */
-    for (size_t column = 0; column < sheet->width; column++) {
+    for (size_t column = 0; column < table->sheet->width; column++) {
         int *field = &table->fields[column];
         *field = *field == PEOPLE_GIVEN_FIRST ? PEOPLE_NAME : *field;
     }
@@ -403,5 +402,4 @@ bool people_columns_find(struct table *table, const struct sheet *sheet,
     }
     settle_rest(table);
     people_settle_order(table, notes);
-    return true;
 }

@@ -428,7 +428,7 @@ static struct value_dates learn_dates(const struct table *table, uint32_t today)
     /* Nobody is born in the years ahead, so "30" is 1930. */
     struct value_dates dates = {.near = today > 100000 ? today - 100000 : 0};
     size_t column = table_column(table, PEOPLE_BORN);
-    for (size_t row = 0; row < table->sheet->row_count && column != SHEET_WHOLE; row++) {
+    for (size_t row = table->begin; row < table->end && column != SHEET_WHOLE; row++) {
         value_dates_learn(&dates, sheet_text(table->sheet, row, column));
     }
     return dates;
@@ -441,7 +441,7 @@ static bool carries_class(const struct people_reading *r)
     const char *last = NULL;
     size_t rows = 0;
     size_t filled = 0;
-    for (size_t row = 0; row < r->sheet->row_count && column != SHEET_WHOLE; row++) {
+    for (size_t row = r->table->begin; row < r->table->end && column != SHEET_WHOLE; row++) {
         const char *text = sheet_spread(r->sheet, row, column);
         if (r->table->kinds[row] != TABLE_DATA) {
             continue;
@@ -468,22 +468,45 @@ static bool has_column_of_staff(const struct table *table)
     return false;
 }
 
-static void begin_reading(struct people_reading *r)
+/* The captions of a further list stand among the rows of the list above it. `before` is that list,
+ * or the one to the left, or NULL. */
+static void begin_reading(struct people_reading *r, const struct people_reading *before)
 {
     const struct people_options *options = r->options;
-    const char *heading = r->table->headings[r->name_column];
-    r->dates = learn_dates(r->table, options->today);
+    const struct table *table = r->table;
+    const char *heading = table->headings[r->name_column];
+    r->dates = learn_dates(table, options->today);
     r->roles = options->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ? 1U << options->role
                                                                     : ROLE_BIT(PUPIL);
-    (void)take_roles(r, r->sheet->title);
-    (void)people_heads_others(r, r->sheet->title, SHEET_WHOLE);
-    if (value_has(heading, PEOPLE_STAFF_WORDS) || has_column_of_staff(r->table) ||
-        table_column(r->table, PEOPLE_LEADS) != SHEET_WHOLE) {
+    if (before == NULL) {
+        (void)take_roles(r, r->sheet->title);
+        (void)people_heads_others(r, r->sheet->title, SHEET_WHOLE);
+    } else if (table->begin == 0) {
+        r->roles = before->first_roles;
+        r->others = before->others == OTHERS_IN_SHEET ? OTHERS_IN_SHEET : OTHERS_NONE;
+    } else {
+        r->others = before->others;
+        r->roles = before->is_after_caption ? before->roles
+            : before->roles == r->roles || value_has(heading, PEOPLE_PUPIL_WORDS) ||
+                table_column(table, PEOPLE_ROLE) != SHEET_WHOLE
+            ? r->roles
+            : 0;
+    }
+    if (value_has(heading, PEOPLE_STAFF_WORDS) || has_column_of_staff(table) ||
+        table_column(table, PEOPLE_LEADS) != SHEET_WHOLE) {
         r->roles = ROLE_BIT(SUBJECT_TEACHER);
+    }
+    if (r->roles == 0) {
+        notes_add(r->notes, NOTE_FAULT, sheet_place(r->sheet, table->header, SHEET_WHOLE), "%s",
+            NOTES_IN(r->notes,
+                "another list begins here. Write above it whom it names: pupils or teachers",
+                "Здесь начинается другой список. Напишите над ним, кто в нём: ученики или "
+                "учителя"));
+        r->roles = ROLE_BIT(PUPIL);
     }
     r->carries_class = carries_class(r);
     if (r->carries_class) {
-        notes_add(r->notes, NOTE_WARNING, table_place(r->table, SHEET_WHOLE, PEOPLE_CLASS), "%s",
+        notes_add(r->notes, NOTE_WARNING, table_place(table, SHEET_WHOLE, PEOPLE_CLASS), "%s",
             NOTES_IN(r->notes, "an empty cell of this column is read as the class above it",
                 "Пустая ячейка этого столбца прочитана как класс, который стоит над ней"));
     }
@@ -499,12 +522,12 @@ static bool is_left_out(struct people_reading *r, size_t row)
 
 /* Finds what each row is, and the roles of those who stand in it. A heading that names neither a
  * class nor a role is shown as not read, but it stays a heading in `kinds`. */
-static void sort_rows(struct people_reading *r, enum table_row_kind *kinds, uint32_t *roles)
+static void sort_rows(struct people_reading *r, enum table_row_kind *kinds)
 {
-    for (size_t row = 0; row < r->sheet->row_count; row++) {
+    for (size_t row = r->table->begin; row < r->table->end; row++) {
         enum table_row_kind *shown = &r->table->kinds[row];
         const bool is_open = *shown == TABLE_DATA &&
-            table_chosen(r->table->choices, r->sheet, row, SHEET_WHOLE) == NULL;
+            table_chosen(r->options->finder.choices, r->sheet, row, SHEET_WHOLE) == NULL;
         *shown = is_open ? kind_of(r, row) : *shown;
         *shown = is_open && *shown == TABLE_DATA && is_left_out(r, row) ? TABLE_OTHER : *shown;
         kinds[row] = *shown;
@@ -518,8 +541,11 @@ static void sort_rows(struct people_reading *r, enum table_row_kind *kinds, uint
                 : is_open && (r->rows > 0 || r->table->has_header) ? TABLE_OTHER
                                                                    : TABLE_TITLE;
         }
+        r->is_after_caption =
+            *shown == TABLE_HEADING || (r->is_after_caption && *shown != TABLE_DATA);
+        r->first_roles = r->rows == 0 ? r->roles : r->first_roles;
         r->rows += *shown == TABLE_DATA;
-        roles[row] = r->roles;
+        r->roles_of_rows[row] = r->roles;
     }
     r->rows = 0;
 }
@@ -543,74 +569,99 @@ static bool begin_table(struct people_reading *r, const struct found_table *foun
         r->options->settle(r->options->arg, found, needs_class ? &r->class_title : NULL);
 }
 
-static void read_rows(struct people_reading *r)
+/* A total follows the last row of its table. */
+static void read_table(struct people_reading *r, const struct found_table *found)
 {
-    const size_t count = r->sheet->row_count;
-    enum table_row_kind *kinds = arena_alloc(r->notes->arena, count * sizeof *kinds);
-    uint32_t *roles = arena_alloc(r->notes->arena, count * sizeof *roles);
-    const struct finder_options options = {.class_title = r->options->class_title,
-        .skips_file_name = r->options->class_title.grade != 0};
-    struct found_tables found = {0};
-    bool is_read = false;
-    if (kinds == NULL || roles == NULL) {
-        return;
-    }
-    sort_rows(r, kinds, roles);
-    finder_cut(&found, r->sheet, kinds, &options, r->notes);
-    for (size_t row = 0, next = 0; row < count && r->notes->arena->status == STATUS_OK; row++) {
-        r->roles = roles[row];
-        if (kinds[row] == TABLE_DATA && next < found.count && row >= found.at[next].begin) {
-            is_read = begin_table(r, &found.at[next++]);
-        }
-        if (kinds[row] == TABLE_DATA && is_read) {
+    r->roles = r->roles_of_rows[found->end - 1];
+    const bool is_read = begin_table(r, found);
+    for (size_t row = found->begin; row < r->table->end && r->notes->arena->status == STATUS_OK &&
+         (row < found->end || found->kinds[row] != TABLE_DATA);
+         row++) {
+        r->roles = r->roles_of_rows[row];
+        if (found->kinds[row] == TABLE_DATA && is_read) {
             read_row(r, row);
             continue;
         }
         r->last = 0;
-        r->table->kinds[row] = kinds[row] == TABLE_DATA ? TABLE_OTHER : r->table->kinds[row];
-        if (kinds[row] == TABLE_TOTAL) {
+        r->table->kinds[row] = found->kinds[row] == TABLE_DATA ? TABLE_OTHER : r->table->kinds[row];
+        if (found->kinds[row] == TABLE_TOTAL) {
             check_total(r, row);
         }
     }
 }
 
-bool people_list_read(struct people_list *list, const struct sheet *sheet,
+/* `arg` has what all lists of the sheet share, the first one as its `next`, and the last as
+ * `before`. */
+static void read_header(void *arg, struct header *header)
+{
+    struct people_reading *all = arg;
+    struct arena *arena = all->notes->arena;
+    const struct sheet *sheet = header->sheet;
+    struct people_reading *r = arena_alloc(arena, sizeof *r);
+    struct table *table = arena_alloc(arena, sizeof *table);
+    if (header->rows_begin == 0) {
+        all->shown = arena_alloc(arena, (sheet->row_count + 1) * sizeof *all->shown);
+        all->roles_of_rows = arena_alloc(arena, (sheet->row_count + 1) * sizeof *r->roles_of_rows);
+    }
+    if (r == NULL || table == NULL || all->shown == NULL || all->roles_of_rows == NULL ||
+        !table_of_header(table, header, &people_form, all->options->finder.choices, all->notes)) {
+        return;
+    }
+    /* The kind of the next header's first row is needed too. */
+    memcpy(all->shown + table->begin, header->kinds + table->begin,
+        (table->end - table->begin + 1) * sizeof *all->shown);
+    table->kinds = all->shown;
+    people_columns_settle(table, all->notes);
+    *r = *all;
+    r->table = table;
+    r->sheet = sheet;
+    r->name_column = people_name_column(table);
+    r->next = NULL;
+    *(all->before != NULL ? &all->before->next : &all->next) = r;
+    header->columns = all->before = r;
+    if (r->name_column == SHEET_WHOLE) {
+        notes_add(r->notes, NOTE_NOT_READ,
+            sheet_place(sheet, header->rows_begin > 0 ? header->begin : SHEET_WHOLE, SHEET_WHOLE),
+            "%s",
+            NOTES_IN(r->notes,
+                "not read: no column has the names of people. Call one «ФИО» or \"Name\"",
+                "Не прочитано: нет столбца с именами. Назовите его «ФИО»"));
+        return;
+    }
+    begin_reading(r, r->before != NULL && r->before->roles != 0 ? r->before : NULL);
+    sort_rows(r, header->kinds);
+}
+
+void people_list_read(struct people_list *list, const struct sheet *sheet,
     const struct people_options *options, struct notes *notes)
 {
-    if (!table_wants(options->choices, sheet, notes)) {
-        return false;
-    }
+    struct people_reading all = {.list = list, .options = options, .notes = notes};
+    const struct table_kind kind = {.form = &people_form, .read = read_header, .arg = &all};
+    struct found_tables found = {0};
     if (list->by_hash == NULL) {
         list->by_hash = arena_alloc(notes->arena, HASHES * sizeof *list->by_hash);
     }
+    if (list->by_hash == NULL || !table_wants(options->finder.choices, sheet, notes)) {
+        return;
+    }
+    (void)finder_find(&found, sheet, &kind, &options->finder, notes);
+    for (size_t i = 0; i < found.count; i++) {
+        struct people_reading *r = found.at[i].head->columns;
+        if (r != NULL && r->name_column != SHEET_WHOLE) {
+            read_table(r, &found.at[i]);
+        }
+    }
+    for (const struct people_reading *r = all.next; r != NULL; r = r->next) {
+        if (r->name_column != SHEET_WHOLE) {
+            table_report(r->table, notes);
+        }
+    }
     struct table *tables = arena_grow(
         notes->arena, list->tables, list->table_count, sizeof *tables, &list->table_room);
-    if (tables == NULL || list->by_hash == NULL) {
-        return false;
+    list->tables = tables != NULL ? tables : list->tables;
+    if (tables != NULL && all.next != NULL) {
+        tables[list->table_count++] = *all.next->table;
     }
-    list->tables = tables;
-    struct table *table = &tables[list->table_count];
-    if (!people_columns_find(table, sheet, options->choices, notes)) {
-        return false;
-    }
-    list->table_count++;
-    struct people_reading r = {.list = list,
-        .table = table,
-        .sheet = sheet,
-        .options = options,
-        .notes = notes,
-        .name_column = people_name_column(table)};
-    if (r.name_column == SHEET_WHOLE) {
-        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            NOTES_IN(notes,
-                "not read: no column has the names of people. Call one «ФИО» or \"Name\"",
-                "Не прочитано: нет столбца с именами. Назовите его «ФИО»"));
-        return false;
-    }
-    begin_reading(&r);
-    read_rows(&r);
-    table_report(table, notes);
-    return true;
 }
 
 const char *people_list_shown(const struct table *table, size_t row, size_t column,

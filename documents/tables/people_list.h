@@ -50,8 +50,7 @@ struct people_options {
     uint32_t today;
     /* Of people whose role neither a column nor a title tells. ROLE_UNSPECIFIED means pupils. */
     Zhurnal__V1__Role role;
-    struct class_title class_title;      /* Of pupils whose class the list does not tell. */
-    const struct table_choices *choices; /* May be NULL. */
+    struct finder_options finder; /* Its class is that of pupils whose class the list lacks. */
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class of the table, which is NULL if no row needs it. May be NULL. */
     bool (*settle)(void *arg, const struct found_table *table, struct class_title *class_title);
@@ -63,7 +62,7 @@ struct people_list {
     struct listed_person *at;
     size_t count, room;
     bool has_parents; /* Some sheet has a column for them, even an empty one. */
-    /* For the screen of columns: how each sheet that was read is understood. */
+    /* For the screen of columns: how the first list of each sheet is understood. */
     struct table *tables;
     size_t table_count, table_room;
     size_t *by_hash; /* Private. */
@@ -72,8 +71,8 @@ struct people_list {
 /* The fields that the screen of columns offers. */
 extern const struct table_form people_form;
 
-/* Adds the people of one sheet. Returns false if the sheet is not read; a note then says why. */
-bool people_list_read(struct people_list *list, const struct sheet *sheet,
+/* Adds the people of one sheet. If it is not read, a note says why. */
+void people_list_read(struct people_list *list, const struct sheet *sheet,
     const struct people_options *options, struct notes *notes);
 
 /* For the screen of columns: how a cell of one of list->tables is read. Examples are «ГӀазиев ·

@@ -14,7 +14,7 @@ static bool has_given_first(
 {
     int against = 0;
     int given_first = 0;
-    for (size_t row = 0; row < table->sheet->row_count && row < SAMPLE_ROWS; row++) {
+    for (size_t row = table->begin; row < table->end && row < table->begin + SAMPLE_ROWS; row++) {
         struct person_name name;
         if (table->kinds[row] == TABLE_DATA &&
             person_name_join(notes->arena, sheet_text(table->sheet, row, first),

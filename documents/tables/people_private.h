@@ -44,6 +44,7 @@ enum { PIECE_SIZE = 512 };
 /* How far the rows reach that stand under a heading such as «Выбывшие». */
 enum people_others { OTHERS_NONE, OTHERS_UP_TO_CLASS, OTHERS_IN_SHEET };
 
+/* There is one for each header. */
 struct people_reading {
     struct people_list *list;
     struct table *table;
@@ -51,6 +52,12 @@ struct people_reading {
     const struct people_options *options;
     struct notes *notes;
     size_t name_column;
+    struct people_reading *before, *next;
+    /* For each row of the sheet: its kind for the screen, and the roles of who stands in it. */
+    enum table_row_kind *shown;
+    uint32_t *roles_of_rows;
+    uint32_t first_roles;
+    bool is_after_caption; /* One that names a class or a role follows the last person. */
     struct value_dates dates;
     /* Of the table that is being read. */
     struct class_title class_title;
@@ -64,13 +71,10 @@ struct people_reading {
 
 /* ---- people_columns.c ---- */
 
-/* It is a table_field_of. */
 int people_field_of(const char *heading);
 
-/* Finds the table, and guesses the columns that no heading and no choice tells. Returns false if
- * the arena is used up. */
-bool people_columns_find(struct table *table, const struct sheet *sheet,
-    const struct table_choices *choices, struct notes *notes);
+/* Guesses the columns that no heading and no choice tells. */
+void people_columns_settle(struct table *table, struct notes *notes);
 
 /* The column of the whole name or of the surname, or SHEET_WHOLE. */
 size_t people_name_column(const struct table *table);

@@ -1,5 +1,5 @@
-/* Finds the table in a sheet: its header below the titles, what each column means, and which rows
- * hold data. The caller describes the columns that it knows in a form.
+/* A list: what each of its columns means, and which rows hold data. The caller describes the
+ * columns that it knows in a form. A sheet that may have several lists is for finder.h.
  *
  *     table_find(&table, sheet, &form, choices, notes);
  *     for each row with table.kinds[row] == TABLE_DATA: table_text(&table, row, MY_FIELD) …
@@ -23,6 +23,8 @@ struct table_field {
 struct table_form {
     const struct table_field *fields; /* A field is an index into these. */
     size_t count;
+    /* Returns the field that a heading names, or TABLE_NOT_READ. If it is NULL, the names do. */
+    int (*field_of)(const char *heading);
 };
 
 /* What a person has chosen on the screen of columns. */
@@ -46,23 +48,23 @@ enum table_row_kind {
     TABLE_TOTAL,   /* «Итого: 145». */
     TABLE_HEADING, /* Names the rows below it: «5А класс». Only callers set this. */
     TABLE_OTHER,   /* A signature or a remark, or left out by choice. */
+    TABLE_LINE,    /* A line such as «Вес» that stands apart from the header of a grid. */
 };
 
 enum { TABLE_NOT_READ = -1 };
 
-/* Returns the field that a heading names, or TABLE_NOT_READ. */
-typedef int table_field_of(const char *heading);
+struct header;
 
 struct table {
     const struct sheet *sheet;
     const struct table_form *form;
     const struct table_choices *choices; /* May be NULL. */
-    table_field_of *field_of;            /* May be NULL. */
     bool has_header;
     size_t header, header_end;  /* Its first row, and the row after it. */
+    size_t begin, end;          /* All its rows. */
     const char **headings;      /* For each of sheet->width columns; "" if it has none. */
     int *fields;                /* For each column: its field, or TABLE_NOT_READ. */
-    enum table_row_kind *kinds; /* For each row. */
+    enum table_row_kind *kinds; /* For each row of the sheet. */
 };
 
 /* Without a header, only chosen columns have a field, and every row but a total is data. `choices`
@@ -70,9 +72,11 @@ struct table {
 bool table_find(struct table *table, const struct sheet *sheet, const struct table_form *form,
     const struct table_choices *choices, struct notes *notes);
 
-/* The same with a function in place of the names of the form. */
-bool table_find_by(struct table *table, const struct sheet *sheet, const struct table_form *form,
-    table_field_of *field_of_heading, const struct table_choices *choices, struct notes *notes);
+/* The same for one header that the finder has found. Only the first of a sheet has the columns that
+ * a person has chosen. */
+bool table_of_header(struct table *table, const struct header *header,
+    const struct table_form *form, const struct table_choices *choices, struct notes *notes);
+int table_field_named(const struct table_form *form, const char *heading);
 
 /* Whether the row begins with «Итого», «Всего» or the like. */
 bool table_is_total(const struct sheet *sheet, size_t row);

@@ -4,7 +4,7 @@
 #include "tests/documents/reading.h"
 
 static const char *const subjects[] = {"Математика", "Русский язык", "Труд"};
-static const struct marks_options options = {.finder.subjects = {subjects, 3}};
+static const struct finder_options options = {.subjects = {subjects, 3}};
 static struct found_tables found;
 
 static const char *line_of(const struct listed_mark *m, const struct title_facts *facts)
@@ -161,6 +161,45 @@ static void weights_reports_and_tables_side_by_side(void **state)
     assert_said(NOTE_WARNING, "f.csv:3, column F: 'x' is not read");
 }
 
+static void a_heading_may_stand_above_the_middle_of_its_columns(void **state)
+{
+    static const char *const cases[][2] = {
+        {"Труд\nФИО;;2025/26;;;2026/27;\n;I;II;III;I;II;III\nКим Ян;2;;;5;;\n",
+            "Ким 5А Труд UNSPECIFIED-1 5\n"},
+        {"Труд\n;;2025/26 учебный год;;2026/27 учебный год\nФИО;III;IV;I;II\nКим Ян;2;;5;\n",
+            "Ким 5А Труд UNSPECIFIED-1 5\n"},
+        {"ФИО;;1 четверть;;2 четверть\n;Труд;Музыка;Труд;Музыка\nКим Ян;3;;4;\n",
+            "Ким 5А Труд QUARTER-1 3\nКим 5А Труд QUARTER-2 4\n"},
+        {"ФИО;Труд;;;Музыка;\n;I;II;I;II;III\nКим Ян;3;;4;;\n",
+            "Ким 5А Труд UNSPECIFIED-1 3\nКим 5А Музыка UNSPECIFIED-1 4\n"},
+        {"ФИО;Труд;;;Музыка\n;30.10;02.09;03.09;04.09\nКим Ян;;3;;\n",
+            "Ким 5А Труд 20260902#0 3\n"},
+        {"Труд\nФИО;1 четверть;;2 четверть;\n;02.09;Итог;02.12;Итог\nКим Ян;;3;;4\n",
+            "Ким 5А Труд QUARTER-1 3\nКим 5А Труд QUARTER-2 4\n"},
+        {"Труд\nФИО;Четверть;;Год\n;1;2;\nКим Ян;;3;\n", "Ким 5А Труд QUARTER-2 3\n"},
+        {"ФИО;;1 четверть;2 четверть\n;Труд;Музыка;Химия\nКим Ян;3;4;5\n", ""},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(marks("5А.csv", cases[i][0]), cases[i][1]);
+    }
+    assert_said(NOTE_WARNING, "it is not clear which heading");
+}
+
+static void weights_stand_above_the_header_or_below_the_pupils(void **state)
+{
+    static const char *const cases[] = {
+        "Вес;2\nФИО;02.09\nКим Ян;5\n\nВес;3\nФИО;03.09\nКим Ян;4\n",
+        "ФИО;02.09\nКим Ян;5\nВес;2\n\nФИО;03.09\nКим Ян;4\nВес;3\n",
+        "ФИО;02.09\nКим Ян;5\nВес;2\nФИО;03.09\nКим Ян;4\nСредний балл;4\nВес;3\n"};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(marks("5А Труд.csv", cases[i]),
+            "Ким 5А Труд 20260902#0 5*2\nКим 5А Труд 20260903#0 4*3\n");
+    }
+    assert_said(NOTE_WARNING, ":3: this line is read with the table above it");
+}
+
 static void a_list_of_people_is_no_table_of_marks(void **state)
 {
     static const char *const lists[] = {
@@ -184,6 +223,8 @@ int main(void)
         TEST_WITH_FIXTURE(what_is_not_said_is_not_guessed),
         TEST_WITH_FIXTURE(a_month_begins_where_the_days_fall),
         TEST_WITH_FIXTURE(weights_reports_and_tables_side_by_side),
+        TEST_WITH_FIXTURE(a_heading_may_stand_above_the_middle_of_its_columns),
+        TEST_WITH_FIXTURE(weights_stand_above_the_header_or_below_the_pupils),
         TEST_WITH_FIXTURE(a_list_of_people_is_no_table_of_marks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -12,7 +12,7 @@ static const char *people(void)
     const char *all = "";
     list = (struct people_list){0};
     for (size_t i = 0; i < book.count; i++) {
-        (void)people_list_read(&list, &book.sheets[i], &options, &notes);
+        people_list_read(&list, &book.sheets[i], &options, &notes);
     }
     for (size_t i = 0; i < list.count; i++) {
         const struct listed_person *p = &list.at[i];
@@ -109,6 +109,27 @@ static void classes_between_the_rows(void **state)
     assert_people("Класс;ФИО\n5А;Ким Ян\n;Ли Ада\n5Б;Цой Вера\n;Юн Лев\n",
         "Ким|Ян| 5А\nЛи|Ада| 5А\nЦой|Вера| 5Б\nЮн|Лев| 5Б\n");
     assert_said(NOTE_WARNING, "read as the class above");
+}
+
+static void lists_side_by_side_or_stacked(void **state)
+{
+    static const char *const cases[][2] = {
+        {"5А класс;;;5Б класс\n№;ФИО;;№;ФИО\n1;Ким Ян;;1;Ли Ада\n;;;2;Юн Лев\n",
+            "Ким|Ян| 5А\nЛи|Ада| 5Б\nЮн|Лев| 5Б\n"},
+        {"Список 5А класса\n№;ФИО;№;ФИО\n1;Ким Ян;2;Ли Ада\n", "Ким|Ян| 5А\nЛи|Ада| 5А\n"},
+        {"Учителя\nФИО;;ФИО\nКим Ян;;Ли Ада\n",
+            "Ким|Ян| SUBJECT_TEACHER\nЛи|Ада| SUBJECT_TEACHER\n"},
+        {"5А;5Б;6А\nКим Ян;Ким Ада;Юн Лев\n", "Ким|Ян| 5А\nКим|Ада| 5Б\nЮн|Лев| 6А\n"},
+        {"Фамилия;Имя\nКим;Ян\nИмя;Фамилия\nАда;Ли\n", "Ким|Ян|\nЛи|Ада|\n"},
+        {"5А\nФИО\nКим Ян\nЛи Ада\n5Б\n№;ФИО;Д.р.\n1;Юн Лев;1.2.15\nУчителя\nФИО;Адрес\nЦой "
+         "Ия;Мира 1\n",
+            "Ким|Ян| 5А\nЛи|Ада| 5А\nЮн|Лев| 20150201 5Б\nЦой|Ия| SUBJECT_TEACHER\n"},
+        {"ФИО\nКим Ян\n5А класс\nФИО\nЛи Ада\n5Б класс\n", "Ким|Ян| 5А\nЛи|Ада| 5Б\n"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_people(cases[i][0], cases[i][1]);
+    }
 }
 
 static void parents(void **state)
@@ -272,7 +293,7 @@ static void what_is_doubtful_names_its_cell(void **state)
         {"ФИО;Дата рождения;Класс\n;01.02.2015;5А\n", "row 2, column A: the surname is missing"},
         {"ФИО;Класс\nКим Ян;пятый\n", "row 2, column B: 'пятый' is no class"},
         {"ФИО;Класс;ФИО\nКим Ян;5А;Ким Ада\n", "column C: two columns"},
-        {"Фамилия;Имя\nКим;Ян\nИмя;Фамилия\nАда;Ли\n", "row 3: another table with other columns"},
+        {"ФИО учителя\nЦой Ия\nЮн Лев\nФИО;Д.р.\nЛи Ада;\n", "row 4: another list begins here"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -295,9 +316,9 @@ static void a_person_may_say_what_columns_and_rows_mean(void **state)
     const struct table_choice chosen[] = {
         {sheet, 2, 0, ""}, {sheet, 3, 0, "parent"}, {sheet, 0, 3, "read"}, {sheet, 0, 4, ""}};
     const struct table_choices choices = {chosen, 4};
-    options.choices = &choices;
+    options.finder.choices = &choices;
     const char *found = people();
-    options.choices = NULL;
+    options.finder.choices = NULL;
     assert_string_equal(found, "Ким|Ян| <Ким Ада>\nИтого|Лев|\n");
     assert_said(NOTE_NOT_READ, "row 4: the row is not read");
 }
@@ -359,6 +380,7 @@ int main(void)
         TEST_WITH_FIXTURE(pasted_tables),
         TEST_WITH_FIXTURE(a_workbook_with_pupils_and_staff),
         TEST_WITH_FIXTURE(classes_between_the_rows),
+        TEST_WITH_FIXTURE(lists_side_by_side_or_stacked),
         TEST_WITH_FIXTURE(parents),
         TEST_WITH_FIXTURE(only_a_parent_gains_a_diary),
         TEST_WITH_FIXTURE(a_text_without_a_sign_of_a_name_is_doubtful),

@@ -27,14 +27,14 @@ static void read_values(const char *text)
 static void read_sheet(const struct sheet *sheet, struct notes *notes)
 {
     static const char *const subjects[] = {"Труд"};
-    const struct marks_options of_marks = {.finder.subjects = {subjects, 1}};
+    const struct finder_options of_marks = {.subjects = {subjects, 1}};
     struct people_list people = {0};
     struct found_tables found = {0};
     for (size_t column = 0; column < sheet->width; column++) {
         expect_text(sheet_lines(sheet, 0, column));
         read_values(sheet_text(sheet, 0, column));
     }
-    (void)people_list_read(&people, sheet, &(struct people_options){.today = 20261226}, notes);
+    people_list_read(&people, sheet, &(struct people_options){.today = 20261226}, notes);
     for (size_t i = 0; i < people.count; i++) {
         expect(people.at[i].name.given[0] != '\0' && people.at[i].roles != 0);
         expect_text(person_name_text(notes, &people.at[i].name));

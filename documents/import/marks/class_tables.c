@@ -466,7 +466,7 @@ static const Zhurnal__V1__SchoolYearOpened *find_year(struct lists *l)
 static void learn_names(struct tables *t)
 {
     struct lists *l = t->l;
-    struct finder_options *options = &t->options.finder;
+    struct finder_options *options = &t->options;
     const char **names = NULL;
     size_t room = 0;
     const char *class_answer = job_answer(l, "class");
@@ -484,7 +484,10 @@ static void learn_names(struct tables *t)
 void class_tables_collect(struct old_marks *m)
 {
     struct lists *l = m->l;
-    struct tables t = {.m = m, .l = l, .usual_year = find_year(l), .options.choices = l->choices};
+    struct tables t = {.m = m,
+        .l = l,
+        .usual_year = find_year(l),
+        .options = {.choices = l->choices, .stands_below = shown_stands_below, .arg = l}};
     struct found_tables found = {0};
     learn_names(&t);
     for (size_t i = 0; i < l->book.count; i++) {

@@ -16,7 +16,7 @@ struct class_answer {
 struct tables {
     struct old_marks *m;
     struct lists *l;
-    struct marks_options options;
+    struct finder_options options;
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
     /* Of the table that is being read. What its rows tell themselves may be zero. */

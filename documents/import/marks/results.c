@@ -58,7 +58,7 @@ static const struct table_field fields[] = {FIELDS(FIELD)};
 #define FIELD(name, key, tables) tables,
 static const unsigned tables_of[] = {FIELDS(FIELD)};
 #undef FIELD
-static const struct table_form form = {fields, FIELD_COUNT};
+static const struct table_form form = {fields, FIELD_COUNT, NULL};
 
 struct line_item {
     enum { ITEM_LEFT_OUT, ITEM_OF_LESSON, ITEM_FINAL, ITEM_BROUGHT } kind;

@@ -38,6 +38,18 @@ struct shown_table *shown_add(struct lists *l, const struct found_table *found, 
     return table;
 }
 
+bool shown_stands_below(void *arg, struct place place, const char *caption)
+{
+    struct lists *l = arg;
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, place,
+        SAY(l, "the headings of this sheet seem to stand below their tables. Of which is '%s'?",
+            "Похоже, подписи на этом листе стоят под таблицами. К какой относится «%s»?"),
+        notes_excerpt(&l->notes, caption));
+    job_choice(l, note, "above", SAY(l, "of the table above it", "К таблице над ней"));
+    job_choice(l, note, "below", SAY(l, "of the table below it", "К таблице под ней"));
+    return strcmp(job_ask(l, note, job_key(l, "caption-of", place, caption), NULL), "below") != 0;
+}
+
 /* ---- settings ---- */
 
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what)

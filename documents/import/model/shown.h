@@ -54,6 +54,10 @@ struct shown_table {
 /* `found` must live as long as the load. */
 struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
 
+/* For finder_options: asks whether the captions of a sheet stand below their tables. `arg` is the
+ * load. */
+bool shown_stands_below(void *arg, struct place place, const char *caption);
+
 /* What a person has chosen for this setting of the table, or NULL. */
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);
 /* Adds a setting, and asks for its value if that is unknown. Returns the value that holds, or NULL

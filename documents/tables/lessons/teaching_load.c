@@ -17,7 +17,7 @@ static const struct table_field fields[FIELDS] = {
     /* With one of these it is another kind of table. */
     [TIME] = {"time", "Время", "день*|урок|№ урока|номер урока|дата|оценка|отметка|weekday", true},
 };
-static const struct table_form form = {fields, FIELDS};
+static const struct table_form form = {fields, FIELDS, NULL};
 
 static bool class_of_column(const struct table *table, size_t column, struct class_title *title)
 {

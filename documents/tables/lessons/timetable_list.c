@@ -23,7 +23,7 @@ static const struct table_field fields[FIELDS] = {
     [TIME] = {"time", "Время", "время урока|звонки|начало|начало урока", false},
     [END] = {"end", "Конец урока", "конец|окончание|окончание урока", false},
 };
-static const struct table_form form = {fields, FIELDS};
+static const struct table_form form = {fields, FIELDS, NULL};
 
 /* ---- what all readers share ---- */
 
@@ -108,7 +108,7 @@ unsigned timetable_list_add_bell(
     return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
 }
 
-struct found_tables timetable_list_cut(const struct sheet *sheet, const enum table_row_kind *kinds,
+struct found_tables timetable_list_cut(const struct sheet *sheet, enum table_row_kind *kinds,
     const struct timetable_options *options, struct notes *notes)
 {
     struct found_tables found = {0};

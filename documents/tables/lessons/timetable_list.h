@@ -89,7 +89,7 @@ void timetable_list_add(
 /* Returns the shift that has this lesson at this time. */
 unsigned timetable_list_add_bell(
     struct timetable_list *list, unsigned slot, struct listed_bell bell);
-struct found_tables timetable_list_cut(const struct sheet *sheet, const enum table_row_kind *kinds,
+struct found_tables timetable_list_cut(const struct sheet *sheet, enum table_row_kind *kinds,
     const struct timetable_options *options, struct notes *notes);
 /* `table` has the class and the weekday of the rows above it, and gets its own. Returns whether it
  * is to be read. */

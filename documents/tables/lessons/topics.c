@@ -31,7 +31,7 @@ static const struct table_field fields[FIELDS] = {
         true},
     [HOMEWORK] = {"homework", "Домашнее задание", "д/з|дом задание|домашнее*|задание*", true},
 };
-static const struct table_form form = {fields, FIELDS};
+static const struct table_form form = {fields, FIELDS, NULL};
 
 /* The words by which a longer heading of a column is known. */
 static const char *const heading_words[FIELDS] = {[TOPIC] = "тема|темы|тем|содержание|topic",

@@ -1,0 +1,458 @@
+#include "documents/tables/header.h"
+
+#include "documents/tables/person_name.h"
+#include "documents/tables/values.h"
+
+#include <ctype.h>
+#include <string.h>
+
+enum { TITLE_ROWS_MAX = 60, FIELDS_MAX = 256, LINES_MAX = 4, MARGIN_MAX = 10 };
+
+static struct heading heading_at(
+    const struct table_kind *kind, const struct sheet *sheet, size_t row, size_t column)
+{
+    const char *text = sheet_text(sheet, row, column);
+    if (kind->form == NULL && text[0] != '\0') {
+        return kind->heading_of(kind->arg, text);
+    }
+    const int field = text[0] != '\0' ? table_field_named(kind->form, text) : TABLE_NOT_READ;
+    return (struct heading){.field = field,
+        .sense = field == TABLE_NOT_READ      ? HEADING_UNKNOWN
+            : value_is(text, "фио*|фамилия*") ? HEADING_KEY
+                                              : HEADING_FIELD};
+}
+
+/* What the cells of a row look like. */
+struct census {
+    size_t filled, first;
+    size_t named, fields; /* Cells that name a field, and how many different ones they name. */
+    size_t last_named;    /* The column of the last of them. */
+    size_t key, margin;   /* The columns of the first key and the first value, or SHEET_WHOLE. */
+    size_t plain, values, axis; /* The last counts the values of the most frequent axis. */
+    size_t data, names;         /* Unknown cells with a number or a name, and those with a name. */
+    enum heading_sense opening; /* Of the first cell, but for «№». */
+    bool opens_with_fields;     /* Nothing else stands before the first value. */
+};
+
+static bool is_sign_of_numbers(const char *text)
+{
+    return strncmp(text, "№", strlen("№")) == 0;
+}
+
+static struct census count_cells(
+    const struct table_kind *kind, const struct sheet *sheet, size_t row)
+{
+    struct census c = {.key = SHEET_WHOLE, .margin = SHEET_WHOLE};
+    unsigned seen[FIELDS_MAX] = {0};
+    size_t before = 0; /* Cells to the left that are no field. */
+    c.filled = table_filled(sheet, row, &c.first);
+    for (size_t column = c.first; column < sheet->rows[row].count; column++) {
+        const char *text = sheet_text(sheet, row, column);
+        const struct heading heading = heading_at(kind, sheet, row, column);
+        unsigned *count = &seen[(unsigned)heading.field % FIELDS_MAX];
+        if (column == c.first ||
+            (column == c.first + 1 && c.opening == HEADING_UNKNOWN && before == 0)) {
+            c.opening = heading.sense;
+        }
+        if (heading.sense >= HEADING_VALUE) {
+            c.opens_with_fields |= c.values == 0 && before == 0;
+            c.margin = c.values++ == 0 ? column : c.margin;
+            *count += heading.sense == HEADING_AXIS;
+            c.axis = *count > c.axis ? *count : c.axis;
+        } else if (heading.sense >= HEADING_FIELD && heading.sense <= HEADING_LINE) {
+            c.named++;
+            c.last_named = column;
+            c.key = heading.sense == HEADING_KEY && column < c.key ? column : c.key;
+            c.fields += kind->form != NULL && *count == 0;
+            *count |= kind->form != NULL;
+        } else if (text[0] != '\0' && !is_sign_of_numbers(text)) {
+            const bool is_name = heading.sense <= HEADING_TEXT && person_name_words(text) > 1;
+            c.plain += heading.sense == HEADING_PLAIN;
+            c.data += heading.sense <= HEADING_TEXT && (is_name || isdigit((unsigned char)text[0]));
+            c.names += is_name;
+            before++;
+        }
+    }
+    return c;
+}
+
+static bool is_next_to(const struct sheet *sheet, size_t row)
+{
+    return sheet->rows[row].number + 1 == sheet->rows[row + 1].number;
+}
+
+static void set_main(struct header *header, size_t row, size_t corner)
+{
+    header->main = header->begin = row;
+    header->end = row + 1;
+    header->corner = corner;
+    header->margin = corner + 1;
+}
+
+/* ---- lists ---- */
+
+/* «№ | ФИО | Пол | Адрес» names a single field, but people stand below it. */
+static bool heads_people(const struct sheet *sheet, size_t row, const struct census *c)
+{
+    return c->names == 0 && strchr(sheet_text(sheet, row, c->last_named), ':') == NULL &&
+        (c->key != SHEET_WHOLE ||
+            (c->data == 0 && person_name_words(sheet_text(sheet, row + 1, c->last_named)) > 1));
+}
+
+/* The row that names most fields. «Класс: | 5А» in a title names one too, but it has data. Where
+ * lists may be stacked, a better row further down belongs to the next one. */
+static bool find_best_row(struct header *header, const struct table_kind *kind)
+{
+    const struct sheet *sheet = header->sheet;
+    size_t best = 0;
+    size_t people = 0;
+    for (size_t row = 0; row < sheet->row_count && row < TITLE_ROWS_MAX && people < 2; row++) {
+        const struct census c = count_cells(kind, sheet, row);
+        const bool is_weak = c.fields == 1 && (c.data > 0 || (row > 0 && c.filled > 3)) &&
+            !heads_people(sheet, row, &c);
+        const size_t weight = c.fields == 0 || is_weak
+            ? 0
+            : 8 * c.fields + (c.filled > 1 ? 2 : 1) - (c.data > 0 ? 9 : 0);
+        if (weight > best) {
+            best = weight;
+            people = 0;
+            header->has_key = c.key != SHEET_WHOLE && c.names == 0;
+            set_main(header, row, header->has_key ? c.key : c.first);
+        } else if (header->has_key && kind->read != NULL) {
+            people += person_name_words(sheet_text(sheet, row, header->corner)) > 0;
+        }
+    }
+    return best > 0;
+}
+
+/* Whether the row divides wide cells of the row above it, and is empty below the others. */
+static bool is_second_line(const struct table_kind *kind, const struct sheet *sheet, size_t row)
+{
+    bool has_tall = false;
+    bool has_wide = false;
+    const struct census c = count_cells(kind, sheet, row);
+    for (size_t column = 0; column < sheet->width; column++) {
+        bool has_top = sheet_text(sheet, row - 1, column)[0] != '\0';
+        bool has_bottom = sheet_text(sheet, row, column)[0] != '\0';
+        bool is_narrow = sheet_text(sheet, row - 1, column + 1)[0] != '\0' ||
+            sheet_text(sheet, row, column + 1)[0] == '\0';
+        if (has_top && has_bottom && is_narrow && 2 * c.named <= c.filled) {
+            return false;
+        }
+        has_tall = has_tall || (has_top && !has_bottom);
+        has_wide = has_wide || (!has_top && has_bottom);
+    }
+    return c.data == 0 && has_wide && (has_tall || 2 * c.named > c.filled);
+}
+
+/* Whether the row above the main one groups its columns: «Ученик | | Мать | | Отец». */
+static bool is_first_line(const struct table_kind *kind, const struct sheet *sheet, size_t row)
+{
+    const struct census c = count_cells(kind, sheet, row);
+    return c.data == 0 && c.fields > 0 && (c.filled > 1 || c.first > 0) && is_next_to(sheet, row);
+}
+
+/* Printed forms number their columns: 1, 2, 3. */
+static bool numbers_columns(const struct sheet *sheet, size_t row)
+{
+    size_t first;
+    size_t filled = row < sheet->row_count ? table_filled(sheet, row, &first) : 0;
+    for (size_t i = 0; i < filled; i++) {
+        unsigned number;
+        if (!value_number(sheet_text(sheet, row, first + i), &number) || number != i + 1) {
+            return false;
+        }
+    }
+    return filled >= 3;
+}
+
+static bool is_repeated(const struct header *header, size_t row)
+{
+    const struct sheet *sheet = header->sheet;
+    for (size_t line = header->begin; line < header->end; line++) {
+        bool is_same = sheet->rows[line].count == sheet->rows[row].count;
+        for (size_t column = 0; is_same && column < sheet->rows[row].count; column++) {
+            is_same = strcmp(sheet_text(sheet, line, column), sheet_text(sheet, row, column)) == 0;
+        }
+        if (is_same) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Between the rows of a list more is needed for a header than above them. */
+static bool heads_next_list(struct header *next, const struct table_kind *kind, size_t row)
+{
+    const struct sheet *sheet = next->sheet;
+    size_t first;
+    (void)table_filled(sheet, row, &first);
+    for (size_t column = first; column < sheet->rows[row].count; column++) {
+        if (strpbrk(sheet_text(sheet, row, column), "0123456789") != NULL) {
+            return false;
+        }
+    }
+    if (heading_at(kind, sheet, row, first).sense == HEADING_UNKNOWN &&
+        heading_at(kind, sheet, row, first + 1).sense == HEADING_UNKNOWN) {
+        return false;
+    }
+    const struct census c = count_cells(kind, sheet, row);
+    next->has_key = c.key != SHEET_WHOLE;
+    set_main(next, row, next->has_key ? c.key : first);
+    return c.data == 0 &&
+        ((c.fields >= 2 && 2 * c.fields > c.filled) ||
+            (next->has_key && kind->read != NULL && heads_people(sheet, row, &c) &&
+                person_name_words(sheet_text(sheet, row + 1, c.key)) > 0));
+}
+
+static bool has_same_fields(const struct header *header, const struct table_kind *kind, size_t row)
+{
+    for (size_t column = 0; column < header->sheet->width; column++) {
+        if (heading_at(kind, header->sheet, row, column).field !=
+            heading_at(kind, header->sheet, header->main, column).field) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* ---- grids ---- */
+
+/* Whether the row has days or periods, and names stand below the empty cell before them. */
+static bool has_empty_corner(struct header *header, const struct table_kind *kind, size_t row)
+{
+    const struct sheet *sheet = header->sheet;
+    size_t first;
+    (void)table_filled(sheet, row, &first);
+    first += strcmp(sheet_text(sheet, row, first), "№") == 0 ? 2 : 0;
+    set_main(header, row, first - 1);
+    /* A row that goes on with the pupil above it has a mark: "5", «н». */
+    for (size_t column = first; column < sheet->rows[row].count; column++) {
+        const size_t size = strlen(sheet_text(sheet, row, column));
+        if (size > 0 && size <= 2 && heading_at(kind, sheet, row, column).sense < HEADING_VALUE) {
+            return false;
+        }
+    }
+    return first > 0 && heading_at(kind, sheet, row, first).sense >= HEADING_PLAIN &&
+        person_name_words(sheet_text(sheet, row + 1, first - 1)) > 1 &&
+        heading_at(kind, sheet, row + 1, first - 1).sense <= HEADING_TEXT;
+}
+
+static bool heads_grid(struct header *header, const struct table_kind *kind, size_t row)
+{
+    const struct sheet *sheet = header->sheet;
+    const struct census c = count_cells(kind, sheet, row);
+    const char *text = sheet_text(sheet, row, c.first);
+    /* «Ученик: | Белкин Артём» is a caption, also without its colon. */
+    const bool is_caption = (text[strlen(text) - 1] == ':' && c.margin != c.first + 1) ||
+        (c.filled == 2 && c.names == 1);
+    header->has_key = true;
+    if (c.key < c.first + MARGIN_MAX) {
+        set_main(header, row, c.key);
+        return c.filled > 1 && !is_caption;
+    }
+    const size_t others = c.filled - c.named - c.plain - c.values;
+    /* «5А | понедельник | 1 | Химия | 12а» is a lesson, although it seems to name two classes. */
+    const bool is_lesson = others > 0 && c.named == 0 && (c.plain > 0 || c.axis < c.values);
+    /* Beside fields there may be more columns that mean nothing to us. */
+    const bool has_axis = c.axis >= 2 && !is_lesson &&
+        (2 * others <= c.values || (c.named > 0 && c.plain == 0 && others <= 2 * c.values));
+    if (has_axis || (c.opening == HEADING_MARGIN && c.opens_with_fields && !is_caption)) {
+        set_main(header, row, c.first + is_sign_of_numbers(text));
+        header->margin = c.margin;
+        header->has_key = false;
+        return true;
+    }
+    return has_empty_corner(header, kind, row);
+}
+
+/* «Вес | | 1 | 2» */
+static bool is_named_line(const struct header *header, const struct table_kind *kind, size_t row)
+{
+    size_t first;
+    (void)table_filled(header->sheet, row, &first);
+    return kind->form == NULL && first <= header->corner &&
+        heading_at(kind, header->sheet, row, first).sense == HEADING_LINE &&
+        (first == header->corner || sheet_text(header->sheet, row, header->corner)[0] == '\0');
+}
+
+/* The other lines of a header are empty in its margin, or have only fields and values. */
+static bool is_line_below(const struct header *header, const struct table_kind *kind, size_t row)
+{
+    const struct census c = count_cells(kind, header->sheet, row);
+    if (c.first >= header->margin) {
+        return header->has_key || c.opening != HEADING_TEXT;
+    }
+    return is_named_line(header, kind, row) ||
+        (!header->has_key && c.filled > 1 && c.key == SHEET_WHOLE && c.opening != HEADING_PLAIN &&
+            ((c.named > 0 && c.named + c.plain == c.filled) ||
+                (c.named >= 2 && c.plain + c.values == 0)));
+}
+
+/* Above a header a single cell is rather a caption: it may be a subject that nobody knows. */
+static bool is_line_above(const struct header *header, const struct table_kind *kind, size_t row)
+{
+    size_t first;
+    const size_t filled = table_filled(header->sheet, row, &first);
+    const struct heading heading = heading_at(kind, header->sheet, row, first);
+    return first >= header->margin && heading.sense != HEADING_TEXT &&
+        (filled > 1 || heading.is_placed);
+}
+
+/* ---- both ---- */
+
+/* Where the key stands again, with what stands before it. Two columns of names in a list may also
+ * be pupils and parents, so there the tables must be set apart. */
+static size_t next_table(const struct header *header, const struct table_kind *kind)
+{
+    const struct sheet *sheet = header->sheet;
+    const size_t row = header->main;
+    const char *key = sheet_text(sheet, row, header->corner);
+    const bool is_list = kind->form != NULL;
+    for (size_t column = header->corner + 2 - is_list;
+         header->has_key && (!is_list || header->lines == 1) && column < sheet->rows[row].count;
+         column++) {
+        const char *text = sheet_text(sheet, row, column);
+        const char *left = sheet_text(sheet, row, column - 1);
+        const bool is_key = key[0] != '\0' &&
+            (strcmp(text, key) == 0 ||
+                (!is_list && value_is(text, "фио*") &&
+                    heading_at(kind, sheet, row, column).sense == HEADING_KEY));
+        if (is_key && (is_sign_of_numbers(left) || (left[0] == '\0' && is_list))) {
+            return column - 1;
+        }
+        if (is_key &&
+            (!is_list ||
+                value_class_within(sheet_text(sheet, row - 1, column), &(struct class_title){0}))) {
+            return column;
+        }
+    }
+    return sheet->width;
+}
+
+/* Without a header, lists side by side have a row of their classes: «5А | 5Б». */
+static size_t next_class(const struct sheet *sheet)
+{
+    for (size_t row = 0; row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
+        size_t first;
+        size_t classes = 0;
+        size_t second = 0;
+        const size_t filled = table_filled(sheet, row, &first);
+        for (size_t column = first; filled > 1 && column < sheet->rows[row].count; column++) {
+            const char *text = sheet_text(sheet, row, column);
+            const bool is_class = value_class_within(text, &(struct class_title){0});
+            classes += is_class;
+            second = is_class && classes == 2 ? column : second;
+        }
+        if (filled > 1) {
+            return classes < filled
+                ? sheet->width
+                : second - value_number(sheet_text(sheet, row + 1, second - 1), &(unsigned){0});
+        }
+    }
+    return sheet->width;
+}
+
+/* Adds the lines around the main one. None is above row `from`. */
+static void add_lines(struct header *header, const struct table_kind *kind, size_t from)
+{
+    const struct sheet *sheet = header->sheet;
+    if (kind->form != NULL) {
+        if (header->end < sheet->row_count && is_second_line(kind, sheet, header->end)) {
+            header->end++;
+        } else if (header->begin > from && is_first_line(kind, sheet, header->begin - 1)) {
+            header->begin--;
+        }
+    }
+    while (kind->form == NULL && header->end - header->begin < LINES_MAX &&
+        header->end < sheet->row_count && is_line_below(header, kind, header->end)) {
+        header->end++;
+    }
+    while (kind->form == NULL && header->end - header->begin < LINES_MAX && header->begin > from &&
+        (is_line_above(header, kind, header->begin - 1) ||
+            (is_named_line(header, kind, header->begin - 1) &&
+                /* Close below the rows of a table, it may be theirs. */
+                (from == 0 || !is_next_to(sheet, header->begin - 2) ||
+                    table_filled(sheet, header->begin - 2, &(size_t){0}) == 1)))) {
+        header->begin--;
+    }
+    header->lines = header->end - header->begin;
+    header->end += kind->form != NULL && numbers_columns(sheet, header->end);
+    header->width = next_table(header, kind);
+}
+
+bool header_find(struct header *header, const struct sheet *sheet, const struct table_kind *kind)
+{
+    *header = (struct header){.sheet = sheet};
+    bool is_found = kind->form != NULL && find_best_row(header, kind);
+    for (size_t row = 0;
+         kind->form == NULL && !is_found && row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
+        is_found = heads_grid(header, kind, row);
+    }
+    if (is_found) {
+        add_lines(header, kind, 0);
+    } else {
+        *header = (struct header){
+            .sheet = sheet, .width = kind->form != NULL ? next_class(sheet) : sheet->width};
+    }
+    return is_found;
+}
+
+/* Sets *next if a header with other columns begins in this row. */
+static enum table_row_kind kind_of_row(
+    const struct header *header, const struct table_kind *kind, size_t row, struct header *next)
+{
+    struct header found = {.sheet = header->sheet, .kinds = header->kinds};
+    if (row < header->end) {
+        return row < header->begin ? TABLE_TITLE : TABLE_HEADER;
+    }
+    if (table_is_total(header->sheet, row)) {
+        return TABLE_TOTAL;
+    }
+    if (header->end == 0 || is_named_line(header, kind, row)) {
+        return header->end == 0 ? TABLE_DATA : TABLE_LINE;
+    }
+    if (kind->form != NULL && is_repeated(header, row)) {
+        return TABLE_HEADER;
+    }
+    if (!(kind->form != NULL ? heads_next_list : heads_grid)(&found, kind, row) ||
+        (kind->is_data != NULL && kind->is_data(kind->arg, header, row))) {
+        return TABLE_DATA;
+    }
+    if (kind->form == NULL || !has_same_fields(header, kind, row)) {
+        add_lines(&found, kind, header->end);
+        found.rows_begin = found.begin;
+        *next = found;
+    }
+    return TABLE_HEADER;
+}
+
+bool header_find_rows(struct header *first, const struct table_kind *kind,
+    const struct table_choices *choices, struct notes *notes)
+{
+    const struct sheet *sheet = first->sheet;
+    struct header *header = first;
+    first->kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *first->kinds);
+    for (size_t row = 0; row < sheet->row_count && notes->arena->status == STATUS_OK; row++) {
+        struct header next = {0};
+        const char *chosen = table_chosen(choices, sheet, row, SHEET_WHOLE);
+        first->kinds[row] = chosen == NULL ? kind_of_row(header, kind, row, &next)
+            : chosen[0] != '\0'            ? TABLE_DATA
+                                           : TABLE_OTHER;
+        if (next.sheet != NULL && (header->next = arena_alloc(notes->arena, sizeof next)) != NULL) {
+            header->rows_end = next.begin;
+            header = header->next;
+            *header = next;
+            for (size_t line = next.begin; line < row; line++) {
+                first->kinds[line] = TABLE_HEADER;
+            }
+        }
+    }
+    header->rows_end = sheet->row_count;
+    for (header = first; header != NULL && kind->read != NULL; header = header->next) {
+        if (notes->arena->status == STATUS_OK) {
+            kind->read(kind->arg, header);
+        }
+    }
+    return notes->arena->status == STATUS_OK;
+}
