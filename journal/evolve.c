@@ -1,6 +1,7 @@
 #include "journal/evolve.h"
 
 #include "base/civil_day.h"
+#include "journal/authored.h"
 #include "journal/entry/costs.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
@@ -95,6 +96,9 @@ static void write_other_rows(struct evolution *e)
             .recorded_at_ms = e->entry->recorded_at_ms,
             .by_person = draft->actor != NULL};
         file_rows_note(e->facts, &noted);
+    }
+    if (e->level >= LEVEL_OF_SECOND_YEAR && e->txn->status == STATUS_OK) {
+        authored_note(e->facts, e->entry, e->index);
     }
 }
 

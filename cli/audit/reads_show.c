@@ -31,8 +31,8 @@ static const char *words_of_call(const char *call)
         {"GetProof", "proof"}, {"GetYearResults", "results of the year"},
         {"ListRequests", "requests"}, {"ListErasures", "erasures"},
         {"CountTexts", "texts to erase"}, {"GetAct", "act of erasure"},
-        {"ListAbsences", "reported absences"}, {"ListBackupFiles", "files of a backup"},
-        {"SaveBackupFile", "file of a backup"}};
+        {"ListAbsences", "reported absences"}, {"ListSessions", "entries of a session"},
+        {"ListBackupFiles", "files of a backup"}, {"SaveBackupFile", "file of a backup"}};
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (strcmp(words[i][0], call) == 0) {
             return words[i][1];

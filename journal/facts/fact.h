@@ -65,6 +65,7 @@ enum fact_row_kind {
     ROW_SESSIONS = 39,  /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
     ROW_DISOWNED = 40,  /* (person): EntriesDisowned. */
     ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
+    ROW_AUTHORED = 42,   /* It holds no facts: see journal/authored.h. */
     ROW_KINDS,
 };
 

@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/person/wording.h"
+#include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
 #include "proto/codec/field.h"
 #include "proto/codec/wire.h"
@@ -114,7 +115,7 @@ bool said_find_target(struct source *source, const struct said *said, struct sai
         .number = ref->event,
         .payload = source->entry->payload,
         .author = at.author,
-        .role = (uint32_t)source_role(source, index),
+        .role = (uint32_t)recording_role(source, index),
         .is_accepted = verdict.outcome == VERDICT_ACCEPTED};
     target->recorded = target->event = source_event(source, &at);
     said_find_fact(source, target);

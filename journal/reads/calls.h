@@ -12,6 +12,7 @@ int reads_list_requests(struct reading *reading, const void *request, void *repl
 int reads_get_class(struct reading *reading, const void *request, void *reply);
 int reads_get_control(struct reading *reading, const void *request, void *reply);
 int reads_list_absences(struct reading *reading, const void *request, void *reply);
+int reads_list_sessions(struct reading *reading, const void *request, void *reply);
 int reads_get_year_results(struct reading *reading, const void *request, void *reply);
 int reads_get_credential(struct reading *reading, const void *request, void *reply);
 int reads_get_diary(struct reading *reading, const void *request, void *reply);

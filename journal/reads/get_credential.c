@@ -3,6 +3,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/protection/card_answers.h"
 #include "journal/reads/shared/contacts.h"
+#include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
 
 enum { SAMPLES = 8, LONG_AGO_MS = 1 };
@@ -28,7 +29,7 @@ static int64_t expiry_of(struct reading *reading, const struct fact *credential)
         return credential->credential.expires_ms;
     }
     const struct accounts_giver giver = {.person = credential->author,
-        .role = (uint32_t)source_role(&reading->source, credential->index),
+        .role = (uint32_t)recording_role(&reading->source, credential->index),
         .day = deadlines_day_at(facts, credential->recorded_at_ms)};
     return accounts_may_give_code(facts, &giver, holder, reading->access.today)
         ? credential->credential.expires_ms
@@ -47,7 +48,7 @@ static bool add_ended(struct source *source, struct fact_list list, uint64_t sin
         memcpy(ids, reply->ended_sessions, count * sizeof *ids);
     }
     for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].index >= since_index) {
+        if (list.at[i].index >= since_index && list.at[i].session.id != 0) {
             ids[count++] = list.at[i].session.id;
         }
     }
@@ -63,7 +64,9 @@ static bool list_ended(
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list list;
-    bool has_memory = true;
+    bool has_memory =
+        add_ended(source, facts_of(&source->facts, ROW_DISOWNED, credential->credential.person, 0),
+            credential->index, reply);
     facts_walk_open(&walk, &source->facts, ROW_ENDED_SESSIONS, credential->credential.person,
         accounts_period(source->reader->now_ms - ENDED_FOR_MS));
     while (has_memory && facts_walk_next(&walk, &row, &list)) {

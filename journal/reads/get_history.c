@@ -1,8 +1,10 @@
 /* GetHistory: every value that a fact has had, the voided one too. */
+#include "journal/authored.h"
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/quote.h"
+#include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
 
 struct response {
@@ -101,6 +103,9 @@ static bool add_version(struct response *r, const struct fact *fact)
     version->author = fact->author;
     version->author_name = source_person_name(r->source, fact->author);
     version->timeliness = (Zhurnal__V1__Timeliness)fact->timeliness;
+    version->disowned = read_rights_to_work_letters(&r->reading->access) &&
+        authored_is_disowned(&r->source->facts, fact->author,
+            recording_session(r->source, fact->index), fact->index);
     return version->fact != NULL && version->author_name != NULL;
 }
 

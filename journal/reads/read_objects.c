@@ -82,7 +82,7 @@ static bool is_impersonal(const ProtobufCMessageDescriptor *request)
         REQUEST(list_printouts), REQUEST(list_notices), REQUEST(get_credential),
         REQUEST(sample_credentials), REQUEST(list_files), REQUEST(get_file_use),
         REQUEST(list_backup_files), REQUEST(save_backup_file), REQUEST(list_requests),
-        REQUEST(list_erasures), REQUEST(get_act)};
+        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act)};
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
         if (calls[i] == request) {
             return true;
@@ -200,6 +200,21 @@ static void of_absences(
     const bool is_of_school = objects->count == 0;
     for (size_t i = 0; is_of_school && i < answer->n_reports; i++) {
         add_id(objects, READ_OBJECT_PERSON, answer->reports[i]->pupil);
+    }
+}
+
+static void of_sessions(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    const Zhurnal__V1__ListSessionsResponse *answer = reply;
+    (void)source;
+    add_fields(objects, request);
+    for (size_t i = 0; i < answer->n_events; i++) {
+        const Zhurnal__V1__SessionEvent *event = answer->events[i];
+        add_id(objects, READ_OBJECT_PAGE, event->n_persons > 0 ? event->page : 0);
+        for (size_t k = 0; event->page == 0 && k < event->n_persons; k++) {
+            add_id(objects, READ_OBJECT_PERSON, event->persons[k]->person);
+        }
     }
 }
 
@@ -332,6 +347,7 @@ static answer_cb find_answer(const ProtobufCMessageDescriptor *request)
         {REQUEST(get_history), of_history},
         {REQUEST(list_requests), of_requests},
         {REQUEST(list_erasures), of_erasures},
+        {REQUEST(list_sessions), of_sessions},
     };
     for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
         if (answers[i].request == request) {

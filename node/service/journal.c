@@ -67,6 +67,7 @@ static const struct read_method reads[] = {
     READ("ListPersons", list_persons, reads_list_persons),
     READ("ListPrintouts", list_printouts, reads_list_printouts),
     READ("ListRequests", list_requests, reads_list_requests),
+    READ("ListSessions", list_sessions, reads_list_sessions),
     READ_METHOD_BY(
         on_erasures, "/zhurnal.v1.JournalService/ListErasures", list_erasures, reads_list_erasures),
     READ_METHOD_BY(

@@ -215,6 +215,7 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(list_persons, "'surname': 'Данные',"),
     HEAD_ASKS(list_persons, ""),
     HEAD_ASKS(list_printouts, ""),
+    HEAD_ASKS(list_sessions, "'session': 0,"),
     HEAD_ASKS(preview_merge, "'person': 43, 'dropped': 41,"),
     ASK(list_notices, reads_list_notices, "'after_index': 1,"),
     ASK(list_notices, reads_list_notices,

@@ -60,6 +60,7 @@ struct school_draft *ledger_begin(struct ledger *ledger, uint32_t day)
 {
     draft_begin(ledger->draft, LEDGER_SCHOOL, ledger->clock_ms, ++ledger->entropy);
     ledger->draft->day = day;
+    ledger->draft->request.session = ledger->session;
     return ledger->draft;
 }
 

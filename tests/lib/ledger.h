@@ -17,6 +17,7 @@ struct ledger {
     int64_t clock_ms; /* Grows by one second with each entry. */
     uint64_t entropy; /* Makes the entry ids. */
     uint32_t level;   /* What the leader stamps: the one that the log begins with. */
+    uint64_t session; /* What the next drafts are sent with. */
     struct school_draft *draft;
 };
 

@@ -49,6 +49,7 @@ static const struct {
     CALL(reads_list_printouts, list_printouts),
     CALL(reads_get_overall_marks, get_overall_marks),
     CALL(reads_get_report_card, get_report_card),
+    CALL(reads_list_sessions, list_sessions),
 };
 #undef CALL
 enum { READ_CALLS = sizeof read_calls / sizeof *read_calls };

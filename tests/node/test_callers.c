@@ -104,6 +104,7 @@ static const struct {
     {JOURNAL("GetTimetable", get_timetable), {OUT, OUT, OUT, BAD, NO, NO, BAD, NO, NO, NO, NO}},
     {JOURNAL("GetHistory", get_history), {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("ListAbsences", list_absences), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
+    {JOURNAL("ListSessions", list_sessions), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListMessages", list_messages), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListPrintouts", list_printouts), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListWitnesses", list_witnesses), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},

@@ -1,7 +1,9 @@
 #include "journal/reads/shared/recording.h"
 
+#include "journal/entry/entry.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
+#include "proto/codec/wire.h"
 
 bool recording_is_for_operator(const struct journal_reader *reader)
 {
@@ -54,4 +56,30 @@ Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *f
     recording->author_name = recording_name(source, fact->author);
     recording->event_day = fact->day;
     return recording->ref != NULL && recording->author_name != NULL ? recording : NULL;
+}
+
+uint64_t recording_role(struct source *source, uint64_t index)
+{
+    enum { ENTRY_DRAFT = 1, DRAFT_ACTOR = 3, ACTOR_ROLE = 2 };
+    struct bytes draft;
+    struct bytes actor;
+    return wire_slice(source_payload(source, index), ENTRY_DRAFT, &draft) == STATUS_OK &&
+            wire_slice(draft, DRAFT_ACTOR, &actor) == STATUS_OK
+        ? wire_scalar(actor, ACTOR_ROLE, 0)
+        : 0;
+}
+
+uint64_t recording_session(struct source *source, uint64_t index)
+{
+    return entry_session(source_payload(source, index));
+}
+
+char *recording_front_end(struct source *source, uint64_t index)
+{
+    enum { ENTRY_PRINCIPAL = 5, PRINCIPAL_NAME = 2 };
+    struct bytes principal;
+    struct bytes name;
+    const bool has_name = wire_first(source_payload(source, index), ENTRY_PRINCIPAL, &principal) &&
+        wire_first(principal, PRINCIPAL_NAME, &name);
+    return source_text(source, has_name ? name : bytes_of("", 0));
 }

@@ -1,5 +1,5 @@
-/* What the lists of blocks and of requests have in common: who may read them, and how they tell who
- * has recorded an event. Threads: any one, over read transactions. */
+/* Who has recorded an entry, and who may read the lists of blocks and of requests.
+ * Threads: any one, over read transactions. */
 #ifndef JOURNAL_READS_SHARED_RECORDING_H
 #define JOURNAL_READS_SHARED_RECORDING_H
 
@@ -20,5 +20,12 @@ char *recording_beginning(struct source *source, struct bytes text);
 
 /* NULL: no memory. */
 Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *fact);
+
+/* The zhurnal.v1.Role in which the entry was recorded. 0: none. */
+uint64_t recording_role(struct source *source, uint64_t index);
+/* The session that the entry names. 0: none. */
+uint64_t recording_session(struct source *source, uint64_t index);
+/* The name in the certificate that has sent it. NULL: no memory. */
+char *recording_front_end(struct source *source, uint64_t index);
 
 #endif

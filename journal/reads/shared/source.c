@@ -24,7 +24,6 @@ enum {
     DRAFT_ACTOR = 3,
     DRAFT_EVENTS = 4,
     ACTOR_PERSON = 1,
-    ACTOR_ROLE = 2,
     SEALED_ALG = 3,
     LIST_FIRST = 4,
 };
@@ -348,15 +347,9 @@ int64_t source_index_ms(struct source *source)
     return ms;
 }
 
-uint64_t source_role(struct source *source, uint64_t index)
+struct bytes source_payload(struct source *source, uint64_t index)
 {
-    struct bytes draft;
-    struct bytes actor;
-    return open_entry(source, index) &&
-            wire_slice(source->entry->payload, ENTRY_DRAFT, &draft) == STATUS_OK &&
-            wire_slice(draft, DRAFT_ACTOR, &actor) == STATUS_OK
-        ? wire_scalar(actor, ACTOR_ROLE, 0)
-        : 0;
+    return open_entry(source, index) ? source->entry->payload : bytes_of("", 0);
 }
 
 bool source_find_event(struct source *source, uint64_t index, uint32_t event, struct fact *fact)

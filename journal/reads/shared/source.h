@@ -108,8 +108,8 @@ const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct
 /* Any event by its place in the log, as if it were a fact: for those that leave none. False: it is
  * not there. */
 bool source_find_event(struct source *source, uint64_t index, uint32_t event, struct fact *fact);
-/* The zhurnal.v1.Role in which the entry was recorded. 0: none. */
-uint64_t source_role(struct source *source, uint64_t index);
+/* The entry as it is stored. Take no personal text from it. Empty: it cannot be read. */
+struct bytes source_payload(struct source *source, uint64_t index);
 Zhurnal__V1__EventRef *source_ref(struct source *source, const struct fact *fact);
 /* The index of the entry with this id. *places: the rows with its facts, for verdicts_next_place().
  * 0: there is none. */

@@ -20,6 +20,7 @@ const CALLS = {
 	GetReportCard: 'табель',
 	ListAbsences: 'сообщения семьи о пропусках',
 	GetHistory: 'история записи',
+	ListSessions: 'записи одного входа',
 	GetTimetable: 'расписание',
 	ListPages: 'список предметов',
 	ListPersons: 'список людей',

@@ -1,0 +1,32 @@
+/* Which entries stand in the name of a member of the staff, and which of them she has disowned.
+ *
+ * The lists stand in the table `facts`, under school u64 ‖ ROW_AUTHORED u8 ‖ person u64 ‖ day u64 ‖
+ * index u64. A value has a few entries, each as three numbers (facts/row.h): index, time, session.
+ * The key has accounts_day() and the index of the last one. The value that still grows has the
+ * highest key. These rows are no facts, so they count against no limit of an entry.
+ *
+ * Threads: those of the facts' transaction. Failures are the transaction's. */
+#ifndef JOURNAL_AUTHORED_H
+#define JOURNAL_AUTHORED_H
+
+#include "journal/entry/entry.h"
+#include "journal/facts/facts.h"
+
+struct authored_entry {
+    uint64_t index;
+    int64_t recorded_at_ms;
+    uint64_t session; /* 0: it names none. */
+};
+
+/* Writes at once. The entry is accepted, at level 11 or above. Those of families are left out. */
+void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
+
+/* Gives the person's entries from this time on, the oldest first, until each() returns false. */
+typedef bool (*authored_cb)(void *arg, const struct authored_entry *entry);
+void authored_each(
+    struct facts *facts, uint64_t person, int64_t since_ms, authored_cb each, void *arg);
+
+/* Whether an EntriesDisowned of the person covers the entry, at facts->as_of. */
+bool authored_is_disowned(struct facts *facts, uint64_t person, uint64_t session, uint64_t index);
+
+#endif
