@@ -9,6 +9,7 @@
 #include "portal/api/signin.h"
 #include "portal/auth/weak_password.h"
 #include "portal/http/body.h"
+#include "portal/sign_ins/sign_in_entry.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -197,13 +198,15 @@ static void list(
         if (!s->is_confirmed) {
             continue;
         }
+        char device[SIGN_IN_DEVICE_SIZE];
+        sign_in_entry_device(s->agent, device);
         json_t *object = signin_describe(s);
         uint64_t silent_ms = uv_now(portal->loop) - s->seen_ms;
         (void)json_object_update_new(object,
-            json_pack("{s:b, s:I, s:I, s:s, s:s}", "isThis", s == own, "beganMs",
+            json_pack("{s:b, s:I, s:I, s:s, s:s, s:s}", "isThis", s == own, "beganMs",
                 (json_int_t)s->began_ms, "seenMs",
                 (json_int_t)(signin_now_ms() - (int64_t)silent_ms), "address", s->address, "agent",
-                s->agent));
+                s->agent, "device", device));
         (void)json_array_append_new(sessions, object);
     }
     answer_json(request, json_pack("{s:o}", "sessions", sessions));

@@ -63,7 +63,7 @@ const SCREENS = {
 	privacy: ['Данные ребёнка', 'diary', 'requests'],
 	check: ['Проверить распечатку', 'genuine'],
 	notices: ['Уведомления', 'diary', 'notices'],
-	account: ['Вход и пароль']
+	account: ['Вход и пароль', 'sessions']
 };
 const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);
 // The page of docs/ru that «Помощь» opens for each role.
@@ -90,6 +90,7 @@ let leave = null,
 	role = '',
 	turn = 0,
 	checking = 0,
+	isEntering = false,
 	main = newMain();
 
 const bar = h('header.bar', {hidden: true}),
@@ -271,6 +272,9 @@ async function show() {
 	}
 	clearTimeout(soon);
 	wait.remove();
+	// Nobody is typing yet, and what waits may be near its limit.
+	if (isEntering && store.foreign().length) store.rest.load().then(list => list.explain(show), () => {});
+	isEntering = false;
 	release.startWorker();
 	fetchAhead();
 	// The browser's own check of the journal is no part of a first page.
@@ -301,6 +305,7 @@ async function enter(session) {
 	interrupted = null;
 	if (location.hash === next) show();
 	else location.hash = next;
+	isEntering = true;
 }
 const explain = what => navigator.serviceWorker?.controller && import('./offline.js').then(rare => rare[what](main, {show, signIn}));
 api.onLink(() => explain('drawLine'));

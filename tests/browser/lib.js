@@ -12,6 +12,14 @@ const PHONE = {viewport: {width: 360, height: 740}, hasTouch: true, isMobile: tr
 const TODAY = 20261217;
 const TRIES = 60;
 
+// After a sign-in at a shared computer, she takes what her last session has left in the queue.
+async function adoptQueue(p) {
+	if (!(await p.locator('.state', {hasText: 'Проверьте записи'}).count())) return;
+	assert.equal(await p.evaluate(() => localStorage.own), undefined, 'an own device asks nothing');
+	await p.click('dialog .foreign > button');
+	await p.evaluate(() => document.querySelector('dialog')?.close());
+}
+
 // output: what make run has printed, with the address and the codes.
 async function open(output, launching) {
 	const text = readFileSync(output, 'utf8');
@@ -42,7 +50,7 @@ async function open(output, launching) {
 		if (answer.ok()) applied = Math.max(applied, minIndex);
 	}
 
-	async function signIn(p, who) {
+	async function signIn(p, who, {adopts = true} = {}) {
 		await p.fill('#n', who);
 		await p.fill('#s', codes.get(who) || PASSWORD);
 		await p.click('button[type=submit]');
@@ -55,6 +63,7 @@ async function open(output, launching) {
 		await p.waitForSelector('header.bar nav a');
 		codes.delete(who);
 		await ready(p);
+		if (adopts) await adoptQueue(p);
 	}
 	// A browser window of this person, signed in, with the first screen.
 	async function visit(who, options = {}) {
@@ -273,4 +282,4 @@ async function checkScreen(p, name) {
 	assert.deepEqual(wrong, []);
 }
 
-module.exports = {open, bytes, flaws, checkScreen, run, needs, settled, elapse, hold, PHONE, PASSWORD};
+module.exports = {open, adoptQueue, bytes, flaws, checkScreen, run, needs, settled, elapse, hold, PHONE, PASSWORD};

@@ -1,7 +1,7 @@
 // node schools.js ADDRESS: the schools 77 and 78 in one portal. Prints «do WHAT», and test_schools.py does it and answers.
 const assert = require('node:assert/strict');
 const {createInterface} = require('node:readline');
-const {flaws, run, needs, settled, PHONE} = require('./lib.js');
+const {adoptQueue, flaws, run, needs, settled, PHONE} = require('./lib.js');
 const {launch} = require('./windows.js');
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -27,6 +27,7 @@ async function signIn(p, login, isOwn = false) {
 	if (isOwn) await p.check('.own input');
 	await p.click('button[type=submit]');
 	await ready(p);
+	await adoptQueue(p);
 }
 /** Checks the screen, and with PICTURES=DIR saves it. @param {Page} p @param {string} name */
 async function look(p, name) {

@@ -271,9 +271,10 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 				await go(teacher, 'account');
 				assert.match(await textOf(teacher), /Сервер c\.journal\.localhost не отвечает/);
 				assert.equal(await teacher.locator('.talks li', {hasText: 'Этот браузер'}).count(), 1);
-				const rows = await teacher.locator('.talks li').count();
-				await teacher.locator('.talks button').last().click();
-				await teacher.waitForFunction(n => document.querySelectorAll('.talks li').length === n - 1, rows);
+				const closing = teacher.locator('.talks button', {hasText: 'Закрыть'}),
+					rows = await closing.count();
+				await closing.first().click();
+				await closing.nth(rows - 1).waitFor({state: 'detached'});
 				await elsewhere.goto(`${plan.machines.b.origin}${PATH}api/session`);
 				assert.equal(await elsewhere.textContent('pre'), '{}');
 			},

@@ -31,7 +31,35 @@ async function offline() {
 }
 const questions = tab => tab.conflicts().map(({conflict}) => `${conflict.theirText} / ${conflict.myText}`.replace(/\s/g, ' '));
 
+/** One session leaves a mark in the queue, and the next one begins three weeks later. */
+async function leftBehind(isOwn) {
+	const {world, tab, journal} = await offline();
+	journal.record(held('1'));
+	tab.write([mark('1', 'a', 5)]);
+	await world.run();
+	world.close(tab);
+	await world.turn('');
+	await world.elapse(21 * 864e5);
+	const next = await Object.assign(world, {session: '2', isOwn}).open();
+	await world.run(2);
+	return {world, tab: next, pupils: () => journal.page().lessons[0].marks.map(m => m.pupil)};
+}
+
 const cases = {
+	async 'at a shared computer the teacher notices what another session has queued, before it is sent'() {
+		const {world, tab, pupils} = await leftBehind(false);
+		tab.write([mark('1', 'b', 4)]);
+		const other = tab.write([{...held('2', '', {slot: 4}), day: DAY + 1}]);
+		await world.run(2);
+		assert.deepEqual([pupils(), other.state, tab.says()], [[], 'recorded', 'Проверьте записи прошлого входа: 1']);
+		tab.store.adopt(tab.store.foreign());
+		await world.run(1);
+		assert.deepEqual([pupils(), tab.says()], [['a', 'b'], 'Всё записано']);
+	},
+	async 'what has waited for 21 days on her own device arrives without a question'() {
+		const {tab, pupils} = await leftBehind(true);
+		assert.deepEqual([pupils(), tab.says()], [['a'], 'Всё записано']);
+	},
 	async 'a lesson of two devices joins, with its work, its corrections and its personal texts'() {
 		const {tab, journal, arrive} = await offline(),
 			begun = tab.write([held('1'), mark('1', 'a', 3)], {slot: 3});

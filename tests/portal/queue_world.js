@@ -98,15 +98,15 @@ const STUBS = {
 			constructor({code = 0, rule}, offline) { super(rule); Object.assign(this, {code, rule, offline}); }
 		}
 		export const link = host.link, onLink = host.onLink, onRestore = () => {}, knows = () => {}, causeOf = () => 'offline';
-		export const persons = async () => [];
+		export const persons = async () => [], call = async () => ({});
 		export async function fresh(method, request) {
 			const answer = await host.ask(method, typeof request === 'string' ? request : JSON.stringify(request));
 			if (!answer || answer.rule) throw new Failure(answer ? {code: 9, rule: 'RULE_' + answer.rule} : {}, !answer);
 			return answer;
 		}
 		export const send = (path, request) => fresh('Append', request);`,
-	'lib/me.js': `export const me = {person: '1', short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true;`,
-	'lib/device.js': `export const isOwn = () => true, keep = async () => {}, find = async () => [];`,
+	'lib/me.js': `export const me = {person: '1', session: host.session, short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true;`,
+	'lib/device.js': `export const isOwn = () => host.isOwn, keep = async () => {}, find = async () => [];`,
 	'lib/files.js': `export const upload = async () => {};`,
 	'lib/drafts.js': `export const watch = () => {}, turnTo = async () => {}, all = () => [], hasFailed = () => false;`
 };
@@ -156,6 +156,8 @@ class Tab {
 			},
 			host: {
 				link: world.link,
+				session: world.session,
+				isOwn: world.isOwn,
 				now: () => world.ms,
 				onLink: act => this.listeners.push({kind: 'link', act}),
 				ask: (method, text) => new Promise(answer => world.requests.push({tab, method, text, answer}))
@@ -214,6 +216,9 @@ class World {
 	requests = [];
 	link = {state: '', asOf: 0};
 	isFull = false;
+	// Of the tabs that open from now on.
+	session = '1';
+	isOwn = true;
 	ms = Date.UTC(2026, 11, 17, 11);
 	counter = 0;
 

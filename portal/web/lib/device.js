@@ -11,7 +11,7 @@ const MARK = storeName('own');
 // The id of the first row, which has the key.
 const OWNER = '!owner';
 
-/** @typedef {{person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number}} Session */
+/** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number}} Session */
 /** The session whose pages are stored. @type {?Session} */
 let owner = null;
 export const isOwn = () => owner !== null;
@@ -79,7 +79,7 @@ const isStillOwner = async whose => whose !== null && (await ownerRow())?.person
  * The school has confirmed this session, and the vault is unlocked for it.
  * @param {Session} session
  */
-export async function begin({person, stays, epoch, token}) {
+export async function begin({id, person, stays, epoch, token}) {
 	const row = await ownerRow(),
 		key = vault.keyInUse(),
 		isKept = isMarked({person, stays}) && key !== null;
@@ -87,7 +87,7 @@ export async function begin({person, stays, epoch, token}) {
 	if (row && !holds) await forget();
 	owner = isKept ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
 	if (!owner) return;
-	await pages('put', {...(holds && row), id: OWNER, ...owner, key, token, ...contact()});
+	await pages('put', {...(holds && row), id: OWNER, ...owner, sessionId: id, key, token, ...contact()});
 	owned.forEach(f => f());
 	// Otherwise a browser that is short of room may delete what waits. Firefox asks the person first.
 	navigator.storage?.persist?.().catch(() => {});

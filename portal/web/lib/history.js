@@ -17,7 +17,7 @@ export async function history(refs, withReceipts = false) {
 	return h(
 		'ul.history',
 		answers.flatMap(a => a.versions || []),
-		({fact, index, recordedAtMs, authorName}) => {
+		({fact, index, recordedAtMs, authorName, disowned}) => {
 			const {event, parts = []} = fact,
 				set = event.markSet || event.finalMarkSet,
 				text = set ? markWord(set.mark) : 'убрана';
@@ -29,6 +29,7 @@ export async function history(refs, withReceipts = false) {
 				` ${when(+recordedAtMs)}`,
 				code && `, ${parts[part - 1] || (CORRECTION_REASON[code] || CORRECTION_REASON.CORRECTION_REASON_OTHER).name}`,
 				h('span.dim', ` ${authorName}`),
+				disowned && h('span.warn', ' – не признано: «Это не я»'),
 				withReceipts && small('Сохранить квитанцию', () => saveReceipt(index))
 			);
 		}

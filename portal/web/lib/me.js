@@ -8,7 +8,7 @@ import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
-const NOBODY = {person: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false};
+const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
 /**
@@ -43,6 +43,7 @@ export async function begin(session) {
 	isFamilyOnly = stays;
 	if (person !== me.person) wanted = undefined;
 	store.setAside();
+	me.session = isResumed ? session.sessionId : session.id;
 	await vault.unlock(person, key);
 	if (isResumed) device.resume(session);
 	else await device.begin(session);
@@ -107,6 +108,13 @@ export function end() {
 	noteSchool('');
 	device.unmark();
 	return Promise.all([device.forget(), store.signedOut()]);
+}
+
+// The place on a first screen for what others have done in this person's name. Its module is no part of a first page.
+export function sessionNotice(load) {
+	const box = h('div.traces');
+	if (me.level >= 11) load().then(notice => notice.default(box)).catch(() => {});
+	return box;
 }
 
 // A paper of this person's role, in a window of its own. when: a period, or a day of the week.

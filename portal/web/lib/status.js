@@ -39,6 +39,7 @@ function waitingText(list) {
 		lost = list.filter(e => e.isAtRisk === 'failed').length,
 		minutes = Math.ceil((limit(list) - now()) / 60000);
 	if (lost) return `Не закрывайте страницу: ${entries(lost)} ${isSingular(lost) ? 'пропадёт' : 'пропадут'}`;
+	if (!store.status.signedOut && store.foreign().length) return `Проверьте записи прошлого входа: ${store.foreign().length}`;
 	return join([`${isSingular(n) ? 'Ждёт' : 'Ждут'} ${entries(n)}`, minutes > 0 && minutes < 120 && `срок через ${minutes} мин`]);
 }
 /** @param {boolean} isShort */

@@ -36,6 +36,11 @@ export const having = state => list.filter(e => e.state === state);
 const find = id => list.find(e => e.id === id),
 	isUnsent = e => e.state === 'saving' || e.state === 'waiting';
 
+// At a shared computer, what another session has left in a role of the staff goes only after she has seen it.
+const isForeign = e => !device.isOwn() && e.session !== me.session && !/GUARDIAN|PUPIL/.test(JSON.parse(e.text).draft.actor.role);
+export const foreign = () => list.filter(e => isUnsent(e) && isForeign(e));
+export const adopt = seen => replace(seen, seen.map(e => Object.assign(e, {session: me.session})));
+
 // UUIDv7: 48 bits of time, then chance.
 function newId() {
 	const id = crypto.getRandomValues(new Uint8Array(16)),
@@ -96,6 +101,7 @@ export function makeEntry({role, events: said, pupil = '', files = [], ...more})
 		events,
 		personal,
 		role,
+		session: me.session,
 		pupil,
 		files: files.map(file => ({...file})),
 		href: location.hash,
@@ -203,14 +209,19 @@ addEventListener('visibilitychange', tidy);
 // All events of a lesson have its day. A final mark is judged by the marks of all days, and a void may name one.
 const mayBuildOn = (entry, first) =>
 	entry.page === first.page && entry.events.some(e => e.finalMarkSet || e.entryVoided || e.day === first.events[0].day);
+// Those that wait neither for her look, nor behind one that does.
+function sendable() {
+	const shown = foreign();
+	return list.filter(e => isUnsent(e) && !shown.some(first => first === e || (e.page && mayBuildOn(e, first))));
+}
 async function send() {
 	if (sending) return;
 	sending = true;
 	clearTimeout(timer);
 	// A file that does not go up holds back only the entries that may build on its lesson: a full disk may last for weeks.
 	const held = [],
-		mayGo = e => isUnsent(e) && !held.some(first => mayBuildOn(e, first));
-	for (let entry; !status.signedOut && (entry = list.find(mayGo));) {
+		mayGo = e => !held.some(first => mayBuildOn(e, first));
+	for (let entry; !status.signedOut && (entry = sendable().find(mayGo));) {
 		await entry.kept;
 		if (!isUnsent(entry) || (await sendOne(entry))) continue;
 		for (const e of having('saving')) e.state = 'waiting';
@@ -219,7 +230,11 @@ async function send() {
 		held.push(entry);
 	}
 	sending = false;
-	wait = list.some(isUnsent) ? Math.min(Math.max(wait * 2, 1000), 15000) : 0;
+	const next = sendable(),
+		stopped = having('saving').filter(e => !next.includes(e));
+	for (const e of stopped) e.state = 'waiting';
+	if (stopped.length) tell();
+	wait = next.length ? Math.min(Math.max(wait * 2, 1000), 15000) : 0;
 	if (wait) timer = setTimeout(send, wait);
 }
 const unreached = () => {

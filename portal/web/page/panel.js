@@ -96,11 +96,13 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (first?.timeliness === 'TIMELINESS_LATE' && !first.extendedLater) warn('Позже срока');
 		if (first?.timeliness === 'TIMELINESS_IMPORTED') line('Перенесено из прежнего журнала');
 		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
-		if (text && !typed && c.marks.some(m => m?.corrections))
+		const isCorrected = c.marks.some(m => m?.corrections),
+			told = c.marks.filter(m => m?.corrections || m?.recordedAtMs);
+		if (text && !typed && told.length)
 			line(
-				small('Что было раньше', async e => {
+				small(isCorrected ? 'Что было раньше' : 'Кто записал', async e => {
 					const place = e.target.parentNode;
-					fill(place, await history(c.marks.filter(m => m?.corrections).map(m => m.ref)).catch(error => error.message));
+					fill(place, await history(told.map(m => m.ref)).catch(error => error.message));
 				})
 			);
 		if (final && isShort(b, i)) warn(`В этом периоде отметок меньше ${b.minimum}`);

@@ -6,6 +6,7 @@ import {safariAdvice} from '../lib/safari.js';
 import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
 import * as store from '../lib/store.js';
 import {dialog, fill, h, join, many, small} from '../lib/ui.js';
+import {foreignSection} from './foreign.js';
 import './forms.js';
 import {conflicts} from './refusals.js';
 import {isMark, sections} from './refused.js';
@@ -36,7 +37,8 @@ function lines(list, look) {
 const section = (title, count, ...kids) => count > 0 && h('section', h('h3', title, ' ', h('span.dim', count)), kids);
 
 function waits() {
-	const list = unsent(),
+	const foreign = store.foreign(),
+		list = unsent().filter(e => !foreign.includes(e)),
 		first = limit(list);
 	return section(
 		'Ждут отправки',
@@ -72,7 +74,7 @@ function whereItIs() {
 	return drafts.all().length + unsent().length > 0 && [h('p.dim', text), safariAdvice()];
 }
 /** All that is not recorded, for a dialog. */
-export const details = () => h('div.unrecorded', sections(), waits(), begun(), whereItIs());
+export const details = () => h('div.unrecorded', foreignSection(), sections(), waits(), begun(), whereItIs());
 
 /** @param {() => void} readAnew */
 export function explain(readAnew) {

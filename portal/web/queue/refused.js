@@ -47,7 +47,7 @@ export function summary() {
 }
 
 /** «Тема, перекличка и 3 отметки» @param {Json[]} group */
-function contents(group) {
+export function contents(group) {
 	const events = group.flatMap(entry => entry.events),
 		cells = new Set(events.flatMap(({markSet: m}) => (m ? join([m.pupil, m.work, m.slot]) : []))),
 		has = (/** @type {string} */ kind) => events.some(e => e[kind]),

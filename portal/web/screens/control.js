@@ -3,7 +3,7 @@ import {dayField, fill, h, initials, small as button, words} from '../lib/ui.js'
 import {addDays, dayText, today, WEEKDAY, weekday, when} from '../lib/dates.js';
 import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {me, school} from '../lib/me.js';
+import {me, school, sessionNotice} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
 import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
@@ -57,6 +57,7 @@ export default async function control(root) {
 			h('h1', 'Школа сегодня', h('span', `${WEEKDAY[weekday(today())].toLowerCase()}, ${dayText(today())}`)),
 			h('div.end', printButton(), jump)
 		],
+		sessionNotice(() => import('../sessions/notice.js')),
 		reminder,
 		outageOffer(later),
 		retakesOf('forHead'),

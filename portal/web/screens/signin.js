@@ -49,7 +49,7 @@ export default async function signin(root, done) {
 		h(
 			'p.behind',
 			h('b', `Здесь ${waiting(o.count)} отправки: ${o.name}`),
-			' Отправка начнётся, когда автор снова войдёт здесь.'
+			' Их отправит автор, когда снова войдёт здесь.'
 		)
 	);
 

@@ -4,7 +4,7 @@ import {addDays, clock, dayText, moment, monday, now, shortDay, spanText, today,
 import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import * as store from '../lib/store.js';
-import {inYear, isOtherYear, me, ofYear, ownPages, school, shownDay} from '../lib/me.js';
+import {inYear, isOtherYear, me, ofYear, ownPages, school, sessionNotice, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {dueText, dutiesOf, isMine, isOver, withEntries} from '../lib/gaps.js';
 import {retakesOf} from '../year/later.js';
@@ -58,6 +58,7 @@ export default async function teacher(root, asked) {
 	const week = h(
 		'section.myweek',
 		title,
+		sessionNotice(() => import('../sessions/notice.js')),
 		todo,
 		retakesOf('forTeacher'),
 		remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),

@@ -1,0 +1,115 @@
+// The person's sessions. The portals know which are open, and the journal has those of the staff for 30 days.
+import {fresh, send, session} from '../lib/api.js';
+import {when} from '../lib/dates.js';
+import {alert, attempt} from '../lib/form.js';
+import {me} from '../lib/me.js';
+import {askEach, silentLines} from '../lib/portals.js';
+import {makeEntry} from '../lib/store.js';
+import {dialog, field, fill, h, join, select, small} from '../lib/ui.js';
+import {deviceOf, isUnseen, needsPassword, noteSeen} from './notice.js';
+import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
+
+/** @typedef {import('./notice.js').Json} Json */
+
+// So many sessions that she has not seen show their events at once.
+const UNFOLDED = 3;
+
+/** The role in which she says «Это не я». Nothing: the journal keeps no sessions of this person. */
+export const staffRole = () => me.level >= 11 && /** @type {string[]} */ (me.roles).find(role => !/GUARDIAN|PUPIL/.test(role));
+
+/** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {Json[]} lists @returns {Json[]} */
+function merged(lists) {
+	const all = lists.flatMap(({sessions = []}) => sessions),
+		newest = (/** @type {string} */ id) => all.filter(s => s.id === id).reduce((a, b) => (b.seenMs > a.seenMs ? b : a));
+	return [...new Set(all.map(s => s.id))].map(newest);
+}
+/** @param {Json[]} open as the portals list them @param {Json[]} recorded as the journal does @returns {Json[]} */
+function joined(open, recorded) {
+	const known = (/** @type {Json} */ o) => recorded.find(s => s.session === o.id),
+		live = open.map(o => ({session: o.id, beganAtMs: o.beganMs, ...known(o), device: known(o)?.device || o.device, open: !known(o)?.endedAtMs && o}));
+	return [...live, ...recorded.filter(s => !open.some(o => o.id === s.session))].sort(
+		(a, b) => +(b.session === me.session) - +(a.session === me.session) || startOf(b) - startOf(a)
+	);
+}
+/** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {Json[]} answers @param {string} id */
+async function closeAt(answers, id) {
+	const knowing = answers.filter(({body}) => body.sessions.some((/** @type {Json} */ s) => s.id === id)).map(({at}) => at),
+		closed = await askEach('DELETE', `sessions/${id}`, undefined, knowing);
+	if (!closed.answers.length) await session.close(id);
+}
+
+/** A session that she has left open has her own entries first. @param {Json} s */
+async function firstForeign(s) {
+	const events = s.entries > 1 ? await eventsOf(s, me.person).catch(() => []) : [],
+		text = (/** @type {Json} */ e) => join([when(+e.recordedAtMs), h('p', eventWords(e).changes).textContent || eventWords(e).title], ' – '),
+		later = events.filter((e, i) => i > 0 && e.index !== events[i - 1].index);
+	return later.length > 0 && select([['', 'Все записи этого входа'], ...later.map(e => [e.index, `Начиная с этой: ${text(e)}`])]);
+}
+/** @param {Json} s @param {() => Promise<unknown>} then */
+async function askToDisown(s, then) {
+	const from = await firstForeign(s);
+	async function disown() {
+		const entriesDisowned = s.session
+			? {session: s.session, fromIndex: from?.value || '0'}
+			: {fromIndex: from?.value || s.firstIndex, toIndex: s.lastIndex};
+		// Not through the queue: she must know at once that the session has ended.
+		await send('JournalService/Append', makeEntry({role: staffRole(), events: [{entriesDisowned}]}).text).catch(error => {
+			throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
+		});
+		el.close();
+		await then();
+	}
+	const el = dialog(
+		'Это были не вы?',
+		h(
+			'form',
+			{onsubmit: attempt(disown)},
+			h('p', h('b', deviceOf(s)), `, ${spanOf(s)}`),
+			h('p', s.session && 'Этот вход закроется. ', 'Директор узнает о нём, а записи получат пометку. Сами отметки не изменятся: исправьте их в журнале, как обычно.'),
+			from && field('Какие записи не ваши', from),
+			alert(),
+			h('p.choice', h('button.go', 'Это не я'), h('button', {onclick: () => el.close()}, 'Отмена'))
+		),
+		[]
+	);
+}
+
+/**
+ * @param {(needs: boolean, isJustSaid: boolean) => void} askForPassword
+ * @returns {{el: HTMLElement, draw: () => Promise<void>}}
+ */
+export default function ownSessions(askForPassword) {
+	const el = h('div');
+	async function draw(isJustSaid = false) {
+		const [own, {answers, silent}, journal] = await Promise.all([session.list(), askEach('GET', 'sessions'), staffRole() ? fresh('ListSessions') : {}]),
+			{sessions = [], disownings = []} = /** @type {Json} */ (journal),
+			all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
+			unfolded = all.filter(isUnseen).slice(0, UNFOLDED),
+			browser = sessions.find((/** @type {Json} */ s) => s.session === me.session)?.browser;
+		/** @param {Json} s */
+		function row(s) {
+			const isThis = s.session === me.session;
+			async function afterDisowning() {
+				if (s.open) await closeAt(answers, s.session).catch(() => {});
+				if (isThis) location.hash = '#/signin';
+				else await draw(true);
+			}
+			const notes = [
+					isThis ? 'Этот браузер' : browser && s.browser === browser && 'Прежний вход здесь',
+					s.open && !isThis && `Вход открыт${s.open.stays ? ' на полгода' : ''}, был здесь ${when(s.open.seenMs)}`,
+					s.open?.address,
+					s.endedAtMs && `Закрыт ${when(+s.endedAtMs)}`
+				],
+				acts = [
+					s.open && !isThis && small('Закрыть вход', () => closeAt(answers, s.session).then(() => draw())),
+					// Somebody else may have said it of a part, so the button stays.
+					staffRole() && (!isThis || s.entries > 0) && small('Это не я', () => askToDisown(s, afterDisowning))
+				];
+			return sessionRow(s, {person: me.person, notes, acts, isOpen: s.disowned || unfolded.includes(s), hasWork: !!staffRole()});
+		}
+		fill(el, h('ul.talks.sessions', all, row), silentLines(silent, 'Какие входы открыты на нём, неизвестно. Новый пароль закроет и их.'));
+		if (staffRole() && el.isConnected) noteSeen(me.person, sessions);
+		askForPassword(needsPassword(disownings), isJustSaid);
+	}
+	return {el, draw};
+}
