@@ -331,7 +331,7 @@ static void propose(struct lists *l, const struct family *family, const struct a
     job_choice(l, note, "same", SAY(l, "one family", "Одна семья"));
     job_choice(l, note, "new", SAY(l, "namesakes", "Это тёзки"));
     const char *answer = job_ask(l, note, job_format(l, "family%s", strchr(family->row->key, '-')),
-        is_sure || job_answer_is(l, "namesakes", "same") ? "same" : "new");
+        is_sure || match_joins_namesakes(l) ? "same" : "new");
     for (size_t i = 0; i < family->count; i++) {
         if (found->same[i] != NULL && is_open(&family->parents[i])) {
             family->parents[i].row->is_matched = true;
@@ -357,10 +357,12 @@ static const char *kin_text(
     return text;
 }
 
-/* Each child has a further parent, and these two differ. */
-static bool contradict(const struct lists *l, const struct family *a, const struct family *b)
+/* Each child has a further parent, and these two differ. A mother may have married again, and
+ * `namesakes=same` has always joined her. */
+static bool contradict(struct lists *l, const struct family *a, const struct family *b)
 {
-    return b != NULL && a->count > 1 && b->count > 1 && compare(l, a, b).count < 2;
+    return !job_answer_is(l, "namesakes", "same") && b != NULL && a->count > 1 && b->count > 1 &&
+        compare(l, a, b).count < 2;
 }
 
 static struct candidates held_namesakes(const struct lists *l, const struct list_person *parent)
@@ -428,8 +430,8 @@ static void offer_namesakes(
     }
     note->text = job_format(l, SAY(l, "%s; %s%s", "%s. %s%s"),
         kin_text(l, family, &parent->likeness), said, note->text);
-    const char *answer = match_ask(l, note, parent, &held,
-        likely != NULL && job_answer_is(l, "namesakes", "same") ? likely : "new");
+    const char *answer = match_ask(
+        l, note, parent, &held, likely != NULL && match_joins_namesakes(l) ? likely : "new");
     for (size_t i = 0; i < count; i++) {
         if (strcmp(answer, same_value(l, i)) == 0) {
             parent->same_as = rows[i];

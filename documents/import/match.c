@@ -171,13 +171,18 @@ const char *match_ask(struct lists *l, struct job_note *note, struct list_person
     return answer;
 }
 
+bool match_joins_namesakes(struct lists *l)
+{
+    return job_answer_is(l, "namesakes", "same") || job_answer_is(l, "namesakes", "likely");
+}
+
 void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
     const char *otherwise)
 {
     const struct likeness *first = &found->at[0]->likeness;
     const bool is_same = found->count == 1 && likeness_same_name(&person->likeness, first) &&
         likeness_part(&person->likeness, first, LIKE_BORN) <= LIKE_UNKNOWN &&
-        job_answer_is(l, "namesakes", "same");
+        match_joins_namesakes(l);
     (void)match_ask(
         l, match_offer(l, person, found), person, found, is_same ? "journal" : otherwise);
 }

@@ -61,6 +61,7 @@ const char *match_ask(struct lists *l, struct job_note *note, struct list_person
 /* Does both. The answer `namesakes` may replace `otherwise`. */
 void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
     const char *otherwise);
+bool match_joins_namesakes(struct lists *l);
 
 /* ---- families.c ---- */
 

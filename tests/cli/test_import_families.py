@@ -32,7 +32,8 @@ def three_children(count, node):
     count.expect("the command offers both answers", f"{family}=new" in said and f"{namesake}=same" in said, said)
     for what, answers, number in (("one answer parts both parents", {family: "new"}, 6),
                                   ("an answer joins the half-sister's mother", {namesake: "same"}, 3),
-                                  ("namesakes=same leaves another father's family apart", {"namesakes": "same"}, 4)):
+                                  ("and so does namesakes=same", {"namesakes": "same"}, 3),
+                                  ("namesakes=likely leaves another father's apart", {"namesakes": "likely"}, 4)):
         result = school.load(rows, "--dry-run", **answers)
         count.expect(what, len(adults(result)) == number, result)
     school.load(rows)

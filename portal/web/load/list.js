@@ -392,7 +392,7 @@ function walk(root, kind, from, given, division) {
 		};
 		return [
 			preview.questions.some(q => q.answer && !answers[q.key || '']) && 'проверьте и ответы, которые мы предложили',
-			offer('namesakes', /^(who|twice)/, 'same', 'полные тёзки – один человек'),
+			offer('namesakes', /^(who|twice)/, 'likely', 'полные тёзки – один человек'),
 			offer('moves', /^move/, 'yes', 'перевести всех, как в файле'),
 			offer('teachers', /^teaches/, 'file', 'учителей – всем как в файле')
 		];
