@@ -4,13 +4,15 @@
 #include "cli/common/command.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
+#include "documents/tables/values.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-enum { FAULTS_SAID = 20, LINE_SIZE = 8192, COLUMNS_AT_ONCE = 8 };
+enum { FAULTS_SAID = 20, LINE_SIZE = 8192, COLUMNS_AT_ONCE = 8, PEOPLE_SAID = 8 };
 
 static const char *text_of(const json_t *object, const char *key)
 {
@@ -54,17 +56,42 @@ static void say_section(const json_t *preview, const char *section, const char *
     }
 }
 
+/* Whether a word of the text begins as one of the name does. */
+static bool is_like_name(const char *text, const char *name)
+{
+    char word[VALUE_WORD_SIZE];
+    char beginning[sizeof "Ива*"];
+    bool is_like = false;
+    while (!is_like && value_next_word(&name, word)) {
+        (void)snprintf(beginning, sizeof beginning, "%.*s*", (int)strlen("Ива"), word);
+        is_like = strlen(word) > strlen("И") && value_has(text, beginning);
+    }
+    return is_like;
+}
+
 static void say_with_choices(const json_t *note, const char *kind)
 {
     const json_t *choices = json_object_get(note, "choices");
     const char *key = text_of(note, "key");
     const char *answer = text_of(note, "answer");
     say_note(note, key[0] != '\0' && answer[0] == '\0' ? "not recorded yet, question: " : kind);
+    size_t hidden = 0;
     for (size_t i = 0; i < json_array_size(choices); i++) {
         const json_t *choice = json_array_get(choices, i);
         const char *value = text_of(choice, "value");
+        const char *name = text_of(note, "name");
+        /* For an unknown pupil the choices are the whole class. */
+        if (json_array_size(choices) > PEOPLE_SAID && name[0] != '\0' &&
+            isdigit((unsigned char)value[0]) && strcmp(value, answer) != 0 &&
+            !is_like_name(text_of(choice, "text"), name)) {
+            hidden++;
+            continue;
+        }
         say("    --answer %s=%-8s %s%s", key, value, text_of(choice, "text"),
             strcmp(value, answer) == 0 ? " (this holds)" : "");
+    }
+    if (hidden > 0) {
+        say("    -o json lists %zu more, whose names are not like this one", hidden);
     }
     if (text_of(note, "input")[0] != '\0') {
         const bool is_class = strcmp(text_of(note, "input"), "class") == 0;
@@ -138,6 +165,9 @@ static int print_counts(const json_t *preview)
 {
     const json_t *counts = json_object_get(preview, "counts");
     struct cli_table table;
+    if (json_array_size(counts) == 0) {
+        return EXIT_OK;
+    }
     table_init(&table, "WHAT\t>IN THE FILE\t>IN THE JOURNAL\t>TO RECORD");
     for (size_t i = 0; i < json_array_size(counts); i++) {
         const json_t *count = json_array_get(counts, i);
