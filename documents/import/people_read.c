@@ -330,6 +330,7 @@ void people_read_sheets(struct lists *l)
     const char *role = job_answer(l, "role");
     const struct class_title class_title = people_usual_class(l);
     l->people_options = (struct people_options){.today = l->today,
+        .has_groups = job_answer_is(l, "kind", "groups"),
         .finder = {.class_title = class_title,
             .skips_file_name = class_title.grade != 0,
             .choices = l->choices,

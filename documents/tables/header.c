@@ -202,7 +202,8 @@ static bool heads_next_list(struct header *next, const struct table_kind *kind, 
     return c.data == 0 &&
         ((c.fields >= 2 && 2 * c.fields > c.filled) ||
             (next->has_key && kind->read != NULL && heads_people(sheet, row, &c) &&
-                person_name_words(sheet_text(sheet, row + 1, c.key)) > 0));
+                (person_name_words(sheet_text(sheet, row + 1, c.key)) > 0 ||
+                    person_name_words(sheet_text(sheet, row + 2, c.key)) > 0)));
 }
 
 static bool has_same_fields(const struct header *header, const struct table_kind *kind, size_t row)
@@ -218,13 +219,18 @@ static bool has_same_fields(const struct header *header, const struct table_kind
 
 /* ---- grids ---- */
 
-/* Whether the row has days or periods, and names stand below the empty cell before them. */
-static bool has_empty_corner(struct header *header, const struct table_kind *kind, size_t row)
+/* Whether the row has days or periods, and names stand below the cell before them. That cell is
+ * empty, or says «Дата». Days may stand between a month and the names. */
+static bool has_empty_corner(
+    struct header *header, const struct table_kind *kind, size_t row, const struct census *c)
 {
     const struct sheet *sheet = header->sheet;
-    size_t first;
-    (void)table_filled(sheet, row, &first);
-    first += strcmp(sheet_text(sheet, row, first), "№") == 0 ? 2 : 0;
+    const char *text = sheet_text(sheet, row, c->first);
+    const bool is_label = c->opening == HEADING_VALUE && c->values > 2 &&
+        person_name_words(sheet_text(sheet, row + 1, c->first)) > 1;
+    const size_t first = c->first + (strcmp(text, "№") == 0 ? 2 : is_label);
+    const struct heading heading = heading_at(kind, sheet, row, first);
+    const char *name = sheet_text(sheet, row + 1 + heading.is_placed, first - 1);
     set_main(header, row, first - 1);
     /* A row that goes on with the pupil above it has a mark: "5", «н». */
     for (size_t column = first; column < sheet->rows[row].count; column++) {
@@ -233,9 +239,9 @@ static bool has_empty_corner(struct header *header, const struct table_kind *kin
             return false;
         }
     }
-    return first > 0 && heading_at(kind, sheet, row, first).sense >= HEADING_PLAIN &&
-        person_name_words(sheet_text(sheet, row + 1, first - 1)) > 1 &&
-        heading_at(kind, sheet, row + 1, first - 1).sense <= HEADING_TEXT;
+    return first > 0 && heading.sense >= HEADING_PLAIN && person_name_words(name) > 1 &&
+        (!heading.is_placed || sheet_text(sheet, row + 1, first - 1)[0] == '\0') &&
+        kind->heading_of(kind->arg, name).sense <= HEADING_TEXT;
 }
 
 static bool heads_grid(struct header *header, const struct table_kind *kind, size_t row)
@@ -263,7 +269,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
         header->has_key = false;
         return true;
     }
-    return has_empty_corner(header, kind, row);
+    return has_empty_corner(header, kind, row, &c);
 }
 
 /* «Вес | | 1 | 2» */
@@ -299,6 +305,14 @@ static bool is_line_above(const struct header *header, const struct table_kind *
         (filled > 1 || heading.is_placed);
 }
 
+/* Close below the rows of a table, a line may be theirs. */
+static bool follows_data(const struct sheet *sheet, size_t row)
+{
+    size_t first;
+    return is_next_to(sheet, row - 1) && table_filled(sheet, row - 1, &first) > 1 &&
+        strchr(sheet_text(sheet, row - 1, first), ':') == NULL;
+}
+
 /* ---- both ---- */
 
 /* Where the key stands again, with what stands before it. Two columns of names in a list may also
@@ -330,27 +344,49 @@ static size_t next_table(const struct header *header, const struct table_kind *k
     return sheet->width;
 }
 
-/* Without a header, lists side by side have a row of their classes: «5А | 5Б». */
-static size_t next_class(const struct sheet *sheet)
+static bool is_short_caption(const char *text)
 {
-    for (size_t row = 0; row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
-        size_t first;
-        size_t classes = 0;
-        size_t second = 0;
-        const size_t filled = table_filled(sheet, row, &first);
-        for (size_t column = first; filled > 1 && column < sheet->rows[row].count; column++) {
-            const char *text = sheet_text(sheet, row, column);
-            const bool is_class = value_class_within(text, &(struct class_title){0});
-            classes += is_class;
-            second = is_class && classes == 2 ? column : second;
-        }
-        if (filled > 1) {
-            return classes < filled
-                ? sheet->width
-                : second - value_number(sheet_text(sheet, row + 1, second - 1), &(unsigned){0});
-        }
+    return value_class_within(text, &(struct class_title){0}) ||
+        value_is(text, "мальчики|девочки|юноши|девушки") || value_has(text, "группа|подгруппа");
+}
+
+/* The column in which the numbers of the rows go on: «1 | Ким Ян | 16 | Ли Ада». */
+static size_t next_numbers(const struct sheet *sheet, size_t row)
+{
+    unsigned last = 0;
+    unsigned number;
+    for (size_t at = row; value_number(sheet_text(sheet, at, 0), &number); at++) {
+        last = number;
     }
-    return sheet->width;
+    size_t column = 2;
+    while (column < sheet->width &&
+        !(last > 1 && value_number(sheet_text(sheet, row, column), &number) && number == last + 1 &&
+            value_number(sheet_text(sheet, row + 1, column), &number) && number == last + 2)) {
+        column++;
+    }
+    return column < sheet->width ? column : sheet->width;
+}
+
+/* Without a header, lists side by side are told by a row of captions, «5А | 5Б», or by numbers. */
+static size_t next_bare_list(const struct sheet *sheet)
+{
+    size_t row = 0;
+    size_t first = 0;
+    size_t filled = 0;
+    while (row < sheet->row_count && (filled = table_filled(sheet, row, &first)) == 1) {
+        row++;
+    }
+    size_t captions = 0;
+    size_t second = 0;
+    for (size_t column = first; filled > 1 && column < sheet->rows[row].count; column++) {
+        const bool is_caption = is_short_caption(sheet_text(sheet, row, column));
+        captions += is_caption;
+        second = is_caption && captions == 2 ? column : second;
+    }
+    return captions < filled || filled < 2 ? next_numbers(sheet, row)
+                                           : second -
+            (second > first + 1 &&
+                value_number(sheet_text(sheet, row + 1, second - 1), &(unsigned){0}));
 }
 
 /* Adds the lines around the main one. None is above row `from`. */
@@ -371,9 +407,7 @@ static void add_lines(struct header *header, const struct table_kind *kind, size
     while (kind->form == NULL && header->end - header->begin < LINES_MAX && header->begin > from &&
         (is_line_above(header, kind, header->begin - 1) ||
             (is_named_line(header, kind, header->begin - 1) &&
-                /* Close below the rows of a table, it may be theirs. */
-                (from == 0 || !is_next_to(sheet, header->begin - 2) ||
-                    table_filled(sheet, header->begin - 2, &(size_t){0}) == 1)))) {
+                (from == 0 || !follows_data(sheet, header->begin - 1))))) {
         header->begin--;
     }
     header->lines = header->end - header->begin;
@@ -393,7 +427,7 @@ bool header_find(struct header *header, const struct sheet *sheet, const struct 
         add_lines(header, kind, 0);
     } else {
         *header = (struct header){
-            .sheet = sheet, .width = kind->form != NULL ? next_class(sheet) : sheet->width};
+            .sheet = sheet, .width = kind->form != NULL ? next_bare_list(sheet) : sheet->width};
     }
     return is_found;
 }

@@ -12,7 +12,8 @@ enum { TEXT_MAX = 300, RUN_MAX = 64 };
 /* Columns that hold numbers, but no marks. */
 #define NO_MARKS                                                                                                                                                            \
     "ср|средн*|пропуск*|пропущ*|всего|итого|кол|количество|рейтинг|место|качество|успеваемость|" \
-    "соу|процент*|возраст|смена|группа|примечани*|номер|пол|тема|задание|вес|комментари*|"             \
+    "соу|опоздани*|процент*|возраст|смена|группа|примечани*|номер|пол|тема|задание|вес|"                 \
+    "комментари*|"                                                                                                                                                \
     "учитель|average|mean|total|count|id"
 
 /* The month that a text such as «Сентябрь 2026» names, or 0. */
@@ -112,7 +113,7 @@ struct heading marks_heading_of(const void *arg, const char *text)
     }
     /* «Марта Иванова» is no month. */
     const bool is_name = person_name_words(text) > 1;
-    const bool is_text = !is_name && people_is_sentence(text);
+    const bool is_text = (!is_name && people_is_sentence(text)) || value_is(text, "средний балл");
     if (!is_name && month_within(text) != 0 && strchr(text, ':') == NULL) {
         return (struct heading){is_text ? HEADING_TEXT : HEADING_VALUE, .is_placed = true};
     }
@@ -223,6 +224,9 @@ static void take_heading(struct heading_reader *h, const char *text, struct mark
         return;
     }
     const unsigned year = marks_year_within(text, h->notes);
+    /* «ср» is a Wednesday or a work, if another line has its day. */
+    const bool is_wednesday = value_is(text, "ср") && strchr(text, '.') == NULL;
+    column->needs_day |= is_wednesday;
     if (space != NULL && isdigit((unsigned char)text[0]) &&
         memchr(text, '.', (size_t)(space - text)) &&
         take_day(h, notes_format(h->notes, "%.*s", (int)(space - text), text), column)) {
@@ -237,7 +241,7 @@ static void take_heading(struct heading_reader *h, const char *text, struct mark
             "оценка|отметка|оценки|отметки|балл|mark|score|предметы|даты|дата|число|"
             "четверть|четверти|триместр|полугодие")) {
         return;
-    } else if (value_has(text, NO_MARKS) || value_begins(text, "n|no") ||
+    } else if ((value_has(text, NO_MARKS) && !is_wednesday) || value_begins(text, "n|no") ||
         strncmp(text, "№", strlen("№")) == 0) {
         column->kind = MARKS_NOT_READ;
     } else if (value_has(text, "период|четверть|четвертная|триместр|полугодие") &&
@@ -351,9 +355,10 @@ static const char **read_line(
         return texts;
     }
     for (size_t at = h->head->margin + 1; at < sheet->width; at++) {
-        /* A work is of one day, and a heading ends with the one above it. */
+        /* A work is of one day, a mean of none, and a heading ends with the one above it. */
         if (sheet_spread(sheet, row, at)[0] == '\0' && below[at][0] != '\0' &&
             value_work_kind(texts[at - 1], 0) == 0 &&
+            !(isdigit((unsigned char)texts[at - 1][0]) && strcmp(below[at], "Ср") == 0) &&
             (row == h->head->begin || !is_wide(h, sheet_text(sheet, row - 1, at), "") ||
                 value_number(below[at], &(unsigned){0}))) {
             texts[at] = texts[at - 1];
@@ -415,7 +420,10 @@ static void read_column(
         !value_has(column->heading, "оценк*|отметк*|балл|mark|score")) {
         column->kind = MARKS_NOT_READ;
     }
-    column->kind = column->is_unsure || at >= header->width ? MARKS_NOT_READ : column->kind;
+    column->kind = column->is_unsure || at >= header->width ||
+            (column->needs_day && about->day == 0 && column->day_number == 0)
+        ? MARKS_NOT_READ
+        : column->kind;
     column->day_number = column->kind == MARKS_CELLS ? column->day_number : 0;
 }
 

@@ -24,6 +24,7 @@ struct marks_reading {
     struct value_dates dates, births;
     const struct marked_pupil *pupil; /* Of the row before. */
     const char *subject;              /* The same, in a report. */
+    const char *first_name;           /* Below the header, while the rows are sorted. */
     bool has_said_signs, has_said_lack, has_said_year;
 };
 
@@ -66,6 +67,21 @@ static bool read_word(const char *text, struct listed_mark *mark)
     return strcmp(text, ".") == 0 || strcmp(text, "•") == 0;
 }
 
+/* The weight behind a mark, as other journals print it: "4×2", "4₂". Otherwise 0. */
+static unsigned weight_behind(const char *text)
+{
+    static const char *const small[] = {"₁", "₂", "₃", "₄", "₅"};
+    unsigned weight = 0;
+    for (unsigned i = 0; i < sizeof small / sizeof *small; i++) {
+        weight = strcmp(text, small[i]) == 0 ? i + 1 : weight;
+    }
+    const size_t sign = strncmp(text, "×", strlen("×")) == 0 ? strlen("×")
+        : strncmp(text, "✕", strlen("✕")) == 0               ? strlen("✕")
+                                                             : 0;
+    return sign == 0 || (value_number(text + sign, &weight) && weight <= MARKS_WEIGHT_MAX) ? weight
+                                                                                           : 0;
+}
+
 static bool read_one(const char *text, struct cell_marks *marks)
 {
     unsigned number;
@@ -78,6 +94,10 @@ static bool read_one(const char *text, struct cell_marks *marks)
         *mark =
             (struct listed_mark){.kind = MARK_KIND(NUMBER), .number = (unsigned)(text[0] - '0')};
         marks->has_sign = true;
+    } else if (isdigit((unsigned char)text[0]) && text[1] != '\0' && weight_behind(text + 1) != 0) {
+        *mark = (struct listed_mark){.kind = MARK_KIND(NUMBER),
+            .number = (unsigned)(text[0] - '0'),
+            .weight = weight_behind(text + 1)};
     } else if (value_number(text, &number)) {
         *mark = (struct listed_mark){.kind = MARK_KIND(NUMBER), .number = number};
     } else if (!read_word(text, mark)) {
@@ -269,7 +289,7 @@ static void read_marks(struct marks_reading *r, size_t row, size_t column, struc
         mark->day = about.day;
         mark->period = about.period;
         mark->work = about.work;
-        mark->weight = about.day != 0 ? about.weight : 0;
+        mark->weight = about.day == 0 ? 0 : mark->weight != 0 ? mark->weight : about.weight;
         add_mark(r, *mark);
     }
 }
@@ -441,7 +461,10 @@ static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
                 person_name_words(name) <= 1);
     }
     const size_t words = person_name_words(name);
-    return !title_has_usual_subject(name) && !(is_last && filled == 1) &&
+    /* «Основы Религий»: below it the pupils begin anew. */
+    const bool begins_anew =
+        r->first_name != NULL && strcmp(sheet_text(r->sheet, row + 1, corner), r->first_name) == 0;
+    return !title_has_usual_subject(name) && !((is_last || begins_anew) && filled == 1) &&
         (words > 1 || text_of(r, row, MARKS_GIVEN)[0] != '\0' ||
             (words == 1 && person_name_words(sheet_spread(r->sheet, row - 1, corner)) == 1));
 }
@@ -455,13 +478,14 @@ static enum table_row_kind kind_of(const struct marks_reading *r, size_t row, bo
     const bool is_marked = has_marks(r->sheet, &r->header, row);
     if (r->head->kinds[row - 1] == TABLE_DATA &&
         sheet_text(r->sheet, row, r->head->corner)[0] == '\0' &&
-        (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0') &&
+        (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0' ||
+            text_of(r, row, MARKS_PERIOD)[0] != '\0') &&
         filled > 1) {
         return TABLE_DATA;
     }
     if ((filled > 1 &&
             value_begins(name[0] != '\0' ? name : sheet_text(r->sheet, row, first),
-                "средний|средняя|тема|домашнее|качество|успеваемость")) ||
+                "средний|средняя|тема|домашнее|качество|качества|успеваемост*|кол|количество")) ||
         (name[0] == '\0' && is_marked)) {
         return TABLE_OTHER;
     }
@@ -495,6 +519,7 @@ static void read_header(void *arg, struct header *head)
     }
     r->sheet = head->sheet;
     r->head = head;
+    r->first_name = NULL;
     r->header = *(struct marks_header *)head->columns;
     for (size_t at = 0; at < r->sheet->width; at++) {
         const char *chosen = table_chosen(choices, r->sheet, SHEET_WHOLE, at);
@@ -508,6 +533,9 @@ static void read_header(void *arg, struct header *head)
         enum table_row_kind *kind = &head->kinds[row];
         if (*kind == TABLE_DATA && table_chosen(choices, r->sheet, row, SHEET_WHOLE) == NULL) {
             *kind = kind_of(r, row, head->next != NULL && row + 1 == head->rows_end);
+        }
+        if (*kind == TABLE_DATA && r->first_name == NULL) {
+            r->first_name = sheet_text(r->sheet, row, head->corner);
         }
         if (*kind != TABLE_DATA && *kind != TABLE_HEADER && *kind != TABLE_LINE) {
             report_row(r, row);

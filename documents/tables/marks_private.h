@@ -36,6 +36,7 @@ struct marks_column {
     struct marks_about about;
     unsigned day_number, month; /* Where they stand apart. The month is that of its own cell. */
     const char *day_text;       /* Otherwise. It gets its year from the table. */
+    bool needs_day;             /* Without one, its heading may be that of a mean. */
     bool is_unsure;             /* It is not clear which heading above it is its own. */
     bool is_final;              /* «Оценка за период» */
 };

@@ -216,19 +216,30 @@ static void settle_rest(struct table *table)
     }
 }
 
+static void add_group(
+    struct people_reading *r, struct listed_person *person, struct listed_group group)
+{
+    struct listed_group *copy = arena_alloc(r->notes->arena, sizeof *copy);
+    if (copy != NULL) {
+        *copy = group;
+        copy->next = person->groups;
+        person->groups = copy;
+    }
+}
+
 void people_read_groups(struct people_reading *r, size_t row, struct listed_person *person)
 {
     for (size_t column = r->sheet->width; column-- > 0;) {
         const char *text = sheet_spread(r->sheet, row, column);
-        struct listed_group *group =
-            r->table->fields[column] == PEOPLE_GROUP && !value_is_none(text)
-            ? arena_alloc(r->notes->arena, sizeof *group)
-            : NULL;
-        if (group != NULL) {
-            *group = (struct listed_group){sheet_place(r->sheet, row, column),
-                r->table->headings[column], text, person->groups};
-            person->groups = group;
+        if (r->table->fields[column] == PEOPLE_GROUP && !value_is_none(text)) {
+            add_group(r, person,
+                (struct listed_group){
+                    sheet_place(r->sheet, row, column), r->table->headings[column], text, NULL});
         }
+    }
+    if (person->groups == NULL && r->of_rows[row].group != NULL) {
+        add_group(
+            r, person, (struct listed_group){person->place, "Группа", r->of_rows[row].group, NULL});
     }
 }
 
@@ -259,6 +270,11 @@ static enum content content_of_cell(const char *text, bool is_alone)
     }
     if (value_role(text, &role)) {
         return CONTENT_ROLE;
+    }
+    /* The menu of a site: «ГОСТЕВАЯ КНИГА». */
+    if ((text[0] & 0x80) != 0 && strchr(text, ' ') != NULL && people_is_in_capitals(text) &&
+        !people_has_sign_of_name(text)) {
+        return CONTENT_OTHER;
     }
     size_t words = person_name_words(text);
     if (words == 0 && is_alone && strchr(text, ' ') != NULL) {

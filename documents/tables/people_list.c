@@ -4,41 +4,12 @@
 #include "proto/words/fold.h"
 #include "proto/words/words.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 enum { HASHES = 1 << 14, ALIKE_MAX = 64 };
 
-/* ---- titles and headings ---- */
-
-/* Only the plural counts: «Учитель: Лапина В. С.» stands above a list of pupils. */
-static uint32_t roles_in_title(const char *text)
-{
-    if (value_has(text, PEOPLE_PUPIL_WORDS)) {
-        return ROLE_BIT(PUPIL);
-    }
-    if (value_has(text, "классные|классных") && value_has(text, "руководители|руководителей")) {
-        return ROLE_BIT(CLASS_TEACHER);
-    }
-    return value_has(text,
-               "сотрудники|сотрудников|учителя|учителей|педагоги|педагогов|педагогическ*|педсостав|"
-               "педколлектив|преподаватели|преподавателей|работники|работников|персонал*|кадры|"
-               "staff|teachers|employees")
-        ? ROLE_BIT(SUBJECT_TEACHER)
-        : 0;
-}
-
-/* Returns whether the text names a class. The finder takes the class itself. */
-static bool take_roles(struct people_reading *r, const char *text)
-{
-    const uint32_t roles = roles_in_title(text);
-    const bool has_class =
-        title_read(text, (struct title_subjects){0}, r->notes).facts.class_title.grade != 0;
-    r->roles = roles != 0 ? roles : has_class ? ROLE_BIT(PUPIL) : r->roles;
-    r->others = has_class && r->others == OTHERS_UP_TO_CLASS ? OTHERS_NONE : r->others;
-    return has_class;
-}
+/* ---- titles and totals ---- */
 
 /* A sheet is often copied from that of another class, with its title. */
 static void check_title(struct people_reading *r, size_t row)
@@ -53,139 +24,6 @@ static void check_title(struct people_reading *r, size_t row)
                 "Список называется «%s», а в заголовке стоит %u%s. Прочитано по заголовку"),
             notes_excerpt(r->notes, r->sheet->title), title->grade, title->letter);
     }
-}
-
-static bool is_remark_word(const char *text)
-{
-    return value_begins(text,
-        "классный|кл|директор|заместитель|зам|завуч|секретарь|учитель|руководитель|исполнитель|исп|"
-        "составил|составила|подпись|дата|примечание|утверждаю|согласовано|мальчиков|девочек|"
-        "мальчики|девочки|количество|список|списки|печать");
-}
-
-bool people_is_sentence(const char *text)
-{
-    return strchr(text, ':') != NULL ||
-        value_has(text,
-            "список|класс|класса|классов|учащихся|обучающихся|учеников|учебный|года|год|мбоу|маоу|"
-            "гбоу|мкоу|сош|школы|на|в|по|list|of|группа|подгруппа|обучение|образование|смена|"
-            "профиль|комитет|экстернат|прибывшие");
-}
-
-/* Takes a date of birth and a class from the end of a typed line: «Иванов Иван 01.02.2015 5А». */
-static const char *cut_line(
-    struct people_reading *r, const char *text, const char **born, const char **class_text)
-{
-    uint32_t day;
-    struct class_title title;
-    const char *end = text + strlen(text);
-    if (strpbrk(text + strspn(text, "0123456789.) "), "0123456789") == NULL ||
-        end - text > PIECE_SIZE) {
-        return text;
-    }
-    for (const char *at = end; at > text + 1; at--) {
-        if (at[-1] != ' ' || !isdigit((unsigned char)*at) ||
-            at - text <= (ptrdiff_t)strspn(text, "0123456789.) ")) {
-            continue;
-        }
-        const char *piece = notes_format(r->notes, "%.*s", (int)(end - at), at);
-        if (**born == '\0' && value_date(piece, &r->dates, &day) != VALUE_DATE_WRONG) {
-            *born = piece;
-            end = at - 1;
-        } else if (**class_text == '\0' && value_class(piece, &title) &&
-            strlen(title.letter) <= 2) {
-            *class_text = piece;
-            end = at - 1;
-        }
-    }
-    return notes_format(r->notes, "%.*s", (int)(end - text), text);
-}
-
-static bool has_parent(const struct people_reading *r, size_t row)
-{
-    for (size_t column = 0; column < r->sheet->rows[row].count; column++) {
-        int field = r->table->fields[column];
-        if ((field == PEOPLE_PARENT || field == PEOPLE_PARENT_SURNAME) &&
-            !value_is_none(sheet_text(r->sheet, row, column))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.», «Класс: 6а | Кл. руководитель: …» */
-static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
-{
-    struct class_title class_title;
-    const char *text = sheet_text(r->sheet, row, first);
-    const char *name = sheet_text(r->sheet, row, r->name_column);
-    const bool is_labelled = value_begins(text, "класс|class") && !value_class(text, &class_title);
-    const bool has_no_name = people_is_sentence(name) || is_remark_word(name) ||
-        (name[0] == '\0' ? r->table->fields[first] != PEOPLE_CLASS && !has_parent(r, row)
-                         : first == r->name_column && value_class(name, &class_title));
-    if (!is_labelled && !has_no_name) {
-        return false;
-    }
-    const struct title title =
-        title_read(is_labelled ? finder_row_text(r->sheet, row, r->notes) : text,
-            (struct title_subjects){0}, r->notes);
-    /* «Ким Ян 5А класс» is a pupil. */
-    return title.facts.class_title.grade != 0 &&
-        (is_labelled || name[0] == '\0' ||
-            (title.unknown == NULL && title.facts.person == NULL &&
-                (r->table->fields[first] != PEOPLE_CLASS || strchr(name, ':') != NULL ||
-                    is_remark_word(name))));
-}
-
-/* The name of who signs may stand on the line below the post. */
-static bool is_signature(const struct people_reading *r, size_t row)
-{
-    size_t first;
-    return r->rows > 0 && r->roles == ROLE_BIT(PUPIL) && r->table->kinds[row - 1] == TABLE_OTHER &&
-        table_filled(r->sheet, row - 1, &first) == 1 &&
-        value_is(sheet_text(r->sheet, row - 1, first),
-            "классный руководитель|кл. руководитель|директор|директор школы|секретарь");
-}
-
-/* Tells a person's row from a heading, a signature and a row that has only its number. */
-static enum table_row_kind kind_of(struct people_reading *r, size_t row)
-{
-    size_t first;
-    size_t filled = table_filled(r->sheet, row, &first);
-    const char *text = sheet_text(r->sheet, row, first);
-    const char *name = sheet_text(r->sheet, row, r->name_column);
-    int field = r->table->fields[first];
-    if (filled == 1 && !has_parent(r, row) &&
-        (is_signature(r, row) || people_heads_others(r, text, row))) {
-        return TABLE_OTHER;
-    }
-    if (field != PEOPLE_ROLE && field != PEOPLE_ID && is_remark_word(text)) {
-        return TABLE_HEADING;
-    }
-    if (filled > 1 || has_parent(r, row)) {
-        return is_wide_heading(r, row, first) ? TABLE_HEADING : TABLE_DATA;
-    }
-    const char *born = "";
-    const char *class_text = "";
-    struct person_name parts;
-    name = cut_line(r, name, &born, &class_text);
-    enum person_name_result result = person_name_split(r->notes->arena, name, &parts);
-    bool is_title = people_is_sentence(name) || roles_in_title(text) != 0;
-    /* «Кадетский взвод» above the header of the next table */
-    is_title = is_title ||
-        (row + 1 < r->sheet->row_count && r->table->kinds[row + 1] == TABLE_HEADER &&
-            person_name_words(name) < 2);
-    if (result < PERSON_NAME_ONE_WORD && result != PERSON_NAME_ODD && !is_title) {
-        return TABLE_DATA;
-    }
-    if (is_title ||
-        title_read(text, (struct title_subjects){0}, r->notes).facts.class_title.grade != 0) {
-        return TABLE_HEADING;
-    }
-    /* To the right of the names, a text rather goes on from the row above. */
-    return name[0] != '\0'                                    ? TABLE_DATA
-        : first < r->name_column || value_has(text, "класс*") ? TABLE_HEADING
-                                                              : TABLE_OTHER;
 }
 
 /* «Итого: 145» tells whether a row was lost. */
@@ -401,7 +239,8 @@ static void read_row(struct people_reading *r, size_t row)
     }
     const char *born = table_text(table, row, PEOPLE_BORN);
     const char *class_text = table_text(table, row, PEOPLE_CLASS);
-    const char *name = cut_line(r, sheet_spread(r->sheet, row, r->name_column), &born, &class_text);
+    const char *name =
+        people_cut_line(r, sheet_spread(r->sheet, row, r->name_column), &born, &class_text);
     struct listed_person person = {.place = sheet_place(r->sheet, row, r->name_column),
         .id = table_text(table, row, PEOPLE_ID),
         .born_place = table_place(table, row, PEOPLE_BORN)};
@@ -456,100 +295,6 @@ static bool carries_class(const struct people_reading *r)
     return filled > 0 && 2 * filled <= rows;
 }
 
-static bool has_column_of_staff(const struct table *table)
-{
-    for (size_t column = 0; column < table->sheet->width; column++) {
-        const char *heading = table->headings[column];
-        if (value_has(heading, "стаж|педстаж|преподаваем*|квалификацион*") &&
-            !value_has(heading, PEOPLE_PARENT_WORDS)) {
-            return !value_has(table->headings[people_name_column(table)], PEOPLE_PUPIL_WORDS);
-        }
-    }
-    return false;
-}
-
-/* The captions of a further list stand among the rows of the list above it. `before` is that list,
- * or the one to the left, or NULL. */
-static void begin_reading(struct people_reading *r, const struct people_reading *before)
-{
-    const struct people_options *options = r->options;
-    const struct table *table = r->table;
-    const char *heading = table->headings[r->name_column];
-    r->dates = learn_dates(table, options->today);
-    r->roles = options->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ? 1U << options->role
-                                                                    : ROLE_BIT(PUPIL);
-    if (before == NULL) {
-        (void)take_roles(r, r->sheet->title);
-        (void)people_heads_others(r, r->sheet->title, SHEET_WHOLE);
-    } else if (table->begin == 0) {
-        r->roles = before->first_roles;
-        r->others = before->others == OTHERS_IN_SHEET ? OTHERS_IN_SHEET : OTHERS_NONE;
-    } else {
-        r->others = before->others;
-        r->roles = before->is_after_caption ? before->roles
-            : before->roles == r->roles || value_has(heading, PEOPLE_PUPIL_WORDS) ||
-                table_column(table, PEOPLE_ROLE) != SHEET_WHOLE
-            ? r->roles
-            : 0;
-    }
-    if (value_has(heading, PEOPLE_STAFF_WORDS) || has_column_of_staff(table) ||
-        table_column(table, PEOPLE_LEADS) != SHEET_WHOLE) {
-        r->roles = ROLE_BIT(SUBJECT_TEACHER);
-    }
-    if (r->roles == 0) {
-        notes_add(r->notes, NOTE_FAULT, sheet_place(r->sheet, table->header, SHEET_WHOLE), "%s",
-            NOTES_IN(r->notes,
-                "another list begins here. Write above it whom it names: pupils or teachers",
-                "Здесь начинается другой список. Напишите над ним, кто в нём: ученики или "
-                "учителя"));
-        r->roles = ROLE_BIT(PUPIL);
-    }
-    r->carries_class = carries_class(r);
-    if (r->carries_class) {
-        notes_add(r->notes, NOTE_WARNING, table_place(table, SHEET_WHOLE, PEOPLE_CLASS), "%s",
-            NOTES_IN(r->notes, "an empty cell of this column is read as the class above it",
-                "Пустая ячейка этого столбца прочитана как класс, который стоит над ней"));
-    }
-}
-
-/* A further parent of somebody who has left stands in a row without a name. */
-static bool is_left_out(struct people_reading *r, size_t row)
-{
-    bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';
-    r->is_after_leaver = r->others != OTHERS_NONE || goes_on || people_has_left(r, row);
-    return r->is_after_leaver;
-}
-
-/* Finds what each row is, and the roles of those who stand in it. A heading that names neither a
- * class nor a role is shown as not read, but it stays a heading in `kinds`. */
-static void sort_rows(struct people_reading *r, enum table_row_kind *kinds)
-{
-    for (size_t row = r->table->begin; row < r->table->end; row++) {
-        enum table_row_kind *shown = &r->table->kinds[row];
-        const bool is_open = *shown == TABLE_DATA &&
-            table_chosen(r->options->finder.choices, r->sheet, row, SHEET_WHOLE) == NULL;
-        *shown = is_open ? kind_of(r, row) : *shown;
-        *shown = is_open && *shown == TABLE_DATA && is_left_out(r, row) ? TABLE_OTHER : *shown;
-        kinds[row] = *shown;
-        if (*shown == TABLE_TITLE || *shown == TABLE_HEADING) {
-            const char *text = finder_row_text(r->sheet, row, r->notes);
-            if (*shown == TABLE_TITLE) {
-                (void)people_heads_others(r, text, row);
-            }
-            const bool names_roles = is_open && roles_in_title(text) != 0 && r->rows > 0;
-            *shown = take_roles(r, text) || names_roles            ? TABLE_HEADING
-                : is_open && (r->rows > 0 || r->table->has_header) ? TABLE_OTHER
-                                                                   : TABLE_TITLE;
-        }
-        r->is_after_caption =
-            *shown == TABLE_HEADING || (r->is_after_caption && *shown != TABLE_DATA);
-        r->first_roles = r->rows == 0 ? r->roles : r->first_roles;
-        r->rows += *shown == TABLE_DATA;
-        r->roles_of_rows[row] = r->roles;
-    }
-    r->rows = 0;
-}
-
 /* Returns false if the table is left out. */
 static bool begin_table(struct people_reading *r, const struct found_table *found)
 {
@@ -572,12 +317,12 @@ static bool begin_table(struct people_reading *r, const struct found_table *foun
 /* A total follows the last row of its table. */
 static void read_table(struct people_reading *r, const struct found_table *found)
 {
-    r->roles = r->roles_of_rows[found->end - 1];
+    r->roles = r->of_rows[found->end - 1].roles;
     const bool is_read = begin_table(r, found);
     for (size_t row = found->begin; row < r->table->end && r->notes->arena->status == STATUS_OK &&
          (row < found->end || found->kinds[row] != TABLE_DATA);
          row++) {
-        r->roles = r->roles_of_rows[row];
+        r->roles = r->of_rows[row].roles;
         if (found->kinds[row] == TABLE_DATA && is_read) {
             read_row(r, row);
             continue;
@@ -601,9 +346,9 @@ static void read_header(void *arg, struct header *header)
     struct table *table = arena_alloc(arena, sizeof *table);
     if (header->rows_begin == 0) {
         all->shown = arena_alloc(arena, (sheet->row_count + 1) * sizeof *all->shown);
-        all->roles_of_rows = arena_alloc(arena, (sheet->row_count + 1) * sizeof *r->roles_of_rows);
+        all->of_rows = arena_alloc(arena, (sheet->row_count + 1) * sizeof *r->of_rows);
     }
-    if (r == NULL || table == NULL || all->shown == NULL || all->roles_of_rows == NULL ||
+    if (r == NULL || table == NULL || all->shown == NULL || all->of_rows == NULL ||
         !table_of_header(table, header, &people_form, all->options->finder.choices, all->notes)) {
         return;
     }
@@ -628,8 +373,14 @@ static void read_header(void *arg, struct header *header)
                 "Не прочитано: нет столбца с именами. Назовите его «ФИО»"));
         return;
     }
-    begin_reading(r, r->before != NULL && r->before->roles != 0 ? r->before : NULL);
-    sort_rows(r, header->kinds);
+    r->dates = learn_dates(table, r->options->today);
+    r->carries_class = carries_class(r);
+    if (r->carries_class) {
+        notes_add(r->notes, NOTE_WARNING, table_place(table, SHEET_WHOLE, PEOPLE_CLASS), "%s",
+            NOTES_IN(r->notes, "an empty cell of this column is read as the class above it",
+                "Пустая ячейка этого столбца прочитана как класс, который стоит над ней"));
+    }
+    people_sort_rows(r, header->kinds);
 }
 
 void people_list_read(struct people_list *list, const struct sheet *sheet,

@@ -50,6 +50,7 @@ struct people_options {
     uint32_t today;
     /* Of people whose role neither a column nor a title tells. ROLE_UNSPECIFIED means pupils. */
     Zhurnal__V1__Role role;
+    bool has_groups; /* A caption such as «Группа 1» gives its pupils that group. */
     struct finder_options finder; /* Its class is that of pupils whose class the list lacks. */
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class of the table, which is NULL if no row needs it. May be NULL. */

@@ -6,6 +6,17 @@
 
 enum { SAMPLE_ROWS = 200 };
 
+bool people_has_sign_of_name(const char *text)
+{
+    char word[VALUE_WORD_SIZE];
+    bool has_sign = false;
+    while (!has_sign && value_next_word(&text, word)) {
+        has_sign = person_name_is_surname(word) || person_name_is_patronymic(word) ||
+            person_name_is_given(word);
+    }
+    return has_sign;
+}
+
 /* ---- the order of a column ---- */
 
 /* `second` is the column of the second word, or SHEET_WHOLE if `first` has the whole name. */

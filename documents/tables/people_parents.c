@@ -121,7 +121,7 @@ static const char *only_name(const char *text, char out[PIECE_SIZE])
     return out;
 }
 
-static bool is_in_capitals(const char *word)
+bool people_is_in_capitals(const char *word)
 {
     int32_t c = 0;
     for (utf8proc_ssize_t size = 1; *word != '\0' && size > 0 && !utf8proc_islower(c);) {
@@ -140,7 +140,7 @@ static bool has_word_before_surname(const char *text)
     const bool is_last = rest == NULL || people_next_piece(rest, " ", second) == NULL;
     return rest != NULL && strlen(first) <= strlen("МБДОУ") && person_name_is_surname(second) &&
         !person_name_is_given(first) && !person_name_is_surname(first) &&
-        strchr(first, '.') == NULL && (!is_last || is_in_capitals(first));
+        strchr(first, '.') == NULL && (!is_last || people_is_in_capitals(first));
 }
 
 /* A parent gains access to a diary, so something must speak for a name: a patronymic, initials, a

@@ -44,6 +44,12 @@ enum { PIECE_SIZE = 512 };
 /* How far the rows reach that stand under a heading such as «Выбывшие». */
 enum people_others { OTHERS_NONE, OTHERS_UP_TO_CLASS, OTHERS_IN_SHEET };
 
+/* What the captions above a row say of who stands in it. */
+struct people_row {
+    uint32_t roles;
+    const char *group; /* May be NULL. */
+};
+
 /* There is one for each header. */
 struct people_reading {
     struct people_list *list;
@@ -53,10 +59,13 @@ struct people_reading {
     struct notes *notes;
     size_t name_column;
     struct people_reading *before, *next;
-    /* For each row of the sheet: its kind for the screen, and the roles of who stands in it. */
+    /* For each row of the sheet: its kind for the screen, and its captions. */
     enum table_row_kind *shown;
-    uint32_t *roles_of_rows;
+    struct people_row *of_rows;
+    /* While the rows are sorted. */
     uint32_t first_roles;
+    const char *group;
+    size_t last_row;
     bool is_after_caption; /* One that names a class or a role follows the last person. */
     struct value_dates dates;
     /* Of the table that is being read. */
@@ -84,6 +93,8 @@ void people_read_groups(struct people_reading *r, size_t row, struct listed_pers
 
 /* ---- people_names.c ---- */
 
+/* Whether a word is a common given name, or ends as a surname or a patronymic does. */
+bool people_has_sign_of_name(const char *text);
 /* Turns PEOPLE_NAME into PEOPLE_GIVEN_FIRST if a choice, the heading or the names say so. */
 void people_settle_order(struct table *table, struct notes *notes);
 /* person_name_split() for a cell of one of these two fields. */
@@ -100,12 +111,11 @@ const char *people_next_piece(const char *text, const char *separators, char pie
 /* value_class() with a fault. */
 bool people_read_class(
     struct notes *notes, const char *text, struct place place, struct class_title *title);
-/* Whether the text has words that no name has. */
-bool people_is_sentence(const char *text);
 
 /* ---- people_parents.c ---- */
 
 bool people_is_same_name(const struct person_name *a, const struct person_name *b);
+bool people_is_in_capitals(const char *text);
 /* «Горский» and «Горская». */
 bool people_is_kin(const char *surname, const char *other);
 /* Adds the parents, telephones and groups of another row of the same pupil. */
@@ -113,12 +123,18 @@ void people_take_over(
     struct people_reading *r, struct listed_person *known, const struct listed_person *again);
 void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person);
 
-/* ---- people_remarks.c ---- Each adds a note if it returns true. */
+/* ---- people_rows.c ---- */
 
-/* Whether the title stands above people who have left, or above parents alone. Sets r->others. */
-bool people_heads_others(struct people_reading *r, const char *text, size_t row);
-bool people_has_left(struct people_reading *r, size_t row);
-/* Whether the cell says that somebody has lost the rights of a parent. */
+/* Sets r->of_rows, the kinds of r->table, and those for the finder. */
+void people_sort_rows(struct people_reading *r, enum table_row_kind *kinds);
+/* Takes a date of birth and a class from the end of a typed line: «Иванов Иван 01.02.2015 5А». */
+const char *people_cut_line(
+    struct people_reading *r, const char *text, const char **born, const char **class_text);
+/* «Группа 1», «2-я подгруппа» */
+bool people_names_group(const char *text);
+/* Whether the text has words that no name has. */
+bool people_is_sentence(const char *text);
+/* Whether the cell says that somebody has lost the rights of a parent. Then it adds a note. */
 bool people_bars_parent(struct people_reading *r, size_t row, size_t column);
 
 #endif

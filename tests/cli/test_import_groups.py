@@ -116,6 +116,11 @@ def groups_alone(count, node):
                  not result.json["missing"], result)
     result = school.load("ФИО;Группа\nГромов Фёдор;1\nГромов Фёдор;2\n", kind="groups", division="Английский язык")
     count.expect("a pupil in two groups is a fault", result.has("faults", "two groups"), result)
+    result = school.load("ФИО\nГруппа 2\nГромов Фёдор\n1 группа\nЁжикова Зоя\n", kind="groups",
+                         division="Английский язык")
+    count.expect("a heading between the rows names their group",
+                 school.lines("group_joined", "Английский язык, группа 2 Громов") and
+                 school.lines("group_joined", "Английский язык, группа 1 Ёжикова"), result)
     result = school.load("ФИО\nЁжикова Зоя\n", kind="groups", division="Немецкий язык")
     count.expect("bare names join the only group", school.lines("group_joined", "Немецкий 1", "Ёжикова"), result)
 

@@ -68,6 +68,9 @@ def plain_tables(count, node):
         "the lines of an official title are no questions": (
             "МБОУ «Средняя школа № 3»\nДиректор школы ____ Р. Л. Орлова\nСводная ведомость учащихся 6 «А» класса\n"
             "за II четверть 2025-2026 уч. года\nФИО;История\nГромов Фёдор;4\n", [("История", 2, 4, 1)]),
+        "a title that speaks of marks needs no answer": (
+            "Министерство образования\nАнализ успеваемости 6А класса за 1 четверть\nФИО;История\nГромов Фёдор;5\n",
+            [("История", 1, 5, 1)]),
         "a pupil's report comes too": (
             "Класс: 6А\nУченик: Громов Фёдор\nПредмет;Сентябрь;\n;16;17\nМатематика;;4\nРусский язык;3;\n",
             [("Математика", 20250917, 4, 1), ("Русский язык", 20250916, 3, 1)]),
@@ -126,6 +129,8 @@ def doubtful_tables(count, node):
         "2024/25": f"Сводная ведомость 6А класса за 1 четверть 2024-2025 учебного года\n{finals}",
         "absences": f"Ведомость пропусков 6А класса за 1 четверть\n{finals}",
         "долгов": f"Ведомость долгов\n6А класс, 1 четверть\n{finals}6Б класс\nЕршова Таисия;2;2\n",
+        "Прогноз": f"Прогноз оценок 6А класса за 1 четверть\n{finals}",
+        "below their tables": "ФИО;02.09\nГромов Фёдор;5\n6А, История\nФИО;03.09\nГромов Фёдор;4\n6А, Математика\n",
         "which period": f"6А класс\n{finals}",
         "which month": "6А класс, История\nФИО;2;9\nГромов Фёдор;5;4\n",
         "smaller": "6А класс, История, сентябрь\nФИО;30;7\nГромов Фёдор;5;4\n",
@@ -158,6 +163,15 @@ def doubtful_tables(count, node):
     result = school.load(path, **{setting(tables[0], "year")["key"]: "1999/00", tables[1]["key"]: "skip",
                                   tables[2]["key"]: "skip"})
     count.expect("an answer that is no choice blocks the load", len(result.open) == 1, result)
+
+
+def unknown_pupil(count, node):
+    users = "\n".join(f"{c},student,Ли{c}ин,Ян,,2014-01-01," for c in "бвгдзкпст")
+    school = school_of(node, users=f"+{users}", enrollments="+" + "\n".join(f"6a,{c},student,," for c in "бвгдзкпст"))
+    said = school.run(school.write("6А, История\nФИО;02.09\nГромав Фёдор;5\n"), "--dry-run")
+    count.expect("for an unknown pupil the command names only those of a like name",
+                 "Громов" in said.stderr and "Либин" not in said.stderr, said)
+    count.expect("  and prints no table without rows", "TO RECORD" not in said.stdout, said)
 
 
 def people(count, node):
@@ -253,6 +267,7 @@ def sheet_of(seed, pupils):
     free = [datetime.date(2025, 9, 1) + datetime.timedelta(day) for day in range(110)]
     rows, truth, class_name, is_plain = [], {}, None, True
     rows += chance.choice([[], [["МБОУ «Гимназия № 4»"]], [["Журнал за 2025/26 учебный год"]]])
+    is_below, weights_at = chance.random() < 0.2, chance.choice(["above", "header", "below"])
     for _ in range(chance.randint(2, 4)):
         before, class_name = class_name, chance.choice(["6А", "6Б"])
         subject = chance.choice(UNKNOWN if chance.random() < 0.3 else list(SUBJECTS.values()))
@@ -260,15 +275,38 @@ def sheet_of(seed, pupils):
         days = sorted(free.pop(chance.randrange(len(free))) for _ in range(chance.randint(2, 6)))
         weights = [chance.randint(1, 3) for _ in days] if chance.random() < 0.3 else None
         left = chance.choice([["ФИО"], ["№", "Фамилия, имя"], ["№ п/п", "Ученик"]])
-        rows += headings(chance, class_name, subject, class_name != before or chance.random() < 0.3)
-        rows += header(chance, left, days) + ([[""] * (len(left) - 1) + ["Вес"] + weights] if weights else [])
+        line = {weights_at: [[""] * (len(left) - 1) + ["Вес"] + weights] if weights else []}
+        captions = headings(chance, class_name, subject, class_name != before or chance.random() < 0.3)
+        below = [[f"{class_name} класс, {subject}"], []] if is_below else []
+        rows += ([] if below else captions) + line.get("above", []) + header(chance, left, days)
+        rows += line.get("header", [])
         for number, surname in enumerate(pupils[class_name], 1):
             values = [chance.choice([2, 3, 4, 5, ""]) for _ in days] if chance.random() < 0.8 else []
             rows.append([number][:len(left) - 1] + [f"{surname} Ян"] + values)
             for day, value, weight in zip(days, values, weights or [1] * len(days)):
                 if value:
                     truth[surname, subject, int(day.strftime("%Y%m%d")), value, weight] = len(rows), is_plain
+        rows += line.get("below", []) + below
         rows += chance.choice([[], [[""] * (len(left) - 1) + ["Средний балл", "4,5"]], [["Подпись ________"]]])
+    return rows, truth
+
+
+def finals_of(seed, pupils):
+    """The same for marks of quarters, below headings that stand anywhere above their columns."""
+    chance = random.Random(seed)
+    quarters, subjects = sorted(chance.sample([1, 2, 3], chance.randint(2, 3))), list(SUBJECTS.values())
+    title, columns = chance.choice([
+        ("", [[(f"{n} четверть", s, s, n) for s in subjects] for n in quarters]),
+        ("", [[(s, "I" * n, s, n) for n in quarters] for s in subjects]),
+        ("История", [[(year, f"{n} четв.", "История", n * (year == "2025/26")) for n in quarters]
+                     for year in ("2024/25", "2025/26")])])
+    top = [cell for run in columns for cell in chance.sample([run[0][0]] + [""] * (len(run) - 1), len(run))]
+    columns = sum(columns, [])
+    rows, truth = [[f"6А класс {title}"], ["ФИО"] + top, [""] + [column[1] for column in columns]], {}
+    for surname in pupils["6А"]:
+        rows.append([f"{surname} Ян"] + [chance.randint(2, 5) for _ in columns])
+        truth.update(((surname, subject, quarter, value, 1), (len(rows), True))
+                     for (_, _, subject, quarter), value in zip(columns, rows[-1][1:]) if quarter)
     return rows, truth
 
 
@@ -279,10 +317,12 @@ def any_layout(count, node):
     seats = "\n".join(f"{'6a' if name == '6А' else '6b'},{s},student,,"
                       for each in pupils for name, two in each.items() for s in two)
     school = school_of(node, users=f"+{users}", enrollments=f"+{seats}")
-    sheets = [sheet_of(seed, each) for seed, each in enumerate(pupils)]
+    sheets = [(sheet_of if seed % 5 else finals_of)(seed, each) for seed, each in enumerate(pupils)]
     path = write_xlsx(school.here / "Журнал.xlsx", {f"Лист{i}": rows for i, (rows, _) in enumerate(sheets, 1)})
-    asked = school.load(path, "--dry-run", kind="marks", **KEPT)
-    result = school.load(path, kind="marks", **KEPT, **{note["key"]: "skip" for note in asked.open})
+    answers = {note["key"]: "above" for note in school.load(path, "--dry-run", kind="marks", **KEPT).open
+               if note["key"].startswith("caption-of")}
+    asked = school.load(path, "--dry-run", kind="marks", **KEPT, **answers)
+    result = school.load(path, kind="marks", **KEPT, **answers, **{note["key"]: "skip" for note in asked.open})
     recorded = marks(school)
     strays = recorded - {mark for _, truth in sheets for mark in truth}
     count.expect("no mark goes to another place", result.code == 0 and not strays, result, strays)
@@ -305,7 +345,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, last_year, doubtful_tables, people, timetables, any_layout):
+        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, any_layout):
             check(count, node)
     return count.end()
 

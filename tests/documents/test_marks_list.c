@@ -200,6 +200,30 @@ static void weights_stand_above_the_header_or_below_the_pupils(void **state)
     assert_said(NOTE_WARNING, ":3: this line is read with the table above it");
 }
 
+static void tables_of_other_journals(void **state)
+{
+    static const char *const cases[][2] = {
+        {"ФИО;сен;;\n;2;3;\n;ср;чт;Ср\nКим Ян;5;;5\n", "Ким 5А Труд 20260902#0 5\n"},
+        {"ФИО;1 четверть;\n;Оценка;Ср\nКим Ян;5;4\n", "Ким 5А Труд QUARTER-1 5\n"},
+        {"ФИО;02.09;03.09\nКим Ян;4×2;5₃\nКол-во «5»;0;1\n",
+            "Ким 5А Труд 20260902#0 4*2\nКим 5А Труд 20260903#0 5*3\n"},
+        {"ФИО;Период;Труд\nКим Ян;1 четверть;5\n;2 четверть;3\n",
+            "Ким 5А Труд QUARTER-1 5\nКим 5А Труд QUARTER-2 3\n"},
+        {"ФИО;Сентябрь\n;2\nКим Ян;5\n;Октябрь\n;7\nЛи Ада;3\n",
+            "Ким 5А Труд 20260902#0 5\nЛи 5А Труд 20261007#0 3\n"},
+        {"ФИО;02.09;09.09\nКим Ян;5\nДата;16.09;23.09\nЛи Ада;3\n",
+            "Ким 5А Труд 20260902#0 5\nЛи 5А Труд 20260916#0 3\n"},
+        {"ФИО;Предмет;Дата;Оценка\nКим Ян;Труд;02.09;5\n;Музыка;03.09;4\nЛи Ада;Труд;02.09;3\n",
+            "Ким 5А Труд 20260902#0 5\nКим 5А Музыка 20260903#0 4\nЛи 5А Труд 20260902#0 3\n"},
+        {"ФИО;02.09\nКим Ян;5\nОсновы Религий\nКим Ян;3\n",
+            "Ким 5А Труд 20260902#0 5\nКим 0 ? 20260902#0 3\n"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(marks("5А Труд.csv", cases[i][0]), cases[i][1]);
+    }
+}
+
 static void a_list_of_people_is_no_table_of_marks(void **state)
 {
     static const char *const lists[] = {
@@ -225,6 +249,7 @@ int main(void)
         TEST_WITH_FIXTURE(weights_reports_and_tables_side_by_side),
         TEST_WITH_FIXTURE(a_heading_may_stand_above_the_middle_of_its_columns),
         TEST_WITH_FIXTURE(weights_stand_above_the_header_or_below_the_pupils),
+        TEST_WITH_FIXTURE(tables_of_other_journals),
         TEST_WITH_FIXTURE(a_list_of_people_is_no_table_of_marks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

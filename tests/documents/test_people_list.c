@@ -106,6 +106,9 @@ static void classes_between_the_rows(void **state)
     assert_people("5Б класс\n№;ФИО\n1;Ким Ян\nКласс: 6а;Кл. руководитель: Лапина В.С.\n№;ФИО\n"
                   "1;Ли Ада\n2 группа\n2;Юн Лев\nКадетский класс\n1;Цой Ия\n",
         "Ким|Ян| 5Б\nЛи|Ада| 6А\nЮн|Лев| 6А\nЦой|Ия|\n");
+    assert_people("5А\n№;ФИО\n1;Ким Ян\nСтароста: Ли Ада\n1;Ли Ада\nНа подвозе\n2;Юн Лев\n"
+                  "Кадетский класс\n3;Цой Ия\n",
+        "Ким|Ян| 5А\nЛи|Ада| 5А\nЮн|Лев| 5А\nЦой|Ия|\n");
     assert_people("Класс;ФИО\n5А;Ким Ян\n;Ли Ада\n5Б;Цой Вера\n;Юн Лев\n",
         "Ким|Ян| 5А\nЛи|Ада| 5А\nЦой|Вера| 5Б\nЮн|Лев| 5Б\n");
     assert_said(NOTE_WARNING, "read as the class above");
@@ -120,6 +123,8 @@ static void lists_side_by_side_or_stacked(void **state)
         {"Учителя\nФИО;;ФИО\nКим Ян;;Ли Ада\n",
             "Ким|Ян| SUBJECT_TEACHER\nЛи|Ада| SUBJECT_TEACHER\n"},
         {"5А;5Б;6А\nКим Ян;Ким Ада;Юн Лев\n", "Ким|Ян| 5А\nКим|Ада| 5Б\nЮн|Лев| 6А\n"},
+        {"Мальчики;Девочки\nКим Ян;Ким Ада\n", "Ким|Ян|\nКим|Ада|\n"},
+        {"1;Ким Ян;3;Ким Ада\n2;Ли Ян;4;Ли Ада\n", "Ким|Ян|\nЛи|Ян|\nКим|Ада|\nЛи|Ада|\n"},
         {"Фамилия;Имя\nКим;Ян\nИмя;Фамилия\nАда;Ли\n", "Ким|Ян|\nЛи|Ада|\n"},
         {"5А\nФИО\nКим Ян\nЛи Ада\n5Б\n№;ФИО;Д.р.\n1;Юн Лев;1.2.15\nУчителя\nФИО;Адрес\nЦой "
          "Ия;Мира 1\n",
@@ -253,6 +258,13 @@ static void only_a_pupil_is_enrolled(void **state)
         {"f.csv", "ФИО\nКим Ян\nКлассный руководитель\nЛапина Вера\n", "Ким|Ян|\n"},
         {"f.csv", "Список классных руководителей\nКласс;ФИО\n5В;Цой Ия\n",
             "Цой|Ия| 5В CLASS_TEACHER\n"},
+        {"f.csv", "Классный руководитель\nЛапина Вера\nКим Ян\n", "Ким|Ян|\n"},
+        {"5А.csv", "№;ФИО;Д.р.\nГруппа 1;;Цой И.Л.\n1;Ким Ян\n;Гр. 2\n;Английский язык\n1;Ли Ада\n",
+            "Ким|Ян| 5А\nЛи|Ада| 5А\n"},
+        {"f.html",
+            "<table><tr><td>НАШИ УЧИТЕЛЯ<tr><td>ГОСТЕВАЯ КНИГА<tr><td>ДОСТУПНАЯ СРЕДА</table>"
+            "<table><tr><td><td>Цой Ия Львовна<td>химия, высшая категория</table>",
+            "Цой|Ия|Львовна SUBJECT_TEACHER\n"},
         {"f.csv", "ФИО;Предмет;Пед. стаж\nЦой Ия;химия;20\n", "Цой|Ия| SUBJECT_TEACHER\n"},
     };
     (void)state;
@@ -374,6 +386,59 @@ static void any_layout_gives_the_same_people(void **state)
     }
 }
 
+/* One class as lines of three cells. */
+static size_t class_lines(struct random_stream *r, const char *lines[16], const char *class,
+    bool is_below, const char **expected)
+{
+    static const char *const surnames[] = {"Рогов", "Панин", "Шубин", "Титов"};
+    const bool is_turned = random_below(r, 2) == 0;
+    const char *caption = TEXT(";%s%s", class, PICK(r, "", " класс", " класс (24 чел.)"));
+    size_t count = 0;
+    if (!is_below) {
+        lines[count++] = TEXT("%s;", caption);
+    }
+    lines[count++] = is_turned ? "№;ФИО;Пол" : "№;ФИО;Дата рождения";
+    for (unsigned i = 0, pupils = 2 + random_below(r, 3); i < pupils; i++) {
+        if (random_below(r, 4) == 0) {
+            lines[count++] = PICK(r, ";Группа 1;", "2 группа;;", "Гр. 2;;Цой И.Л.");
+        }
+        lines[count++] = TEXT("%u;%s Ян;%s", i + 1, surnames[i], is_turned ? "м" : "1.2.15");
+        *expected =
+            TEXT("%s%s|Ян|%s %s\n", *expected, surnames[i], is_turned ? "" : " 20150201", class);
+    }
+    if (is_below) {
+        lines[count++] = TEXT("%s;", caption);
+    }
+    return count;
+}
+
+static void classes_stand_beside_or_below_each_other(void **state)
+{
+    static const char *const classes[] = {"5А", "5Б", "6А"};
+    (void)state;
+    for (uint64_t seed = 1; seed <= 200; seed++) {
+        struct random_stream r = {seed};
+        const bool is_beside = random_below(&r, 2) == 0;
+        const bool is_below = !is_beside && random_below(&r, 2) == 0;
+        const char *lines[3][16] = {{NULL}};
+        const char *expected = "";
+        const char *text = "";
+        begin_anew();
+        for (size_t k = 0; k < 3; k++) {
+            const size_t count = class_lines(&r, lines[k], classes[k], is_below, &expected);
+            for (size_t i = 0; i < count && !is_beside; i++) {
+                text = TEXT("%s%s\n", text, lines[k][i]);
+            }
+        }
+        const char *gap = PICK(&r, ";", ";;");
+        for (size_t i = 0; i < 16 * 3 && is_beside; i++) {
+            const char *line = lines[i % 3][i / 3];
+            text = TEXT("%s%s%s", text, line != NULL ? line : ";;", i % 3 == 2 ? "\n" : gap);
+        }
+        assert_people(text, expected);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -390,6 +455,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_is_doubtful_names_its_cell),
         TEST_WITH_FIXTURE(a_person_may_say_what_columns_and_rows_mean),
         TEST_WITH_FIXTURE(any_layout_gives_the_same_people),
+        TEST_WITH_FIXTURE(classes_stand_beside_or_below_each_other),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

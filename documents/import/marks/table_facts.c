@@ -299,6 +299,11 @@ static void settle_kind(struct tables *t, bool is_explained)
     if (!is_doubtful && !found->is_of_absences) {
         return;
     }
+    /* «Анализ успеваемости» has marks of the journal, and «Прогноз оценок» has not. */
+    const bool is_likely = !found->is_of_absences && found->names_marks &&
+        !value_has(found->heading,
+            "прогноз*|предварит*|ожидаем*|средн*|количеств*|пробн*|входн*|контрольн*|диагност*|впр|"
+            "огэ|егэ|факультатив*|электив*|внеуроч*|поведени*");
     shown_offer(l, &choices, "marks", SAY(l, "they are marks", "Отметки"));
     (void)settle(t,
         (struct shown_setting){"kind", SAY(l, "kind", "Что это"), .choices = choices,
@@ -306,7 +311,8 @@ static void settle_kind(struct tables *t, bool is_explained)
                 ? SAY(l, "the table seems to count absences. Are its numbers marks?",
                       "Похоже, это числа пропущенных уроков. Или это отметки?")
                 : shown_question(l, t->shown, SAY(l, "are these marks?", "Это отметки?")),
-            .shared_by = found->is_of_absences ? "absences" : NULL});
+            .shared_by = found->is_of_absences ? "absences" : NULL,
+            .otherwise = is_likely ? "marks" : NULL});
 }
 
 bool table_facts_read(struct tables *t, const struct found_table *found)

@@ -98,7 +98,7 @@ static struct job_note *ask(
             job_choice(l, note, at->value, at->text);
         }
         job_choice(l, note, "skip", SAY(l, "leave the table out", "Не загружать эту таблицу"));
-        (void)job_ask(l, note, setting->key, NULL);
+        (void)job_ask(l, note, setting->key, setting->otherwise);
         lookup_add(l, &l->shown, key, note);
     }
     return note;

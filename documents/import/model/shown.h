@@ -14,6 +14,7 @@ struct shown_setting {
     struct job_choice *choices; /* Several settings may share them. */
     const char *input;          /* As in a note. */
     const char *question;       /* For an unknown value. */
+    const char *otherwise;      /* Holds while it is not answered. NULL: it blocks the load. */
     const char *shared_by;      /* Tables that agree in this text share the question. */
     struct job_note *note;      /* Set it if the question has been asked already. */
     const char *key;            /* shown_settle() sets these two. */
