@@ -322,7 +322,7 @@ static bool is_for_class(const Zhurnal__V1__BellScheduleSet *set, const struct l
     return is_named && (set->shift == 0 || class == NULL || set->shift == class->shift);
 }
 
-const Zhurnal__V1__BellScheduleSet *bells_of(
+static const Zhurnal__V1__BellScheduleSet *bells_of(
     const struct lists *l, const struct list_class *class, unsigned weekday)
 {
     const Zhurnal__V1__BellScheduleSet *found = NULL;
@@ -341,6 +341,18 @@ const Zhurnal__V1__BellScheduleSet *bells_of(
         }
     }
     return found;
+}
+
+const Zhurnal__V1__Bell *bells_in_file(
+    const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot)
+{
+    const Zhurnal__V1__BellScheduleSet *set = bells_of(l, class, weekday);
+    for (size_t i = 0; set != NULL && i < set->n_bells; i++) {
+        if (set->bells[i]->slot == slot) {
+            return set->bells[i];
+        }
+    }
+    return NULL;
 }
 
 void bells_plan(struct lists *l)

@@ -24,7 +24,6 @@ void persons_plan(struct lists *l);
 void pages_plan(struct lists *l);
 void posts_plan(struct lists *l);
 void members_plan(struct lists *l);
-void hours_plan(struct lists *l);
 void persons_sum_up(struct lists *l);
 /* With lists_options.founds, after all of them: the school and its head. */
 void school_found(struct lists *l);
@@ -53,9 +52,9 @@ struct list_year *years_usual(struct lists *l);
 
 /* ---- calendar.c ---- */
 
-/* The bells that the file gives a class on a weekday, or NULL. class is NULL for a group. */
-const Zhurnal__V1__BellScheduleSet *bells_of(
-    const struct lists *l, const struct list_class *class, unsigned weekday);
+/* The bell that the file gives a lesson of a class, or NULL. class is NULL for a group. */
+const Zhurnal__V1__Bell *bells_in_file(
+    const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
 
 /* ---- classes.c ---- */
 

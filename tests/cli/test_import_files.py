@@ -150,7 +150,7 @@ def warned(count, node):
         + "10a,homeroom,10А,,\n",
         enrollments=replaced(BASE["enrollments"], ("endDate\n", "endDate,status\n"),
                              ("6a,p2,student,,", "6a,p2,student,,,tobedeleted")))).first
-    for what, *words in (("a teacher twice at one hour", "Климов", "two lessons at once"), ("a room", "room 21"),
+    for what, *words in (("a teacher twice at one hour", "Климов", "two places at once"), ("a room", "room 21"),
                          ("a Saturday", "no school day"), ("a slot without a bell", "slot 7 has no bell"),
                          ("a class without periods", "10А has no quarters"),
                          ("a second shift without bells", "shift 2"),

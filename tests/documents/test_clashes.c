@@ -7,11 +7,11 @@ enum { EVERY_WEEK, ODD_WEEKS, EVEN_WEEKS };
 static const Zhurnal__V1__TimetableHour hours[] = {
     {.week = EVERY_WEEK}, {.week = ODD_WEEKS}, {.week = EVEN_WEEKS}};
 static const struct place in_file;
-static const char algebra[] = "Алгебра", music[] = "Музыка";
+static const struct timetable_page algebra[1], music[1];
 
-static struct timetable_booking lesson_of(const char *page, int weeks)
+static struct timetable_booking lesson_of(const struct timetable_page *page, int weeks)
 {
-    return (struct timetable_booking){.source = page, .place = &in_file, .hour = &hours[weeks]};
+    return (struct timetable_booking){.page = page, .place = &in_file, .hour = &hours[weeks]};
 }
 
 static bool is_clash(struct timetable_booking a, struct timetable_booking b)

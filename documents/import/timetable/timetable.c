@@ -67,8 +67,9 @@ static const char *hours_text(
         const Zhurnal__V1__TimetableHour *hour = set->hours[i];
         bool is_shared = false;
         for (size_t k = 0; other != NULL && k < other->n_hours; k++) {
-            is_shared |= timetable_is_same_time(hour, other->hours[k]) &&
-                strcmp(hour->room, other->hours[k]->room) == 0;
+            const Zhurnal__V1__TimetableHour *at = other->hours[k];
+            is_shared |= at->weekday == hour->weekday && at->slot == hour->slot &&
+                at->week == hour->week && strcmp(at->room, hour->room) == 0;
         }
         if (!is_shared) {
             const char *time = timetable_time_text(l, hour);
@@ -253,6 +254,26 @@ static bool gets_hours(const struct timetable_page *page)
         (page->class != NULL && page->class->has_hours && !page->is_shared);
 }
 
+/* What a roster adds is counted, and only its changes are named. */
+static void name_page(
+    struct lists *l, const struct timetable_page *page, const char *text, const char *skip)
+{
+    if (page->of_roster != NULL && (page->held == NULL || text[0] == '\0')) {
+        return;
+    }
+    struct job_note *note = job_note(l,
+        text[0] == '\0'          ? SECTION_UNCHANGED
+            : page->held == NULL ? SECTION_NEW
+                                 : SECTION_CHANGED,
+        page->place, "%s", text);
+    note->name = page->name;
+    note->skip = text[0] != '\0' ? skip : NULL;
+    if (page->day != 0) {
+        note->text = job_format(l, SAY(l, "the timetable changes on %s: %s", "Расписание с %s: %s"),
+            job_day(l, page->day), text);
+    }
+}
+
 static void plan_hours(const struct timetable_load *load, struct timetable_page *page)
 {
     struct lists *l = load->l;
@@ -260,19 +281,18 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
     const char *text = change_text(l, gone, hours_text(l, page->listed, page->held));
     const char *skip = job_key(l, "skip", NOWHERE, page->name);
     const bool is_skipped = job_answer_is(l, skip, "yes");
+    const bool has_other_hours = text[0] != '\0' || (page->listed != NULL && page->held == NULL);
     plan_join(l, true);
     if (page->is_new && !is_skipped) {
         plan_page(load, page);
     }
-    if (text[0] != '\0' && !is_skipped) {
-        struct planned *item =
-            PLAN_MAKE(l, TIMETABLE, page->place, load->day, timetable_set, TIMETABLE_SET);
-        if (page->listed != NULL) {
-            item->event->timetable_set = page->listed;
-        }
+    if (has_other_hours && !is_skipped) {
+        struct planned *item = PLAN_MAKE(l, TIMETABLE, page->place,
+            page->day != 0 ? page->day : load->day, timetable_set, TIMETABLE_SET);
         item->event->timetable_set->page = page->id;
-        page->result = item->event->timetable_set;
-        (void)plan_add(l, item);
+        page->result = item->event->timetable_set =
+            page->listed != NULL ? page->listed : item->event->timetable_set;
+        text = plan_add(l, item) ? text : "";
     }
     const char *teachers = is_skipped ? "" : plan_teachers(load, page);
     plan_join(l, false);
@@ -280,17 +300,12 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
         text = job_format(l, SAY(l, "%s%steacher: %s", "%s%sУчитель: %s"), text,
             text[0] != '\0' ? ". " : "", teachers);
     }
-    if (text[0] == '\0' && page->is_new) {
-        text = SAY(l, "a new page", "Новая страница");
-    }
-    if (text[0] == '\0' && (page->listed != NULL || page->is_in_load)) {
-        plan_stands(l, page->listed != NULL ? THING_TIMETABLE : THING_PAGES);
-        job_note(l, SECTION_UNCHANGED, page->place, "%s", "")->name = page->name;
-    } else if (text[0] != '\0') {
-        struct job_note *note = job_note(
-            l, page->held == NULL ? SECTION_NEW : SECTION_CHANGED, page->place, "%s", text);
-        note->name = page->name;
-        note->skip = skip;
+    text = text[0] == '\0' && page->is_new ? SAY(l, "a new page", "Новая страница") : text;
+    if (text[0] != '\0' || page->listed != NULL || page->is_in_load) {
+        name_page(l, page, text, skip);
+        if (text[0] == '\0' && !has_other_hours) {
+            plan_stands(l, page->listed != NULL ? THING_TIMETABLE : THING_PAGES);
+        }
     }
     if (page->later_day != 0 && gets_hours(page)) {
         job_note(l, SECTION_KEPT, page->place,
@@ -299,6 +314,16 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
             job_day(l, page->later_day))
             ->name = page->name;
     }
+}
+
+void timetable_plan_pages(struct timetable_load *load)
+{
+    for (struct timetable_page *page = load->pages; page != NULL; page = page->next) {
+        if (gets_hours(page) || page->is_in_load) {
+            plan_hours(load, page);
+        }
+    }
+    timetable_warn_of_clashes(load);
 }
 
 /* A class that has lessons in both shifts stays in its own. */
@@ -378,25 +403,21 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
     return last;
 }
 
-static void warn_of_odd_hours(const struct timetable_load *load, unsigned last_bell)
+void timetable_check_hour(
+    struct timetable_load *load, const struct listed_hour *hour, unsigned week_days, bool has_bell)
 {
     struct lists *l = load->l;
-    const struct listed_hour *on_weekend = NULL;
-    const struct listed_hour *without_bell = NULL;
-    for (size_t i = load->list.count; i-- > 0;) {
-        const struct listed_hour *hour = &load->list.at[i];
-        on_weekend = hour->weekday > load->year->week_days ? hour : on_weekend;
-        without_bell = last_bell > 0 && hour->slot > last_bell ? hour : without_bell;
-    }
-    if (on_weekend != NULL) {
-        job_warn(l, on_weekend->place,
-            SAY(l, "there are lessons on a weekend: the school's week has %" PRIu32 " days",
-                "Есть уроки в выходной: в учебной неделе %" PRIu32 " дней"),
-            load->year->week_days);
-    }
-    if (without_bell != NULL) {
-        job_warn(l, without_bell->place,
-            SAY(l, "lesson %u has no bell", "У %u-го урока нет звонка"), without_bell->slot);
+    if (hour->weekday > week_days && (load->odd_weekdays >> hour->weekday & 1) == 0) {
+        load->odd_weekdays |= 1U << hour->weekday;
+        job_warn(l, hour->place,
+            SAY(l, "the weekday %u is no school day: the week has %u days",
+                "Есть уроки в выходной, %u-й день недели: учебных дней в ней %u"),
+            hour->weekday, week_days);
+    } else if (hour->weekday <= week_days && !has_bell &&
+        (load->odd_slots >> hour->slot & 1) == 0) {
+        load->odd_slots |= 1U << hour->slot;
+        job_warn(l, hour->place, SAY(l, "the slot %u has no bell", "У %u-го урока нет звонка"),
+            hour->slot);
     }
 }
 
@@ -437,11 +458,10 @@ void timetable_plan(struct lists *l)
     timetable_place_lessons(load);
     const unsigned last_bell = plan_bells(load, 1);
     const unsigned last_late_bell = load->has_second_shift ? plan_bells(load, 2) : 0;
-    warn_of_odd_hours(load, last_bell > last_late_bell ? last_bell : last_late_bell);
-    for (struct timetable_page *page = load->pages; page != NULL; page = page->next) {
-        if (gets_hours(page) || page->is_in_load) {
-            plan_hours(load, page);
-        }
+    const unsigned last = last_bell > last_late_bell ? last_bell : last_late_bell;
+    for (size_t i = 0; i < load->list.count; i++) {
+        const struct listed_hour *hour = &load->list.at[i];
+        timetable_check_hour(load, hour, load->year->week_days, last == 0 || hour->slot <= last);
     }
-    timetable_warn_of_clashes(load);
+    timetable_plan_pages(load);
 }

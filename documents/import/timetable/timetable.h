@@ -15,11 +15,12 @@ bool timetable_fits(struct lists *l);
 void timetable_warn_of_load(struct lists *l, const struct sheet *sheet);
 /* Reads the lessons, compares them with the journal, and plans the events. */
 void timetable_plan(struct lists *l);
+/* The same for the table `timetable` of a roster, after its pages and their teachers. */
+void timetable_plan_roster(struct lists *l);
 
 /* A lesson that takes a teacher, a room or a class. */
 struct timetable_booking {
-    const void *source; /* Its page, or its row of a roster. It never clashes with itself. */
-    const char *page_name;
+    const struct timetable_page *page; /* It never clashes with itself. */
     const struct place *place; /* NULL: the files do not have it. Two such lessons are no clash. */
     const Zhurnal__V1__TimetableHour *hour;
     const Zhurnal__V1__Bell *bell; /* NULL: only the slot tells its time. */
@@ -66,6 +67,9 @@ struct timetable_page {
     uint64_t division;      /* Of its group; may be 0. */
     const char *division_name;
     const struct timetable_class *class;
+    const struct list_class *of_roster; /* NULL unless a roster names it. */
+    uint32_t day;                       /* From which its hours hold. 0: that of the load. */
+    uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
@@ -87,9 +91,9 @@ enum {
     TIMETABLE_TEACHER_BY_ID,
     TIMETABLE_TEACHER_BY_SURNAME,
     TIMETABLE_TEACHER_BY_TEXT, /* (name, subject) */
-    TIMETABLE_PAGE_BY_ID,
-    TIMETABLE_PAGES_OF_CLASS, /* (class, subject) */
-    TIMETABLE_PAGE_BY_LABEL,  /* (class, subject and group) */
+    TIMETABLE_PAGE_BY_ID,      /* (id, day) */
+    TIMETABLE_PAGES_OF_CLASS,  /* (class, subject) */
+    TIMETABLE_PAGE_BY_LABEL,   /* (class, subject and group) */
     TIMETABLE_CLASSES_OF_GROUP,
     TIMETABLE_GUARDIAN,
 };
@@ -101,6 +105,7 @@ struct timetable_load {
     uint32_t day; /* From which it holds. */
     bool had_classes, had_subjects, has_second_shift;
     size_t unknown_subjects;
+    uint32_t odd_weekdays, odd_slots; /* Bits: a warning has named them. */
     struct timetable_subject *subjects;
     struct timetable_page *pages, *last_page;
     struct lookup lookup;
@@ -126,6 +131,16 @@ void timetable_learn_pages(struct timetable_load *load);
  */
 void timetable_place_lessons(struct timetable_load *load);
 
+struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);
+/* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */
+void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
+    const struct listed_hour *hour);
+/* Warns once of each weekday that is no school day, and of each lesson without a bell. */
+void timetable_check_hour(
+    struct timetable_load *load, const struct listed_hour *hour, unsigned week_days, bool has_bell);
+/* Plans the events of all pages that the files change, and warns of clashes. */
+void timetable_plan_pages(struct timetable_load *load);
+
 /* The event of fact number `i`, or NULL unless it is in force and of this kind. */
 const Zhurnal__V1__Event *timetable_event_in_force(const struct lists *l, size_t i, uint32_t kind);
 bool timetable_has_teacher(
@@ -133,8 +148,6 @@ bool timetable_has_teacher(
 /* Does nothing if `one` is NULL or listed already. */
 void timetable_add_teacher(
     struct lists *l, struct timetable_teachers *all, const struct timetable_teacher *one);
-bool timetable_is_same_time(
-    const Zhurnal__V1__TimetableHour *a, const Zhurnal__V1__TimetableHour *b);
 
 /* Warns of a teacher, a room or a class in two places at once. */
 void timetable_warn_of_clashes(struct timetable_load *load);

@@ -1,11 +1,12 @@
 /* Warns of a teacher, a room or a class that a timetable has in two places at once. The journal
  * takes it all the same: two classes may share a lesson, or the gym. */
+#include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
 
 #include <inttypes.h>
 
 enum { OF_TEACHER, OF_ROOM, OF_CLASS };
-enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, WEEKDAYS = 7 };
+enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, SHIFT_BITS = 8, WEEKDAYS = 7 };
 /* More lessons than a school has at one time. So the search stays linear, whatever a file holds. */
 enum { COMPARED_MAX = 256 };
 
@@ -41,7 +42,7 @@ const struct timetable_booking *timetable_find_clash(
 {
     for (unsigned i = 0; booked != NULL && i < COMPARED_MAX; i++, booked = booked->next) {
         const struct timetable_booking *other = booked->thing;
-        if (other->source != wanted->source && (other->place != NULL || wanted->place != NULL) &&
+        if (other->page != wanted->page && (other->place != NULL || wanted->place != NULL) &&
             is_at_once(other, wanted)) {
             return other;
         }
@@ -59,7 +60,7 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
     const struct place *place = second->place != NULL ? second->place : first->place;
     struct job_note *note =
         job_note(l, SECTION_WARNINGS, *place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"), what,
-            timetable_time_text(l, second->hour), first->page_name, second->page_name);
+            timetable_time_text(l, second->hour), first->page->name, second->page->name);
     note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
@@ -68,8 +69,9 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
     struct timetable_booking wanted)
 {
     const Zhurnal__V1__TimetableHour *hour = wanted.hour;
-    const struct timetable_page *page = wanted.source;
-    uint64_t shift = bookings->has_shifts && page->class != NULL ? page->class->shift : 1;
+    const struct timetable_page *page = wanted.page;
+    const uint64_t shift = (uint64_t)page->edition << SHIFT_BITS |
+        (bookings->has_shifts && page->class != NULL ? page->class->shift : 1);
     const struct lookup_key key =
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
     const struct timetable_booking *other =
@@ -86,13 +88,16 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
 static void book_hour(struct bookings *bookings, const struct timetable_page *page,
     const Zhurnal__V1__TimetableHour *hour)
 {
-    const struct timetable_booking wanted = {.source = page,
-        .page_name = page->name,
+    const struct timetable_booking wanted = {.page = page,
         .place = page->listed != NULL ? &page->place : NULL,
-        .hour = hour};
+        .hour = hour,
+        .bell = page->of_roster != NULL
+            ? bells_in_file(bookings->l, page->of_roster->homeroom, hour->weekday, hour->slot)
+            : NULL};
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct timetable_teacher *teacher = page->teachers.at[i];
-        book(bookings, OF_TEACHER, (uintptr_t)teacher, teacher->name, wanted);
+        book(bookings, OF_TEACHER, teacher->id != 0 ? teacher->id : (uintptr_t)teacher,
+            teacher->name, wanted);
     }
     if (hour->room[0] != '\0') {
         book(bookings, OF_ROOM, lookup_name(hour->room), hour->room, wanted);

@@ -38,13 +38,13 @@ void timetable_add_teacher(
 
 /* ---- the pages of the journal ---- */
 
-static struct timetable_page *add_page(struct timetable_load *load, struct timetable_page model)
+struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model)
 {
     struct timetable_page *page = job_array(load->l, 1, sizeof *page);
     *page = model;
     *(load->last_page != NULL ? &load->last_page->next : &load->pages) = page;
     load->last_page = page;
-    lookup_add(load->l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, page->id, 0), page);
+    lookup_add(load->l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, page->id, page->day), page);
     return page;
 }
 
@@ -107,7 +107,7 @@ static void learn_groups(struct timetable_load *load)
 static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpened *opened)
 {
     struct lists *l = load->l;
-    struct timetable_page *page = add_page(load,
+    struct timetable_page *page = timetable_add_page(load,
         (struct timetable_page){.id = opened->page,
             .subject = opened->subject,
             .name = holdings_page_name(l, opened->page),
@@ -210,7 +210,7 @@ static struct timetable_page *open_page(struct timetable_load *load, const struc
     const char *owner = lesson->label[0] == '\0'
         ? lesson->class->name
         : job_format(l, "%s группа %s", lesson->class->name, lesson->label);
-    struct timetable_page *page = add_page(load,
+    struct timetable_page *page = timetable_add_page(load,
         (struct timetable_page){.id = plan_new_id(l),
             .subject = lesson->subject->id,
             .name = job_format(l, "%s, %s", owner, lesson->subject->name),
@@ -313,40 +313,44 @@ static struct timetable_page *page_of_group(
     return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
 }
 
-bool timetable_is_same_time(
-    const Zhurnal__V1__TimetableHour *a, const Zhurnal__V1__TimetableHour *b)
+void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
+    const struct listed_hour *hour)
 {
-    return a->weekday == b->weekday && a->slot == b->slot && a->week == b->week;
+    if (page->listed == NULL) {
+        page->listed = JOB_MESSAGE(l, timetable_set);
+        page->listed->page = page->id;
+        page->place = place;
+    }
+    Zhurnal__V1__TimetableSet *set = page->listed;
+    if (hour != NULL) {
+        set->hours =
+            job_grow(l, (void *)set->hours, set->n_hours, sizeof *set->hours, &page->listed_room);
+        Zhurnal__V1__TimetableHour *added = set->hours[set->n_hours++] =
+            JOB_MESSAGE(l, timetable_hour);
+        added->weekday = hour->weekday;
+        added->slot = hour->slot;
+        added->week = hour->week;
+        added->room = plan_text(hour->room);
+    }
 }
 
-static void add_hour(struct lists *l, struct timetable_page *page, const struct listed_hour *listed)
+/* A workbook may have a lesson twice: among those of its class, and of its teacher. */
+static void add_hour(struct lists *l, struct timetable_page *page, const struct listed_hour *hour)
 {
-    if (listed->is_of_load) {
-        page->place = page->is_in_load || page->listed != NULL ? page->place : listed->place;
+    if (hour->is_of_load) {
+        page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
         page->is_in_load = true;
         return;
     }
-    Zhurnal__V1__TimetableHour *hour = JOB_MESSAGE(l, timetable_hour);
-    hour->weekday = listed->weekday;
-    hour->slot = listed->slot;
-    hour->week = listed->week;
-    hour->room = plan_text(listed->room);
-    if (page->listed == NULL) {
-        page->listed = JOB_MESSAGE(l, timetable_set);
-        page->place = listed->place;
-    }
-    Zhurnal__V1__TimetableSet *set = page->listed;
-    for (size_t i = 0; i < set->n_hours; i++) {
-        Zhurnal__V1__TimetableHour *other = set->hours[i];
+    for (size_t i = 0; page->listed != NULL && i < page->listed->n_hours; i++) {
+        Zhurnal__V1__TimetableHour *other = page->listed->hours[i];
         if (other->weekday == hour->weekday && other->slot == hour->slot &&
             (other->week == hour->week || other->week == 0 || hour->week == 0)) {
             other->week = other->week == hour->week ? other->week : 0;
             return;
         }
     }
-    set->hours =
-        job_grow(l, (void *)set->hours, set->n_hours, sizeof *set->hours, &page->listed_room);
-    set->hours[set->n_hours++] = hour;
+    timetable_list_hour(l, page, hour->place, hour);
 }
 
 static void place_lesson(struct timetable_load *load, const struct lesson *lesson)

@@ -1,0 +1,129 @@
+/* The table `timetable` of a roster names its pages by their ids, so nothing is left to find or to
+ * ask. It replaces the hours of these pages only, and a row may give its own first day. */
+#include "documents/import/steps.h"
+#include "documents/import/timetable/timetable.h"
+
+enum { WEEKDAYS = 7, WEEKS = 2, HOURS_MAX = WEEKDAYS * MODEL_SLOT_MAX * WEEKS };
+
+/* Finds what the file's hours replace, and from when. An old file brings back no old hours. */
+static void compare_page(struct lists *l, struct timetable_page *page, bool has_begun)
+{
+    const bool is_dated = page->day != 0;
+    const Zhurnal__V1__Event *last = NULL;
+    Zhurnal__V1__Event *wanted =
+        PLAN_MAKE(l, TIMETABLE, page->place, 0, timetable_set, TIMETABLE_SET)->event;
+    bool was_said = false;
+    wanted->timetable_set = page->listed;
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(TIMETABLE_SET), page->id, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        if (!is_dated || e->day == page->day) {
+            was_said = was_said || plan_says_same(l, e, wanted);
+            last = held_is_in_force(at->thing) && (last == NULL || e->day >= last->day) ? e : last;
+        }
+    }
+    if (was_said && (last == NULL || !plan_says_same(l, last, wanted))) {
+        (void)job_note(l, SECTION_KEPT, page->place,
+            SAY(l, "the journal has changed the timetable of %s since, and keeps its own",
+                "Расписание «%s» в журнале уже меняли. Останется то, что в журнале"),
+            page->name);
+    }
+    page->held = was_said ? page->listed : last != NULL ? last->timetable_set : NULL;
+    page->result = page->listed;
+    if (!is_dated) {
+        /* A page that is added after the first lessons of the year has missed none. */
+        const bool is_new = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0) == NULL;
+        page->day =
+            stays_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));
+    }
+}
+
+static struct timetable_page *page_of(
+    struct timetable_load *load, const struct roster_row *row, const struct list_class *named)
+{
+    struct lists *l = load->l;
+    const uint32_t day = field_date(l, row, COLUMN_BEGIN_DATE);
+    struct timetable_page *page =
+        lookup_first(&load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, named->id, day));
+    if (page != NULL) {
+        return page;
+    }
+    page = timetable_add_page(load,
+        (struct timetable_page){.id = named->id,
+            .name = named->name,
+            .of_roster = named,
+            .day = day,
+            .edition = day != 0 ? day : named->year->first_day});
+    timetable_list_hour(l, page, row->place, NULL);
+    if (named->homeroom != NULL) {
+        struct timetable_class *class = job_array(l, 1, sizeof *class);
+        *class = (struct timetable_class){
+            .id = named->homeroom->id, .name = named->homeroom->name, .shift = 1};
+        page->class = class;
+    }
+    for (const struct lookup_item *at =
+             lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)named, 0));
+         at != NULL; at = at->next) {
+        const struct list_enrolment *e = at->thing;
+        struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
+        *teacher = (struct timetable_teacher){.id = e->person->id, .name = e->person->text};
+        timetable_add_teacher(l, &page->teachers, e->end == 0 ? teacher : NULL);
+    }
+    return page;
+}
+
+static void read_row(struct timetable_load *load, const struct roster_row *row)
+{
+    struct lists *l = load->l;
+    const struct roster_row *class = field_row(l, row, COLUMN_CLASS, ROSTER_CLASSES);
+    const struct list_class *named = class != NULL ? class->thing : NULL;
+    struct listed_hour hour = {.place = row->place, .room = row->fields[COLUMN_ROOM]};
+    if (!value_weekday(row->fields[COLUMN_WEEKDAY], &hour.weekday)) {
+        hour.weekday = field_number(l, row, COLUMN_WEEKDAY, WEEKDAYS, 0);
+    }
+    hour.slot = field_number(l, row, COLUMN_SLOT, MODEL_SLOT_MAX, 0);
+    hour.week = field_number(l, row, COLUMN_WEEK, WEEKS, 0);
+    /* A row with only a beginDate says that the page has no lessons from then on. */
+    const bool is_empty =
+        row->fields[COLUMN_BEGIN_DATE][0] != '\0' && hour.weekday + hour.slot == 0;
+    if (!is_empty && (hour.weekday == 0 || hour.slot == 0)) {
+        job_fault(l, row->place, "%s",
+            SAY(l, "weekday and slot begin at 1", "День недели и урок считаются с 1"));
+    } else if (named != NULL && named->is_homeroom) {
+        job_fault(l, row->place,
+            SAY(l, "a lesson has a scheduled class, with a subject: %s",
+                "Уроку нужна страница с предметом, а «%s» — класс"),
+            row->fields[COLUMN_CLASS]);
+    } else if (named != NULL && !named->is_missing) {
+        struct timetable_page *page = page_of(load, row, named);
+        if (page->listed->n_hours == HOURS_MAX) {
+            job_fault(l, row->place, "%s",
+                SAY(l, "the page has more lessons than a week",
+                    "У страницы больше уроков, чем бывает в неделе"));
+        } else if (!is_empty) {
+            timetable_list_hour(l, page, row->place, &hour);
+            timetable_check_hour(load, &hour, named->year->week_days,
+                l->roster->tables[ROSTER_BELLS].count == 0 ||
+                    bells_in_file(l, named->homeroom, hour.weekday, hour.slot) != NULL);
+        }
+    }
+}
+
+void timetable_plan_roster(struct lists *l)
+{
+    const struct roster_rows *rows = &l->roster->tables[ROSTER_TIMETABLE];
+    struct timetable_load load = {.l = l};
+    bool has_begun = false;
+    for (size_t i = 0; i < rows->count; i++) {
+        if (!rows->at[i]->is_left_out) {
+            read_row(&load, rows->at[i]);
+        }
+    }
+    for (const struct list_class *page = l->school->classes; page != NULL; page = page->next) {
+        has_begun = has_begun || (!page->is_homeroom && holdings_is_taught(l, page->id));
+    }
+    for (struct timetable_page *page = load.pages; page != NULL; page = page->next) {
+        compare_page(l, page, has_begun);
+    }
+    timetable_plan_pages(&load);
+}
