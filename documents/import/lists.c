@@ -262,7 +262,7 @@ static void name_idle_answers(struct lists *l)
 {
     static const char general[] =
         "moves|namesakes|teachers|dates|order|class|role|org|head|name|division|"
-        "subject|sheet*|column*|row*";
+        "subject|subjects|classes|staff|sheet*|column*|row*";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)

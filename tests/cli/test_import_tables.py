@@ -234,6 +234,41 @@ def timetables(count, node):
     count.expect("a question about a subject asks for no date", "=NAME" in said and "DATE" not in said, said)
 
 
+def many_at_once(count, node):
+    year = datetime.date.today().year + 1
+    sessions = f"sourcedId,type,title,startDate,endDate\nyear,schoolYear,Год,{year}-09-01,{year + 1}-05-26\n"
+    school = school_of(node, academicSessions=sessions, holidays=None, bells=None, timetable=None)
+    grids = [row for day in ("Пн", "Вт", "Ср") for row in (["День", "Урок", "6А", "7А"], [day, 1, "Хор", "Матем."])]
+    path = write_xlsx(school.here / "Уроки.xlsx", {"Классы": grids, "Звонки": [
+        ["Урок", "1 смена", "Понедельник", "2 смена"], [1, "8:00-8:40", "8:30-9:10", "14:00-14:40"],
+        [2, "9:00-9:40", "9:20-10:00", "15:00-15:40"]]})
+
+    def read(**answers):
+        return [table["first_row"] for table in school.load(path, "--dry-run", **answers).json["tables"]
+                if not table["left_out"] and table["kind"] == "timetable"]
+
+    second = school.load(path, "--dry-run").json["tables"][1]["key"]
+    count.expect("one answer leaves out a sheet, its lower tables, or all tables but one",
+                 [read(), read(**{"sheet-1": ""}), read(**{"below-1": "3"}), read(tables="skip", **{second: "read"})]
+                 == [[1, 3, 5], [], [1], [3]])
+    result = school.load(path, classes="new", subjects="new")
+    count.expect("all unknown classes and subjects are new, but a short name keeps its subject", result.code == 0
+                 and {e.name for e in school.events("subject_defined")} >= {"Хор"}
+                 and school.lines("timetable_set", "7А/Математика"), result)
+    bells = {(e.shift, tuple(e.weekdays), e.bells[0].from_minute) for e in school.events("bell_schedule_set")}
+    count.expect("a sheet of bells gives those of shifts and weekdays",
+                 bells == {(0, (1,), 510), (0, (2, 3, 4, 5), 480), (2, (1, 2, 3, 4, 5), 840)}, bells)
+
+    path = school.write("День;Урок;6А\nПт;1;Цой И. Л.\n;2;Ким А. А.\n;3;История\n")
+    result = school.load(path)
+    count.expect("unclear cells are one question", len(result.open) == 1 and not result.json["faults"], result)
+    key = result.open[0]["key"]
+    count.expect("  which leaves out the table", school.load(path, **{key: "skip"}).recorded in (0, None))
+    result = school.load(path, "--dry-run", **{key: "omit"})
+    count.expect("  or only them", result.code == 0 and result.has("new", "История", "Fri lesson 3")
+                 and len(result.json["unread"]) == 2, result)
+
+
 # ---- any layout ----
 
 UNKNOWN = ["ОДНКНР", "Разговоры о важном", "Шахматы", "Родной русский язык", "История родного края", "Черчение",
@@ -345,7 +380,8 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, any_layout):
+        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, many_at_once,
+                      any_layout):
             check(count, node)
     return count.end()
 

@@ -96,6 +96,8 @@ static void test_what_a_cell_says(void **state)
         {"Подготовка к экзамену", "5А 1.1.0|Подготовка к экзамену|||\n"},
         {"Черч.чет", "5А 1.1.2|Черч.|||\n"},
         {"Труд / Химия 1/2/3", "5А 1.1.0|Труд||1/2/3|1\n5А 1.1.0|Химия||1/2/3|2\n"},
+        {"Цой И. Химия", "5А 1.1.0|Химия|Цой И.||\n"},
+        {"Труд, Химия Ким А. А., Цой И. Л.", "5А 1.1.0|Труд|||1\n5А 1.1.0|Химия|||2\n"},
         {"====", ""},
         {"—", ""},
     };
@@ -384,7 +386,7 @@ static void test_asc_of_2012(void **state)
                       "<card lessonid='L9' period='2' days='10000'/>")),
         "5А 2.1.0|Труд|Цой Инна|14|\n5А 5.3.2|Труд|Ким Анна||\n5А 5.3.2|Труд|Цой Инна||\n"
         "5Б 2.1.0|Труд|Цой Инна|14|1 группа\n");
-    assert_int_equal(list.bells[0][1].from_minute, 510);
+    assert_int_equal(list.bells[0][0][1].from_minute, 510);
     assert_noted(NOTE_NOT_READ, 1, "«Хор» – не название класса");
     assert_noted(NOTE_NOT_READ, 2, "уроки считают");
     assert_noted(NOTE_NOT_READ, 3, "только нечётные и чётные");
@@ -432,6 +434,16 @@ static void test_what_only_the_cells_tell(void **state)
         {";;5А;;;5Б\nПн;1;Химия;12;1;ИЗО;14\n;2;Труд;Подвал;2;;\n;3;ИЗО;14;3;;\n;;;;4;Труд;7\n",
             "5А 1.1.0|Химия||12|\n5А 1.2.0|Труд||Подвал|\n5А 1.3.0|ИЗО||14|\n5Б 1.1.0|ИЗО||14|\n"
             "5Б 1.4.0|Труд||7|\n"},
+        /* Each class has its own days too, and a lesson without a number. */
+        {"5А;;;5Б\nПн;доп;Хор;Пн;1;Труд\n;1;Химия;;2;\n;2;;;3;\n;3;;;доп;Хор\nВт;1;;Ср;1;ИЗО\n",
+            "5А 1.1.0|Химия|||\n5Б 1.1.0|Труд|||\n5Б 3.1.0|ИЗО|||\n"},
+        /* Below the grid stands what its short names mean. */
+        {"День;Урок;5А;5Б\nПн;1;ИЗО\n;;ИЗО - Рисование\n", "5А 1.1.0|ИЗО|||\n"},
+        /* Each class of a load has its group and its hours. */
+        {"ФИО;Предмет;Классы 2026/27;Часов\nЦой И. Л.;ИЗО;8а(2)-0,5, 5б-1,5в-2;4\n"
+         "Вакансия (Ким А. А.);Труд;8а-1;1\n",
+            "5Б 0.0.0|ИЗО|Цой И. Л.||\n5В 0.0.0|ИЗО|Цой И. Л.||\n8А 0.0.0|ИЗО|Цой И. Л.||2\n"
+            "8А 0.0.0|Труд|||\n"},
         /* The room stands below the teacher. */
         {"День;№;5А;;5Б\nВторн.;1;Химия;Цой И.Л.\n;;;В206 (корпус)\n",
             "5А 2.1.0|Химия|Цой И.Л.|В206 корпус|\n"},
@@ -474,12 +486,60 @@ static void test_bells_and_what_is_doubtful(void **state)
     assert_noted(NOTE_WARNING, 7, "нет урока");
 
     (void)read_file("1;8:30-9:10\nДень;Урок;5А\nПн;1;Химия\n");
-    assert_int_equal(list.bells[0][1].to_minute, 550);
+    assert_int_equal(list.bells[0][0][1].to_minute, 550);
     (void)read_file("Класс;День;Урок;Предмет;Начало;Конец\n5А;Пн;1;Химия;08:30;09:15\n");
-    assert_int_equal(list.bells[0][1].to_minute, 555);
+    assert_int_equal(list.bells[0][0][1].to_minute, 555);
 
     assert_string_equal(read_file("Химия;Физика;Алгебра\nИстория;Музыка;Химия\n"), "");
     assert_noted(NOTE_NOT_READ, 0, "ни классов или дней недели в шапке");
+}
+
+/* Returns "shift.weekday.slot=minute" for each bell. The weekday 0 is any. */
+static const char *read_bells(const char *text)
+{
+    struct workbook book = {0};
+    const char *all = "";
+    list = (struct timetable_list){0};
+    assert_int_equal(workbook_read(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
+    timetable_list_read(&list, &book.sheets[0], &(struct timetable_options){0}, &notes);
+    for (unsigned i = 0; i < TIMETABLE_SHIFTS * (TIMETABLE_WEEKDAYS + 1); i++) {
+        const unsigned shift = i / (TIMETABLE_WEEKDAYS + 1);
+        const unsigned day = i % (TIMETABLE_WEEKDAYS + 1);
+        for (unsigned slot = 0; slot <= TIMETABLE_SLOTS_MAX; slot++) {
+            if (list.bells[shift][day][slot].to_minute != 0) {
+                ADD(all, "%u.%u.%u=%u ", shift + 1, day, slot,
+                    list.bells[shift][day][slot].from_minute);
+            }
+        }
+    }
+    assert_false(list.bells_differ);
+    return all;
+}
+
+static void test_a_sheet_of_bells(void **state)
+{
+    (void)state;
+    static const char shifts[] = "1.0.1=480 1.0.2=540 2.0.1=840 2.0.2=900 ";
+    static const char *const cases[][2] = {
+        {"Звонки\nУрок;1 смена;Перемена;2 смена\n1;8:00-8:40;20;14:00-14:40\n"
+         "2;9:00-9:40;10;15:00-15:40\n",
+            shifts},
+        {"Звонки\n1 смена\n1 урок;8.00;8.40\n2 урок;9.00;9.40\n2 смена (6-8 классы)\n"
+         "1 урок;14.00;14.40\n2 урок;15.00;15.40\n",
+            shifts},
+        {"Звонки\n№;Урок;Перемена\n1;8:00-8:40;8:40-9:10\n2;9:10-9:50;\n", "1.0.1=480 1.0.2=550 "},
+        {"Звонки;;;Звонки на субботу\n1;8:00-8:40;;1;9:00-9:30\n2;9:00-9:40;;2;9:40-10:10\n",
+            "1.0.1=480 1.0.2=540 1.6.1=540 1.6.2=580 "},
+        {"Звонки\nУрок;Пн;Вт – Чт\n1;8:00-8:40;8:30-9:10\n2;9:00-9:40;\n",
+            "1.1.1=480 1.1.2=540 1.2.1=510 1.3.1=510 1.4.1=510 "},
+        {"Звонки для 1 класса\n1;8:00-8:35\n2;9:00-9:35\n", ""},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(read_bells(cases[i][0]), cases[i][1]);
+    }
+    assert_noted(NOTE_NOT_READ, 2, "не для всех классов");
+    assert_string_equal(
+        read_file("День;Урок;Звонки;5А\nПн;1;8:00-8:40;Хор\n;2;9:00-9:40;\n"), "5А 1.1.0|Хор|||\n");
 }
 
 int main(void)
@@ -491,6 +551,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_what_only_the_cells_tell),
         TEST_WITH_FIXTURE(test_bells_and_what_is_doubtful),
+        TEST_WITH_FIXTURE(test_a_sheet_of_bells),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
         TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),
         TEST_WITH_FIXTURE(test_asc_of_2012),

@@ -75,6 +75,17 @@ static void test_numbers_need_no_heading(void **state)
         "41|Циклы|1|20270115|\n42|Графы|1|20270120|\n");
 }
 
+static void test_rows_without_hours_may_share_those_above(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        read_plan("№;Тема;Часы\n1;Доли;2\n2;Доли;\n3;Углы;2\n4;Шар;\n;Итого;4 часа, к/р 1\n"),
+        "1|Доли|1|0|\n2|Доли|1|0|\n3|Углы|1|0|\n4|Шар|1|0|\n");
+    assert_int_equal(list.hours, list.stated_hours);
+    assert_string_equal(read_plan("№;Тема;Часы\n1;Доли;2\n2;Круг;\n3;Углы;3\n4;Шар;2\n"),
+        "1|Доли|2|0|\n2|Круг|1|0|\n3|Углы|3|0|\n4|Шар|2|0|\n");
+}
+
 static void test_a_date_is_not_taken_for_hours(void **state)
 {
     (void)state;
@@ -220,6 +231,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_numbers_need_no_heading),
+        TEST_WITH_FIXTURE(test_rows_without_hours_may_share_those_above),
         TEST_WITH_FIXTURE(test_a_date_is_not_taken_for_hours),
         TEST_WITH_FIXTURE(test_heads_sections_and_totals_are_no_topics),
         TEST_WITH_FIXTURE(test_a_head_that_word_has_shifted),

@@ -26,7 +26,11 @@ struct shown_table *shown_add(struct lists *l, const struct found_table *found, 
     *table = (struct shown_table){.found = found, .kind = kind, .corner = ""};
     table->key = job_key(l, "table", sheet_place(found->sheet, found->begin, 0),
         job_format(l, "%zu|%s", sheet_number(l, found), found->heading));
-    table->is_left_out = job_answer_is(l, table->key, "skip");
+    const char *below = job_answer(l, job_format(l, "below-%zu", sheet_number(l, found)));
+    const bool is_among_many = job_answer_is(l, "tables", "skip") ||
+        (below != NULL && found->sheet->rows[found->begin].number >= strtoul(below, NULL, 10));
+    table->is_left_out = job_answer_is(l, table->key, "skip") ||
+        (is_among_many && !job_answer_is(l, table->key, "read"));
     if (table->is_left_out) {
         (void)job_note(l, SECTION_UNREAD, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
             "%s",
@@ -347,6 +351,21 @@ static void describe_setting(struct lists *l, json_t *settings, const struct sho
             choices));
 }
 
+/* The keys of the questions about single rows of the table, such as an unknown pupil. */
+static void describe_questions(struct lists *l, json_t *keys, const struct found_table *found)
+{
+    const struct place first = sheet_place(found->sheet, found->begin, 0);
+    for (const struct job_note *note = l->sections[SECTION_QUESTIONS].first; note != NULL;
+         note = note->next) {
+        const struct place at = note->place;
+        if (at.file == first.file && at.sheet == first.sheet && at.row >= first.row &&
+            at.row <= found->sheet->rows[found->end - 1].number && note->key != NULL &&
+            strncmp(note->key, "marks-of-", strlen("marks-of-")) == 0) {
+            (void)append(l, keys, json_string(note->key));
+        }
+    }
+}
+
 void shown_describe(struct lists *l)
 {
     const char *wanted = job_answer(l, "show");
@@ -358,15 +377,16 @@ void shown_describe(struct lists *l)
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
         const char *where = notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0});
         json_t *object = append(l, json_object_get(l->json, "tables"),
-            json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:[], s:[], s:[], s:I}", "key",
-                table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
+            json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:[], s:[], s:[], s:[], s:I}",
+                "key", table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
                 "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
                 (json_int_t)found->sheet->rows[found->end - 1].number, "heading", found->heading,
-                "left_out", table->is_left_out, "summary", summary_of(l, table), "settings", "head",
-                "rows", "row_count", (json_int_t)table->rows.count));
+                "left_out", table->is_left_out, "summary", summary_of(l, table), "settings",
+                "questions", "head", "rows", "row_count", (json_int_t)table->rows.count));
         for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
             describe_setting(l, json_object_get(object, "settings"), at);
         }
+        describe_questions(l, json_object_get(object, "questions"), found);
         cells += describe_cells(l, object, table,
             wanted != NULL && strcmp(wanted, table->key) == 0 ? ROWS_SHOWN_IF_ASKED
                 : cells < CELLS_SHOWN                         ? ROWS_SHOWN

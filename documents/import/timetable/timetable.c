@@ -11,6 +11,8 @@ bool timetable_fits(struct lists *l)
 {
     const char *kind = job_answer(l, "kind");
     bool fits = l->xml != NULL || job_answer_is(l, "kind", "timetable");
+    /* Beside a list of people, a sheet of bells makes no timetable. */
+    fits = fits || (kind == NULL && l->book.count == 1 && timetable_bells_fit(l->book.sheets));
     for (size_t i = 0; i < l->book.count && !fits && kind == NULL; i++) {
         fits = !l->book.sheets[i].is_hidden && timetable_list_fits(&l->book.sheets[i], &l->notes);
     }
@@ -354,26 +356,25 @@ static void plan_shift(
     }
 }
 
-/* Takes the bells of the file if the journal has none for this shift. Those of the first are the
- * whole school's. Returns the last slot that has a bell. */
-static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
+static const struct listed_bell *bells_on(
+    const struct timetable_load *load, unsigned shift, unsigned weekday)
+{
+    static const struct listed_bell none[TIMETABLE_SLOTS_MAX + 1];
+    const struct listed_bell *own = load->list.bells[shift - 1][weekday];
+    return memcmp(own, none, sizeof none) != 0 ? own : load->list.bells[shift - 1][0];
+}
+
+/* The bells of this weekday, for all that have the same. NULL if an earlier day has them. */
+static struct planned *make_bells(const struct timetable_load *load, unsigned shift, unsigned first)
 {
     struct lists *l = load->l;
-    const struct listed_bell *bells = load->list.bells[shift - 1];
+    const struct listed_bell *bells = bells_on(load, shift, first);
     struct planned *item =
         PLAN_MAKE(l, YEAR, NOWHERE, load->day, bell_schedule_set, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
-    unsigned last = 0;
-    for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event =
-            timetable_event_in_force(l, i, EVENT_KIND(BELL_SCHEDULE_SET));
-        const Zhurnal__V1__BellScheduleSet *held = event != NULL ? event->bell_schedule_set : set;
-        for (size_t k = 0; k < held->n_bells && (shift == 1 || held->shift == shift); k++) {
-            last = held->bells[k]->slot > last ? held->bells[k]->slot : last;
-        }
-    }
     set->shift = shift > 1 ? shift : 0;
     set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);
+    set->weekdays = job_array(l, TIMETABLE_WEEKDAYS, sizeof *set->weekdays);
     for (unsigned slot = 1; slot <= TIMETABLE_SLOTS_MAX; slot++) {
         if (bells[slot].to_minute != 0) {
             Zhurnal__V1__Bell *bell = set->bells[set->n_bells++] = JOB_MESSAGE(l, bell);
@@ -382,23 +383,51 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
             bell->to_minute = bells[slot].to_minute;
         }
     }
-    if (set->n_bells > 0 && (last > 0 || load->list.bells_differ)) {
+    for (unsigned day = 1; day <= load->year->week_days && day <= TIMETABLE_WEEKDAYS; day++) {
+        if (memcmp(bells_on(load, shift, day), bells, sizeof load->list.bells[0][0]) == 0) {
+            set->weekdays[set->n_weekdays++] = day;
+        }
+    }
+    return set->n_bells > 0 && set->weekdays[0] == first ? item : NULL;
+}
+
+/* Takes the bells of the file if the journal has none for this shift. Those of the first are the
+ * whole school's. Returns the last slot that has a bell. */
+static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
+{
+    struct lists *l = load->l;
+    unsigned last = 0;
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(BELL_SCHEDULE_SET), 0, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__BellScheduleSet *held = held_event(at->thing)->bell_schedule_set;
+        if (held_is_in_force(at->thing) && held->n_bells > 0 &&
+            (shift == 1 || held->shift == shift)) {
+            const unsigned slot = held->bells[held->n_bells - 1]->slot;
+            last = slot > last ? slot : last;
+        }
+    }
+    const bool is_read = last == 0 && !load->list.bells_differ;
+    bool has_bells = false;
+    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
+        struct planned *item = make_bells(load, shift, day);
+        has_bells |= item != NULL;
+        if (item != NULL && is_read && plan_add(l, item)) {
+            const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
+            const unsigned slot = set->bells[set->n_bells - 1]->slot;
+            last = slot > last ? slot : last;
+        }
+    }
+    if (has_bells && is_read) {
+        job_note(l, SECTION_NEW, NOWHERE, "%s",
+            SAY(l, "as the file has them", "Время уроков – как в файле"))
+            ->name = shift == 1 ? SAY(l, "bells", "Звонки")
+                                : SAY(l, "bells of the second shift", "Звонки второй смены");
+    } else if (has_bells) {
         (void)job_note(l, SECTION_UNREAD, NOWHERE, "%s",
             last > 0 ? SAY(l, "the times of the lessons: the journal has its bells",
                            "Время уроков: звонки в журнале уже заданы")
                      : SAY(l, "the times of the lessons: one lesson has several",
                            "Время уроков: у одного урока оно разное. Задайте звонки в расписании"));
-    } else if (set->n_bells > 0) {
-        set->weekdays = job_array(l, load->year->week_days, sizeof *set->weekdays);
-        for (; set->n_weekdays < load->year->week_days; set->n_weekdays++) {
-            set->weekdays[set->n_weekdays] = (uint32_t)set->n_weekdays + 1;
-        }
-        (void)plan_add(l, item);
-        job_note(l, SECTION_NEW, NOWHERE, "%s",
-            SAY(l, "as the file has them", "Время уроков – как в файле"))
-            ->name = shift == 1 ? SAY(l, "bells", "Звонки")
-                                : SAY(l, "bells of the second shift", "Звонки второй смены");
-        last = set->bells[set->n_bells - 1]->slot;
     }
     return last;
 }
@@ -433,7 +462,7 @@ void timetable_plan(struct lists *l)
     if (!job_has_faults(l)) {
         find_day(load);
     }
-    if (job_has_faults(l) || load->list.count == 0) {
+    if (job_has_faults(l) || (load->list.count == 0 && !load->list.has_bells)) {
         return;
     }
     if (!plan_may(l, RANK_DEPUTY)) {
@@ -457,7 +486,10 @@ void timetable_plan(struct lists *l)
     timetable_learn_pages(load);
     timetable_place_lessons(load);
     const unsigned last_bell = plan_bells(load, 1);
-    const unsigned last_late_bell = load->has_second_shift ? plan_bells(load, 2) : 0;
+    const unsigned last_late_bell =
+        load->has_second_shift || (load->list.has_bells && l->holdings->level >= LEVEL_OF_SHIFTS)
+        ? plan_bells(load, 2)
+        : 0;
     const unsigned last = last_bell > last_late_bell ? last_bell : last_late_bell;
     for (size_t i = 0; i < load->list.count; i++) {
         const struct listed_hour *hour = &load->list.at[i];

@@ -27,6 +27,12 @@ static const char *id_text(struct lists *l, uint64_t id)
     return job_format(l, "%" PRIu64, id);
 }
 
+/* One answer for all classes, or all subjects, that the journal lacks. */
+static const char *usual_answer(struct lists *l, const char *key)
+{
+    return job_answer_is(l, key, "new") ? "new" : job_answer_is(l, key, "skip") ? "skip" : NULL;
+}
+
 /* ---- what the journal has ---- */
 
 static void learn_class(struct timetable_load *load, const Zhurnal__V1__ClassFormed *formed)
@@ -122,8 +128,8 @@ struct timetable_class *timetable_class_of(
     note->name = name;
     job_choice(l, note, "new", SAY(l, "form it", "Записать новый класс"));
     job_choice(l, note, "skip", SAY(l, "leave its lessons out", "Пропустить его уроки"));
-    const char *answer =
-        job_ask(l, note, job_key(l, "class", NOWHERE, name), load->had_classes ? NULL : "new");
+    const char *answer = job_ask(l, note, job_key(l, "class", NOWHERE, name),
+        load->had_classes ? usual_answer(l, "classes") : "new");
     if (strcmp(answer, "new") == 0) {
         uint32_t day = load->year->first_day < l->today ? load->year->first_day : l->today;
         struct planned *item = PLAN_MAKE(l, CLASSES, hour->place, day, class_formed, CLASS_FORMED);
@@ -256,7 +262,9 @@ const struct timetable_subject *timetable_subject_of(
             job_choice(l, note, at->name, at->name);
         }
     }
-    const char *otherwise = likely != NULL ? likely->name : load->had_subjects ? NULL : "new";
+    const char *otherwise = likely != NULL ? likely->name
+        : load->had_subjects               ? usual_answer(l, "subjects")
+                                           : "new";
     note->input = l->options.is_russian ? NULL : "text";
     const char *answer = job_ask(l, note, job_key(l, "subject", NOWHERE, hour->subject), otherwise);
     if (strcmp(answer, "new") == 0) {
@@ -353,9 +361,9 @@ static const struct timetable_teacher *ask_teacher(struct lists *l, const struct
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
     const char *about = job_format(l, "%s|%s", doubt->text, doubt->subject);
     const char *answer = job_ask(l, note, job_key(l, "teacher", NOWHERE, about),
-        doubt->count > 0      ? NULL
-            : doubt->is_whole ? "new"
-                              : "none");
+        doubt->count > 0                                            ? NULL
+            : doubt->is_whole && !job_answer_is(l, "staff", "none") ? "new"
+                                                                    : "none");
     for (size_t i = 0; i < doubt->count; i++) {
         if (strcmp(answer, id_text(l, doubt->found[i]->id)) == 0) {
             return doubt->found[i];

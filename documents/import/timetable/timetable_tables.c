@@ -6,11 +6,11 @@
 
 #include <string.h>
 
-enum { WEEKDAYS = 7, SLOT_BITS = 8 };
+enum { SLOT_BITS = 8, HOUR = 60 };
 
 struct lesson_tables {
     struct lists *l;
-    const struct timetable_list *list;
+    struct timetable_list *list;
     struct job_choice *weekdays;
     struct shown_table *last;
     size_t first; /* The first hour of the list that stands in it. */
@@ -45,18 +45,65 @@ static void show_hour(struct lists *l, struct shown_table *shown, const struct l
     shown_put(l, row, column, text);
 }
 
+static void ask_about_cells(struct lesson_tables *t)
+{
+    struct lists *l = t->l;
+    struct job_choice *choices = NULL;
+    const struct place place = t->list->unclear_place;
+    shown_offer(l, &choices, "omit", SAY(l, "load the rest", "Пропустить их, загрузить остальное"));
+    const char *value = shown_settle(l, t->last,
+        (struct shown_setting){"cells", SAY(l, "unclear cells", "Непонятные клетки"),
+            .choices = choices,
+            .question = job_format(l,
+                SAY(l, "some cells do not tell their subjects and teachers, first %s",
+                    "В некоторых клетках не понять предмет и учителя. Первая из них: %s"),
+                notes_place(&l->notes, (struct place){.row = place.row, .column = place.column})),
+            .shared_by = job_format(
+                l, "%zu", (size_t)(sheet_whole(t->last->found->sheet) - l->book.sheets))});
+    t->is_waiting |= value == NULL && !t->last->is_left_out;
+    t->list->count = t->last->is_left_out ? t->first : t->list->count;
+    t->list->unclear_count = 0;
+}
+
 static void show_hours(struct lesson_tables *t)
 {
+    if (t->last != NULL && t->list->unclear_count > 0) {
+        ask_about_cells(t);
+    }
     const size_t count = t->list->count - t->first;
     for (size_t i = t->first; t->last != NULL && i < t->list->count; i++) {
         show_hour(t->l, t->last, &t->list->at[i]);
     }
-    if (t->last != NULL) {
+    if (t->last != NULL && t->last->summary == NULL) {
         t->last->summary = strcmp(t->last->kind, "teaching") == 0
             ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
             : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
     }
     t->first = t->list->count;
+}
+
+static void show_bells(
+    struct lists *l, struct shown_table *shown, const struct timetable_table *table)
+{
+    struct shown_line *column = shown_column(l, shown, 0);
+    column->label = table->weekdays == 0 ? SAY(l, "other days", "Все дни без своих звонков") : "";
+    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
+        if ((table->weekdays >> day & 1) != 0) {
+            column->label = job_format(l, "%s%s%s", column->label,
+                column->label[0] != '\0' ? ", " : "", words_of(WORDS_WEEKDAY, day)->screen_short);
+        }
+    }
+    for (unsigned slot = 0; slot <= TIMETABLE_SLOTS_MAX; slot++) {
+        const struct listed_bell bell = table->bells[slot];
+        if (bell.to_minute != 0) {
+            struct shown_line *row = shown_row(l, shown, slot);
+            row->label = job_format(l, "%u", slot);
+            shown_put(l, row, column,
+                job_format(l, "%u:%02u–%u:%02u", bell.from_minute / HOUR, bell.from_minute % HOUR,
+                    bell.to_minute / HOUR, bell.to_minute % HOUR));
+        }
+    }
+    shown->summary = job_format(l, SAY(l, "bells %zu", "Звонков: %zu"), shown->rows.count);
 }
 
 static bool settle_weekday(struct lesson_tables *t, struct timetable_table *table)
@@ -80,8 +127,14 @@ static bool settle_table(void *arg, struct timetable_table *table)
     struct lesson_tables *t = arg;
     struct lists *l = t->l;
     show_hours(t);
-    t->last = shown_add(l, table->found, table->is_load ? "teaching" : "timetable");
+    t->last = shown_add(l, table->found,
+        table->is_load             ? "teaching"
+            : table->bells != NULL ? "bells"
+                                   : "timetable");
     t->last->corner = table->is_load ? SAY(l, "subject", "Предмет") : SAY(l, "lesson", "Урок");
+    if (table->bells != NULL) {
+        show_bells(l, t->last, table);
+    }
     bool is_settled = !t->last->is_left_out;
     if (table->needs_class && !t->last->is_left_out) {
         is_settled = shown_settle_class(l, t->last, &table->class_title, false);
@@ -113,7 +166,7 @@ void timetable_read_files(struct timetable_load *load)
     const char *class = job_answer(l, "class");
     (void)value_class(class != NULL ? class : "", &options.class_title);
     load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
-    for (unsigned day = 1; day <= WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
         shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);
     }
     if (l->xml != NULL) {
@@ -130,7 +183,8 @@ void timetable_read_files(struct timetable_load *load)
         job_fault(l, NOWHERE, "%s",
             SAY(l, "the answer lesson-0 does not fit: the file has no lesson 0",
                 "В файле больше нет нулевого урока. Выберите его снова"));
-    } else if (load->list.count == 0 && !t.is_waiting && !job_has_faults(l)) {
+    } else if (load->list.count == 0 && !load->list.has_bells && !t.is_waiting &&
+        !job_has_faults(l)) {
         job_fault(l, NOWHERE, "%s",
             SAY(l,
                 "no lesson was found: a timetable has columns for class, weekday, lesson and "

@@ -10,7 +10,7 @@ enum { TEACHER, SUBJECT, CLASS, GROUP, HOURS, TIME, FIELDS };
 static const struct table_field fields[FIELDS] = {
     [TEACHER] = {"teacher", "Учитель", "фио*|преподаватель|педагог|фамилия имя*", false},
     [SUBJECT] = {"subject", "Предмет", "предметы|учебный предмет|дисциплина|преподаваем*", false},
-    [CLASS] = {"class", "Класс", "кл|классы", false},
+    [CLASS] = {"class", "Класс", "кл|классы*", false},
     [GROUP] = {"group", "Группа", "подгруппа|гр", false},
     [HOURS] = {"hours", "Часов", "часы*|часов*|кол-во час*|количество час*|всего час*|нагрузка",
         true},
@@ -56,6 +56,37 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     return is_named && table_column(&table, CLASS) != SHEET_WHOLE;
 }
 
+/* Reads «6А», «6А (1 гр.)» or «6а(1)-0,5», with its hours at the end. Returns what follows it. */
+static const char *read_class(
+    struct timetable_list *list, const char *text, struct listed_hour hour, struct notes *notes)
+{
+    size_t size = strcspn(text, ",;");
+    const char *name = notes_format(notes, "%.*s", (int)size, text);
+    const char *dash = strrchr(name, '-');
+    if (dash != NULL && dash > name + strspn(name, "0123456789 ") &&
+        dash[strspn(dash, "-0123456789. ")] == '\0') {
+        const char *rest = strncmp(text + size, ",5", 2) == 0 ? text + size + 2 : "А";
+        size += strchr(",;0123456789", rest[strspn(rest, " ")]) != NULL ? 2 : 0;
+        name = notes_format(notes, "%.*s", (int)(dash - name), name);
+    }
+    const char *remark = name + strcspn(name, "(");
+    const char *number = strpbrk(remark, "123456789");
+    if (number != NULL &&
+        (value_has(remark, "гр|группа|подгруппа") || strcmp(number + 1, ")") == 0)) {
+        hour.group = notes_format(notes, "%c", *number);
+        name = notes_format(notes, "%.*s", (int)(remark - name), name);
+    }
+    if (value_class(name, &hour.class_title) && strlen(hour.class_title.letter) <= strlen("ИТ")) {
+        timetable_list_add(list, &hour, notes);
+    } else {
+        notes_add(notes, NOTE_WARNING, hour.place,
+            NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
+                "«%s» не прочитано: запишите классы так: 5А, 5Б"),
+            notes_excerpt(notes, name));
+    }
+    return text + size + strspn(text + size, ",; ");
+}
+
 static void read_row(struct timetable_list *list, const struct table *table, size_t row,
     struct listed_hour *hour, struct notes *notes)
 {
@@ -64,30 +95,18 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
     const char *group = table_text(table, row, GROUP);
     /* An empty cell means the same as in the row above, but not for another teacher. */
     hour->subject = subject[0] != '\0' || teacher[0] != '\0' ? subject : hour->subject;
-    hour->teacher = teacher[0] != '\0' ? teacher : hour->teacher;
+    hour->teacher = value_has(teacher, "вакансия") ? ""
+        : teacher[0] != '\0'                       ? teacher
+                                                   : hour->teacher;
     hour->group = value_is_none(group) || value_is(group, "весь класс|все") ? "" : group;
     hour->place = table_place(table, row, SUBJECT);
+    if (value_has(teacher, "вакансия")) {
+        notes_add(notes, NOTE_NOT_READ, table_place(table, row, TEACHER), "%s",
+            NOTES_IN(notes, "a vacancy: these pages get no teacher",
+                "вакансия: учителя на эти страницы не назначаем"));
+    }
     for (const char *at = table_text(table, row, CLASS); !value_is_none(at);) {
-        const size_t size = strcspn(at, ",;");
-        const char *name = notes_format(notes, "%.*s", (int)size, at);
-        /* «6А (1 гр.)» */
-        const char *remark = name + strcspn(name, "(");
-        const char *number =
-            value_has(remark, "гр|группа|подгруппа") ? strpbrk(remark, "123456789") : NULL;
-        struct listed_hour own = *hour;
-        own.group = number != NULL ? notes_format(notes, "%c", *number) : hour->group;
-        if (value_class(
-                number != NULL ? notes_format(notes, "%.*s", (int)(remark - name), name) : name,
-                &own.class_title) &&
-            strlen(own.class_title.letter) <= strlen("ИТ")) {
-            timetable_list_add(list, &own, notes);
-        } else {
-            notes_add(notes, NOTE_WARNING, table_place(table, row, CLASS),
-                NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
-                    "«%s» не прочитано: запишите классы так: 5А, 5Б"),
-                notes_excerpt(notes, name));
-        }
-        at += size + strspn(at + size, ",; ");
+        at = read_class(list, at, *hour, notes);
     }
     for (size_t column = 0; column < table->sheet->rows[row].count; column++) {
         const char *hours = sheet_text(table->sheet, row, column);

@@ -109,7 +109,7 @@ static int on_begin(void *context, const struct xml_element *element)
         value_time(xml_attribute(element, "starttime"), &bell.from_minute) &&
         value_time(xml_attribute(element, "endtime"), &bell.to_minute) &&
         bell.from_minute < bell.to_minute) {
-        (void)timetable_list_add_bell(asc->list, slot, bell);
+        (void)timetable_list_add_bell(asc->list, 0, slot, bell);
     }
     asc->has_day_0 |= strcmp(xml_attribute(element, "day"), "0") == 0;
     for (size_t kind = 0; kind < KINDS && element->depth == 2; kind++) {

@@ -13,6 +13,7 @@ static const char EVEN[] = "чет|четная|четн|знаменатель|
 
 struct words {
     const char *at[WORDS_MAX];
+    bool follows_comma[WORDS_MAX];
     size_t count;
 };
 
@@ -61,6 +62,7 @@ static bool split(const char *text, struct words *words, struct notes *notes)
         }
         words->at[words->count++] = size > 0 ? notes_format(notes, "%.*s", (int)size, text) : "/";
         text += size > 0 ? size : 1;
+        words->follows_comma[words->count % WORDS_MAX] = text[strspn(text, " )")] == ',';
     }
     return true;
 }
@@ -128,8 +130,13 @@ static size_t teacher_size(const struct words *words, size_t i)
         return is_name(rest != NULL ? rest : end > i ? word_at(words, end) : "") ? end + 1 - i : 0;
     }
     if (end > first) {
-        /* In «Химия И. И. Иванова» the first word is the subject. */
-        return i == 0 && is_name(word_at(words, end)) ? 0 : end - i;
+        /* In «Химия И. И. Иванова» the first word is the subject, and in «Цой И. Химия» the last.
+         */
+        const char *next = word_at(words, end);
+        return i == 0 && is_name(next) &&
+                (title_has_usual_subject(words->at[0]) || !title_has_usual_subject(next))
+            ? 0
+            : end - i;
     }
     return is_name(word_at(words, i + 1)) && is_patronymic(word_at(words, i + 2)) ? 3 : 0;
 }
@@ -216,8 +223,18 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
         return;
     }
     cell->has_too_many |= !split(text, &words, notes);
+    size_t teachers = 0;
+    for (size_t i = 1; i < words.count; i++) {
+        teachers += is_initials(words.at[i]) && !is_initials(words.at[i - 1]);
+    }
     for (size_t i = 0; i < words.count;) {
         const char *piece = words.at[i];
+        /* «Физика, Химия Ким А. А., Цой И. Л.» has two groups, and two lists in any order. */
+        if (is_in_subject && teachers > 1 && words.follows_comma[i] && capital_size(piece) > 0 &&
+            teacher_size(&words, i) == 0) {
+            is_in_subject = false;
+            cell->is_unpaired = true;
+        }
         size_t size = teacher_size(&words, i);
         if (size > 0) {
             push(cell, &cell->teachers, joined(&words, i, size, notes));
@@ -373,16 +390,23 @@ void timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
     struct timetable_list *list, struct notes *notes)
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
-    size_t count = subjects > cell->teachers.count ? subjects : cell->teachers.count;
+    const size_t teachers = cell->is_unpaired ? 0 : cell->teachers.count;
+    const size_t count = subjects > teachers ? subjects : teachers;
+    if (cell->is_unpaired) {
+        notes_add(notes, NOTE_NOT_READ, at->place, "%s",
+            NOTES_IN(notes, "the teachers: commas do not tell who has which subject, a slash does",
+                "учителя: по запятым не понять, кто что ведёт. Разделите группы косой чертой"));
+    }
     if (cell->has_too_many || subjects == 0 ||
-        (subjects > 1 && cell->teachers.count > 0 && cell->teachers.count != subjects)) {
+        (subjects > 1 && teachers > 0 && teachers != subjects)) {
         if (count == 0 && !cell->has_too_many && cell->rooms.count > 0) {
             notes_add(notes, NOTE_WARNING, at->place,
                 NOTES_IN(notes, "the room %s has no lesson, and is not read",
                     "у кабинета «%s» нет урока, он не прочитан"),
                 notes_excerpt(notes, cell->rooms.at[0]));
         } else if (count > 0 || cell->has_too_many) {
-            notes_add(notes, NOTE_FAULT, at->place, "%s",
+            list->unclear_place = list->unclear_count++ == 0 ? at->place : list->unclear_place;
+            notes_add(notes, NOTE_NOT_READ, at->place, "%s",
                 NOTES_IN(notes,
                     "it is not clear which subject this is and who teaches it: write the subject, "
                     "the teacher and the room, with a slash between groups",
@@ -403,7 +427,7 @@ void timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         unsigned week = cell->weeks[subjects > 1 ? i : 0];
         hour.week = week != 0 ? week : at->week;
         hour.subject = part_of(&cell->subjects, i);
-        hour.teacher = part_of(&cell->teachers, i);
+        hour.teacher = teachers > 0 ? part_of(&cell->teachers, i) : "";
         hour.room = part_of(&rooms, i);
         hour.group = cell->groups.count == count ? cell->groups.at[i] : "";
         const size_t piece = count == subjects && week == 0 ? cell->piece_of[i] : 0;

@@ -20,6 +20,7 @@ struct timetable_cell {
     unsigned pieces, piece_of[CELL_PARTS_MAX];
     size_t piece_begins; /* The first subject of the last cell that had one. */
     bool is_side_by_side;
+    bool is_unpaired; /* Nothing tells which teacher has which subject. */
     bool has_too_many;
 };
 

@@ -291,7 +291,7 @@ static void read_margin(struct grid *grid, size_t row, size_t i, struct position
     }
     overlay(&grid->position, named);
     if (timetable_bell(text, &bell)) {
-        grid->position.shift = timetable_list_add_bell(grid->list, named->slot, bell);
+        grid->position.shift = timetable_list_add_bell(grid->list, 0, named->slot, bell);
     } else if (!is_known && text[0] != '\0' && !value_time(text, &bell.from_minute)) {
         /* The row must not get the class or the day of the row above. */
         grid->position = (struct position){0};
@@ -405,16 +405,26 @@ static bool has_position(const struct grid_column *column)
     return !is_same(&column->position, &(struct position){0});
 }
 
-static void read_own_slot(struct grid *grid, size_t row, size_t i, struct position *named)
+/* Returns false if the cell says what no lesson's number is, such as «ВД». */
+static bool read_own_time(struct grid *grid, size_t row, size_t i, struct position *named)
 {
-    if (timetable_slot(sheet_spread(grid->sheet, row, i), &grid->position.slot)) {
+    const char *text = sheet_spread(grid->sheet, row, i);
+    if (timetable_slot(text, &grid->position.slot)) {
         if (named->slot != 0 && named->slot != grid->position.slot) {
             notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i), "%s",
                 NOTES_IN(grid->notes, "this lesson has another number than the one to its left",
                     "у этого урока не тот номер, что у урока слева"));
         }
         named->slot = grid->position.slot;
+    } else if (!timetable_weekday(text, &grid->position.weekday) && !value_is_none(text) &&
+        strpbrk(text, "0123456789") == NULL) {
+        notes_add(grid->notes, NOTE_NOT_READ, sheet_place(grid->sheet, row, i),
+            NOTES_IN(grid->notes, "%s is no number of a lesson, so what follows it is not read",
+                "«%s» – не номер урока, поэтому урок рядом не прочитан"),
+            notes_excerpt(grid->notes, text));
+        return false;
     }
+    return true;
 }
 
 static void read_row(struct grid *grid, size_t row)
@@ -423,6 +433,7 @@ static void read_row(struct grid *grid, size_t row)
     struct grid_column *lesson = NULL;
     unsigned slot = grid->position.slot; /* Of the margin. */
     grid->is_slot_covered = false;
+    bool is_timed = true;
     bool is_doubtful = slot > 1 && slot_of_row(grid->sheet, row + 1) <= 1;
     for (size_t i = 0; i < grid->sheet->width; i++) {
         struct grid_column *column = &grid->columns[i];
@@ -430,7 +441,9 @@ static void read_row(struct grid *grid, size_t row)
             read_margin(grid, row, i, &named);
             slot = grid->position.slot;
         } else if (column->role == COLUMN_TIMES) {
-            read_own_slot(grid, row, i, &named);
+            is_timed = read_own_time(grid, row, i, &named);
+        } else if (!is_timed) {
+            continue;
         } else if (grid->is_of_teachers && !has_position(column)) {
             /* An empty cell means the same as in the row above, but not for another teacher. */
             const char *text = sheet_spread(grid->sheet, row, i);
@@ -467,6 +480,13 @@ static bool is_above_header(const struct sheet *sheet, size_t row)
     return is_header(&next);
 }
 
+static bool is_explanation(const char *text)
+{
+    const char *space = strchr(text, ' ');
+    return space != NULL && strpbrk(text, "0123456789.") == NULL &&
+        (strncmp(space, " - ", strlen(" - ")) == 0 || strncmp(space, " – ", strlen(" – ")) == 0);
+}
+
 static enum table_row_kind kind_of(const struct grid *grid, size_t row, const struct census *census)
 {
     const struct sheet *sheet = grid->sheet;
@@ -482,6 +502,11 @@ static enum table_row_kind kind_of(const struct grid *grid, size_t row, const st
                                                                         : census->numbers == 0 &&
                     ((census->filled == 1 && role == COLUMN_MARGIN) ||
                         value_begins(text, "расписание")))) {
+        return TABLE_HEADING;
+    }
+    /* Below the last lesson a row such as «ОБЖ - Основы безопасности» explains a word. */
+    if (census->filled == 1 && first > 0 && sheet_spread(sheet, row, first - 1)[0] == '\0' &&
+        slot_of_row(sheet, row + 1) == 0 && is_explanation(text)) {
         return TABLE_HEADING;
     }
     /* Above the lessons of a column there may be a heading too. */
@@ -508,7 +533,7 @@ static void report_headings(struct grid *grid, enum table_row_kind *kinds)
         struct listed_bell bell;
         if (sheet->rows[row].count == 2 && slot_of_row(sheet, row) != 0 &&
             timetable_bell(sheet_text(sheet, row, 1), &bell)) {
-            (void)timetable_list_add_bell(grid->list, slot_of_row(sheet, row), bell);
+            (void)timetable_list_add_bell(grid->list, 0, slot_of_row(sheet, row), bell);
             kinds[row] = TABLE_OTHER; /* A table of bells above the grids. */
             continue;
         }
@@ -579,7 +604,9 @@ static bool look_at_table(struct grid *grid, struct timetable_table *table)
         for (size_t row = found->begin; row < found->end; row++) {
             const char *text =
                 found->kinds[row] == TABLE_DATA ? sheet_spread(grid->sheet, row, i) : "";
-            if (text[0] != '\0' && column->role == COLUMN_MARGIN) {
+            if (column->role == COLUMN_TIMES) {
+                (void)timetable_weekday(text, &told.weekday);
+            } else if (text[0] != '\0' && column->role == COLUMN_MARGIN) {
                 (void)(timetable_weekday(text, &told.weekday) ||
                     read_class(text, &told.class_title));
             } else if (!value_is_none(text) && column->role == COLUMN_LESSON &&

@@ -90,7 +90,7 @@ static unsigned counted_slot(const struct timetable_list *list, unsigned slot)
 }
 
 unsigned timetable_list_add_bell(
-    struct timetable_list *list, unsigned slot, struct listed_bell bell)
+    struct timetable_list *list, unsigned weekdays, unsigned slot, struct listed_bell bell)
 {
     /* Counted back by lessons with their breaks, a second shift begins after eleven. */
     enum { LESSON_MINUTES = 55, ELEVEN = 11 * 60 };
@@ -99,10 +99,10 @@ unsigned timetable_list_add_bell(
         ? 2
         : 1;
     const unsigned counted = counted_slot(list, slot);
-    if (counted > 0 && counted <= TIMETABLE_SLOTS_MAX) {
-        struct listed_bell *known = &list->bells[shift - 1][counted];
-        list->bells_differ |= known->to_minute != 0 &&
-            (known->from_minute != bell.from_minute || known->to_minute != bell.to_minute);
+    weekdays = counted == 0 || counted > TIMETABLE_SLOTS_MAX ? 0 : weekdays != 0 ? weekdays : 1;
+    for (; weekdays != 0; weekdays &= weekdays - 1) {
+        struct listed_bell *known = &list->bells[shift - 1][__builtin_ctz(weekdays)][counted];
+        list->bells_differ |= known->to_minute != 0 && memcmp(known, &bell, sizeof bell) != 0;
         *known = bell;
     }
     return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
@@ -298,7 +298,7 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
     struct listed_hour hour = *at;
     const char *end = table_text(table, row, END);
     if (timetable_bell(notes_format(notes, "%s %s", table_text(table, row, TIME), end), &bell)) {
-        const unsigned shift = timetable_list_add_bell(list, at->slot, bell);
+        const unsigned shift = timetable_list_add_bell(list, 0, at->slot, bell);
         hour.shift = hour.shift != 0 ? hour.shift : shift;
     }
     hour.place = table_place(table, row, SUBJECT);
@@ -395,6 +395,10 @@ void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     }
     if (teaching_load_fits(sheet, notes)) {
         teaching_load_read(list, sheet, options, notes);
+        return;
+    }
+    if (timetable_bells_fit(sheet)) {
+        timetable_bells_read(list, sheet, options, notes);
         return;
     }
     if (timetable_grid_fits(sheet)) {

@@ -12,6 +12,7 @@
 #include "documents/tables/finder.h"
 
 enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000, TIMETABLE_SHIFTS = 2 };
+enum { TIMETABLE_WEEKDAYS = 7 };
 /* For the readers: the lesson 0. The slot 0 means that there is none. */
 enum { TIMETABLE_SLOT_ZERO = 1000 };
 
@@ -36,13 +37,17 @@ struct listed_bell {
 struct timetable_list {
     struct listed_hour *at;
     size_t count, room;
-    struct listed_bell bells[TIMETABLE_SHIFTS]
-                            [TIMETABLE_SLOTS_MAX + 1]; /* By shift - 1 and slot. */
+    /* By shift - 1, weekday and slot. The weekday 0 has those of the days without their own. */
+    struct listed_bell bells[TIMETABLE_SHIFTS][TIMETABLE_WEEKDAYS + 1][TIMETABLE_SLOTS_MAX + 1];
+    bool has_bells;    /* In a table of their own. */
     bool bells_differ; /* The file gives one slot of a shift several times. */
     /* The journal has no lesson 0. The caller sets this to count all lessons from it. */
     bool counts_from_zero;
     struct place zero_place; /* Of the first lesson 0; its row is 0 if there is none. */
     bool has_said_lack;      /* A table has one such fault, and not one for each cell. */
+    /* The cells of the last table that tell no lesson. The caller must ask what to do with them. */
+    size_t unclear_count;
+    struct place unclear_place;
     bool is_full;
     /* For the screen of columns: the sheets that are lists. */
     struct table *tables;
@@ -62,6 +67,8 @@ struct timetable_table {
     bool needs_class, needs_weekday; /* Neither its rows nor its columns tell them. */
     struct class_title class_title;  /* These two may be zero. */
     unsigned weekday;
+    const struct listed_bell *bells; /* Only of a table of bells: by slot, from 0. */
+    unsigned weekdays;               /* Theirs, as bits. 0: all. */
 };
 
 struct timetable_options {
@@ -86,9 +93,9 @@ void timetable_asc_read(
 /* Adds the hour, or a note that says what it lacks. */
 void timetable_list_add(
     struct timetable_list *list, const struct listed_hour *hour, struct notes *notes);
-/* Returns the shift that has this lesson at this time. */
+/* Returns the shift that has this lesson at this time. `weekdays` has bits, or is 0 for all. */
 unsigned timetable_list_add_bell(
-    struct timetable_list *list, unsigned slot, struct listed_bell bell);
+    struct timetable_list *list, unsigned weekdays, unsigned slot, struct listed_bell bell);
 struct found_tables timetable_list_cut(const struct sheet *sheet, enum table_row_kind *kinds,
     const struct timetable_options *options, struct notes *notes);
 /* `table` has the class and the weekday of the rows above it, and gets its own. Returns whether it
@@ -103,7 +110,10 @@ bool timetable_weekday(const char *text, unsigned *weekday);
 /* The two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
 bool timetable_bell(const char *text, struct listed_bell *bell);
 
-/* Whether the sheet has the header of a grid; and its lessons. */
+/* Whether the sheet is of this kind; and its reader. */
+bool timetable_bells_fit(const struct sheet *sheet);
+void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet,
+    const struct timetable_options *options, struct notes *notes);
 bool timetable_grid_fits(const struct sheet *sheet);
 void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes);

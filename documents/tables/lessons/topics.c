@@ -329,18 +329,25 @@ static enum table_row_kind kind_of(const struct reader *reader, size_t row)
                                                                         : TABLE_DATA;
 }
 
+/* "51", «51 ч», «51 час, к/р: 4» */
+static bool read_sum(const char *text, unsigned *hours)
+{
+    const bool has_unit = is_digit(*text) && value_has(text, "час*");
+    *hours = has_unit ? (unsigned)(strtoul(text, NULL, DECIMAL) % (NUMBER_MAX + 1)) : *hours;
+    return has_unit || read_hours(text, hours);
+}
+
 static void read_total(const struct reader *reader, size_t row)
 {
     const struct sheet *sheet = reader->table->sheet;
     const char *words = first_words(sheet, row);
-    const char *digits = strpbrk(words, "0123456789");
     unsigned hours = 0;
-    bool is_found = read_hours(own_text(reader->table, row, HOURS), &hours);
+    bool is_found = read_sum(own_text(reader->table, row, HOURS), &hours);
     for (size_t column = 0; column < sheet->rows[row].count && !is_found; column++) {
-        is_found = read_hours(sheet_text(sheet, row, column), &hours);
+        is_found = read_sum(sheet_text(sheet, row, column), &hours);
     }
-    if (!is_found && digits != NULL) {
-        (void)read_hours(digits, &hours);
+    if (!is_found) {
+        (void)read_sum(words + strcspn(words, "0123456789"), &hours);
     }
     /* The total of a section or a quarter is not that of the plan. */
     reader->list->stated_hours =
@@ -383,7 +390,8 @@ static void read_topic(const struct reader *reader, size_t row)
         text = first_words(table->sheet, row);
     }
     struct line line = read_line(text, notes);
-    struct listed_topic topic = {.topic = line.topic};
+    struct listed_topic topic = {
+        .topic = line.topic, .has_hours = own_text(table, row, HOURS)[0] != '\0'};
     if (!has_letters(line.topic)) {
         notes_add(notes, NOTE_FAULT, sheet_place(table->sheet, row, SHEET_WHOLE), "%s",
             NOTES_IN(notes, "this row has no topic", "в этой строке нет темы"));
@@ -402,6 +410,33 @@ static void read_topic(const struct reader *reader, size_t row)
         list->at = at;
         at[list->count++] = topic;
         list->hours += topic.hours;
+    }
+}
+
+/* Whether the hours of this topic are also those of the rows below it, which have none. */
+static bool shares_hours(const struct topics_list *list, size_t first)
+{
+    size_t end = first + 1;
+    while (end < list->count && !list->at[end].has_hours && list->at[end].hours == 1) {
+        end++;
+    }
+    return list->at[first].has_hours && end > first + 1 && end - first == list->at[first].hours;
+}
+
+/* An empty cell may also mean one hour, so the habit of the whole plan decides. */
+static void spread_hours(struct topics_list *list)
+{
+    size_t longer = 0;
+    size_t sharing = 0;
+    for (size_t i = 0; i < list->count && list->count <= TOPICS_MAX; i++) {
+        longer += list->at[i].hours > 1;
+        sharing += shares_hours(list, i);
+    }
+    for (size_t i = 0; i < list->count && sharing > 1 && 3 * sharing > 2 * longer; i++) {
+        if (shares_hours(list, i)) {
+            list->hours -= list->at[i].hours - 1;
+            list->at[i].hours = 1;
+        }
     }
 }
 
@@ -430,6 +465,7 @@ static void read_rows(struct reader *reader)
             read_total(reader, row);
         }
     }
+    spread_hours(reader->list);
 }
 
 /* ---- sheets ---- */

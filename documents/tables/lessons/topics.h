@@ -13,6 +13,7 @@ struct listed_topic {
     unsigned number; /* The numbers rise. */
     unsigned hours;  /* At least 1. */
     uint32_t day;    /* 0 if the plan names none. */
+    bool has_hours;  /* In a cell of its own. */
     const char *topic, *homework;
 };
 
