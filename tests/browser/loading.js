@@ -5,6 +5,14 @@ const {open, flaws, run, needs, settled} = require('./lib.js');
 
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ');
 const table = rows => rows.map(row => row.replaceAll('|', '\t')).join('\n');
+// Excel's XML, with one column in each sheet.
+function workbook(sheets) {
+	const row = text => `<Row><Cell><Data ss:Type="String">${text}</Data></Cell></Row>`,
+		sheet = ([name, rows]) => `<Worksheet ss:Name="${name}"><Table>${rows.map(row).join('')}</Table></Worksheet>`,
+		space = '"urn:schemas-microsoft-com:office:spreadsheet"',
+		xml = `<?xml version="1.0"?><Workbook xmlns=${space} xmlns:ss=${space}>${Object.entries(sheets).map(sheet).join('')}</Workbook>`;
+	return {name: 'План.xls', mimeType: 'text/xml', buffer: Buffer.from(xml)};
+}
 const fullName = p => [p.surname, p.givenName, p.patronymic].filter(Boolean).join('/');
 
 // What secretaries paste: the rows, the class that is chosen, and whom the journal must have afterwards.
@@ -430,6 +438,31 @@ const PASTED = {
 			}
 		],
 		[
+			'a file is read as another kind, and many tables or subjects get one answer',
+			async () => {
+				const grids = ['Хор', 'Лепка', 'Шашки', 'Танцы'].flatMap((name, i) => ['День|Урок|7А|7Б', `Пн|${i + 1}|${name}|`]),
+					read = async () => (await idle(deputy), deputy.locator('.piece:not(.out)').count());
+				await paste(deputy, 'load/staff', grids);
+				await deputy.selectOption('[data-key=kind]', 'timetable');
+				await deputy.waitForSelector('text=/Нашли 4.таблицы/');
+				await look(deputy, 'many-tables');
+				await deputy.click('text=/Не.загружать эту/');
+				assert.equal(await read(), 1);
+				await deputy.click('text=/Вернуть все/');
+				assert.equal(await read(), 4);
+				await deputy.click('text=/Загрузить только/ >> nth=2');
+				assert.equal(await read(), 1);
+				assert.match(await text(deputy, '.piece:not(.out)'), /Шашки/);
+				await deputy.click('text=/Вернуть все/');
+				await idle(deputy);
+				await compare(deputy);
+				assert.equal(await deputy.locator('.asks.open').count(), 4);
+				await deputy.check('[data-key=subjects]');
+				await idle(deputy);
+				assert.ok(await deputy.isEnabled('.confirm .go'));
+			}
+		],
+		[
 			'a lesson that is added on the screen warns of its teacher and its room',
 			async () => {
 				await go(deputy, `plan/${idOf('5Б')}/20261116`);
@@ -484,6 +517,15 @@ const PASTED = {
 				await teacher.selectOption('[data-key=grade]', '6');
 				await teacher.waitForSelector('text=/Нашли: 2.темы/');
 				await go(teacher, `topics/${page}`);
+				await go(teacher, `topics/${page}/load`);
+				await teacher.setInputFiles('[type=file]', workbook({Весна: ['Тема урока', 'Шар'], Год: ['Тема урока', 'Доли', 'Углы']}));
+				await step(teacher, 'Таблицы');
+				assert.match(await text(teacher, '.piece:not(.out)'), /Лист «Год».*1\. Доли.*2\. Углы/);
+				await look(teacher, 'topics-sheets');
+				await teacher.click('.piece.out button');
+				await idle(teacher);
+				assert.match(await text(teacher, '.piece:not(.out)'), /Лист «Весна».*1\. Шар/);
+				await go(teacher, `topics/${page}`);
 				await paste(teacher, `topics/${page}/load`, dates);
 				await teacher.waitForSelector('text=/Нашли: 68.тем, 68.часов/');
 				await paste(teacher, `topics/${page}/load`, [
@@ -524,7 +566,7 @@ const PASTED = {
 		[
 			'old marks are loaded in the name of the secretary, once the school has said from which day it is here',
 			async () => {
-				const marks = ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н'].concat(
+				const marks = ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н', 'Неизвестный Пётр|4|'].concat(
 					['Шахматы', 'ФИО|08.09', 'Дадаев И.|2'],
 					['Ведомость пропусков за 1 четверть', 'ФИО|Математика', 'Дадаев Ислам|3']
 				);
@@ -540,6 +582,10 @@ const PASTED = {
 				assert.match(await text(secretary, '.piece.waiting'), /«Шахматы» непонятен/);
 				assert.ok(await secretary.isDisabled('.confirm .go'));
 				await look(secretary, 'tables');
+				assert.match(await text(secretary, '.piece .asks'), /Неизвестный Пётр.*Чьи это отметки/);
+				const whose = secretary.locator('.piece .asks select');
+				await ((await whose.count()) ? whose.selectOption('skip') : secretary.check('.piece .asks [value=skip]'));
+				await idle(secretary);
 				await secretary.selectOption('.piece select.ask', 'skip');
 				await idle(secretary);
 				await secretary.click('.piece.waiting header button');

@@ -90,23 +90,23 @@ function tableOf({number}, table, view, answers, choose, redraw) {
 }
 
 /**
- * @param {Sheet[]} sheets
+ * @param {Sheet[]} sheets Those that have a table.
  * @param {View} view
  * @param {Answers} answers
  * @param {Choose} choose
  * @param {() => void} redraw
  */
 export function columnsStep(sheets, view, answers, choose, redraw) {
-	const sheet = sheets.find(s => s.number === view.sheet) || sheets.find(s => s.table) || sheets[0],
+	const sheet = sheets.find(s => s.number === view.sheet) || sheets[0],
 		key = `sheet-${sheet.number}`;
 	/** @param {Sheet} s */
-	const title = s => `${s.title || `Лист ${s.number}`}${s.table ? '' : ' (не читаем)'}`;
+	const title = s => s.title || `Лист ${s.number}`;
 	/** @param {number} number */
 	const turn = number => {
 		Object.assign(view, {sheet: number, isUnfolded: false});
 		redraw();
 	};
-	const flip = () => choose(key, key in answers ? undefined : sheet.table ? '' : 'read'),
+	const flip = () => choose(key, ''),
 		onchange = (/** @type {{target: HTMLSelectElement}} */ e) => turn(+e.target.value);
 	const chooser =
 		sheets.length > TABS_MAX
@@ -124,7 +124,7 @@ export function columnsStep(sheets, view, answers, choose, redraw) {
 			h(
 				'div.tools',
 				chooser,
-				h('button.small', {onclick: flip, 'data-key': key}, sheet.table ? 'Не читать этот лист' : 'Читать этот лист')
+				h('button.small', {onclick: flip, 'data-key': key}, 'Не читать этот лист')
 			),
 		sheet.table && tableOf(sheet, sheet.table, view, answers, choose, redraw)
 	];

@@ -148,8 +148,9 @@ export const loadTable = (root, given) => walk(root, DECISIONS, 'year', given);
  * @param {string} from
  * @param {Given} [given]
  * @param {string} [division]
+ * @param {import('./send.js').Source[]} [opened] Files that were first taken for another kind.
  */
-function walk(root, kind, from, given, division) {
+function walk(root, kind, from, given, division, opened) {
 	const isHead = me.role !== 'ROLE_SECRETARY',
 		isTimetable = kind.answers.kind === 'timetable',
 		title = `Загрузить ${kind === KINDS.teaching ? 'нагрузку' : isTimetable ? 'расписание' : kind === KINDS.marks ? 'отметки' : 'список'}`,
@@ -224,25 +225,25 @@ function walk(root, kind, from, given, division) {
 		else listLoads(past);
 	}
 
+	const kinds = Object.entries(KINDS).filter(([, k]) => isHead || !k.isForHeads);
+	/** @type {Parameters<typeof fileStep>[1]} */
+	function take(chosen, text) {
+		const className = from && classOf(from).name;
+		[sources, pasted, sheets, view] = [chosen, text, [], {}];
+		answers = {...kind.answers, ...(className && {class: className})};
+		if (kind === KINDS.groups) Object.assign(answers, {year: school.year?.year}, division && {division});
+		// In summer the wizard prepares the year that comes next.
+		const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
+		if (wayBack && firstDay > today()) answers.day = dayInput(firstDay);
+		unfolded.clear();
+		compare(
+			() => turn(hasColumns() ? drawColumns : sheets.length || !preview.faults.length ? drawPreview : drawUnread),
+			true
+		);
+	}
 	function drawFile() {
-		const past = h('div'),
-			kinds = Object.entries(KINDS).filter(([, k]) => isHead || !k.isForHeads);
+		const past = h('div');
 		takeBack = '';
-		/** @type {Parameters<typeof fileStep>[1]} */
-		const take = (chosen, text) => {
-			const className = from && classOf(from).name;
-			[sources, pasted, sheets, view] = [chosen, text, [], {}];
-			answers = {...kind.answers, ...(className && {class: className})};
-			if (kind === KINDS.groups) Object.assign(answers, {year: school.year?.year}, division && {division});
-			// In summer the wizard prepares the year that comes next.
-			const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
-			if (wayBack && firstDay > today()) answers.day = dayInput(firstDay);
-			unfolded.clear();
-			compare(
-				() => turn(hasColumns() ? drawColumns : sheets.length || !preview.faults.length ? drawPreview : drawUnread),
-				true
-			);
-		};
 		frame.show(FILE, '', [
 			h(
 				'div.tools',
@@ -320,8 +321,17 @@ function walk(root, kind, from, given, division) {
 		const day = dayField(0, (d = 0) => choose('day', dayInput(d) || day.el.firstChild.value.trim() || undefined)),
 			onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose('order', e.target.value.trim() || undefined);
 		Object.assign(day.el.firstChild, {value: answers.day || ''}).dataset.key = 'day';
+		// One load records one kind, so the choice holds for all its tables.
+		const reread = (/** @type {{target: HTMLSelectElement}} */ e) =>
+			walk(fill(root), KINDS[e.target.value], from, undefined, division, sources);
+		const what = select(
+			kinds.map(([name, k]) => [name, k.name]),
+			{'data-key': 'kind', onchange: reread},
+			kinds.find(([, k]) => k === kind)?.[0]
+		);
 		return h(
 			'div.settings',
+			(draw === drawColumns || !hasColumns()) && field('Что в файле', what),
 			kind !== KINDS.staff && school.classes.length > 0 && chooser('class', 'Класс, если он не указан', names(school.classes)),
 			kind === KINDS.marks && chooser('subject', 'Предмет, если он не указан', names(school.subjects)),
 			kind !== KINDS.marks &&
@@ -343,6 +353,7 @@ function walk(root, kind, from, given, division) {
 			nameOf(sources),
 			[
 				h('p.lede', tables.length ? `${found} Вот как ${tables.length > 1 ? 'они будут записаны' : 'она будет записана'}.` : 'Таблиц не нашли.'),
+				settings(),
 				tablesStep(preview, sheets, talk()),
 				byColumns.length > 0 &&
 					h(
@@ -356,7 +367,6 @@ function walk(root, kind, from, given, division) {
 								'Людей узнаём по имени и дате рождения, а не по номеру строки.'
 							)
 					),
-				settings(),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
 				!byColumns.length && group('Не прочитано', withoutRepeats(preview.unread), talk(), {isFolded: true}),
 				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
@@ -393,6 +403,9 @@ function walk(root, kind, from, given, division) {
 		return [
 			preview.questions.some(q => q.answer && !answers[q.key || '']) && 'проверьте и ответы, которые мы предложили',
 			offer('namesakes', /^(who|twice)/, 'likely', 'полные тёзки – один человек'),
+			isTimetable && offer('classes', /^class-/, 'new', 'все незнакомые классы – новые'),
+			isTimetable && offer('subjects', /^subject-/, 'new', 'все незнакомые предметы – новые'),
+			offer('staff', /^teacher-/, 'none', 'незнакомых учителей не записывать'),
 			offer('moves', /^move/, 'yes', 'перевести всех, как в файле'),
 			offer('teachers', /^teaches/, 'file', 'учителей – всем как в файле')
 		];
@@ -597,4 +610,5 @@ function walk(root, kind, from, given, division) {
 
 	if (given) openGiven(given);
 	else draw();
+	if (opened) take(opened, '');
 }

@@ -81,6 +81,19 @@ function lineOf(note, talk) {
 }
 
 /**
+ * The questions with these keys, for answering them beside their table.
+ * @param {Note[]} questions
+ * @param {string[]} keys
+ * @param {Talk} talk
+ */
+export const asksOf = (questions, keys, talk) =>
+	keys.length > 0 &&
+	h(
+		'ul.notes',
+		questions.filter(note => keys.includes(note.key || '')).map(note => lineOf(note, talk))
+	);
+
+/**
  * A section of the preview. An empty one is left out. Every open question is shown, however many there are.
  * @param {string} title
  * @param {Note[]} notes

@@ -13,7 +13,8 @@ import {me} from '../lib/me.js';
  * @typedef {{what: string, label: string, key: string, state: string, value?: string, question?: string, input?: string,
  *   choices: number}} Setting
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
- *   left_out: boolean, summary: string, settings: Setting[], head: string[], rows: string[][], row_count: number}} Shown
+ *   left_out: boolean, summary: string, settings: Setting[], questions: string[],
+ *   head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],

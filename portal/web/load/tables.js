@@ -1,6 +1,6 @@
 // The step «Таблицы»: each table of the files as it will be recorded. What a person chooses becomes an answer.
 import {button, field, h, join, many, region, select} from '../lib/ui.js';
-import {sentence} from './preview.js';
+import {asksOf, sentence} from './preview.js';
 
 /**
  * @typedef {import('./send.js').Preview} Preview
@@ -13,7 +13,7 @@ import {sentence} from './preview.js';
 const ROWS_AT_FIRST = 3,
 	TABLES_UNFOLDED = 10;
 /** @type {Record<string, string>} */
-const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание', teaching: 'Нагрузка'};
+const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание', teaching: 'Нагрузка', bells: 'Звонки'};
 
 /** @param {Shown} table */
 const isWaiting = table => !table.left_out && table.settings.some(s => s.state === 'unknown');
@@ -36,11 +36,44 @@ function chooserOf({label, key, state, value = '', input, choices}, preview, {ch
 }
 
 /**
+ * Leaves out many tables at once. Earlier choices for single tables end with it.
+ * @param {Talk} talk
+ * @param {Shown[]} tables
+ * @param {string} key
+ * @param {string | undefined} value
+ * @param {string} [kept] The key of a table that is loaded all the same.
+ */
+function chooseMany({answers, choose}, tables, key, value, kept) {
+	for (const table of tables) delete answers[table.key];
+	if (kept) answers[kept] = 'read';
+	if (value) delete answers[key];
+	choose(key, value);
+}
+
+/**
  * @param {Shown} table
- * @param {number} number
+ * @param {Preview} preview
  * @param {Talk} talk
  */
-function cellsOf({key, head, rows, row_count: count, summary}, number, talk) {
+function othersOf({key, sheet, first_row: row}, {tables}, talk) {
+	const below = tables.filter(other => other.sheet === sheet && other.first_row >= row),
+		cut = () => chooseMany(talk, below, `below-${sheet}`, `${row}`);
+	return [
+		tables.filter(other => !other.left_out).length > 2 &&
+			button('Загрузить только эту', () => chooseMany(talk, tables, 'tables', 'skip', key), 'button.link'),
+		below.length > 2 &&
+			tables.some(other => other.sheet === sheet && other.first_row < row) &&
+			button('Не загружать эту и те, что ниже', cut, 'button.link')
+	];
+}
+
+/**
+ * @param {Pick<Shown, 'key' | 'head' | 'rows' | 'row_count' | 'summary'>} table
+ * @param {number} number
+ * @param {Talk} talk
+ * @param {unknown} [more] What else the last line offers.
+ */
+export function cellsOf({key, head, rows, row_count: count, summary}, number, talk, more) {
 	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
 	const unfold = () => {
 		talk.unfolded.add(key);
@@ -52,7 +85,7 @@ function cellsOf({key, head, rows, row_count: count, summary}, number, talk) {
 	const heads = h('tr', head, (/** @type {string} */ text) => h('th', {scope: 'col'}, text));
 	return [
 		rows.length > 0 && region(`Таблица ${number}`, h('table', h('thead', heads), h('tbody', shown, line))),
-		h('p', summary, '. ', shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'))
+		h('p.offers', h('span', summary, '.'), shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'), more)
 	];
 }
 
@@ -65,9 +98,9 @@ function cellsOf({key, head, rows, row_count: count, summary}, number, talk) {
 function pieceOf(table, number, preview, talk) {
 	const {key, where, heading, settings, left_out: isOut} = table,
 		place = join([where.replace(talk.file || '', '').replace(/^, /, ''), `строки ${table.first_row}–${table.last_row}`]),
-		isFolded = preview.tables.length > TABLES_UNFOLDED && !isWaiting(table) && !talk.unfolded.has(`${key} open`),
-		skipped = settings.find(s => s.value === 'skip')?.key || key,
-		flip = () => (isOut ? talk.choose(skipped, undefined) : talk.choose(key, 'skip'));
+		isFolded = preview.tables.length > TABLES_UNFOLDED && !isWaiting(table) && !table.questions.length && !talk.unfolded.has(`${key} open`),
+		skipped = settings.find(s => s.value === 'skip')?.key,
+		flip = () => (skipped ? talk.choose(skipped, undefined) : talk.choose(key, isOut ? 'read' : 'skip'));
 	const unfold = () => {
 		talk.unfolded.add(`${key} open`);
 		talk.redraw();
@@ -94,7 +127,8 @@ function pieceOf(table, number, preview, talk) {
 			!isFolded && [
 				h('div.settings', settings, (/** @type {Setting} */ s) => chooserOf(s, preview, talk)),
 				settings.map(s => s.state === 'unknown' && h('p.question', sentence(s.question))),
-				cellsOf(table, number, talk)
+				asksOf(preview.questions, table.questions, talk),
+				cellsOf(table, number, talk, othersOf(table, preview, talk))
 			]
 	);
 }
@@ -121,14 +155,23 @@ function sheetLine({number, title, hidden}, count, {answers, choose}) {
  * @param {Sheet[]} sheets
  * @param {Talk} talk
  */
-export const tablesStep = (preview, sheets, talk) =>
-	sheets.map(sheet => {
-		const own = preview.tables.filter(table => table.sheet === sheet.number);
-		return [
-			(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk),
-			own.map(table => pieceOf(table, preview.tables.indexOf(table) + 1, preview, talk))
-		];
-	});
+export function tablesStep(preview, sheets, talk) {
+	const cuts = Object.keys(talk.answers).filter(key => key === 'tables' || key.startsWith('below-'));
+	const restore = () => {
+		for (const key of cuts.slice(1)) delete talk.answers[key];
+		chooseMany(talk, preview.tables, cuts[0], undefined);
+	};
+	return [
+		cuts.length > 0 && h('p.sheet', h('button.small', {onclick: restore}, 'Вернуть все таблицы')),
+		sheets.map(sheet => {
+			const own = preview.tables.filter(table => table.sheet === sheet.number);
+			return [
+				(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk),
+				own.map(table => pieceOf(table, preview.tables.indexOf(table) + 1, preview, talk))
+			];
+		})
+	];
+}
 
 /**
  * What the bar says of the tables that wait for an answer, or false. It leads to the first one.

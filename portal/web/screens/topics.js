@@ -9,6 +9,7 @@ import {table} from '../lib/table.js';
 import {ask} from '../load/send.js';
 import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from '../load/steps.js';
 import {columnsStep} from '../load/columns.js';
+import {cellsOf} from '../load/tables.js';
 import {group} from '../load/preview.js';
 import {formerPlanForm} from '../teaching/former_plans.js';
 
@@ -139,14 +140,32 @@ function loadPlan(root, page, {title, plan, twins, pages, grade}, pasted) {
 		if (!read.grades.includes(+answers.grade)) options.unshift(['', 'Выберите…']);
 		return h('div.tools', field('Чей план загрузить', select(options, {'data-key': 'grade', onchange}, answers.grade)));
 	}
+	// Each sheet as it will be recorded. A plan is read from one of them.
+	function pieceOf({number, title: name, table: found}) {
+		const key = `sheet-${number}`,
+			heading = read.sheets.length > 1 ? `Лист «${name || number}»` : 'План',
+			rows = topics().map(t => [`${t.number}. ${t.topic}`, `${t.hours}`, dayInput(t.day), t.homework || '']),
+			head = ['Тема', 'Часов', 'Дата', 'Домашнее задание'],
+			take = h('button.small', {onclick: () => choose(key, 'read'), 'data-key': key}, 'Загрузить этот лист');
+		return found
+			? h(
+					'section.piece',
+					h('header', h('h2', heading)),
+					cellsOf({key, head, rows, row_count: rows.length, summary: sumOf(read.topics)}, number, talk(drawColumns))
+				)
+			: h('section.piece.out', h('header', h('h2', `${heading}: не загружаем`), h('span.dim', 'План читается с одного листа'), take));
+	}
 	function drawColumns() {
+		const sheets = read.sheets.filter(sheet => sheet.table);
 		frame.show(
 			COLUMNS,
 			`${title}, ${nameOf(sources)}`,
 			[
-				h('p.lede', `Нашли: ${sumOf(read.topics)}. Столбцы поняты верно?`),
+				h('p.lede', `Нашли: ${sumOf(read.topics)}. Вот как план будет записан.`),
 				read.grades.length > 1 && gradeChooser(),
-				columnsStep(read.sheets, view, answers, choose, drawColumns),
+				read.sheets.map(pieceOf),
+				sheets.length > 0 &&
+					h('section.group', h('div.cap', h('h2', 'Столбцы поняты верно?')), columnsStep(sheets, view, answers, choose, drawColumns)),
 				group('Нужно исправить', read.faults, talk(drawColumns), {look: '.faulty', hint: 'в файле, или не читать эти строки'}),
 				confirmBar('Пока ничего не записано.', leave, 'Сравнить с журналом', !read.faults.length && drawPreview)
 			],
