@@ -294,17 +294,6 @@ bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     return true;
 }
 
-void finder_cut(struct found_tables *tables, const struct sheet *sheet, enum table_row_kind *kinds,
-    const struct finder_options *options, struct notes *notes)
-{
-    struct cutting c = begin_cutting(tables, sheet, options, notes);
-    struct header *header = arena_alloc(notes->arena, sizeof *header);
-    if (header != NULL) {
-        *header = (struct header){.sheet = sheet, .kinds = kinds};
-        cut_rows(&c, header);
-    }
-}
-
 const struct sheet *finder_part(
     const struct sheet *sheet, const bool *keeps, size_t begin, size_t end, struct notes *notes)
 {

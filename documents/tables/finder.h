@@ -52,11 +52,6 @@ struct finder_options {
 bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind *kind, const struct finder_options *options, struct notes *notes);
 
-/* The same for a caller that has sorted the rows. Those of the kinds TABLE_TITLE and TABLE_HEADING
- * are headings. `kinds` must live as long as the tables. */
-void finder_cut(struct found_tables *tables, const struct sheet *sheet, enum table_row_kind *kinds,
-    const struct finder_options *options, struct notes *notes);
-
 /* The cells of a row as one text: «Предмет: История; 5А». */
 const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes);
 

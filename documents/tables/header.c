@@ -187,13 +187,9 @@ static bool heads_next_list(struct header *next, const struct table_kind *kind, 
     const struct sheet *sheet = next->sheet;
     size_t first;
     (void)table_filled(sheet, row, &first);
-    for (size_t column = first; column < sheet->rows[row].count; column++) {
-        if (strpbrk(sheet_text(sheet, row, column), "0123456789") != NULL) {
-            return false;
-        }
-    }
-    if (heading_at(kind, sheet, row, first).sense == HEADING_UNKNOWN &&
-        heading_at(kind, sheet, row, first + 1).sense == HEADING_UNKNOWN) {
+    if (table_has_digits(sheet, row) ||
+        (heading_at(kind, sheet, row, first).sense == HEADING_UNKNOWN &&
+            heading_at(kind, sheet, row, first + 1).sense == HEADING_UNKNOWN)) {
         return false;
     }
     const struct census c = count_cells(kind, sheet, row);
@@ -286,12 +282,15 @@ static bool is_named_line(const struct header *header, const struct table_kind *
 static bool is_line_below(const struct header *header, const struct table_kind *kind, size_t row)
 {
     const struct census c = count_cells(kind, header->sheet, row);
-    if (c.first >= header->margin) {
-        return header->has_key || c.opening != HEADING_TEXT;
+    /* If the header has no margin, the numbers and days of the rows stand below its first value. */
+    const bool is_inside = c.first > header->corner || (c.first > 0 && c.plain == c.filled);
+    if (c.first >= header->margin && (header->has_key || is_inside)) {
+        return header->has_key || c.opening != HEADING_TEXT || c.named >= 2;
     }
     return is_named_line(header, kind, row) ||
         (!header->has_key && c.filled > 1 && c.key == SHEET_WHOLE && c.opening != HEADING_PLAIN &&
             ((c.named > 0 && c.named + c.plain == c.filled) ||
+                (c.axis >= 2 && c.named + c.values == c.filled) ||
                 (c.named >= 2 && c.plain + c.values == 0)));
 }
 
@@ -419,8 +418,9 @@ bool header_find(struct header *header, const struct sheet *sheet, const struct 
 {
     *header = (struct header){.sheet = sheet};
     bool is_found = kind->form != NULL && find_best_row(header, kind);
-    for (size_t row = 0;
-         kind->form == NULL && !is_found && row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
+    for (size_t row = 0; kind->form == NULL && !is_found && row < sheet->row_count &&
+         (row < TITLE_ROWS_MAX || kind->follows_prose);
+         row++) {
         is_found = heads_grid(header, kind, row);
     }
     if (is_found) {

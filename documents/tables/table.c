@@ -93,6 +93,16 @@ size_t table_filled(const struct sheet *sheet, size_t row, size_t *first)
     return filled;
 }
 
+bool table_has_digits(const struct sheet *sheet, size_t row)
+{
+    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+        if (strpbrk(sheet_text(sheet, row, column), "0123456789") != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool table_is_total(const struct sheet *sheet, size_t row)
 {
     size_t first;

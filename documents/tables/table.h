@@ -78,6 +78,7 @@ bool table_of_header(struct table *table, const struct header *header,
     const struct table_form *form, const struct table_choices *choices, struct notes *notes);
 int table_field_named(const struct table_form *form, const char *heading);
 
+bool table_has_digits(const struct sheet *sheet, size_t row);
 /* Whether the row begins with «Итого», «Всего» or the like. */
 bool table_is_total(const struct sheet *sheet, size_t row);
 /* How many cells of the row have a text of their own. *first is the column of the first. */

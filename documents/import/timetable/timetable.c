@@ -34,12 +34,10 @@ static void find_day(struct timetable_load *load)
             notes_excerpt(&l->notes, answer));
         return;
     }
-    for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event =
-            timetable_event_in_force(l, i, EVENT_KIND(SCHOOL_YEAR_OPENED));
-        const Zhurnal__V1__SchoolYearOpened *year =
-            event != NULL ? event->school_year_opened : NULL;
-        if (year != NULL && year->last_day >= load->day &&
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
+         at != NULL; at = at->next) {
+        const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
+        if (held_is_in_force(at->thing) && year->last_day >= load->day &&
             (load->year == NULL || year->first_day < load->year->first_day)) {
             load->year = year;
         }

@@ -162,9 +162,13 @@ void timetable_read_files(struct timetable_load *load)
 {
     struct lists *l = load->l;
     struct lesson_tables t = {.l = l, .list = &load->list};
-    struct timetable_options options = {.choices = l->choices, .settle = settle_table, .arg = &t};
+    struct timetable_options options = {
+        .finder = {.choices = l->choices, .stands_below = shown_stands_below, .arg = l},
+        .settle = settle_table,
+        .arg = &t};
     const char *class = job_answer(l, "class");
-    (void)value_class(class != NULL ? class : "", &options.class_title);
+    options.finder.skips_file_name =
+        class != NULL && value_class(class, &options.finder.class_title);
     load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
     for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
         shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);

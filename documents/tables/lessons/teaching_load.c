@@ -17,12 +17,11 @@ static const struct table_field fields[FIELDS] = {
     /* With one of these it is another kind of table. */
     [TIME] = {"time", "Время", "день*|урок|№ урока|номер урока|дата|оценка|отметка|weekday", true},
 };
-static const struct table_form form = {fields, FIELDS, NULL};
 
 static bool class_of_column(const struct table *table, size_t column, struct class_title *title)
 {
-    return table->fields[column] == TABLE_NOT_READ && value_class(table->headings[column], title) &&
-        title->letter[0] != '\0' && strlen(title->letter) <= strlen("ИТ");
+    return value_class(table->headings[column], title) && title->letter[0] != '\0' &&
+        strlen(title->letter) <= strlen("ИТ");
 }
 
 static bool names_load(const char *text)
@@ -38,7 +37,7 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     struct sheet top = *sheet;
     top.row_count = top.row_count < SAMPLE_ROWS ? top.row_count : SAMPLE_ROWS;
     notes_init(&silent, notes->arena, notes->language);
-    if (!table_find(&table, &top, &form, NULL, &silent) ||
+    if (!table_find(&table, &top, &teaching_load_form.form, NULL, &silent) ||
         table_column(&table, TEACHER) == SHEET_WHOLE ||
         table_column(&table, SUBJECT) == SHEET_WHOLE || table_column(&table, TIME) != SHEET_WHOLE ||
         value_has(table.headings[table_column(&table, TEACHER)], "учен*|учащ*|обуч*")) {
@@ -110,42 +109,30 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
     }
     for (size_t column = 0; column < table->sheet->rows[row].count; column++) {
         const char *hours = sheet_text(table->sheet, row, column);
-        if (strpbrk(hours, "123456789") != NULL &&
+        if (strpbrk(hours, "123456789") != NULL && table->fields[column] == HOURS &&
             class_of_column(table, column, &hour->class_title)) {
             timetable_list_add(list, hour, notes);
         }
     }
 }
 
-void teaching_load_read(struct timetable_list *list, const struct sheet *sheet,
-    const struct timetable_options *options, struct notes *notes)
+static bool prepare(struct table *table, struct notes *notes)
 {
-    struct table table;
-    if (!table_find(&table, sheet, &form, options->choices, notes)) {
-        return;
-    }
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        if (table.kinds[row] == TABLE_DATA &&
-            value_begins(table_text(&table, row, SUBJECT), "итого|всего")) {
-            table.kinds[row] = TABLE_TOTAL;
+    (void)notes;
+    for (size_t column = 0; column < table->sheet->width; column++) {
+        if (class_of_column(table, column, &(struct class_title){0}) &&
+            table_chosen(table->choices, table->sheet, SHEET_WHOLE, column) == NULL) {
+            table->fields[column] = HOURS;
         }
     }
-    const struct found_tables found = timetable_list_cut(sheet, table.kinds, options, notes);
-    struct listed_hour hour = {.is_of_load = true, .subject = "", .teacher = "", .room = ""};
-    for (size_t i = 0; i < found.count; i++) {
-        struct timetable_table next = {.found = &found.at[i], .is_load = true};
-        const bool is_read = timetable_list_begin(list, &next, options);
-        for (size_t row = next.found->begin; is_read && row < next.found->end && !list->is_full;
-             row++) {
-            if (table.kinds[row] == TABLE_DATA) {
-                read_row(list, &table, row, &hour, notes);
-            }
+    for (size_t row = table->header_end; row < table->end; row++) {
+        if (table->kinds[row] == TABLE_DATA &&
+            value_begins(table_text(table, row, SUBJECT), "итого|всего")) {
+            table->kinds[row] = TABLE_TOTAL;
         }
     }
-    for (size_t column = 0; column < sheet->width; column++) {
-        if (class_of_column(&table, column, &hour.class_title)) {
-            table.fields[column] = HOURS;
-        }
-    }
-    table_report(&table, notes);
+    return table_column(table, SUBJECT) != SHEET_WHOLE;
 }
+
+const struct timetable_form teaching_load_form = {
+    {.fields = fields, .count = FIELDS}, true, prepare, read_row};

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { LETTER_SIZE_MAX = 6, HEADER_ROWS_MAX = 30, NAME_SIZE = 80, MARGIN_COLUMNS = 4 };
+enum { LETTER_SIZE_MAX = 6, NAME_SIZE = 80, MARGIN_COLUMNS = 4 };
 enum { TALL_SHARE = 8 };
 
 enum column_role {
@@ -45,7 +45,7 @@ struct grid {
     struct grid_column *columns;
     struct position position; /* Of the row. */
     const char *subject;      /* Of the row, in a grid of teachers. */
-    bool has_header, is_in_header, has_said_date;
+    bool has_said_date;
     bool is_slot_covered;  /* The number of the lesson stands in the row above too. */
     bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
     bool is_of_teachers;   /* Each cell begins with its class. */
@@ -111,63 +111,41 @@ static bool is_teacher(const char *text)
 {
     const char *last = strrchr(text, ' ');
     return last != NULL && (strchr(last, '.') != NULL || person_name_is_patronymic(last + 1)) &&
-        person_name_words(text) > 1;
+        person_name_words(text) > 1 && !title_has_usual_subject(text);
+}
+
+enum { OF_CLASSES, OF_WEEKDAYS, OF_TEACHERS, AXES };
+
+static struct heading heading_of(const void *arg, const char *text)
+{
+    (void)arg;
+    return role_of(text) != COLUMN_UNKNOWN     ? (struct heading){.sense = HEADING_MARGIN}
+        : timetable_slot(text, &(unsigned){0}) ? (struct heading){.sense = HEADING_PLAIN}
+        : read_class(text, &(struct class_title){0})
+        ? (struct heading){HEADING_AXIS, .field = OF_CLASSES}
+        : timetable_weekday(text, &(unsigned){0})
+        ? (struct heading){HEADING_AXIS, .field = OF_WEEKDAYS}
+        : is_teacher(text) ? (struct heading){HEADING_VALUE, .field = OF_TEACHERS}
+                           : (struct heading){.sense = HEADING_TEXT};
 }
 
 struct census {
-    size_t filled, classes, weekdays, numbers, labels, teachers;
+    size_t filled, first, labels, numbers, of[AXES];
 };
 
 static struct census count_cells(const struct sheet *sheet, size_t row)
 {
-    struct census census = {0};
-    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+    struct census c = {0};
+    c.filled = table_filled(sheet, row, &c.first);
+    for (size_t column = c.first; column < sheet->rows[row].count; column++) {
         const char *text = sheet_text(sheet, row, column);
-        struct position position = {0};
-        if (text[0] == '\0') {
-            continue;
-        }
-        census.filled++;
-        if (role_of(text) != COLUMN_UNKNOWN) {
-            census.labels++;
-        } else if (timetable_slot(text, &position.slot)) {
-            census.numbers++;
-        } else if (read_class(text, &position.class_title)) {
-            census.classes++;
-        } else if (timetable_weekday(text, &position.weekday)) {
-            census.weekdays++;
-        } else if (census.labels > 0 && is_teacher(text)) {
-            census.teachers++;
-        }
+        const struct heading heading =
+            text[0] != '\0' ? heading_of(NULL, text) : (struct heading){0};
+        c.labels += heading.sense == HEADING_MARGIN;
+        c.numbers += heading.sense == HEADING_PLAIN;
+        c.of[heading.field] += heading.sense >= HEADING_VALUE;
     }
-    return census;
-}
-
-/* The row «5А | понедельник | 1 | Химия | 12а» is a lesson, although it seems to name two classes.
- */
-static bool is_header(const struct census *c)
-{
-    size_t others = c->filled - c->classes - c->weekdays - c->numbers - c->labels;
-    size_t named = c->classes + c->weekdays;
-    bool is_lesson = others > 0 && c->labels == 0 && (c->numbers > 0 || c->weekdays == 1);
-    /* Beside «День» and «Урок» there may be columns that mean nothing to us. */
-    if (c->labels > 0 && c->numbers == 0 &&
-        ((c->classes >= 2 && others <= 2 * named) || (c->teachers >= 2 && others == c->teachers))) {
-        return true;
-    }
-    return !is_lesson && 2 * others <= named &&
-        (c->classes >= 2 || c->weekdays >= 2 || (named == 1 && c->labels > 0));
-}
-
-bool timetable_grid_fits(const struct sheet *sheet)
-{
-    for (size_t row = 0; row < sheet->row_count && row < HEADER_ROWS_MAX; row++) {
-        const struct census census = count_cells(sheet, row);
-        if (is_header(&census)) {
-            return true;
-        }
-    }
-    return false;
+    return c;
 }
 
 /* Returns whether the cell names a class, a weekday or a lesson for the columns from it on. Beside
@@ -177,11 +155,11 @@ static bool read_name(const char *text, const struct census *census, struct posi
     if (read_class(text, &named->class_title) || timetable_weekday(text, &named->weekday)) {
         return true;
     }
-    if (census->teachers >= 2 && census->classes == 0 && is_teacher(text)) {
+    if (census->of[OF_TEACHERS] >= 2 && census->of[OF_CLASSES] == 0 && is_teacher(text)) {
         named->teacher = text;
         return true;
     }
-    return census->classes > 0
+    return census->of[OF_CLASSES] > 0
         ? timetable_slot(text, &(unsigned){0}) && value_class(text, &named->class_title)
         : timetable_slot(text, &named->slot);
 }
@@ -189,14 +167,14 @@ static bool read_name(const char *text, const struct census *census, struct posi
 /* The corner of a grid for one day or for one class may name it. */
 static bool read_corner(struct grid *grid, const char *text, const struct census *census)
 {
-    return (census->weekdays == 1 && timetable_weekday(text, &grid->position.weekday)) ||
-        (census->classes == 1 && read_class(text, &grid->position.class_title));
+    return (census->of[OF_WEEKDAYS] == 1 && timetable_weekday(text, &grid->position.weekday)) ||
+        (census->of[OF_CLASSES] == 1 && read_class(text, &grid->position.class_title));
 }
 
-static void read_header(struct grid *grid, size_t row, const struct census *census)
+static void read_header(struct grid *grid, size_t row, bool is_first_row)
 {
+    const struct census census = count_cells(grid->sheet, row);
     struct position named = {0};
-    bool is_first_row = !grid->is_in_header;
     enum column_role before = COLUMN_MARGIN;
     for (size_t i = 0; i < grid->sheet->width; i++) {
         struct grid_column *column = &grid->columns[i];
@@ -205,10 +183,10 @@ static void read_header(struct grid *grid, size_t row, const struct census *cens
         if (is_first_row) {
             *column = (struct grid_column){0};
         }
-        if (i == 0 && read_corner(grid, text, census)) {
+        if (i == 0 && read_corner(grid, text, &census)) {
             continue;
         }
-        if (role == COLUMN_UNKNOWN && read_name(text, census, &named)) {
+        if (role == COLUMN_UNKNOWN && read_name(text, &census, &named)) {
             role = COLUMN_LESSON;
         } else if (text[0] == '\0') {
             role = is_first_row ? before : column->role;
@@ -227,8 +205,6 @@ static void read_header(struct grid *grid, size_t row, const struct census *cens
         column->has_heading |= text[0] != '\0';
         overlay(&column->position, &named);
     }
-    grid->has_header = grid->is_in_header = true;
-    grid->position.slot = 0;
 }
 
 /* ---- the rows ---- */
@@ -473,13 +449,6 @@ static void read_row(struct grid *grid, size_t row)
 
 /* ---- the tables ---- */
 
-static bool is_above_header(const struct sheet *sheet, size_t row)
-{
-    const struct census next =
-        row + 1 < sheet->row_count ? count_cells(sheet, row + 1) : (struct census){0};
-    return is_header(&next);
-}
-
 static bool is_explanation(const char *text)
 {
     const char *space = strchr(text, ' ');
@@ -487,99 +456,92 @@ static bool is_explanation(const char *text)
         (strncmp(space, " - ", strlen(" - ")) == 0 || strncmp(space, " – ", strlen(" – ")) == 0);
 }
 
-static enum table_row_kind kind_of(const struct grid *grid, size_t row, const struct census *census)
+/* What the header has above this column. */
+static enum column_role role_above(const struct header *header, size_t column)
 {
-    const struct sheet *sheet = grid->sheet;
-    size_t first;
-    (void)table_filled(sheet, row, &first);
-    const char *text = sheet_text(sheet, row, first);
-    const enum column_role role = grid->columns[first].role;
-    if (census->labels == census->filled) {
+    enum column_role role = column < header->margin ? COLUMN_MARGIN : COLUMN_LESSON;
+    for (size_t row = header->begin; row < header->end; row++) {
+        const enum column_role own = role_of(sheet_text(header->sheet, row, column));
+        role = own != COLUMN_UNKNOWN ? own : role;
+    }
+    return role;
+}
+
+static enum table_row_kind kind_of(const struct header *header, size_t row)
+{
+    const struct sheet *sheet = header->sheet;
+    const struct census c = count_cells(sheet, row);
+    const char *text = sheet_text(sheet, row, c.first);
+    const enum column_role role = role_above(header, c.first);
+    if (c.labels == c.filled) {
         return TABLE_OTHER; /* «Урок | | День недели» above the next header */
     }
-    if (!grid->has_header ||
-        (census->filled == 1 && census->weekdays + census->classes == 1 ? role != COLUMN_ROOM
-                                                                        : census->numbers == 0 &&
-                    ((census->filled == 1 && role == COLUMN_MARGIN) ||
+    if (row < header->begin ||
+        (c.filled == 1 && c.of[OF_WEEKDAYS] + c.of[OF_CLASSES] == 1 ? role != COLUMN_ROOM
+                                                                    : c.numbers == 0 &&
+                    ((c.filled == 1 && role == COLUMN_MARGIN) ||
                         value_begins(text, "расписание")))) {
         return TABLE_HEADING;
     }
     /* Below the last lesson a row such as «ОБЖ - Основы безопасности» explains a word. */
-    if (census->filled == 1 && first > 0 && sheet_spread(sheet, row, first - 1)[0] == '\0' &&
+    if (c.filled == 1 && c.first > 0 && sheet_spread(sheet, row, c.first - 1)[0] == '\0' &&
         slot_of_row(sheet, row + 1) == 0 && is_explanation(text)) {
         return TABLE_HEADING;
     }
     /* Above the lessons of a column there may be a heading too. */
-    const bool stands_apart = census->filled == 1
+    const bool stands_apart = c.filled == 1
         ? sheet->rows[row].number > sheet->rows[row - 1].number + 1 ||
             value_has(text, "класс|смена")
-        : census->filled <= 3 && value_has(text, "класс");
-    return stands_apart && census->numbers == 0 && is_above_header(sheet, row) ? TABLE_HEADING
-                                                                               : TABLE_DATA;
+        : c.filled <= 3 && value_has(text, "класс");
+    return stands_apart && c.numbers == 0 && header->kinds[row + 1] == TABLE_HEADER ? TABLE_HEADING
+                                                                                    : TABLE_DATA;
 }
 
 /* «Большая перемена» between the third and the fourth lesson begins no table. */
-static void report_headings(struct grid *grid, enum table_row_kind *kinds)
+static void sort_rows(void *arg, struct header *header)
 {
-    const struct sheet *sheet = grid->sheet;
+    const struct grid *grid = arg;
+    const struct sheet *sheet = header->sheet;
     struct notes *notes = grid->notes;
     unsigned slot = 0;
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        if (kinds[row] != TABLE_HEADING) {
-            const unsigned own = kinds[row] == TABLE_DATA ? slot_of_row(sheet, row) : 0;
-            slot = own != 0 || kinds[row] == TABLE_HEADER ? own : slot;
+    for (size_t row = header->rows_begin; row < header->rows_end; row++) {
+        enum table_row_kind *kind = &header->kinds[row];
+        const bool is_total = *kind == TABLE_TOTAL;
+        *kind = *kind == TABLE_DATA || *kind == TABLE_TITLE ? kind_of(header, row) : *kind;
+        if (*kind != TABLE_HEADING && !is_total) {
+            slot = *kind == TABLE_DATA && slot_of_row(sheet, row) != 0 ? slot_of_row(sheet, row)
+                                                                       : slot;
             continue;
         }
         struct listed_bell bell;
         if (sheet->rows[row].count == 2 && slot_of_row(sheet, row) != 0 &&
             timetable_bell(sheet_text(sheet, row, 1), &bell)) {
             (void)timetable_list_add_bell(grid->list, 0, slot_of_row(sheet, row), bell);
-            kinds[row] = TABLE_OTHER; /* A table of bells above the grids. */
+            *kind = TABLE_OTHER; /* A table of bells above the grids. */
             continue;
         }
         const char *text = finder_row_text(sheet, row, notes);
         const struct title title = title_read(text, (struct title_subjects){0}, notes);
-        if (!title_has_facts(&title.facts)) {
+        if (is_total || !title_has_facts(&title.facts)) {
             notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, row, SHEET_WHOLE),
                 NOTES_IN(notes, "%s is a title or a remark", "«%s» – заголовок или примечание"),
                 notes_excerpt(notes, text));
-            kinds[row] = slot != 0 && slot_of_row(sheet, row + 1) > slot ? TABLE_OTHER : kinds[row];
+            *kind = slot != 0 && slot_of_row(sheet, row + 1) > slot ? TABLE_OTHER : *kind;
         }
     }
 }
 
 /* In a grid of teachers a row of lessons is full of classes, as a header is. */
-static bool is_begun_as_lesson(const struct grid *grid, size_t row, const struct census *census)
+static bool is_lesson(const void *arg, const struct header *above, size_t row)
 {
-    bool is_begun = false;
-    for (size_t i = 0; i < grid->sheet->width && !has_position(&grid->columns[i]); i++) {
-        const enum column_role role = grid->columns[i].role;
-        is_begun |= role == COLUMN_TEACHER ||
-            (role == COLUMN_MARGIN &&
-                timetable_slot(sheet_text(grid->sheet, row, i), &(unsigned){0}));
+    const struct census c = count_cells(above->sheet, row);
+    bool is_begun = c.of[OF_WEEKDAYS] + c.of[OF_CLASSES] < 2;
+    (void)arg;
+    for (size_t i = 0; i < above->margin && i < above->sheet->width; i++) {
+        is_begun |= role_above(above, i) == COLUMN_TEACHER ||
+            timetable_slot(sheet_text(above->sheet, row, i), &(unsigned){0});
     }
-    return is_begun && grid->has_header && census->labels == 0 && census->weekdays < 2;
-}
-
-static void sort_rows(struct grid grid, enum table_row_kind *kinds)
-{
-    struct notes silent;
-    notes_init(&silent, grid.notes->arena, grid.notes->language);
-    grid.notes = &silent;
-    for (size_t row = 0; row < grid.sheet->row_count; row++) {
-        const struct census c = count_cells(grid.sheet, row);
-        /* The second line of a header has «Предмет | Каб.», or the numbers of the lessons. */
-        const bool goes_on = grid.is_in_header && c.filled > 1 &&
-            !timetable_slot(sheet_text(grid.sheet, row, 0), &(unsigned){0}) &&
-            (c.labels + c.numbers == c.filled || (c.labels >= 2 && c.numbers + c.weekdays == 0));
-        if (goes_on || (is_header(&c) && !is_begun_as_lesson(&grid, row, &c))) {
-            read_header(&grid, row, &c);
-            kinds[row] = TABLE_HEADER;
-        } else {
-            grid.is_in_header = false;
-            kinds[row] = kind_of(&grid, row, &c);
-        }
-    }
+    return is_begun && c.labels == 0 && c.of[OF_WEEKDAYS] < 2;
 }
 
 /* Finds what the rows and the columns of a table tell themselves. False for a blank form. */
@@ -635,10 +597,9 @@ static void read_table(
     notes_init(&silent, notes->arena, notes->language);
     grid->notes = found->header >= found->begin ? notes : &silent;
     grid->position = (struct position){0};
-    grid->is_in_header = false;
-    for (size_t row = found->header; row < found->header_end; row++) {
-        const struct census census = count_cells(grid->sheet, row);
-        read_header(grid, row, &census);
+    grid->sheet = found->sheet;
+    for (size_t row = found->head->begin; row < found->head->end; row++) {
+        read_header(grid, row, row == found->head->begin);
     }
     const struct position corner = grid->position;
     grid->notes = notes;
@@ -670,29 +631,29 @@ static void read_grids(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
     struct grid grid = {.list = list,
-        .sheet = sheet,
         .notes = notes,
         .columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *grid.columns)};
-    enum table_row_kind *kinds = arena_alloc(notes->arena, sheet->row_count * sizeof *kinds);
-    if (grid.columns == NULL || kinds == NULL) {
-        return;
-    }
-    sort_rows(grid, kinds);
-    report_headings(&grid, kinds);
-    const struct found_tables found = timetable_list_cut(sheet, kinds, options, notes);
-    for (size_t i = 0; i < found.count; i++) {
+    const struct table_kind kind = {NULL, heading_of, is_lesson, sort_rows, .arg = &grid};
+    struct found_tables found = {0};
+    (void)finder_find(&found, sheet, &kind, &options->finder, notes);
+    for (size_t i = 0; i < found.count && grid.columns != NULL; i++) {
         read_table(&grid, &found.at[i], options);
     }
+}
+
+static const struct table_kind any_grid = {.heading_of = heading_of};
+
+bool timetable_grid_fits(const struct sheet *sheet)
+{
+    return header_find(&(struct header){0}, sheet, &any_grid);
 }
 
 void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
-    size_t row = 0;
-    while (row < sheet->row_count && !is_above_header(sheet, row)) {
-        row++;
-    }
-    if (row == sheet->row_count || !timetable_heads_grids(sheet, row, notes)) {
+    struct header first;
+    const size_t row = header_find(&first, sheet, &any_grid) ? first.begin - 1 : SHEET_WHOLE;
+    if (row == SHEET_WHOLE || !timetable_heads_grids(sheet, row, notes)) {
         read_grids(list, sheet, options, notes);
         return;
     }

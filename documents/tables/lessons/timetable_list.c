@@ -23,7 +23,6 @@ static const struct table_field fields[FIELDS] = {
     [TIME] = {"time", "Время", "время урока|звонки|начало|начало урока", false},
     [END] = {"end", "Конец урока", "конец|окончание|окончание урока", false},
 };
-static const struct table_form form = {fields, FIELDS, NULL};
 
 /* ---- what all readers share ---- */
 
@@ -108,16 +107,6 @@ unsigned timetable_list_add_bell(
     return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
 }
 
-struct found_tables timetable_list_cut(const struct sheet *sheet, enum table_row_kind *kinds,
-    const struct timetable_options *options, struct notes *notes)
-{
-    struct found_tables found = {0};
-    const struct finder_options finder = {
-        .class_title = options->class_title, .skips_file_name = options->class_title.grade != 0};
-    finder_cut(&found, sheet, kinds, &finder, notes);
-    return found;
-}
-
 bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
     const struct timetable_options *options)
 {
@@ -189,11 +178,6 @@ void timetable_list_add(
 
 /* ---- a table with a lesson in each row ---- */
 
-static bool is_list(const struct table *table)
-{
-    return table_column(table, SUBJECT) != SHEET_WHOLE && table_column(table, SLOT) != SHEET_WHOLE;
-}
-
 static bool has_day_as_heading(const struct sheet *sheet, struct notes *notes)
 {
     unsigned weekday;
@@ -205,30 +189,6 @@ static bool has_day_as_heading(const struct sheet *sheet, struct notes *notes)
                     .facts.weekday != 0;
     }
     return has_day;
-}
-
-/* «№» and «Название» may head anything. They are of lessons beside a weekday, or below one. */
-static bool find_list(struct table *table, const struct sheet *sheet,
-    const struct table_choices *choices, struct notes *notes)
-{
-    if (!table_find(table, sheet, &form, choices, notes)) {
-        return false;
-    }
-    const bool is_below_day =
-        table->has_header && !is_list(table) && has_day_as_heading(sheet, notes);
-    for (size_t at = 0; at < sheet->width; at++) {
-        const char *heading = table->headings[at];
-        const bool is_beside_day = at > 0 && table->fields[at - 1] == WEEKDAY;
-        const int field = value_is(heading, "№|№ п/п|номер") ? SLOT
-            : value_is(heading, "название|наименование")     ? SUBJECT
-                                                             : TABLE_NOT_READ;
-        if (field != TABLE_NOT_READ && (is_below_day || (is_beside_day && field == SLOT)) &&
-            table_column(table, field) == SHEET_WHOLE &&
-            table_chosen(choices, sheet, SHEET_WHOLE, at) == NULL) {
-            table->fields[at] = field;
-        }
-    }
-    return true;
 }
 
 /* An empty cell of class, day or number means the same as in the row above. */
@@ -272,9 +232,48 @@ static bool is_heading(const struct table *table, size_t row)
             (first == 0 && field != SUBJECT && field != TEACHER));
 }
 
+static bool is_list(const struct table *table)
+{
+    return table_column(table, SUBJECT) != SHEET_WHOLE && table_column(table, SLOT) != SHEET_WHOLE;
+}
+
+/* «№» and «Название» may head anything. They are of lessons beside a weekday, or below one. */
+static bool prepare(struct table *table, struct notes *notes)
+{
+    const struct sheet *sheet = table->sheet;
+    const bool is_below_day =
+        table->has_header && !is_list(table) && has_day_as_heading(sheet, notes);
+    for (size_t at = 0; at < sheet->width; at++) {
+        const char *heading = table->headings[at];
+        const bool is_beside_day = at > 0 && table->fields[at - 1] == WEEKDAY;
+        const int field = value_is(heading, "№|№ п/п|номер") ? SLOT
+            : value_is(heading, "название|наименование")     ? SUBJECT
+                                                             : TABLE_NOT_READ;
+        if (field != TABLE_NOT_READ && (is_below_day || (is_beside_day && field == SLOT)) &&
+            table_column(table, field) == SHEET_WHOLE &&
+            table_chosen(table->choices, sheet, SHEET_WHOLE, at) == NULL) {
+            table->fields[at] = field;
+        }
+    }
+    for (size_t row = table->begin; row < table->end && is_list(table); row++) {
+        const struct title title = table->kinds[row] == TABLE_TITLE
+            ? title_read(finder_row_text(sheet, row, notes), (struct title_subjects){0}, notes)
+            : (struct title){0};
+        if (title_has_facts(&title.facts) ||
+            (table->kinds[row] == TABLE_DATA && is_heading(table, row) &&
+                table_chosen(table->choices, sheet, row, SHEET_WHOLE) == NULL)) {
+            table->kinds[row] = TABLE_HEADING;
+        }
+    }
+    return is_list(table);
+}
+
 static void read_row(struct timetable_list *list, const struct table *table, size_t row,
     struct listed_hour *at, struct notes *notes)
 {
+    if (!read_time(table, row, at, notes)) {
+        return;
+    }
     struct timetable_cell cell = {0};
     struct listed_bell bell;
     const char *subject = table_text(table, row, SUBJECT);
@@ -305,39 +304,76 @@ static void read_row(struct timetable_list *list, const struct table *table, siz
     timetable_cell_add(&cell, &hour, list, notes);
 }
 
-static void read_list(struct timetable_list *list, struct table *table,
-    const struct timetable_options *options, struct notes *notes)
+static const struct timetable_form lesson_form = {
+    {.fields = fields, .count = FIELDS}, false, prepare, read_row};
+
+/* ---- a sheet ---- */
+
+struct list_reading {
+    struct timetable_list *list;
+    const struct timetable_form *form;
+    const struct table_choices *choices;
+    struct notes *notes;
+};
+
+static void read_header(void *arg, struct header *header)
 {
-    const struct sheet *sheet = table->sheet;
-    struct listed_hour at = {0};
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        const struct title title = table->kinds[row] == TABLE_TITLE
-            ? title_read(finder_row_text(sheet, row, notes), (struct title_subjects){0}, notes)
-            : (struct title){0};
-        if (title_has_facts(&title.facts) ||
-            (table->kinds[row] == TABLE_DATA && is_heading(table, row) &&
-                table_chosen(table->choices, sheet, row, SHEET_WHOLE) == NULL)) {
-            table->kinds[row] = TABLE_HEADING;
-        }
+    const struct list_reading *r = arg;
+    struct timetable_list *list = r->list;
+    struct table *table = arena_alloc(r->notes->arena, sizeof *table);
+    struct table *shown = arena_grow(
+        r->notes->arena, list->tables, list->table_count, sizeof *shown, &list->table_room);
+    if (table == NULL || shown == NULL ||
+        !table_of_header(table, header, &r->form->form, r->choices, r->notes)) {
+        return;
     }
-    const struct found_tables found = timetable_list_cut(sheet, table->kinds, options, notes);
+    if (r->form->prepare(table, r->notes)) {
+        header->columns = table;
+        table_report(table, r->notes);
+    } else {
+        notes_add(r->notes, NOTE_NOT_READ,
+            sheet_place(table->sheet, table->begin > 0 ? table->begin : SHEET_WHOLE, SHEET_WHOLE),
+            "%s",
+            NOTES_IN(r->notes,
+                "it has neither columns for the day, the lesson and the subject, nor classes or "
+                "weekdays in its header",
+                "здесь нет ни столбцов «День недели», «Номер урока» и «Предмет», ни классов или "
+                "дней недели в шапке"));
+    }
+    list->tables = shown;
+    shown[list->table_count++] = *table;
+}
+
+static void read_lists(struct timetable_list *list, const struct sheet *sheet,
+    const struct timetable_form *form, const struct timetable_options *options, struct notes *notes)
+{
+    struct list_reading r = {list, form, options->finder.choices, notes};
+    const struct table_kind kind = {.form = &form->form, .read = read_header, .arg = &r};
+    struct listed_hour at = {.is_of_load = form->is_load, .subject = "", .teacher = "", .room = ""};
+    struct found_tables found = {0};
+    (void)finder_find(&found, sheet, &kind, &options->finder, notes);
     for (size_t i = 0; i < found.count; i++) {
+        const struct table *table = found.at[i].head->columns;
+        if (table == NULL) {
+            continue;
+        }
         struct timetable_table next = {.found = &found.at[i],
-            .needs_class = table_column(table, CLASS) == SHEET_WHOLE,
-            .needs_weekday = table_column(table, WEEKDAY) == SHEET_WHOLE,
+            .is_load = form->is_load,
+            .needs_class = !form->is_load && table_column(table, CLASS) == SHEET_WHOLE,
+            .needs_weekday = !form->is_load && table_column(table, WEEKDAY) == SHEET_WHOLE,
             .class_title = at.class_title,
             .weekday = at.weekday};
         const bool is_read = timetable_list_begin(list, &next, options);
         at.class_title = next.class_title;
-        at.weekday = next.weekday;
-        at.shift = next.found->facts.shift;
-        for (size_t row = next.found->begin; is_read && row < next.found->end; row++) {
-            if (table->kinds[row] == TABLE_DATA && read_time(table, row, &at, notes)) {
-                read_row(list, table, row, &at, notes);
+        at.weekday = form->is_load ? 0 : next.weekday;
+        at.shift = form->is_load ? 0 : next.found->facts.shift;
+        for (size_t row = next.found->begin; is_read && row < next.found->end && !list->is_full;
+             row++) {
+            if (table->kinds[row] == TABLE_DATA) {
+                form->read_row(list, table, row, &at, notes);
             }
         }
     }
-    table_report(table, notes);
 }
 
 /* «Класс: | 5А» also stands above a list of pupils, and weekdays above a table of marks. */
@@ -381,48 +417,23 @@ bool timetable_list_fits(const struct sheet *sheet, struct notes *notes)
     struct table table;
     notes_init(&silent, notes->arena, notes->language);
     return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) || is_full_of_subjects(sheet) ||
-        (find_list(&table, sheet, NULL, &silent) && is_list(&table)) ||
+        (table_find(&table, sheet, &lesson_form.form, NULL, &silent) && prepare(&table, &silent)) ||
         teaching_load_fits(sheet, notes);
 }
 
 void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
-    struct table table;
-    const struct table_choices *choices = options->choices;
-    if (!table_wants(choices, sheet, notes)) {
+    if (!table_wants(options->finder.choices, sheet, notes)) {
         return;
     }
     if (teaching_load_fits(sheet, notes)) {
-        teaching_load_read(list, sheet, options, notes);
-        return;
-    }
-    if (timetable_bells_fit(sheet)) {
+        read_lists(list, sheet, &teaching_load_form, options, notes);
+    } else if (timetable_bells_fit(sheet)) {
         timetable_bells_read(list, sheet, options, notes);
-        return;
-    }
-    if (timetable_grid_fits(sheet)) {
+    } else if (timetable_grid_fits(sheet)) {
         timetable_grid_read(list, sheet, options, notes);
-        return;
-    }
-    struct table *tables = arena_grow(
-        notes->arena, list->tables, list->table_count, sizeof *tables, &list->table_room);
-    if (tables == NULL) {
-        return;
-    }
-    list->tables = tables;
-    if (!find_list(&table, sheet, choices, notes)) {
-        return;
-    }
-    if (is_list(&table)) {
-        read_list(list, &table, options, notes);
     } else {
-        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            NOTES_IN(notes,
-                "it has neither columns for the day, the lesson and the subject, nor classes or "
-                "weekdays in its header",
-                "здесь нет ни столбцов «День недели», «Номер урока» и «Предмет», ни классов или "
-                "дней недели в шапке"));
+        read_lists(list, sheet, &lesson_form, options, notes);
     }
-    tables[list->table_count++] = table;
 }

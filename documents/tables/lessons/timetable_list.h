@@ -72,8 +72,7 @@ struct timetable_table {
 };
 
 struct timetable_options {
-    const struct table_choices *choices; /* May be NULL. */
-    struct class_title class_title;      /* For tables whose class nothing names. May be zero. */
+    struct finder_options finder;
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class and the weekday. May be NULL. */
     bool (*settle)(void *arg, struct timetable_table *table);
@@ -96,8 +95,19 @@ void timetable_list_add(
 /* Returns the shift that has this lesson at this time. `weekdays` has bits, or is 0 for all. */
 unsigned timetable_list_add_bell(
     struct timetable_list *list, unsigned weekdays, unsigned slot, struct listed_bell bell);
-struct found_tables timetable_list_cut(const struct sheet *sheet, enum table_row_kind *kinds,
-    const struct timetable_options *options, struct notes *notes);
+
+/* A list with a lesson, or a post of a teacher, in each row. */
+struct timetable_form {
+    struct table_form form;
+    bool is_load;
+    /* Completes the columns and the kinds of rows. Returns false if it is no such list. */
+    bool (*prepare)(struct table *table, struct notes *notes);
+    /* `hour` has what the rows above have said. */
+    void (*read_row)(struct timetable_list *list, const struct table *table, size_t row,
+        struct listed_hour *hour, struct notes *notes);
+};
+extern const struct timetable_form teaching_load_form;
+
 /* `table` has the class and the weekday of the rows above it, and gets its own. Returns whether it
  * is to be read. */
 bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
@@ -116,8 +126,6 @@ void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet
     const struct timetable_options *options, struct notes *notes);
 bool timetable_grid_fits(const struct sheet *sheet);
 void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
-    const struct timetable_options *options, struct notes *notes);
-void teaching_load_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes);
 
 #endif

@@ -1,6 +1,6 @@
 #include "documents/tables/lessons/topics.h"
 
-#include "documents/tables/finder.h"
+#include "documents/tables/values.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -31,7 +31,7 @@ static const struct table_field fields[FIELDS] = {
         true},
     [HOMEWORK] = {"homework", "Домашнее задание", "д/з|дом задание|домашнее*|задание*", true},
 };
-static const struct table_form form = {fields, FIELDS, NULL};
+const struct table_form topics_form = {fields, FIELDS, NULL};
 
 /* The words by which a longer heading of a column is known. */
 static const char *const heading_words[FIELDS] = {[TOPIC] = "тема|темы|тем|содержание|topic",
@@ -153,6 +153,11 @@ static struct line read_line(const char *text, struct notes *notes)
 }
 
 /* ---- columns ---- */
+
+bool topics_are_named(const char *heading)
+{
+    return strpbrk(heading, "0123456789") == NULL && value_is(heading, fields[TOPIC].names);
+}
 
 static bool is_chosen(const struct table *table, size_t row, size_t column)
 {
@@ -468,51 +473,13 @@ static void read_rows(struct reader *reader)
     spread_hours(reader->list);
 }
 
-/* ---- sheets ---- */
-
-/* Programs put no space after a separator, and people do after a comma. */
-static bool is_prose(struct bytes text)
+void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint32_t year_begins,
+    const struct table_choices *choices, struct notes *notes)
 {
-    size_t lines = 0;
-    size_t divided = 0;
-    bool is_divided = false;
-    for (size_t i = 0; i < text.size; i++) {
-        uint8_t next = i + 1 < text.size ? text.data[i + 1] : '\n';
-        if (text.data[i] == '\t' || text.data[i] == '\0') {
-            return false;
-        }
-        is_divided |= (text.data[i] == ',' || text.data[i] == ';') && next > ' ';
-        if ((next == '\n' || next == '\r') && text.data[i] >= ' ') {
-            lines++;
-            divided += is_divided;
-            is_divided = false;
-        }
-    }
-    return 2 * divided < lines;
-}
-
-int topics_open(struct workbook *book, const char *file, struct bytes content, struct notes *notes)
-{
-    /* With a tab at the end of each line, the tab is the separator. */
-    uint8_t *copy = content.size <= WORKBOOK_FILE_MAX / 2 && is_prose(content)
-        ? arena_alloc(notes->arena, 2 * content.size)
-        : NULL;
-    size_t size = 0;
-    for (size_t i = 0; copy != NULL && i < content.size; i++) {
-        uint8_t next = i + 1 < content.size ? content.data[i + 1] : '\n';
-        copy[size++] = content.data[i];
-        if ((next == '\n' || next == '\r') && content.data[i] >= ' ') {
-            copy[size++] = '\t';
-        }
-    }
-    return workbook_read(book, file, copy != NULL ? bytes_of(copy, size) : content, notes);
-}
-
-static void read_sheet(
-    struct reader *reader, const struct sheet *sheet, const struct table_choices *choices)
-{
-    struct table *table = reader->table;
-    if (!table_find(table, sheet, &form, choices, reader->notes)) {
+    struct table *table = &list->table;
+    struct reader reader = {
+        list, table, notes, {.near = year_begins, .year_begins = year_begins}, false};
+    if (!table_find(table, sheet, &topics_form, choices, notes)) {
         table->sheet = NULL;
         return;
     }
@@ -520,206 +487,13 @@ static void read_sheet(
         name_columns(table);
     }
     if (!table->has_header || table_column(table, TOPIC) == SHEET_WHOLE) {
-        guess_columns(reader);
+        guess_columns(&reader);
     } else if (table->headings[0][0] == '\0' && table_column(table, NUMBER) == SHEET_WHOLE &&
-        !is_chosen(table, SHEET_WHOLE, 0) && content_of(reader, 0) == NUMBER) {
+        !is_chosen(table, SHEET_WHOLE, 0) && content_of(&reader, 0) == NUMBER) {
         table->fields[0] = NUMBER;
     }
     keep_first_columns(table);
     if (table_column(table, TOPIC) != SHEET_WHOLE) {
-        read_rows(reader);
-    }
-}
-
-/* ---- a programme with several tables ---- */
-
-/* 2 for the header of lessons, 1 for that of sections, and otherwise 0. */
-static unsigned rank_of_header(const struct sheet *sheet, size_t row)
-{
-    unsigned rank = 0;
-    for (size_t column = 0; column < sheet->rows[row].count; column++) {
-        const char *text = sheet_text(sheet, row, column);
-        if (strpbrk(text, "0123456789") != NULL) {
-            return 0;
-        }
-        if (rank < 2 && value_is(text, fields[TOPIC].names)) {
-            rank = value_has(text, "раздел*") && !value_has(text, "урок*|заняти*") ? 1 : 2;
-        }
-    }
-    return rank;
-}
-
-/* Sections stand between the tables of one plan, so only a grade counts as a heading here. */
-static struct found_tables find_tables(const struct sheet *sheet, struct notes *notes)
-{
-    struct found_tables found = {0};
-    enum table_row_kind *kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *kinds);
-    bool is_above_header = false;
-    for (size_t row = sheet->row_count; kinds != NULL && row-- > 0;) {
-        size_t first;
-        struct class_title title;
-        const bool is_alone = table_filled(sheet, row, &first) == 1;
-        const char *text = sheet_text(sheet, row, first);
-        kinds[row] = is_alone                ? (is_above_header ? TABLE_OTHER : TABLE_DATA)
-            : rank_of_header(sheet, row) > 0 ? TABLE_HEADER
-                                             : TABLE_DATA;
-        is_above_header = kinds[row] != TABLE_DATA;
-        if (is_alone && value_class_within(text, &title) &&
-            (is_above_header
-                    ? !value_has(text, "повторени*|раздел*|глава")
-                    : title_read(text, (struct title_subjects){0}, notes).unknown == NULL)) {
-            kinds[row] = TABLE_HEADING;
-        }
-    }
-    if (kinds != NULL) {
-        finder_cut(&found, sheet, kinds, &(struct finder_options){.skips_file_name = true}, notes);
-    }
-    return found;
-}
-
-/* 0 for a table of another grade. `grade` is 0 if any will do. */
-static unsigned rank_of_table(const struct found_table *table, unsigned grade)
-{
-    return grade != 0 && table->above.class_title.grade != grade ? 0
-        : table->header < table->header_end ? 1 + rank_of_header(table->sheet, table->header)
-                                            : 1;
-}
-
-/* The sheet without the tables of other grades, and without a table of sections beside that of the
- * lessons. NULL if nothing is left. */
-static const struct sheet *plan_within(const struct sheet *sheet, const struct found_tables *found,
-    unsigned grade, struct notes *notes)
-{
-    bool *keeps = arena_alloc(notes->arena, sheet->row_count + 1);
-    unsigned best = grade != 0 ? 0 : 1;
-    bool is_whole = true;
-    for (size_t i = 0; i < found->count; i++) {
-        const unsigned rank = rank_of_table(&found->at[i], grade);
-        best = rank > best ? rank : best;
-    }
-    for (size_t i = 0; i < found->count && keeps != NULL && best > 0; i++) {
-        const struct found_table *table = &found->at[i];
-        const bool is_kept = rank_of_table(table, grade) == best;
-        for (size_t row = table->begin; row < table->end; row++) {
-            keeps[row] = is_kept && table->kinds[row] == TABLE_DATA;
-        }
-        for (size_t row = table->header; row < table->header_end && is_kept; row++) {
-            keeps[row] = true;
-        }
-        if (!is_kept) {
-            notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, table->begin, SHEET_WHOLE), "%s",
-                rank_of_table(table, grade) == 0
-                    ? NOTES_IN(notes, "the table is of another grade", "таблица другого класса")
-                    : NOTES_IN(notes, "the table has no lessons", "в этой таблице не уроки"));
-        }
-        is_whole = is_whole && is_kept;
-    }
-    return best == 0 ? NULL : is_whole ? sheet : finder_part(sheet, keeps, 0, sheet->width, notes);
-}
-
-static bool is_wanted(
-    const struct workbook *book, size_t number, const struct table_choices *choices)
-{
-    const struct sheet *sheet = &book->sheets[number];
-    for (size_t i = 0; choices != NULL && i < choices->count; i++) {
-        const struct table_choice *choice = &choices->at[i];
-        if (choice->row == 0 && choice->column == 0 && choice->key[0] != '\0') {
-            return choice->sheet == sheet;
-        }
-    }
-    return table_chosen(choices, sheet, SHEET_WHOLE, SHEET_WHOLE) == NULL && !sheet->is_hidden &&
-        sheet->row_count > 0;
-}
-
-/* Says what is wrong with the grade. Returns the one whose tables are read, or 0 for any. */
-static unsigned check_grade(const struct topics_list *list, unsigned grade, struct notes *notes)
-{
-    const bool has_several = (list->grades & (list->grades - 1)) != 0;
-    const bool has_grade = grade <= CLASS_GRADE_MAX && (list->grades >> grade & 1) != 0;
-    if (has_several && !has_grade) {
-        notes_add(notes, NOTE_FAULT, (struct place){0}, "%s",
-            NOTES_IN(notes, "the file has the plans of several other grades: choose one",
-                "в файле планы нескольких других классов: выберите один"));
-    } else if (list->grades != 0 && grade != 0 && !has_grade) {
-        notes_add(notes, NOTE_WARNING, (struct place){0},
-            NOTES_IN(notes, "the heading names grade %d, and this page is of grade %u",
-                "в заголовке стоит %d класс, а это страница %u класса"),
-            __builtin_ctz(list->grades), grade);
-    }
-    return has_several && has_grade ? grade : 0;
-}
-
-/* A workbook often has the sections in one sheet, and the lessons in a longer one. */
-static const struct sheet *best_plan(const struct workbook *book,
-    const struct table_choices *choices, const struct reader *model, unsigned grade)
-{
-    struct notes *notes = model->notes;
-    struct found_tables *found = arena_alloc(notes->arena, (book->count + 1) * sizeof *found);
-    size_t best = book->count;
-    size_t most = 0;
-    for (size_t i = 0; found != NULL && i < book->count; i++) {
-        found[i] = is_wanted(book, i, choices) ? find_tables(&book->sheets[i], notes) : found[i];
-        for (size_t k = 0; k < found[i].count; k++) {
-            model->list->grades |= 1U << found[i].at[k].above.class_title.grade & ~1U;
-        }
-    }
-    grade = check_grade(model->list, grade, notes);
-    for (size_t i = 0; found != NULL && i < book->count; i++) {
-        struct notes trial;
-        struct topics_list list = {0};
-        struct reader reader = {
-            .list = &list, .table = &list.table, .notes = &trial, .dates = model->dates};
-        notes_init(&trial, notes->arena, notes->language);
-        const struct sheet *plan = is_wanted(book, i, choices)
-            ? plan_within(&book->sheets[i], &found[i], grade, &trial)
-            : NULL;
-        if (plan != NULL) {
-            read_sheet(&reader, plan, choices);
-        }
-        if (plan != NULL && (best == book->count || list.count > most)) {
-            best = i;
-            most = list.count;
-        }
-    }
-    return best < book->count ? plan_within(&book->sheets[best], &found[best], grade, notes) : NULL;
-}
-
-void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
-    unsigned grade, const struct table_choices *choices, struct notes *notes)
-{
-    *list = (struct topics_list){0};
-    struct reader reader = {.list = list,
-        .table = &list->table,
-        .notes = notes,
-        .dates = {.near = year_begins, .year_begins = year_begins}};
-    const struct sheet *sheet = best_plan(book, choices, &reader, grade);
-    for (size_t i = 0; i < book->count; i++) {
-        if ((sheet == NULL || &book->sheets[i] != sheet_whole(sheet)) &&
-            book->sheets[i].row_count > 0) {
-            notes_add(notes, NOTE_NOT_READ, sheet_place(&book->sheets[i], SHEET_WHOLE, SHEET_WHOLE),
-                "%s",
-                NOTES_IN(notes, "a plan is read from one sheet", "план читается с одного листа"));
-        }
-    }
-    if (sheet != NULL) {
-        read_sheet(&reader, sheet, choices);
-    }
-    if (list->table.sheet != NULL) {
-        table_report(&list->table, notes);
-    }
-    const struct place whole = {0};
-    if (list->count == 0) {
-        notes_add(notes, NOTE_FAULT, whole, "%s",
-            NOTES_IN(notes, "no topic was found: the table needs a column of topics",
-                "не нашли ни одной темы: в таблице нужен столбец «Тема урока»"));
-    } else if (list->count > TOPICS_MAX) {
-        notes_add(notes, NOTE_FAULT, whole,
-            NOTES_IN(notes, "a plan has at most %d topics", "в плане может быть не больше %d тем"),
-            TOPICS_MAX);
-    } else if (list->stated_hours != 0 && list->stated_hours != list->hours) {
-        notes_add(notes, NOTE_WARNING, whole,
-            NOTES_IN(notes, "the topics have %u hours, but the row of totals says %u",
-                "сумма часов по темам – %u, а в строке итога – %u"),
-            list->hours, list->stated_hours);
+        read_rows(&reader);
     }
 }

@@ -36,4 +36,12 @@ int topics_open(struct workbook *book, const char *file, struct bytes content, s
 void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
     unsigned grade, const struct table_choices *choices, struct notes *notes);
 
+/* ---- for topics_file.c ---- */
+
+extern const struct table_form topics_form;
+/* Whether the text is a usual heading of the column of topics. */
+bool topics_are_named(const char *heading);
+void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint32_t year_begins,
+    const struct table_choices *choices, struct notes *notes);
+
 #endif
