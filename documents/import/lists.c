@@ -226,7 +226,7 @@ static void plan_school(struct lists *l)
     pages_plan(l);
     posts_plan(l);
     members_plan(l);
-    timetable_plan_roster(l);
+    roster_plan_timetable(l);
     persons_sum_up(l);
     marks_plan(l);
 }

@@ -24,6 +24,7 @@ void persons_plan(struct lists *l);
 void pages_plan(struct lists *l);
 void posts_plan(struct lists *l);
 void members_plan(struct lists *l);
+void roster_plan_timetable(struct lists *l);
 void persons_sum_up(struct lists *l);
 /* With lists_options.founds, after all of them: the school and its head. */
 void school_found(struct lists *l);

@@ -290,7 +290,7 @@ static bool is_line_below(const struct header *header, const struct table_kind *
     return is_named_line(header, kind, row) ||
         (!header->has_key && c.filled > 1 && c.key == SHEET_WHOLE && c.opening != HEADING_PLAIN &&
             ((c.named > 0 && c.named + c.plain == c.filled) ||
-                (c.axis >= 2 && c.named + c.values == c.filled) ||
+                (c.axis >= 2 && c.named + c.axis == c.filled) ||
                 (c.named >= 2 && c.plain + c.values == 0)));
 }
 

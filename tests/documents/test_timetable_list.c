@@ -330,6 +330,9 @@ static void test_grids_as_schools_draw_them(void **state)
         {"Учитель;Предмет;Пн;;Вт\n;;1;2;1\nЦой И. Л.;ИЗО;5А;5Б;\n;Труд;;6А;6Б\n",
             "5А 1.1.0|ИЗО|Цой И. Л.||\n5Б 1.2.0|ИЗО|Цой И. Л.||\n6А 1.2.0|Труд|Цой И. Л.||\n"
             "6Б 2.1.0|Труд|Цой И. Л.||\n"},
+        {";5А;;5Б\nУрок;Пн;Вт;Пн;Вт\n1;Химия;;;ИЗО\n", "5А 1.1.0|Химия|||\n5Б 2.1.0|ИЗО|||\n"},
+        {"Класс;День;Урок;Предмет\n5А;Пн;1;Химия\nПредмет;Класс;День;Урок\nИЗО;5Б;Вт;2\n",
+            "5А 1.1.0|Химия|||\n5Б 2.2.0|ИЗО|||\n"},
         {"Цой И. Л., химия\n№;Пн;Вт\n1;5А;5Б\n",
             "5А 1.1.0|химия|Цой И. Л.||\n5Б 2.1.0|химия|Цой И. Л.||\n"},
         {"Цой И. Л.\n№;Пн;Вт\n1;5А-Химия;\n", "5А 1.1.0|Химия|Цой И. Л.||\n"},
@@ -542,6 +545,30 @@ static void test_a_sheet_of_bells(void **state)
         read_file("День;Урок;Звонки;5А\nПн;1;8:00-8:40;Хор\n;2;9:00-9:40;\n"), "5А 1.1.0|Хор|||\n");
 }
 
+static void test_bells_keep_their_shift_and_number_in_any_layout(void **state)
+{
+    (void)state;
+    for (unsigned round = 1; round <= SEEDS; round++) {
+        unsigned seed = round;
+        const unsigned count = 2 + (unsigned)rand_r(&seed) % 5;
+        const bool is_beside = rand_r(&seed) % 2 == 0;
+        const char *gap = rand_r(&seed) % 2 == 0 ? ";" : " – ";
+        const char *word = rand_r(&seed) % 2 == 0 ? " урок" : "";
+        const char *rest = rand_r(&seed) % 2 == 0 ? ";10" : "";
+        const char *text = "Расписание звонков;\n";
+        const char *wanted[2] = {"", ""};
+        for (unsigned i = 0; i < 2 * count; i++) {
+            const unsigned shift = is_beside ? i % 2 : i / count;
+            const unsigned slot = 1 + (is_beside ? i / 2 : i % count);
+            const unsigned hour = 7 + 6 * shift + slot;
+            ADD(text, "%u%s;%u.00%s%u.40%s%s", slot, word, hour, gap, hour, rest,
+                is_beside && shift == 0 ? ";" : "\n");
+            ADD(wanted[shift], "%u.0.%u=%u ", shift + 1, slot, hour * 60);
+        }
+        assert_string_equal(read_bells(text), ADD(wanted[0], "%s", wanted[1]));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -552,6 +579,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_what_only_the_cells_tell),
         TEST_WITH_FIXTURE(test_bells_and_what_is_doubtful),
         TEST_WITH_FIXTURE(test_a_sheet_of_bells),
+        TEST_WITH_FIXTURE(test_bells_keep_their_shift_and_number_in_any_layout),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),
         TEST_WITH_FIXTURE(test_a_list_of_pupils_is_no_timetable),
         TEST_WITH_FIXTURE(test_asc_of_2012),

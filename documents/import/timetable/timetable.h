@@ -5,7 +5,7 @@
 #ifndef DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
 #define DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
 
-#include "documents/import/model/plan.h"
+#include "documents/import/model/model.h"
 #include "documents/tables/lessons/timetable_list.h"
 
 /* Whether the files that were read are a timetable, by the answer "kind" or else by their
@@ -15,8 +15,6 @@ bool timetable_fits(struct lists *l);
 void timetable_warn_of_load(struct lists *l, const struct sheet *sheet);
 /* Reads the lessons, compares them with the journal, and plans the events. */
 void timetable_plan(struct lists *l);
-/* The same for the table `timetable` of a roster, after its pages and their teachers. */
-void timetable_plan_roster(struct lists *l);
 
 /* A lesson that takes a teacher, a room or a class. */
 struct timetable_booking {
@@ -31,7 +29,7 @@ struct timetable_booking {
 const struct timetable_booking *timetable_find_clash(
     const struct lookup_item *booked, const struct timetable_booking *wanted);
 
-/* ---- for the files timetable_*.c ---- */
+/* ---- for the files timetable_*.c and ../roster_timetable.c ---- */
 
 struct timetable_class {
     uint64_t id; /* 0: its lessons are left out. */
@@ -104,6 +102,9 @@ struct timetable_load {
     const Zhurnal__V1__SchoolYearOpened *year;
     uint32_t day; /* From which it holds. */
     bool had_classes, had_subjects, has_second_shift;
+    /* NULL, or finds the time of a lesson where classes may have bells of their own. */
+    const Zhurnal__V1__Bell *(*bell_of)(
+        const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
     size_t unknown_subjects;
     uint32_t odd_weekdays, odd_slots; /* Bits: a warning has named them. */
     struct timetable_subject *subjects;

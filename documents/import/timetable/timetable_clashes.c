@@ -1,6 +1,5 @@
 /* Warns of a teacher, a room or a class that a timetable has in two places at once. The journal
  * takes it all the same: two classes may share a lesson, or the gym. */
-#include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
 
 #include <inttypes.h>
@@ -12,6 +11,7 @@ enum { COMPARED_MAX = 256 };
 
 struct bookings {
     struct lists *l;
+    const struct timetable_load *load;
     bool has_shifts; /* A shift has bells of its own, so its first lesson is at another time. */
     struct lookup lookup;
 };
@@ -91,9 +91,9 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
     const struct timetable_booking wanted = {.page = page,
         .place = page->listed != NULL ? &page->place : NULL,
         .hour = hour,
-        .bell = page->of_roster != NULL
-            ? bells_in_file(bookings->l, page->of_roster->homeroom, hour->weekday, hour->slot)
-            : NULL};
+        .bell = page->of_roster != NULL ? bookings->load->bell_of(bookings->l,
+                                              page->of_roster->homeroom, hour->weekday, hour->slot)
+                                        : NULL};
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct timetable_teacher *teacher = page->teachers.at[i];
         book(bookings, OF_TEACHER, teacher->id != 0 ? teacher->id : (uintptr_t)teacher,
@@ -109,7 +109,7 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
 
 void timetable_warn_of_clashes(struct timetable_load *load)
 {
-    struct bookings bookings = {.l = load->l, .has_shifts = load->has_second_shift};
+    struct bookings bookings = {.l = load->l, .load = load, .has_shifts = load->has_second_shift};
     const struct holdings *holdings = load->l->holdings;
     for (size_t i = 0; i < holdings->fact_count; i++) {
         const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);

@@ -109,10 +109,10 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
     }
 }
 
-void timetable_plan_roster(struct lists *l)
+void roster_plan_timetable(struct lists *l)
 {
     const struct roster_rows *rows = &l->roster->tables[ROSTER_TIMETABLE];
-    struct timetable_load load = {.l = l};
+    struct timetable_load load = {.l = l, .bell_of = bells_in_file};
     bool has_begun = false;
     for (size_t i = 0; i < rows->count; i++) {
         if (!rows->at[i]->is_left_out) {
