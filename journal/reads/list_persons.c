@@ -4,6 +4,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/protection/access_notes.h"
 #include "journal/reads/protection/card_answers.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/pages.h"
@@ -232,7 +233,7 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     out->person = read_names(&reading->source, id);
     bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
         read_grants(reading, out->person, reading->access.today) &&
-        quote_person(reading, id, &facts) &&
+        quote_person(reading, id, &facts) && access_notes_add(reading, out) &&
         (!reading_may_read_private(reading, id) || quote_class_teacher(reading, id, &facts));
     out->facts = facts.at;
     out->n_facts = facts.n_at;

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
+#include "journal/reads/protection/unusual_acts.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/results.h"
@@ -277,6 +278,53 @@ static void on_is_extended(sqlite3_context *context, int count, sqlite3_value **
     sqlite3_result_int(context, extensions_cover(source_of(context), &event));
 }
 
+/* ---- the register of access ---- */
+
+static void on_name_at(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const uint64_t person = (uint64_t)sqlite3_value_int64(values[0]);
+    const uint64_t index = (uint64_t)sqlite3_value_int64(values[1]);
+    (void)count;
+    if (person != 0) {
+        give(context, unusual_acts_name_at(source_of(context), person, index));
+    }
+}
+
+struct wanted_act {
+    uint32_t event;
+    Zhurnal__V1__UnusualAct act;
+};
+
+static void take_wanted_act(void *arg, const struct unusual_act *found)
+{
+    struct wanted_act *wanted = arg;
+    wanted->act = found->event == wanted->event ? found->act : wanted->act;
+}
+
+/* September has thousands of codes and links, so each call has an arena of its own. */
+static void on_unusual_act(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct source *of_query = source_of(context);
+    const uint64_t id = (uint64_t)sqlite3_value_int64(values[0]);
+    struct wanted_act wanted = {.event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1))};
+    struct arena arena;
+    struct source source;
+    (void)count;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&source, of_query->reader, of_query->facts.school, 0, &arena);
+    const struct unusual_search search = {.source = &source,
+        .index = id >> SCHEMA_EVENT_BITS,
+        .each = take_wanted_act,
+        .arg = &wanted};
+    unusual_acts_find(&search, (uint64_t)sqlite3_value_int64(values[1]));
+    if (arena.status != STATUS_OK) {
+        sqlite3_result_error_nomem(context);
+    } else if (wanted.act != 0) {
+        give(context, schema_enum_name(&zhurnal__v1__unusual_act__descriptor, (int)wanted.act));
+    }
+    arena_reset(&arena);
+}
+
 /* ---- means ---- */
 
 static void on_mean(sqlite3_context *context, int count, sqlite3_value **values)
@@ -333,7 +381,8 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
-        {"mean", 3, on_mean}, {"mark_of_mean", 1, on_mark_of_mean}};
+        {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
+        {"mark_of_mean", 1, on_mark_of_mean}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

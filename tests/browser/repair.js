@@ -171,6 +171,30 @@ const TODAY = 20261116,
 			}
 		],
 		[
+			'the head counts a new name of a marked pupil, and the family cannot miss it',
+			async () => {
+				const guardian = (await ask(teacher, 'GetControl', {page})).body.pages[0].page.teachers[0].person,
+					pupil = (await personOf(CHILD)).person;
+				await record(secretary, 'SECRETARY', {guardianLinked: {guardian, pupil, guardianKind: 'GUARDIAN_KIND_PARENT'}});
+				await record(secretary, 'SECRETARY', {personUpdated: {person: pupil, surnamePart: 1}}, [
+					{subject: pupil, basis: 'BASIS_LAW', text: '<b>Ершова'}
+				]);
+				await go(teacher, 'home');
+				await teacher.reload();
+				await teacher.waitForSelector('.access-notes li:has-text("→ <b>Ершова")');
+				await teacher.click('.access-notes summary');
+				await look(teacher, 'notes');
+				await go(teacher, 'week');
+				assert.equal(await teacher.locator('.access-notes').count(), 0);
+				await go(head, 'control');
+				await head.waitForSelector('.unusual-access li:has-text("новое имя у ученика с отметками")');
+				await look(head, 'unusual');
+				await head.click('.unusual-access a');
+				await head.waitForSelector('tbody tr >> nth=0 >> text=→ <b>Ершова');
+				await look(head, 'register');
+			}
+		],
+		[
 			'the head renames a class, but not into one that exists',
 			async () => {
 				await go(secretary, 'people');

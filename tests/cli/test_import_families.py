@@ -6,7 +6,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node  # noqa: E402
+from alone import Count, Node, append  # noqa: E402
 from lists import BASE, School, today  # noqa: E402
 
 HEADER = "ФИО;Класс;Мать;Отец;Телефон\n"
@@ -79,6 +79,40 @@ def a_later_child(count, node):
         count.expect("who has lost a diary is not proposed for another", FATHER in adults(result), result)
 
 
+def leave_to_acting_head(school):
+    request = school.node.request(0, 0)
+    request.draft.school = school.number
+    request.draft.ClearField("actor")
+    request.draft.events.add(
+        day=today(), role_revoked={"person": school.person("Орлова"), "role": "ROLE_HEAD", "last_day": 20250930})
+    request.draft.events.add(
+        day=today(),
+        acting_head_appointed={"person": school.person("Нечаева"), "from_day": 20251001, "to_day": 20991231})
+    with school.node.channel("founder") as channel:
+        append(channel, request)
+
+
+def under_the_protection(count, node):
+    def renamed(surname, other, child):
+        users = BASE["users"].replace("Громов,Фёдор", f"{surname},Фёдор").replace("Ершова", other)
+        return {**BASE, "users": users.replace(f"{child},\n", f"{child},office\n")}
+
+    school = School(node, BASE)
+    school.give_mark("Громов")
+    school.as_head({"day": today(), "card_issued": {"person": school.person("Орлова"), "nonce": 1}},
+                   {"day": today(), "protection_set": {"on": True}})
+    result = school.load(renamed("Громовой", "Ершова", "2013-12-25"))
+    count.expect("the head records a marked pupil's name and the secretary's child", result.recorded == 2, result)
+    leave_to_acting_head(school)
+    result = school.undo("--dry-run")
+    count.expect("  nobody else takes them back",
+                 result.json.get("events") == 0 and result.has("deputy", "under the protection"), result)
+    result = school.load(renamed("Громовых", "Ершовская", "2014-11-02"))
+    count.expect("  or records such, but the rest of the list goes in",
+                 result.json.get("recorded") == 1 and result.has("deputy", "Громовых", "only the head renames") and
+                 result.has("deputy", "Зуева", "only the head links"), result)
+
+
 def generated(seed, size):
     """Rows, and for each pupil the true parents. A fifth have an elder sibling, and names are few enough to repeat."""
     rng = random.Random(seed)
@@ -126,7 +160,7 @@ def a_whole_school(count, node):
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in three_children, telephones, a_later_child, a_whole_school:
+        for check in three_children, telephones, a_later_child, under_the_protection, a_whole_school:
             check(count, node)
     return count.end()
 

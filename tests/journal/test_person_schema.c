@@ -48,7 +48,7 @@ static bool is_person(const ProtobufCFieldDescriptor *field)
 {
     static const char things[] = " school year period class_id class_ids from_class to_class group "
                                  "subject page pages held_page lesson due_lesson work remark node "
-                                 "session deliverer division carrier ";
+                                 "session browser nonce deliverer division carrier ";
     char word[NAME_SIZE];
     snprintf(word, sizeof word, " %s ", field->name);
     return field->type == PROTOBUF_C_TYPE_FIXED64 && strstr(things, word) == NULL;

@@ -39,7 +39,7 @@ static void every_file_is_a_report_that_runs(void **state)
         (void)report_run(f, &call);
         count++;
     }
-    assert_int_equal(count, 25);
+    assert_int_equal(count, 26);
 }
 
 /* ---- rights ---- */

@@ -33,9 +33,6 @@ static bool find_numbering(struct source *source, const struct fact *issued, str
     const struct epochs_recovery *list = epochs_list(
         source->reader->views, source->reader->journal->state, 0, source->arena, &count);
     *out = (struct numbering){.draws = cards_draws(&source->facts, issued)};
-    while (out->draws.count > 0 && !source_holds(source, &out->draws.at[out->draws.count - 1])) {
-        out->draws.count--;
-    }
     for (size_t i = 0; list != NULL && i < count; i++) {
         if (list[i].index > issued->index && list[i].index <= source_index(source)) {
             out->skipped += CARDS_SKIPPED;

@@ -8,7 +8,7 @@ import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
-const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false};
+const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false, notes: undefined};
 // role: the one that the present screen acts in.
 export const me = {...NOBODY, role: ''};
 /**
@@ -101,7 +101,7 @@ export async function refresh(person = me.person) {
 	// A new teacher prepares her pages before the year begins.
 	const days = [today(), school.years.find(y => y.firstDay > today())?.firstDay],
 		roles = [...new Set(grants.filter(g => days.some(day => holds(g, day))).map(g => g.role))];
-	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles, lacksRoles: !(access.grants || []).every(isGiven)});
+	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles, lacksRoles: !(access.grants || []).every(isGiven), notes: self.accessNotes});
 }
 export function end() {
 	Object.assign(me, NOBODY);

@@ -8,6 +8,7 @@ import {line, press} from '../lib/form.js';
 import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
 import away, {schoolDay, span} from './away.js';
+import unusualAccess from '../access/count.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
 import outageOffer from '../desk/outage.js';
@@ -61,7 +62,7 @@ export default async function control(root) {
 		reminder,
 		outageOffer(later),
 		retakesOf('forHead'),
-		twoColumns([pupils, list], [uncovered, unanswered(), gaps, closingSections(), h('section', deciding, decisions)])
+		twoColumns([pupils, list], [uncovered, unanswered(), unusualAccess(), gaps, closingSections(), h('section', deciding, decisions)])
 	);
 
 	async function load() {

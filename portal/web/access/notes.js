@@ -1,0 +1,47 @@
+// What was unusual about the person or her children in the last 30 days. It cannot be dismissed: whoever has taken the account
+// would do so first.
+import {when} from '../lib/dates.js';
+import {me} from '../lib/me.js';
+import {h} from '../lib/ui.js';
+
+/** @typedef {{act: string, recordedAtMs: string, person: string, personName?: string, otherName?: string, authorName?: string}} Note */
+
+/** @type {(note: Note, own: string, other: string) => string} */
+const whose = (note, own, other) => (note.person === me.person ? own : `${note.personName}: ${other}`);
+/** @param {Note} note */
+const linked = note => `${note.personName}: родителем записан(а) ${note.otherName}`;
+/** @param {Note} note */
+const merged = note => `Личная карточка «${note.otherName}» объединена с карточкой «${note.personName}»`;
+/** @type {Record<string, (note: Note) => string>} */
+const SENTENCES = {
+	PASSWORD_REPLACED: note => whose(note, 'Ваш пароль заменён кодом входа', 'пароль заменён кодом входа'),
+	PARENT_ADDED: linked,
+	OWN_LINK: linked,
+	LINK_VOIDED: note => `${note.personName}: отменена запись о родителе, ${note.otherName}`,
+	PUPIL_RENAMED: note => `Имя ученика изменено: ${note.otherName} → ${note.personName}`,
+	OWN_MERGE: merged,
+	RECORDS_MERGED: merged,
+	CARD_REPLACED: note => whose(note, 'Ваша карточка с кодами заменена новой', 'карточка с кодами заменена новой'),
+	ENTRIES_DISOWNED: note => whose(note, 'От вашего имени сказано «Это не я»', 'сказано «Это не я»')
+};
+
+/** @param {Note} note */
+function line(note) {
+	const act = note.act.replace('UNUSUAL_ACT_', ''),
+		// The administrator's code is recorded in its holder's name.
+		author = act === 'PASSWORD_REPLACED' && note.authorName === note.personName ? 'администратор журнала' : note.authorName;
+	return h('li', SENTENCES[act]?.(note) || 'Изменён доступ', '. ', h('small', `${when(+note.recordedAtMs)}, ${author}`));
+}
+
+const box = h('aside.old.access-notes', {'aria-label': 'Изменения доступа'});
+addEventListener('hashchange', () => box.remove());
+
+/** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Note[]} notes the newest first */
+export default function drawNotes(main, [newest, ...older]) {
+	box.replaceChildren(
+		h('ul', line(newest)),
+		older.length ? h('details', h('summary', `Ещё ${older.length} за 30 дней`), h('ul', older.map(line))) : '',
+		h('small', 'Если вы об этом не знали, скажите директору.')
+	);
+	main.before(box);
+}
