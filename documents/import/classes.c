@@ -152,8 +152,7 @@ static void leave_out_homeroom_courses(struct lists *l)
 void subjects_plan(struct lists *l)
 {
     const struct roster_rows *rows = &l->roster->tables[ROSTER_COURSES];
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SUBJECT_DEFINED), 0, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const char *name = held_event(at->thing)->subject_defined->name;
         if (held_is_in_force(at->thing)) {
             lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0),
@@ -379,8 +378,7 @@ void classes_plan(struct lists *l)
 {
     static const char *const types[] = {"homeroom|класс", "scheduled|страница|группа", NULL};
     const struct roster_rows *rows = &l->roster->tables[ROSTER_CLASSES];
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
         if (held_is_in_force(at->thing)) {
             lookup_add(l, &l->school->lookup,

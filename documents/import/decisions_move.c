@@ -84,8 +84,7 @@ static void void_beyond(
     const held_fact **facts = NULL;
     size_t count = 0;
     size_t room = 0;
-    for (const struct lookup_item *at = holdings_all(l, kind, row->pupil, 0); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_all(l, kind, row->pupil, 0)) {
         if (is_beyond(d, way, at->thing)) {
             facts = job_grow(l, facts, count, sizeof *facts, &room);
             facts[count++] = at->thing;

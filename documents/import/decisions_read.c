@@ -62,7 +62,7 @@ static void find_years(struct decisions *d)
     struct lists *l = d->l;
     const char *wanted = job_answer(l, "year");
     const struct lookup_item *years = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
-    for (const struct lookup_item *at = years; at != NULL; at = at->next) {
+    LOOKUP_EACH (at, years) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
         const bool fits = wanted == NULL
             ? holdings_day_after(e->first_day, HALF_YEAR_DAYS) <= l->today
@@ -120,8 +120,7 @@ static void list_names(struct decisions *d)
 static void list_classes(struct decisions *d)
 {
     struct lists *l = d->l;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
         if (!held_is_in_force(at->thing)) {
             continue;

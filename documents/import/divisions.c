@@ -32,8 +32,7 @@ static void learn_members(struct lists *l)
         return;
     }
     lookup_add(l, lookup, LOOKUP_KEY(MODEL_GROUP_HAS, 0, 0), l);
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GROUP_JOINED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, GROUP_JOINED, 0, 0) {
         const struct lookup_key key = holdings_key(l, held_event(at->thing));
         const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), key.b, 0);
         if (formed != NULL && held_event(formed)->group_formed->n_class_ids == 0) {
@@ -44,12 +43,6 @@ static void learn_members(struct lists *l)
             }
         }
     }
-}
-
-static const char *subject_name(const struct lists *l, uint64_t subject)
-{
-    const held_fact *defined = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
-    return defined != NULL ? held_event(defined)->subject_defined->name : "";
 }
 
 static struct division *add_division(
@@ -88,7 +81,7 @@ static void learn_group(
     const uint64_t subject = pages != NULL ? held_event(pages->thing)->page_opened->subject : 0;
     struct division *division = group->division != 0
         ? add_division(l, first, group->division, group->division_name)
-        : subject != 0 ? add_division(l, first, subject, subject_name(l, subject))
+        : subject != 0 ? add_division(l, first, subject, holdings_subject_name(l, subject))
                        : add_division(l, first, group->group, group->name);
     divisions_add_group(l, division,
         (struct study_group){
@@ -96,8 +89,9 @@ static void learn_group(
     for (; pages != NULL; pages = pages->next) {
         const uint64_t taught = held_event(pages->thing)->page_opened->subject;
         lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_DIVISIONS, class, taught), division);
-        if (strstr(division->words, subject_name(l, taught)) == NULL) {
-            division->words = job_format(l, "%s %s", division->words, subject_name(l, taught));
+        if (strstr(division->words, holdings_subject_name(l, taught)) == NULL) {
+            division->words =
+                job_format(l, "%s %s", division->words, holdings_subject_name(l, taught));
         }
     }
 }
@@ -111,16 +105,14 @@ struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
         return known->thing;
     }
     learn_members(l);
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GROUP_FORMED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, GROUP_FORMED, 0, 0) {
         const Zhurnal__V1__GroupFormed *group = held_event(at->thing)->group_formed;
         if (held_is_in_force(at->thing) && group->year == year &&
             is_for_class(l, group, class_id)) {
             learn_group(l, &first, group, class_id);
         }
     }
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SUBJECT_DEFINED), 0, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const Zhurnal__V1__SubjectDefined *e = held_event(at->thing)->subject_defined;
         if (held_is_in_force(at->thing) &&
             lookup_first(lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, e->subject)) == NULL) {
@@ -237,10 +229,9 @@ unsigned divisions_number(const char *text)
 static bool names_lessons(struct lists *l, const struct study_group *group, const char *text)
 {
     const uint32_t all = words_in(text, NULL);
-    for (const struct lookup_item *at = holdings_pages_of(l, group->id, 0); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_pages_of(l, group->id, 0)) {
         const Zhurnal__V1__PageOpened *page = held_event(at->thing)->page_opened;
-        bool is_named = words_in(text, subject_name(l, page->subject)) == all;
+        bool is_named = words_in(text, holdings_subject_name(l, page->subject)) == all;
         for (const struct lookup_item *post =
                  holdings_all(l, EVENT_KIND(TEACHING_ASSIGNED), page->page, 0);
              post != NULL && !is_named; post = post->next) {

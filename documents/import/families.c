@@ -35,11 +35,9 @@ static struct candidates linked_to(
     const struct lists *l, uint64_t child, const struct likeness *parent, bool is_near)
 {
     struct candidates found = {0};
-    for (const struct lookup_item *link = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), child, 0);
-         link != NULL; link = link->next) {
+    HOLDINGS_EACH (link, l, GUARDIAN_LINKED, child, 0) {
         const uint64_t id = holdings_key(l, held_event(link->thing)).b;
-        FOR_EACH(at, l, BY_ID, id, 0)
-        {
+        FOR_EACH (at, l, BY_ID, id, 0) {
             const struct known *known = at.item->thing;
             if (is_near
                     ? likeness_near_name(parent, &known->likeness) && match_claimant(l, id) == NULL
@@ -151,7 +149,7 @@ static void list_family(struct lists *l, struct family *family)
 static void list_held_families(struct lists *l)
 {
     const struct lookup_item *links = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), 0, 0);
-    for (const struct lookup_item *at = links; at != NULL; at = at->next) {
+    LOOKUP_EACH (at, links) {
         const uint64_t id = guardians_reader_by(l, at->thing);
         const struct known *known = lookup_first(&l->school->names, LOOKUP_KEY(BY_ID, id, 0));
         if (known != NULL) {
@@ -159,7 +157,7 @@ static void list_held_families(struct lists *l)
                 (struct parent){&known->likeness, NULL, id});
         }
     }
-    for (const struct lookup_item *at = links; at != NULL; at = at->next) {
+    LOOKUP_EACH (at, links) {
         struct family *family = family_of(l, NULL, holdings_key(l, held_event(at->thing)).a);
         if (family != NULL) {
             list_family(l, family);
@@ -197,8 +195,7 @@ static bool share_phone(const struct lists *l, const struct family *a, const str
     for (size_t i = 0; i < LISTED_PHONES_MAX; i++) {
         size_t children = 0;
         bool is_shared = false;
-        FOR_EACH(at, l, PHONES, a->row->listed->phones[i], 0)
-        {
+        FOR_EACH (at, l, PHONES, a->row->listed->phones[i], 0) {
             children++;
             is_shared = is_shared || at.item->thing == b;
         }
@@ -255,8 +252,7 @@ static struct agreement find_sibling(const struct lists *l, const struct family 
 {
     struct agreement best = {0};
     for (size_t i = 0; i < family->count; i++) {
-        FOR_EACH(at, l, FAMILIES, likeness_key(family->parents[i].likeness), 0)
-        {
+        FOR_EACH (at, l, FAMILIES, likeness_key(family->parents[i].likeness), 0) {
             const struct agreement found = compare(l, family, at.item->thing);
             if (found.open == 0 || (found.count < 2 && !found.by_phone) ||
                 (best.by_phone && !found.by_phone)) {
@@ -368,8 +364,7 @@ static bool contradict(struct lists *l, const struct family *a, const struct fam
 static struct candidates held_namesakes(const struct lists *l, const struct list_person *parent)
 {
     struct candidates found = {0};
-    FOR_EACH(at, l, BY_NAME, likeness_key(&parent->likeness), 0)
-    {
+    FOR_EACH (at, l, BY_NAME, likeness_key(&parent->likeness), 0) {
         const struct known *known = at.item->thing;
         if (likeness_same_name(&parent->likeness, &known->likeness) &&
             holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), known->id, 0) == NULL &&
@@ -398,8 +393,7 @@ static void offer_namesakes(
             !contradict(l, family, family_of(l, NULL, holdings_child_of(l, held.at[0]->id)))
         ? "journal"
         : NULL;
-    FOR_EACH(at, l, ADULTS_BY_NAME, likeness_key(&parent->likeness), 0)
-    {
+    FOR_EACH (at, l, ADULTS_BY_NAME, likeness_key(&parent->likeness), 0) {
         struct list_person *other = at.item->thing;
         if (count == NAMESAKES_MAX || !likeness_same_name(&parent->likeness, &other->likeness)) {
             continue;

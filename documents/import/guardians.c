@@ -11,9 +11,7 @@
 static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
     const Zhurnal__V1__Event *last = NULL;
-    for (const struct lookup_item *at =
-             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, guardian);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, GUARDIAN_LINKED, pupil, guardian) {
         if (held_is_in_force(at->thing) &&
             (last == NULL || held_event(at->thing)->day >= last->day)) {
             last = held_event(at->thing);
@@ -139,8 +137,7 @@ static uint32_t first_day(const struct lists *l)
 static bool is_in_file(const struct lists *l, const struct list_person *pupil, uint64_t guardian)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const struct list_person *named = ((const struct list_link *)at->thing)->guardian;
         if (named->id == guardian && !named->is_disabled) {
             return true;
@@ -184,8 +181,7 @@ static void offer_to_end(
 /* Whoever strikes a parent off the list must learn that he still reads the diary. */
 static void note_others(struct lists *l, struct list_person *pupil)
 {
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, GUARDIAN_LINKED, pupil->id, 0) {
         const uint64_t id = guardians_reader_by(l, at->thing);
         if (id != 0 && !is_in_file(l, pupil, id)) {
             offer_to_end(l, pupil, id, held_event(at->thing)->day);
@@ -218,8 +214,7 @@ const char *guardians_of_missing(struct lists *l, uint64_t pupil)
 void guardians_plan(struct lists *l, struct list_person *pupil)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const struct list_link *link = at->thing;
         struct list_person *guardian = link->guardian;
         if (!persons_counts(guardian) || guardian->is_disabled) {

@@ -63,8 +63,7 @@ static bool is_exact(const struct likeness *a, const struct likeness *b)
 
 bool match_is_known(const struct lists *l, const struct list_person *person)
 {
-    FOR_EACH(at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born)
-    {
+    FOR_EACH (at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born) {
         if (is_exact(&person->likeness, &((const struct known *)at.item->thing)->likeness)) {
             return true;
         }
@@ -213,8 +212,7 @@ static void ask_twice(
 static size_t count_exact(const struct lists *l, const struct list_person *person)
 {
     struct candidates found = {0};
-    FOR_EACH(at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born)
-    {
+    FOR_EACH (at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born) {
         match_add_candidate(&found, at.item->thing);
     }
     return found.count;
@@ -248,8 +246,7 @@ static void find_double(struct lists *l, struct list_person *person)
         return;
     }
     const uint64_t beside = person->born != 0 ? person->born : (uintptr_t)person->homeroom;
-    FOR_EACH(at, l, ROWS_BY_NAME, likeness_key(&person->likeness), beside)
-    {
+    FOR_EACH (at, l, ROWS_BY_NAME, likeness_key(&person->likeness), beside) {
         struct list_person *other = at.item->thing;
         if (likeness_part(&person->likeness, &other->likeness, LIKE_PATRONYMIC) == LIKE_OTHER ||
             (person->born != 0 && count_exact(l, person) > 1) ||
@@ -275,8 +272,7 @@ static void find_double(struct lists *l, struct list_person *person)
 static enum like change_of(const struct lists *l, const struct list_person *person, unsigned part)
 {
     enum like least = LIKE_OTHER;
-    FOR_EACH(at, l, BY_ID, person->id, 0)
-    {
+    FOR_EACH (at, l, BY_ID, person->id, 0) {
         const enum like like = likeness_part(
             &person->likeness, &((const struct known *)at.item->thing)->likeness, part);
         least = at.count == 0 || like == LIKE_SAME ? like : least;
@@ -288,9 +284,8 @@ static enum like change_of(const struct lists *l, const struct list_person *pers
 static bool is_shifted(const struct lists *l, const struct list_person *person)
 {
     const struct known *own = lookup_first(&l->school->names, LOOKUP_KEY(BY_ID, person->id, 0));
-    FOR_EACH(at, l, person->born != 0 ? BY_NAME_BORN : BY_NAME, likeness_key(&person->likeness),
-        person->born)
-    {
+    FOR_EACH (at, l, person->born != 0 ? BY_NAME_BORN : BY_NAME, likeness_key(&person->likeness),
+        person->born) {
         const struct known *known = at.item->thing;
         if (known->id != own->id && !known->is_former && known->likeness.born == person->born &&
             person->name.given[0] != '\0' &&
@@ -298,8 +293,7 @@ static bool is_shifted(const struct lists *l, const struct list_person *person)
             return true;
         }
     }
-    FOR_EACH(at, l, ROWS_BY_NAME, likeness_key(&own->likeness), own->likeness.born)
-    {
+    FOR_EACH (at, l, ROWS_BY_NAME, likeness_key(&own->likeness), own->likeness.born) {
         const struct list_person *other = at.item->thing;
         if (other != person && is_exact(&other->likeness, &own->likeness)) {
             return true;
@@ -378,8 +372,7 @@ static void match_exactly(struct lists *l, struct list_person *person)
 {
     struct candidates found = {0};
     struct candidates in_class = {0};
-    FOR_EACH(at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born)
-    {
+    FOR_EACH (at, l, BY_NAME_BORN, likeness_key(&person->likeness), person->born) {
         const struct known *known = at.item->thing;
         if (is_exact(&person->likeness, &known->likeness) && match_claimant(l, known->id) == NULL) {
             match_add_candidate(&found, known);
@@ -420,8 +413,7 @@ static void add_classmates(
     const struct lists *l, const struct list_person *person, struct candidates *found)
 {
     const struct likeness *own = &person->likeness;
-    FOR_EACH(at, l, BY_CLASS, person->homeroom->id, 0)
-    {
+    FOR_EACH (at, l, BY_CLASS, person->homeroom->id, 0) {
         const struct known *known = at.item->thing;
         const struct likeness *other = &known->likeness;
         if ((own->born == 0 || other->born == 0) && likeness_close_name(own, other) &&
@@ -439,8 +431,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
     const struct likeness *own = &person->likeness;
     struct candidates found = {0};
     for (unsigned part = LIKE_SURNAME; part <= LIKE_GIVEN && own->born != 0; part++) {
-        FOR_EACH(at, l, BY_PART_BORN, own->keys[part], own->born)
-        {
+        FOR_EACH (at, l, BY_PART_BORN, own->keys[part], own->born) {
             const struct known *known = at.item->thing;
             const bool is_near = likeness_near_name(own, &known->likeness) ||
                 likeness_key(own) == likeness_key(&known->likeness) ||
@@ -451,8 +442,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
             }
         }
     }
-    FOR_EACH(at, l, BY_NAME, likeness_key(own), 0)
-    {
+    FOR_EACH (at, l, BY_NAME, likeness_key(own), 0) {
         const struct known *known = at.item->thing;
         if (likeness_part(own, &known->likeness, LIKE_PATRONYMIC) != LIKE_OTHER &&
             may_be(l, person, known)) {

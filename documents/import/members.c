@@ -256,8 +256,7 @@ static const char *ask_column(const struct member *m)
     note->text =
         job_format(l, SAY(l, "which groups has the column '%s'?", "О каких группах столбец «%s»?"),
             notes_excerpt(&l->notes, m->cell->heading));
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         for (const struct division *d =
                  class->year == m->year->id ? divisions_of(l, class->class_id, class->year) : NULL;

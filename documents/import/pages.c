@@ -29,8 +29,7 @@ static const struct roster_row *course_of(struct lists *l, const struct list_cla
 static const held_fact *held_page_of(
     const struct lists *l, const struct list_class *page, uint64_t owner)
 {
-    for (const struct lookup_item *at = holdings_pages_of(l, owner, page->subject); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_pages_of(l, owner, page->subject)) {
         if (held_event(at->thing)->page_opened->year == page->year->id) {
             return at->thing;
         }
@@ -45,8 +44,7 @@ static uint64_t group_by_name(struct lists *l, const struct list_class *page, ui
 {
     const struct lookup_key key =
         LOOKUP_KEY(MODEL_HELD_GROUP, page->year->id, lookup_name(page->name));
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const uint64_t group = held_event(at->thing)->group_formed->group;
         const held_fact *held = held_page_of(l, page, group);
         if (held != NULL &&
@@ -115,9 +113,7 @@ static void set_plan(struct lists *l, const struct list_class *page)
     const struct list_person *pupil = page->pupil;
     const uint32_t begin = field_date(l, page->row, COLUMN_BEGIN_DATE);
     const uint32_t end = field_last_day(l, page->row);
-    for (const struct lookup_item *at =
-             holdings_all(l, EVENT_KIND(INDIVIDUAL_PLAN_SET), pupil->id, page->subject);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, INDIVIDUAL_PLAN_SET, pupil->id, page->subject) {
         const uint32_t from = held_event(at->thing)->individual_plan_set->from_day;
         if (from >= page->year->first_day || from == begin) {
             plan_stands(l, THING_GROUPS);
@@ -171,8 +167,7 @@ static uint64_t find_owner(struct lists *l, struct list_class *page,
 static bool is_first_page(struct lists *l, const struct list_class *page, uint64_t owner)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_PAGE, owner, page->subject);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const struct list_class *other = at->thing;
         if (other->year == page->year) {
             job_fault(l, page->place,
@@ -235,8 +230,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
 void pages_plan(struct lists *l)
 {
     struct lookup *lookup = &l->school->lookup;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GROUP_FORMED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, GROUP_FORMED, 0, 0) {
         const Zhurnal__V1__GroupFormed *e = held_event(at->thing)->group_formed;
         if (held_is_in_force(at->thing)) {
             lookup_add(

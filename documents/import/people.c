@@ -177,8 +177,7 @@ static int by_first_day(const void *left, const void *right)
 static const struct list_enrolment *clash_of(const struct lists *l, const struct list_enrolment *e)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_ENROLMENTS, (uintptr_t)e->person, 0);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const struct list_enrolment *other = at->thing;
         const bool are_classes = !e->teaches && e->where->is_homeroom &&
             other->where->is_homeroom && other->where->year == e->where->year;

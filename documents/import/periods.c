@@ -280,8 +280,7 @@ void periods_plan(struct lists *l)
         }
     }
     for (unsigned by_days = 0; by_days < 2; by_days++) {
-        for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PERIOD_DEFINED), 0, 0);
-             at != NULL; at = at->next) {
+        HOLDINGS_EACH (at, l, PERIOD_DEFINED, 0, 0) {
             if (held_is_in_force(at->thing)) {
                 match_held(l, &all, at->thing, by_days == 0);
             }

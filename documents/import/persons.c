@@ -49,9 +49,7 @@ static bool is_taken(
     struct lists *l, const struct list_person *person, unsigned part, const char *text)
 {
     bool was_corrected = false;
-    for (const struct lookup_item *at =
-             holdings_all(l, EVENT_KIND(PERSON_REGISTERED), person->id, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, PERSON_REGISTERED, person->id, 0) {
         const Zhurnal__V1__Person *said = ((const held_fact *)at->thing)->names;
         was_corrected = was_corrected || (said != NULL && strcmp(held_text(said, part), text) == 0);
     }
@@ -155,8 +153,7 @@ static void imply_class(struct lists *l, struct list_person *pupil)
     struct list_year *year = NULL;
     struct class_title title = {.grade = classes_grade_of(l, pupil->row->fields[COLUMN_GRADES])};
     const struct lookup_key key = LOOKUP_KEY(MODEL_ENROLMENTS, (uintptr_t)pupil, 0);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         const struct list_class *page = ((const struct list_enrolment *)at->thing)->where;
         const struct roster_row *row = page->row;
         const struct roster_row *course =

@@ -190,8 +190,7 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
 void posts_plan(struct lists *l)
 {
     struct lookup *lookup = &l->school->lookup;
-    for (const struct lookup_item *at = lookup_all(lookup, LOOKUP_KEY(MODEL_ENROLMENTS, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(lookup, LOOKUP_KEY(MODEL_ENROLMENTS, 0, 0))) {
         const struct list_enrolment *e = at->thing;
         if (!persons_counts(e->person) || e->person->is_disabled || e->where->is_missing ||
             (!e->teaches && (e->where->group == 0 || !pages_has_class(l, e->person, e->place)))) {

@@ -206,9 +206,7 @@ static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
 
 static bool was_voided(const struct lists *l, const struct list_enrolment *e)
 {
-    for (const struct lookup_item *at =
-             holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), e->person->id, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, PUPIL_ENROLLED, e->person->id, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
         if (!held_is_in_force(at->thing) &&
             ((event->kind_case == EVENT_KIND(PUPIL_ENROLLED) &&

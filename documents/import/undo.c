@@ -7,7 +7,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 /* ---- loads ---- */
 
@@ -111,11 +110,11 @@ void undo_list_loads(struct lists *l)
 /* ---- what refers to what ---- */
 
 /* The keys of undo.needs are the kind of the event that sets a thing up, and its id. */
-enum { UNDONE = 1 << 16, REPLACED, NAMED, OF_PUPIL };
+enum { UNDONE = 1 << 16, NAMED, OF_PUPIL };
 
 struct undo {
     struct lookup needs; /* The facts in force that need a thing. */
-    struct lookup marks;
+    struct lookup marks, replaced;
     const held_fact **facts; /* Of the load, the newest first. */
     size_t count, room;
     uint64_t last_index;
@@ -210,15 +209,6 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
     default:
         note_needs_of_people(l, u, fact);
     }
-}
-
-static struct lookup_key key_of_ref(const Zhurnal__V1__EventRef *ref)
-{
-    uint64_t halves[2] = {0};
-    if (ref->entry_id.len == sizeof halves) {
-        memcpy(halves, ref->entry_id.data, sizeof halves);
-    }
-    return LOOKUP_KEY(REPLACED + (ref->event << 20), halves[0], halves[1]);
 }
 
 /* Whether one of these facts was recorded after this one, and stays. */
@@ -449,7 +439,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const held_fact *former =
-        e->replaces != NULL ? lookup_first(&u->marks, key_of_ref(e->replaces)) : NULL;
+        e->replaces != NULL ? lookup_first(&u->replaced, holdings_key_of_ref(e->replaces)) : NULL;
     struct planned *item;
     if (former != NULL) {
         item = plan_make(
@@ -532,7 +522,6 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     }
 }
 
-/* The pupil whose move or decision this is, or 0. */
 /* A pupil's groups have a key apart from the moves. Its `a` is 0 for any other fact. */
 static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 {
@@ -588,7 +577,7 @@ void undo_plan(struct lists *l, uint64_t load)
         if (held_is_in_force(fact)) {
             note_needs(l, &u, fact);
         } else {
-            lookup_add(l, &u.marks, key_of_ref(fact->fact->ref), fact);
+            lookup_add(l, &u.replaced, holdings_key_of_ref(fact->fact->ref), fact);
         }
         if (load != 0 && load_of(l, fact) == load) {
             u.facts = job_grow(l, u.facts, u.count, sizeof *u.facts, &u.room);

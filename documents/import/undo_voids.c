@@ -27,8 +27,7 @@ static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
 
 bool undo_voids_can(struct lists *l, uint64_t load, uint64_t pupil)
 {
-    for (const struct lookup_item *at = holdings_all(l, kinds[0], pupil, 0); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_all(l, kinds[0], pupil, 0)) {
         if (voided_by(at->thing) == load && !has_its_place(l, held_event(at->thing))) {
             return false;
         }
@@ -65,8 +64,7 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
 void undo_voids_plan(struct lists *l, uint64_t load, uint64_t pupil)
 {
     for (size_t i = 0; i < KINDS; i++) {
-        for (const struct lookup_item *at = holdings_all(l, kinds[i], pupil, 0); at != NULL;
-             at = at->next) {
+        LOOKUP_EACH (at, holdings_all(l, kinds[i], pupil, 0)) {
             if (voided_by(at->thing) == load && has_its_place(l, held_event(at->thing))) {
                 plan_anew(l, at->thing, pupil);
             }

@@ -11,11 +11,6 @@
 
 enum { CHOICES_MAX = 60 };
 
-static const struct lookup_item *all_held(const struct lists *l, uint32_t kind)
-{
-    return holdings_all(l, kind, 0, 0);
-}
-
 /* ---- questions ---- */
 
 /* Each question is asked once. Returns where its answer is kept, and sets *is_new the first time.
@@ -64,12 +59,6 @@ static bool abbreviates(const char *text, const char *name)
     return has_words;
 }
 
-const char *class_tables_subject_name(const struct lists *l, uint64_t subject)
-{
-    const held_fact *found = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
-    return found != NULL ? held_event(found)->subject_defined->name : "";
-}
-
 const struct class_answer *class_tables_subject(
     struct tables *t, const char *name, struct place place)
 {
@@ -80,8 +69,7 @@ const struct class_answer *class_tables_subject(
     if (!is_new) {
         return answer;
     }
-    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const Zhurnal__V1__SubjectDefined *subject = held_event(at->thing)->subject_defined;
         if (lookup_name(subject->name) == lookup_name(name)) {
             answer->id = subject->subject;
@@ -95,15 +83,14 @@ const struct class_answer *class_tables_subject(
     if (near == 1) {
         job_warn(l, place,
             SAY(l, "'%s' is read as the subject %s", "«%s» прочитано как предмет «%s»"),
-            notes_excerpt(&l->notes, name), class_tables_subject_name(l, answer->id));
+            notes_excerpt(&l->notes, name), holdings_subject_name(l, answer->id));
         return answer;
     }
     answer->note = job_note(l, SECTION_QUESTIONS, place,
         SAY(l, "which subject of the journal is '%s'?",
             "В журнале нет предмета «%s». Какой предмет здесь назван?"),
         notes_excerpt(&l->notes, name));
-    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         offer(l, answer->note, held_event(at->thing)->subject_defined->subject,
             held_event(at->thing)->subject_defined->name);
     }
@@ -116,8 +103,7 @@ const struct class_answer *class_tables_subject(
 uint64_t class_tables_class_id(const struct tables *t, struct class_title title)
 {
     uint64_t id = 0;
-    for (const struct lookup_item *at = all_held(t->l, EVENT_KIND(CLASS_FORMED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, t->l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         if (class->year == t->year->year && class->grade == title.grade &&
             lookup_name(class->letter) == lookup_name(title.letter)) {
@@ -149,8 +135,7 @@ const struct class_answer *class_tables_class(
               SAY(l, "the journal has no class %s. Of which class are these marks?",
                   "Класса %s в журнале нет. Какого класса эти отметки?"),
               name);
-    for (const struct lookup_item *at = all_held(l, EVENT_KIND(CLASS_FORMED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         if (class->year == t->year->year) {
             offer(l, answer->note, class->class_id, holdings_class_name(l, class->class_id));
@@ -207,9 +192,7 @@ size_t class_tables_fitting(
     const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil)
 {
     size_t count = 0;
-    for (const struct lookup_item *at =
-             lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, class_id, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, class_id, 0))) {
         if (fits_pupil(row, at->thing)) {
             *pupil = ((const Zhurnal__V1__Person *)at->thing)->person;
             count++;
@@ -268,8 +251,7 @@ uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 
 static uint64_t page_among(struct tables *t, uint64_t owner, uint64_t subject, uint32_t day)
 {
-    for (const struct lookup_item *at = holdings_pages_of(t->l, owner, subject); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_pages_of(t->l, owner, subject)) {
         const Zhurnal__V1__PageOpened *page = held_event(at->thing)->page_opened;
         if (page->year == t->year->year &&
             (day == 0 || school_is_on_page(t->m, t->pupil, page, day))) {
@@ -291,7 +273,6 @@ static uint64_t find_page(
     }
     page = page != 0 ? page : page_among(t, t->class->class_id, subject, 0);
     if (page == 0) {
-        const held_fact *defined = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), subject, 0);
         old_leave_out(t->m, mark->place,
             SAY(l,
                 "%s has no page of %s with this pupil. A deputy opens it, or loads the timetable. "
@@ -299,8 +280,7 @@ static uint64_t find_page(
                 "в %s нет страницы «%s» с этим учеником. Её открывает завуч, можно загрузкой "
                 "расписания. Если класс делится, проверьте состав групп и день, с которого он "
                 "действует"),
-            holdings_class_name(l, t->class->class_id),
-            defined != NULL ? held_event(defined)->subject_defined->name : "");
+            holdings_class_name(l, t->class->class_id), holdings_subject_name(l, subject));
     }
     return page;
 }
@@ -310,8 +290,7 @@ static const Zhurnal__V1__PeriodDefined *find_period(
 {
     const Zhurnal__V1__PeriodDefined *found = NULL;
     size_t count = 0;
-    for (const struct lookup_item *at = all_held(t->l, EVENT_KIND(PERIOD_DEFINED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, t->l, PERIOD_DEFINED, 0, 0) {
         const Zhurnal__V1__PeriodDefined *period = held_event(at->thing)->period_defined;
         const bool is_numbered = words_is_numbered(period->period_kind);
         if (period->year == t->year->year && period->first_grade <= t->class->grade &&
@@ -453,8 +432,7 @@ bool class_tables_claim(struct lists *l, const struct sheet *sheet)
 static const Zhurnal__V1__SchoolYearOpened *find_year(struct lists *l)
 {
     const Zhurnal__V1__SchoolYearOpened *found = NULL;
-    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SCHOOL_YEAR_OPENED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
         found = year->first_day <= l->today && (found == NULL || year->first_day > found->first_day)
             ? year
@@ -470,8 +448,7 @@ static void learn_names(struct tables *t)
     const char **names = NULL;
     size_t room = 0;
     const char *class_answer = job_answer(l, "class");
-    for (const struct lookup_item *at = all_held(l, EVENT_KIND(SUBJECT_DEFINED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const char *name = held_event(at->thing)->subject_defined->name;
         names = job_grow(l, names, options->subjects.count, sizeof *names, &room);
         names[options->subjects.count++] = name;

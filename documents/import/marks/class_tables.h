@@ -48,7 +48,6 @@ size_t class_tables_fitting(
     const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil);
 /* Among the pupils of t->class. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row);
-const char *class_tables_subject_name(const struct lists *l, uint64_t subject);
 
 /* ---- table_facts.c ---- */
 

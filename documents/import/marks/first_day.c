@@ -6,8 +6,7 @@
 static uint32_t first_taught_day(const struct old_marks *m)
 {
     uint32_t first = 0;
-    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(HELD_TAUGHT, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_TAUGHT, 0, 0))) {
         const uint32_t day = held_event(at->thing)->day;
         first = first == 0 || day < first ? day : first;
     }
@@ -23,7 +22,7 @@ static uint32_t usual_day(const struct old_marks *m)
         has_today = has_today || lesson->day == today;
     }
     for (const struct old_final *final = m->finals; final != NULL; final = final->next) {
-        const Zhurnal__V1__PeriodDefined *period = school_period(m, final->period);
+        const Zhurnal__V1__PeriodDefined *period = holdings_period(m->l, final->period);
         has_today = has_today || (period != NULL && period->first_day == today);
     }
     for (const struct old_excuse *excuse = m->excuses; excuse != NULL; excuse = excuse->next) {

@@ -126,8 +126,7 @@ void old_leave_out(struct old_marks *m, struct place place, const char *format, 
 
 static void count_left_out(struct old_marks *m)
 {
-    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0))) {
         const struct left_out *out = at->thing;
         if (out->count > 1) {
             out->note->text = job_format(m->l,
@@ -160,8 +159,7 @@ void old_count_new(
 static void name_news(struct old_marks *m)
 {
     struct lists *l = m->l;
-    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(OLD_NEW, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(OLD_NEW, 0, 0))) {
         const struct news *news = at->thing;
         struct job_note *note = job_note(l, SECTION_NEW, news->place,
             SAY(l, "%s: marks %zu, absences %zu, final marks %zu",

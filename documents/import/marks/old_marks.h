@@ -141,11 +141,8 @@ struct holdings *school_after_load(struct old_marks *m);
 
 /* Files one such fact. Returns false for a fact of another kind. */
 bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
-struct lookup_key school_key_of_ref(const Zhurnal__V1__EventRef *ref);
 
 /* The rest ask l->holdings. */
-const Zhurnal__V1__PageOpened *school_page(const struct old_marks *m, uint64_t page);
-const Zhurnal__V1__PeriodDefined *school_period(const struct old_marks *m, uint64_t period);
 const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil);
 /* NULL if the pupil is in no class on that day. */
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);

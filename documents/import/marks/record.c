@@ -24,8 +24,7 @@ static void note_standing(struct standing *standing, const held_fact *fact)
 static struct standing standing_at(const struct old_marks *m, uint32_t kind, uint64_t a, uint64_t b)
 {
     struct standing standing = {0};
-    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(kind, a, b)); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(kind, a, b))) {
         note_standing(&standing, at->thing);
     }
     return standing;
@@ -126,10 +125,7 @@ static bool is_on_page(struct old_marks *m, const struct cell *cell)
 static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct old_value value)
 {
     struct lists *l = m->l;
-    const held_fact *defined =
-        holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), cell->page->subject, 0);
-    const Zhurnal__V1__SubjectDefined *subject =
-        defined != NULL ? held_event(defined)->subject_defined : NULL;
+    const Zhurnal__V1__SubjectDefined *subject = holdings_subject(l, cell->page->subject);
     const Zhurnal__V1__ClassFormed *class = school_class_on(m, cell->pupil, cell->day);
     if (subject == NULL || !subject->marked || (class != NULL && class->grade == 1)) {
         old_leave_out(m, cell->place,
@@ -276,9 +272,7 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
         return;
     }
     struct standing standing = {.was_there = old->work != NULL && old->work->is_refused};
-    for (const struct lookup_item *at =
-             lookup_all(&m->lookup, LOOKUP_KEY(HELD_MARK, given_for, old->pupil));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_MARK, given_for, old->pupil))) {
         if (held_event(at->thing)->mark_set->slot == old->slot) {
             note_standing(&standing, at->thing);
         }
@@ -398,9 +392,7 @@ static bool may_have_lesson(
     struct old_marks *m, const struct old_lesson *lesson, const Zhurnal__V1__PageOpened *page)
 {
     struct lists *l = m->l;
-    const held_fact *opened = holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED), page->year, 0);
-    const Zhurnal__V1__SchoolYearOpened *year =
-        opened != NULL ? held_event(opened)->school_year_opened : NULL;
+    const Zhurnal__V1__SchoolYearOpened *year = holdings_year(l, page->year);
     if (year == NULL || lesson->day < year->first_day || lesson->day > year->last_day) {
         old_leave_out(m, lesson->place,
             SAY(l, "%s is not in the school year", "%s не входит в учебный год"),
@@ -424,9 +416,8 @@ static void name_missing_marks(
     struct old_marks *m, const struct old_lesson *lesson, uint64_t given_for)
 {
     struct lists *l = m->l;
-    for (const struct lookup_item *at =
-             lookup_all(&m->lookup, LOOKUP_KEY(HELD_AT_LESSON, given_for, EVENT_KIND(MARK_SET)));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (
+        at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_AT_LESSON, given_for, EVENT_KIND(MARK_SET)))) {
         const Zhurnal__V1__MarkSet *set = held_event(at->thing)->mark_set;
         if (held_is_in_force(at->thing) && ((const held_fact *)at->thing)->imported &&
             set->mark != NULL &&
@@ -469,7 +460,7 @@ static void record_items(
 static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
 {
     struct lists *l = m->l;
-    const Zhurnal__V1__PageOpened *page = school_page(m, lesson->page);
+    const Zhurnal__V1__PageOpened *page = holdings_page(m->l, lesson->page);
     const struct standing standing =
         standing_at(m, HELD_AT_SLOT, lesson->page, (uint64_t)lesson->day << 8 | lesson->slot);
     if (page == NULL || !may_have_lesson(m, lesson, page)) {
@@ -505,13 +496,11 @@ static struct standing final_standing(
     const struct old_marks *m, const struct old_final *final, uint64_t subject)
 {
     struct standing standing = {0};
-    for (const struct lookup_item *at =
-             lookup_all(&m->lookup, LOOKUP_KEY(HELD_FINAL, final->pupil, final->period));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_FINAL, final->pupil, final->period))) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         const bool is_brought = e->kind_case == EVENT_KIND(MARKS_BROUGHT);
         const Zhurnal__V1__PageOpened *page =
-            is_brought ? NULL : school_page(m, e->final_mark_set->page);
+            is_brought ? NULL : holdings_page(m->l, e->final_mark_set->page);
         const bool closes = !is_brought || e->marks_brought->final_mark != NULL;
         if ((is_brought            ? e->marks_brought->subject
                     : page != NULL ? page->subject
@@ -591,8 +580,8 @@ static bool may_have_final(
 static void record_final(struct old_marks *m, const struct old_final *final)
 {
     struct lists *l = m->l;
-    const Zhurnal__V1__PeriodDefined *period = school_period(m, final->period);
-    const Zhurnal__V1__PageOpened *page = school_page(m, final->page);
+    const Zhurnal__V1__PeriodDefined *period = holdings_period(m->l, final->period);
+    const Zhurnal__V1__PageOpened *page = holdings_page(m->l, final->page);
     if (period == NULL || page == NULL) {
         return;
     }
@@ -650,9 +639,7 @@ static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
         }
         lookup_add(m->l, &m->lookup, key, excuse);
     }
-    for (const struct lookup_item *at =
-             lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0))) {
         const Zhurnal__V1__AbsenceExcused *e = held_event(at->thing)->absence_excused;
         if (e->from_day == excuse->from && e->to_day == excuse->to &&
             e->absence_reason == excuse->reason) {

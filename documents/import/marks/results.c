@@ -192,7 +192,7 @@ static bool read_period(struct row *row, struct line_item *item)
 {
     const enum field field = text_of(row, FIELD_PERIOD)[0] != '\0' ? FIELD_PERIOD : FIELD_SESSION;
     item->period = id_of(row, ROSTER_SESSIONS, text_of(row, field));
-    if (school_period(row->m, item->period) == NULL) {
+    if (holdings_period(row->l, item->period) == NULL) {
         old_leave_out(row->m, whole(row),
             SAY(row->l, "the period '%s' is not in the journal", "периода «%s» нет в журнале"),
             notes_excerpt(&row->l->notes, text_of(row, field)));
@@ -271,7 +271,7 @@ static void take_item(struct row *row)
     struct line_item *item = job_array(row->l, 1, sizeof *item);
     lookup_add(row->l, &row->m->lookup, key, item);
     item->page = id_of(row, ROSTER_CLASSES, text_of(row, FIELD_CLASS));
-    if (school_page(row->m, item->page) != NULL) {
+    if (holdings_page(row->l, item->page) != NULL) {
         read_item(row, item);
     } else {
         old_leave_out(row->m, whole(row),
@@ -356,12 +356,11 @@ static void take_brought(struct row *row, const struct line_item *item, struct o
  */
 static uint64_t other_page(struct old_marks *m, uint64_t pupil, uint64_t page, uint32_t day)
 {
-    const Zhurnal__V1__PageOpened *named = school_page(m, page);
+    const Zhurnal__V1__PageOpened *named = holdings_page(m->l, page);
     if (school_is_on_page(m, pupil, named, day)) {
         return 0;
     }
-    for (const struct lookup_item *at = holdings_all(m->l, EVENT_KIND(PAGE_OPENED), 0, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, m->l, PAGE_OPENED, 0, 0) {
         const Zhurnal__V1__PageOpened *other = held_event(at->thing)->page_opened;
         if (other->subject == named->subject && other->year == named->year &&
             school_is_on_page(m, pupil, other, day)) {

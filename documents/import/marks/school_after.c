@@ -2,8 +2,6 @@
  * the planned events in it. */
 #include "documents/import/marks/old_marks.h"
 
-#include <string.h>
-
 /* ---- the journal's old marks ---- */
 
 static void file_fact(
@@ -60,15 +58,6 @@ struct assumed {
     struct lookup ended; /* (entry, event): the plan corrects or voids it. */
 };
 
-struct lookup_key school_key_of_ref(const Zhurnal__V1__EventRef *ref)
-{
-    uint64_t halves[2] = {0, 0};
-    if (ref->entry_id.len == sizeof halves) {
-        memcpy(halves, ref->entry_id.data, sizeof halves);
-    }
-    return LOOKUP_KEY(ref->event, halves[0], halves[1]);
-}
-
 static void assume_fact(struct assumed *a, const held_fact *fact)
 {
     Zhurnal__V1__GetRosterResponse *roster = a->roster;
@@ -89,9 +78,7 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
 /* A move ends the groups of the former class. This takes all groups of the journal for such. */
 static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
 {
-    for (const struct lookup_item *at =
-             holdings_all(a->l, EVENT_KIND(GROUP_JOINED), move->pupil_moved->pupil, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, a->l, GROUP_JOINED, move->pupil_moved->pupil, 0) {
         struct planned *left = PLAN_MAKE(
             a->l, GROUPS, NOWHERE, holdings_day_after(move->day, -1), group_left, GROUP_LEFT);
         left->event->group_left->pupil = move->pupil_moved->pupil;
@@ -140,13 +127,13 @@ struct holdings *school_after_load(struct old_marks *m)
         const Zhurnal__V1__EventRef *ref =
             e->kind_case == EVENT_KIND(ENTRY_VOIDED) ? e->entry_voided->ref : e->replaces;
         if (ref != NULL) {
-            lookup_add(l, &a.ended, school_key_of_ref(ref), item);
+            lookup_add(l, &a.ended, holdings_key_of_ref(ref), item);
         }
     }
     for (size_t i = 0; i < before->fact_count; i++) {
         const held_fact *fact = before->facts[i];
         if (!school_file_old_fact(m, fact) && held_is_in_force(fact) &&
-            lookup_first(&a.ended, school_key_of_ref(fact->fact->ref)) == NULL) {
+            lookup_first(&a.ended, holdings_key_of_ref(fact->fact->ref)) == NULL) {
             assume_fact(&a, fact);
         }
     }
@@ -167,20 +154,6 @@ struct holdings *school_after_load(struct old_marks *m)
 }
 
 /* ---- questions ---- */
-
-const Zhurnal__V1__PageOpened *school_page(const struct old_marks *m, uint64_t page)
-{
-    const held_fact *fact =
-        page != 0 ? holdings_find(m->l, EVENT_KIND(PAGE_OPENED), page, 0) : NULL;
-    return fact != NULL ? held_event(fact)->page_opened : NULL;
-}
-
-const Zhurnal__V1__PeriodDefined *school_period(const struct old_marks *m, uint64_t period)
-{
-    const held_fact *fact =
-        period != 0 ? holdings_find(m->l, EVENT_KIND(PERIOD_DEFINED), period, 0) : NULL;
-    return fact != NULL ? held_event(fact)->period_defined : NULL;
-}
 
 const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil)
 {
@@ -206,9 +179,7 @@ static const struct held_span *span_on(const struct held_spans *spans, uint32_t 
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day)
 {
     const struct held_span *stay = span_on(school_stays(m, pupil), day);
-    const held_fact *fact =
-        stay != NULL ? holdings_find(m->l, EVENT_KIND(CLASS_FORMED), stay->of, 0) : NULL;
-    return fact != NULL ? held_event(fact)->class_formed : NULL;
+    return stay != NULL ? holdings_class(m->l, stay->of) : NULL;
 }
 
 /* Who leaves the school leaves its groups too, and is not in them after a return. */
@@ -233,9 +204,7 @@ static bool is_in_group(struct old_marks *m, uint64_t pupil, uint64_t group, uin
 
 static bool has_own_plan(const struct old_marks *m, uint64_t pupil, uint64_t subject, uint32_t day)
 {
-    for (const struct lookup_item *at =
-             holdings_all(m->l, EVENT_KIND(INDIVIDUAL_PLAN_SET), pupil, subject);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, m->l, INDIVIDUAL_PLAN_SET, pupil, subject) {
         const Zhurnal__V1__IndividualPlanSet *plan = held_event(at->thing)->individual_plan_set;
         if (plan->from_day <= day && (plan->to_day == 0 || day <= plan->to_day)) {
             return true;
@@ -259,8 +228,7 @@ bool school_is_on_page(
 
 bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, uint32_t to)
 {
-    for (const struct lookup_item *at = lookup_all(&m->lookup, LOOKUP_KEY(HELD_TAUGHT, page, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_TAUGHT, page, 0))) {
         if (held_event(at->thing)->day >= from && held_event(at->thing)->day <= to) {
             return true;
         }
@@ -275,7 +243,7 @@ bool school_is_locked(const struct old_marks *m, uint64_t page, uint32_t day)
         const Zhurnal__V1__PageSignedOff *signed_off = held_event(at->thing)->page_signed_off;
         const Zhurnal__V1__PeriodDefined *period =
             signed_off->page == page && held_is_in_force(at->thing)
-            ? school_period(m, signed_off->period)
+            ? holdings_period(m->l, signed_off->period)
             : NULL;
         if (period != NULL && period->first_day <= day && day <= period->last_day &&
             school_is_taught(m, page, period->first_day, period->last_day)) {

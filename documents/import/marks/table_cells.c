@@ -39,7 +39,7 @@ static const char *time_text(struct lists *l, const struct listed_mark *mark)
 
 static const char *subject_text(struct lists *l, const struct listed_mark *mark, uint64_t subject)
 {
-    return subject != 0 ? class_tables_subject_name(l, subject)
+    return subject != 0 ? holdings_subject_name(l, subject)
                         : job_format(l, "«%s»?",
                               notes_excerpt(&l->notes, mark->subject != NULL ? mark->subject : ""));
 }

@@ -9,11 +9,6 @@
 
 enum { YEAR = 10000, MONTHS = 12, DECIMAL = 10 };
 
-static const struct lookup_item *all_held(const struct tables *t, uint32_t kind)
-{
-    return holdings_all(t->l, kind, 0, 0);
-}
-
 /* Returns NULL while the table waits for the answer. */
 static const char *settle(struct tables *t, struct shown_setting setting)
 {
@@ -56,8 +51,7 @@ static void settle_year(struct tables *t)
     const unsigned named = facts->year == TITLE_LAST_YEAR ? usual - 1 : facts->year;
     const bool is_usual =
         named == 0 || named == usual || (facts->is_calendar_year && named == usual + 1);
-    for (const struct lookup_item *at = all_held(t, EVENT_KIND(SCHOOL_YEAR_OPENED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const uint32_t first_day = held_event(at->thing)->school_year_opened->first_day;
         if (first_day <= l->today) {
             shown_offer(
@@ -75,7 +69,7 @@ static void settle_year(struct tables *t)
                 said, year_text(l, usual)),
             .shared_by = said});
     t->year = NULL;
-    for (const struct lookup_item *at = all_held(t, EVENT_KIND(SCHOOL_YEAR_OPENED));
+    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
          value != NULL && at != NULL; at = at->next) {
         const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
         t->year = year->first_day / YEAR == strtoul(value, NULL, DECIMAL) ? year : t->year;
@@ -190,9 +184,7 @@ static void settle_class(struct tables *t, const struct listed_mark *mark)
         title = found->above.class_title;
     }
     struct job_choice **choices = choices_of_year(t, EVENT_KIND(CLASS_FORMED));
-    for (const struct lookup_item *at = *choices == NULL ? all_held(t, EVENT_KIND(CLASS_FORMED))
-                                                         : NULL;
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, *choices == NULL ? holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0) : NULL) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         if (class->year == t->year->year) {
             const char *name = holdings_class_name(l, class->class_id);
@@ -219,9 +211,7 @@ static void settle_pupil(struct tables *t)
         t->table_pupil = class_tables_pupil(t, named);
         return;
     }
-    for (const struct lookup_item *at =
-             lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, t->class->class_id, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&t->m->lookup, LOOKUP_KEY(OLD_NAME, t->class->class_id, 0))) {
         const uint64_t id = ((const Zhurnal__V1__Person *)at->thing)->person;
         shown_offer(l, &choices, job_format(l, "%" PRIu64, id), holdings_person_name(l, id));
     }
@@ -248,7 +238,7 @@ static bool settle_subject(struct tables *t, const struct listed_mark *mark)
         const struct class_answer *subject = class_tables_subject(t, name, mark->place);
         t->table_subject = subject->id;
         setting.note = subject->note;
-        setting.value = class_tables_subject_name(l, subject->id);
+        setting.value = holdings_subject_name(l, subject->id);
         (void)settle(t, setting);
     } else {
         setting.question = shown_question(l, t->shown,
@@ -268,8 +258,7 @@ static bool settle_period(struct tables *t)
     char text[WORDS_SIZE];
     named.period_kind = said.kind;
     named.number = said.number;
-    for (const struct lookup_item *at = all_held(t, EVENT_KIND(PERIOD_DEFINED)); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, PERIOD_DEFINED, 0, 0) {
         const Zhurnal__V1__PeriodDefined *period = held_event(at->thing)->period_defined;
         if (period->year == t->year->year) {
             const char *name = job_format(l, "%s", words_period(period, text));

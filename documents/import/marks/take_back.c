@@ -79,7 +79,7 @@ static const char *why_it_stays(struct old_marks *m, const held_fact *fact, cons
     const Zhurnal__V1__Event *e = held_event(fact);
     const uint64_t page = page_of(m, e);
     const Zhurnal__V1__PeriodDefined *period = e->kind_case == EVENT_KIND(FINAL_MARK_SET)
-        ? school_period(m, e->final_mark_set->period)
+        ? holdings_period(m->l, e->final_mark_set->period)
         : NULL;
     if (former != NULL && (former->veiled || id_of(e) != 0)) {
         return SAY(l, "this correction can only be corrected again",
@@ -98,9 +98,7 @@ static const char *why_it_stays(struct old_marks *m, const held_fact *fact, cons
     if (school_is_locked(m, page, period != NULL ? period->first_day : e->day)) {
         return SAY(l, "the page is signed off", "страница подписана");
     }
-    for (const struct lookup_item *at =
-             lookup_all(&m->lookup, LOOKUP_KEY(HELD_WITHIN, id_of(e), 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_WITHIN, id_of(e), 0))) {
         if (lookup_first(&m->lookup, LOOKUP_KEY(OLD_VOIDED, (uintptr_t)at->thing, 0)) == NULL) {
             return SAY(l, "later records depend on it", "от этого зависят более поздние записи");
         }
@@ -160,7 +158,7 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
         if (!held_is_in_force(fact) && marks_has_kind(held_event(fact))) {
-            lookup_add(l, &corrected, school_key_of_ref(fact->gone_by), fact);
+            lookup_add(l, &corrected, holdings_key_of_ref(fact->gone_by), fact);
         }
     }
     index_facts(&m);
@@ -168,7 +166,8 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
         if (!marks_has_kind(held_event(facts[i]))) {
             continue;
         }
-        const held_fact *former = lookup_first(&corrected, school_key_of_ref(facts[i]->fact->ref));
+        const held_fact *former =
+            lookup_first(&corrected, holdings_key_of_ref(facts[i]->fact->ref));
         const char *why = why_it_stays(&m, facts[i], former);
         if (why == NULL) {
             plan_opposite(&m, facts[i], former);

@@ -7,6 +7,7 @@
 #include "proto/words/promotion.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* Keys that are no kind of event. */
 enum {
@@ -103,6 +104,15 @@ struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *
         return key_of_people(l, e);
     }
 #undef KEY
+}
+
+struct lookup_key holdings_key_of_ref(const Zhurnal__V1__EventRef *ref)
+{
+    uint64_t halves[2] = {0, 0};
+    if (ref->entry_id.len == sizeof halves) {
+        memcpy(halves, ref->entry_id.data, sizeof halves);
+    }
+    return LOOKUP_KEY(ref->event, halves[0], halves[1]);
 }
 
 /* ---- filling ---- */
@@ -211,7 +221,7 @@ const struct lookup_item *holdings_all(const struct lists *l, uint32_t kind, uin
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     const held_fact *found = NULL;
-    for (const struct lookup_item *at = holdings_all(l, kind, a, b); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, holdings_all(l, kind, a, b)) {
         if (held_is_in_force(at->thing) && (uint32_t)held_event(at->thing)->kind_case == kind) {
             found = at->thing;
         }
@@ -231,7 +241,7 @@ bool holdings_is_taught(const struct lists *l, uint64_t page)
 
 bool holdings_has_lessons(const struct lists *l, uint64_t owner)
 {
-    for (const struct lookup_item *at = holdings_pages_of(l, owner, 0); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, holdings_pages_of(l, owner, 0)) {
         if (holdings_is_taught(l, held_event(at->thing)->page_opened->page)) {
             return true;
         }
@@ -302,8 +312,7 @@ static uint32_t until_dismissal(const struct lists *l, uint64_t person, const he
     uint32_t from_day, uint32_t to_day)
 {
     const held_fact *first = NULL; /* Corrections follow the first version, and keep its place. */
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(STAFF_DISMISSED), person, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
         const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
         first = first == NULL || held_event(at->thing)->replaces == NULL ? at->thing : first;
         if (held_is_in_force(at->thing) && (to_day == 0 || e->last_day < to_day) &&
@@ -325,8 +334,7 @@ bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from
 static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint32_t latest)
 {
     bool has = false;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ROLE_GRANTED), person, role);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, ROLE_GRANTED, person, role) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         if (!held_is_in_force(at->thing)) {
             continue;
@@ -383,8 +391,7 @@ bool holdings_had_role(const struct lists *l, uint64_t person)
 
 static uint64_t acting_head(const struct lists *l)
 {
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ACTING_HEAD_APPOINTED), 0, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, ACTING_HEAD_APPOINTED, 0, 0) {
         const Zhurnal__V1__ActingHeadAppointed *e = held_event(at->thing)->acting_head_appointed;
         if (held_is_in_force(at->thing) && e->from_day <= l->today && l->today <= e->to_day) {
             return e->person;
@@ -398,8 +405,7 @@ uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t
     if (wanted != 0 && has_role(l, wanted, (uint32_t)role, l->today)) {
         return wanted;
     }
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(ROLE_GRANTED), 0, 0); at != NULL;
-         at = at->next) {
+    HOLDINGS_EACH (at, l, ROLE_GRANTED, 0, 0) {
         const struct lookup_key key = holdings_key(l, held_event(at->thing));
         if (key.b == (uint64_t)role && has_role(l, key.a, (uint32_t)role, l->today)) {
             return key.a;
@@ -444,8 +450,7 @@ static void add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V
 struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
 {
     struct held_spans stays = {0};
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
         if (held_is_in_force(at->thing)) {
             add_move(l, &stays, held_event(at->thing));
         }
@@ -466,8 +471,7 @@ static void end_spans(struct held_spans *spans, uint32_t last_day)
 /* Who leaves the school does not come to a group that was recorded for a later day. */
 static bool is_forestalled(const struct lists *l, uint64_t pupil, const held_fact *joined)
 {
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
         const held_fact *fact = at->thing;
         if (held_is_in_force(fact) && held_event(fact)->kind_case == EVENT_KIND(PUPIL_LEFT) &&
             held_is_after(fact, joined) && held_event(fact)->day < held_event(joined)->day) {
@@ -480,7 +484,7 @@ static bool is_forestalled(const struct lists *l, uint64_t pupil, const held_fac
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     struct held_spans spans = {0};
-    for (const struct lookup_item *at = holdings_all(l, kind, a, b); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, holdings_all(l, kind, a, b)) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         switch (held_is_in_force(at->thing) ? (int)e->kind_case : 0) {
         case EVENT_KIND(TEACHING_ASSIGNED):
@@ -524,11 +528,10 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
     return stays.count > 0 && stays.at[stays.count - 1].to == 0 ? stays.at[stays.count - 1].of : 0;
 }
 
-const Zhurnal__V1__ClassFormed *holdings_class(const struct lists *l, uint64_t class_id)
+const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id)
 {
-    const held_fact *formed =
-        class_id != 0 ? holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0) : NULL;
-    return formed != NULL ? held_event(formed)->class_formed : NULL;
+    const held_fact *fact = id != 0 ? holdings_find(l, kind, id, 0) : NULL;
+    return fact != NULL ? held_event(fact)->class_formed : NULL; /* Whatever kind it is: a union. */
 }
 
 const char *holdings_destination(const held_fact *left)
@@ -545,8 +548,7 @@ const Zhurnal__V1__Event *holdings_decision(
     const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission)
 {
     const held_fact *found = NULL;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(YEAR_DECIDED), pupil, year);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, YEAR_DECIDED, pupil, year) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         if (held_is_in_force(at->thing) &&
             promotion_is_admission(e->year_decided->decision) == is_admission &&
@@ -561,9 +563,8 @@ const Zhurnal__V1__Event *holdings_decision(
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id)
 {
     const Zhurnal__V1__ClassFormed *class = holdings_class(l, class_id);
-    const held_fact *year =
-        class != NULL ? holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED), class->year, 0) : NULL;
-    return year != NULL ? held_event(year)->school_year_opened->first_day : 0;
+    const Zhurnal__V1__SchoolYearOpened *year = holdings_year(l, class != NULL ? class->year : 0);
+    return year != NULL ? year->first_day : 0;
 }
 
 /* ---- names ---- */
@@ -583,22 +584,25 @@ const char *holdings_class_name(struct lists *l, uint64_t class_id)
     return e != NULL ? job_format(l, "%" PRIu32 "%s", e->grade, e->letter) : "";
 }
 
+const char *holdings_subject_name(const struct lists *l, uint64_t subject)
+{
+    const Zhurnal__V1__SubjectDefined *e = holdings_subject(l, subject);
+    return e != NULL ? e->name : "";
+}
+
 const char *holdings_page_name(struct lists *l, uint64_t page)
 {
-    const held_fact *opened = holdings_find(l, EVENT_KIND(PAGE_OPENED), page, 0);
-    if (opened == NULL) {
+    const Zhurnal__V1__PageOpened *e = holdings_page(l, page);
+    if (e == NULL) {
         return "";
     }
-    const Zhurnal__V1__PageOpened *e = held_event(opened)->page_opened;
-    const held_fact *subject = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), e->subject, 0);
-    const held_fact *group = holdings_find(l, EVENT_KIND(GROUP_FORMED), e->group, 0);
+    const Zhurnal__V1__GroupFormed *group = holdings_group(l, e->group);
     const char *owner = e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL
         ? holdings_person_name(l, e->pupil)
         : e->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP && group != NULL
-        ? held_event(group)->group_formed->name
+        ? group->name
         : holdings_class_name(l, e->class_id);
-    return job_format(
-        l, "%s, %s", owner, subject != NULL ? held_event(subject)->subject_defined->name : "");
+    return job_format(l, "%s, %s", owner, holdings_subject_name(l, e->subject));
 }
 
 uint32_t holdings_born(const Zhurnal__V1__Person *person)

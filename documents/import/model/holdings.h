@@ -47,11 +47,14 @@ struct holdings {
 
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
 
+/* Tells the event of this reference from all others. */
+struct lookup_key holdings_key_of_ref(const Zhurnal__V1__EventRef *ref);
 /* The key under which the fact of this event is listed. */
 struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *event);
 /* Its things are held_fact, in their recorded order. */
 const struct lookup_item *holdings_all(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+#define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, EVENT_KIND(kind), a, b))
 /* The newest fact of exactly this kind that is in force, or NULL. */
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The PageOpened in force of a class, group or pupil. subject may be 0. */
@@ -129,8 +132,16 @@ struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
-/* NULL: there is no such class. */
-const Zhurnal__V1__ClassFormed *holdings_class(const struct lists *l, uint64_t class_id);
+/* The event that has set up the thing of this id, or NULL. See the macros below. */
+const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
+#define HOLDINGS_THING(l, Message, KIND, id) \
+    ((const Zhurnal__V1__##Message *)holdings_thing(l, EVENT_KIND(KIND), id))
+#define holdings_year(l, id)    HOLDINGS_THING(l, SchoolYearOpened, SCHOOL_YEAR_OPENED, id)
+#define holdings_period(l, id)  HOLDINGS_THING(l, PeriodDefined, PERIOD_DEFINED, id)
+#define holdings_subject(l, id) HOLDINGS_THING(l, SubjectDefined, SUBJECT_DEFINED, id)
+#define holdings_class(l, id)   HOLDINGS_THING(l, ClassFormed, CLASS_FORMED, id)
+#define holdings_group(l, id)   HOLDINGS_THING(l, GroupFormed, GROUP_FORMED, id)
+#define holdings_page(l, id)    HOLDINGS_THING(l, PageOpened, PAGE_OPENED, id)
 /* Of a PupilLeft; "" if it has none, or if the text is hidden. */
 const char *holdings_destination(const held_fact *left);
 /* The YearDecided that holds about the admission to the exams, or else about the year. NULL: none.
@@ -143,6 +154,7 @@ uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
 /* For notes. Each is "" if the journal has no such thing. */
 const char *holdings_person_name(struct lists *l, uint64_t id);
 const char *holdings_class_name(struct lists *l, uint64_t class_id);
+const char *holdings_subject_name(const struct lists *l, uint64_t subject);
 const char *holdings_page_name(struct lists *l, uint64_t page);
 uint32_t holdings_born(const Zhurnal__V1__Person *person);
 

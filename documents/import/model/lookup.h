@@ -36,4 +36,7 @@ uint64_t lookup_text(const char *text);
 /* The same for a name, whose letters are folded first. */
 uint64_t lookup_name(const char *name);
 
+#define LOOKUP_EACH(at, items) \
+    for (const struct lookup_item *at = (items); (at) != NULL; (at) = (at)->next)
+
 #endif

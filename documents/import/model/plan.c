@@ -167,8 +167,7 @@ bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
 static bool was_corrected(struct lists *l, const Zhurnal__V1__Event *event)
 {
     const struct lookup_key key = holdings_key(l, event);
-    for (const struct lookup_item *at = holdings_all(l, key.kind, key.a, key.b); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, holdings_all(l, key.kind, key.a, key.b)) {
         if (plan_says_same(l, held_event(at->thing), event)) {
             return true;
         }
