@@ -37,9 +37,11 @@ export const details = () => behind?.details();
 function waitingText(list) {
 	const n = list.length,
 		lost = list.filter(e => e.isAtRisk === 'failed').length,
+		foreign = store.status.signedOut ? 0 : store.foreign().length,
+		toCheck = foreign && `Проверьте записи прошлого входа: ${foreign}`,
 		minutes = Math.ceil((limit(list) - now()) / 60000);
-	if (lost) return `Не закрывайте страницу: ${entries(lost)} ${isSingular(lost) ? 'пропадёт' : 'пропадут'}`;
-	if (!store.status.signedOut && store.foreign().length) return `Проверьте записи прошлого входа: ${store.foreign().length}`;
+	if (lost) return join([toCheck, `Не закрывайте страницу: ${entries(lost)} ${isSingular(lost) ? 'пропадёт' : 'пропадут'}`], '. ');
+	if (toCheck) return toCheck;
 	return join([`${isSingular(n) ? 'Ждёт' : 'Ждут'} ${entries(n)}`, minutes > 0 && minutes < 120 && `срок через ${minutes} мин`]);
 }
 /** @param {boolean} isShort */

@@ -28,7 +28,7 @@ export default async function disowned(root, person) {
 				h('p', `Откуда это сказано: ${named(d.bySession)}`),
 				d.credentialAtMs
 					? h('p', `Пароль сменён или выдан новый код ${when(+d.credentialAtMs)}`, sessions.some(s => s.session && s.session === d.credentialSession) && `: ${named(d.credentialSession)}`)
-					: h('p.warn', 'Пароль ещё прежний. Если его не сменят сегодня, выдайте новый код входа.')
+					: h('p.warn', 'Пароль ещё прежний. Если его не сменят сегодня, нужен новый код входа.')
 			)
 		);
 	/** @param {string} title @param {Json[]} list */
