@@ -332,6 +332,7 @@ static void look_at_disk(struct daemon *d)
         views_flush_look(&d->views_flush, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
         d->service.mended_records = d->log_check.mended;
+        d->service.compared_ms = d->log_check.compared_ms;
         erasure_progress_turn(&d->erasure_progress, now_ms);
         d->service.backup_ms = d->backups.newest_ms;
         d->service.clear_backups = d->backups.clear_count;

@@ -74,6 +74,7 @@ static void fill_group(
     out->log_bytes = log_size(group_log(service->group));
     out->damaged_index = service->damaged_index;
     out->differs_index = log_differs_index(service->log_differs);
+    out->compared_ms = service->compared_ms;
     out->mended_records = service->mended_records;
     if (status->parked != STATUS_OK) {
         out->parked = (char *)group_parked_text(status->parked);

@@ -113,6 +113,7 @@ struct service {
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */
     uint64_t mended;            /* So often damaged records were copied from another member. */
+    int64_t compared_ms;        /* As in struct log_check. */
     uint64_t mended_records;    /* So many the log has, also from before the start. */
     int64_t backup_every_ms;    /* 0: the node makes no backups by itself. */
     int64_t backup_ms;          /* When it made the newest one. 0: there is none. */

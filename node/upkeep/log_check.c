@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/integer.h"
+#include "base/time/wall_clock.h"
 #include "node/common/logline.h"
 #include "storage/disk/crc32c.h"
 
@@ -24,7 +25,8 @@ static int read_one(const struct log *log, uint64_t index)
 
 /* ---- the place ---- */
 
-enum { INDEX_AT = 8, LEAVES_AT = 16, DIGEST_AT = 24, CRC_AT = 56, PLACE_SIZE = 60 };
+enum { INDEX_AT = 8, LEAVES_AT = 16, DIGEST_AT = 24, BEGAN_AT = 56, COMPARED_AT = 64 };
+enum { CRC_AT = 72, PLACE_SIZE = 76 };
 
 static int open_place(const struct log_check *check, int flags)
 {
@@ -43,11 +45,15 @@ static void load_place(struct log_check *check)
         return;
     }
     if (read(fd, place, sizeof place) == PLACE_SIZE &&
-        get_u32_le(place + CRC_AT) == crc32c(0, place, CRC_AT) && get_u64_le(place) > 1) {
+        get_u32_le(place + CRC_AT) == crc32c(0, place, CRC_AT) && get_u64_le(place) > 0) {
         check->next = get_u64_le(place);
+        check->began_ms = (int64_t)get_u64_le(place + BEGAN_AT);
+        check->compared_now_ms = (int64_t)get_u64_le(place + COMPARED_AT);
         check->hashes.index = get_u64_le(place + INDEX_AT);
         check->hashes.leaves = get_u64_le(place + LEAVES_AT);
         memcpy(check->hashes.digest, place + DIGEST_AT, SHA256_SIZE);
+    }
+    if (check->next > 1) {
         log_info("the check of the log goes on: index=%" PRIu64, check->next);
     }
     (void)close(fd);
@@ -61,6 +67,8 @@ static void save_place(const struct log_check *check)
     put_u64_le(place + INDEX_AT, check->hashes.index);
     put_u64_le(place + LEAVES_AT, check->hashes.leaves);
     memcpy(place + DIGEST_AT, check->hashes.digest, SHA256_SIZE);
+    put_u64_le(place + BEGAN_AT, (uint64_t)check->began_ms);
+    put_u64_le(place + COMPARED_AT, (uint64_t)check->compared_now_ms);
     put_u32_le(place + CRC_AT, crc32c(0, place, CRC_AT));
     const int fd = open_place(check, O_WRONLY | O_CREAT);
     if (fd >= 0) {
@@ -102,6 +110,9 @@ static uint64_t read_piece(struct log_check *check, struct txn *views)
     if (differs_at == 0 && !hash_check_end(&check->hashes, views, journal)) {
         differs_at = applied;
     }
+    if (found > 0 && check->next > applied + 1) { /* The views are being rebuilt. */
+        check->began_ms = 0;
+    }
     if (found == 0) { /* This was the end of the log. */
         check->next = 1;
         check->hashes = (struct hash_check){0};
@@ -118,12 +129,21 @@ static void run(struct pool_job *job)
         load_place(check);
     }
     const uint64_t first = check->next;
+    if (first == 1) {
+        check->began_ms = wall_clock_ms();
+    }
     check->mended_now = log_mended(&store->log);
     check->status_again =
         check->damaged_index > 0 ? read_one(&store->log, check->damaged_index) : STATUS_OK;
     views_begin_scan(&scan, &store->journal.views);
     const uint64_t differs_at = read_piece(check, &scan.txn);
     const bool differs = differs_at > 0 && scan.txn.status == STATUS_OK;
+    if (!check->compares || check->status != STATUS_OK || scan.txn.status != STATUS_OK) {
+        check->began_ms = 0;
+    }
+    if (check->next == 1 && check->began_ms != 0) {
+        check->compared_now_ms = check->began_ms;
+    }
     views_end_scan(&scan, &store->journal.views);
     if (differs) {
         log_differs_note(check->differs, differs_at);
@@ -139,6 +159,7 @@ static void done(struct pool_job *job)
     struct log_check *check = (struct log_check *)job;
     check->reads = false;
     check->mended = check->mended_now;
+    check->compared_ms = check->compared_now_ms;
     if (check->status_again != STATUS_OK) {
         check->damaged(check->arg, check->damaged_index, check->status_again);
         check->tries++;

@@ -4,7 +4,8 @@
  * It also compares what it reads with the hashes that the node serves (journal/hash_check.h). A
  * round takes hours, so its place is kept in the file log/checked, little-endian:
  *
- *     next index u64 ‖ struct hash_check: index u64, leaves u64, digest ‖ CRC-32C u32
+ *     next index u64 ‖ struct hash_check: index u64, leaves u64, digest ‖ began_ms u64 ‖
+ *     compared_ms u64 ‖ CRC-32C u32
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_LOG_CHECK_H
@@ -25,6 +26,7 @@ struct log_check {
     void *arg;
     uint64_t lost_index;    /* A record that nobody has put back for ten seconds. 0: none. */
     uint64_t mended;        /* So many records were damaged, and were stored once more. */
+    int64_t compared_ms;    /* When the last round began that has compared all. 0: none has. */
     uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
     unsigned tries;
     uint64_t next_ms;
@@ -34,6 +36,8 @@ struct log_check {
     struct hash_check hashes;
     int status, status_again;
     uint64_t mended_now;
+    int64_t began_ms; /* Of this round. 0: it has left something out. */
+    int64_t compared_now_ms;
 };
 
 /* Call it often: it reads on when a second has passed. */
