@@ -1,7 +1,9 @@
 #include "base/directory.h"
+#include "base/time/time_units.h"
 #include "portal/witness/look_job.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_look.h"
+#include <zhurnal/v1/cluster.pb-c.h>
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -157,12 +159,13 @@ static bool is_refusal(enum grpc_code code)
 
 static void ask_nodes(struct look *look)
 {
-    bool answers[CONTACTS_NODES_MAX] = {0};
+    bool gives_proofs[CONTACTS_NODES_MAX] = {0};
     bool is_listed = false;
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__GetProofResponse *reply = ask_at_any_age(look, place);
         bool refuses = is_refusal(look->code);
-        answers[place] = reply != NULL;
+        look->answers[place] = reply != NULL || refuses;
+        gives_proofs[place] = reply != NULL;
         if (reply != NULL) {
             proof_reply_add_keys(reply, &look->log_keys);
         } else if (refuses) {
@@ -175,7 +178,7 @@ static void ask_nodes(struct look *look)
     /* Only now all keys are known that the statements are verified with. */
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__GetProofResponse *reply =
-            answers[place] ? ask_at_any_age(look, place) : NULL;
+            gives_proofs[place] ? ask_at_any_age(look, place) : NULL;
         if (reply != NULL) {
             statements_take(look, reply);
             compare_node(look, place);
@@ -184,6 +187,39 @@ static void ask_nodes(struct look *look)
     if (look->served_note != NULL && look->refusal.status != STATUS_OK) {
         note_failure(look, &look->refusal);
     }
+}
+
+/* What the nodes say of their own comparison of entries and hashes. Nothing proves it. Two places
+ * may lead to one node. */
+static json_t *ask_self_checks(struct look *look)
+{
+    Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
+    uint64_t nodes[CONTACTS_NODES_MAX];
+    size_t count = 0, members = 0;
+    int64_t oldest_ms = 0;
+    bool differs = false;
+    for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
+        const Zhurnal__V1__StatusResponse *status = !look->answers[place]
+            ? NULL
+            : look_ask(look, place,
+                  (struct nodes_question){
+                      .path = "/zhurnal.v1.ClusterService/Status", .request = &request.base},
+                  &zhurnal__v1__status_response__descriptor);
+        bool is_new = status != NULL && status->n_groups > 0;
+        for (size_t i = 0; is_new && i < count; i++) {
+            is_new = nodes[i] != status->node;
+        }
+        if (is_new) {
+            const Zhurnal__V1__GroupStatus *group = status->groups[0];
+            oldest_ms =
+                count == 0 || group->compared_ms < oldest_ms ? group->compared_ms : oldest_ms;
+            members = group->n_members > members ? group->n_members : members;
+            differs |= group->differs_index != 0;
+            nodes[count++] = status->node;
+        }
+    }
+    return json_pack("{s:I, s:b, s:I, s:I}", "at", (json_int_t)(oldest_ms / MS_IN_S), "differs",
+        differs, "answered", (json_int_t)count, "members", (json_int_t)members);
 }
 
 /* ---- what the portal remembers ---- */
@@ -315,13 +351,15 @@ static json_t *changed_entry(struct look *look, const json_t *cases)
 static json_t *report_of(struct look *look)
 {
     json_t *cases = all_cases(look);
+    json_t *self_check = ask_self_checks(look);
     const char *alarm = word_of_cases(cases);
-    return json_pack("{s:s, s:I, s:I, s:O*, s:O, s:O, s:o, s:O, s:o*, s:s*}", "word",
+    return json_pack("{s:s, s:I, s:I, s:O*, s:O, s:O, s:o, s:O, s:o*, s:s*, s:O*, s:o*}", "word",
         alarm != NULL ? alarm : word_of_witnesses(look), "lookedAt", (json_int_t)look->options->now,
         "size", (json_int_t)look->served.size, "checkpoint", look->served_note, "witnesses",
         look->witnesses, "strangers", look->strangers, "cases", cases, "outcomes", look->outcomes,
         "entry", changed_entry(look, cases), "failure",
-        look->failure.status != STATUS_OK ? look->failure.text : NULL);
+        look->failure.status != STATUS_OK ? look->failure.text : NULL, "audits", look->audits,
+        "selfCheck", self_check);
 }
 
 /* Two portals on one machine may share the directory. Returns what to close; -1: it has no lock,
@@ -366,6 +404,7 @@ json_t *look_at_school(const struct look_options *options)
     witness_school_free(&look->kept);
     json_decref(look->memory);
     json_decref(look->strangers);
+    json_decref(look->audits);
     json_decref(look->served_note);
     free(look);
     return report;

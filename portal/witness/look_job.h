@@ -17,6 +17,7 @@ struct look {
      * listed, `cases` what their statements have shown, and `outcomes` what the head has said. */
     json_t *memory, *witnesses, *cases, *outcomes;
     json_t *strangers; /* The names of witnesses that sign, but are not recorded. */
+    json_t *audits;    /* As the journal lists them. NULL: no node has. */
 
     bool has_files;  /* `kept` is what the disk holds. */
     bool may_save;   /* So is `memory`. */
@@ -24,6 +25,7 @@ struct look {
 
     struct arena reply;                /* Of the last call. */
     enum grpc_code code;               /* Of the last call. */
+    bool answers[CONTACTS_NODES_MAX];  /* The nodes that are not down. */
     bool is_fresh[CONTACTS_NODES_MAX]; /* The nodes that have all that is committed. */
     unsigned place;                    /* The node that is being compared. */
     struct checkpoint served;          /* The newest that a fresh node has signed. */
@@ -57,7 +59,7 @@ static inline void look_set(json_t *object, const char *name, json_int_t number)
 
 /* ---- statements.c ---- */
 
-/* Adds the witnesses that this node lists. False: it has not answered. */
+/* Adds the witnesses and audits that this node lists. False: it has not answered. */
 bool statements_list_witnesses(struct look *look, unsigned place);
 /* Takes what a node holds. It may have been written by anybody. */
 void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *reply);

@@ -72,6 +72,14 @@ bool statements_list_witnesses(struct look *look, unsigned place)
     for (size_t i = 0; i < reply->n_witnesses; i++) {
         note_witness(look, reply->witnesses[i]);
     }
+    look->audits = json_array();
+    for (size_t i = 0; i < reply->n_audits; i++) {
+        const Zhurnal__V1__RecordedAudit *audit = reply->audits[i];
+        (void)json_array_append_new(look->audits,
+            json_pack("{s:s, s:I, s:b, s:I}", "title", audit->title, "day", (json_int_t)audit->day,
+                "agreed", audit->agreed, "recordedAt",
+                (json_int_t)(audit->recorded_at_ms / MS_IN_S)));
+    }
     return true;
 }
 

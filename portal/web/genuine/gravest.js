@@ -31,6 +31,7 @@ export default function gravest(reports) {
 			sorted.map(report => report.outcomes),
 			(a, b) => a.text === b.text && isNear(a.at, b.at)
 		),
+		selfCheck: (sorted.find(report => report.selfCheck?.differs) ?? sorted[0]).selfCheck,
 		failure: sorted.find(report => report.failure)?.failure,
 		lasting: sorted.every(report => report.lasting)
 	};

@@ -10,8 +10,10 @@ import {now, when} from '../lib/dates.js';
  *   differing: number, held: number, seenAt: number, raisedAt: number, sameAt?: number, endedAt?: number, note?: string}} Case
  * @typedef {{kind: string, day: number, mark?: {pupil: string, lesson?: string, work?: string, mark: object}}} EntryEvent
  * @typedef {{number: number, index: number, recordedAt: number, author: string, events: EntryEvent[]}} Entry
+ * @typedef {{title: string, day: number, agreed: boolean, recordedAt: number}} Audit
  * @typedef {{word: string, lookedAt: number, size: number, checkpoint?: string, witnesses: Witness[], strangers: string[],
- *   cases: Case[], outcomes: {at: number, text: string}[], entry?: Entry, failure?: string, lasting: boolean}} Report
+ *   cases: Case[], outcomes: {at: number, text: string}[], entry?: Entry, failure?: string, lasting: boolean,
+ *   audits?: Audit[], selfCheck?: {at: number, differs: boolean, answered: number, members: number}}} Report
  */
 
 export const DAY_S = 86400;
@@ -36,3 +38,5 @@ export const active = report => report.witnesses.filter(witness => !witness.ende
 export const isSilent = (report, witness) => report.lookedAt - (witness.confirmedAt ?? 0) >= DAY_S;
 /** @param {Witness[]} witnesses */
 export const titles = witnesses => witnesses.map(witness => `«${witness.title}»`).join(', ');
+/** @param {Audit[]} audits @returns {Audit | undefined} */
+export const lastAudit = (audits = []) => audits.reduce((a, b) => (b.day >= a.day ? b : a), audits[0]);

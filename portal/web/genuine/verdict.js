@@ -1,6 +1,6 @@
 // What «Подлинность» says first while there is no alarm: up to when the journal is confirmed, and by whom.
 import {h} from '../lib/ui.js';
-import {DAY_S, active, at, entries, isSilent, onDay, titles} from './report.js';
+import {DAY_S, active, at, entries, isSilent, lastAudit, onDay, titles} from './report.js';
 
 /** @typedef {import('./report.js').Report} Report */
 
@@ -122,6 +122,16 @@ function changeOfList(report) {
 
 /** @param {Report} report @param {unknown} acts buttons */
 export default function verdict(report, acts) {
+	const differs = report.selfCheck?.differs
+		? 'Сервер нашёл, что записи не совпадают с отпечатками'
+		: lastAudit(report.audits)?.agreed === false && 'Внешний аудитор нашёл расхождения';
+	if (differs)
+		return h(
+			'section.box.verdict.alarm',
+			h('h2', differs),
+			h('p', 'Не подписывайте журналы и сообщите учредителю. После разбора нужна новая проверка аудитора.'),
+			acts
+		);
 	const [title, ...more] = saying(report);
 	return h(
 		report.word === 'confirmed' ? 'section.box.verdict' : 'section.box.verdict.wait',

@@ -9,6 +9,7 @@ import {showAlarm} from '../lib/alarm.js';
 import * as checkpoints from '../lib/checkpoints.js';
 import {alarmBoxes, entryInWords, openCases, pastCases, whatToDo} from '../genuine/alarm.js';
 import archive from '../genuine/archive.js';
+import checks from '../genuine/checks.js';
 import gravest from '../genuine/gravest.js';
 import verdict from '../genuine/verdict.js';
 import witnesses from '../genuine/witnesses.js';
@@ -17,16 +18,18 @@ import {title} from '../requests/parts.js';
 
 /** @typedef {import('../genuine/report.js').Report} Report */
 
+const LEVEL_OF_AUDITS = 11;
+
 const meaning = () =>
 	h(
 		'section.box.meaning',
 		h('h2', 'Что это значит'),
-		h('p', 'Свидетель подтверждает, что отпечатки прежних записей не менялись. Самих записей он не видит.'),
+		h('p', 'Отпечаток – это число, которое вычислено по записям. Свидетель видит только отпечатки.'),
 		h(
 			'p',
-			'Записи с отпечатками сверяют сами серверы. Тот, кто их обслуживает, может это обойти, поэтому время от времени нужен внешний аудитор.'
+			'Тот, кто обслуживает серверы, может изменить программы: показывать ложные страницы, и эту тоже, и добавлять записи от чужого имени.'
 		),
-		h('p', 'Никто не проверяет, совпадают ли с записями страницы, дневники и отчёты. Подмену только в них здесь не видно.'),
+		h('p', 'Если он изменит запись, которую уже подтвердил свидетель, это найдёт внешний аудитор. Бумага или архив доказаны, только когда их проверили вне района.'),
 		h('p', 'Исправление учителя – это новая запись. Прежняя остаётся, тревоги не будет.'),
 		h(
 			'p.dim',
@@ -95,6 +98,7 @@ export default async function genuine(root) {
 		showAlarm('portal', said.word);
 		fill(stamp, `${school.name}. ${isAlarm ? 'Протокол сверки' : 'Справка о сверке'}. Сегодня ${dayInput(today())}.`);
 		fill(top, silentLines(unheard, 'Если у него есть тревога, здесь её не видно.'), isAlarm ? alarmBoxes(report, inWords) : verdict(report, acts));
+		top.append(checks(report, isHead && me.level >= LEVEL_OF_AUDITS ? load : null));
 		fill(below, witnesses(report, isHead ? load : null), pastCases(report), troubles(report), evidence(report));
 		fill(beside, isAlarm ? whatToDo(report, isHead ? recordOutcome : null) : meaning());
 	}
