@@ -5,6 +5,7 @@
 #include "cli/client/document_fetch.h"
 #include "cli/client/names.h"
 #include "cli/common/options.h"
+#include "cli/common/text.h"
 #include "documents/paper/paper.h"
 
 #include <inttypes.h>
@@ -16,7 +17,7 @@ enum { DECIMAL = 10 };
 
 static struct {
     struct paper_options options;
-    const char *output;
+    const char *output, *code;
 } asked;
 
 /* ---- the file ---- */
@@ -68,6 +69,15 @@ static int write_paper(const struct paper *paper)
     if (code == EXIT_OK && paper_index(paper) != 0) {
         printf("registered at index %" PRIu64 "\n", paper_index(paper));
     }
+    if (code == EXIT_OK && asked.code != NULL) {
+        struct paper_description about;
+        paper_describe(paper, &about);
+        char line[3 * WORDS_NAME_SIZE];
+        snprintf(line, sizeof line, "%s; %s; as of %s, index %" PRIu64, paper_title(paper),
+            about.period, about.moment, about.index);
+        text_write(line, strlen(line), stdout);
+        putchar('\n');
+    }
     if (code == EXIT_OK && paper_awaits_level(paper)) {
         say("the file is a working copy: raise the feature level to 11 to register such a paper");
         return EXIT_REFUSED;
@@ -99,6 +109,24 @@ static bool read_order(char **argv)
     return true;
 }
 
+static bool read_code(void)
+{
+    struct paper_options *options = &asked.options;
+    struct paper_name name;
+    if (options->period != 0 || options->day != 0 || options->is_of_year || options->as_of != 0 ||
+        options->is_registered) {
+        say("the code says which paper it is: give only --school and -o with it");
+        return false;
+    }
+    if (!paper_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
+        say("this code names no paper: it must have paper=KIND.ID… For an older printout give its "
+            "kind and id, and the number of its entry by --as-of");
+        return false;
+    }
+    paper_options_of_name(options, &name);
+    return true;
+}
+
 static int find_class(struct cli_session *session, const char *name)
 {
     Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
@@ -123,16 +151,17 @@ static int print(struct cli_session *session)
 static int run(const struct context *context, int argc, char **argv)
 {
     static struct cli_session session;
-    if (argc != 2 || asked.options.school == 0 || asked.output == NULL) {
+    if (argc != (asked.code != NULL ? 0 : 2) || asked.options.school == 0 || asked.output == NULL) {
         say("print what, and where to? give a kind, an id, --school ID and -o FILE");
         return EXIT_WRONG_USE;
     }
-    if (!read_order(argv)) {
+    if (asked.code != NULL ? !read_code() : !read_order(argv)) {
         return EXIT_WRONG_USE;
     }
     int code = session_open(&session, context);
     if (code == EXIT_OK) {
-        code = paper_is_of_class(asked.options.kind) ? find_class(&session, argv[1]) : EXIT_OK;
+        code = argc > 0 && paper_is_of_class(asked.options.kind) ? find_class(&session, argv[1])
+                                                                 : EXIT_OK;
         code = code == EXIT_OK ? print(&session) : code;
         session_close(&session);
     }
@@ -145,6 +174,7 @@ static const struct option_row options[] = {
     {"year", .flag = &asked.options.is_of_year},
     {"day", .day = &asked.options.day},
     {"as-of", .number = &asked.options.as_of, .low = 1},
+    {"code", .text = &asked.code},
     {"register", .flag = &asked.options.is_registered},
     {"output", .text = &asked.output},
     {"o", .text = &asked.output},
@@ -158,6 +188,7 @@ const struct command print_command = {
     .help = "zhurnalctl print KIND ID --school ID -o FILE [--year] [--day YYYYMMDD]\n"
             "                 [--period ID] [--as-of INDEX] [--register]\n"
             "                 [--person ID --role ROLE]\n"
+            "zhurnalctl print --code TEXT --school ID -o FILE\n"
             "    KIND and whose ID, or a class's name, such as 7Б:\n"
             "      page PAGE        marks, topics and homework of a period\n"
             "      sheet CLASS      its final marks of a period\n"
@@ -174,8 +205,9 @@ const struct command print_command = {
             "    .html or .txt always gives that. The footer has the SHA-256 of the text.\n"
             "  --day, --year  the period or week of that day; its whole school year\n"
             "  --register     enters the printout into the register of documents\n"
-            "  --as-of        pages and diaries as they stood at that index: so a former\n"
-            "                 printout is made again, with the same SHA-256\n",
+            "  --as-of        the paper as it stood at that index: so a former printout\n"
+            "                 is made again, with the same SHA-256\n"
+            "  --code         the paper that the text of a QR code names, as it stood then\n",
     .options = options,
     .operands_max = 2,
     .usual_caller = "auditor",

@@ -56,10 +56,10 @@ static void begin_table(struct html *html, const struct work *w, bool of_marks)
     html_end(html, "thead");
 }
 
-static void write_mark(struct html *html, struct work *w, const Zhurnal__V1__Mark *mark)
+static void write_mark(
+    struct html *html, struct work *w, const Zhurnal__V1__Mark *mark, struct html_place place)
 {
-    char text[WORDS_SIZE];
-    html_text(html, words_mark(mark, text));
+    html_mark(html, mark, place);
     if (mark != NULL && (uint32_t)mark->mark_kind <= MARK(EXEMPT)) {
         w->signs |= 1U << mark->mark_kind;
     }
@@ -79,7 +79,7 @@ static void write_subject(
         const Zhurnal__V1__PeriodDefined *period = w->card->periods[i]->period;
         const Zhurnal__V1__Mark *mark = final_of(subject, period->period);
         html_begin(html, "td", look_of(period));
-        write_mark(html, w, mark);
+        write_mark(html, w, mark, (struct html_place){0, subject->subject, period->period});
         if (mark != NULL && is_course && period->period_kind == PERIOD(OVERALL)) {
             html_text(html, " ");
             html_put(html, "small", NULL, subject->overall_name);
@@ -99,7 +99,7 @@ static size_t write_current_marks(
         count += mark->period == period;
         if (mark->period == period && html != NULL) {
             html_text(html, count > 1 ? ", " : "");
-            write_mark(html, w, mark->mark);
+            write_mark(html, w, mark->mark, (struct html_place){0, subject->subject, mark->day});
             if (mark->weight > 1) {
                 html_format(html, " (вес %" PRIu32 ")", mark->weight);
             }
@@ -271,8 +271,15 @@ static int take_decision(struct paper *paper, const ProtobufCMessage *reply, str
     }
     html_end(html, "div");
     html_end(html, "section");
+    const Zhurnal__V1__PeriodDefined *first =
+        w->card->n_periods > 0 ? w->card->periods[0]->period : NULL;
     return job_end_section(paper,
-        (struct document){.of = w->pupil, .from_day = year->first_day, .to_day = to_day}, err);
+        (struct document){.of = w->pupil,
+            .from_day = year->first_day,
+            .to_day = to_day,
+            .period = first != NULL ? first->period : 0,
+            .year_label = year->label},
+        err);
 }
 
 static int take_card(struct paper *paper, const ProtobufCMessage *reply, struct error *err)

@@ -160,7 +160,10 @@ static int take_results(struct paper *paper, const ProtobufCMessage *reply, stru
     job_sign(paper, "Секретарь", NULL);
     html_end(html, "div");
     return job_end_section(paper,
-        (struct document){.of = year->year, .from_day = year->first_day, .to_day = year->last_day},
+        (struct document){.of = year->year,
+            .from_day = year->first_day,
+            .to_day = year->last_day,
+            .year_label = year->label},
         err);
 }
 

@@ -102,7 +102,8 @@ static void write_marks(struct html *html, const Zhurnal__V1__PageLesson *lesson
     }
     for (size_t i = 0; i < lesson->n_marks; i++) {
         html_text(html, i > 0 ? " " : "");
-        html_text(html, words_mark(lesson->marks[i]->mark, text));
+        html_mark(html, lesson->marks[i]->mark,
+            (struct html_place){0, lesson->lesson, lesson->marks[i]->work});
     }
     html_end(html, "td");
 }

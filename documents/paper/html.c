@@ -1,10 +1,23 @@
 #include "documents/paper/html.h"
 
+#include "base/status.h"
+#include "proto/words/words.h"
+
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { FORMAT_SIZE = 512 };
+
+struct written_mark {
+    struct html_place place;
+    char text[WORDS_SIZE];
+};
+
+static int by_bytes(const void *left, const void *right)
+{
+    return memcmp(left, right, sizeof(struct written_mark));
+}
 
 void html_open(struct html *html)
 {
@@ -24,7 +37,11 @@ bool html_close(struct html *html)
     bool has_page = close_file(html->page_file);
     bool has_text = close_file(html->text_file);
     html->page_file = html->text_file = NULL;
-    return has_page && has_text;
+    if (html->marks.size > 0) {
+        qsort(html->marks.bytes, html->marks.size / sizeof(struct written_mark),
+            sizeof(struct written_mark), by_bytes);
+    }
+    return has_page && has_text && !html->lacks_memory;
 }
 
 void html_free(struct html *html)
@@ -34,6 +51,7 @@ void html_free(struct html *html)
     }
     free(html->page);
     free(html->text);
+    buffer_deinit(&html->marks);
     *html = (struct html){0};
 }
 
@@ -156,4 +174,31 @@ void html_put(struct html *html, const char *tag, const char *class_name, const 
     html_begin(html, tag, class_name);
     html_text(html, text);
     html_end(html, tag);
+}
+
+/* ---- marks ---- */
+
+void html_mark(struct html *html, const Zhurnal__V1__Mark *mark, struct html_place place)
+{
+    char text[WORDS_SIZE];
+    struct written_mark written = {.place = place};
+    snprintf(written.text, sizeof written.text, "%s", words_mark(mark, text));
+    html_text(html, written.text);
+    if (written.text[0] != '\0') {
+        html->lacks_memory |= buffer_append(&html->marks, &written, sizeof written) != STATUS_OK;
+    }
+}
+
+size_t html_count_marks_not_in(const struct html *html, const struct html *other)
+{
+    const struct bytes own = buffer_bytes(&html->marks);
+    const struct bytes theirs = buffer_bytes(&other->marks);
+    size_t count = 0;
+    for (size_t i = 0, k = 0; i < own.size;) {
+        const int order = k < theirs.size ? by_bytes(own.data + i, theirs.data + k) : -1;
+        count += order < 0;
+        i += order <= 0 ? sizeof(struct written_mark) : 0;
+        k += order >= 0 ? sizeof(struct written_mark) : 0;
+    }
+    return count;
 }

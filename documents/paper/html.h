@@ -7,7 +7,8 @@
 #ifndef PAPER_HTML_H
 #define PAPER_HTML_H
 
-#include "base/bytes.h"
+#include "base/buffer.h"
+#include <zhurnal/v1/lesson.pb-c.h>
 
 #include <stdio.h>
 
@@ -15,6 +16,8 @@ struct html {
     FILE *page_file, *text_file;
     char *page, *text; /* Valid after html_close(). */
     size_t page_size, text_size;
+    struct buffer marks; /* Of html_mark(). html_close() sorts them. */
+    bool lacks_memory;
 };
 
 void html_open(struct html *html);
@@ -36,6 +39,16 @@ void html_text(struct html *html, const char *text);
 void html_format(struct html *html, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* The whole element. */
 void html_put(struct html *html, const char *tag, const char *class_name, const char *text);
+
+/* What tells a mark from the others of its document: a pupil with a lesson and a work, or with a
+ * subject and a period. */
+struct html_place {
+    uint64_t pupil, of, part;
+};
+/* Writes a mark, and remembers it. NULL: there is none. */
+void html_mark(struct html *html, const Zhurnal__V1__Mark *mark, struct html_place place);
+/* How many marks of `html` are not the same at the same place of `other`. Both are closed. */
+size_t html_count_marks_not_in(const struct html *html, const struct html *other);
 
 /* Escapes text for HTML. */
 void html_escape(FILE *out, const char *text);

@@ -21,6 +21,8 @@ typedef int (*job_take)(struct paper *paper, const ProtobufCMessage *reply, stru
 struct document {
     uint64_t of; /* The page, pupil or class. */
     uint32_t from_day, to_day;
+    uint64_t period;        /* Of a report card: any of its year. 0: it has none. */
+    const char *year_label; /* Of a report card, and of the council's lists. */
     uint8_t sha256[SHA256_SIZE];
     size_t page_begin; /* Where its contents begin in html.page. */
 };
@@ -39,6 +41,8 @@ struct paper {
     struct document_calls calls;
     const ProtobufCMessageDescriptor *reply;
     job_take take;
+    /* Goes on if the actor may not make this call. NULL: the paper fails then. */
+    int (*without)(struct paper *paper, struct error *err);
 
     const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
     uint32_t today;                               /* In the school's time zone. */
@@ -58,8 +62,10 @@ struct paper {
     uint64_t index;
     int64_t recorded_at_ms;
     uint64_t read_index;    /* The newest index of all replies. */
+    uint64_t as_of;         /* All is read as of this index. 0: it is not known yet. */
     const char *checkpoint; /* A signed note that covers it, in `replies`. NULL: there is none. */
     uint32_t revision;      /* Of a summary sheet. */
+    uint64_t epoch, size;   /* Of the checkpoint. */
     bool is_revision_known;
     bool awaits_level;
     bool is_again; /* Its entry was recorded before. */
@@ -75,6 +81,8 @@ ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor 
 /* method: "GetPage" of JournalService. Returns a status. */
 int job_call(struct paper *paper, const char *method, void *request, job_take take);
 
+/* Makes the first call of the paper itself. */
+int job_begin(struct paper *paper);
 /* One more page or diary to print after this section. */
 void job_add_id(struct paper *paper, uint64_t id);
 /* A page, diary, list or sheet is written: goes on to the next one, or to the end. Do not use its
@@ -109,6 +117,15 @@ uint32_t paper_school_week_days(const struct paper *paper);
 /* «7Б», and «2026/27». */
 const char *paper_school_class_name(struct paper *paper, uint64_t class_id);
 const char *paper_school_year_label(const struct paper *paper);
+
+/* ---- redraw.c ---- */
+
+/* The figure with the QR code of the i-th document. False: out of memory. */
+bool redraw_write_code(const struct paper *paper, size_t i, FILE *out);
+/* Finds the index of the paper that is named, and goes on with job_begin(). */
+int redraw_begin(struct paper *paper);
+/* Returns the status that it sets. */
+int redraw_refuse_old_node(struct error *err);
 
 /* ---- decision.c: what GetYearResults says ---- */
 

@@ -267,7 +267,7 @@ static int ask_persons(struct paper *paper)
         request->class_id = paper->options.id;
         request->limit = PERSONS_MAX;
         const uint32_t day = paper_school_class_day(paper);
-        request->day = day != paper->today ? day : 0;
+        request->day = day != paper->today || paper->options.named.id != 0 ? day : 0;
     }
     return job_call(paper, "ListPersons", request, take_persons);
 }

@@ -258,7 +258,6 @@ static void write_key(struct html *html)
 static void write_lesson_cell(
     struct html *html, const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
 {
-    char text[WORDS_SIZE];
     uint64_t work = 0;
     bool has_mark = false;
     html_begin(html, "td", NULL);
@@ -272,7 +271,7 @@ static void write_lesson_cell(
         const Zhurnal__V1__PageMark *mark = lesson->marks[i];
         if (mark->pupil == pupil) {
             html_text(html, !has_mark ? "" : mark->work == work && work != 0 ? "/" : " ");
-            html_text(html, words_mark(mark->mark, text));
+            html_mark(html, mark->mark, (struct html_place){pupil, lesson->lesson, mark->work});
             has_mark = true;
             work = mark->work;
         }
@@ -285,10 +284,14 @@ static void write_result_cell(
 {
     char text[WORDS_SIZE];
     const Zhurnal__V1__SubjectResult *result = find_result(w, pupil, column->period->period);
-    html_put(html, "td", column->is_mean ? "mean" : "end",
-        result == NULL        ? ""
-            : column->is_mean ? words_mean(result->mean, text)
-                              : words_mark(result->final_mark, text));
+    html_begin(html, "td", column->is_mean ? "mean" : "end");
+    if (result != NULL && column->is_mean) {
+        html_text(html, words_mean(result->mean, text));
+    } else if (result != NULL) {
+        html_mark(
+            html, result->final_mark, (struct html_place){pupil, result->subject, result->period});
+    }
+    html_end(html, "td");
 }
 
 static void write_title(const struct paper *paper, struct html *html, const struct work *w)
@@ -499,7 +502,8 @@ static void write_brought(const struct paper *paper, struct html *html, const st
             }
             html_text(html, is_named ? "; " : ": ");
             is_named = true;
-            html_text(html, words_mark(brought->mark, day));
+            html_mark(
+                html, brought->mark, (struct html_place){pupil->person, w->page, brought->day});
             html_text(html, ", ");
             html_text(html, words_initials(brought->author_name, text));
             if (brought->day != 0) {

@@ -1,7 +1,6 @@
 /* The order of the calls, and what stands around the documents. */
 #include "base/hex.h"
 #include "documents/paper/job.h"
-#include "documents/paper/qr_code.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/checkpoint.h"
 #include "proto/words/words.h"
@@ -29,34 +28,6 @@ __asm__(".pushsection .rodata\n"
         ".byte 0\n"
         ".popsection\n");
 extern const char paper_css[];
-
-static const char *const kind_names[PAPER_KINDS] = {[PAPER_PAGE] = "page",
-    [PAPER_DIARY] = "diary",
-    [PAPER_DIARIES] = "diaries",
-    [PAPER_ASKED] = "asked",
-    [PAPER_LIST] = "list",
-    [PAPER_SHEET] = "sheet",
-    [PAPER_JOURNAL] = "journal",
-    [PAPER_CARD] = "card",
-    [PAPER_CARDS] = "cards",
-    [PAPER_LEAVER] = "leaver",
-    [PAPER_COUNCIL] = "council"};
-
-bool paper_find_kind(const char *name, enum paper_kind *kind)
-{
-    for (unsigned i = 0; i < PAPER_KINDS; i++) {
-        if (strcmp(name, kind_names[i]) == 0) {
-            *kind = (enum paper_kind)i;
-            return true;
-        }
-    }
-    return false;
-}
-
-const char *paper_kind_name(enum paper_kind kind)
-{
-    return kind_names[kind];
-}
 
 bool paper_is_of_class(enum paper_kind kind)
 {
@@ -106,17 +77,22 @@ int job_call(struct paper *paper, const char *method, void *request, job_take ta
     if (found->input != &zhurnal__v1__append_request__descriptor) {
         uint64_t *school = field_of(request, "school");
         uint64_t *as_of = field_of(request, "as_of_index");
+        uint64_t *min_index = field_of(request, "min_index");
         Zhurnal__V1__Actor **actor = field_of(request, "actor");
         assert(school != NULL && actor != NULL); /* Every read request has them. */
         *school = paper->options.school;
         *actor = paper->options.person != 0 ? &paper->actor : NULL;
         if (as_of != NULL) {
-            *as_of = paper->options.as_of;
+            *as_of = paper->as_of;
+        }
+        if (min_index != NULL && *min_index < paper->options.min_index) {
+            *min_index = paper->options.min_index;
         }
     }
     paper->calls.next = (struct document_call){.path = path, .request = request};
     paper->reply = found->output;
     paper->take = take;
+    paper->without = NULL;
     return STATUS_OK;
 }
 
@@ -179,6 +155,8 @@ static int take_checkpoint(struct paper *paper, const ProtobufCMessage *reply, s
     if (proof->index >= paper->read_index && note.size <= CHECKPOINT_MAX &&
         checkpoint_parse(note, &checkpoint, &ignored) == STATUS_OK) {
         paper->checkpoint = proof->checkpoint;
+        paper->epoch = checkpoint.epoch;
+        paper->size = checkpoint.size;
     }
     return write_style(paper);
 }
@@ -187,6 +165,9 @@ static int take_checkpoint(struct paper *paper, const ProtobufCMessage *reply, s
  */
 static int finish(struct paper *paper)
 {
+    if (paper->options.named.id != 0) {
+        return write_style(paper);
+    }
     Zhurnal__V1__GetProofRequest *request = JOB_NEW(paper, get_proof_request);
     if (request != NULL) {
         request->min_index = paper->read_index;
@@ -316,6 +297,9 @@ static int end_document(struct paper *paper, struct document document)
         bytes_of(paper->html.text + paper->text_begin, paper->html.text_size - paper->text_begin),
         document.sha256);
     document.page_begin = paper->page_begin;
+    if (document.period == 0 && paper->period != NULL) {
+        document.period = paper->period->period;
+    }
     paper->documents[paper->document_count++] = document;
     return STATUS_OK;
 }
@@ -474,6 +458,11 @@ static int begin(struct paper *paper, struct error *err)
     }
 }
 
+int job_begin(struct paper *paper)
+{
+    return paper_school_ask(paper, begin);
+}
+
 /* ---- the same paper once more ----
  *
  * A page is loaded again where the answer was lost, or the paper has jammed. By then the journal
@@ -508,14 +497,14 @@ static int take_former(struct paper *paper, const ProtobufCMessage *reply, struc
         paper->is_revision_known = true;
     } else if (paper->options.kind == PAPER_PAGE || paper->options.kind == PAPER_DIARY ||
         is_by_pupil(paper)) { /* Of the others the journal does not show the past. */
-        paper->options.as_of = former->index;
+        paper->as_of = former->index;
         paper->options.now_ms = former->recorded_at_ms;
     }
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_PRINTOUT_ISSUED && is_by_pupil(paper)) {
         job_add_id(paper, event->printout_issued->pupil);
         return ask_former(paper);
     }
-    return paper_school_ask(paper, begin);
+    return job_begin(paper);
 }
 
 static int take_reply(void *arg, struct bytes reply, struct error *err)
@@ -531,6 +520,14 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
     if (index != NULL && *index > paper->read_index) {
         paper->read_index = *index;
     }
+    if (is_school && paper->as_of == 0) { /* So the QR code can name one index for all. */
+        paper->as_of = paper->options.min_index = paper->read_index;
+    }
+    if (paper->options.named.index != 0 && index != NULL && *index != paper->as_of &&
+        protobuf_c_message_descriptor_get_field_by_name(
+            paper->calls.next.request->descriptor, "as_of_index") != NULL) {
+        return redraw_refuse_old_node(err);
+    }
     err->status = STATUS_OK;
     int status = paper->take(paper, message, err);
     return status == STATUS_OK || err->status == status ? status
@@ -540,12 +537,16 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
 static bool take_refusal(void *arg, enum grpc_code code)
 {
     struct paper *paper = arg;
+    if (paper->without != NULL && code == GRPC_PERMISSION_DENIED) {
+        struct error err;
+        return paper->without(paper, &err) == STATUS_OK;
+    }
     if (paper->take == take_checkpoint) { /* The cluster may have no key to sign with. */
         return write_style(paper) == STATUS_OK;
     }
     if (paper->take == take_former) { /* The journal tells only some roles that there is none. */
         return (code == GRPC_NOT_FOUND || code == GRPC_PERMISSION_DENIED) &&
-            paper_school_ask(paper, begin) == STATUS_OK;
+            job_begin(paper) == STATUS_OK;
     }
     if (paper->take != take_registered || code != GRPC_ALREADY_EXISTS) {
         return false;
@@ -567,14 +568,17 @@ struct paper *paper_create(const struct paper_options *options)
     paper->calls =
         (struct document_calls){.take = take_reply, .take_refusal = take_refusal, .arg = paper};
     paper->revision = 1;
+    paper->as_of = options->as_of;
     zhurnal__v1__actor__init(&paper->actor);
     paper->actor.person = options->person;
     paper->actor.role = options->role;
     arena_init(&paper->lasting, LASTING_MAX);
     arena_init(&paper->replies, REPLIES_MAX);
     html_open(&paper->html);
-    if ((options->is_registered ? ask_former(paper) : paper_school_ask(paper, begin)) !=
-        STATUS_OK) {
+    const int status = options->named.index != 0 ? redraw_begin(paper)
+        : options->is_registered                 ? ask_former(paper)
+                                                 : job_begin(paper);
+    if (status != STATUS_OK) {
         paper_free(paper);
         return NULL;
     }
@@ -609,16 +613,7 @@ static bool write_documents(const struct paper *paper, FILE *out)
         size_t begin = paper->documents[i].page_begin;
         (void)fwrite(paper->html.page + written, 1, begin - written, out);
         written = begin;
-        (void)fputs("<figure class=\"qr\"><figcaption>Отпечаток журнала для проверки</figcaption>"
-                    "<svg role=\"img\" aria-label=\"QR-код\">",
-            out);
-        if (i == 0) {
-            (void)fputs("<desc>", out);
-            html_escape(out, paper->checkpoint);
-            (void)fputs("</desc>", out);
-            ok = qr_code_write(out, "checkpoint", paper->checkpoint);
-        }
-        (void)fputs("<use href=\"#checkpoint\"/></svg></figure>", out);
+        ok = ok && redraw_write_code(paper, i, out);
     }
     (void)fputs(paper->html.page + written, out);
     return ok;
@@ -646,6 +641,11 @@ char *paper_html(const struct paper *paper, const char *before)
         return NULL;
     }
     return text;
+}
+
+const char *paper_markup(const struct paper *paper)
+{
+    return paper->html.page;
 }
 
 const char *paper_style(const struct paper *paper)

@@ -11,22 +11,9 @@
 
 #include "base/uuid.h"
 #include "documents/document_calls.h"
+#include "documents/paper/paper_name.h"
+#include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
-
-enum paper_kind {
-    PAPER_PAGE,    /* A page of the journal in a period. */
-    PAPER_DIARY,   /* A pupil's week. */
-    PAPER_DIARIES, /* The same week of a whole class. */
-    PAPER_ASKED,   /* The same week of all whose families wait for it on paper. */
-    PAPER_LIST,    /* A class, today or on the nearest day of its year. */
-    PAPER_SHEET,   /* Its final marks of a period; of a year with all periods in it. */
-    PAPER_JOURNAL, /* Its list and all its pages in a period. */
-    PAPER_CARD,    /* A pupil's report card, of the period's year or else of his last one. */
-    PAPER_CARDS,   /* Those of a whole class. */
-    PAPER_LEAVER,  /* A report card with the current marks, for the next school. */
-    PAPER_COUNCIL, /* The pupils of a year by the council's decisions. */
-    PAPER_KINDS,
-};
 
 struct paper_options {
     enum paper_kind kind;
@@ -38,16 +25,23 @@ struct paper_options {
     uint64_t school, person;
     uint64_t session; /* For AppendRequest. */
     Zhurnal__V1__Role role;
-    uint64_t as_of; /* Pages and diaries as they stood when this index had been applied. 0: now. */
+    uint64_t as_of;     /* The journal as it stood at this index. 0: at that of the first answer. */
+    uint64_t min_index; /* No answer is older. */
+    const char *address;     /* Of the school's portal, for the QR code. Borrowed. NULL: unknown. */
+    struct paper_name named; /* See paper_options_of_name(). */
     bool is_registered;
     /* Of what is registered. The same id is recorded once: if it was before, pages and diaries are
      * made as they stood then. */
     uint8_t entry_id[UUID_SIZE];
 };
 
-/* "page", "diary" … False: there is no such kind. */
-bool paper_find_kind(const char *name, enum paper_kind *kind);
-const char *paper_kind_name(enum paper_kind kind);
+/* Orders the paper that a QR code names, as it stood then. It has no QR code itself. With
+ * named.index set to 0 afterwards, it is the same paper of today.
+ *
+ * It fails with STATUS_CORRUPT if a restore has lost entries that it may show, with
+ * STATUS_NOT_FOUND if there is no such paper or moment, and with STATUS_PRECONDITION at a node that
+ * is too old. */
+void paper_options_of_name(struct paper_options *options, const struct paper_name *name);
 /* Whether its id is that of a class. */
 bool paper_is_of_class(enum paper_kind kind);
 /* Whether the role may register it. The journal judges that, too. */
@@ -68,6 +62,8 @@ struct document_calls *paper_calls(struct paper *paper);
 /* The whole document. before stands at the beginning of its body, and is the caller's own markup;
  * NULL: nothing. The caller frees the text. NULL: out of memory. */
 char *paper_html(const struct paper *paper, const char *before);
+/* Its documents alone, without style and QR codes. */
+const char *paper_markup(const struct paper *paper);
 /* The text inside <style>, for a Content-Security-Policy that names its hash. */
 const char *paper_style(const struct paper *paper);
 /* What it is, in words for people. */
@@ -78,5 +74,22 @@ struct bytes paper_text(const struct paper *paper);
 uint64_t paper_index(const struct paper *paper);
 /* It could not be registered, because the feature level knows no such paper. */
 bool paper_awaits_level(const struct paper *paper);
+
+/* ---- a finished paper that was ordered by its name ---- */
+
+struct paper_description {
+    char period[WORDS_NAME_SIZE]; /* «II четверть, 2026/27», or its days. */
+    uint64_t index;
+    char moment[WORDS_SIZE]; /* Of that index, by the journal and not by the code. */
+    bool has_hidden;         /* A block or an erasure has taken a name or a text from it. */
+};
+void paper_describe(const struct paper *paper, struct paper_description *out);
+
+struct paper_changes {
+    bool differs;         /* In anything. */
+    size_t changed_marks; /* They were corrected or removed. */
+    size_t added_marks;
+};
+struct paper_changes paper_compare(const struct paper *then, const struct paper *now);
 
 #endif

@@ -59,7 +59,15 @@ static int take_school(struct paper *paper, const ProtobufCMessage *reply, struc
     struct asked *asked = paper->work;
     struct paper_options *options = &paper->options;
     paper->school = (const void *)reply;
-    paper->today = today(paper);
+    if (options->named.index != 0) {
+        options->now_ms = paper->school->index_ms;
+        if (options->now_ms == 0) {
+            return redraw_refuse_old_node(err);
+        }
+    }
+    /* Only the day of printing says whose list it was. */
+    paper->today =
+        options->named.id != 0 && options->kind == PAPER_LIST ? options->day : today(paper);
     options->day = options->day != 0 ? options->day : paper->today;
     paper->period = options->period != 0 ? paper_school_find_period(paper, options->period) : NULL;
     if (options->period != 0 && paper->period == NULL) {
@@ -86,6 +94,7 @@ static int ask_year(struct paper *paper, uint64_t year)
     Zhurnal__V1__GetSchoolRequest *request = JOB_NEW(paper, get_school_request);
     if (request != NULL) {
         request->year = year;
+        request->with_time = paper->options.named.index != 0;
     }
     return job_call(paper, "GetSchool", request, take_school);
 }

@@ -140,11 +140,15 @@ static void write_results(struct paper *paper, const struct work *w, size_t peri
 {
     struct html *html = &paper->html;
     uint32_t absences = 0;
-    char text[WORDS_SIZE];
     for (size_t i = 0; i < w->subject_count; i++) {
         const Zhurnal__V1__SubjectResult *result =
             find_result(w, w->periods[period]->period, pupil, w->subjects[i].id);
-        html_put(html, "td", NULL, result != NULL ? words_mark(result->final_mark, text) : "");
+        html_begin(html, "td", NULL);
+        if (result != NULL) {
+            html_mark(html, result->final_mark,
+                (struct html_place){pupil, result->subject, result->period});
+        }
+        html_end(html, "td");
         absences += result != NULL ? result->absences : 0;
     }
     html_begin(html, "td", "absences");
@@ -274,7 +278,14 @@ static int take_control(struct paper *paper, const ProtobufCMessage *reply, stru
     return ask_control(paper, w, err);
 }
 
-/* Only the office may know what is signed off. */
+static int write_unknown_control(struct paper *paper, struct error *err)
+{
+    struct work *w = paper->work;
+    w->open_count = 0;
+    return write_sheet(paper, w, err);
+}
+
+/* Only the office may know what is signed off. Who checks a paper names no role. */
 static int ask_control(struct paper *paper, struct work *w, struct error *err)
 {
     if (w->next_page == w->class->n_pages || paper->options.role == ROLE(CLASS_TEACHER)) {
@@ -284,7 +295,9 @@ static int ask_control(struct paper *paper, struct work *w, struct error *err)
     if (request != NULL) {
         request->page = w->class->pages[w->next_page]->page;
     }
-    return job_call(paper, "GetControl", request, take_control);
+    int status = job_call(paper, "GetControl", request, take_control);
+    paper->without = paper->options.named.id != 0 ? write_unknown_control : NULL;
+    return status;
 }
 
 static int take_decisions(struct paper *paper, const ProtobufCMessage *reply, struct error *err)

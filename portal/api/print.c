@@ -203,6 +203,7 @@ void print_take(struct portal *portal, struct http_request *request)
         print->options.school = session->school;
         print->options.person = session->person;
         print->options.session = session->id;
+        print->options.address = portal->config.address;
         print->paper = paper_create(&print->options);
         refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
     }

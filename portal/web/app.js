@@ -79,10 +79,10 @@ const home = () => {
 };
 const has = (role, place) => ['account', 'check', ...ROLES[role].places, ...(ROLES[role].more || [])].includes(place);
 const HOME = storeName('home');
-// Whoever has to sign in again in the middle of the work comes back to the same screen.
+// Whoever has to sign in again in the middle of the work comes back to the same screen. So does the link of a QR code.
 let interrupted = null;
 const signIn = () => {
-	if (location.hash !== '#/signin') interrupted = me.person ? {person: me.person, hash: location.hash} : null;
+	if (location.hash !== '#/signin') interrupted = {person: me.person, hash: location.hash};
 	location.hash = '#/signin';
 };
 const newMain = () => h('main', {id: 'main', tabindex: -1});
@@ -303,7 +303,7 @@ async function enter(session) {
 	await begin(session);
 	tellPush('followSession');
 	const place = interrupted?.hash.split(/[/?]/)[1],
-		next = interrupted?.person === me.person && roles().some(r => has(r, place)) ? interrupted.hash : `#/${home()}`;
+		next = (interrupted?.person === me.person || /check\?/.test(interrupted?.hash)) && roles().some(r => has(r, place)) ? interrupted.hash : `#/${home()}`;
 	interrupted = null;
 	if (location.hash === next) show();
 	else location.hash = next;

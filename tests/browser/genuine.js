@@ -77,7 +77,7 @@ async function look(...options) {
 				await head.waitForSelector('dialog', {state: 'detached'});
 				assert.match(await textOf(head, '.verdict:not(.wait) h2'), /^✓ Отпечатки записей не менялись\. Это подтверждено на /);
 				assert.match(await textOf(head, '.verdict'), /Свидетель «Колледж <b>№ 1<\/b>».*ждут сверки: 1 запись/);
-				assert.match(await textOf(head, '.meaning'), /Никто не проверяет, совпадают ли с записями страницы/);
+				assert.match(await textOf(head, '.meaning'), /может изменить программы: показывать ложные страницы/);
 				await checkScreen(head, 'confirmed');
 			}
 		],
@@ -97,18 +97,25 @@ async function look(...options) {
 			}
 		],
 		[
-			'zbarimg reads the QR code of a PDF, and the portal checks it',
+			'zbarimg reads the true QR code of a forged diary, and the parent who checks it notices the false marks',
 			async () => {
 				needs('without a recorded');
 				const paper = await school.page(parent.context());
 				await paper.goto(`${school.address}paper/diary/${pupil}/${day}/ROLE_GUARDIAN`);
+				await paper.locator('td.got:not(:empty)').evaluateAll(cells => cells.forEach(cell => (cell.textContent = '5')));
 				await paper.pdf({path: `${folder}/diary.pdf`, preferCSSPageSize: true});
 				execFileSync('pdftoppm', ['-r', '300', '-gray', '-singlefile', '-png', `${folder}/diary.pdf`, `${folder}/diary`]);
 				printed = execFileSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/diary.png`], {encoding: 'utf8'});
 				assert.equal(printed, await paper.locator('desc').textContent());
-				assert.ok(+printed.split('\n')[1] > +entry);
-				assert.equal(await check(parent, printed), '✓ Отпечатки записей с тех пор не менялись');
+				assert.ok(+printed.split('\n')[2] > +entry);
+				assert.equal(await check(parent, printed), 'Сравните отметки с бумагой');
+				assert.match(await textOf(parent, '.named'), /Дневник, Алиева Марьям.*Ничего не менялось/);
+				assert.deepEqual(await paper.locator('td.got:not(:empty)').allTextContents(), ['5', '5']);
+				assert.deepEqual(await parent.locator('.redrawn td.got:not(:empty)').allTextContents(), ['3', '4']);
+				assert.doesNotMatch(await textOf(parent, 'main'), /✓/);
 				await checkScreen(parent, 'a printout');
+				assert.equal(await check(parent, printed.replace(/.*\n/, '')), 'Отметки не проверены');
+				assert.equal(await check(parent, printed.replace(`diary.${pupil}.`, 'diary.10.')), 'Этот документ вам не показать');
 				assert.equal(await check(parent, 'что-то другое'), 'Отпечатка здесь нет');
 			}
 		],
@@ -126,7 +133,43 @@ async function look(...options) {
 				await parent.setInputFiles('input[type=file]', output);
 				await shows(parent, 'main [role=alert]', 'На снимке не видно');
 				await parent.setInputFiles('input[type=file]', `${folder}/diary.png`);
-				await shows(parent, '.verdict', 'с тех пор не менялись');
+				await shows(parent, '.verdict', 'Сравните отметки с бумагой');
+			}
+		],
+		[
+			'the link of a QR code leads through the sign-in to the paper, and the parent notices a later correction',
+			async () => {
+				needs('zbarimg');
+				await step('correct 2');
+				const phone = await school.windows.open();
+				await phone.goto(printed.split('\n')[0]);
+				await school.signIn(phone, 'parent');
+				await shows(phone, '.verdict.wait', 'Исправлено или убрано отметок: 1');
+				assert.deepEqual(await phone.locator('details td.got:not(:empty)').allTextContents(), ['3', '2']);
+				await checkScreen(phone, 'an outdated printout');
+				await phone.context().close();
+			}
+		],
+		[
+			'the head records an audit, and an old one is amber',
+			async () => {
+				await school.go(head, 'genuine');
+				assert.match(await textOf(head, '.checks'), /Серверы журнала.*сегодня.*Внешний аудитор.*не проверялось/);
+				await head.click('text=Записать проверку аудитора');
+				await head.fill('dialog input >> nth=0', 'Институт');
+				await head.fill('dialog .dayfield', '01.09.2021');
+				await head.selectOption('dialog select', 'yes');
+				await head.click('dialog button.go');
+				await shows(head, '.checks li:last-child b.warn', '01.09.2021');
+				assert.match(await textOf(head, '.checks li:last-child'), /«Институт».*получите у него самого.*расхождений нет/);
+				await checkScreen(head, 'an old audit');
+				await head.route('**/api/genuine', async route => {
+					const report = await (await route.fetch()).json();
+					await route.fulfill({json: {...report, audits: [{...report.audits[0], agreed: false}]}});
+				});
+				await school.go(head, 'check');
+				await school.go(head, 'genuine');
+				assert.equal(await textOf(head, '.verdict.alarm h2'), 'Внешний аудитор нашёл расхождения');
 			}
 		],
 		[

@@ -26,17 +26,28 @@ def name(node, person, surname, given_name):
 def browse(node, portal, directory):
     """Does what genuine.js asks for by a line, and answers with one."""
     witness = Witness(directory, "college.example", [node])
+    marked = []
 
     def mark(number):
         request = node.mark(int(number))
+        marked.append(request.draft)
         return f"{append_surely(node.channel('frontend'), request).verdict.school_index} {request.draft.events[0].day}"
+
+    def correct(number):
+        request = node.request(TEACHER, school_pb2.ROLE_SUBJECT_TEACHER)
+        event = request.draft.events.add()
+        event.CopyFrom(marked[-1].events[1])
+        event.replaces.entry_id, event.replaces.event, event.correction_reason = marked[-1].entry_id, 2, 1
+        event.mark_set.mark.number = int(number)
+        append_surely(node.channel("frontend"), request)
 
     def change_mark():
         node.stop()
         forge("mark", 1, "--data", node.data)
         start_alone(node)
 
-    steps = {"look": lambda *options: witness.run(*options)[0], "mark": mark, "forge": change_mark, "key": witness.key}
+    steps = {"look": lambda *options: witness.run(*options)[0], "mark": mark, "correct": correct,
+             "forge": change_mark, "key": witness.key}
     output = directory / "output"
     codes = "".join(f"  {login}  {portal.code(who, login)}\n" for login, who in (("head", HEAD), ("parent", GUARDIAN)))
     output.write_text(f"http://127.0.0.1:{portal.port}/\n{codes}", encoding="utf-8")
@@ -66,7 +77,10 @@ def main():
             register_guardian(node)
             name(node, PUPIL, "Алиева", "Марьям")
             name(node, TEACHER, "Соколов", "Иван")
-            with Portal(node, directory, f"orders = {directory}/orders\n") as portal:
+            portal = Portal(node, directory, f"orders = {directory}/orders\n")
+            with open(portal.config, "a", encoding="utf-8") as config:
+                config.write(f"[portal]\naddress = http://127.0.0.1:{portal.port}\n")
+            with portal:
                 return browse(node, portal, directory)
 
 

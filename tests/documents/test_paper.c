@@ -30,7 +30,7 @@ static const int64_t NOW_MS = 1797500000000; /* 17 December 2026 */
 static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 
 static const char school[] =
-    "{\"facts\": ["
+    "{\"index\": 17000, \"facts\": ["
     "{\"event\": {\"schoolRegistered\": {\"name\": \"Школа <№ 1>\", \"utcOffsetMinutes\": 180}}},"
     "{\"event\": {\"schoolYearOpened\": {\"year\": 1, \"label\": \"2026/27\", \"firstDay\": "
     "20260901,"
@@ -554,7 +554,7 @@ static void a_paper_is_made_again_as_it_was_registered(void **state)
 {
     struct nodes *nodes = *state;
     paper_free(print(nodes, PAPER_ASKED, 77, true));
-    assert_int_equal(nodes->as_of, 0);
+    assert_int_equal(nodes->as_of, 17000);
     nodes->printouts = "{}";
     nodes->now_ms += DAY_MS;
     struct paper *paper = print(nodes, PAPER_ASKED, 77, true);
@@ -643,6 +643,10 @@ static void each_document_has_the_qr_code_outside_its_hashed_text(void **state)
     assert_true(count_in(paper, "<article") > 1);
     assert_int_equal(count_in(paper, "<use href="), count_in(paper, "<article"));
     assert_int_equal(count_in(paper, "<name>"), 0);
+    /* Each pupil has a code of his own, with the one index as of which all was read. */
+    assert_int_equal(count_in(paper, "<desc>paper=diary.41.20261214.17000.1.9\n"), 1);
+    assert_int_equal(count_in(paper, "<desc>paper=diary.42.20261214.17000.1.9\n"), 1);
+    assert_int_equal(nodes->as_of, 17000);
     assert_true(bytes_equal(paper_text(paper), paper_text(plain)));
     paper_free(plain);
     paper_free(paper);

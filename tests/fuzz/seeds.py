@@ -414,7 +414,7 @@ def main():
                  "toIAiw4 BTBZMqHH6r4Tts7J_aSIgg",
                  "smtp = smtp://m:587\nsender = a@b.ru\nlogin = a\npassword = #b\nsms = https://s/\n"):
         write("mail", text.encode())
-    write("printout", f"> zhurnal/{32 * 'a'}/77/1\n9\n{43 * 'A'}=\n\n— zhurnal/{32 * 'a'} {91 * 'A'}=\n".encode())
+    write("printout", f"paper=diary.41.20261123.12.1.9\n> zhurnal/{32 * 'a'}/77/1\n9\n{43 * 'A'}=\n\n— zhurnal/{32 * 'a'} {91 * 'A'}=\n".encode())
     with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:
         for record in node.replay(from_index=1, limit=3):
             write_entry(record.entry)

@@ -134,7 +134,12 @@ def signing_in(count, portal):
     count.expect("a changed password needs the old one",
           [other.ask("POST", "/api/session/password", {"password": PASSWORD + "!", **old})[0]
            for old in ({}, {"old": "не тот пароль"}, {"old": PASSWORD})] == [400, 403, 200])
-    status, session = other.ask("POST", "/api/session/password", {"password": "Соколов1985", "old": PASSWORD + "!"})
+    request = portal.node.request(SECRETARY, school_pb2.ROLE_SECRETARY)
+    request.draft.events.add(day=FIRST_DAY, person_updated={"person": TEACHER, "surname_part": 1, "given_name_part": 2})
+    for name in ("Соколов", "Джамалудин"):
+        request.personal.add(subject=TEACHER, basis="BASIS_LAW", text=name)
+    append(portal.node.channel("frontend"), request)
+    status, session = other.ask("POST", "/api/session/password", {"password": "СоколовДжамалудин85", "old": PASSWORD + "!"})
     count.expect("the portal notices a password that a pupil would guess, and takes it", status == 200 and session["isWeak"], session)
     other.ask("DELETE", "/api/session")
     count.expect("signing out ends the session", other.call("JournalService/GetAccess")[0] == 401)

@@ -1,4 +1,5 @@
 /* The checkpoint of a printout is found in whatever scanners and mail programs make of it. */
+#include "documents/paper/paper_name.h"
 #include "portal/witness/printout.h"
 #include "tests/lib/test.h"
 
@@ -58,11 +59,57 @@ static void a_text_without_a_whole_checkpoint_is_refused(void **state)
     assert_false(printout_read(bytes_of(long_word, sizeof long_word), &printout));
 }
 
+static void a_code_gives_its_name_and_its_checkpoint(void **state)
+{
+    static const enum paper_kind kinds[] = {PAPER_PAGE, PAPER_DIARY, PAPER_LIST, PAPER_SHEET,
+        PAPER_JOURNAL, PAPER_CARD, PAPER_LEAVER, PAPER_COUNCIL};
+    static const char *const addresses[] = {"", "https://zhurnal.example/77/"};
+    static const uint64_t numbers[] = {1, 41, 9007199254740991, UINT64_MAX};
+    unsigned seed = 1;
+    (void)state;
+    for (unsigned round = 0; round < 300; round++) {
+        char code[1024] = {0};
+        struct paper_name found, name = {.kind = PICK(kinds), .when = 20261123};
+        struct printout printout;
+        name.id = PICK(numbers);
+        name.index = PICK(numbers);
+        name.epoch = PICK(numbers);
+        name.size = PICK(numbers);
+        FILE *out = fmemopen(code, sizeof code, "w");
+        paper_name_write(out, PICK(addresses), &name);
+        (void)fprintf(out, "\n%s", NOTE);
+        assert_int_equal(fclose(out), 0);
+        assert_true(paper_name_find(bytes_of(code, strlen(code)), &found));
+        assert_true(found.kind == name.kind && found.id == name.id && found.when == name.when &&
+            found.index == name.index && found.epoch == name.epoch && found.size == name.size);
+        assert_true(printout_read(bytes_of(code, strlen(code)), &printout));
+        assert_string_equal(printout.note, NOTE);
+    }
+}
+
+static void a_damaged_name_is_none(void **state)
+{
+    static const char *const texts[] = {"", NOTE, "paper=", "paper=card", "paper=card.41.0.9.1",
+        "paper=card.41.0.9.1.", "paper=cards.41.0.9.1.9", "paper=poem.41.0.9.1.9",
+        "paper=card.0.0.9.1.9", "paper=card.41.0.0.1.9", "paper=card.-1.0.9.1.9",
+        "paper=card.18446744073709551657.0.9.1.9", "paper=diary.41.20261399.9.1.9",
+        "paper=diary.41.4315228419.9.1.9"};
+    struct paper_name name;
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        if (paper_name_find(bytes_of(texts[i], strlen(texts[i])), &name)) {
+            fail_msg("%s is taken", texts[i]);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(other_spaces_and_dashes_give_the_same_note),
         cmocka_unit_test(a_text_without_a_whole_checkpoint_is_refused),
+        cmocka_unit_test(a_code_gives_its_name_and_its_checkpoint),
+        cmocka_unit_test(a_damaged_name_is_none),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

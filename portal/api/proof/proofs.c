@@ -3,6 +3,7 @@
 #include "portal/api/calls.h"
 #include "portal/api/cookies.h"
 #include "portal/api/genuine.h"
+#include "portal/api/proof/redrawing.h"
 #include "portal/api/signin.h"
 #include "portal/http/body.h"
 #include "portal/witness/printout.h"
@@ -32,8 +33,31 @@ static Zhurnal__V1__GetProofResponse *decode(const struct nodes_answer *answer, 
 struct check {
     struct portal *portal;
     struct http_request *request;
+    bool has_checkpoint, has_name;
     struct printout printout;
+    struct paper_name name;
+    struct paper_options options;
 };
+
+/* A journal that contradicts the checkpoint is no measure for the paper. Without a checkpoint the
+ * paper is shown, because a phone's camera opens only the first line of a code. */
+static void end_check(struct check *check, const char *word)
+{
+    const struct checkpoint *printed = &check->printout.checkpoint;
+    json_t *answer = json_pack("{s:s}", "word", word);
+    if (check->has_checkpoint) {
+        (void)json_object_set_new(answer, "size", json_integer((json_int_t)printed->size));
+        check->name.epoch = printed->epoch;
+        check->name.size = printed->size;
+    }
+    if (check->has_name && (!check->has_checkpoint || strcmp(word, "same") == 0)) {
+        paper_options_of_name(&check->options, &check->name);
+        redrawing_answer(check->portal, check->request, &check->options, answer);
+    } else {
+        answer_json(check->request, answer);
+    }
+    free(check);
+}
 
 static void on_proof(void *arg, const struct nodes_answer *answer)
 {
@@ -46,15 +70,15 @@ static void on_proof(void *arg, const struct nodes_answer *answer)
                 .message = answer->sentence,
                 .russian = "Сейчас проверить нельзя: серверы журнала не выдают отпечатки. "
                            "Попробуйте позже или скажите администратору."});
+        free(check);
     } else {
         struct note_keys keys = *genuine_log_keys(check->portal->genuine);
         proof_reply_add_keys(reply, &keys);
-        answer_json(check->request,
-            json_pack("{s:s, s:I}", "word", printout_compare(&check->printout, &keys, reply),
-                "size", (json_int_t)check->printout.checkpoint.size));
+        end_check(check,
+            check->has_checkpoint ? printout_compare(&check->printout, &keys, reply)
+                                  : "unreadable");
     }
     arena_reset(&arena);
-    free(check);
 }
 
 /* A node that is a moment behind the one that printed must not call the paper ahead of it. */
@@ -63,18 +87,20 @@ static void on_newest(void *arg, uint64_t index)
     struct check *check = arg;
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     request.school = check->portal->config.school;
-    request.old_size = check->printout.checkpoint.size;
-    request.min_index = index;
+    request.old_size = check->has_checkpoint ? check->printout.checkpoint.size : 0;
+    request.min_index = check->options.min_index = index;
     nodes_call(check->portal->cluster, PROOF_REPLY_PATH, &request.base, on_proof, check);
 }
 
-static bool read_printout(const struct http_request *request, struct printout *printout)
+static void read_pasted(struct check *check)
 {
-    json_t *body = body_read(request);
+    json_t *body = body_read(check->request);
     const char *text = body_text(body, "text", PASTED_MAX);
-    bool is_read = text != NULL && printout_read(bytes_of(text, strlen(text)), printout);
+    if (text != NULL) {
+        check->has_checkpoint = printout_read(bytes_of(text, strlen(text)), &check->printout);
+        check->has_name = paper_name_find(bytes_of(text, strlen(text)), &check->name);
+    }
     json_decref(body);
-    return is_read;
 }
 
 void proofs_take_printout(struct portal *portal, struct http_request *request)
@@ -84,18 +110,27 @@ void proofs_take_printout(struct portal *portal, struct http_request *request)
         answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
         return;
     }
-    struct check *check = calls_admit(portal, request, session, 1) ? malloc(sizeof *check) : NULL;
-    if (check == NULL) {
+    struct check *check = calloc(1, sizeof *check);
+    if (check != NULL) {
+        check->portal = portal;
+        check->request = request;
+        read_pasted(check);
+    }
+    if (check == NULL ||
+        !calls_admit(portal, request, session, check->has_name ? SHARE_OF_PRINT : 1)) {
         answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
+        free(check);
         return;
     }
-    check->portal = portal;
-    check->request = request;
-    if (read_printout(request, &check->printout)) {
+    /* Without a role all the person's roles count. */
+    check->options = (struct paper_options){.now_ms = signin_now_ms(),
+        .school = session->school,
+        .person = session->person,
+        .role = (Zhurnal__V1__Role)session->family_role};
+    if (check->has_checkpoint || check->has_name) {
         nodes_newest(portal->cluster, on_newest, check);
     } else {
-        answer_json(request, json_pack("{s:s}", "word", "unreadable"));
-        free(check);
+        end_check(check, "unreadable");
     }
 }
 

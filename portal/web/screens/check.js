@@ -1,17 +1,19 @@
-// «Проверить распечатку»: compares the checkpoint of a printout or an e-mail with the journal.
+// «Проверить распечатку»: shows the paper that a QR code names, and compares its checkpoint with the journal.
 import {button, column, field, fill, h} from '../lib/ui.js';
 import {send} from '../lib/api.js';
 import {alert, attempt} from '../lib/form.js';
+import redrawn, {STATES} from '../genuine/redrawn.js';
 
 const PASTED_MAX = 3500;
 const FRAME_MS = 250;
 const TELL = 'Сохраните бумагу или письмо и покажите директору.';
 /** @type {Record<string, [string, string, string]>} the look, the title and the text for each word of the portal */
 const ANSWERS = {
+	...STATES,
 	same: [
-		'',
-		'✓ Отпечатки записей с тех пор не менялись',
-		'Сами отметки эта проверка не сверяет: сравните их на бумаге и в журнале. Исправления, сделанные позже, видны там как исправления.'
+		'wait',
+		'Отметки не проверены',
+		'Этот код не называет документ: так бывает в письмах и на старых распечатках. Он говорит только, что отпечатки записей с тех пор не менялись. Найдите отметки в журнале и сравните сами.'
 	],
 	changed: ['alarm', 'Журнал не совпадает с распечаткой', `После печати в журнале изменили или убрали старую запись. ${TELL}`],
 	lost: [
@@ -29,7 +31,7 @@ const ANSWERS = {
 	unreadable: [
 		'wait',
 		'Отпечатка здесь нет',
-		'Вставьте весь текст из QR-кода: он начинается со слова zhurnal и кончается длинной строкой подписи. Если у вас ручной сканер, включите английскую раскладку.'
+		'Вставьте весь текст из QR-кода: он кончается длинной строкой подписи. Если у вас ручной сканер, включите английскую раскладку.'
 	]
 };
 
@@ -80,11 +82,15 @@ export default async function check(root) {
 
 	async function ask() {
 		fill(said);
-		// Of a long letter only the part from the checkpoint on is sent.
-		const begin = Math.max(0, text.value.indexOf('zhurnal/')),
-			{word} = await send('genuine/printout', {text: text.value.slice(begin, begin + PASTED_MAX)}),
-			[look, title, more] = ANSWERS[word];
-		fill(said, h('section.box.verdict', {class: `box verdict ${look}`}, h('h2', title), h('p', more)));
+		// Of a long letter only the part from the paper's name or the checkpoint on is sent.
+		const begin = Math.max(0, text.value.search(/paper=|zhurnal\//)),
+			{word, paper} = await send('genuine/printout', {text: text.value.slice(begin, begin + PASTED_MAX)});
+		if (paper?.state === 'shown') fill(said, redrawn(paper, word === 'same'));
+		else {
+			const [look, title, more] = ANSWERS[paper?.state ?? word];
+			fill(said, h('section.box.verdict', {class: `box verdict ${look}`}, h('h2', title), h('p', more)));
+		}
+		said.scrollIntoView();
 	}
 	/** @param {Promise<string>} reading */
 	async function take(reading) {
@@ -128,10 +134,13 @@ export default async function check(root) {
 	column(
 		root,
 		'Проверить распечатку',
-		h('p', 'В углу распечатки есть QR-код с отпечатком журнала: числом, которое вычислено по всем его записям. Мы сверим его с отпечатками на сервере. Отметки на бумаге и на экране сравните сами.'),
-		!detector && h('p.dim.hint', 'Наведите на код камеру телефона, скопируйте текст и вставьте его сюда.'),
+		h('p', 'По QR-коду в углу распечатки журнал покажет тот же документ. Сравните его с бумагой: сам код ничего не подтверждает.'),
+		!detector && h('p.dim.hint', 'Наведите на код камеру телефона и откройте ссылку. Или скопируйте текст и вставьте его сюда.'),
 		form,
 		said
 	);
+	// A camera that opens the code's address may add the rest of the code to it, with its line breaks encoded.
+	const linked = location.hash.split('?').slice(1).join('?');
+	if (linked.startsWith('paper=')) take(Promise.resolve(linked).then(decodeURIComponent));
 	return () => filming?.abort();
 }

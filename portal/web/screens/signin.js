@@ -130,7 +130,7 @@ export function ownPassword(done, old) {
 		fill(
 			warning,
 			h('p.due', h('b', 'Пароль сохранён, но его легко угадать.'), ' Лучше придумать другой: три-четыре случайных слова, без имён и дат.'),
-			h('p', button('Оставить этот', () => finish(changed)))
+			h('p.choice', button('Оставить этот', () => finish(changed)))
 		);
 		return secret.focus();
 	};

@@ -1,0 +1,90 @@
+#include "documents/paper/paper_name.h"
+
+#include "base/civil_day.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+enum { NAME_SIZE = 128, NUMBERS = 5, DECIMAL = 10 };
+
+static const char KEY[] = "paper=";
+
+static const char *const kind_names[PAPER_KINDS] = {[PAPER_PAGE] = "page",
+    [PAPER_DIARY] = "diary",
+    [PAPER_DIARIES] = "diaries",
+    [PAPER_ASKED] = "asked",
+    [PAPER_LIST] = "list",
+    [PAPER_SHEET] = "sheet",
+    [PAPER_JOURNAL] = "journal",
+    [PAPER_CARD] = "card",
+    [PAPER_CARDS] = "cards",
+    [PAPER_LEAVER] = "leaver",
+    [PAPER_COUNCIL] = "council"};
+
+bool paper_find_kind(const char *name, enum paper_kind *kind)
+{
+    for (unsigned i = 0; i < PAPER_KINDS; i++) {
+        if (strcmp(name, kind_names[i]) == 0) {
+            *kind = (enum paper_kind)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *paper_kind_name(enum paper_kind kind)
+{
+    return kind_names[kind];
+}
+
+bool paper_name_has_day(enum paper_kind kind)
+{
+    return kind == PAPER_DIARY || kind == PAPER_LIST;
+}
+
+void paper_name_write(FILE *out, const char *address, const struct paper_name *name)
+{
+    (void)fprintf(out, "%s%s%s%s.%" PRIu64 ".%" PRIu64 ".%" PRIu64 ".%" PRIu64 ".%" PRIu64, address,
+        address[0] != '\0' ? "#/check?" : "", KEY, kind_names[name->kind], name->id, name->when,
+        name->index, name->epoch, name->size);
+}
+
+/* Takes a dot and a number. */
+static bool take_number(const char **at, uint64_t *number)
+{
+    if (**at != '.') {
+        return false;
+    }
+    const char *first = ++*at;
+    for (*number = 0; **at >= '0' && **at <= '9'; ++*at) {
+        if (__builtin_mul_overflow(*number, DECIMAL, number) ||
+            __builtin_add_overflow(*number, **at - '0', number)) {
+            return false;
+        }
+    }
+    return *at > first;
+}
+
+bool paper_name_find(struct bytes text, struct paper_name *name)
+{
+    char line[NAME_SIZE] = {0};
+    char kind[NAME_SIZE] = {0};
+    const uint8_t *key = text.size > 0 ? memmem(text.data, text.size, KEY, strlen(KEY)) : NULL;
+    if (key == NULL) {
+        return false;
+    }
+    const size_t rest = text.size - (size_t)(key - text.data) - strlen(KEY);
+    memcpy(line, key + strlen(KEY), rest < NAME_SIZE ? rest : NAME_SIZE - 1);
+    const char *at = line + strcspn(line, ".");
+    memcpy(kind, line, (size_t)(at - line));
+    uint64_t *const numbers[NUMBERS] = {
+        &name->id, &name->when, &name->index, &name->epoch, &name->size};
+    bool ok = paper_find_kind(kind, &name->kind) && name->kind != PAPER_DIARIES &&
+        name->kind != PAPER_ASKED && name->kind != PAPER_CARDS;
+    for (size_t i = 0; ok && i < NUMBERS; i++) {
+        ok = take_number(&at, numbers[i]);
+    }
+    return ok && name->id != 0 && name->index != 0 && name->size != 0 &&
+        (!paper_name_has_day(name->kind) ||
+            (name->when <= UINT32_MAX && civil_day_exists((uint32_t)name->when)));
+}

@@ -1,0 +1,153 @@
+/* The QR code of each document, and the way back: from the name in it to the same document. */
+#include "documents/paper/job.h"
+#include "documents/paper/qr_code.h"
+#include "proto/proof/checkpoint.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ADDRESS_MAX = 120 }; /* With a longer one the code would be too fine to read. */
+
+/* ---- the QR code ---- */
+
+static struct paper_name name_of(const struct paper *paper, const struct document *document)
+{
+    enum paper_kind kind = paper->options.kind;
+    kind = kind == PAPER_DIARIES || kind == PAPER_ASKED ? PAPER_DIARY
+        : kind == PAPER_CARDS                           ? PAPER_CARD
+                                                        : kind;
+    return (struct paper_name){.kind = kind,
+        .id = document->of,
+        .when = paper_name_has_day(kind) ? document->from_day : document->period,
+        .index = paper->as_of,
+        .epoch = paper->epoch,
+        .size = paper->size};
+}
+
+bool redraw_write_code(const struct paper *paper, size_t i, FILE *out)
+{
+    char id[WORDS_SIZE];
+    char *text = NULL;
+    size_t size;
+    FILE *code = open_memstream(&text, &size);
+    if (code == NULL) {
+        return false;
+    }
+    const struct paper_name name = name_of(paper, &paper->documents[i]);
+    const char *address = paper->options.address;
+    paper_name_write(code, address != NULL && strlen(address) <= ADDRESS_MAX ? address : "", &name);
+    (void)fprintf(code, "\n%s", paper->checkpoint);
+    bool ok = fclose(code) == 0;
+    if (ok) {
+        snprintf(id, sizeof id, "code%zu", i);
+        (void)fputs("<figure class=\"qr\"><figcaption>Код для сверки с журналом</figcaption>"
+                    "<svg role=\"img\" aria-label=\"QR-код\"><desc>",
+            out);
+        html_escape(out, text);
+        (void)fputs("</desc>", out);
+        ok = qr_code_write(out, id, text);
+        (void)fprintf(out, "<use href=\"#%s\"/></svg></figure>", id);
+    }
+    free(text);
+    return ok;
+}
+
+/* ---- the paper that a code names ---- */
+
+void paper_options_of_name(struct paper_options *options, const struct paper_name *name)
+{
+    const bool has_day = paper_name_has_day(name->kind);
+    options->kind = name->kind;
+    options->id = name->id;
+    options->day = has_day ? (uint32_t)name->when : 0;
+    options->period = has_day ? 0 : name->when;
+    options->named = *name;
+}
+
+/* After a restore the index may be that of a later entry. But if the school's entries of the
+ * checkpoint are all kept, the paper shows nothing beyond the last of them. */
+static int take_proof(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
+    const struct paper_name *name = &paper->options.named;
+    struct checkpoint served;
+    int status =
+        checkpoint_parse(bytes_of(proof->checkpoint, strlen(proof->checkpoint)), &served, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    for (size_t i = proof->n_recoveries; i > 0 && proof->recoveries[i - 1]->epoch != name->epoch;
+         i--) {
+        if (proof->recoveries[i - 1]->kept < name->size) {
+            return error_set(err, STATUS_CORRUPT,
+                "a restore has lost entries that this paper may show, so it cannot be made again: "
+                "use a backup from before the restore");
+        }
+    }
+    paper->as_of = name->index;
+    if (served.epoch != name->epoch && proof->old_index < name->index) {
+        paper->as_of = proof->old_index;
+    }
+    if (name->size > served.size || paper->as_of > proof->index) {
+        return error_set(err, STATUS_NOT_FOUND,
+            "the journal has not come to the moment that the code names: check the school, and "
+            "compare the code by zhurnalctl verify --against");
+    }
+    return paper->as_of != 0 ? job_begin(paper) : redraw_refuse_old_node(err);
+}
+
+int redraw_begin(struct paper *paper)
+{
+    Zhurnal__V1__GetProofRequest *request = JOB_NEW(paper, get_proof_request);
+    if (request != NULL) {
+        request->old_size = paper->options.named.size;
+    }
+    return job_call(paper, "GetProof", request, take_proof);
+}
+
+int redraw_refuse_old_node(struct error *err)
+{
+    return error_set(err, STATUS_PRECONDITION,
+        "a node of an earlier release cannot show this paper as it stood: upgrade all nodes");
+}
+
+/* ---- what its reader must know ---- */
+
+void paper_describe(const struct paper *paper, struct paper_description *out)
+{
+    char from[WORDS_SIZE];
+    char to[WORDS_SIZE];
+    const struct document *document = &paper->documents[0];
+    const enum paper_kind kind = paper->options.kind;
+    (void)words_moment(
+        paper->options.now_ms, paper_school_offset(paper, paper->options.now_ms), out->moment);
+    out->index = paper->as_of;
+    if (paper_name_has_day(kind)) {
+        snprintf(out->period, sizeof out->period, "%s%s%s", words_date(document->from_day, from),
+            kind == PAPER_DIARY ? " – " : "",
+            kind == PAPER_DIARY ? words_date(document->to_day, to) : "");
+    } else if (kind == PAPER_CARD || kind == PAPER_LEAVER || kind == PAPER_COUNCIL) {
+        snprintf(out->period, sizeof out->period, "%s учебный год", document->year_label);
+    } else {
+        snprintf(out->period, sizeof out->period, "%s, %s", words_period(paper->period, from),
+            paper_school_year_label(paper));
+    }
+    (void)words_cut(out->period);
+    out->has_hidden = false;
+    for (int is_erased = 0; is_erased <= 1; is_erased++) {
+        (void)words_hidden_name(is_erased, 0, from);
+        from[strlen(from) - 1] = '\0'; /* Without the number. */
+        out->has_hidden |= strstr(paper->html.text, from) != NULL ||
+            strstr(paper->html.text, words_hidden_text(is_erased)) != NULL;
+    }
+}
+
+struct paper_changes paper_compare(const struct paper *then, const struct paper *now)
+{
+    const size_t gone = html_count_marks_not_in(&then->html, &now->html);
+    const size_t come = html_count_marks_not_in(&now->html, &then->html);
+    return (struct paper_changes){.differs = !bytes_equal(paper_text(then), paper_text(now)),
+        .changed_marks = gone,
+        .added_marks = come > gone ? come - gone : 0};
+}
