@@ -269,6 +269,18 @@ int verifier_end(struct verifier *verifier, struct error *err)
     return error_set(err, status, "%s", status_text(status));
 }
 
+void verifier_open_views(struct verifier *verifier, struct txn *views)
+{
+    assert(!verifier->in_txn);
+
+    txn_begin_read(views, &verifier->journal.views.env);
+}
+
+void verifier_close_views(struct txn *views)
+{
+    txn_abort(views);
+}
+
 int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err)
 {
     static const uint8_t first[sizeof(uint64_t)];

@@ -69,6 +69,11 @@ int verifier_list_files(struct verifier *verifier, struct stored_files *files, s
 /* Ends the first copy. Fails as verifier_take() does. */
 int verifier_end(struct verifier *verifier, struct error *err);
 
+/* Lends the views to read calls. Only after verifier_end(). Close them before verifier_take() goes
+ * on with newer records. */
+void verifier_open_views(struct verifier *verifier, struct txn *views);
+void verifier_close_views(struct txn *views);
+
 /* Appends a struct checkpoint for each school, without its cluster. Only after verifier_end(). */
 int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err);
 

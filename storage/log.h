@@ -87,9 +87,9 @@ struct log_options {
     /* Called with all that is found while a log is opened, in order. For `zhurnalctl inspect`. */
     void (*found)(void *arg, const struct log_found *found);
     void *found_arg;
+    bool no_flush; /* For a temporary log: a power cut may lose everything. */
     /* For tests. */
     const struct file_io *ahead_io;          /* In place of the write-ahead file. */
-    bool no_flush;                           /* A power cut may lose everything. */
     int (*fault)(void *arg, enum env_op op); /* As in struct env_options. */
     void *fault_arg;
 };

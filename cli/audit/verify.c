@@ -1,10 +1,12 @@
-/* zhurnalctl verify: judges the whole log anew and compares the nodes with each other. */
+/* zhurnalctl verify: judges the whole log anew, compares the nodes with each other, and what they
+ * serve with the result. */
 #include "base/hex.h"
 #include "cli/audit/against_show.h"
 #include "cli/audit/log_keys.h"
 #include "cli/audit/verify_report.h"
 #include "cli/audit/verify_school.h"
 #include "cli/common/options.h"
+#include "cli/common/progress.h"
 #include "cli/common/scratch.h"
 #include "rpc/tls/tls.h"
 
@@ -14,7 +16,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { COPIES_MAX = 2 * ENDPOINTS_MAX };
+enum { COPIES_MAX = 2 * ENDPOINTS_MAX, SEED_MAX = 999999999 };
 
 static struct {
     struct cli_session session;
@@ -27,6 +29,9 @@ static struct {
     struct note_keys keys;
     struct evidence_list evidence;
     struct against against;
+    struct served_comparison comparison;
+    bool has_scope;
+    struct progress progress;      /* Of reading a node's log. */
     char *other_entry;             /* What a copy has where it differs from the longest one. */
     struct erased_findings erased; /* Of the copy that lacks most texts. */
     uint64_t uncovered;            /* Erased parts of backups that no act covers. */
@@ -67,6 +72,7 @@ static int describe(const struct context *context)
     for (size_t i = 0; i < verify.count && code == EXIT_OK; i++) {
         struct verify_copy *copy = &verify.copies[i];
         copy->context = context;
+        copy->comparison = &verify.comparison;
         copy->backup_key = verify.backup_key;
         code = verify_copy_describe(copy, &verify.session);
         if (code == EXIT_OK && memcmp(copy->cluster, verify.copies[0].cluster, UUID_SIZE) != 0) {
@@ -120,18 +126,20 @@ static int take_judged(void *arg, const struct record *record, const struct verd
 
 /* ---- verifying ---- */
 
-static void note_withheld(void *arg, const Zhurnal__V1__ReplayResponse *response)
+static void note_record(void *arg, const Zhurnal__V1__ReplayResponse *response)
 {
-    struct verifier *verifier = arg;
-    verifier->withheld = (struct erased_withheld){.parts = response->withheld_parts,
-        .count = response->n_withheld_parts,
-        .is_stored_whole = response->kind != ZHURNAL__V1__RECORD_KIND__RECORD_KIND_ERASED};
+    progress_at(&verify.progress, response->index);
+    rebuild_note_withheld(arg, response);
 }
 
 static int take_first(
     void *arg, const struct record *record, const struct verdict *said, struct error *err)
 {
-    return verifier_take(arg, record, said, err);
+    const int status = verifier_take(arg, record, said, err);
+    if (status == STATUS_OK) {
+        rebuild_keep(&verify.comparison.rebuild, record);
+    }
+    return status;
 }
 
 static int take_other(
@@ -187,10 +195,11 @@ static int verify_copies(void)
     qsort(verify.copies, verify.count, sizeof *verify.copies, by_length);
     for (size_t i = 0; i < verify.count && code == EXIT_OK; i++) {
         const struct verify_copy *copy = &verify.copies[i];
-        const struct records_taker taker = {.take = i == 0 ? take_first : take_other,
-            .note = note_withheld,
-            .arg = &verify.verifier};
+        const struct records_taker taker = {
+            .take = i == 0 ? take_first : take_other, .note = note_record, .arg = &verify.verifier};
+        progress_begin(&verify.progress, copy->name, copy->last);
         code = verify_copy_read(copy, &verify.session, &taker, &err);
+        progress_end(&verify.progress);
         if (code == EXIT_OK && i == 0 && verifier_end(&verify.verifier, &err) != STATUS_OK) {
             code = EXIT_REFUSED;
         }
@@ -225,30 +234,43 @@ static const char *verified_by(void)
                                      : NULL;
 }
 
-static int report(const struct context *context)
+/* The comparison takes the verifier on to newer records. The report is of those that all copies
+ * were compared by, so its figures are taken first. */
+static int compare_and_report(const struct context *context)
 {
-    struct verify_report made = {.counts = &verify.verifier.counts,
-        .digest = verify.verifier.digest,
+    const struct verifier_counts counts = verify.verifier.counts;
+    uint8_t digest[SHA256_SIZE];
+    struct verify_report made = {.counts = &counts,
+        .digest = digest,
         .copies = verify.copies,
         .copy_count = verify.count,
         .against = &verify.against,
+        .comparison = &verify.comparison.outcome,
         .erased = verify.erased,
         .by = verified_by(),
         .now_s = time(NULL)};
     made.erased.uncovered = verify.uncovered;
+    memcpy(digest, verify.verifier.digest, SHA256_SIZE);
     memcpy(made.cluster, verify.copies[0].cluster, UUID_SIZE);
+    verify.verifier.on_judged = NULL;
     const bool is_same = against_end(&verify.against) == WITNESS_SAME;
     against_show_differences(&verify.against, &verify.keys);
     struct error err;
-    int status = verifier_list_checkpoints(&verify.verifier, &made.checkpoints, &err);
-    if (status != STATUS_OK) {
+    int code = EXIT_REFUSED;
+    if (verifier_list_checkpoints(&verify.verifier, &made.checkpoints, &err) != STATUS_OK) {
         say("%s", err.text);
+    } else if (!is_same) {
+        (void)verify_report_write_failure(&made, context->json, stdout);
     } else {
-        status = is_same ? verify_report_write(&made, context->json, stdout)
-                         : verify_report_write_failure(&made, context->json, stdout);
+        const bool is_log_right = comparison_run(&verify.comparison) == EXIT_OK;
+        comparison_say(made.comparison);
+        if (is_log_right && verify_report_write(&made, context->json, stdout) == STATUS_OK &&
+            comparison_count_differing(made.comparison) == 0) {
+            code = EXIT_OK;
+        }
     }
     buffer_deinit(&made.checkpoints);
-    return is_same && status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+    return code;
 }
 
 static int verify_in(const char *path, const struct context *context)
@@ -267,8 +289,10 @@ static int verify_in(const char *path, const struct context *context)
         verify.verifier.on_judged = take_judged;
         verify.verifier.arg = &verify.against;
     }
+    comparison_begin(&verify.comparison, &verify.verifier, path);
     code = code == EXIT_OK ? verify_copies() : code;
-    code = code == EXIT_OK ? report(context) : code;
+    code = code == EXIT_OK ? compare_and_report(context) : code;
+    comparison_close(&verify.comparison);
     against_close(&verify.against);
     verifier_close(&verify.verifier);
     return code;
@@ -341,6 +365,11 @@ static int verify_schools(void)
             "the nodes and the certificate of an auditor of some schools");
         return EXIT_WRONG_USE;
     }
+    if (verify.has_scope && verify.comparison.outcome.scope != COMPARE_NONE) {
+        say("--compare needs the log of all schools: use the certificate of an auditor of all "
+            "schools, without --school");
+        return EXIT_WRONG_USE;
+    }
     int code = check_cluster_of_evidence(tls_context_identity(verify.session.tls)->cluster);
     code = code == EXIT_OK ? check_schools_of_evidence() : code;
     for (size_t i = 0; i < verify.school_count && code <= EXIT_REFUSED; i++) {
@@ -355,6 +384,20 @@ static int verify_schools(void)
 }
 
 /* ---- the command ---- */
+
+static bool take_scope(void *arg, const char *text)
+{
+    (void)arg;
+    for (enum comparison_scope scope = 0; scope < COMPARE_SCOPES; scope++) {
+        if (strcmp(text, comparison_scope_names[scope]) == 0) {
+            verify.comparison.outcome.scope = scope;
+            verify.has_scope = true;
+            return true;
+        }
+    }
+    say("--compare is sample, all or none, not '%s'", text);
+    return false;
+}
 
 static int verify_with_nodes(const struct context *context)
 {
@@ -380,6 +423,10 @@ static int run(const struct context *context, int argc, char **argv)
             .backup = argv[0],
             .paths = {.at = (const char *const *)argv, .count = (size_t)argc}});
     }
+    /* Nobody who changes a node may know the sample beforehand. The seed is short enough to type.
+     */
+    uint64_t *seed = &verify.comparison.outcome.seed;
+    *seed = *seed != 0 ? *seed : 1 + random_id() % SEED_MAX;
     int code = log_keys_load(context, verify.keys_file, &verify.keys);
     if (code == EXIT_OK) {
         code = verify.count == 0 || context->own_endpoints ? verify_with_nodes(context)
@@ -401,6 +448,9 @@ static const struct option_row options[] = {
     {"school", .take = take_school},
     {"keys", .text = &verify.keys_file},
     {"by", .text = &verify.by},
+    {"compare", .take = take_scope},
+    {"seed", .number = &verify.comparison.outcome.seed, .low = 1},
+    {"no-names", .flag = &verify.comparison.hides_texts},
     {0},
 };
 
@@ -412,6 +462,13 @@ const struct command verify_command = {
             "    and prints a report that an inspector can file. At the first difference it\n"
             "    names the index and ends with exit code 1. Needs an auditor's certificate.\n"
             "    An erased text that no act covers is a difference; in a backup, a warning.\n"
+            "    Then it compares what each node serves with its own rebuild, and names each\n"
+            "    cell that differs. What it cannot compare, as a node of another release, is\n"
+            "    a warning. The rebuild needs room in TMPDIR.\n"
+            "  --compare sample|all|none  the usual sample has all final marks of this year,\n"
+            "              and some pages, diaries and reports of each school\n"
+            "  --seed N    repeats the sample of the report that names this seed\n"
+            "  --no-names  prints persons as ids, and no texts\n"
             "  --data DIR  verifies the data directory of a stopped node, without a call\n"
             "  --backup FILE  verifies a backup: a full one, the last link of a chain, or a\n"
             "              directory. An encrypted one needs the private key: see\n"

@@ -40,6 +40,7 @@ static int describe_node(struct verify_copy *copy, struct cli_session *session)
         for (size_t i = 0; i < group->n_digests; i++) {
             add_digest(copy, group->digests[i]->index, &group->digests[i]->digest);
         }
+        comparison_add_node(copy->comparison, session, copy->endpoint, status);
         session_warn_of_crash(session, copy->endpoint);
     }
     rpc_answer_deinit(&answer);
@@ -49,14 +50,7 @@ static int describe_node(struct verify_copy *copy, struct cli_session *session)
 static int read_node(const struct verify_copy *copy, struct cli_session *session,
     const struct records_taker *taker, struct error *err)
 {
-    static Zhurnal__V1__RecordKind kinds[] = {ZHURNAL__V1__RECORD_KIND__RECORD_KIND_COMMAND,
-        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_BARRIER,
-        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_MEMBERSHIP,
-        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_ERASED};
-    Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
-    request.limit = copy->last;
-    request.kinds = kinds;
-    request.n_kinds = sizeof kinds / sizeof *kinds;
+    const Zhurnal__V1__ReplayRequest request = records_request_all(copy->last);
     return records_read(session, copy->endpoint, &request, taker, err);
 }
 

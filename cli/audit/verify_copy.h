@@ -7,6 +7,7 @@
 
 #include "base/node_name.h"
 #include "base/uuid.h"
+#include "cli/audit/compare/comparison.h"
 #include "cli/client/records.h"
 #include "cli/recovery/backup_find.h"
 
@@ -14,11 +15,12 @@ struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */
     const char *directory; /* NULL, as the next: a node that runs. */
     const char *backup;
-    struct backup_paths paths;     /* Of a backup that has more names than that one. */
-    struct backup_chain *chain;    /* Of a backup that is described. */
-    const struct context *context; /* Of a backup: where its private key may be. */
-    const char *backup_key;        /* NULL: not given. */
-    unsigned endpoint;             /* Of a node that runs. */
+    struct backup_paths paths;            /* Of a backup that has more names than that one. */
+    struct backup_chain *chain;           /* Of a backup that is described. */
+    const struct context *context;        /* Of a backup: where its private key may be. */
+    const char *backup_key;               /* NULL: not given. */
+    unsigned endpoint;                    /* Of a node that runs. */
+    struct served_comparison *comparison; /* Such a node is added to it. */
     uint64_t node;
     uint8_t cluster[UUID_SIZE];
     uint32_t group;

@@ -132,7 +132,7 @@ static void write_log_text(const struct verify_report *report, FILE *out)
     put(out, "Контрольная сумма", "%s", hex_encode(report->digest, SHA256_SIZE, digest));
     write_erased(report, out);
     write_against(report, out);
-    put(out, "Расхождений", "нет");
+    comparison_write_report(report->comparison, put_label, out);
     write_checkpoints(report, out);
 }
 
@@ -147,7 +147,7 @@ static void write_school_text(const struct verify_report *report, FILE *out)
     put(out, "Восстановлений", "%" PRIu64, report->counts->recoveries);
     write_erased(report, out);
     write_against(report, out);
-    put(out, "Расхождений", "нет");
+    comparison_write_report(report->comparison, put_label, out);
     (void)fputs("\nЗаписи совпадают с подписанной контрольной точкой:\n\n", out);
     (void)fwrite(note.data, 1, note.size, out);
     (void)fputc('\n', out);
@@ -238,7 +238,12 @@ int verify_report_write(const struct verify_report *report, bool json, FILE *out
 {
     const bool is_of_school = report->tree != NULL;
     if (json) {
-        return write_json(report, is_of_school ? school_json(report) : log_json(report), out);
+        json_t *object = is_of_school ? school_json(report) : log_json(report);
+        if (json_object_set_new(object, "comparison", comparison_json(report->comparison)) != 0) {
+            json_decref(object);
+            return STATUS_NO_MEMORY;
+        }
+        return write_json(report, object, out);
     }
     if (is_of_school) {
         write_school_text(report, out);

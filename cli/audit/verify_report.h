@@ -24,6 +24,7 @@ struct verify_report {
     const struct evidence_list *trees;
     const struct evidence *tree;
     const struct against *against;
+    const struct comparison_outcome *comparison;
     struct erased_findings erased; /* Of the copy that lacks most texts. */
     uint8_t cluster[UUID_SIZE];
     const char *by; /* NULL: nobody is named. */

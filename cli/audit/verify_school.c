@@ -242,7 +242,9 @@ static int compare_all(struct job *job)
         return code;
     }
     job->counts.recoveries = longest->recoveries.size / sizeof(struct proof_recovery);
+    static const struct comparison_outcome uncompared = {.choice = UNCOMPARED_SOME_SCHOOLS};
     struct verify_report report = {.counts = &job->counts,
+        .comparison = &uncompared,
         .trees = &job->trees,
         .tree = longest,
         .against = &job->against_kept,

@@ -66,6 +66,19 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     uv_stop(&reading->session->loop);
 }
 
+Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit)
+{
+    static Zhurnal__V1__RecordKind kinds[] = {ZHURNAL__V1__RECORD_KIND__RECORD_KIND_COMMAND,
+        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_BARRIER,
+        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_MEMBERSHIP,
+        ZHURNAL__V1__RECORD_KIND__RECORD_KIND_ERASED};
+    Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
+    request.limit = limit;
+    request.kinds = kinds;
+    request.n_kinds = sizeof kinds / sizeof *kinds;
+    return request;
+}
+
 int records_read(struct cli_session *session, unsigned endpoint,
     const Zhurnal__V1__ReplayRequest *request, const struct records_taker *taker, struct error *err)
 {

@@ -20,6 +20,9 @@ struct records_taker {
     void *arg;
 };
 
+/* Asks for so many records, of all kinds. */
+Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit);
+
 /* Calls taker for each record that the request asks for. Returns an exit code. EXIT_REFUSED with
  * err->status: the taker ended it, and the caller says why; otherwise it was said. */
 int records_read(struct cli_session *session, unsigned endpoint,

@@ -32,6 +32,7 @@ expect 'the second words of school' 'add close head list reopen' "$(offers zhurn
 expect 'the options of a command' '--why --with' "$(offers zhurnalctl member replace a1 --w)"
 expect 'the options of every command' --endpoint "$(offers zhurnalctl member --end)"
 expect 'the values of an option' 'json markdown table' "$(offers zhurnalctl events -o '')"
+expect 'what verify compares' 'all none sample' "$(offers zhurnalctl verify --compare '')"
 expect 'files for the value of an option' '' "$(offers zhurnalctl --tls '')"
 expect 'the forms of the output' 'json table' "$(offers zhurnalctl status -o '')"
 expect 'files for -o of print' '' "$(offers zhurnalctl print -o '')"

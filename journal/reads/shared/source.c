@@ -444,7 +444,8 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
         part.text = entry_text(text.sealed);
     }
     /* A recovery may have lost the act that has erased the part. */
-    if (part.text.size == 0 && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
+    const bool is_withheld = part.state == STATE(BLOCKED) && source->reader->lacks_blocked_texts;
+    if (part.text.size == 0 && !is_withheld && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
         part.state = STATE(ERASED);
     }
     return part;

@@ -1,0 +1,46 @@
+/* Compares what running nodes serve with the auditor's own rebuild.
+ *
+ *     comparison_add_node() for each  →  comparison_begin()  →  each judged record: rebuild_keep()
+ *         →  comparison_run()  →  comparison_close()
+ *
+ * It makes one call at a time, so it takes at most one thread of one node. After each answer the
+ * rebuild reads the log up to that answer's index, so writes do not disturb it.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_COMPARE_COMPARISON_H
+#define CLI_AUDIT_COMPARE_COMPARISON_H
+
+#include "cli/audit/compare/outcome.h"
+#include "cli/audit/compare/rebuild.h"
+
+/* What a node has told last. */
+struct asked_node {
+    struct rebuild_source source;
+    uint64_t applied;
+    int64_t clock_ms;
+    /* Why it is asked no more in this school: for its views, and for reports. */
+    enum uncompared off[2];
+    struct error why; /* Of the last reason. */
+};
+
+/* Zero it. Then set outcome.scope, outcome.seed and hides_texts. It may not move. */
+struct served_comparison {
+    struct comparison_outcome outcome;
+    bool hides_texts;
+    struct asked_node nodes[ENDPOINTS_MAX];
+    struct rebuild rebuild;
+};
+
+/* `status` is what the node has told before its log is read. */
+void comparison_add_node(struct served_comparison *comparison, struct cli_session *session,
+    unsigned endpoint, const Zhurnal__V1__StatusResponse *status);
+/* Before the verifier takes its first record. `directory` is the verifier's. */
+void comparison_begin(
+    struct served_comparison *comparison, struct verifier *verifier, const char *directory);
+/* After all copies of the log are verified. The verifier goes on to newer records. Fills the
+ * outcome and returns EXIT_OK, or says what is wrong with a newer record and returns EXIT_REFUSED.
+ */
+int comparison_run(struct served_comparison *comparison);
+void comparison_close(struct served_comparison *comparison);
+
+#endif

@@ -1,0 +1,228 @@
+#include "cli/audit/compare/rebuild.h"
+
+#include "cli/common/scratch.h"
+#include "journal/coverage.h"
+#include "journal/entry/entry.h"
+#include "journal/reports/reports.h"
+#include "journal/reports/table_files.h"
+#include "proto/codec/encode.h"
+
+#include <string.h>
+
+enum { BATCH_BYTES = 4 << 20 };
+
+/* ---- the log ---- */
+
+/* Closing gives the room of the log back to the verifier. */
+static void fail_rebuild(struct rebuild *rebuild, int status)
+{
+    (void)error_set(&rebuild->failure, status, "%s", status_text(status));
+    rebuild_close(rebuild);
+}
+
+void rebuild_open(struct rebuild *rebuild, struct verifier *verifier, const char *directory)
+{
+    const struct log_options options = {.no_ahead = true, .no_flush = true};
+    char path[DIRECTORY_PATH_SIZE];
+    rebuild->verifier = verifier;
+    arena_init(&rebuild->batch_arena, SIZE_MAX);
+    int status = directory_join(path, directory, "log");
+    if (status == STATUS_OK) {
+        status = log_files_open(&rebuild->files, path, &options, NULL);
+        status = status == STATUS_OK
+            ? log_open(&rebuild->log, &rebuild->files, verifier->group, NULL)
+            : status;
+        scratch_remove(path);
+    }
+    if (status != STATUS_OK) {
+        fail_rebuild(rebuild, status);
+    }
+}
+
+void rebuild_close(struct rebuild *rebuild)
+{
+    log_files_close(&rebuild->files);
+    arena_reset(&rebuild->batch_arena);
+    rebuild->batch_count = 0;
+}
+
+static void write_batch(struct rebuild *rebuild)
+{
+    const size_t count = rebuild->batch_count;
+    const int status = count == 0 ? STATUS_OK
+                                  : log_write(&rebuild->log,
+                                        &(struct log_write){.records = rebuild->batch,
+                                            .count = count,
+                                            .committed = rebuild->batch[count - 1].index});
+    rebuild->batch_count = 0;
+    arena_reuse(&rebuild->batch_arena);
+    if (status != STATUS_OK) {
+        fail_rebuild(rebuild, status);
+    }
+}
+
+void rebuild_keep(struct rebuild *rebuild, const struct record *record)
+{
+    if (rebuild->verifier == NULL || rebuild->failure.status != STATUS_OK) {
+        return;
+    }
+    const char *copy =
+        arena_copy(&rebuild->batch_arena, record->payload.data, record->payload.size);
+    if (copy == NULL) {
+        fail_rebuild(rebuild, STATUS_NO_MEMORY);
+        return;
+    }
+    /* Replay tells no terms, and no answer depends on them. */
+    rebuild->batch[rebuild->batch_count++] = (struct record){.index = record->index,
+        .term = 1,
+        .kind = record->kind,
+        .payload = bytes_of(copy, record->payload.size)};
+    if (rebuild->batch_count == REBUILD_BATCH || rebuild->batch_arena.used >= BATCH_BYTES) {
+        write_batch(rebuild);
+    }
+}
+
+/* ---- catching up ---- */
+
+void rebuild_note_withheld(void *arg, const Zhurnal__V1__ReplayResponse *response)
+{
+    struct verifier *verifier = arg;
+    verifier->withheld = (struct erased_withheld){.parts = response->withheld_parts,
+        .count = response->n_withheld_parts,
+        .is_stored_whole = response->kind != ZHURNAL__V1__RECORD_KIND__RECORD_KIND_ERASED};
+}
+
+static void note_newer(void *arg, const Zhurnal__V1__ReplayResponse *response)
+{
+    rebuild_note_withheld(((struct rebuild *)arg)->verifier, response);
+}
+
+static int take_newer(
+    void *arg, const struct record *record, const struct verdict *said, struct error *err)
+{
+    struct rebuild *rebuild = arg;
+    const int status = verifier_take(rebuild->verifier, record, said, err);
+    if (status == STATUS_OK) {
+        rebuild_keep(rebuild, record);
+    }
+    return status;
+}
+
+int rebuild_catch_up(
+    struct rebuild *rebuild, const struct rebuild_source *source, uint64_t index, struct error *err)
+{
+    const struct records_taker taker = {.take = take_newer, .note = note_newer, .arg = rebuild};
+    if (index <= rebuild_index(rebuild)) {
+        return STATUS_OK;
+    }
+    Zhurnal__V1__ReplayRequest request = records_request_all(index - rebuild_index(rebuild));
+    request.from_index = rebuild_index(rebuild) + 1;
+    request.epoch = source->epoch;
+    (void)records_read(source->session, source->endpoint, &request, &taker, err);
+    const int status =
+        err->status == STATUS_OK ? verifier_end(rebuild->verifier, err) : err->status;
+    if (status != STATUS_OK) {
+        fail_rebuild(rebuild, status);
+    }
+    return status;
+}
+
+/* ---- answers ---- */
+
+bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_view *view)
+{
+    write_batch(rebuild);
+    if (rebuild->failure.status != STATUS_OK) {
+        return false;
+    }
+    verifier_open_views(rebuild->verifier, &view->views);
+    log_reader_open(&view->log, &rebuild->log);
+    zhurnal__v1__principal__init(&view->auditor);
+    view->auditor.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR;
+    view->reader = (struct journal_reader){.views = &view->views,
+        .journal = &rebuild->verifier->journal,
+        .log = &view->log,
+        .caller = &view->auditor,
+        .now_ms = now_ms,
+        .lacks_blocked_texts = true};
+    return true;
+}
+
+void rebuild_end_view(struct rebuild_view *view)
+{
+    (void)log_reader_close(&view->log);
+    verifier_close_views(&view->views);
+}
+
+/* A reply has some fields only as encoded bytes, so it takes the same way as that of a node. */
+static int add_reply(const struct question_call *call, const ProtobufCMessage *reply,
+    struct arena *arena, struct question_answer *answer, struct error *err)
+{
+    struct bytes encoded;
+    return encode_message(reply, arena, &encoded)
+        ? question_answer_add(answer, call, encoded, err)
+        : error_set(err, arena->status, "%s", status_text(arena->status));
+}
+
+int rebuild_answer(const struct rebuild_view *view, const struct question_call *call,
+    struct question_answer *answer, struct error *err)
+{
+    const ProtobufCMessage *reply = NULL;
+    struct query query = {0};
+    struct query_answer report = {0};
+    struct arena arena;
+    int status = STATUS_OK;
+    arena_init(&arena, READING_ARENA_LIMIT);
+    if (call->local.reading != NULL) {
+        status =
+            reading_answer(&view->reader, &call->local, &call->request.base, &arena, &reply, err);
+        status = status == STATUS_OK ? add_reply(call, reply, &arena, answer, err) : status;
+    }
+    while (call->local.reading == NULL && status == STATUS_OK && report.count == 0) {
+        arena_reset(&arena);
+        status = reports_run(&view->reader, &call->request.report, &query, &arena, &report, err);
+    }
+    for (size_t i = 0; i < report.count && status == STATUS_OK; i++) {
+        status = add_reply(call, &report.parts[i].base, &arena, answer, err);
+    }
+    arena_reset(&arena);
+    return status;
+}
+
+static bool lacks_open_part(struct rebuild_view *view, uint64_t index, struct arena *arena)
+{
+    struct coverage_parts covered;
+    struct record record;
+    size_t count = 0;
+    const struct bytes *sealed = log_read(&view->log, index, &record) &&
+            coverage_of_record(&view->views, view->reader.journal, &record, arena, &covered) ==
+                STATUS_OK
+        ? entry_sealed(record.payload, arena, &count)
+        : NULL;
+    for (size_t i = 0; sealed != NULL && i < count; i++) {
+        if (entry_lacks_text(sealed[i]) && coverage_of_part(&covered, i + 1) == COVERAGE_OPEN) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool rebuild_lacks_open_text(const struct rebuild *rebuild, struct rebuild_view *view)
+{
+    const struct bytes indexes = buffer_bytes(&rebuild->verifier->erased_indexes);
+    struct arena arena;
+    bool lacks = false;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    for (size_t at = 0; at < indexes.size && !lacks; at += sizeof(uint64_t)) {
+        uint64_t index;
+        memcpy(&index, indexes.data + at, sizeof index);
+        lacks = lacks_open_part(view, index, &arena);
+        arena_reset(&arena);
+    }
+    return lacks;
+}
+
+void rebuild_drop_tables(struct rebuild *rebuild)
+{
+    table_files_clear(rebuild->verifier->journal.views.path);
+}

@@ -1,0 +1,73 @@
+/* The auditor's own copy of what a node has: the verifier's views, a log, and the tables of
+ * reports. It answers questions by the code of the nodes.
+ *
+ * Only the log holds names. Its files lose their names before anything is written to them, so
+ * nothing of it is left when the process is killed.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_COMPARE_REBUILD_H
+#define CLI_AUDIT_COMPARE_REBUILD_H
+
+#include "cli/audit/compare/questions.h"
+#include "cli/client/records.h"
+#include "journal/verifier.h"
+
+enum { REBUILD_BATCH = 500 };
+
+/* Zero it. It may not move while it is open. */
+struct rebuild {
+    struct verifier *verifier;
+    struct log_files files;
+    struct log log;
+    struct record batch[REBUILD_BATCH]; /* Judged, and not in the log yet. */
+    size_t batch_count;
+    struct arena batch_arena;
+    struct error failure; /* Why it answers no questions any more. */
+};
+
+/* `directory` is the verifier's. A failure stays in rebuild->failure: the log can still be verified
+ * without a copy of it. */
+void rebuild_open(struct rebuild *rebuild, struct verifier *verifier, const char *directory);
+void rebuild_close(struct rebuild *rebuild);
+
+/* For a struct records_taker whose arg is the verifier: passes on what a node has withheld. */
+void rebuild_note_withheld(void *arg, const Zhurnal__V1__ReplayResponse *response);
+/* Keeps a record that the verifier has just taken. Does nothing unless the rebuild is open. */
+void rebuild_keep(struct rebuild *rebuild, const struct record *record);
+
+static inline uint64_t rebuild_index(const struct rebuild *rebuild)
+{
+    return rebuild->verifier->counts.records;
+}
+
+struct rebuild_source {
+    struct cli_session *session;
+    unsigned endpoint;
+    uint64_t epoch;
+};
+/* Reads and judges the node's records up to `index`. The caller sees by rebuild_index() how far it
+ * has come. STATUS_CORRUPT: the node's log is wrong, and err says where. */
+int rebuild_catch_up(struct rebuild *rebuild, const struct rebuild_source *source, uint64_t index,
+    struct error *err);
+
+/* The rebuild as it stands, for an auditor. It may not move, and ends before the next catch-up. */
+struct rebuild_view {
+    struct txn views;
+    struct log_reader log;
+    Zhurnal__V1__Principal auditor;
+    struct journal_reader reader;
+};
+/* False: see rebuild->failure. Then the view needs no end. */
+bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_view *view);
+void rebuild_end_view(struct rebuild_view *view);
+
+/* Fills an empty answer. Returns the status that a node would return. */
+int rebuild_answer(const struct rebuild_view *view, const struct question_call *call,
+    struct question_answer *answer, struct error *err);
+/* Whether it lacks a text that nodes show: one that was withheld under a block which does not hold
+ * at this index. */
+bool rebuild_lacks_open_text(const struct rebuild *rebuild, struct rebuild_view *view);
+/* Deletes the tables of reports, so that those of only one school take room. */
+void rebuild_drop_tables(struct rebuild *rebuild);
+
+#endif
