@@ -41,6 +41,18 @@ def keep_copy(trial, name):
     await_ok(trial)
 
 
+def audit_weekly(trial):
+    office, far = trial.machines["office"], trial.machines["far"]
+    trial.type(office, f"{CTL} cert issue --auditor ministry --out ministry")
+    shutil.move(office.path("/root/ministry"), far.path("/root/ministry"))
+    trial.check(far, "the auditor's timer is off until it is enabled", "! systemctl is-enabled zhurnal-verify.timer")
+    for command in ("cp -rT ministry /var/lib/zhurnal-verify", "chown -R zhurnal-verify: /var/lib/zhurnal-verify",
+                    "systemctl enable --now zhurnal-verify.timer"):
+        trial.type(far, command)
+    trial.check(far, "its service verifies, and leaves no rebuild",
+                "systemctl start zhurnal-verify && ! find /tmp /var/tmp -name 'zhurnalctl-*' | grep .")
+
+
 def replace_authority(trial, servers, address):
     office = trial.machines["office"]
     cluster = re.search(r"\b[0-9a-f]{32}\b", servers[0].run("zhurnalctl join --wait 1s").stdout)[0]
@@ -61,6 +73,7 @@ def main(trial):
     share_name(trial, servers, address)
     trial.type(trial.machine("far"), "apt install -y ./zhurnal.deb")
     keep_copy(trial, "town")
+    audit_weekly(trial)
     replace_authority(trial, servers, address)
     keep_copy(trial, "city")
     trial.save("changes.txt")

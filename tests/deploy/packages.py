@@ -16,7 +16,8 @@ from alone import ROOT, WAIT_S, Count  # noqa: E402
 DEB, BUNDLE = os.environ["ZHURNAL_DEB"], os.environ["ZHURNAL_BUNDLE"]
 PROGRAMS = ("zhurnalctl", "zhurnald", "zhurnal-portal")
 UNITS = ("zhurnald.service", "zhurnal-portal.service", "zhurnal-witness.service", "zhurnal-witness.timer",
-         "zhurnal-scrub.service", "zhurnal-scrub.timer", "zhurnal-copy.service", "zhurnal-copy.timer")
+         "zhurnal-scrub.service", "zhurnal-scrub.timer", "zhurnal-copy.service", "zhurnal-copy.timer",
+         "zhurnal-verify.service", "zhurnal-verify.timer")
 
 
 def run(*command, **options):

@@ -19,4 +19,10 @@ count.expect("it starts after that disk", r"var-lib-zhurnal\x2dbackup.mount" in 
 count.expect("it may write there", "-/var/lib/zhurnal-backup" in values("zhurnald", "ReadWritePaths"))
 for name in "zhurnald", "zhurnal-portal":
     count.expect(f"systemctl sees that {name} does not start", values(name, "Type") == ["notify"])
+hardening = (ROOT / "deploy/zhurnal-witness.service").read_text().partition("UMask=")[2]
+count.expect("the auditor's unit is hardened like the witness's",
+             hardening and hardening in (ROOT / "deploy/zhurnal-verify.service").read_text())
+count.expect("it can write only to its private temporary directory",
+             not values("zhurnal-verify", r"\w+Directory|ReadWritePaths|BindPaths|StandardOutput")
+             and values("zhurnal-verify", "PrivateTmp|LimitCORE") == ["0", "true"])
 sys.exit(count.end())
