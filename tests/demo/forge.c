@@ -3,11 +3,14 @@
  *
  *     forge EDIT INDEX --data DIR          the directory of a stopped node; its views are deleted
  *     forge EDIT INDEX --log DIR           the same, but its views stay, and the old trees in them
+ *     forge EDIT INDEX --views DIR         only its facts change, as if the log had been changed
  *     forge EDIT INDEX --backup IN OUT     a backup that is not encrypted
  *
  * INDEX is an index of the log. EDIT is one of
  *
  *     mark   the first mark of 3 in the entry at INDEX, or in a later one, becomes a 5
+ *     final  the same for a final mark
+ *     word   the word «сорван» in the entry at INDEX becomes «усвоен»
  *     drop   the entry becomes a barrier, so that no other index changes
  *     swap   the entry and the next one change places
  *     time   the entry gets a time beyond the calendar
@@ -35,6 +38,8 @@ enum {
     DRAFT_EVENTS = 4,
     EVENT_MARK_SET = 132,
     MARK_SET_MARK = 5,
+    EVENT_FINAL_MARK_SET = 140,
+    FINAL_MARK_SET_MARK = 4,
     MARK_NUMBER = 2,
 };
 
@@ -72,7 +77,7 @@ static void keep(const struct record *record)
 
 /* ---- edits ---- */
 
-static bool raise_mark(struct bytes payload)
+static bool raise_mark(struct bytes payload, bool is_final)
 {
     struct bytes draft;
     struct wire_field event;
@@ -83,8 +88,9 @@ static bool raise_mark(struct bytes payload)
         struct bytes set;
         struct bytes mark;
         struct wire_field field;
-        if (event.number != DRAFT_EVENTS || !wire_first(event.bytes, EVENT_MARK_SET, &set) ||
-            !wire_first(set, MARK_SET_MARK, &mark)) {
+        if (event.number != DRAFT_EVENTS ||
+            !wire_first(event.bytes, is_final ? EVENT_FINAL_MARK_SET : EVENT_MARK_SET, &set) ||
+            !wire_first(set, is_final ? FINAL_MARK_SET_MARK : MARK_SET_MARK, &mark)) {
             continue;
         }
         for (struct wire_reader fields = wire_reader_of(mark); wire_next(&fields, &field);) {
@@ -162,17 +168,23 @@ static void edit(const char *how, uint64_t index)
         while (!erase_texts(&records[at], 0)) {
             at = next_entry(at + 1);
         }
-    } else if (strcmp(how, "mark") == 0) {
-        while (!raise_mark(records[at].payload)) {
+    } else if (strcmp(how, "mark") == 0 || strcmp(how, "final") == 0) {
+        while (!raise_mark(records[at].payload, strcmp(how, "final") == 0)) {
             at = next_entry(at + 1);
         }
+    } else if (strcmp(how, "word") == 0) {
+        const size_t size = sizeof "сорван" - 1;
+        void *word = memmem(records[at].payload.data, records[at].payload.size, "сорван", size);
+        need(word != NULL, "the entry lacks that word");
+        memcpy(word, "усвоен", size);
     } else if (strcmp(how, "time") == 0) {
         set_endless_time(&records[at]);
     } else if (strcmp(how, "drop") == 0) {
         records[at].kind = RECORD_BARRIER;
         records[at].payload.size = 0;
     } else {
-        need(strcmp(how, "swap") == 0, "the edit is mark, drop, swap, time, text or texts");
+        need(strcmp(how, "swap") == 0,
+            "the edit is mark, final, word, drop, swap, time, text or texts");
         size_t other = next_entry(at + 1);
         struct bytes payload = records[at].payload;
         records[at].payload = records[other].payload;
@@ -204,17 +216,12 @@ static int remove_one(const char *path, const struct stat *info, int type, struc
     return remove(path);
 }
 
-static void forge_node(const char *how, uint64_t index, const char *data, bool keeps_views)
+static struct log_bounds read_log(const char *path)
 {
-    enum { OPEN_FOLDERS = 8 };
-    char path[DIRECTORY_PATH_SIZE];
-    struct file_lock lock;
     struct log_files files;
     struct log log;
     struct log_reader reader;
     struct record record;
-    must(lock_take(&lock, data, &err));
-    must(directory_join(path, data, "log"));
     must(log_files_open(&files, path, &(struct log_options){.must_exist = true}, &err));
     must(log_open(&log, &files, LEDGER_GROUP, &err));
     log_reader_open(&reader, &log);
@@ -224,6 +231,57 @@ static void forge_node(const char *how, uint64_t index, const char *data, bool k
     }
     must(log_reader_close(&reader));
     log_files_close(&files);
+    return bounds;
+}
+
+/* The log, the verdicts, the trees and the digest stay the true ones. */
+static void forge_views(const char *how, uint64_t index, const char *data)
+{
+    static const uint8_t first[1];
+    static struct ledger ledger;
+    static struct journal own, forged;
+    char path[DIRECTORY_PATH_SIZE];
+    struct file_lock lock;
+    struct txn from, to;
+    struct checked_walk walk;
+    struct bytes key, value;
+    uint64_t applied;
+    must(lock_take(&lock, data, &err));
+    must(directory_join(path, data, "log"));
+    (void)read_log(path);
+    edit(how, index);
+    must(directory_join(path, data, "views/1"));
+    must(journal_open(&own, path, LEDGER_GROUP, &(struct journal_options){0}, &applied, &err));
+
+    ledger_open(&ledger);
+    write_records(&ledger.log, (struct log_bounds){.committed = count});
+    (void)ledger_open_journal(&ledger, &forged, "views");
+    must(ledger_apply(&ledger, &forged, applied, BATCH));
+    txn_begin_read(&from, &forged.views.env);
+    journal_begin(&to, &own);
+    checked_walk_open(&walk, &from, forged.facts, bytes_of(first, sizeof first), 0);
+    while (checked_walk_next(&walk, &key, &value)) {
+        checked_put(&to, own.facts, key, value);
+    }
+    checked_walk_close(&walk);
+    txn_abort(&from);
+    must(journal_commit(&to, &own));
+    journal_close(&own, false);
+    journal_close(&forged, false);
+    ledger_close(&ledger);
+    lock_release(&lock);
+}
+
+static void forge_node(const char *how, uint64_t index, const char *data, bool keeps_views)
+{
+    enum { OPEN_FOLDERS = 8 };
+    char path[DIRECTORY_PATH_SIZE];
+    struct file_lock lock;
+    struct log_files files;
+    struct log log;
+    must(lock_take(&lock, data, &err));
+    must(directory_join(path, data, "log"));
+    const struct log_bounds bounds = read_log(path);
 
     edit(how, index);
 
@@ -295,10 +353,13 @@ int main(int argc, char **argv)
     const bool keeps_views = argc == 5 && strcmp(argv[3], "--log") == 0;
     if (keeps_views || (argc == 5 && strcmp(argv[3], "--data") == 0)) {
         forge_node(argv[1], strtoull(argv[2], NULL, 10), argv[4], keeps_views);
+    } else if (argc == 5 && strcmp(argv[3], "--views") == 0) {
+        forge_views(argv[1], strtoull(argv[2], NULL, 10), argv[4]);
     } else if (argc == 6 && strcmp(argv[3], "--backup") == 0) {
         forge_backup(argv[1], strtoull(argv[2], NULL, 10), argv[4], argv[5]);
     } else {
-        (void)fputs("usage: forge EDIT INDEX (--data DIR | --log DIR | --backup IN OUT)\n", stderr);
+        (void)fputs(
+            "usage: forge EDIT INDEX (--data|--log|--views DIR | --backup IN OUT)\n", stderr);
         return 2;
     }
     return 0;

@@ -171,6 +171,11 @@ class Upgrade:
                         and result.stdout.count(b"upgrade it") == len(IDS) - len(self.upgraded), result)
         roles = [json.loads(line)["role"] for line in self.ctl(self.new, "member", "list", "-o", "json").stdout.splitlines()]
         self.expect("member list knows that all vote", sorted(roles) == ["leader", "voter", "voter"], roles)
+        result = self.ctl(self.new, "--as", "auditor", "verify", "-o", "json")
+        nodes = json.loads(result.stdout)["comparison"]["nodes"] if result.returncode == 0 else []
+        said = {each["node"]: (each["compared"] > 0, [why["reason"] for why in each["not_compared"]]) for each in nodes}
+        self.expect("verify compares what the new node serves, and says that the old ones are not compared",
+                    said == {node: (True, []) if node in self.upgraded else (False, ["release"]) for node in IDS}, result)
 
     def no_way_back(self, node):
         """An old version must not read half of what a new one has written."""

@@ -1,0 +1,305 @@
+"""An honest cluster never fails the comparison of what it serves, and what cannot be compared is said.
+process/test_served_forgeries.py has the dishonest ones, and releases/upgrade.py real nodes of two releases."""
+import contextlib
+import datetime
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+
+import grpc
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+import clocks  # noqa: E402
+import served  # noqa: E402
+from alone import CLASS, PUPIL, SECOND_PUPIL, TEACHER, WAIT_S, Count, append_surely  # noqa: E402
+from alone import cluster_pb2, page_pb2, school_pb2  # noqa: E402
+from auditing import caller, output, run  # noqa: E402
+from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
+from restores import restore, save, start_alone  # noqa: E402
+from served import AuditorRelay, as_head, compare, is_all_right, reasons  # noqa: E402
+from witnesses import endpoints_of  # noqa: E402
+from zhurnal.v1 import erasure_pb2, report_pb2  # noqa: E402
+
+count = Count()
+FAR_SCHOOL, FAR_MINUTES, OWN_MINUTES = 78, 720, 180
+
+
+def expect_right(name, ended):
+    count.expect(name, is_all_right(ended), *([] if is_all_right(ended) else ended))
+
+
+def expect_uncompared(name, ended, wanted):
+    code, comparison, errors = ended
+    good = (code == 0 and not comparison["complete"] and not comparison["differences"] and reasons(comparison) == wanted
+            and "warning: not compared" in errors)
+    count.expect(f"{name}: not compared, with exit code 0", good, errors if good else ended)
+
+
+def changing(message, change):
+    """For AuditorRelay.changes."""
+    def changed(encoded, _):
+        answer = message.FromString(encoded)
+        change(answer)
+        return answer.SerializeToString()
+    return changed
+
+
+# ---- a realistic school on three nodes ----
+
+def school_day(part):
+    return subprocess.run(["school_day", "--part", part, "--date", "20260522", "--days", "6", "--grades", "9-9",
+                           "--parallels", "2"], check=True, stdout=subprocess.PIPE).stdout
+
+
+def split_entries(data):
+    while data:
+        digits = next(at for at, byte in enumerate(data) if byte < 0x80) + 1
+        end = digits + sum((byte & 0x7f) << 7 * at for at, byte in enumerate(data[:digits]))
+        yield data[digits:end]
+        data = data[end:]
+
+
+def under_writes(here, nodes):
+    """An entry is recorded before each answer of one node, so none is at an index that the rebuild has reached."""
+    leader, school = await_leader(nodes), school_day("show").split()[0].decode()
+    ctl("cert", "issue", "--tls", leader.tls, "--frontend", "real", "--school", school, "--out", here / "real")
+    channel = leader.channel("frontend", here / "real")
+    for part, tls, who in (("founding", leader.tls, "founder"), ("setup", here / "real", "frontend"),
+                           ("finals", here / "real", "frontend")):
+        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of(nodes), "--tls", tls, "--as", who, "append", "--delimited"],
+                       input=school_day(part), check=True, stdout=subprocess.DEVNULL, timeout=5 * WAIT_S)
+    entries = list(split_entries(school_day("day")))
+    for entry in entries[:50]:
+        append_surely(channel, entry)
+    del entries[:50]
+
+    class Busy(AuditorRelay):
+        def pass_on(self, method, request, context):
+            if "Get" in method or "Report" in method:
+                index = append_surely(channel, entries.pop(0)).index
+                wait_for(lambda: self.node.group().applied_index >= index)
+            return super().pass_on(method, request, context)
+
+    with Busy(nodes[1]) as relay:
+        ended = compare([nodes[0], relay, nodes[2]])
+        expect_right("under writes all answers of three nodes are compared", ended)
+        asked = ended[1]["questions"]
+        count.expect("  the rebuild has followed each", relay.asked["Replay"] > sum(asked.values()), relay.asked)
+        count.expect("  the sample has all classes, and some pages and pupils",
+                     asked["class"] >= 2 and (asked["page"], asked["diary"]) == (20, 10), asked)
+
+
+def seeds(node):
+    def pages(*options):
+        with AuditorRelay(node) as relay:
+            relay.changes["RunReport"] = lambda _, context: context.abort(grpc.StatusCode.UNAVAILABLE, "no room")
+            ended = compare([relay], *options)
+            return ended, {page_pb2.GetPageRequest.FromString(each).page for name, each in relay.requests if name == "GetPage"}
+
+    ended, first = pages()
+    expect_uncompared("a node that runs no reports", ended, {"a1": ["no_answer"]})
+    count.expect("  its views are still compared", len(first) == 20 and ended[1]["nodes"][0]["compared"] > 40)
+    count.expect("the seed of a report repeats its sample", pages("--seed", ended[1]["seed"])[1] == first)
+    count.expect("another seed takes another sample", pages("--seed", 1)[1] != pages("--seed", 2)[1])
+
+
+def other_release(nodes):
+    def set_version(status):
+        status.version = "0.2.0\n"
+
+    with AuditorRelay(nodes[2]) as old:
+        old.changes["Status"] = changing(cluster_pb2.StatusResponse, set_version)
+        ended = compare([nodes[0], old])
+        expect_uncompared("a node of another release", ended, {"a1": [], "a3": ["release"]})
+        count.expect("  it is asked only for its log, and the other node for all",
+                     set(old.asked) == {"Status", "Replay"} and ended[1]["nodes"][0]["compared"] > 0)
+        report = output(caller([old])("verify"))
+        count.expect("  the report shows it", re.search(r"Узел a3 .*НЕ СВЕРЕНО: на узле другая версия программы \(0\.2\.0\?,", report)
+                     and "нет, но сверено не всё" in report, "\n" + report)
+
+
+# ---- a little school on one node, whose clock the test moves ----
+
+class Clock:
+    """A node that is alone believes a moved clock at once only when it starts."""
+
+    def __init__(self, node):
+        self.node, self.seconds = node, 0
+
+    def move(self, hours):
+        self.seconds += int(hours * 3600)
+        self.node.stop()
+        self.node.environment = {**os.environ, **clocks.moved(f"+{self.seconds}")}
+        start_alone(self.node)
+
+    def in_school(self, minutes):
+        return datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=self.seconds, minutes=minutes)
+
+
+def found_far_school(here, node):
+    """The same school once more, nine hours to the east."""
+    ctl("cert", "issue", "--tls", node.tls, "--frontend", "far", "--school", FAR_SCHOOL, "--out", here / "far")
+    far = type(node)(here, node.id, node.port)
+    far.school, registration = FAR_SCHOOL, far.registration(FAR_SCHOOL)
+    registration.draft.events[0].school_registered.utc_offset_minutes = FAR_MINUTES
+    far.registration = lambda _: registration
+    far.channel = lambda who: node.channel(who, here / "far" if who == "frontend" else None)
+    served.found_school(far)
+    return far
+
+
+def midnights(node, far, clock):
+    """A report card names the class teacher of today, and a new one begins at midnight. The auditor's own clock stays
+    behind."""
+    for school, minutes, cards_before in ((far, FAR_MINUTES, 3), (node, OWN_MINUTES, 0)):
+        now = clock.in_school(minutes)
+        clock.move(24 + 23 - now.hour - now.minute / 60)
+        tomorrow = int((clock.in_school(minutes) + datetime.timedelta(days=1)).strftime("%Y%m%d"))
+        as_head(school, [(TEACHER, "Новикова")], person_updated={"person": TEACHER, "surname_part": 1})
+        served.name_class_teacher(school, TEACHER, tomorrow)
+        with AuditorRelay(node) as relay:
+            relay.overtake_after(cards_before, lambda: clock.move(2), "GetReportCard")
+            ended = compare([relay])
+            expect_right(f"midnight comes in school {school.school} during the comparison, and not in the other", ended)
+            count.expect("  the first answer of the new day is asked for again",
+                         relay.asked["GetReportCard"] == ended[1]["questions"]["report_card"] + 1, relay.asked)
+
+
+def erasure(node, clock):
+    lesson = node.mark(4)
+    lesson.draft.events.add(day=lesson.draft.events[0].day, comment_added={
+        "pupil": PUPIL, "lesson": lesson.draft.events[0].lesson_held.lesson, "text_part": 1})
+    lesson.personal.add(subject=PUPIL, basis=served.entry_pb2.BASIS_LAW, text="Пропустила из-за переезда")
+    append_surely(node.channel("frontend"), lesson)
+    block = {"person": PUPIL, "categories": [erasure_pb2.TEXT_CATEGORY_NOTE], "reason": erasure_pb2.ERASURE_REASON_WITHDRAWN}
+    blocks = []
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(0, lambda: blocks.append(as_head(node, texts_blocked=block)), "GetClass")
+        expect_right("a block is recorded during the comparison", compare([relay]))
+    with AuditorRelay(node) as relay:
+        void = {"ref": blocks[0], "reason": served.lesson_pb2.CORRECTION_REASON_SLIP}
+        relay.overtake_after(0, lambda: as_head(node, entry_voided=void), "GetClass")
+        expect_uncompared("a block is voided, so the node shows a text that it has withheld", compare([relay]),
+                          {"a1": ["withheld"]})
+    blocked = as_head(node, texts_blocked=block)
+    expect_right("after a block", compare([node]))
+    clock.move(73)
+    as_head(node, texts_erased={"blocked": blocked, "act_number": "1"})
+    expect_right("after the act", compare([node]))
+    clock.move(0)
+    count.expect("the node has scrubbed its log", "Уничтожено текстов" in output(caller([node])("verify", "--compare", "none")))
+    expect_right("after the scrub", compare([node]))
+
+
+def merge(node):
+    twin = 11
+    as_head(node, [(twin, "Соседкин")], person_registered={"person": twin, "surname_part": 1})
+    as_head(node, pupil_enrolled={"pupil": twin, "class_id": CLASS})
+    lesson = node.mark(5)
+    lesson.draft.events[1].mark_set.pupil = twin
+    append_surely(node.channel("frontend"), lesson)
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(1, lambda: as_head(node, persons_merged={"person": SECOND_PUPIL, "dropped": twin}), "RunReport")
+        expect_right("two pupils are merged during the comparison", compare([relay]))
+    expect_right("after the merge, with everything compared", compare([node], "--compare", "all"))
+
+
+def tables_ahead(node):
+    """Another caller can fill a node's tables beyond the index of an answer. The relay gives such an answer once."""
+    def lower_index(report):
+        if not done:
+            done.append(report.index)
+            report.index -= 1
+
+    done, mark = [], {"mark_kind": served.lesson_pb2.MARK_KIND_NUMBER, "number": 4}
+    as_head(node, person_registered={"person": 12})
+    as_head(node, pupil_enrolled={"pupil": 12, "class_id": CLASS})
+    final = {"pupil": 12, "page": served.PAGE_ID, "period": served.PERIOD, "mark": mark}
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(0, lambda: served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, day=served.day_in(-1),
+                                                      final_mark_set=final), "RunReport")
+        relay.changes["RunReport"] = changing(report_pb2.RunReportResponse, lower_index)
+        ended = compare([relay])
+        expect_right("the tables of a report are ahead of its index", ended)
+        asked = ended[1]["questions"]
+        count.expect("  it is asked for again", relay.asked["RunReport"] == asked["sheet"] + asked["report"] + 1)
+
+
+def evasions(node):
+    def raise_index(page):
+        page.index += 1000
+
+    for name, change, reason in (
+            ("an answer at an index that the log lacks", changing(page_pb2.GetPageResponse, raise_index), "index"),
+            ("an error", lambda _, context: context.abort(grpc.StatusCode.INTERNAL, "broken"), "refused"),
+            ("bytes that are no answer", lambda *_: b"\xff", "refused")):
+        with AuditorRelay(node) as relay:
+            relay.changes["GetPage"] = change
+            expect_uncompared(name, compare([relay]), {"a1": [reason]})
+    with AuditorRelay(node) as relay:
+        relay.changes["GetPage"] = lambda _, context: context.abort(grpc.StatusCode.NOT_FOUND, "no such page")
+        code, comparison, _ = compare([relay])
+        count.expect("a node that denies a page is named", code == 1 and [
+            (each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]] == [("page", None, True)] * 2)
+
+
+def restores(here, node):
+    backup = save(node, here / "older.backup")
+    append_surely(node.channel("frontend"), node.mark(2))
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(0, lambda: restore(node, backup), "GetClass")
+        expect_uncompared("the node is restored during the comparison", compare([relay], "--timeout", WAIT_S),
+                          {"a1": ["restored"]})
+    append_surely(node.channel("frontend"), node.mark(3))
+    expect_right("after the restore, beside the backup", compare([node], "--backup", backup))
+    for words, reason in ((("--compare", "none"), "not_asked"), (("--school", SCHOOL), "some_schools")):
+        count.expect(f"{words[0]} compares no answers, and says so",
+                     compare([node], *words)[:2] == (0, {"complete": False, "not_compared": reason}))
+    count.expect("so does a backup alone", re.search("Сверка с узлами +не проводилась", output(run("verify", "--backup", backup))))
+    for words in (("--compare", "some"), ("--compare", "all", "--school", SCHOOL), ("--seed", "0")):
+        count.expect(f"{words} is wrong use", caller([node])("verify", *words)[0] == 2)
+
+
+def no_names_on_the_disk(here, node):
+    """A run that is killed leaves its directory."""
+    scratch, found_files = here / "scratch", []
+    scratch.mkdir()
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(1, lambda: found_files.extend(
+            path.read_bytes() for path in scratch.rglob("*") if path.is_file()), "RunReport")
+        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as", "auditor", "verify"],
+                       env={**os.environ, "TMPDIR": str(scratch)}, check=True, stdout=subprocess.DEVNULL)
+    count.expect("no file of the rebuild has a name of a person",
+                 found_files and not any("Эвридика".encode() in each for each in found_files))
+
+
+def main():
+    with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
+        here = pathlib.Path(directory)
+        for name in ("three", "one"):
+            (here / name).mkdir()
+        nodes = [stack.enter_context(node) for node in found(here / "three")]
+        under_writes(here, nodes)
+        seeds(nodes[0])
+        other_release(nodes)
+        stack.close()
+
+        node = stack.enter_context(found(here / "one", ids=("a1",))[0])
+        served.found_school(await_leader([node]))
+        far = found_far_school(here / "one", node)
+        no_names_on_the_disk(here, node)
+        tables_ahead(node)
+        evasions(node)
+        merge(node)
+        if clocks.PRELOAD:
+            clock = Clock(node)
+            midnights(node, far, clock)
+            erasure(node, clock)
+        restores(here, node)
+    return count.end()
+
+
+sys.exit(main())

@@ -1,0 +1,78 @@
+"""The little school of alone.py with names and final marks, and what `verify` says of the answers of its nodes."""
+import json
+
+from alone import CLASS, DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, TEACHER, YEAR, YEAR_BEGINS
+from alone import append_surely, day_in, entry_pb2, lesson_pb2, school_pb2
+from auditing import caller
+from relay import Relay
+
+PERIOD = 23
+NAMES = {PUPIL: ("Щукина", "Эвридика"), SECOND_PUPIL: ("Соседкин", "Никанор")}
+
+
+def record(node, person, role, texts=(), day=FIRST_DAY, **event):
+    """Returns the index and the ref of the event. `texts` are pairs of a person and a text."""
+    request = node.request(person, role)
+    request.draft.events.add(day=day, **event)
+    for subject, text in texts:
+        request.personal.add(subject=subject, basis=entry_pb2.BASIS_LAW, text=text)
+    return append_surely(node.channel("frontend"), request).index, {"entry_id": request.draft.entry_id, "event": 1}
+
+
+def as_head(node, texts=(), **event):
+    return record(node, HEAD, school_pb2.ROLE_HEAD, texts, **event)[1]
+
+
+def found_school(node):
+    """Returns the index of PUPIL's final mark, a 3."""
+    node.found_school()
+    for pupil, name in NAMES.items():
+        as_head(node, [(pupil, part) for part in name],
+                person_updated={"person": pupil, "surname_part": 1, "given_name_part": 2})
+    record(node, DEPUTY, school_pb2.ROLE_DEPUTY, period_defined={
+        "period": PERIOD, "year": YEAR, "period_kind": school_pb2.PERIOD_KIND_QUARTER, "number": 1,
+        "first_day": YEAR_BEGINS, "last_day": day_in(2)})
+    mark = {"mark_kind": lesson_pb2.MARK_KIND_NUMBER, "number": 3}
+    return [record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, day=day_in(-1),
+                   final_mark_set={"pupil": pupil, "page": PAGE_ID, "period": PERIOD, "mark": mark})[0]
+            for pupil in NAMES][0]
+
+
+def name_class_teacher(node, teacher, from_day):
+    as_head(node, class_teacher_assigned={"teacher": teacher, "class_id": CLASS, "from_day": from_day})
+
+
+def compare(nodes, *options):
+    """Returns the exit code of verify, its JSON's `comparison`, and its errors."""
+    code, out, errors = caller(nodes)("verify", "-o", "json", *options)
+    assert out, errors
+    return code, json.loads(out)["comparison"], errors
+
+
+def reasons(comparison):
+    return {node["node"]: [each["reason"] for each in node["not_compared"]] for node in comparison["nodes"]}
+
+
+def is_all_right(ended):
+    """Each node has answered all questions as the rebuild does."""
+    code, comparison, errors = ended
+    asked = comparison["questions"]
+    return (code == 0 and comparison["complete"] and not comparison["differences"] and "not compared" not in errors
+            and all(asked.values()) and all(node["compared"] == sum(asked.values()) for node in comparison["nodes"]))
+
+
+class AuditorRelay(Relay):
+    """changes[METHOD] may change each answer of that method. It gets the bytes and the call's context."""
+
+    def __init__(self, node):
+        super().__init__(node)
+        self.changes, self.requests = {}, []
+
+    def connect(self):
+        self.channel = self.node.channel("auditor", self.tls)
+
+    def pass_on(self, method, request, context):
+        name = method.rpartition("/")[2]
+        self.requests.append((name, request))
+        for answer in super().pass_on(method, request, context):
+            yield self.changes.get(name, lambda same, _: same)(answer, context)

@@ -1,0 +1,200 @@
+"""Whoever has the files of the nodes changes what people see, with all checksums made right. Each case says who
+notices it."""
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import sqlite3
+import struct
+import subprocess
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+import served  # noqa: E402
+from alone import CLASS, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, Count, append_surely, school_pb2  # noqa: E402
+from auditing import caller, output, run  # noqa: E402
+from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
+from served import NAMES, PERIOD, compare, is_all_right  # noqa: E402
+from witnesses import Witness, await_proofs, endpoints_of, forge  # noqa: E402
+
+NAME, COMMENT = " ".join(NAMES[PUPIL]), "Урок сорван"
+CRC_TABLE = list(range(256))
+for _ in range(8):
+    CRC_TABLE = [each >> 1 ^ (0x82F63B78 if each & 1 else 0) for each in CRC_TABLE]
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc = CRC_TABLE[(crc ^ byte) & 255] ^ crc >> 8
+    return crc ^ 0xFFFFFFFF
+
+
+def change_tables(node, sql):
+    """journal/reports/checked_pages.h has the form of a page."""
+    path = node.data / f"views/1/reports-{SCHOOL}"
+    before = path.read_bytes()
+    database = sqlite3.connect(path)
+    database.executescript(sql)
+    database.close()
+    data = bytearray(path.read_bytes())
+    for at in range(0, len(data), 4096):
+        if data[at:at + 4096] != before[at:at + 4096]:
+            data[at + 4092:at + 4096] = struct.pack("<I", crc32c(struct.pack("<Q", at) + data[at:at + 4092]))
+    path.write_bytes(data)
+
+
+class Story:
+    def __init__(self, count, here, nodes):
+        self.count, self.here, self.nodes, self.auditor = count, here, nodes, caller(nodes)
+        leader = await_leader(nodes)
+        self.final = served.found_school(leader)
+        lesson = leader.mark(3, topic="Дроби")
+        self.day, mark = lesson.draft.events[0].day, lesson.draft.events.pop().mark_set
+        append_surely(leader.channel("frontend"), lesson)
+        teacher = (leader, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER)
+        self.mark = served.record(*teacher, day=self.day, mark_set=mark)[0]
+        self.comment = served.record(*teacher, [(PUPIL, COMMENT)], self.day,
+                                     comment_added={"pupil": PUPIL, "lesson": mark.lesson, "text_part": 1})[0]
+        append_surely(leader.channel("frontend"), leader.mark(4))
+        await_proofs(nodes)
+        self.changed = []
+        self.witness = Witness(here, "region", nodes)
+        assert self.witness.run()[0] == 0
+
+    def change(self, change, nodes):
+        """Does change(node) while all nodes are stopped. The others get true views."""
+        for node in self.nodes:
+            node.stop()
+        for node in self.nodes:
+            if node in nodes:
+                change(node)
+            elif node in self.changed:
+                shutil.rmtree(node.data / "views")
+            node.start()
+        self.changed = nodes
+        await_leader(self.nodes)
+        await_proofs(self.nodes)
+
+    def expect_unseen(self, what):
+        """So the forgery is a good one."""
+        code, school = self.witness.look("--school", SCHOOL)
+        self.count.expect(f"{what}: neither a witness nor the log's hashes notice it",
+                          (code, school["word"], self.auditor("verify", "--compare", "none")[0]) == (0, "same", 0))
+
+    def expect_named(self, what, nodes, *wanted):
+        code, comparison, errors = compare(self.nodes)
+        ids = [node.id for node in nodes]
+        found_all = all(any(each.items() <= difference.items() for difference in comparison["differences"])
+                        for each in wanted)
+        good = (code == 1 and comparison["complete"] and found_all
+                and all(difference["nodes"] == ids for difference in comparison["differences"])
+                and [node["node"] for node in comparison["nodes"] if node["differing"]] == ids)
+        self.count.expect(f"{what}: the auditor's verify names the node and the cell", good,
+                          *([] if good else [comparison, errors]))
+
+
+def honest(story):
+    story.count.expect("before any change all answers are right", is_all_right(compare(story.nodes)))
+
+
+def tables(story):
+    """The first verification has made the nodes fill their tables."""
+    what = "a final mark in the tables of reports"
+    story.change(lambda node: change_tables(node, f"UPDATE final_mark_set_all SET number = 5 WHERE pupil = {PUPIL}"),
+                 story.nodes)
+    sheet = output(story.auditor("report", "--school", SCHOOL, "sheet", f"class={CLASS}", f"period={PERIOD}", "-o", "csv"))
+    story.count.expect(f"{what}: people see it", re.search(f'{NAME}";"?5', sheet), sheet)
+    story.expect_unseen(what)
+    story.expect_named(what, story.nodes, {
+        "in": "sheet", "class_name": "5А", "subject_name": "Математика", "pupil_name": NAME, "period": str(PERIOD),
+        "field": "final_mark", "served": "5", "rebuilt": "3"})
+    the_timer(story, "row 2")
+
+    story.change(lambda node: change_tables(node, "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"),
+                 story.nodes[2:])
+    code, comparison, _ = compare(story.nodes, "--compare", "all")
+    story.count.expect("a lesson dropped from one node's tables: verify --compare all names the report", code == 1 and any(
+        (each["nodes"], each["report"]) == (["a3"], "hours") for each in comparison["differences"]), code)
+
+
+def the_timer(story, named):
+    """Runs the command of the unit, with the directory that the manual has the administrator make."""
+    home, scratch = story.here / "ministry", story.here / "scratch"
+    if not home.exists():
+        scratch.mkdir()
+        ctl("cert", "issue", "--tls", story.nodes[0].tls, "--endpoint", endpoints_of(story.nodes), "--auditor", "ministry",
+            "--out", home)
+    unit = re.search(r"(?m)^ExecStart=/usr/bin/(.*) \$OPTIONS$", (ROOT / "deploy/zhurnal-verify.service").read_text())[1]
+    files = sorted(home.iterdir())
+    for form in ("table", "json"):
+        done = subprocess.run([*shlex.split(unit.replace("/var/lib/zhurnal-verify", str(home))), "-o", form],
+                              capture_output=True, text=True, env={"PATH": os.environ["PATH"], "TMPDIR": scratch})
+        said = done.stdout + done.stderr
+        texts = [text for name in NAMES.values() for text in (*name, COMMENT) if text in said]
+        story.count.expect(f"  the weekly timer notices it, and keeps no name, in -o {form}",
+                           done.returncode == 1 and named in done.stderr and not texts and not list(scratch.iterdir())
+                           and sorted(home.iterdir()) == files, *texts)
+
+
+def views_of_one_node(story):
+    what = "a mark in the views of one node"
+    story.change(lambda node: None, [])
+    story.change(lambda node: forge("mark", story.mark, "--views", node.data), story.nodes[1:2])
+    story.expect_unseen(what)
+    cell = {"school": SCHOOL, "class": str(CLASS), "subject": str(SUBJECT), "page": str(PAGE_ID), "pupil": str(PUPIL),
+            "pupil_name": NAME, "day": story.day, "served": "5", "rebuilt": "3"}
+    story.expect_named(what, story.nodes[1:2], {"in": "page", **cell}, {"in": "diary", **cell})
+    code, report, errors = story.auditor("verify", "--seed", 7)
+    day = str(story.day)
+    story.count.expect("  in words", f"node a2: school «Школа» (77), class «5А» (21), subject «Математика» (22), pupil «{NAME}» "
+                       f"(9), day {day[:4]}-{day[4:6]}-{day[6:]}; the page 3, the mark: served 5, but the log gives 3" in errors
+                       and "--seed 7" in errors, "\n" + errors)
+    story.count.expect("  and in the Russian report", f"узел a2: школа «Школа» (77), класс «5А» (21), предмет «Математика» (22), "
+                       f"ученик «{NAME}» (9), день {day[6:]}.{day[4:6]}.{day[:4]}; дневник, отметка: показано 5, по записям 3"
+                       in report and not re.search("Расхождений +нет", report), "\n" + report)
+    story.count.expect("  which still vouches for the log", run("--endpoint", endpoints_of(story.nodes[:1]), "--tls",
+                       story.nodes[0].tls, "--as", "auditor", "verify", "--against", "-", text=report)[0] == 0)
+    the_timer(story, "pupil 9, day")
+
+    story.change(lambda node: forge("drop", story.comment, "--views", node.data), story.nodes[:1])
+    story.expect_named("a comment dropped from the views", story.nodes[:1],
+                       {"in": "page", "pupil": str(PUPIL), "field": "lessons.comments", "served": None, "rebuilt": True})
+
+
+def views_of_all_nodes(story):
+    what = "a final mark in the views of all nodes"
+    story.change(lambda node: forge("final", story.final, "--views", node.data), story.nodes)
+    story.expect_unseen(what)
+    cell = {"subject_name": "Математика", "pupil_name": NAME, "period_name": "I четверть", "served": "5", "rebuilt": "3"}
+    story.expect_named(what, story.nodes, {"in": "class", "class_name": "5А", **cell}, {"in": "report_card", **cell})
+
+
+def logs(story):
+    """Each change is at a lower index than the one before, so it is the first that is found."""
+    story.change(lambda node: None, [])
+    for what, edit, index in (("a comment", "word", story.comment), ("a mark", "mark", story.mark)):
+        story.change(lambda node: forge(edit, index, "--log", node.data), story.nodes)
+        what += " in the logs, under the old tree"
+        code, school = story.witness.look("--school", SCHOOL)
+        story.count.expect(f"{what}: a witness does not notice it", (code, school["word"]) == (0, "same"))
+        code, _, errors = story.auditor("verify")
+        story.count.expect(f"{what}: the auditor's verify names the index", code == 1 and f"index {index}: " in errors, errors)
+        story.count.expect(f"{what}: each node notices it too",
+                           wait_for(lambda: all(node.group().differs_index for node in story.nodes)))
+
+
+def main():
+    count = Count()
+    with tempfile.TemporaryDirectory() as here:
+        nodes = found(pathlib.Path(here))
+        with nodes[0], nodes[1], nodes[2]:
+            story = Story(count, pathlib.Path(here), nodes)
+            for step in (honest, tables, views_of_one_node, views_of_all_nodes, logs):
+                step(story)
+    return count.end()
+
+
+sys.exit(main())
