@@ -103,7 +103,7 @@ def seeds(node):
     expect_uncompared("a node that runs no reports", ended, {"a1": ["no_answer"]})
     count.expect("  its views are still compared", len(first) == 20 and ended[1]["nodes"][0]["compared"] > 40)
     count.expect("the seed of a report repeats its sample", pages("--seed", ended[1]["seed"])[1] == first)
-    count.expect("another seed takes another sample", pages("--seed", 1)[1] != pages("--seed", 2)[1])
+    count.expect("each run takes another sample", pages()[1] != first)
 
 
 def other_release(nodes):
@@ -243,7 +243,7 @@ def evasions(node):
         relay.changes["GetPage"] = lambda _, context: context.abort(grpc.StatusCode.NOT_FOUND, "no such page")
         code, comparison, _ = compare([relay])
         count.expect("a node that denies a page is named", code == 1 and [
-            (each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]] == [("page", None, True)] * 2)
+            (each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]] == [("page", None, True)])
 
 
 def restores(here, node):
@@ -289,16 +289,15 @@ def main():
 
         node = stack.enter_context(found(here / "one", ids=("a1",))[0])
         served.found_school(await_leader([node]))
-        far = found_far_school(here / "one", node)
         no_names_on_the_disk(here, node)
         tables_ahead(node)
         evasions(node)
         merge(node)
+        restores(here, node)
         if clocks.PRELOAD:
             clock = Clock(node)
-            midnights(node, far, clock)
             erasure(node, clock)
-        restores(here, node)
+            midnights(node, found_far_school(here / "one", node), clock)
     return count.end()
 
 

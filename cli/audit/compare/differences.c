@@ -180,6 +180,7 @@ static void show_number(
     if (named != NULL || strcmp(field->name, "mean") == 0) {
         (void)snprintf(value->text, sizeof value->text, "%s",
             named != NULL ? named->name : words_mean((uint32_t)number, words));
+        value->kind = value->text[0] != '\0' ? value->kind : CELL_NOTHING;
     } else {
         (void)snprintf(value->text, sizeof value->text, "%" PRIu64, number);
     }
