@@ -33,7 +33,7 @@ function line(note) {
 	return h('li', SENTENCES[act]?.(note) || 'Изменён доступ', '. ', h('small', `${when(+note.recordedAtMs)}, ${author}`));
 }
 
-const box = h('aside.old.access-notes', {'aria-label': 'Изменения доступа'});
+const box = h('aside.access-notes', {'aria-label': 'Изменения доступа'});
 addEventListener('hashchange', () => box.remove());
 
 /** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Note[]} notes the newest first */
