@@ -315,7 +315,7 @@ static bool follows_data(const struct sheet *sheet, size_t row)
 /* ---- both ---- */
 
 /* Where the key stands again, with what stands before it. Two columns of names in a list may also
- * be pupils and parents, so there the tables must be set apart. */
+ * be pupils and parents, so there the tables must be alike, and set apart. */
 static size_t next_table(const struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -331,7 +331,11 @@ static size_t next_table(const struct header *header, const struct table_kind *k
             (strcmp(text, key) == 0 ||
                 (!is_list && value_is(text, "фио*") &&
                     heading_at(kind, sheet, row, column).sense == HEADING_KEY));
-        if (is_key && (is_sign_of_numbers(left) || (left[0] == '\0' && is_list))) {
+        if (is_key &&
+            (is_sign_of_numbers(left) ||
+                (is_list && left[0] == '\0' &&
+                    strcmp(sheet_text(sheet, row, column + 1),
+                        sheet_text(sheet, row, header->corner + 1)) == 0))) {
             return column - 1;
         }
         if (is_key &&

@@ -145,6 +145,17 @@ static enum marks_column_kind kind_named(const char *heading)
                                : MARKS_CELLS;
 }
 
+bool marks_goes_on(const void *arg, const struct header *above, size_t row)
+{
+    (void)arg;
+    size_t first;
+    (void)table_filled(above->sheet, row, &first);
+    return above->lines == 1 && first > above->corner &&
+        kind_named(sheet_text(above->sheet, above->main, first)) >= MARKS_SUBJECT &&
+        !names_pupils(sheet_text(above->sheet, row, first)) &&
+        !names_pupils(sheet_text(above->sheet, row, first + 1));
+}
+
 struct heading_reader {
     const struct sheet *sheet;
     const struct header *head;
@@ -404,7 +415,7 @@ static void read_column(
     }
     /* A number below a whole date counts its lessons, and one below «Год» numbers the columns. */
     if (about->day != 0 || at <= header->corner || column->is_final ||
-        (value_has_period(about->period) && column->month == 0)) {
+        (value_has_period(about->period) && month_within(column->heading) == 0)) {
         column->day_number = 0;
     }
     if (at == header->corner) {

@@ -547,7 +547,8 @@ void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
     const struct finder_options *options, struct notes *notes)
 {
     struct marks_reading r = {.notes = notes, .options = options};
-    const struct table_kind kind = {.heading_of = marks_heading_of, .read = read_header, .arg = &r};
+    const struct table_kind kind = {
+        .heading_of = marks_heading_of, .is_data = marks_goes_on, .read = read_header, .arg = &r};
     if (table_wants(options->choices, sheet, notes) &&
         !finder_find(tables, sheet, &kind, options, notes)) {
         notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",

@@ -58,6 +58,8 @@ unsigned marks_weight_read(const char *text, struct place place, struct notes *n
 unsigned marks_year_within(const char *text, struct notes *notes);
 /* For a table_kind. `arg` is not used. */
 struct heading marks_heading_of(const void *arg, const char *text);
+/* For the same: whether the row goes on with the pupil above it, in another subject or time. */
+bool marks_goes_on(const void *arg, const struct header *above, size_t row);
 /* Sets head->columns to a marks_header, or to NULL without memory. It adds no note. */
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);
 /* Makes a copy for one table: with its year, months, period and weights. It tells the table what

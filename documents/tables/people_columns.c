@@ -271,11 +271,6 @@ static enum content content_of_cell(const char *text, bool is_alone)
     if (value_role(text, &role)) {
         return CONTENT_ROLE;
     }
-    /* The menu of a site: «ГОСТЕВАЯ КНИГА». */
-    if ((text[0] & 0x80) != 0 && strchr(text, ' ') != NULL && people_is_in_capitals(text) &&
-        !people_has_sign_of_name(text)) {
-        return CONTENT_OTHER;
-    }
     size_t words = person_name_words(text);
     if (words == 0 && is_alone && strchr(text, ' ') != NULL) {
         return CONTENT_NAME; /* A typed line, perhaps with small letters or a date. */
@@ -295,6 +290,7 @@ static enum content content_of(const struct table *table, size_t column)
     const struct sheet *sheet = table->sheet;
     size_t counts[CONTENTS] = {0};
     size_t all = 0;
+    size_t labels = 0;
     for (size_t row = table->begin; row < table->end && row < table->begin + SAMPLE_ROWS; row++) {
         size_t first;
         const char *text = sheet_text(sheet, row, column);
@@ -306,7 +302,13 @@ static enum content content_of(const struct table *table, size_t column)
             const bool is_caption = content == CONTENT_CLASS && sheet->width == 1;
             counts[content] += !is_caption;
             all += !is_caption;
+            labels += content == CONTENT_NAME && (text[0] & 0x80) != 0 &&
+                people_is_in_capitals(text) && !people_has_sign_of_name(text);
         }
+    }
+    /* The menu of a site: «ГОСТЕВАЯ КНИГА». */
+    if (3 * labels > 2 * counts[CONTENT_NAME]) {
+        return CONTENT_OTHER;
     }
     if (2 * counts[CONTENT_PATRONYMIC] > all) {
         return CONTENT_PATRONYMIC;

@@ -335,6 +335,19 @@ static void read_table(struct people_reading *r, const struct found_table *found
     }
 }
 
+/* «ФИО | Подпись» beside another list names those who sign it. */
+static bool has_signatures(const struct table *table, const struct header *header)
+{
+    bool is_signed = false;
+    for (size_t column = 0; column < table->sheet->width; column++) {
+        if (table->fields[column] > PEOPLE_PATRONYMIC && table->fields[column] != PEOPLE_ROLE) {
+            return false;
+        }
+        is_signed |= value_is(table->headings[column], "подпись");
+    }
+    return is_signed && (header->rows_begin > 0 || header->next != NULL);
+}
+
 /* `arg` has what all lists of the sheet share, the first one as its `next`, and the last as
  * `before`. */
 static void read_header(void *arg, struct header *header)
@@ -380,6 +393,7 @@ static void read_header(void *arg, struct header *header)
             NOTES_IN(r->notes, "an empty cell of this column is read as the class above it",
                 "Пустая ячейка этого столбца прочитана как класс, который стоит над ней"));
     }
+    r->signs = has_signatures(table, header);
     people_sort_rows(r, header->kinds);
 }
 

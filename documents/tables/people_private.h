@@ -75,6 +75,7 @@ struct people_reading {
     size_t last;        /* 1 + the index of the person of the row before, or 0. */
     size_t rows, rows_since_total;
     enum people_others others;
+    bool signs;           /* The people of this list only sign another. */
     bool is_after_leaver; /* The last person above has left. */
 };
 

@@ -291,7 +291,7 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
 static bool is_left_out(struct people_reading *r, size_t row)
 {
     bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';
-    r->is_after_leaver = r->others != OTHERS_NONE || goes_on || has_left(r, row);
+    r->is_after_leaver = r->signs || r->others != OTHERS_NONE || goes_on || has_left(r, row);
     return r->is_after_leaver;
 }
 

@@ -127,7 +127,7 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     if (setting.note != NULL) {
         setting.key = setting.note->key;
         setting.value = setting.note->answer;
-        setting.is_own = true;
+        setting.is_own = setting.otherwise == NULL || job_answer(l, setting.key) != NULL;
         table->is_left_out |= setting.value != NULL && strcmp(setting.value, "skip") == 0;
     }
     struct shown_setting **end = &table->settings;

@@ -1,5 +1,7 @@
 #include "documents/import/timetable/timetable.h"
 
+#include "documents/tables/marks_list.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -14,7 +16,10 @@ bool timetable_fits(struct lists *l)
     /* Beside a list of people, a sheet of bells makes no timetable. */
     fits = fits || (kind == NULL && l->book.count == 1 && timetable_bells_fit(l->book.sheets));
     for (size_t i = 0; i < l->book.count && !fits && kind == NULL; i++) {
-        fits = !l->book.sheets[i].is_hidden && timetable_list_fits(&l->book.sheets[i], &l->notes);
+        const struct sheet *sheet = &l->book.sheets[i];
+        /* A table of marks may have weekdays above its days. */
+        fits = !sheet->is_hidden && timetable_list_fits(sheet, &l->notes) &&
+            !marks_list_fits(sheet, &l->notes);
     }
     return fits;
 }
