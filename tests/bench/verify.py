@@ -32,15 +32,17 @@ def measure(district, scope):
 def main():
     with District(pathlib.Path(sys.argv[1]).resolve(), 1, *map(int, sys.argv[2:])) as district:
         for school in district.schools:  # A node that has run for a night has these tables.
-            district.control("auditor", "--timeout", REBUILD_S, "report", "--school", school.id, "absent", f"day={LAST_DAY}")
-        print("| `--compare` | Answers | Time | Ratio | CPU of the auditor | CPU of the node |\n|---|---|---|---|---|---|")
+            district.control("auditor", "--timeout", REBUILD_S, "report", "--school", school.id, "absent",
+                             f"day={LAST_DAY}")
+        print("| `--compare` | Answers | Time | Ratio | CPU of the auditor | CPU of the node |")
+        print("|---|---|---|---|---|---|")
         plain = None
         for scope in ("none", "sample", "all"):
             seconds, own, node, report = measure(district, scope)
             plain = plain or seconds
             answers = sum(report["comparison"].get("questions", {}).values())
-            print(f"| `{scope}` | {answers:,} | {seconds:.1f} s | **{seconds / plain:.1f}** | {own:.1f} s | {node:.1f} s |",
-                  flush=True)
+            print(f"| `{scope}` | {answers:,} | {seconds:.1f} s | **{seconds / plain:.1f}** | {own:.1f} s | "
+                  f"{node:.1f} s |", flush=True)
         print(f"\n{report['records']:,} entries of {len(district.schools)} schools, on one node")
 
 

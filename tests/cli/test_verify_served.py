@@ -69,8 +69,9 @@ def under_writes(here, nodes):
     channel = leader.channel("frontend", here / "real")
     for part, tls, who in (("founding", leader.tls, "founder"), ("setup", here / "real", "frontend"),
                            ("finals", here / "real", "frontend")):
-        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of(nodes), "--tls", tls, "--as", who, "append", "--delimited"],
-                       input=school_day(part), check=True, stdout=subprocess.DEVNULL, timeout=5 * WAIT_S)
+        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of(nodes), "--tls", tls, "--as", who, "append",
+                        "--delimited"], input=school_day(part), check=True, stdout=subprocess.DEVNULL,
+                       timeout=5 * WAIT_S)
     entries = list(split_entries(school_day("day")))
     for entry in entries[:50]:
         append_surely(channel, entry)
@@ -97,7 +98,8 @@ def seeds(node):
         with AuditorRelay(node) as relay:
             relay.changes["RunReport"] = lambda _, context: context.abort(grpc.StatusCode.UNAVAILABLE, "no room")
             ended = compare([relay], *options)
-            return ended, {page_pb2.GetPageRequest.FromString(each).page for name, each in relay.requests if name == "GetPage"}
+            return ended, {page_pb2.GetPageRequest.FromString(each).page
+                           for name, each in relay.requests if name == "GetPage"}
 
     ended, first = pages()
     expect_uncompared("a node that runs no reports", ended, {"a1": ["no_answer"]})
@@ -117,7 +119,8 @@ def other_release(nodes):
         count.expect("  it is asked only for its log, and the other node for all",
                      set(old.asked) == {"Status", "Replay"} and ended[1]["nodes"][0]["compared"] > 0)
         report = output(caller([old])("verify"))
-        count.expect("  the report shows it", re.search(r"Узел a3 .*НЕ СВЕРЕНО: на узле другая версия программы \(0\.2\.0\?,", report)
+        count.expect("  the report shows it",
+                     re.search(r"Узел a3 .*НЕ СВЕРЕНО: на узле другая версия программы \(0\.2\.0\?,", report)
                      and "нет, но сверено не всё" in report, "\n" + report)
 
 
@@ -174,7 +177,8 @@ def erasure(node, clock):
         "pupil": PUPIL, "lesson": lesson.draft.events[0].lesson_held.lesson, "text_part": 1})
     lesson.personal.add(subject=PUPIL, basis=served.entry_pb2.BASIS_LAW, text="Пропустила из-за переезда")
     append_surely(node.channel("frontend"), lesson)
-    block = {"person": PUPIL, "categories": [erasure_pb2.TEXT_CATEGORY_NOTE], "reason": erasure_pb2.ERASURE_REASON_WITHDRAWN}
+    block = {"person": PUPIL, "categories": [erasure_pb2.TEXT_CATEGORY_NOTE],
+             "reason": erasure_pb2.ERASURE_REASON_WITHDRAWN}
     blocks = []
     with AuditorRelay(node) as relay:
         relay.overtake_after(0, lambda: blocks.append(as_head(node, texts_blocked=block)), "GetClass")
@@ -190,7 +194,8 @@ def erasure(node, clock):
     as_head(node, texts_erased={"blocked": blocked, "act_number": "1"})
     expect_right("after the act", compare([node]))
     clock.move(0)
-    count.expect("the node has scrubbed its log", "Уничтожено текстов" in output(caller([node])("verify", "--compare", "none")))
+    count.expect("the node has scrubbed its log",
+                 "Уничтожено текстов" in output(caller([node])("verify", "--compare", "none")))
     expect_right("after the scrub", compare([node]))
 
 
@@ -202,7 +207,8 @@ def merge(node):
     lesson.draft.events[1].mark_set.pupil = twin
     append_surely(node.channel("frontend"), lesson)
     with AuditorRelay(node) as relay:
-        relay.overtake_after(1, lambda: as_head(node, persons_merged={"person": SECOND_PUPIL, "dropped": twin}), "RunReport")
+        merged = {"person": SECOND_PUPIL, "dropped": twin}
+        relay.overtake_after(1, lambda: as_head(node, persons_merged=merged), "RunReport")
         expect_right("two pupils are merged during the comparison", compare([relay]))
     expect_right("after the merge, with everything compared", compare([node], "--compare", "all"))
 
@@ -210,6 +216,7 @@ def merge(node):
 def tables_ahead(node):
     """Another caller can fill a node's tables beyond the index of an answer. The relay gives such an answer once."""
     def lower_index(report):
+        report.rows.reverse()  # As another version of SQLite may order equal rows.
         if not done:
             done.append(report.index)
             report.index -= 1
@@ -219,11 +226,11 @@ def tables_ahead(node):
     as_head(node, pupil_enrolled={"pupil": 12, "class_id": CLASS})
     final = {"pupil": 12, "page": served.PAGE_ID, "period": served.PERIOD, "mark": mark}
     with AuditorRelay(node) as relay:
-        relay.overtake_after(0, lambda: served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, day=served.day_in(-1),
-                                                      final_mark_set=final), "RunReport")
+        relay.overtake_after(0, lambda: served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER,
+                                                      day=served.day_in(-1), final_mark_set=final), "RunReport")
         relay.changes["RunReport"] = changing(report_pb2.RunReportResponse, lower_index)
         ended = compare([relay])
-        expect_right("the tables of a report are ahead of its index", ended)
+        expect_right("a report is ahead of its index, and rows come in another order", ended)
         asked = ended[1]["questions"]
         count.expect("  it is asked for again", relay.asked["RunReport"] == asked["sheet"] + asked["report"] + 1)
 
@@ -242,8 +249,16 @@ def evasions(node):
     with AuditorRelay(node) as relay:
         relay.changes["GetPage"] = lambda _, context: context.abort(grpc.StatusCode.NOT_FOUND, "no such page")
         code, comparison, _ = compare([relay])
-        count.expect("a node that denies a page is named", code == 1 and [
-            (each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]] == [("page", None, True)])
+        named = [(each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]]
+        count.expect("a node that denies a page is named", code == 1 and named == [("page", None, True)])
+
+    def stay_behind(status):
+        if relay.asked["Replay"]:
+            status.groups[0].applied_index, status.groups[0].parked = 1, "it has crashed"
+
+    with AuditorRelay(node) as relay:
+        relay.changes["Status"] = changing(cluster_pb2.StatusResponse, stay_behind)
+        expect_uncompared("a node that stays behind", compare([relay]), {"a1": ["behind"]})
 
 
 def restores(here, node):
@@ -258,7 +273,8 @@ def restores(here, node):
     for words, reason in ((("--compare", "none"), "not_asked"), (("--school", SCHOOL), "some_schools")):
         count.expect(f"{words[0]} compares no answers, and says so",
                      compare([node], *words)[:2] == (0, {"complete": False, "not_compared": reason}))
-    count.expect("so does a backup alone", re.search("Сверка с узлами +не проводилась", output(run("verify", "--backup", backup))))
+    count.expect("so does a backup alone",
+                 re.search("Сверка с узлами +не проводилась", output(run("verify", "--backup", backup))))
     for words in (("--compare", "some"), ("--compare", "all", "--school", SCHOOL), ("--seed", "0")):
         count.expect(f"{words} is wrong use", caller([node])("verify", *words)[0] == 2)
 
@@ -270,8 +286,8 @@ def no_names_on_the_disk(here, node):
     with AuditorRelay(node) as relay:
         relay.overtake_after(1, lambda: found_files.extend(
             path.read_bytes() for path in scratch.rglob("*") if path.is_file()), "RunReport")
-        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as", "auditor", "verify"],
-                       env={**os.environ, "TMPDIR": str(scratch)}, check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as", "auditor",
+                        "verify"], env={**os.environ, "TMPDIR": str(scratch)}, check=True, stdout=subprocess.DEVNULL)
     count.expect("no file of the rebuild has a name of a person",
                  found_files and not any("Эвридика".encode() in each for each in found_files))
 

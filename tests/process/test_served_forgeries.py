@@ -105,7 +105,8 @@ def tables(story):
     what = "a final mark in the tables of reports"
     story.change(lambda node: change_tables(node, f"UPDATE final_mark_set_all SET number = 5 WHERE pupil = {PUPIL}"),
                  story.nodes)
-    sheet = output(story.auditor("report", "--school", SCHOOL, "sheet", f"class={CLASS}", f"period={PERIOD}", "-o", "csv"))
+    sheet = output(story.auditor("report", "--school", SCHOOL, "sheet", f"class={CLASS}", f"period={PERIOD}",
+                                 "-o", "csv"))
     story.count.expect(f"{what}: people see it", re.search(f'{NAME}";"?5', sheet), sheet)
     story.expect_unseen(what)
     story.expect_named(what, story.nodes, {
@@ -113,11 +114,12 @@ def tables(story):
         "field": "final_mark", "served": "5", "rebuilt": "3"})
     the_timer(story, "row 2")
 
-    story.change(lambda node: change_tables(node, "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"),
-                 story.nodes[2:])
+    sql = "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"
+    story.change(lambda node: change_tables(node, sql), story.nodes[2:])
     code, comparison, _ = compare(story.nodes, "--compare", "all")
-    story.count.expect("a lesson dropped from one node's tables: verify --compare all names the report", code == 1 and any(
-        (each["nodes"], each["report"]) == (["a3"], "hours") for each in comparison["differences"]), code)
+    named = [(each["nodes"], each["report"]) for each in comparison["differences"]]
+    story.count.expect("a lesson dropped from one node's tables: verify --compare all names the report",
+                       code == 1 and (["a3"], "hours") in named)
 
 
 def the_timer(story, named):
@@ -125,9 +127,10 @@ def the_timer(story, named):
     home, scratch = story.here / "ministry", story.here / "scratch"
     if not home.exists():
         scratch.mkdir()
-        ctl("cert", "issue", "--tls", story.nodes[0].tls, "--endpoint", endpoints_of(story.nodes), "--auditor", "ministry",
-            "--out", home)
-    unit = re.search(r"(?m)^ExecStart=/usr/bin/(.*) \$OPTIONS$", (ROOT / "deploy/zhurnal-verify.service").read_text())[1]
+        ctl("cert", "issue", "--tls", story.nodes[0].tls, "--endpoint", endpoints_of(story.nodes), "--auditor",
+            "ministry", "--out", home)
+    service = (ROOT / "deploy/zhurnal-verify.service").read_text()
+    unit = re.search(r"(?m)^ExecStart=/usr/bin/(.*) \$OPTIONS$", service)[1]
     files = sorted(home.iterdir())
     for form in ("table", "json"):
         done = subprocess.run([*shlex.split(unit.replace("/var/lib/zhurnal-verify", str(home))), "-o", form],
@@ -149,26 +152,29 @@ def views_of_one_node(story):
     story.expect_named(what, story.nodes[1:2], {"in": "page", **cell}, {"in": "diary", **cell})
     code, report, errors = story.auditor("verify", "--seed", 7)
     day = str(story.day)
-    story.count.expect("  in words", f"node a2: school «Школа» (77), class «5А» (21), subject «Математика» (22), pupil «{NAME}» "
-                       f"(9), day {day[:4]}-{day[4:6]}-{day[6:]}; the page 3, the mark: served 5, but the log gives 3" in errors
-                       and "--seed 7" in errors, "\n" + errors)
-    story.count.expect("  and in the Russian report", f"узел a2: школа «Школа» (77), класс «5А» (21), предмет «Математика» (22), "
-                       f"ученик «{NAME}» (9), день {day[6:]}.{day[4:6]}.{day[:4]}; дневник, отметка: показано 5, по записям 3"
-                       in report and not re.search("Расхождений +нет", report), "\n" + report)
+    english = (f"node a2: school «Школа» (77), class «5А» (21), subject «Математика» (22), pupil «{NAME}» (9), "
+               f"day {day[:4]}-{day[4:6]}-{day[6:]}; the page 3, the mark: served 5, but the log gives 3")
+    russian = (f"узел a2: школа «Школа» (77), класс «5А» (21), предмет «Математика» (22), ученик «{NAME}» (9), "
+               f"день {day[6:]}.{day[4:6]}.{day[:4]}; дневник, отметка: показано 5, по записям 3")
+    story.count.expect("  in words", english in errors and "--seed 7" in errors, "\n" + errors)
+    story.count.expect("  and in the Russian report", russian in report and not re.search("Расхождений +нет", report),
+                       "\n" + report)
     story.count.expect("  which still vouches for the log", run("--endpoint", endpoints_of(story.nodes[:1]), "--tls",
                        story.nodes[0].tls, "--as", "auditor", "verify", "--against", "-", text=report)[0] == 0)
     the_timer(story, "pupil 9, day")
 
     story.change(lambda node: forge("drop", story.comment, "--views", node.data), story.nodes[:1])
     story.expect_named("a comment dropped from the views", story.nodes[:1],
-                       {"in": "page", "pupil": str(PUPIL), "field": "lessons.comments", "served": None, "rebuilt": True})
+                       {"in": "page", "pupil": str(PUPIL), "field": "lessons.comments", "served": None,
+                        "rebuilt": True})
 
 
 def views_of_all_nodes(story):
     what = "a final mark in the views of all nodes"
     story.change(lambda node: forge("final", story.final, "--views", node.data), story.nodes)
     story.expect_unseen(what)
-    cell = {"subject_name": "Математика", "pupil_name": NAME, "period_name": "I четверть", "served": "5", "rebuilt": "3"}
+    cell = {"subject_name": "Математика", "pupil_name": NAME, "period_name": "I четверть",
+            "served": "5", "rebuilt": "3"}
     story.expect_named(what, story.nodes, {"in": "class", "class_name": "5А", **cell}, {"in": "report_card", **cell})
 
 
@@ -181,7 +187,8 @@ def logs(story):
         code, school = story.witness.look("--school", SCHOOL)
         story.count.expect(f"{what}: a witness does not notice it", (code, school["word"]) == (0, "same"))
         code, _, errors = story.auditor("verify")
-        story.count.expect(f"{what}: the auditor's verify names the index", code == 1 and f"index {index}: " in errors, errors)
+        story.count.expect(f"{what}: the auditor's verify names the index",
+                           code == 1 and f"index {index}: " in errors, errors)
         story.count.expect(f"{what}: each node notices it too",
                            wait_for(lambda: all(node.group().differs_index for node in story.nodes)))
 

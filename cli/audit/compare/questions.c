@@ -411,8 +411,10 @@ uint64_t question_answer_index(const struct question_answer *answer)
 
 uint32_t question_answer_next_day(const struct question_answer *answer)
 {
-    const ProtobufCMessageDescriptor *type =
-        answer->message != NULL ? answer->message->descriptor : NULL;
+    if (answer->message == NULL) {
+        return 0;
+    }
+    const ProtobufCMessageDescriptor *type = answer->message->descriptor;
     return type == &zhurnal__v1__get_page_response__descriptor
         ? ((const Zhurnal__V1__GetPageResponse *)answer->message)->next_day
         : type == &zhurnal__v1__get_diary_response__descriptor
