@@ -15,6 +15,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 enum { ANSWERS_MAX = 64, LOGINS_MAX = 100 };
@@ -24,7 +25,7 @@ static const char USUAL_LOGIN[] = "director";
 static struct adding {
     const char *name, *zone, *head, *login, *portal_key, *day, *why;
     char numbered_login[SCHOOL_TEXT_SIZE];
-    bool new_code;
+    bool new_code, new_card;
     struct import_request import; /* .path NULL: there is no file. */
     const char *answers[ANSWERS_MAX];
     struct school_facts facts;
@@ -389,15 +390,15 @@ static int give_code(bool *holds)
     return district_save(&adding.district);
 }
 
-static void report(bool has_code)
+static void print_school(bool has_code, const char *card)
 {
     const struct added_school *school = adding.school;
     char address[SCHOOL_ADDRESS_SIZE] = "";
     const char *portal = school_address(&adding.district, school->id, address);
     if (adding.district.context.json) {
-        json_t *all = json_pack("{soss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id),
+        json_t *all = json_pack("{soss*ss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id),
             "address", portal, "login", has_code ? adding.login : NULL, "code",
-            has_code ? school->code : NULL);
+            has_code ? school->code : NULL, "card", card);
         (void)json_out_print(all);
         return;
     }
@@ -412,6 +413,19 @@ static void report(bool has_code)
     if (portal == NULL) {
         printf("To give it a portal: zhurnalctl portal add HOST=CODE --name NAME\n");
     }
+    if (card != NULL) {
+        (void)fputs(card, stdout);
+    }
+}
+
+/* The code is printed even if the card fails, because it has ended the password. */
+static int report(bool has_code)
+{
+    char *card = NULL;
+    int code = adding.new_card ? school_give_card(&adding.district, adding.school, &card) : EXIT_OK;
+    print_school(has_code, code == EXIT_OK ? card : NULL);
+    free(card);
+    return code;
 }
 
 /* ---- the command ---- */
@@ -433,9 +447,7 @@ static int add(uint64_t id, const char *name)
     code = code == EXIT_OK ? certify_portals() : code;
     code = code == EXIT_OK && adding.new_code ? settle_login(adding.school->head) : code;
     code = code == EXIT_OK ? give_code(&has_code) : code;
-    if (code == EXIT_OK) {
-        report(has_code);
-    }
+    code = code == EXIT_OK ? report(has_code) : code;
     rpc_answer_deinit(&adding.listing);
     return code;
 }
@@ -482,10 +494,7 @@ static int change_head(uint64_t id)
     if (code == EXIT_OK && head.later_roles > 0 && !adding.district.context.json) {
         printf("Taken back, as heads or acting heads for a later day: %u.\n", head.later_roles);
     }
-    if (code == EXIT_OK) {
-        report(has_code);
-    }
-    return code;
+    return code == EXIT_OK ? report(has_code) : code;
 }
 
 static int run_head(const struct context *context, int argc)
@@ -525,9 +534,10 @@ static int run_for_listed(const struct context *context, int argc, const char *v
     struct school_closing wish = {.school = adding.import.school};
     char reason[SCHOOL_TEXT_SIZE];
     if (argc > 1 || adding.name != NULL || adding.zone != NULL || adding.head != NULL ||
-        adding.login != USUAL_LOGIN || adding.new_code || adding.portal_key != NULL ||
-        adding.import.answer_count > 0 || lists != (wish.school == 0) ||
-        closes != (adding.why != NULL) || (!closes && adding.day != NULL)) {
+        adding.login != USUAL_LOGIN || adding.new_code || adding.new_card ||
+        adding.portal_key != NULL || adding.import.answer_count > 0 ||
+        lists != (wish.school == 0) || closes != (adding.why != NULL) ||
+        (!closes && adding.day != NULL)) {
         say("use it like this: school %s%s%s", verb, lists ? "" : " --school ID",
             closes ? " [--day DAY] --why TEXT" : "");
         return EXIT_WRONG_USE;
@@ -607,6 +617,7 @@ static const struct option_row options[] = {
     {"school", .number = &adding.import.school, .low = 1, .high = IDENTITY_SCHOOL_MAX},
     {"login", .text = &adding.login},
     {"new-code", .flag = &adding.new_code},
+    {"card", .flag = &adding.new_card},
     {"portal-key", .text = &adding.portal_key},
     {"answer", .take = take_answer},
     {"day", .text = &adding.day},
@@ -640,6 +651,8 @@ const struct command school_command = {
             "                     name, or a free one\n"
             "  --login LOGIN      of the head (director)\n"
             "  --new-code         gives the head a new code, which ends the password\n"
+            "  --card             prints a new card of codes for the head, and ends her old\n"
+            "                     one. She needs it where the staff sign in by cards\n"
             "  --portal-key FILE  the portal.key of a school that has its own portal\n"
             "  --answer KEY=VALUE answers a question of the import\n"
             "  --day DAY          the last day of lessons, such as 2027-06-30 (today)\n"

@@ -43,6 +43,10 @@ int school_head_id(const struct district_directory *district, uint64_t school,
 /* Records school->code as the head's one-time code. It ends the head's password. */
 int school_set_code(const struct district_directory *district, const struct added_school *school,
     const char *login);
+/* Records a new card of codes for the head, which ends her old one. The caller frees *text, which
+ * is the card for print. */
+int school_give_card(
+    const struct district_directory *district, const struct added_school *school, char **text);
 /* Sets *holds if the head can still sign in by school->code. */
 int school_check_code(struct district_directory *district, const struct added_school *school,
     const char *login, bool *holds);

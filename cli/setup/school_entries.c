@@ -4,6 +4,7 @@
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
 #include "cli/setup/school.h"
+#include "proto/credentials/card_entry.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 
@@ -165,6 +166,33 @@ int school_set_code(
         code = EXIT_REFUSED;
     }
     explicit_bzero(&keys, sizeof keys);
+    return code == EXIT_OK ? school_append(district, school_caller(school->id, caller),
+                                 &entry.builder.request, GRPC_OK)
+                           : code;
+}
+
+int school_give_card(
+    const struct district_directory *district, const struct added_school *school, char **text)
+{
+    char caller[DISTRICT_FILE_NAME_SIZE];
+    struct keys keys;
+    struct card_entry entry;
+    size_t size;
+    FILE *out = open_memstream(text, &size);
+    if (out == NULL) {
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
+    card_entry_make(&entry, &(struct keys_owner){.school = school->id, .person = school->head});
+    int code = open_keys(district, school->id, &keys);
+    if (code == EXIT_OK) {
+        card_entry_print(&keys, &entry.card, out);
+    }
+    explicit_bzero(&keys, sizeof keys);
+    if (fclose(out) != 0) {
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
     return code == EXIT_OK ? school_append(district, school_caller(school->id, caller),
                                  &entry.builder.request, GRPC_OK)
                            : code;

@@ -118,6 +118,7 @@ void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE])
     (void)crypto_kdf_derive_from_key(keys->mail_key, KEYS_KEY_SIZE, MAIL_KEY, "zhportal", key);
     (void)crypto_kdf_derive_from_key(keys->calendar_key, KEYS_KEY_SIZE, 1, "zhcalend", key);
     (void)crypto_kdf_derive_from_key(keys->unsubscribe_key, KEYS_KEY_SIZE, 1, "zhunsubs", key);
+    (void)crypto_kdf_derive_from_key(keys->card_key, KEYS_KEY_SIZE, 1, "zhcardcd", key);
     (void)crypto_kdf_derive_from_key(keys->push_key, KEYS_KEY_SIZE, 1, "zhpushes", key);
     /* Salt and hash are zeros. No password gives that, and trying one takes the usual time. */
     (void)snprintf(keys->nobodys_hash, KEYS_HASH_SIZE, "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s",
@@ -374,4 +375,36 @@ bool keys_is_mail_code(const struct keys *keys, const struct keys_owner *owner,
     }
     sodium_memzero(digits, sizeof digits);
     return is_right;
+}
+
+/* ---- cards ---- */
+
+void keys_card_code(const struct keys *keys, const struct keys_card *card, unsigned number,
+    char code[KEYS_CARD_CODE_SIZE])
+{
+    enum { CODES = 100000000 };
+    uint8_t bound[OWNER_SIZE + sizeof card->nonce + sizeof(uint32_t)];
+    uint8_t mac[crypto_auth_hmacsha256_BYTES];
+    static_assert(sizeof bound != KEYS_KEY_SIZE, "no code is a part of a signature");
+    put_owner(&card->owner, bound);
+    put_u64_be(bound + OWNER_SIZE, card->nonce);
+    put_u32_be(bound + OWNER_SIZE + sizeof card->nonce, number);
+    (void)crypto_auth_hmacsha256(mac, bound, sizeof bound, keys->card_key);
+    (void)snprintf(code, KEYS_CARD_CODE_SIZE, "%08u", (unsigned)(get_u64_be(mac) % CODES));
+}
+
+bool keys_is_card_code(
+    const struct keys *keys, const struct keys_card *card, unsigned number, const char *typed)
+{
+    char digits[KEYS_SECRET_MAX + 1], right[KEYS_CARD_CODE_SIZE];
+    (void)snprintf(digits, sizeof digits, "%s", typed);
+    keys_clean_code(digits);
+    keys_card_code(keys, card, number, right);
+    return strlen(digits) == strlen(right) && sodium_memcmp(digits, right, sizeof right) == 0;
+}
+
+void keys_card_sign(
+    const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE])
+{
+    (void)crypto_auth_hmacsha256(mac, hash, KEYS_KEY_SIZE, keys->card_key);
 }

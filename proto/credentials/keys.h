@@ -24,7 +24,11 @@ enum {
     KEYS_ADDRESS_CODE_SIZE = 7, /* "482193" */
     KEYS_BROWSER_KEY_SIZE = 45, /* 32 bytes in base64, with the NUL. */
     KEYS_CALENDAR_SIZE = 16,
-    KEYS_MARK_SIZE = 60, /* 16 digits, 32 bytes in base64, and the NUL. */
+    KEYS_CARD_CODES = 300,
+    /* One for each day of a month. Their numbers follow the others. */
+    KEYS_CARD_RESERVE_CODES = 31,
+    KEYS_CARD_CODE_SIZE = 9, /* "48219930" */
+    KEYS_MARK_SIZE = 60,     /* 16 digits, 32 bytes in base64, and the NUL. */
 };
 
 struct keys {
@@ -35,6 +39,7 @@ struct keys {
     uint8_t mail_key[KEYS_KEY_SIZE];
     uint8_t calendar_key[KEYS_KEY_SIZE];
     uint8_t unsubscribe_key[KEYS_KEY_SIZE];
+    uint8_t card_key[KEYS_KEY_SIZE];
     uint8_t push_key[KEYS_KEY_SIZE];   /* Browsers subscribe to its public half (RFC 8292). */
     char nobodys_hash[KEYS_HASH_SIZE]; /* Of a password that nobody knows. */
 };
@@ -93,6 +98,21 @@ void keys_mail_code(const struct keys *keys, const struct keys_owner *owner,
     const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, char code[KEYS_CODE_SIZE]);
 bool keys_is_mail_code(const struct keys *keys, const struct keys_owner *owner,
     const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, const char *typed);
+
+/* A printed card of codes, as its CardIssued names it. */
+struct keys_card {
+    struct keys_owner owner;
+    uint64_t nonce;
+};
+/* number counts from 1. */
+void keys_card_code(const struct keys *keys, const struct keys_card *card, unsigned number,
+    char code[KEYS_CARD_CODE_SIZE]);
+/* Spaces and hyphens in what was typed do not count. */
+bool keys_is_card_code(
+    const struct keys *keys, const struct keys_card *card, unsigned number, const char *typed);
+/* Signs what belongs to a card, such as the hash of the cookie that replaces its codes. */
+void keys_card_sign(
+    const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 
 /* A key for what a person's browser keeps while it has no network: always the same for the same
  * person, and known only while he is signed in. */

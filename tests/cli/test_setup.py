@@ -71,9 +71,10 @@ def add_schools(here, district, portal):
                    0, words)
     count.says("a repetition ends no password", district("school", "add", SCHOOL_FILE), 0, "signs in as before")
     count.expect("  which still holds", Browser(portal.portal_port, "/s/77").sign_in("director", PASSWORD))
-    again = district(*NEW_SCHOOL, "--new-code", "-o", "json").json()
+    again = district(*NEW_SCHOOL, "--new-code", "--card", "-o", "json").json()
     count.expect("--new-code gives one, in the same school",
                  again.get("school") == "12" and browser.choose_password("director", again["code"]), again)
+    count.expect("--card gives her 300 and 31 codes", again.get("card", "").count(": ") == 331, again)
     other = here / "other.json"
     other.write_text(SCHOOL_FILE.read_text().replace("Верхнее", "Нижнее"))
     count.says("another school with the same number is refused", district("school", "add", other), 1, "--school")
