@@ -9,6 +9,7 @@
 #include "portal/notices/cluster_mail.h"
 #include "portal/notices/courier.h"
 #include "portal/site.h"
+#include "proto/credentials/card_entry.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/settings.h"
 
@@ -29,10 +30,11 @@ static const char HELP[] =
     "      Names every fault of FILE and of the files that it names. Changes nothing.\n"
     "  zhurnal-portal init FILE\n"
     "      Makes the key that all portals of a school share.\n"
-    "  zhurnal-portal code --config FILE [--school N] PERSON LOGIN\n"
+    "  zhurnal-portal code --config FILE [--school N] [--card] PERSON LOGIN\n"
     "      Prints a one-time code with which the person signs in under this login and\n"
     "      chooses a password. It replaces the person's password. The head of a new\n"
     "      school begins in this way. A portal of all schools needs --school.\n"
+    "      With --card a head also gets a new card of codes, which ends her old one.\n"
     "  zhurnal-portal notice --config FILE ADDRESS\n"
     "      Sends a test message to an e-mail address or a number (+79281234567), and\n"
     "      says what the server answers.\n"
@@ -52,6 +54,7 @@ struct invocation {
     const struct portal_config *config;
     const char *config_path;
     const char *school; /* NULL: not given. */
+    bool gives_card;
     char **operands;
 };
 
@@ -87,10 +90,20 @@ static int choose_school(const struct invocation *asked, uint64_t *school, struc
         : error_set(err, STATUS_INVALID, "this portal serves only school %" PRIu64, own);
 }
 
+/* It comes before the code, so the password holds if the journal refuses the card. */
+static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *entry)
+{
+    card_entry_make(entry, &(struct keys_owner){issue->portal->config.school, head});
+    nodes_append(issue->portal->cluster, &entry->builder.request.base, on_issued, issue);
+    (void)uv_run(issue->portal->loop, UV_RUN_DEFAULT);
+    return issue->err.status == STATUS_OK;
+}
+
 static int issue_code(const struct invocation *asked)
 {
     static struct site site;
     char code[KEYS_CODE_SIZE];
+    struct card_entry card;
     struct issue issue = {0};
     uint64_t school;
     if (choose_school(asked, &school, &issue.err) != STATUS_OK) {
@@ -105,15 +118,19 @@ static int issue_code(const struct invocation *asked)
             .login = asked->operands[1],
             .secret = code,
             .one_time = true};
-        accounts_set(issue.portal, &change, on_issued, &issue);
-        (void)uv_run(&site.loop, UV_RUN_DEFAULT);
+        if (!asked->gives_card || issue_card(&issue, id, &card)) {
+            accounts_set(issue.portal, &change, on_issued, &issue);
+            (void)uv_run(&site.loop, UV_RUN_DEFAULT);
+        }
+        if (issue.err.status == STATUS_OK) {
+            printf("%s\n", code);
+        }
+        if (issue.err.status == STATUS_OK && asked->gives_card) {
+            card_entry_print(&issue.portal->keys, &card.card, stdout);
+        }
     }
     site_close(&site);
-    if (issue.err.status != STATUS_OK) {
-        return fail(&issue.err);
-    }
-    printf("%s\n", code);
-    return EXIT_SUCCESS;
+    return issue.err.status == STATUS_OK ? EXIT_SUCCESS : fail(&issue.err);
 }
 
 /* ---- notice ---- */
@@ -217,7 +234,7 @@ static const struct portal_command {
 } commands[] = {
     {"", "[--check] --config FILE", 0, true, serve},
     {"init", "init FILE", 1, false, init},
-    {"code", "code --config FILE [--school N] PERSON LOGIN", 2, true, issue_code},
+    {"code", "code --config FILE [--school N] [--card] PERSON LOGIN", 2, true, issue_code},
     {"notice", "notice --config FILE ADDRESS", 1, true, send_notice},
 };
 
@@ -238,6 +255,10 @@ static int literal_operands(int argc, char **argv)
     enum { BEFORE = 4 };
     const struct portal_command *command = argc > BEFORE ? find(argv[1]) : NULL;
     int before = argc > BEFORE + 2 && strcmp(argv[BEFORE], "--school") == 0 ? BEFORE + 2 : BEFORE;
+    if (command != NULL && argc > before + command->operands &&
+        strcmp(argv[before], "--card") == 0) {
+        before++;
+    }
     bool is_plain = command != NULL && argc == before + command->operands &&
         strcmp(argv[2], "--config") == 0 && strcmp(argv[argc - 1], "--help") != 0;
     return is_plain ? command->operands : 0;
@@ -265,11 +286,13 @@ int main(int argc, char **argv)
     const char *path = NULL;
     const char *school = NULL;
     bool check = false;
+    bool card = false;
     bool help = false;
     bool version = false;
     const struct option_row options[] = {
         {"config", .text = &path},
         {"school", .text = &school},
+        {"card", .flag = &card},
         {"check", .flag = &check},
         {"help", .flag = &help, .ends = true},
         {"h", .flag = &help, .ends = true},
@@ -302,10 +325,12 @@ int main(int argc, char **argv)
         return fail(&err);
     }
     if (argc - first != command->operands || (path != NULL) != command->has_config ||
-        (check && command->run != serve) || (school != NULL && command->run != issue_code)) {
+        (check && command->run != serve) ||
+        ((school != NULL || card) && command->run != issue_code)) {
         (void)error_set(&err, STATUS_INVALID, "the usage is: %s %s", program, command->usage);
         return fail(&err);
     }
-    struct invocation asked = {.config_path = path, .school = school, .operands = argv + first};
+    struct invocation asked = {
+        .config_path = path, .school = school, .gives_card = card, .operands = argv + first};
     return run(command, &asked, check);
 }

@@ -5,6 +5,9 @@
 #include "portal/api/calls.h"
 #include "portal/api/cookies.h"
 #include "portal/api/download.h"
+#include "portal/api/entrance/card_giving.h"
+#include "portal/api/entrance/card_signin.h"
+#include "portal/api/entrance/entrance.h"
 #include "portal/api/genuine.h"
 #include "portal/api/loads.h"
 #include "portal/api/mail_code.h"
@@ -50,7 +53,8 @@ static void take_unknown(struct portal *portal, struct http_request *request)
 }
 
 enum route_users {
-    FOR_ALL_ROLES,    /* The long session of a family is refused. */
+    FOR_ALL_ROLES, /* Refuses a session with the roles of a family alone, or with a reserve code. */
+    FOR_READERS_TOO,  /* A reserve code is enough. */
     FOR_FAMILIES_TOO, /* The function gives such a session only what a family may have. */
     FOR_ANYBODY,      /* It needs no session, so it does not wait for the check of one. */
 };
@@ -65,11 +69,12 @@ static const struct route {
     const char *type;
     enum route_users users;
 } ROUTES[] = {
-    {"/api/session", "POST", .take = signin_take_password, .users = FOR_ANYBODY},
-    {"/api/session", "DELETE", .take = signin_take_end, .users = FOR_ANYBODY},
-    {"/api/session", .take = signin_take, .users = FOR_FAMILIES_TOO},
+    {"/api/session", "POST", .take = entrance_take_password, .users = FOR_ANYBODY},
+    {"/api/session", "DELETE", .take = entrance_take_end, .users = FOR_ANYBODY},
+    {"/api/session", .take = entrance_take, .users = FOR_FAMILIES_TOO},
+    {"/api/session/card", "POST", .take = card_signin_take_code, .users = FOR_FAMILIES_TOO},
     {"/api/session/code", "POST", .take = mail_code_take, .users = FOR_ANYBODY},
-    {"/api/session/device", "POST", .take = signin_take_device, .users = FOR_ANYBODY},
+    {"/api/session/device", "POST", .take = entrance_take_device, .users = FOR_ANYBODY},
     {"/api/session/pages", "POST", .take = stored_pages_take, .users = FOR_ANYBODY},
     {"/api/school", "GET", .take = signin_take_school, .users = FOR_ANYBODY},
     {"/api/session/password", "POST", .take = settings_take_password, .users = FOR_FAMILIES_TOO},
@@ -82,14 +87,17 @@ static const struct route {
     {CALENDAR_FEED_PATH, "HEAD", .take = calendar_feed_take, .users = FOR_ANYBODY},
     {UNSUBSCRIBE_PATH, .take = unsubscribe_take, .type = "", .users = FOR_ANYBODY},
     {"/api/codes", "POST", .take = settings_take_code},
-    {"/api/genuine", "GET", .take = genuine_take},
+    {"/api/cards", "POST", .take = card_giving_take_cards},
+    {"/api/cards/number", "POST", .take = card_giving_take_draw},
+    {"/api/cards/protection", "POST", .take = card_giving_take_protection},
+    {"/api/genuine", "GET", .take = genuine_take, .users = FOR_READERS_TOO},
     {"/api/genuine/outcome", "POST", .take = genuine_take},
     {"/api/genuine/printout", "POST", .take = proofs_take_printout, .users = FOR_FAMILIES_TOO},
     {"/api/genuine/proof", "POST", .take = proofs_take_quietly, .users = FOR_ANYBODY},
     {"/api/archive", "POST", .take = archiving_take},
-    {"/api/archive", "GET", .take = archiving_take_progress},
+    {"/api/archive", "GET", .take = archiving_take_progress, .users = FOR_READERS_TOO},
     {"/api/export/school", "POST", .take = download_take_school},
-    {"/api/export/report", "POST", .take = download_take_report},
+    {"/api/export/report", "POST", .take = download_take_report, .users = FOR_READERS_TOO},
     {"/api/export/person", "POST", .take = download_take_person, .users = FOR_FAMILIES_TOO},
     {LOADS_PATH, "POST", .take = loads_take, .type = LOADS_TYPE},
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},
@@ -125,7 +133,9 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
     assert(route != NULL); /* routes_take() has found it. */
 
     const struct portal_session *session =
-        route->users == FOR_ALL_ROLES ? signin_session(portal, request) : NULL;
+        route->users == FOR_ALL_ROLES || route->users == FOR_READERS_TOO
+        ? signin_session(portal, request)
+        : NULL;
     const char *needed = route->type != NULL ? route->type : "application/json";
     const char *type = http_header(request, "Content-Type");
     if (strcmp(request->method, "POST") == 0 && !begins_with(type != NULL ? type : "", needed)) {
@@ -135,6 +145,8 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
             request, &(struct answer_error){.code = GRPC_INVALID_ARGUMENT, .message = message});
     } else if (session != NULL && session->family_role != 0) {
         signin_refuse_family(request);
+    } else if (session != NULL && session->only_reads && route->users == FOR_ALL_ROLES) {
+        signin_refuse_sending(portal, request);
     } else {
         route->take(portal, request);
     }

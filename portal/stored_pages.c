@@ -4,6 +4,7 @@
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/family.h"
+#include "portal/api/session_check.h"
 #include "portal/api/sign_out.h"
 #include "portal/auth/device_token.h"
 #include "portal/http/body.h"
@@ -78,6 +79,7 @@ static bool has_only_run_out(const struct question *question, const struct accou
     return found->person == of->person && found->epoch == of->epoch &&
         memcmp(found->credential, of->credential, sizeof of->credential) == 0 &&
         found->level >= PORTAL_LEVEL_OF_SESSIONS && !found->is_ended &&
+        !session_check_has_old_card(of, found) &&
         !sign_out_has_session(question->portal->sign_outs, of);
 }
 
@@ -127,7 +129,9 @@ void stored_pages_take(struct portal *portal, struct http_request *request)
         return;
     }
     /* Whom a proxy signs in has no password but a code, which may have expired. */
-    const struct accounts_attempt attempt = {
-        .login = question->of.login, .session = question->of.id, .may_be_expired = true};
+    const struct accounts_attempt attempt = {.login = question->of.login,
+        .session = question->of.id,
+        .device = question->of.card.device,
+        .may_be_expired = true};
     accounts_check(portal, &attempt, on_account, question);
 }

@@ -66,7 +66,7 @@ struct check {
     bool is_newest; /* No node knows a newer credential. */
     bool has_age;   /* The node that answered knew how old its data is, so no other knows better. */
     bool may_be_expired, takes_mail_code;
-    uint64_t session;
+    uint64_t session, device;
     bool is_known; /* Somebody has signed in by this login in this browser, or at this address. */
     char hash[KEYS_HASH_SIZE];
     bool is_right;
@@ -227,8 +227,16 @@ static bool take_credential(
     found.epoch = credential->epoch;
     found.level = credential->level;
     for (size_t i = 0; i < credential->n_ended_sessions; i++) {
-        found.is_ended |= credential->ended_sessions[i] == check->session;
+        found.is_ended |= credential->ended_sessions[i] == check->session ||
+            credential->ended_sessions[i] == check->device;
     }
+    found.card = (struct accounts_card){
+        .is_protected = credential->protection != NULL && credential->protection->on,
+        .is_announced = credential->protection != NULL,
+        .nonce = credential->card_nonce,
+        .today = credential->today,
+        .drawn = credential->drawn != NULL ? credential->drawn->number : 0,
+        .drawn_ms = credential->drawn != NULL ? credential->drawn->recorded_at_ms : 0};
     check->found = found;
     memcpy(check->secret, check->typed, sizeof check->secret);
     if (credential->one_time) {
@@ -277,6 +285,7 @@ static void ask(struct check *check, uint64_t min_index)
     request.login_hmac.data = check->login;
     request.login_hmac.len = sizeof check->login;
     request.min_index = min_index;
+    request.session = check->session;
     nodes_call(check->portal->cluster, NODES_GET_CREDENTIAL, &request.base, on_credential, check);
 }
 
@@ -302,6 +311,7 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
     check->may_be_expired = attempt->may_be_expired;
     check->takes_mail_code = attempt->takes_mail_code;
     check->session = attempt->session;
+    check->device = attempt->device;
     keys_login(&portal->keys, portal->config.school, attempt->login, check->login);
     if (attempt->secret != NULL) {
         check->has_secret = true;
@@ -316,7 +326,7 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
         return;
     }
     bool is_recent = uv_now(portal->loop) - portal->changed_ms < LAG_MS;
-    ask(check, is_recent ? portal->changed_index : 0);
+    ask(check, is_recent && attempt->min_index == 0 ? portal->changed_index : attempt->min_index);
 }
 
 /* ---- a new password or code ---- */
@@ -348,20 +358,27 @@ static void fail_change(struct change *change, enum grpc_code code, const char *
     end_change(change, &(struct nodes_answer){.code = code, .sentence = sentence});
 }
 
+uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended)
+{
+    struct arena arena;
+    arena_init(&arena, ARENA_LIMIT);
+    const Zhurnal__V1__AppendResponse *recorded = appended->code == GRPC_OK
+        ? (const void *)guard_decode(
+              &zhurnal__v1__append_response__descriptor, appended->reply, &arena, NULL)
+        : NULL;
+    const uint64_t index = recorded != NULL ? recorded->index : 0;
+    if (index != 0) {
+        portal->changed_index = index;
+        portal->changed_ms = uv_now(portal->loop);
+    }
+    arena_reset(&arena);
+    return index;
+}
+
 static void on_recorded(void *arg, const struct nodes_answer *answer)
 {
     const struct change *change = arg;
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__AppendResponse *recorded = answer->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__append_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
-    if (recorded != NULL) {
-        change->portal->changed_index = recorded->index;
-        change->portal->changed_ms = uv_now(change->portal->loop);
-    }
-    arena_reset(&arena);
+    (void)accounts_note_change(change->portal, answer);
     end_change(arg, answer);
 }
 

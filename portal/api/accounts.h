@@ -10,6 +10,16 @@
 
 /* ---- checking a password ---- */
 
+/* What the journal knows of the person's printed card. */
+struct accounts_card {
+    bool is_protected; /* The school asks its staff for cards today. */
+    bool is_announced; /* It does so today, or from a later day on. */
+    uint64_t nonce;    /* 0: the person has no card. */
+    uint32_t today;    /* The school's. */
+    uint32_t drawn;    /* The number that the attempt's session has drawn last. 0: none. */
+    int64_t drawn_ms;
+};
+
 struct accounts_found {
     enum grpc_code
         code; /* GRPC_UNAUTHENTICATED: wrong login or wrong secret; nobody learns which. */
@@ -18,7 +28,8 @@ struct accounts_found {
     uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
     bool by_mail;  /* The secret is the code of keys_mail_code(). The caller decides whether it
                       counts. */
-    bool is_ended; /* The journal has a SessionEnded for the attempt's session. */
+    bool is_ended; /* The journal has a SessionEnded for the attempt's session or device. */
+    struct accounts_card card;
     /* The cluster's. 0: the node is of an older version. */
     uint64_t epoch;
     uint32_t level;
@@ -35,6 +46,8 @@ struct accounts_attempt {
     const char *address; /* Where the attempt comes from; may be NULL without a secret. */
     const char *mark;    /* Of keys_mark(), as the browser has it; may be NULL. */
     uint64_t session;    /* The id of the session that is checked; 0: none. */
+    uint64_t device;     /* The id of an own device that needs no code; 0: none. */
+    uint64_t min_index;  /* 0: that of the last change at this portal. */
     bool takes_mail_code;
     bool may_be_expired; /* Nobody asks for the credential's own code. */
 };
@@ -47,6 +60,10 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
 size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE]);
 
 /* ---- a new password or code ---- */
+
+/* From now on accounts_check() waits for a node that has this entry. Returns its index, or 0 if the
+ * Append has failed. */
+uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended);
 
 struct accounts_change {
     uint64_t actor;   /* The person who sets it. */

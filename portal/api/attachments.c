@@ -99,8 +99,8 @@ unsigned attachments_admit_large(
     if (size > FILE_SIZE_MAX || strcmp(request->method, "POST") != 0) {
         return HTTP_TOO_LARGE;
     }
-    if (session->family_role != 0) {
-        return answer_status(GRPC_PERMISSION_DENIED);
+    if (session->family_role != 0) { /* After 401 a browser keeps the file for the next sign-in. */
+        return answer_status(session->lacks_code ? GRPC_UNAUTHENTICATED : GRPC_PERMISSION_DENIED);
     }
     request->body_max = (size_t)size;
     return admit(portal, request, session, (size_t)size) != NULL

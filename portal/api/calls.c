@@ -4,6 +4,7 @@
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
 #include "portal/api/watch.h"
+#include "portal/auth/card_proof.h"
 #include "portal/sign_ins/sign_in_entry.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
@@ -79,7 +80,9 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
         return error_set(err, STATUS_INVALID,
             "school, actor.person and actor.session follow from the session: leave them out");
     }
-    if (session->family_role != 0 && (*actor)->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED) {
+    /* A teacher's open page names no role. It must learn that she has to sign in. */
+    if (session->family_role != 0 && !card_proof_is_awaited(session) &&
+        (*actor)->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED) {
         (*actor)->role = (Zhurnal__V1__Role)session->family_role;
     }
     if (session->family_role != 0 && !family_has_role((int)(*actor)->role)) {
@@ -88,6 +91,25 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
     *school = session->school;
     (*actor)->person = session->person;
     return STATUS_OK;
+}
+
+/* These routes ask for a password or a code, which an open session does not prove. NULL: a browser
+ * may send the event itself. */
+static const char *own_route_of(const Zhurnal__V1__Event *event)
+{
+    switch ((int)event->kind_case) {
+    case ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET:
+        return "set a password by /api/session/password, and give a code by /api/codes";
+    case ZHURNAL__V1__EVENT__KIND_CARD_ISSUED:
+        return "print a card by /api/cards";
+    case ZHURNAL__V1__EVENT__KIND_PROTECTION_SET:
+        return "switch the protection by /api/cards/protection";
+    case ZHURNAL__V1__EVENT__KIND_SESSION_BEGUN:
+    case ZHURNAL__V1__EVENT__KIND_SESSION_CONFIRMED:
+        return "the portal records sign-ins itself: use /api/session";
+    default:
+        return NULL;
+    }
 }
 
 int calls_translate(const struct calls_method *method, struct bytes json,
@@ -109,10 +131,9 @@ int calls_translate(const struct calls_method *method, struct bytes json,
             return error_set(err, STATUS_INVALID, "draft is missing");
         }
         for (size_t i = 0; i < draft->n_events; i++) {
-            /* Its own routes ask for the old password, which an open session does not prove. */
-            if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET) {
-                return error_set(err, STATUS_DENIED,
-                    "set a password by /api/session/password, and give a code by /api/codes");
+            const char *advice = own_route_of(draft->events[i]);
+            if (advice != NULL) {
+                return error_set(err, STATUS_DENIED, "%s", advice);
             }
             /* A push ends with its session, so no browser may name another one. */
             if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET &&
@@ -197,6 +218,12 @@ static void call(struct portal *portal, struct http_request *request,
     nodes_call(portal->cluster, method->path, message, on_answer, visit);
 }
 
+static bool records_as_staff(const ProtobufCMessage *message)
+{
+    return message->descriptor == &zhurnal__v1__append_request__descriptor &&
+        !family_has_role((int)((const Zhurnal__V1__AppendRequest *)message)->draft->actor->role);
+}
+
 void calls_take(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const char *name)
 {
@@ -225,6 +252,8 @@ void calls_take(struct portal *portal, struct http_request *request,
         answer_error(request,
             &(struct answer_error){
                 .code = (enum grpc_code)status_to_grpc(err.status), .message = err.text});
+    } else if (session->only_reads && records_as_staff(message)) {
+        signin_refuse_sending(portal, request);
     } else if (is_watch) {
         watch_take(portal, request, session, message);
     } else {

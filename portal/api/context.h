@@ -71,6 +71,7 @@ struct portal {
     uint64_t sign_ins[SIGN_IN_RESULTS];
     /* The last password that was changed here: a node that lags would still take the old one. */
     uint64_t changed_index, changed_ms;
+    uint64_t cards_changed_ms; /* When this portal last gave a card or switched the protection. */
 };
 
 #endif

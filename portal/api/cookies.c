@@ -20,6 +20,7 @@ enum {
 static const char HOST_SIGNS[] = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 
 static_assert((int)SESSION_ISSUER_SIZE == (int)TRUST_ISSUER_SIZE, "a ticket names its issuer");
+static_assert((int)KEYS_MARK_SIZE <= (int)CARD_DEVICE_TEXT_SIZE, "replace_if_sent() takes both");
 static_assert(2 * COOKIE_KINDS <= HTTP_COOKIES, "each is deleted and set");
 static_assert((int)SIGNER_SIGNATURE_MAX <= (int)TICKET_SIGNATURE_MAX, "a signature fits");
 
@@ -27,7 +28,7 @@ static_assert((int)SIGNER_SIGNATURE_MAX <= (int)TICKET_SIGNATURE_MAX, "a signatu
  * portal of one school on the same host sets its cookie for all paths. */
 static const char *name_of(const struct portal *portal, enum cookie_kind kind, char out[NAME_SIZE])
 {
-    static const char *const names[COOKIE_KINDS] = {"session", "mark", "own", "domain"};
+    static const char *const names[COOKIE_KINDS] = {"session", "mark", "own", "domain", "device"};
     const char *name = names[kind];
     (void)snprintf(out, NAME_SIZE, "%s-%" PRIu64, name, portal->config.school);
     return portal->prefix[0] != '\0' ? out : name;
@@ -97,7 +98,7 @@ static void replace_if_sent(
     const struct portal *portal, struct http_request *request, enum cookie_kind kind)
 {
     const char *value = cookies_get(portal, request, kind);
-    if (value != NULL && strlen(value) < KEYS_MARK_SIZE && strpbrk(value, "; ") == NULL) {
+    if (value != NULL && strlen(value) < CARD_DEVICE_TEXT_SIZE && strpbrk(value, "; ") == NULL) {
         replace(portal, request, kind, value, YEAR_S);
     }
 }
@@ -111,6 +112,7 @@ void cookies_set(const struct portal *portal, struct http_request *request, enum
     if (kind == COOKIE_SESSION && is_needed != has_domain(portal, request)) {
         replace_if_sent(portal, request, COOKIE_MARK);
         replace_if_sent(portal, request, COOKIE_OWN);
+        replace_if_sent(portal, request, COOKIE_DEVICE);
     }
     if (kind == COOKIE_SESSION && (is_needed || has_domain(portal, request))) {
         replace(portal, request, COOKIE_DOMAIN, is_needed ? "1" : "", is_needed ? YEAR_S : 0);
@@ -121,7 +123,16 @@ void cookies_set(const struct portal *portal, struct http_request *request, enum
 
 static bool stays(const struct portal_session *session)
 {
-    return session->family_role != 0 && !session->needs_password;
+    return session->stays && !session->needs_password;
+}
+
+bool cookies_say_own(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session)
+{
+    char id[NAME_SIZE];
+    const char *own = cookies_get(portal, request, COOKIE_OWN);
+    (void)snprintf(id, sizeof id, "%" PRIu64, session->id);
+    return own != NULL && strcmp(own, id) == 0;
 }
 
 /* On a shared computer the cookie ends with the browser. On an own device it lasts as long as its
@@ -129,10 +140,7 @@ static bool stays(const struct portal_session *session)
 static int64_t age_of(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session, int64_t life_ms)
 {
-    char id[NAME_SIZE];
-    const char *own = cookies_get(portal, request, COOKIE_OWN);
-    (void)snprintf(id, sizeof id, "%" PRIu64, session->id);
-    bool is_own = own != NULL && strcmp(own, id) == 0 && !session->needs_password;
+    bool is_own = cookies_say_own(portal, request, session) && !session->needs_password;
     return stays(session) || is_own ? life_ms / MS_IN_S : -1;
 }
 
@@ -269,6 +277,46 @@ struct portal_session *cookies_session(
         *why = code;
     }
     return session;
+}
+
+/* ---- own devices ---- */
+
+bool cookies_read_device(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session, struct card_device *device)
+{
+    const char *text = cookies_get(portal, request, COOKIE_DEVICE);
+    return card_proof_is_device(&portal->keys, session, text, wall_clock_ms()) &&
+        card_proof_read_device(text, device);
+}
+
+void cookies_set_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const struct card_device *device)
+{
+    char text[CARD_DEVICE_TEXT_SIZE];
+    card_proof_write_device(&portal->keys, session, device, text);
+    cookies_set(
+        portal, request, COOKIE_DEVICE, text, (device->ends_ms - wall_clock_ms()) / MS_IN_S);
+}
+
+void cookies_keep_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const uint8_t credential[SHA256_SIZE])
+{
+    struct card_device device;
+    if (cookies_read_device(portal, request, session, &device) &&
+        device.id == session->card.device) {
+        struct portal_session changed = *session;
+        memcpy(changed.credential, credential, sizeof changed.credential);
+        cookies_set_device(portal, request, &changed, &device);
+    }
+}
+
+void cookies_forget_device(
+    const struct portal *portal, struct http_request *request, const struct portal_session *session)
+{
+    struct card_device device;
+    if (cookies_read_device(portal, request, session, &device)) {
+        cookies_set(portal, request, COOKIE_DEVICE, "", 0);
+    }
 }
 
 /* ---- the browser ---- */

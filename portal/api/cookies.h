@@ -4,6 +4,7 @@
 #define PORTAL_API_COOKIES_H
 
 #include "portal/api/context.h"
+#include "portal/auth/card_proof.h"
 #include "portal/auth/ticket.h"
 
 enum cookie_kind {
@@ -11,6 +12,7 @@ enum cookie_kind {
     COOKIE_MARK,   /* It proves that somebody has signed in in this browser: keys_mark(). */
     COOKIE_OWN,    /* The page sets it to the id of a session on the person's own device. */
     COOKIE_DOMAIN, /* The others have Domain. A request does not show that otherwise. */
+    COOKIE_DEVICE, /* It replaces the code of the card: card_proof.h. */
     COOKIE_KINDS,
 };
 
@@ -30,6 +32,9 @@ bool cookies_issue(struct portal *portal, struct http_request *request,
 void cookies_renew(
     struct portal *portal, struct http_request *request, struct portal_session *session);
 
+/* Whether COOKIE_OWN names this session. */
+bool cookies_say_own(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session);
 /* Lets the answer set the request's ticket again, with the age that COOKIE_OWN asks for. */
 void cookies_repeat(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
@@ -47,6 +52,18 @@ bool cookies_trust_issuers(const struct portal *portal, const struct portal_sess
  * cannot tell yet. why may be NULL. */
 struct portal_session *cookies_session(
     struct portal *portal, const struct http_request *request, enum grpc_code *why);
+
+/* Reads COOKIE_DEVICE. False: the request has none that fits the session. */
+bool cookies_read_device(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session, struct card_device *device);
+void cookies_set_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const struct card_device *device);
+/* The device on which the password is changed keeps its cookie. session has the old credential. */
+void cookies_keep_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const uint8_t credential[SHA256_SIZE]);
+/* Lets the answer delete the cookie, if it is that of the session's person. */
+void cookies_forget_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session);
 
 /* Sets the session's address and agent. */
 void cookies_describe_browser(const struct portal *portal, const struct http_request *request,

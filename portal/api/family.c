@@ -1,7 +1,9 @@
 #include "portal/api/family.h"
 
 #include "base/arena.h"
+#include "base/time/wall_clock.h"
 #include "portal/api/subscriptions.h"
+#include "portal/auth/card_proof.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -13,6 +15,7 @@ enum { ARENA_LIMIT = 16 << 20 };
 struct search {
     struct portal *portal;
     uint64_t person;
+    bool needs_address;
     struct family_found found;
     family_cb done;
     void *arg;
@@ -21,6 +24,20 @@ struct search {
 bool family_has_role(int role)
 {
     return role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN || role == ZHURNAL__V1__ROLE__ROLE_PUPIL;
+}
+
+bool family_is_staff(const struct family_found *family, const struct accounts_card *card)
+{
+    return family->is_staff || (card->is_protected && card->nonce != 0);
+}
+
+void family_limit_session(struct portal_session *session, const struct accounts_card *card,
+    const struct family_found *family)
+{
+    const struct card_holder holder = {.is_protected = card->is_protected,
+        .is_staff = family_is_staff(family, card),
+        .family_role = family->role != 0 ? family->role : ZHURNAL__V1__ROLE__ROLE_GUARDIAN};
+    card_proof_limit_session(session, &holder, wall_clock_ms());
 }
 
 static void end(struct search *search, enum grpc_code code)
@@ -87,7 +104,8 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     request.person = search->person;
     request.min_index = access->index;
     arena_reset(&arena);
-    if (search->found.is_staff || search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
+    if (!search->needs_address || search->found.is_staff ||
+        search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
         end(search, GRPC_OK);
     } else {
         nodes_call(search->portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions",
@@ -95,7 +113,8 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     }
 }
 
-void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg)
+static void find(
+    struct portal *portal, uint64_t person, bool needs_address, family_cb done, void *arg)
 {
     Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
@@ -104,10 +123,24 @@ void family_find(struct portal *portal, uint64_t person, family_cb done, void *a
         done(arg, &(struct family_found){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    *search = (struct search){.portal = portal, .person = person, .done = done, .arg = arg};
+    *search = (struct search){.portal = portal,
+        .person = person,
+        .needs_address = needs_address,
+        .done = done,
+        .arg = arg};
     actor.person = person;
     request.actor = &actor;
     request.school = portal->config.school;
     nodes_call(
         portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base, on_access, search);
+}
+
+void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg)
+{
+    find(portal, person, true, done, arg);
+}
+
+void family_find_roles(struct portal *portal, uint64_t person, family_cb done, void *arg)
+{
+    find(portal, person, false, done, arg);
 }

@@ -1,8 +1,9 @@
 /* What the journal says about a person who wants to stay signed in, or a code by e-mail. Both are
- * for families alone. Threads: the loop's. */
+ * for families alone, and so is a session without a code of the card. Threads: the loop's. */
 #ifndef PORTAL_API_FAMILY_H
 #define PORTAL_API_FAMILY_H
 
+#include "portal/api/accounts.h"
 #include "portal/api/context.h"
 #include "portal/notices/courier.h"
 
@@ -18,6 +19,15 @@ typedef void (*family_cb)(void *arg, const struct family_found *found);
 
 /* done is called once, perhaps at once. */
 void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg);
+/* The same without the address. */
+void family_find_roles(struct portal *portal, uint64_t person, family_cb done, void *arg);
+
+/* Under the protection a card counts too: a new teacher may have it before her first page. */
+bool family_is_staff(const struct family_found *family, const struct accounts_card *card);
+/* Sets what the session may do, as portal/auth/card_proof.h says. family counts only under the
+ * protection, and only if the session has given no numbered code. */
+void family_limit_session(struct portal_session *session, const struct accounts_card *card,
+    const struct family_found *family);
 
 /* role: a zhurnal.v1.Role. */
 bool family_has_role(int role);

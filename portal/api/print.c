@@ -196,7 +196,9 @@ void print_take(struct portal *portal, struct http_request *request)
         refusal.code = GRPC_PERMISSION_DENIED;
     } else if (!read_order(print, request->path + strlen(PREFIX))) {
         refusal.code = GRPC_NOT_FOUND;
-    } else if (session->family_role != 0 && !family_has_role((int)print->options.role)) {
+    } else if ((session->family_role != 0 ||
+                   (session->only_reads && strcmp(request->method, "POST") == 0)) &&
+        !family_has_role((int)print->options.role)) {
         refusal.code = GRPC_UNAUTHENTICATED;
     } else {
         print->options.now_ms = signin_now_ms();

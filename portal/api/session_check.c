@@ -1,8 +1,9 @@
 #include "portal/api/session_check.h"
 
 #include "base/time/wall_clock.h"
-#include "portal/api/accounts.h"
 #include "portal/api/cookies.h"
+#include "portal/api/family.h"
+#include "portal/auth/card_proof.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,7 @@ struct session_check {
     /* As the session was, with the time and the old reads of this check. The session may end
      * meanwhile, so it is found again by its token. */
     struct portal_session of;
+    struct accounts_found found;
     struct waiter *waiters;
     LIST_ENTRY(session_check) link;
 };
@@ -36,15 +38,24 @@ bool session_check_is_due(
     const struct portal *portal, const struct portal_session *session, uint64_t age_ms)
 {
     return !session->is_confirmed || uv_now(portal->loop) - session->checked_ms >= age_ms ||
+        session->checked_ms <= portal->cards_changed_ms ||
         session->old_reads != nodes_old_reads(portal->cluster) ||
         (session->ends_ms != 0 && nodes_epoch_changed_ms(portal->cluster) != 0 &&
             !is_just_restored(portal, session));
+}
+
+bool session_check_has_old_card(
+    const struct portal_session *session, const struct accounts_found *found)
+{
+    return found->card.is_protected && card_proof_is_shown(&session->card) &&
+        session->card.nonce != found->card.nonce;
 }
 
 static bool holds(const struct portal *portal, const struct portal_session *session,
     const struct accounts_found *found)
 {
     if (found->code != GRPC_OK || found->person != session->person || found->is_ended ||
+        session_check_has_old_card(session, found) ||
         memcmp(found->credential, session->credential, sizeof session->credential) != 0) {
         return false;
     }
@@ -52,7 +63,7 @@ static bool holds(const struct portal *portal, const struct portal_session *sess
         return true;
     }
     /* An ordinary session outlives its cookie while it is in use. */
-    bool needs_ticket = !session->is_confirmed || session->family_role != 0;
+    bool needs_ticket = !session->is_confirmed || session->stays;
     return cookies_trust_issuers(portal, session) &&
         (!needs_ticket || wall_clock_ms() < session->ends_ms) &&
         (found->epoch == session->epoch ||
@@ -61,8 +72,9 @@ static bool holds(const struct portal *portal, const struct portal_session *sess
 
 /* ---- a check ---- */
 
-static void judge(struct session_check *check, const struct accounts_found *found)
+static void judge(struct session_check *check, const struct family_found *family)
 {
+    const struct accounts_found *found = &check->found;
     struct sessions *sessions = &check->portal->sessions;
     struct portal_session *session = sessions_of_token(sessions, check->of.token_sha256);
     if (session == NULL ||
@@ -76,6 +88,7 @@ static void judge(struct session_check *check, const struct accounts_found *foun
     if (!session->is_confirmed) {
         sessions_end_copies(sessions, session);
     }
+    family_limit_session(session, &found->card, family);
     session->is_confirmed = true;
     session->checked_ms = check->of.checked_ms;
     session->old_reads = check->of.old_reads;
@@ -84,21 +97,35 @@ static void judge(struct session_check *check, const struct accounts_found *foun
         found->level >= PORTAL_LEVEL_OF_SESSIONS;
 }
 
-static void on_checked(void *arg, const struct accounts_found *found)
+static void end_check(void *arg, const struct family_found *family)
 {
     struct session_check *check = arg;
-    bool is_answered = found->code == GRPC_OK || found->code == GRPC_UNAUTHENTICATED;
+    const enum grpc_code code = family->code != GRPC_OK ? family->code : check->found.code;
+    bool is_answered = family->code == GRPC_OK && (code == GRPC_OK || code == GRPC_UNAUTHENTICATED);
     LIST_REMOVE(check, link);
     if (is_answered) {
-        judge(check, found);
+        judge(check, family);
     }
     struct waiter *next;
     for (struct waiter *waiter = check->waiters; waiter != NULL; waiter = next) {
         next = waiter->next;
-        waiter->done(waiter->arg, is_answered ? GRPC_OK : found->code);
+        waiter->done(waiter->arg, is_answered ? GRPC_OK : code);
         free(waiter);
     }
     free(check);
+}
+
+/* Without a code, what the session may do depends on the person's roles. */
+static void on_checked(void *arg, const struct accounts_found *found)
+{
+    struct session_check *check = arg;
+    check->found = *found;
+    if (found->code == GRPC_OK && found->card.is_protected &&
+        check->of.card.proof != CARD_PROOF_CODE) {
+        family_find_roles(check->portal, found->person, end_check, check);
+    } else {
+        end_check(check, &(struct family_found){.code = GRPC_OK});
+    }
 }
 
 static struct session_check *find(struct portal *portal, const struct portal_session *session)
@@ -138,6 +165,7 @@ void session_check_begin(
     LIST_INSERT_HEAD(&portal->checks, check, link);
     const struct accounts_attempt attempt = {.login = check->of.login,
         .session = session->id,
+        .device = session->card.device,
         .may_be_expired = session->by_proxy || session->by_mail};
     accounts_check(portal, &attempt, on_checked, check);
 }

@@ -4,6 +4,7 @@
 #ifndef PORTAL_API_SESSION_CHECK_H
 #define PORTAL_API_SESSION_CHECK_H
 
+#include "portal/api/accounts.h"
 #include "portal/api/context.h"
 
 enum {
@@ -15,6 +16,10 @@ enum {
 /* Whether the session needs a check, if the last one may be age_ms old. */
 bool session_check_is_due(
     const struct portal *portal, const struct portal_session *session, uint64_t age_ms);
+
+/* Whether the card that has opened the session was replaced, or has ended. */
+bool session_check_has_old_card(
+    const struct portal_session *session, const struct accounts_found *found);
 
 /* code is GRPC_OK if the journal has answered, so that the session is confirmed or gone. */
 typedef void (*session_check_cb)(void *arg, enum grpc_code code);

@@ -24,7 +24,7 @@ static void renew(
         return;
     }
     cookies_move(portal, request, session);
-    if (session->may_be_renewed && session->family_role == 0 && !session->needs_password &&
+    if (session->may_be_renewed && !session->stays && !session->needs_password &&
         session->ends_ms - wall_clock_ms() <= SESSION_IDLE_MS - RENEW_MS) {
         cookies_renew(portal, request, session);
     }

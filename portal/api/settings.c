@@ -7,6 +7,7 @@
 #include "portal/api/cookies.h"
 #include "portal/api/sign_out.h"
 #include "portal/api/signin.h"
+#include "portal/auth/card_proof.h"
 #include "portal/auth/weak_password.h"
 #include "portal/http/body.h"
 #include "portal/sign_ins/sign_in_entry.h"
@@ -52,6 +53,7 @@ struct renewal {
     char login[SESSION_LOGIN_SIZE];
     char secret[KEYS_SECRET_MAX + 1];
     bool is_weak;
+    bool must_be_strong; /* The person is of the staff, and the school protects sign-ins. */
 };
 
 static void on_renewed(void *arg, const struct nodes_answer *answer)
@@ -68,9 +70,10 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
     } else if (answer->code != GRPC_OK) {
         answer_refusal(renewal->request, answer);
-    } else if (session == NULL) {
+    } else if (session == NULL || session->card.proof != renewal->of.card.proof) {
         refuse(renewal->request, GRPC_UNAUTHENTICATED, NULL);
     } else {
+        cookies_keep_device(renewal->portal, renewal->request, session, renewal->of.credential);
         snprintf(session->login, sizeof session->login, "%s", renewal->login);
         session->needs_password = false;
         memcpy(session->credential, renewal->of.credential, sizeof session->credential);
@@ -116,6 +119,16 @@ static void on_names(void *arg, const struct nodes_answer *answer)
         person->patronymic, renewal->portal->name};
     renewal->is_weak = password_is_weak(renewal->secret, known, sizeof known / sizeof *known);
     arena_reset(&arena);
+    if (renewal->is_weak && renewal->must_be_strong) {
+        answer_error(renewal->request,
+            &(struct answer_error){.code = GRPC_INVALID_ARGUMENT,
+                .message = "this password is easy to guess, and the school protects sign-ins",
+                .russian = "Такой пароль легко угадать. Придумайте другой: три-четыре случайных "
+                           "слова, без имён и дат."});
+        explicit_bzero(renewal, sizeof *renewal);
+        free(renewal);
+        return;
+    }
     renew(renewal);
 }
 
@@ -140,6 +153,8 @@ static void on_old_checked(void *arg, const struct accounts_found *found)
         (!of->needs_password ||
             memcmp(found->credential, of->credential, sizeof of->credential) == 0);
     if (holds) {
+        renewal->must_be_strong =
+            found->card.is_protected && (of->lacks_code || card_proof_is_shown(&of->card));
         ask_names(renewal);
         return;
     }
@@ -163,6 +178,11 @@ void settings_take_password(struct portal *portal, struct http_request *request)
     struct renewal *renewal = calloc(1, sizeof *renewal);
     if (renewal == NULL || session == NULL) {
         refuse(request, session == NULL ? GRPC_UNAUTHENTICATED : GRPC_RESOURCE_EXHAUSTED, NULL);
+        free(renewal);
+    } else if (!session->needs_password && !card_proof_may_change_account(session)) {
+        refuse(request, GRPC_PERMISSION_DENIED,
+            "Чтобы сменить пароль, войдите с кодом с карточки или на своём устройстве. Если не "
+            "получается, попросите в школе новый листок с кодом.");
         free(renewal);
     } else if (secret == NULL || length_of(secret) < PASSWORD_MIN) {
         refuse(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
@@ -190,12 +210,17 @@ void settings_take_password(struct portal *portal, struct http_request *request)
 
 /* ---- the list of one's sessions ---- */
 
+static bool may_see(const struct portal_session *own, const struct portal_session *other)
+{
+    return other == own || card_proof_may_change_account(own);
+}
+
 static void list(
     struct portal *portal, struct http_request *request, const struct portal_session *own)
 {
     json_t *sessions = json_array();
     for (struct portal_session *s = NULL; (s = sessions_next(&portal->sessions, own, s)) != NULL;) {
-        if (!s->is_confirmed) {
+        if (!s->is_confirmed || !may_see(own, s)) {
             continue;
         }
         char device[SIGN_IN_DEVICE_SIZE];
@@ -227,10 +252,11 @@ void settings_take_sessions(struct portal *portal, struct http_request *request)
     bool has_id = strncmp(request->path, path, sizeof path - 1) == 0;
     uint64_t id = has_id ? strtoull(request->path + sizeof path - 1, NULL, DECIMAL) : 0;
     struct portal_session *session = sessions_of_same(&portal->sessions, own, id);
-    if (session == NULL) {
+    if (session == NULL || !may_see(own, session)) {
         refuse(request, GRPC_NOT_FOUND, NULL);
         return;
     }
+    sign_out_device(portal->sign_outs, session);
     sign_out_session(portal->sign_outs, session, request);
 }
 

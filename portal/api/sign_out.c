@@ -181,6 +181,25 @@ static void on_tick(uv_timer_t *timer)
 
 /* ---- what routes call ---- */
 
+static void begin_ending(struct sign_outs *sign_outs, struct ending *ending)
+{
+    ending->save_ms = uv_now(sign_outs->portal->loop) + SIGN_OUT_ANSWER_MS;
+    if (!uv_is_active((uv_handle_t *)&sign_outs->timer)) {
+        (void)uv_timer_start(&sign_outs->timer, on_tick, TICK_MS, TICK_MS);
+    }
+    record_next(sign_outs);
+}
+
+void sign_out_device(struct sign_outs *sign_outs, const struct portal_session *session)
+{
+    struct ending *ending = session->card.device != 0 && !sign_outs->is_closed
+        ? add(sign_outs, session->person, session->card.device)
+        : NULL;
+    if (ending != NULL) {
+        begin_ending(sign_outs, ending);
+    }
+}
+
 void sign_out_session(
     struct sign_outs *sign_outs, struct portal_session *session, struct http_request *request)
 {
@@ -190,11 +209,7 @@ void sign_out_session(
     sessions_end_all_of(&sign_outs->portal->sessions, session);
     if (ending != NULL) {
         ending->request = request;
-        ending->save_ms = uv_now(sign_outs->portal->loop) + SIGN_OUT_ANSWER_MS;
-        if (!uv_is_active((uv_handle_t *)&sign_outs->timer)) {
-            (void)uv_timer_start(&sign_outs->timer, on_tick, TICK_MS, TICK_MS);
-        }
-        record_next(sign_outs);
+        begin_ending(sign_outs, ending);
     } else if (request != NULL && is_lasting) {
         answer_error(request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
     } else if (request != NULL) {

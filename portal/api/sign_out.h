@@ -22,6 +22,8 @@ void sign_out_free(struct sign_outs *sign_outs);
  * recorded, or else when it is in the file. */
 void sign_out_session(
     struct sign_outs *sign_outs, struct portal_session *session, struct http_request *request);
+/* Ends the cookie that replaces the code on the session's device, if it has one. */
+void sign_out_device(struct sign_outs *sign_outs, const struct portal_session *session);
 bool sign_out_has_session(const struct sign_outs *sign_outs, const struct portal_session *session);
 
 #endif

@@ -5,28 +5,24 @@
 #include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
-#include "portal/api/family.h"
 #include "portal/api/genuine.h"
-#include "portal/api/sign_out.h"
+#include "portal/auth/card_proof.h"
 #include "portal/auth/device_token.h"
-#include "portal/http/body.h"
-#include "portal/sign_ins/sign_in_entry.h"
+#include "portal/notices/courier.h"
 
 #include <jansson.h>
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { TAKEOVER_SHOWN_DAYS = 30 };
 
-enum { ID_SIZE = 24, YEAR_S = 365 * 24 * 3600 };
+enum { ID_SIZE = 24 };
 
 /* ---- the browser's session ---- */
 
-/* The login of the person whom a proxy has signed in; NULL: none has. */
-static const char *login_by_proxy(const struct portal *portal, const struct http_request *request)
+const char *signin_login_by_proxy(const struct portal *portal, const struct http_request *request)
 {
     const char *header = portal->config.login_header;
     const char *login = header[0] != '\0' ? http_last_header(request, header) : NULL;
@@ -47,7 +43,7 @@ struct portal_session *signin_session(struct portal *portal, const struct http_r
 {
     struct portal_session *session = sessions_find(
         &portal->sessions, cookies_get(portal, request, COOKIE_SESSION), uv_now(portal->loop));
-    const char *login = login_by_proxy(portal, request);
+    const char *login = signin_login_by_proxy(portal, request);
     if (session == NULL || !session->is_confirmed || session->by_proxy != (login != NULL) ||
         (login != NULL && strcmp(login, session->login) != 0) || shows_another(request, session)) {
         return NULL; /* Somebody else has signed in meanwhile, or nobody is any more. */
@@ -62,15 +58,27 @@ int64_t signin_now_ms(void)
     return wall_clock_ms();
 }
 
+static void add_if_true(json_t *object, const char *name, bool is_true)
+{
+    if (is_true) {
+        (void)json_object_set_new(object, name, json_true());
+    }
+}
+
 json_t *signin_describe(const struct portal_session *session)
 {
     char id[ID_SIZE], school[ID_SIZE], person[ID_SIZE];
     snprintf(id, sizeof id, "%" PRIu64, session->id);
     snprintf(school, sizeof school, "%" PRIu64, session->school);
     snprintf(person, sizeof person, "%" PRIu64, session->person);
-    return json_pack("{s:s, s:s, s:s, s:s, s:b, s:b}", "id", id, "school", school, "person", person,
-        "login", session->login, "needsPassword", session->needs_password, "stays",
-        session->family_role != 0);
+    json_t *object = json_pack("{s:s, s:s, s:s, s:s, s:b, s:b}", "id", id, "school", school,
+        "person", person, "login", session->login, "needsPassword", session->needs_password,
+        "stays", session->stays);
+    add_if_true(object, "lacksCode", session->lacks_code);
+    add_if_true(object, "needsCode", card_proof_is_awaited(session));
+    add_if_true(object, "onlyReads", session->only_reads);
+    add_if_true(object, "isKnownDevice", session->card.device != 0);
+    return object;
 }
 
 json_t *signin_describe_own(const struct portal *portal, const struct portal_session *session)
@@ -78,6 +86,9 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     char key[KEYS_BROWSER_KEY_SIZE], token[TICKET_TEXT_SIZE];
     const struct keys_owner owner = {.school = session->school, .person = session->person};
     json_t *object = signin_describe(session);
+    if (session->lacks_code) { /* The key would open her drafts and marks in a shared browser. */
+        return object;
+    }
     keys_browser_key(&portal->keys, &owner, key);
     (void)json_object_set_new(object, "key", json_string(key));
     device_token_write(&portal->keys, session, token);
@@ -113,6 +124,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     json_t *object = json_pack("{s:s, s:s, s:b, s:b}", "school", school, "name", portal->name,
         "mayStay", shared->level >= PORTAL_LEVEL_OF_SESSIONS, "codeByMail",
         courier_has(&portal->config, COURIER_EMAIL));
+    add_if_true(object, "byProxy", signin_login_by_proxy(portal, request) != NULL);
     if (portal->closed_day != 0) {
         (void)json_object_set_new(object, "closedDay", json_integer(portal->closed_day));
     }
@@ -127,18 +139,25 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     answer_json(request, object);
 }
 
-static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
-{
-    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
-}
-
 /* It is 401 and not 403, so a browser keeps the marks that it could not send. */
 void signin_refuse_family(struct http_request *request)
 {
     answer_error(request,
         &(struct answer_error){.code = GRPC_UNAUTHENTICATED,
-            .message = "this session has only the roles of parent and pupil: sign in without stay",
+            .message = "this session has only the roles of parent and pupil: sign in without stay, "
+                       "and give the code of the card if one is asked for",
             .russian = "Этот вход открывает только дневник. Для работы войдите заново."});
+}
+
+/* While no number can be drawn, signing in again would not help. */
+void signin_refuse_sending(const struct portal *portal, struct http_request *request)
+{
+    char why[NODES_WHY_SIZE];
+    const bool can_draw = nodes_reach(portal->cluster, why) == NODES_FRESH;
+    answer_error(request,
+        &(struct answer_error){.code = can_draw ? GRPC_UNAUTHENTICATED : GRPC_UNAVAILABLE,
+            .message = "a reserve code only reads: sign in again when the journal takes entries",
+            .russian = can_draw ? "С запасным кодом можно только читать. Войдите заново." : NULL});
 }
 
 void signin_keep_out(struct http_request *request, const struct accounts_found *found)
@@ -150,200 +169,4 @@ void signin_keep_out(struct http_request *request, const struct accounts_found *
     answer_error(request,
         &(struct answer_error){
             .code = found->code, .russian = russian, .retry_after_s = found->wait_s});
-}
-
-/* ---- signing in ---- */
-
-/* Whether a parent or a pupil gets the long session, which has no role of the staff. */
-enum stay { STAY_NOT, STAY_UNLESS_STAFF, STAY_ANYWAY };
-
-struct entrance {
-    struct portal *portal;
-    struct http_request *request;
-    enum stay stay;
-    struct accounts_found found;
-    struct portal_session session; /* As it will be. */
-};
-
-/* Below the level of SessionEnded nothing could end a ticket, so the session stays in memory. */
-static const struct portal_session *open_session(struct entrance *entrance)
-{
-    struct portal *portal = entrance->portal;
-    struct portal_session *from = &entrance->session;
-    char token[TICKET_TEXT_SIZE];
-    if (entrance->found.level >= PORTAL_LEVEL_OF_SESSIONS) {
-        from->id = sessions_new_id();
-        return cookies_issue(portal, entrance->request, from, token)
-            ? sessions_adopt(&portal->sessions, from, uv_now(portal->loop), token)
-            : NULL;
-    }
-    const struct portal_session *session =
-        sessions_begin(&portal->sessions, from, uv_now(portal->loop), token);
-    if (session != NULL) {
-        cookies_set(portal, entrance->request, COOKIE_SESSION, token, -1);
-    }
-    return session;
-}
-
-static void let_in(struct entrance *entrance)
-{
-    struct portal *portal = entrance->portal;
-    const struct accounts_found *found = &entrance->found;
-    char mark[KEYS_MARK_SIZE];
-    uint8_t login[KEYS_LOGIN_SIZE];
-    keys_login(&portal->keys, portal->config.school, entrance->session.login, login);
-    entrance->session.browser =
-        keys_browser_of(&portal->keys, login, cookies_get(portal, entrance->request, COOKIE_MARK));
-    entrance->session.is_unrecorded = found->level >= SIGN_IN_ENTRY_LEVEL;
-    entrance->session.person = found->person;
-    entrance->session.needs_password =
-        (found->one_time || found->by_mail) && !entrance->session.by_proxy;
-    entrance->session.by_mail = found->by_mail;
-    entrance->session.is_confirmed = true;
-    entrance->session.epoch = found->epoch;
-    memcpy(entrance->session.credential, found->credential, sizeof found->credential);
-    struct portal_session *before = cookies_session(portal, entrance->request, NULL);
-    if (before != NULL) { /* The browser forgets it now. */
-        sign_out_session(portal->sign_outs, before, NULL);
-    }
-    const struct portal_session *session = open_session(entrance);
-    if (session == NULL) {
-        refuse(entrance->request, GRPC_RESOURCE_EXHAUSTED, NULL);
-        return;
-    }
-    keys_mark(&portal->keys, login, session->browser, mark);
-    cookies_set(portal, entrance->request, COOKIE_MARK, mark, YEAR_S);
-    sign_in_entry_begin(portal->cluster, &portal->sessions, session);
-    signin_answer(portal, entrance->request, session);
-}
-
-static void end_entrance(struct entrance *entrance)
-{
-    const struct accounts_found *found = &entrance->found;
-    entrance->portal->sign_ins[found->code == GRPC_OK ? SIGN_IN_OK
-            : found->wait_s > 0                       ? SIGN_IN_LIMITED
-            : found->code == GRPC_UNAUTHENTICATED     ? SIGN_IN_REFUSED
-                                                      : SIGN_IN_FAILED]++;
-    if (found->code == GRPC_OK) {
-        let_in(entrance);
-    } else {
-        signin_keep_out(entrance->request, found);
-    }
-    free(entrance);
-}
-
-/* Whoever is neither parent nor pupil gets an ordinary session. A code by e-mail holds only while
- * the person could still ask for one. */
-static void on_family(void *arg, const struct family_found *family)
-{
-    struct entrance *entrance = arg;
-    bool is_refused = entrance->found.by_mail && family->address[0] == '\0';
-    entrance->found.code =
-        family->code == GRPC_OK && is_refused ? GRPC_UNAUTHENTICATED : family->code;
-    bool stays =
-        entrance->stay == STAY_ANYWAY || (entrance->stay == STAY_UNLESS_STAFF && !family->is_staff);
-    entrance->session.family_role = stays ? family->role : 0;
-    end_entrance(entrance);
-}
-
-static void on_checked(void *arg, const struct accounts_found *found)
-{
-    struct entrance *entrance = arg;
-    entrance->request->as_of_ms = found->as_of_ms;
-    entrance->found = *found;
-    entrance->stay = found->level >= PORTAL_LEVEL_OF_SESSIONS ? entrance->stay : STAY_NOT;
-    if (found->code == GRPC_OK && (entrance->stay != STAY_NOT || found->by_mail)) {
-        family_find(entrance->portal, found->person, on_family, entrance);
-    } else {
-        end_entrance(entrance);
-    }
-}
-
-/* secret NULL: a proxy has signed the person in. */
-static void sign_in(struct portal *portal, struct http_request *request, const char *login,
-    const char *secret, enum stay stay)
-{
-    struct entrance *entrance = calloc(1, sizeof *entrance);
-    if (entrance == NULL) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
-        return;
-    }
-    entrance->portal = portal;
-    entrance->request = request;
-    entrance->stay = stay;
-    entrance->session.school = portal->config.school;
-    entrance->session.by_proxy = secret == NULL;
-    entrance->session.checked_ms = uv_now(portal->loop);
-    entrance->session.old_reads = nodes_old_reads(portal->cluster);
-    entrance->session.began_ms = wall_clock_ms();
-    snprintf(entrance->session.login, SESSION_LOGIN_SIZE, "%s", login);
-    cookies_describe_browser(portal, request, &entrance->session);
-    const struct accounts_attempt attempt = {.login = login,
-        .secret = secret,
-        .address = entrance->session.address,
-        .mark = cookies_get(portal, request, COOKIE_MARK),
-        .takes_mail_code = true,
-        .may_be_expired = entrance->session.by_proxy};
-    accounts_check(portal, &attempt, on_checked, entrance);
-}
-
-void signin_take_password(struct portal *portal, struct http_request *request)
-{
-    const char *by_proxy = login_by_proxy(portal, request);
-    json_t *body = body_read(request);
-    const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
-    const char *password = body_text(body, "password", KEYS_SECRET_MAX);
-    if (by_proxy != NULL) {
-        sign_in(portal, request, by_proxy, NULL, STAY_NOT);
-    } else if (login != NULL && password != NULL) {
-        enum stay stay = json_is_true(json_object_get(body, "stay")) ? STAY_ANYWAY
-            : json_is_true(json_object_get(body, "own"))             ? STAY_UNLESS_STAFF
-                                                                     : STAY_NOT;
-        sign_in(portal, request, login, password, stay);
-    } else {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Введите имя и пароль.");
-    }
-    json_decref(body);
-}
-
-/* Whoever's session it is: the browser forgets its cookie. */
-void signin_take_end(struct portal *portal, struct http_request *request)
-{
-    enum grpc_code why = GRPC_OK;
-    struct portal_session *session = cookies_session(portal, request, &why);
-    cookies_set(portal, request, COOKIE_SESSION, "", 0);
-    if (session != NULL) {
-        sign_out_session(portal->sign_outs, session, request);
-    } else if (why == GRPC_UNAUTHENTICATED) {
-        answer_json(request, json_object());
-    } else {
-        refuse(request, why, NULL);
-    }
-}
-
-/* The ticket is the same as before and opens no more, so the journal need not be asked. */
-void signin_take_device(struct portal *portal, struct http_request *request)
-{
-    enum grpc_code why = GRPC_OK;
-    const struct portal_session *session = cookies_session(portal, request, &why);
-    if (session == NULL) {
-        refuse(request, why, NULL);
-        return;
-    }
-    cookies_repeat(portal, request, session);
-    answer_json(request, json_object());
-}
-
-void signin_take(struct portal *portal, struct http_request *request)
-{
-    const char *by_proxy = login_by_proxy(portal, request);
-    const struct portal_session *session = signin_session(portal, request);
-    if (session != NULL) {
-        signin_answer(portal, request, session);
-    } else if (by_proxy != NULL) {
-        sign_in(portal, request, by_proxy, NULL, STAY_NOT);
-    } else {
-        /* That nobody has signed in yet is no error: browsers would write it into their console. */
-        answer_json(request, json_object());
-    }
 }

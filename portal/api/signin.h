@@ -1,5 +1,5 @@
-/* Signing in and out: /api/session. docs/api/portal-http.md has the contract. Threads: the loop's.
- */
+/* Who has signed in, and what a browser is told of that. The routes for signing in are in
+ * entrance/. Threads: the loop's. */
 #ifndef PORTAL_API_SIGNIN_H
 #define PORTAL_API_SIGNIN_H
 
@@ -13,19 +13,18 @@ struct accounts_found;
  * function is called. */
 struct portal_session *signin_session(struct portal *portal, const struct http_request *request);
 
-/* /api/session, by GET or any method without a function of its own, by POST and by DELETE. */
-void signin_take(struct portal *portal, struct http_request *request);
-void signin_take_password(struct portal *portal, struct http_request *request);
-void signin_take_end(struct portal *portal, struct http_request *request);
-/* POST /api/session/device: sets the cookie again, after the page has changed COOKIE_OWN. */
-void signin_take_device(struct portal *portal, struct http_request *request);
+/* The login of the person whom a proxy has signed in; NULL: none has. */
+const char *signin_login_by_proxy(const struct portal *portal, const struct http_request *request);
+
 /* GET /api/school: what the sign-in page and the frame need to know. */
 void signin_take_school(struct portal *portal, struct http_request *request);
 
 /* Says why a password was not taken. */
 void signin_keep_out(struct http_request *request, const struct accounts_found *found);
-/* Says that the long session of a family may not do this. */
+/* Says that a session with the roles of a family alone may not do this. */
 void signin_refuse_family(struct http_request *request);
+/* Answers a session that only reads, so that its browser keeps what it wanted to send. */
+void signin_refuse_sending(const struct portal *portal, struct http_request *request);
 
 /* What a person may know of one of his sessions. The caller releases it. */
 struct json_t *signin_describe(const struct portal_session *session);

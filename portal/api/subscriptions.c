@@ -304,7 +304,7 @@ static void prove(struct portal *portal, struct http_request *request,
         answer_json(request, json_object());
     } else if (code != NULL) {
         refuse(request, GRPC_INVALID_ARGUMENT, "Код не подошёл.");
-    } else if (chosen == COURIER_EMAIL && session->family_role != 0) {
+    } else if (chosen == COURIER_EMAIL && session->stays) {
         struct guarded wanted = {.portal = portal, .request = request, .person = session->person};
         (void)snprintf(wanted.address, sizeof wanted.address, "%s", address);
         memcpy(wanted.code, right, sizeof wanted.code);

@@ -70,9 +70,13 @@ static void send_line(struct watch *watch, const char *line)
     }
 }
 
+/* NULL: it has ended, or has lost the roles of the staff since the watch began. */
 static struct portal_session *session_of(const struct watch *watch)
 {
-    return sessions_of_same(&watch->portal->sessions, &watch->of, watch->of.id);
+    struct portal_session *session =
+        sessions_of_same(&watch->portal->sessions, &watch->of, watch->of.id);
+    return session != NULL && (session->family_role == 0 || watch->of.family_role != 0) ? session
+                                                                                        : NULL;
 }
 
 /* The browser asks again, and then learns whether it is signed out. */

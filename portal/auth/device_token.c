@@ -19,7 +19,8 @@ void device_token_write(
     struct portal_session said = {.id = session->id,
         .school = session->school,
         .person = session->person,
-        .epoch = session->epoch};
+        .epoch = session->epoch,
+        .card = session->card};
     memcpy(said.login, session->login, sizeof said.login);
     memcpy(said.credential, session->credential, sizeof said.credential);
     const struct ticket_signature signature = sign(keys, &said);

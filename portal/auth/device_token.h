@@ -11,8 +11,8 @@
 /* It stays the same until the session gets another password. */
 void device_token_write(
     const struct keys *keys, const struct portal_session *session, char text[TICKET_TEXT_SIZE]);
-/* Fills the session's id, school, person, login, epoch and credential, and zeroes the rest. False:
- * the text is no token under these keys. */
+/* Fills the session's id, school, person, login, epoch, credential and card, and zeroes the rest.
+ * False: the text is no token under these keys. */
 bool device_token_read(const struct keys *keys, const char *text, struct portal_session *session);
 
 #endif

@@ -22,7 +22,8 @@ static struct share *find(
     for (struct share *share = LIST_FIRST(person_limits); share != NULL; share = next) {
         next = LIST_NEXT(share, link);
         regain(share, now_ms);
-        if (share->person == session->person && share->school == session->school) {
+        if (share->person == session->person && share->school == session->school &&
+            share->lacks_code == session->lacks_code) {
             found = share;
         } else if (share->places == 0 && share->bytes == 0) {
             LIST_REMOVE(share, link);
@@ -39,6 +40,7 @@ static struct share *add(
     if (share != NULL) {
         share->school = session->school;
         share->person = session->person;
+        share->lacks_code = session->lacks_code;
         share->sent_ms = now_ms;
         LIST_INSERT_HEAD(person_limits, share, link);
     }

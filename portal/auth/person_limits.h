@@ -6,6 +6,7 @@
 #ifndef PORTAL_AUTH_PERSON_LIMITS_H
 #define PORTAL_AUTH_PERSON_LIMITS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>
@@ -28,6 +29,7 @@ enum {
 
 struct share {
     uint64_t school, person;
+    bool lacks_code; /* Whoever knows only her password uses up another share than a teacher. */
     unsigned places; /* That are taken. */
     uint64_t bytes;  /* Sent and not regained yet, at sent_ms. */
     uint64_t sent_ms;

@@ -29,6 +29,22 @@ enum {
 
 #define SESSION_FAMILY_MS (UINT64_C(180) * 24 * 3600 * 1000) /* The life of a long session. */
 
+/* Tickets hold these numbers. */
+enum card_proof {
+    CARD_PROOF_NONE,
+    CARD_PROOF_DECLINED, /* The person has asked for the roles of a family alone. */
+    CARD_PROOF_RESERVE,
+    CARD_PROOF_CODE, /* A numbered code, or the cookie of an own device that has given one. */
+};
+
+/* What a session has to do with its person's printed card: see card_proof.h. All zeros: nothing. */
+struct session_card {
+    uint64_t nonce;  /* Of the card. */
+    uint64_t device; /* The id of the own device that needs no code. 0: it is none. */
+    uint16_t number; /* Of the code that it was asked for. 0: none. */
+    uint8_t proof;   /* An enum card_proof. */
+};
+
 struct portal_session {
     uint64_t id; /* For people who look at their list; opens nothing. */
     uint64_t school, person;
@@ -41,9 +57,13 @@ struct portal_session {
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
     bool by_mail;  /* The code came by e-mail, so the credential may be one that has expired. */
-    /* The long session: it has only the roles of a family, and this zhurnal.v1.Role where a
-     * request names none. 0: it has all roles of the person. */
+    bool stays;    /* The long session of a family. */
+    /* It has only the roles of a family, because it stays or has shown no card. This is the
+     * zhurnal.v1.Role where a request names none. 0: it has all roles of the person. */
     uint8_t family_role;
+    struct session_card card;
+    /* By the last check: a member of the staff has given no code, or only a reserve code. */
+    bool lacks_code, only_reads;
     /* Of its newest ticket: when that ends, since 1970 UTC, the cluster's epoch, and the portal
      * that has signed it. ends_ms 0: it has no ticket, and ends with this table. */
     int64_t ends_ms;

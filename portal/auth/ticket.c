@@ -9,11 +9,13 @@
 enum {
     VERSION = 1,
     VERSION_WITH_FORMER = 2, /* Only where it is needed, since 0.2.0 does not read it. */
+    VERSION_WITH_CARD = 3,   /* Likewise. It has the count of former issuers too. */
     NUMBERS = 6,
+    CARD_SIZE = 2 * sizeof(uint64_t) + sizeof(uint16_t) + 1,
     /* Version, flags, family role, the login's length, numbers, credential, issuer. */
     HEAD_SIZE = 4 + NUMBERS * sizeof(uint64_t) + SHA256_SIZE + SESSION_ISSUER_SIZE,
-    BODY_MAX =
-        HEAD_SIZE + SESSION_LOGIN_SIZE - 1 + 1 + SESSION_FORMER_ISSUERS_MAX * SESSION_ISSUER_SIZE,
+    BODY_MAX = HEAD_SIZE + SESSION_LOGIN_SIZE - 1 + 1 +
+        SESSION_FORMER_ISSUERS_MAX * SESSION_ISSUER_SIZE + CARD_SIZE,
     NEEDS_PASSWORD = 1,
     BY_PROXY = 2,
     BY_MAIL = 4,
@@ -27,16 +29,41 @@ static uint8_t *put(uint8_t *at, const void *bytes, size_t size)
     return at + size;
 }
 
+static void write_card(const struct session_card *card, uint8_t out[CARD_SIZE])
+{
+    put_u64_be(out, card->nonce);
+    put_u64_be(out + sizeof card->nonce, card->device);
+    out[CARD_SIZE - 3] = (uint8_t)(card->number >> 8);
+    out[CARD_SIZE - 2] = (uint8_t)card->number;
+    out[CARD_SIZE - 1] = card->proof;
+}
+
+static struct session_card read_card(const uint8_t in[CARD_SIZE])
+{
+    return (struct session_card){.nonce = get_u64_be(in),
+        .device = get_u64_be(in + sizeof(uint64_t)),
+        .number = (uint16_t)(in[CARD_SIZE - 3] << 8 | in[CARD_SIZE - 2]),
+        .proof = in[CARD_SIZE - 1]};
+}
+
+static uint8_t version_of(const struct portal_session *session)
+{
+    if (session->card.nonce != 0 || session->card.proof != CARD_PROOF_NONE) {
+        return VERSION_WITH_CARD;
+    }
+    return session->former_count > 0 ? VERSION_WITH_FORMER : VERSION;
+}
+
 static size_t write_body(const struct portal_session *session, uint8_t body[BODY_MAX])
 {
     const uint64_t numbers[NUMBERS] = {session->id, session->school, session->person,
         session->epoch, (uint64_t)session->began_ms, (uint64_t)session->ends_ms};
     size_t length = strnlen(session->login, SESSION_LOGIN_SIZE - 1);
     uint8_t *at = body;
-    *at++ = session->former_count > 0 ? VERSION_WITH_FORMER : VERSION;
+    *at++ = version_of(session);
     *at++ = (uint8_t)((session->needs_password ? NEEDS_PASSWORD : 0) |
         (session->by_proxy ? BY_PROXY : 0) | (session->by_mail ? BY_MAIL : 0));
-    *at++ = session->family_role;
+    *at++ = session->stays ? session->family_role : 0;
     *at++ = (uint8_t)length;
     for (size_t i = 0; i < NUMBERS; i++, at += sizeof *numbers) {
         put_u64_be(at, numbers[i]);
@@ -44,9 +71,13 @@ static size_t write_body(const struct portal_session *session, uint8_t body[BODY
     at = put(at, session->credential, SHA256_SIZE);
     at = put(at, session->issuer, SESSION_ISSUER_SIZE);
     at = put(at, session->login, length);
-    if (session->former_count > 0) {
+    if (body[0] != VERSION) {
         *at++ = session->former_count;
         at = put(at, session->former_issuers, (size_t)session->former_count * SESSION_ISSUER_SIZE);
+    }
+    if (body[0] == VERSION_WITH_CARD) {
+        write_card(&session->card, at);
+        at += CARD_SIZE;
     }
     return (size_t)(at - body);
 }
@@ -83,6 +114,7 @@ static void read_head(const uint8_t head[HEAD_SIZE], struct portal_session *sess
     *session = (struct portal_session){.needs_password = (head[1] & NEEDS_PASSWORD) != 0,
         .by_proxy = (head[1] & BY_PROXY) != 0,
         .by_mail = (head[1] & BY_MAIL) != 0,
+        .stays = head[2] != 0,
         .family_role = head[2],
         .id = numbers[0],
         .school = numbers[1],
@@ -110,8 +142,9 @@ bool ticket_read(
     if (length >= SESSION_LOGIN_SIZE || size <= at) {
         return false;
     }
-    const uint8_t former_count = all[0] == VERSION_WITH_FORMER ? all[at++] : 0;
-    const size_t body_size = at + (size_t)former_count * SESSION_ISSUER_SIZE;
+    const uint8_t former_count = all[0] != VERSION ? all[at++] : 0;
+    const size_t card_at = at + (size_t)former_count * SESSION_ISSUER_SIZE;
+    const size_t body_size = card_at + (all[0] == VERSION_WITH_CARD ? CARD_SIZE : 0);
     if (former_count > SESSION_FORMER_ISSUERS_MAX || size <= body_size ||
         size - body_size > TICKET_SIGNATURE_MAX) {
         return false;
@@ -119,7 +152,10 @@ bool ticket_read(
     read_head(all, session);
     memcpy(session->login, all + HEAD_SIZE, length);
     session->former_count = former_count;
-    memcpy(session->former_issuers, all + at, body_size - at);
+    memcpy(session->former_issuers, all + at, card_at - at);
+    if (body_size > card_at) {
+        session->card = read_card(all + card_at);
+    }
     signature->size = size - body_size;
     memcpy(signature->bytes, all + body_size, signature->size);
     /* This refuses another version, unknown flags, and every other spelling of the same ticket. */

@@ -1,5 +1,6 @@
-/* The cookie of a session, as a stranger may send it to the portal. */
+/* The cookies of a session and of a device, as a stranger may send them to the portal. */
 #include "base/base64.h"
+#include "portal/auth/card_proof.h"
 #include "portal/auth/ticket.h"
 #include "tests/fuzz/input.h"
 
@@ -8,6 +9,7 @@ static void read_text(const char *text)
     struct portal_session session;
     struct ticket_signature signature;
     uint8_t hash[SHA256_SIZE];
+    expect(!card_proof_is_device(&(struct keys){0}, &(struct portal_session){0}, text, 0));
     if (ticket_read(text, &session, &signature)) {
         expect(!session.is_confirmed && session.login[SESSION_LOGIN_SIZE - 1] == '\0');
         expect(signature.size > 0 && signature.size <= TICKET_SIGNATURE_MAX);

@@ -1,0 +1,47 @@
+/* What a session has shown of its person's printed card, and what it may do therefore.
+ * docs/operating/security.md#the-card has the rules. Times are milliseconds since 1970 UTC. Pure;
+ * any thread. */
+#ifndef PORTAL_AUTH_CARD_PROOF_H
+#define PORTAL_AUTH_CARD_PROOF_H
+
+#include "portal/auth/sessions.h"
+#include "proto/credentials/keys.h"
+
+enum {
+    CARD_ASKED_MS = 5 * 60 * 1000,      /* So long the code of a drawn number is taken. */
+    CARD_RESERVE_MS = 12 * 3600 * 1000, /* So long a reserve code opens the pages. */
+    CARD_DEVICE_DAYS = 180,
+    CARD_DEVICE_TEXT_SIZE = 65, /* In base64, with the NUL. */
+};
+
+/* What the journal says of the session's person. */
+struct card_holder {
+    bool is_protected;   /* The school asks its staff for cards today. */
+    bool is_staff;       /* The person has a role of the staff, or a card. */
+    uint8_t family_role; /* A zhurnal.v1.Role. It is not 0, even if the person has no such role. */
+};
+
+/* Sets the session's family_role, lacks_code and only_reads. */
+void card_proof_limit_session(
+    struct portal_session *session, const struct card_holder *holder, int64_t now_ms);
+/* Whether a code has opened the roles of the staff, at least for reading. */
+bool card_proof_is_shown(const struct session_card *card);
+/* Whether the person has neither given a code, nor asked for the roles of a family alone. */
+bool card_proof_is_awaited(const struct portal_session *session);
+/* Whoever knows only the password, or has seen a reserve code too, must not shut the owner out. */
+bool card_proof_may_change_account(const struct portal_session *session);
+
+/* The cookie that replaces the code on an own device. It holds only for the session's person,
+ * password, card and epoch. */
+struct card_device {
+    uint64_t id; /* A SessionEnded with this id ends it. */
+    int64_t ends_ms;
+};
+void card_proof_write_device(const struct keys *keys, const struct portal_session *session,
+    const struct card_device *device, char text[CARD_DEVICE_TEXT_SIZE]);
+/* Only reads. False: the text is no such cookie. */
+bool card_proof_read_device(const char *text, struct card_device *device);
+bool card_proof_is_device(const struct keys *keys, const struct portal_session *session,
+    const char *text, int64_t now_ms);
+
+#endif
