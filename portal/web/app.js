@@ -151,7 +151,7 @@ function frame(place) {
 					.map(x => h('a', {href: `#/${ROLES[x].places[0]}`}, `Я – ${nameOf(x)}`)),
 				role === 'family' && [link('notices'), link('calendar')],
 				me.role === 'ROLE_GUARDIAN' && link('privacy'),
-				me.role === 'ROLE_HEAD' && link('requests'),
+				me.role === 'ROLE_HEAD' && [link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
 				role === 'head' && link('files'),
 				link('check'),
 				link('account'),
@@ -196,7 +196,7 @@ async function show() {
 		if (SCREENS[guess]) fetchScreen(guess).catch(() => {});
 		try {
 			const session = await api.session.get();
-			if (session.needsPassword) {
+			if (session.person && session.needsPassword) {
 				document.body.className = 'at-signin';
 				fill(main, ownPassword(enter));
 				return;

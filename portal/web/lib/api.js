@@ -63,7 +63,7 @@ for (const kind of ['online', 'visibilitychange']) addEventListener(kind, () => 
 // The requests of this window's session. Before the session ends they are aborted, and no more are sent until the next one
 // begins: the portal would refuse them, or take them in the name of the next person.
 let requests = new AbortController();
-const NEEDS_NO_SESSION = /^api\/(school|session(\/code|\/pages)?)$/;
+const NEEDS_NO_SESSION = /^api\/(school|session(\/code|\/card|\/pages)?)$/;
 // A screen that was left behind by a sign-out or by the network has nobody to tell.
 addEventListener('unhandledrejection', e => {
 	if (e.reason instanceof Failure && (e.reason.code === 16 || e.reason.offline)) e.preventDefault();
@@ -157,8 +157,9 @@ export async function file(path, body, signal) {
 }
 const turn = async (method, path, body, signal) => {
 	const now = await ask(method, path, body, signal);
-	person = now.person || '';
-	if (!person) return now;
+	// Nobody is in before the code from the card.
+	person = (!now.needsCode && now.person) || '';
+	if (!person) return {...now, person};
 	if (requests.signal.aborted) requests = new AbortController();
 	setLink({isRefused: false});
 	await device.amend(person, {token: now.token});
@@ -207,7 +208,7 @@ export const session = {
 	// as nobody: the portal takes a request that names nobody in the name of whoever has signed in last.
 	async confirm() {
 		const now = await ask('GET', 'session');
-		if (now.person === person) return {...now, epoch};
+		if (now.person === person && !now.needsCode) return {...now, epoch};
 		refused();
 		throw new Failure({code: 16, message: 'Войдите снова.'}, false);
 	},
@@ -231,6 +232,8 @@ export const session = {
 		localStorage.removeItem(LEAVING);
 		return now;
 	},
+	// {code, own} from the card, or {family: true} for the diary alone.
+	answerCard: answer => turn('POST', 'session/card', answer),
 	// {password} after a one-time code, else with {old}.
 	setPassword: change => turn('POST', 'session/password', change),
 	askForCode: login => ask('POST', 'session/code', {login}),

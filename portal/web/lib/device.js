@@ -8,10 +8,13 @@ const DAY_MS = 864e5;
 export const KEEP_MS = 21 * DAY_MS;
 // Whose device this is. Somebody who stays signed in and has said no has a minus before the id.
 const MARK = storeName('own');
+// The owner's name for signing in. The second copy outlives a sign-out, like the cookie that replaces the code of her card.
+const LOGINS = [storeName('own-login'), storeName('known-login')];
+export const ownLogin = () => localStorage[LOGINS[0]] || localStorage[LOGINS[1]] || '';
 // The id of the first row, which has the key.
 const OWNER = '!owner';
 
-/** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number}} Session */
+/** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number, login?: string, isKnownDevice?: boolean}} Session */
 /** The session whose pages are stored. @type {?Session} */
 let owner = null;
 export const isOwn = () => owner !== null;
@@ -21,8 +24,9 @@ export const isMarked = ({person, stays}) => localStorage[MARK] === person || (s
 /** @param {string} person @param {boolean} isHers */
 export function mark(person, isHers) {
 	localStorage[MARK] = isHers ? person : `-${person}`;
+	LOGINS.forEach(name => localStorage.removeItem(name));
 }
-export const unmark = () => localStorage.removeItem(MARK);
+export const unmark = () => [MARK, LOGINS[0]].forEach(name => localStorage.removeItem(name));
 
 /** A browser that keeps nothing has no copies, and that is no error. @param {string} act @param {unknown} [value] */
 const pages = (act, value) => vault.ask('pages', act, value).catch(() => undefined);
@@ -79,7 +83,7 @@ const isStillOwner = async whose => whose !== null && (await ownerRow())?.person
  * The school has confirmed this session, and the vault is unlocked for it.
  * @param {Session} session
  */
-export async function begin({id, person, stays, epoch, token}) {
+export async function begin({id, person, stays, epoch, token, login, isKnownDevice}) {
 	const row = await ownerRow(),
 		key = vault.keyInUse(),
 		isKept = isMarked({person, stays}) && key !== null;
@@ -87,6 +91,7 @@ export async function begin({id, person, stays, epoch, token}) {
 	if (row && !holds) await forget();
 	owner = isKept ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
 	if (!owner) return;
+	for (const name of LOGINS.slice(0, isKnownDevice ? 2 : 1)) localStorage[name] = login;
 	await pages('put', {...(holds && row), id: OWNER, ...owner, sessionId: id, key, token, ...contact()});
 	owned.forEach(f => f());
 	// Otherwise a browser that is short of room may delete what waits. Firefox asks the person first.

@@ -14,10 +14,10 @@ export const me = {...NOBODY, role: ''};
 /**
  * The school in one year. years: all, the oldest first. of(kind): its events of a kind, each with its day and ref.
  * @typedef {{name: string, year: any, years: any[], periods: any[], classes: any[], subjects: any[], policies: any[],
- *   keptFrom: number, of: (kind: string) => any[]}} School
+ *   keptFrom: number, protection: any, of: (kind: string) => any[]}} School
  */
 /** @type {School} In the year of the open screen. */
-export const school = {name: '', year: null, years: [], periods: [], classes: [], subjects: [], policies: [], keptFrom: 0, of: () => []};
+export const school = {name: '', year: null, years: [], periods: [], classes: [], subjects: [], policies: [], keptFrom: 0, protection: {}, of: () => []};
 
 export const ROLE = {
 	ROLE_HEAD: 'директор',
@@ -34,13 +34,15 @@ export const ROLE = {
 export const holds = (g, day = today()) => (!g.fromDay || g.fromDay <= day) && (!g.toDay || day <= g.toDay);
 export const grantsOf = (...roles) => me.grants.filter(g => roles.includes(g.role));
 
-// A long session has only the roles of a family. me.lacksRoles: she has others.
-let isFamilyOnly = false;
-export const isStaying = () => isFamilyOnly;
+// A long session has only the roles of a family, and so has one without a code from the card. me.lacksRoles: she has others.
+let isFamilyOnly = false,
+	isLong = false;
+export const isStaying = () => isLong;
 const isGiven = g => !isFamilyOnly || ['ROLE_GUARDIAN', 'ROLE_PUPIL'].includes(g.role);
 export async function begin(session) {
 	const {person, key, stays, isResumed} = session;
-	isFamilyOnly = stays;
+	isLong = stays;
+	isFamilyOnly = stays || session.lacksCode;
 	if (person !== me.person) wanted = undefined;
 	store.setAside();
 	me.session = isResumed ? session.sessionId : session.id;
@@ -56,6 +58,7 @@ export async function markDevice(isOwn) {
 	const session = await api.session.confirm().catch(error => {
 		throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
 	});
+	if (isOwn && (session.lacksCode || session.onlyReads)) throw Error('Сначала войдите с кодом с карточки.');
 	device.mark(me.person, isOwn);
 	await begin(session);
 }
@@ -153,7 +156,7 @@ export async function classesAhead() {
 		firstDay: year.firstDay
 	}));
 }
-function schoolIn(id, {facts = [], policies = [], keptFromDay = 0}) {
+function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = {}}) {
 	const of = kind => facts.filter(f => f.event[kind]).map(f => ({...f.event[kind], day: f.event.day, ref: f.ref}));
 	const offsets = of('utcOffsetSet'),
 		registered = of('schoolRegistered')[0] || {};
@@ -164,6 +167,7 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0}) {
 		year,
 		years,
 		keptFrom: keptFromDay,
+		protection,
 		name: registered.name || '',
 		of,
 		policies,

@@ -2,7 +2,7 @@
 import {column, fill, h, password} from '../lib/ui.js';
 import {isOwn} from '../lib/device.js';
 import {alert} from '../lib/form.js';
-import {markDevice} from '../lib/me.js';
+import {markDevice, school} from '../lib/me.js';
 import {safariAdvice} from '../lib/safari.js';
 import disowned from '../sessions/disowned.js';
 import ownSessions, {staffRole} from '../sessions/own.js';
@@ -22,7 +22,7 @@ export default async function account(root, part, person) {
 		fill(note, 'Пароль изменён. В других браузерах нужно войти заново.');
 		return sessions.draw();
 	};
-	const about = staffRole() && h('p.dim', 'Где вы вошли за 30 дней и что там записано.');
+	const about = staffRole() && h('p.dim', 'Где вы вошли за 30 дней и что там записано.', school.protection.on && ' Своё устройство снова спросит код, если закрыть его вход или сменить пароль.');
 	column(root, 'Вход и пароль', demand, ownPassword(changed, old), note, h('h2', 'Без сети'), ownDevice(), title, about, sessions.el);
 	await sessions.draw();
 	if (part === 'sessions' && !demand.firstChild) title.scrollIntoView();
@@ -32,11 +32,12 @@ export default async function account(root, part, person) {
 function ownDevice() {
 	const error = alert(),
 		box = h('input', {type: 'checkbox', checked: isOwn(), onchange: turn}),
-		means = 'Ваши страницы хранятся здесь и три недели открываются без сети и без пароля. Выход стирает их.';
+		means = 'Ваши страницы хранятся здесь и три недели открываются без сети и без пароля. Выход стирает их.',
+		code = school.protection.on && staffRole() && ' Чтобы не вводить код с карточки, ставьте эту отметку при входе.';
 	async function turn() {
 		fill(error);
 		await markDevice(box.checked).catch(failure => fill(error, failure.message));
 		box.checked = isOwn();
 	}
-	return h('div', h('label.own', box, h('span', 'Это моё устройство', h('small', means))), error, safariAdvice());
+	return h('div', h('label.own', box, h('span', 'Это моё устройство', h('small', means, code))), error, safariAdvice());
 }

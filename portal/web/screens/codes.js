@@ -35,7 +35,8 @@ const slip = c =>
 		h('small', 'Код на один вход, действует 30 дней. Потом придумайте свой пароль.')
 	);
 
-export default async function codes(root, person) {
+export default async function codes(root, person, ...rest) {
+	if (person === 'cards') return (await import('../cards/screen.js')).default(root, ...rest);
 	const one = person && (await call('GetPerson', {person})).person,
 		list = h('ul.many'),
 		act = h('div.act'),
@@ -110,6 +111,7 @@ export default async function codes(root, person) {
 		);
 		if (onPaper && made.length) print();
 	}
-	column(root, 'Коды входа', !one && h('div.tools', who), act, list, slips);
-	await draw();
+	const cards = me.role === 'ROLE_HEAD' && me.level >= 11 && h('a', {href: join(['#/codes/cards', person], '/')}, 'Защита входа');
+	column(root, 'Коды входа', (!one || cards) && h('div.tools', !one && who, cards), act, list, slips);
+	return draw();
 }

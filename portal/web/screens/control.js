@@ -31,6 +31,12 @@ async function dataReminder() {
 	return box;
 }
 
+function cardReminder() {
+	const box = h('div');
+	if (me.role === 'ROLE_HEAD' && me.level >= 11 && !link.state) import('../cards/holders.js').then(cards => cards.default(box)).catch(() => {});
+	return box;
+}
+
 export default async function control(root) {
 	const list = h('div'),
 		decisions = h('div');
@@ -62,7 +68,7 @@ export default async function control(root) {
 		reminder,
 		outageOffer(later),
 		retakesOf('forHead'),
-		twoColumns([pupils, list], [uncovered, unanswered(), unusualAccess(), gaps, closingSections(), h('section', deciding, decisions)])
+		twoColumns([pupils, list], [uncovered, unanswered(), unusualAccess(), gaps, closingSections(), h('section', deciding, decisions), cardReminder()])
 	);
 
 	async function load() {

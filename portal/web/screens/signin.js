@@ -1,7 +1,7 @@
 // A one-time code and a password go into the same field: nobody has to know which of the two it is.
 import {h, button, field, fill, password, waiting} from '../lib/ui.js';
 import * as api from '../lib/api.js';
-import {mark} from '../lib/device.js';
+import {mark, ownLogin} from '../lib/device.js';
 import {alert, attempt} from '../lib/form.js';
 import {ALL_SCHOOLS, schoolInPath} from '../lib/place.js';
 import {others} from '../lib/vault.js';
@@ -11,7 +11,7 @@ export const help = (page = '') => h('a', {href: `help/${page}`, target: '_blank
 
 export default async function signin(root, done) {
 	const about = await api.aboutSchool(3000).catch(() => ({}));
-	const name = h('input', {id: 'n', name: 'username', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false'});
+	const name = h('input', {id: 'n', name: 'username', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false', value: ownLogin()});
 	const secret = password('s');
 	const turn = () => {
 		const hidden = secret.type === 'password';
@@ -21,7 +21,24 @@ export default async function signin(root, done) {
 	const eye = button('Показать', turn, 'button.quiet');
 	const go = h('button.go', 'Войти');
 	const behind = h('div');
-	const own = h('input', {type: 'checkbox'});
+	// The tick follows the name until somebody sets it: this device is its owner's, and not a colleague's who signs in here.
+	const plain = login => login.toLowerCase().replaceAll('ё', 'е').split(' ').filter(Boolean).join(' '),
+		isOwner = () => ownLogin() !== '' && plain(name.value) === plain(ownLogin());
+	let isChosen = false;
+	const own = h('input', {type: 'checkbox', checked: isOwner(), onchange: () => (isChosen = true)});
+	// The field for the code, once the portal has asked for one.
+	const cardBox = h('div.card-code');
+	let code = null;
+	const dropCode = () => {
+		code = null;
+		secret.placeholder = '';
+		fill(cardBox);
+	};
+	secret.addEventListener('input', dropCode);
+	name.addEventListener('input', () => {
+		dropCode();
+		if (!isChosen) own.checked = isOwner();
+	});
 	const sent = h('output.sent');
 	const mail = button('Получить код на почту', askForCode, 'button.quiet.mail');
 	root.append(
@@ -31,10 +48,8 @@ export default async function signin(root, done) {
 			h('h1', 'Школьный журнал'),
 			Boolean(about.name) && h('p.whose', about.name, ' ', schoolInPath !== '' && h('a', {href: ALL_SCHOOLS}, 'Другая школа')),
 			behind,
-			h('label', {for: 'n'}, 'Имя для входа'),
-			name,
-			h('label', {for: 's'}, 'Пароль или код с листка'),
-			h('div.secret', secret, eye),
+			!about.byProxy && [h('label', {for: 'n'}, 'Имя для входа'), name, h('label', {for: 's'}, 'Пароль или код с листка'), h('div.secret', secret, eye)],
+			cardBox,
 			h('label.own', own, h('span', 'Это моё устройство', h('small', 'Запомнить меня и открывать журнал без сети. Не для общего компьютера'))),
 			alert(),
 			go,
@@ -43,7 +58,7 @@ export default async function signin(root, done) {
 			h('p.dim', about.codeByMail ? 'Всем остальным новый' : 'Нет кода или забыли пароль? Новый', ' код напечатает секретарь школы, а для администрации – директор. ', help())
 		)
 	);
-	name.focus();
+	(name.value ? secret : name).focus();
 	// Whoever left entries here learns of it from anybody who sits down: whose and how many, nothing else.
 	fill(behind, await others(), o =>
 		h(
@@ -75,22 +90,38 @@ export default async function signin(root, done) {
 		secret.focus();
 	}
 
+	async function letIn(session) {
+		// Whoever has only seen a password, or a reserve code too, must not make a shared computer her own device.
+		if (!session.lacksCode && !session.onlyReads && (own.checked || isOwner())) mark(session.person, own.checked);
+		if (!session.needsPassword) return done(session);
+		return fill(root, ownPassword(done)).querySelector('input').focus();
+	}
+	// card: what the portal asks for, or why it cannot.
+	async function askForCard({card, hasFamily}) {
+		const {codeField} = await import('../cards/code_field.js'),
+			toDiary = attempt(async () => letIn(await api.session.answerCard({family: true})));
+		// She may leave the computer to fetch her card.
+		secret.value = '';
+		secret.placeholder = card.ru ? '' : 'Принят';
+		if (card.ru) fill(cardBox, h('p.behind', card.ru));
+		else code = codeField(cardBox, card);
+		if (hasFamily) cardBox.append(button('Открыть только дневник, без кода', toDiary, 'button.quiet.mail'));
+	}
 	async function enter() {
 		const login = name.value.trim();
-		if (!login || !secret.value) {
+		if (!code && !about.byProxy && (!login || !secret.value)) {
 			(login ? secret : name).focus();
 			throw Error('Заполните оба поля.');
 		}
 		fill(go, 'Проверяем…');
 		try {
-			const session = await api.session.begin(login, secret.value, own.checked);
-			if (own.checked) mark(session.person, true);
-			if (session.needsPassword) {
-				fill(root, ownPassword(done));
-				root.querySelector('input').focus();
-			} else await done(session);
-		} catch ({offline, ru}) {
-			secret.select();
+			const session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : api.session.begin(login, secret.value, own.checked));
+			await (session.needsCode ? askForCard(session) : letIn(session));
+		} catch ({offline, ru, code: status}) {
+			const isLate = code && (status === 9 || status === 16);
+			if (isLate) dropCode();
+			(code || secret).select();
+			if (isLate) throw Error('Время для этого кода вышло. Войдите ещё раз: журнал назовёт другой номер.');
 			throw Error(
 				offline
 					? 'Нет связи со школой. Попробуйте ещё раз.'

@@ -15,7 +15,7 @@ import {bells, hasBells} from '../setup/bells.js';
 
 // The keys of the steps.
 const ORDER =
-	'year periods kept days working exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits'.split(' ');
+	'year periods kept days working exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards'.split(' ');
 // The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
 	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
@@ -131,7 +131,18 @@ export default async function start(root, asked) {
 				done: school.of('policyAdopted').length ? 'по приказу школы' : 'по положению',
 				form: limitsForm,
 				more: 'Изменить'
-			}
+			},
+			me.role === 'ROLE_HEAD' &&
+				me.level >= 11 && {
+					key: 'cards',
+					title: 'Защита входа',
+					done: school.protection.on ? 'сотрудники входят с карточками' : 'по желанию: сейчас хватает пароля',
+					form: () => [
+						h('p', 'С карточкой кодов подсмотренный пароль учителя не откроет журнал.'),
+						h('p', h('a', {href: '#/codes/cards'}, 'Напечатать карточки и включить защиту'))
+					],
+					more: 'Настроить'
+				}
 		];
 		return [...parts.flat(), ...own].filter(Boolean).sort((a, b) => ORDER.indexOf(a.key) - ORDER.indexOf(b.key));
 	}

@@ -97,6 +97,7 @@ export default function ownSessions(askForPassword) {
 			const notes = [
 					isThis ? 'Этот браузер' : browser && s.browser === browser && 'Прежний вход здесь',
 					s.open && !isThis && `Вход открыт${s.open.stays ? ' на полгода' : ''}, был здесь ${when(s.open.seenMs)}`,
+					s.open?.isKnownDevice && 'Своё устройство, входит без кода',
 					s.open?.address,
 					s.endedAtMs && `Закрыт ${when(+s.endedAtMs)}`
 				],
