@@ -38,8 +38,8 @@ const mainText = async p => plain(await p.innerText('main'));
 		p.on('request', request => {
 			const [, method] = /Service\/(Get\w+|List\w+|RunReport)$/.exec(request.url()) || [],
 				{minIndex, ...asked} = (method && request.postDataJSON()) || {};
-			// The browser's own check of the journal has its own times.
-			if (minIndex !== undefined && method !== 'GetProof') p.reads.push(`${method} ${JSON.stringify(asked)}`);
+			// The browser's own check of the journal has its own times, and no device stores the list of sessions.
+			if (minIndex !== undefined && !/GetProof|ListSessions/.test(method)) p.reads.push(`${method} ${JSON.stringify(asked)}`);
 		});
 		await p.goto(school.address);
 		await p.check('.own input');

@@ -282,7 +282,9 @@ int reads_list_sessions(struct reading *reading, const void *request, void *repl
         .person = asked->person != 0 ? asked->person : access->person,
         .since_ms = reading->source.reader->now_ms - LISTED_MS,
         .has_memory = true};
-    if (!is_head && !read_rights_to_work_letters(access)) {
+    /* Each role of the staff gives the first right, but a technician has only the second. */
+    if (!read_rights_to_anything(access, READ_RIGHTS_STAFF) &&
+        !read_rights_to_work_letters(access)) {
         return reading_refuse(reading);
     }
     const int64_t disowned_ms = add_disownings(&l, is_head);
