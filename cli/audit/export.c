@@ -9,8 +9,6 @@
 #include "journal/entry/entry.h"
 #include "journal/reports/extract.h"
 #include "journal/reports/fill.h"
-#include "proto/codec/draft_builder.h"
-#include "proto/codec/encode.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <errno.h>
@@ -52,25 +50,12 @@ static int take(
         : extract_add(&export.extract, record, said, err);
 }
 
-/* Makes an entry of the event. It stands at index 1, where a log has no entry, and has no time. */
 static int take_registration(const Zhurnal__V1__Fact *fact, struct error *err)
 {
-    struct draft_builder builder;
-    Zhurnal__V1__Entry entry = ZHURNAL__V1__ENTRY__INIT;
-    Zhurnal__V1__Principal founder = ZHURNAL__V1__PRINCIPAL__INIT;
-    struct record record = {.index = 1, .kind = RECORD_COMMAND};
-    struct bytes encoded = {0};
+    struct record record;
     struct arena arena;
     arena_init(&arena, ENTRY_ARENA_LIMIT);
-    draft_builder_init(&builder, 0);
-    builder.draft.entry_id = fact->ref->entry_id;
-    builder.event = *fact->event;
-    founder.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER;
-    entry.principal = &founder;
-    entry.level = 1;
-    bool ok = encode_message(&builder.draft.base, &arena, &encoded);
-    entry.draft = (ProtobufCBinaryData){.len = encoded.size, .data = (uint8_t *)encoded.data};
-    int status = ok && encode_message(&entry.base, &arena, &record.payload)
+    int status = extract_make_registration(fact->event, fact->ref->entry_id.data, &arena, &record)
         ? take(NULL, &record, &(struct verdict){.outcome = VERDICT_ACCEPTED}, err)
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
     arena_reset(&arena);

@@ -1,10 +1,15 @@
 #include "journal/reports/extract.h"
 
 #include "journal/entry/kind.h"
+#include "journal/entry/submission.h"
 #include "journal/evolve.h"
 #include "journal/facts/entries.h"
 #include "journal/rules/event_table.h"
+#include "journal/rules/judge.h"
+#include "proto/codec/draft_builder.h"
+#include "proto/codec/encode.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 enum { BATCH_ENTRIES = 2000, ANY_GROUP = 1 };
@@ -31,7 +36,7 @@ void extract_close(struct extract *extract)
 static int fail(int status, struct error *err)
 {
     return error_set(err, status,
-        "the temporary tables of the export cannot be written: %s. Set TMPDIR to a directory with "
+        "the temporary tables cannot be written: %s. Set TMPDIR to a directory with "
         "more room",
         status_text(status));
 }
@@ -49,7 +54,9 @@ static void keep(struct extract *x, const struct record *record)
 {
     struct record *kept =
         arena_grow(&x->kept_arena, x->kept, x->kept_count, sizeof *kept, &x->kept_room);
-    const char *copy = arena_copy(&x->kept_arena, record->payload.data, record->payload.size);
+    const void *copy = x->borrows_all
+        ? (const void *)record->payload.data
+        : arena_copy(&x->kept_arena, record->payload.data, record->payload.size);
     if (kept == NULL || copy == NULL) {
         txn_fail(&x->txn, STATUS_NO_MEMORY);
         return;
@@ -84,6 +91,20 @@ static bool read_kept(void *arg, uint64_t index, struct record *record)
 
 /* ---- adding ---- */
 
+/* From level 2 on, the judge carries out an EntryCorrected as the whole event that it stands for.
+ */
+static const Zhurnal__V1__Event *as_judged(struct evolution *e, size_t k)
+{
+    const Zhurnal__V1__Event *event = e->entry->draft->events[k - 1];
+    if (e->level == 1 || event->kind_case != KIND(ENTRY_CORRECTED)) {
+        return event;
+    }
+    struct judgement j = {
+        .facts = e->facts, .entry = e->entry, .index = e->index, .level = e->level};
+    (void)judge_read_event(&j, k, evolve_target(e, event->entry_corrected->ref));
+    return j.as_sent;
+}
+
 static void evolve(struct extract *x, const struct record *record, const struct entry *entry,
     const struct verdict *verdict)
 {
@@ -96,13 +117,14 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     struct verdicts_draft places = {0};
     struct evolution e;
     struct facts facts;
-    bool is_kept = false;
+    bool is_kept = x->borrows_all;
     facts_init(&facts, &x->txn, x->journal.facts, &x->arena, draft->school);
     evolve_begin(&e, &facts, &at, entry, &x->arena);
     for (size_t k = 1; k <= draft->n_events; k++) {
         const Zhurnal__V1__Event *event = draft->events[k - 1];
         if (event_table_find((uint32_t)event->kind_case) != NULL) { /* Or a later version has it. */
-            (void)evolve_event(&e, k, event, &not_judged);
+            (void)evolve_event(&e, k, as_judged(&e, k),
+                k <= verdict->count ? &verdict->events[k - 1] : &not_judged);
         }
         is_kept = is_kept || is_read_again(event);
         if (event->kind_case == KIND(FEATURE_LEVEL_RAISED)) {
@@ -117,11 +139,50 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     }
 }
 
+/* The judge has not seen the fields of later levels. */
+static int decode(struct extract *x, struct bytes payload, struct entry *entry)
+{
+    int status = x->level <= JOURNAL_LEVEL_MAX
+        ? entry_decode_as(&x->journal.levels.at[x->level], payload, &x->arena, entry)
+        : entry_decode(payload, &x->arena, entry);
+    return status == STATUS_OK && x->borrows_all ? submission_check_draft(entry->draft, NULL)
+                                                 : status;
+}
+
 static int commit(struct extract *x)
 {
     x->in_txn = false;
     x->batch = 0;
     return journal_commit(&x->txn, &x->journal);
+}
+
+bool extract_make_registration(const Zhurnal__V1__Event *event, const uint8_t entry_id[UUID_SIZE],
+    struct arena *arena, struct record *record)
+{
+    struct draft_builder builder;
+    Zhurnal__V1__Entry entry = ZHURNAL__V1__ENTRY__INIT;
+    Zhurnal__V1__Principal founder = ZHURNAL__V1__PRINCIPAL__INIT;
+    struct bytes encoded = {0};
+    *record = (struct record){.index = 1, .kind = RECORD_COMMAND};
+    draft_builder_init(&builder, 0);
+    memcpy(builder.id, entry_id, UUID_SIZE);
+    builder.event = *event;
+    founder.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER;
+    entry.principal = &founder;
+    entry.level = 1;
+    const bool ok = encode_message(&builder.draft.base, arena, &encoded);
+    entry.draft =
+        (ProtobufCBinaryData){.len = encoded.size, .data = (uint8_t *)(uintptr_t)encoded.data};
+    return ok && encode_message(&entry.base, arena, &record->payload);
+}
+
+void extract_reach(struct extract *extract, uint64_t index)
+{
+    if (!extract->in_txn) {
+        journal_begin(&extract->txn, &extract->journal);
+        extract->in_txn = true;
+    }
+    extract->journal.now.index = index;
 }
 
 int extract_add(struct extract *extract, const struct record *record, const struct verdict *verdict,
@@ -131,20 +192,21 @@ int extract_add(struct extract *extract, const struct record *record, const stru
     if (verdict->outcome != VERDICT_ACCEPTED) {
         return STATUS_OK;
     }
-    if (!extract->in_txn) {
-        journal_begin(&extract->txn, &extract->journal);
-        extract->in_txn = true;
-    }
+    extract_reach(extract, record->index);
     /* The stamp tells with which level the log began. It is behind only just after a raise. */
     uint32_t stamped = entry_stamped_level(record->payload);
     extract->level = stamped > extract->level ? stamped : extract->level;
-    extract->journal.now.index = record->index;
-    txn_fail(&extract->txn, entry_decode(record->payload, &extract->arena, &entry));
-    if (extract->txn.status == STATUS_OK) {
+    extract->journal.now.level = extract->level;
+    int status = decode(extract, record->payload, &entry);
+    if (status == STATUS_OK) {
         evolve(extract, record, &entry, verdict);
     }
     arena_reset(&extract->arena);
-    int status = extract->txn.status;
+    if (status != STATUS_OK && status != STATUS_NO_MEMORY) {
+        return error_set(err, STATUS_CORRUPT,
+            "no node would have accepted the entry at index %" PRIu64, record->index);
+    }
+    status = status == STATUS_OK ? extract->txn.status : status;
     if (status == STATUS_OK && ++extract->batch == BATCH_ENTRIES) {
         status = commit(extract);
     }

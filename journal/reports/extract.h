@@ -1,5 +1,6 @@
 /* The facts of one school, made outside a node from that school's records and their verdicts.
- * zhurnalctl export needs them for the tables that a node fills from its own facts (fill.h).
+ * zhurnalctl export needs them for the tables that a node fills from its own facts (fill.h), and
+ * zhurnalctl archive verify for the read calls.
  *
  *     extract_open()  →  each record of the school and of school 0: extract_add()
  *                     →  extract_read()  →  extract_close()
@@ -20,6 +21,9 @@ struct extract {
     size_t batch;       /* Entries in the transaction. */
     uint32_t level;     /* The feature level that has judged the last entry. */
     struct arena arena; /* Of one entry. */
+    /* Set it before the first record, if the records come from a file and outlive the extract. They
+     * are checked for their form then, and the reader has them all, with their texts. */
+    bool borrows_all;
     /* The records with a timetable or a calendar, by index: facts do not hold all of these events.
      */
     struct arena kept_arena;
@@ -37,7 +41,15 @@ void extract_close(struct extract *extract);
 int extract_add(struct extract *extract, const struct record *record, const struct verdict *verdict,
     struct error *err);
 
-/* Ends the adding. *reader is valid until extract_close(). It has no log, so it reads no names. */
+/* The registration of a school is an entry of school 0. For who has only its event, this makes a
+ * record in the arena. It stands at index 1, where a log has no entry. False: no memory. */
+bool extract_make_registration(const Zhurnal__V1__Event *event, const uint8_t entry_id[UUID_SIZE],
+    struct arena *arena, struct record *record);
+
+/* The log goes on to this index, without a record of the school. */
+void extract_reach(struct extract *extract, uint64_t index);
+
+/* Ends the adding. *reader is valid until extract_close(). It reads names only with borrows_all. */
 int extract_read(struct extract *extract, const struct journal_reader **reader, struct error *err);
 
 #endif

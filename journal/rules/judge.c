@@ -119,7 +119,7 @@ static bool check_dropped_id(struct judgement *j, uint64_t kept)
         judge_refuse_about(j, RULE_PERSON_MERGED, kept);
 }
 
-bool judge_event(struct judgement *j, size_t k, const struct fact *named)
+uint64_t judge_read_event(struct judgement *j, size_t k, const struct fact *named)
 {
     assert(k >= 1 && k <= j->entry->draft->n_events);
 
@@ -131,11 +131,17 @@ bool judge_event(struct judgement *j, size_t k, const struct fact *named)
     if (j->event->kind_case == KIND(ENTRY_CORRECTED) && j->event->replaces == NULL) {
         j->event = j->as_sent = make_whole(j, named);
     }
-    j->row = event_table_find((uint32_t)j->event->kind_case);
     j->named = named;
+    return kept;
+}
+
+bool judge_event(struct judgement *j, size_t k, const struct fact *named)
+{
+    const uint64_t kept = judge_read_event(j, k, named);
+    j->row = event_table_find((uint32_t)j->event->kind_case);
     assert(j->row != NULL); /* The kinds were checked before. */
     j->is_import = imports_are_open(j, j->row);
-    return rights_check_role(j) && check_dropped_id(j, kept) && corrections_check(j, named) &&
+    return rights_check_role(j) && check_dropped_id(j, kept) && corrections_check(j, j->named) &&
         rights_check_protection(j) && (!j->is_import || imports_check(j)) &&
         (j->row->rule == NULL || j->row->rule(j));
 }

@@ -80,6 +80,9 @@ struct judgement {
 /* Whether the entry may be judged by its events at all: the actor, the mix of kinds. Call it once,
  * before the first event. */
 bool judge_entry(struct judgement *j);
+/* What judge_event() begins with: sets `event`, `as_sent` and `named`, and judges nothing. Returns
+ * the id that was kept for a dropped one in the event, or 0. */
+uint64_t judge_read_event(struct judgement *j, size_t k, const struct fact *named);
 /* Judges event number k, from 1. `named` as above. */
 bool judge_event(struct judgement *j, size_t k, const struct fact *named);
 

@@ -143,8 +143,7 @@ bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_
         .journal = &rebuild->verifier->journal,
         .log = &view->log,
         .caller = &view->auditor,
-        .now_ms = now_ms,
-        .lacks_blocked_texts = true};
+        .now_ms = now_ms};
     return true;
 }
 

@@ -443,9 +443,9 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
     if (part.state == STATE(UNSPECIFIED)) {
         part.text = entry_text(text.sealed);
     }
-    /* A recovery may have lost the act that has erased the part. */
-    const bool is_withheld = part.state == STATE(BLOCKED) && source->reader->lacks_blocked_texts;
-    if (part.text.size == 0 && !is_withheld && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
+    /* A recovery may have lost the block and the act that have erased the part. But Replay sends a
+     * blocked part as if it were erased, so the word of a block holds. */
+    if (part.state == STATE(UNSPECIFIED) && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
         part.state = STATE(ERASED);
     }
     return part;

@@ -24,8 +24,6 @@ struct journal_reader {
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     int64_t now_ms;                       /* Since 1970 UTC. It decides which rights hold today. */
     uint64_t file_quota;                  /* Bytes of files that the node lets a school have. */
-    /* The log comes from Replay, which sends a blocked text as if it were erased. */
-    bool lacks_blocked_texts;
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
      */
     bool (*read_record)(void *arg, uint64_t index, struct record *record);
