@@ -16,7 +16,6 @@ struct checker {
     struct error *err;
     struct note_keys keys;
     struct bytes leaves;
-    uint64_t year;
     struct archive_names names;
     struct archive_erasures erasures;
 };
@@ -39,11 +38,17 @@ static size_t place_of(struct archive_files files, struct bytes name)
     return i;
 }
 
+const struct archive_file *archive_files_find(struct archive_files files, const char *name)
+{
+    const size_t i = place_of(files, bytes_of(name, strlen(name)));
+    return i < files.count ? &files.at[i] : NULL;
+}
+
 static int read_file(struct checker *c, const char *name, struct bytes *bytes)
 {
-    const size_t i = place_of(c->files, bytes_of(name, strlen(name)));
-    *bytes = i < c->files.count ? c->files.at[i].bytes : bytes_of("", 0);
-    return i < c->files.count ? STATUS_OK : DAMAGED(c, "the file %s is missing", name);
+    const struct archive_file *file = archive_files_find(c->files, name);
+    *bytes = file != NULL ? file->bytes : bytes_of("", 0);
+    return file != NULL ? STATUS_OK : DAMAGED(c, "the file %s is missing", name);
 }
 
 /* ---- SHA256SUMS ---- */
@@ -271,7 +276,7 @@ static int check_entry(struct checker *c, const struct archive_entry *entry, uin
     if (check_leaf(c, entry, bare, n) != STATUS_OK) {
         return STATUS_CORRUPT;
     }
-    if (archive_entry_opens(entry, c->year, &opened) && found->first_of_year == 0) {
+    if (archive_entry_opens(entry, found->year, &opened) && found->first_of_year == 0) {
         found->first_of_year = n;
     }
     if (wire_first(opened, YEAR_OPENED_LABEL, &label) && label.size < sizeof found->label) {
@@ -299,7 +304,7 @@ static int check_entries(struct checker *c)
         advance(c, &omitted) != STATUS_OK || read_file(c, "year", &year) != STATUS_OK) {
         return STATUS_CORRUPT;
     }
-    int status = proof_take_number(&year, '\n', &c->year) && year.size == 0
+    int status = proof_take_number(&year, '\n', &c->found->year) && year.size == 0
         ? STATUS_OK
         : DAMAGED(c, "the file year is damaged");
     for (uint64_t n = 1; status == STATUS_OK && n <= c->found->checkpoint.size; n++) {

@@ -21,6 +21,9 @@ struct archive_files {
     size_t count;
 };
 
+/* NULL: there is none. */
+const struct archive_file *archive_files_find(struct archive_files files, const char *name);
+
 /* What the checker has from elsewhere. Without it an archive only agrees with itself. */
 struct archive_trust {
     /* One of its log keys must have signed, if it has any, and each of its witnesses. May be NULL.
@@ -37,6 +40,7 @@ struct archive_signer {
 
 struct archive_findings {
     struct checkpoint checkpoint;
+    uint64_t year;
     char label[ARCHIVE_LABEL_SIZE]; /* Of the year, by its entry. People have typed it. */
     uint64_t first_of_year;         /* The school_index from which on no entry is omitted. */
     uint64_t omitted;

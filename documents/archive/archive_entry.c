@@ -1,6 +1,7 @@
 #include "documents/archive/archive_entry.h"
 
 #include "base/status.h"
+#include "base/uuid.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/tree_leaf.h"
@@ -32,6 +33,9 @@ enum {
     PAGE_OPENED_YEAR = 6,
     EVENT_PERSON = 1,
     MERGED_DROPPED = 2,
+    DRAFT_ENTRY_ID = 1,
+    VOIDED_REF = 1,
+    REF_ENTRY_ID = 1,
     FIRST_NAME_PART = 2,
     LAST_NAME_PART = 5,
 };
@@ -113,6 +117,18 @@ int archive_entry_put_verdict(const Zhurnal__V1__Verdict *verdict, struct buffer
     return STATUS_OK;
 }
 
+size_t archive_entry_event_count(const struct archive_entry *entry)
+{
+    return (entry->verdict.size - VERDICT_HEAD) / VERDICT_EVENT;
+}
+
+uint8_t archive_entry_timeliness(const struct archive_entry *entry, size_t i, int64_t *due_at_ms)
+{
+    const uint8_t *at = entry->verdict.data + VERDICT_HEAD + i * VERDICT_EVENT;
+    *due_at_ms = (int64_t)get_u64_be(at + 1);
+    return at[0];
+}
+
 uint64_t archive_entry_school_index(const struct archive_entry *entry)
 {
     return get_u64_be(entry->verdict.data + AT_SCHOOL_INDEX);
@@ -148,7 +164,7 @@ void archive_entry_leaf(
 
 /* ---- what it says ---- */
 
-static bool is_accepted(const struct archive_entry *entry)
+bool archive_entry_is_accepted(const struct archive_entry *entry)
 {
     return entry->verdict.data[0] == ZHURNAL__V1__OUTCOME__OUTCOME_ACCEPTED;
 }
@@ -159,7 +175,7 @@ bool archive_entry_may_be_omitted(const struct archive_entry *entry)
     for (size_t at = VERDICT_HEAD; at < entry->verdict.size; at += VERDICT_EVENT) {
         all_have_limits &= entry->verdict.data[at] > ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;
     }
-    return !is_accepted(entry) || all_have_limits;
+    return !archive_entry_is_accepted(entry) || all_have_limits;
 }
 
 /* Runs over the messages in the events of an accepted entry. Their numbers are the kinds. */
@@ -170,7 +186,7 @@ struct kinds {
 static struct kinds kinds_of(const struct archive_entry *entry)
 {
     struct bytes draft = {0};
-    if (!is_accepted(entry) || !wire_first(entry->payload, ENTRY_DRAFT, &draft)) {
+    if (!archive_entry_is_accepted(entry) || !wire_first(entry->payload, ENTRY_DRAFT, &draft)) {
         draft.size = 0;
     }
     return (struct kinds){.draft = wire_reader_of(draft)};
@@ -211,7 +227,38 @@ bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struc
     return opens;
 }
 
-static void add_name(struct archive_names *names, uint64_t part)
+static bool has_id(const struct buffer *ids, struct bytes id)
+{
+    for (size_t at = 0; id.size == UUID_SIZE && at < ids->size; at += UUID_SIZE) {
+        if (memcmp(ids->bytes + at, id.data, UUID_SIZE) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int archive_entry_note_blocks(
+    const struct archive_entry *entry, struct buffer *blocks, bool *changes_them)
+{
+    struct kinds kinds = kinds_of(entry);
+    struct wire_field kind;
+    struct bytes outer;
+    struct bytes id;
+    bool is_block = false;
+    *changes_them = false;
+    while (next_kind(&kinds, &kind)) {
+        is_block |= kind.number == KIND(TEXTS_BLOCKED);
+        *changes_them |= is_block || kind.number == KIND(TEXTS_ERASED) ||
+            (kind.number == KIND(ENTRY_VOIDED) && wire_first(kind.bytes, VOIDED_REF, &outer) &&
+                wire_first(outer, REF_ENTRY_ID, &id) && has_id(blocks, id));
+    }
+    return is_block && wire_first(entry->payload, ENTRY_DRAFT, &outer) &&
+            wire_first(outer, DRAFT_ENTRY_ID, &id) && id.size == UUID_SIZE
+        ? buffer_append(blocks, id.data, id.size)
+        : STATUS_OK;
+}
+
+void archive_names_add(struct archive_names *names, uint64_t part)
 {
     if (part == 0 || part >= ARCHIVE_PARTS_MAX) {
         return;
@@ -231,7 +278,7 @@ void archive_entry_names(const struct archive_entry *entry, struct archive_names
         const bool is_person =
             kind.number == KIND(PERSON_REGISTERED) || kind.number == KIND(PERSON_UPDATED);
         for (uint32_t field = FIRST_NAME_PART; is_person && field <= LAST_NAME_PART; field++) {
-            add_name(names, wire_scalar(kind.bytes, field, 0));
+            archive_names_add(names, wire_scalar(kind.bytes, field, 0));
         }
     }
 }
@@ -250,7 +297,7 @@ static void find_erased(const struct archive_entry *entry, struct archive_names 
     parts->end = 0;
     for (size_t part = 1; wire_next(&reader, &field);) {
         if (field.number == ENTRY_SEALED && field.type == WIRE_BYTES) {
-            add_name(parts, wire_scalar(field.bytes, SEALED_ALG, 0) != 0 ? part : 0);
+            archive_names_add(parts, wire_scalar(field.bytes, SEALED_ALG, 0) != 0 ? part : 0);
             part++;
         }
     }

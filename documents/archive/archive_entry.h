@@ -24,7 +24,11 @@ bool archive_entry_take(struct bytes *rest, struct archive_entry *entry);
 int archive_entry_put(const struct archive_entry *entry, struct buffer *out);
 int archive_entry_put_verdict(const Zhurnal__V1__Verdict *verdict, struct buffer *out);
 
+/* What its verdict says. Events count from 0. */
 uint64_t archive_entry_school_index(const struct archive_entry *entry);
+bool archive_entry_is_accepted(const struct archive_entry *entry);
+size_t archive_entry_event_count(const struct archive_entry *entry);
+uint8_t archive_entry_timeliness(const struct archive_entry *entry, size_t i, int64_t *due_at_ms);
 
 void archive_entry_bare_hash(const struct archive_entry *entry, uint8_t hash[SHA256_SIZE]);
 void archive_entry_leaf(
@@ -38,12 +42,19 @@ bool archive_entry_may_be_omitted(const struct archive_entry *entry);
  * can be about the year. *opened gets the SchoolYearOpened if that is what it has. */
 bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struct bytes *opened);
 
-/* The parts that hold a name or a date of birth, by their numbers. */
+/* *changes_them: it blocks or erases texts, or voids a block. `blocks` has the ids of the entries
+ * with a block so far, and may get this one's. STATUS_OK or STATUS_NO_MEMORY. */
+int archive_entry_note_blocks(
+    const struct archive_entry *entry, struct buffer *blocks, bool *changes_them);
+
+/* The parts that hold a name or a date of birth, by their numbers. A writer adds those that the
+ * tables show. */
 struct archive_names {
     size_t end; /* No part from this one on is among them, and its flag means nothing. */
     bool is_name[ARCHIVE_PARTS_MAX];
 };
 void archive_entry_names(const struct archive_entry *entry, struct archive_names *names);
+void archive_names_add(struct archive_names *names, uint64_t part);
 /* For tree_leaf_erase(). */
 bool archive_entry_is_name(void *names, size_t part);
 

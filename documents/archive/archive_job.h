@@ -44,6 +44,12 @@ typedef int (*archive_take)(struct year_archive *a, struct bytes message, struct
 
 struct year_archive {
     struct year_archive_options options;
+    struct arena given; /* The copies of the options. */
+    unsigned attempts;  /* That were given up. */
+
+    /* From here on, all is of one attempt. */
+    struct archive_drawn drawn;
+    bool is_outdated; /* The day or a block has changed since the first read. */
     Zhurnal__V1__Actor actor;
     struct arena lasting, reply;
     struct document_calls calls;
@@ -52,6 +58,7 @@ struct year_archive {
     Zhurnal__V1__GetAccessRequest get_access;
     Zhurnal__V1__GetSchoolRequest get_school;
     Zhurnal__V1__GetProofRequest get_proof;
+    Zhurnal__V1__GetRosterRequest get_roster;
     Zhurnal__V1__ReplayRequest replay;
 
     const Zhurnal__V1__GetSchoolResponse *school; /* Of the year. */
@@ -74,13 +81,16 @@ struct year_archive {
 
     struct note_keys keys;
     const Zhurnal__V1__GetProofResponse *proof;
+    const char *note; /* The signed checkpoint. */
     struct checkpoint checkpoint;
     struct archive_member *entries, *omitted;
     struct buffer leaves, payload, verdict, record;
+    struct buffer shown;  /* The SHA-256 of each text that archive_shown.c has noted. */
+    struct buffer blocks; /* For archive_entry_note_blocks(). */
     uint64_t last_index;
+    size_t streamed; /* Entries of the present call. */
     bool has_year_begun;
     struct archive_names names;
-    const char *dispute;
 
     struct archive_file *files;
     size_t file_count;
@@ -94,7 +104,7 @@ struct archive_member *archive_begin(struct year_archive *a, const char *name);
 void archive_end(struct year_archive *a, struct archive_member *member);
 struct archive_member *archive_add(struct year_archive *a, const char *name, struct bytes bytes);
 int archive_status(const struct year_archive *a, struct error *err);
-/* Ends all files, and writes SHA256SUMS. */
+/* Ends all files. A new archive gets SHA256SUMS. */
 void archive_seal(struct year_archive *a);
 void archive_free_members(struct year_archive *a);
 
@@ -102,6 +112,18 @@ void archive_free_members(struct year_archive *a);
 
 /* The next event of this kind that GetSchool has given, from *at on. NULL: there is none. */
 const Zhurnal__V1__Event *archive_next_event(const struct year_archive *a, int kind, size_t *at);
+
+/* Forgets all, and sets the first call again. */
+int archive_begin_again(struct year_archive *a, struct error *err);
+
+/* ---- archive_shown.c ---- */
+
+/* Takes the answer to the present call. */
+void archive_shown_note(struct year_archive *a, struct bytes answer);
+/* After the last answer. */
+void archive_shown_end(struct year_archive *a);
+/* Adds to a->names the parts of the entry that an answer had. */
+void archive_shown_keep(struct year_archive *a, const struct archive_entry *entry);
 
 /* ---- the steps. Each sets the next call, and at its end begins the next step ---- */
 
@@ -111,7 +133,7 @@ int archive_proof_begin(struct year_archive *a);
 /* Opens the checkpoint of an answer of GetProof, with the keys of the options or else of the node.
  */
 int archive_proof_open(struct year_archive *a, struct bytes message, struct error *err);
-/* Writes checkpoint, keys, leaves and the cosignatures. */
+/* Writes checkpoint, keys, leaves, the cosignatures and `drawn`. */
 int archive_proof_write(struct year_archive *a, struct error *err);
 
 /* ---- archive_texts.c: index.html, README.txt, the schema and verify.py ---- */

@@ -60,16 +60,16 @@ void archive_seal(struct year_archive *a)
 {
     uint8_t hash[SHA256_SIZE];
     char digits[2 * SHA256_SIZE + 1];
-    struct archive_member *sums = archive_begin(a, ARCHIVE_SUMS);
+    struct archive_member *sums = a->options.redraw == NULL ? archive_begin(a, ARCHIVE_SUMS) : NULL;
     a->files = arena_alloc(&a->lasting, a->file_count * sizeof *a->files);
-    if (sums == NULL || a->files == NULL) {
+    if (a->has_failed || a->files == NULL) {
         return;
     }
     struct archive_file *file = a->files;
     for (struct archive_member *member = a->members; member != NULL; member = member->next) {
         archive_end(a, member);
         *file++ = (struct archive_file){member->name, member->bytes};
-        if (member != sums) {
+        if (sums != NULL && member != sums) {
             sha256_of(member->bytes, hash);
             (void)fprintf(
                 sums->out, "%s  %s\n", hex_encode(hash, sizeof hash, digits), member->name);

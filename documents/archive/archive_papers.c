@@ -1,6 +1,7 @@
 /* journal/: the journal and the summary sheet of each class, and each page that is in no class's
  * journal, as they are printed. */
 #include "documents/archive/archive_job.h"
+#include "proto/codec/encode.h"
 #include "proto/words/collate.h"
 
 #include <inttypes.h>
@@ -167,17 +168,40 @@ static int begin_paper(struct year_archive *a, struct error *err)
         .school = a->options.school,
         .person = a->options.person,
         .role = a->actor.role,
-        .as_of = a->counts.index});
+        .as_of = a->drawn.index});
     return a->paper != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+}
+
+/* A paper's QR code has the archive's own checkpoint. But an older node may have shown more. */
+static bool asks_for_checkpoint(struct year_archive *a)
+{
+    return paper_calls(a->paper)->next.request->descriptor ==
+        &zhurnal__v1__get_proof_request__descriptor &&
+        (a->drawn.nodes_level != 0 || a->options.redraw != NULL);
+}
+
+static int give_checkpoint(struct year_archive *a, struct error *err)
+{
+    const struct document_calls *calls = paper_calls(a->paper);
+    Zhurnal__V1__GetProofResponse proof = ZHURNAL__V1__GET_PROOF_RESPONSE__INIT;
+    struct bytes encoded;
+    proof.index =
+        UINT64_MAX; /* It covers all that is shown, though GetAccess has named a later index. */
+    proof.checkpoint = (char *)(uintptr_t)a->note;
+    return encode_message(&proof.base, &a->lasting, &encoded)
+        ? calls->take(calls->arg, encoded, err)
+        : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
 static int ask_next(struct year_archive *a, struct error *err)
 {
     int status = STATUS_OK;
-    while (
-        status == STATUS_OK && (a->paper == NULL || paper_calls(a->paper)->next.request == NULL)) {
+    while (status == STATUS_OK &&
+        (a->paper == NULL || paper_calls(a->paper)->next.request == NULL ||
+            asks_for_checkpoint(a))) {
         if (a->paper != NULL) {
-            status = write_paper(a, err);
+            status = paper_calls(a->paper)->next.request == NULL ? write_paper(a, err)
+                                                                 : give_checkpoint(a, err);
         } else if (a->paper_at < a->paper_count) {
             status = begin_paper(a, err);
         } else if (!a->has_planned_pages) {

@@ -1,4 +1,4 @@
-/* The entries, and what proves them. They are read last, so they cover all that the papers show.
+/* The entries, and what proves them.
  *
  * Every entry of the checkpoint is in the archive, whole or as a hash. So none can be dropped
  * unnoticed: neither a correction that came after the year, nor a name from before it. */
@@ -23,6 +23,7 @@ int archive_proof_open(struct year_archive *a, struct bytes message, struct erro
     if (a->proof == NULL) {
         return err->status;
     }
+    a->note = a->proof->checkpoint;
     struct note_keys *keys = &a->keys;
     keys->count = 0;
     if (a->options.keys.size > 0 && note_keys_parse(a->options.keys, keys, err) != STATUS_OK) {
@@ -44,14 +45,14 @@ int archive_proof_open(struct year_archive *a, struct bytes message, struct erro
 
 /* ---- entries ---- */
 
+/* It reads on behind the checkpoint, to see whether a block has come meanwhile. */
 static void ask_entries(struct year_archive *a)
 {
-    const uint64_t left = a->checkpoint.size - a->progress.done;
     a->replay.from_index = a->last_index + 1;
-    a->replay.limit = left < YEAR_ARCHIVE_STREAM_MAX ? left : YEAR_ARCHIVE_STREAM_MAX;
-    a->calls.next = (struct document_call){.path = "/zhurnal.v1.LogService/Replay",
-        .request = left > 0 ? &a->replay.base : NULL,
-        .is_stream = true};
+    a->replay.limit = YEAR_ARCHIVE_STREAM_MAX;
+    a->streamed = 0;
+    a->calls.next = (struct document_call){
+        .path = "/zhurnal.v1.LogService/Replay", .request = &a->replay.base, .is_stream = true};
 }
 
 static int write_entry(struct year_archive *a, struct archive_entry entry)
@@ -68,6 +69,9 @@ static int write_entry(struct year_archive *a, struct archive_entry entry)
     buffer_clear(&a->record);
     if (status == STATUS_OK && !is_omitted) {
         archive_entry_names(&entry, &a->names);
+        if (a->has_year_begun) {
+            archive_shown_keep(a, &entry);
+        }
         status = tree_leaf_erase(entry.payload, archive_entry_is_name, &a->names, &a->payload);
     }
     entry.payload = is_omitted ? bytes_of(bare, sizeof bare) : buffer_bytes(&a->payload);
@@ -90,29 +94,40 @@ static int take_entry(struct year_archive *a, struct bytes message, struct error
     if (record->index <= a->last_index) {
         return STATUS_OK;
     }
+    const bool is_wanted = a->progress.done < a->checkpoint.size;
     if (record->verdict == NULL || record->entry.len == 0 ||
-        a->progress.done == a->checkpoint.size ||
-        record->verdict->school_index != a->progress.done + 1) {
+        (is_wanted && record->verdict->school_index != a->progress.done + 1)) {
         return error_set(err, STATUS_CORRUPT,
             "the node has left out entry %" PRIu64 " of the school", a->progress.done + 1);
     }
     a->last_index = record->index;
-    a->progress.done++;
+    a->streamed++;
+    a->progress.done += is_wanted;
     buffer_clear(&a->verdict);
-    return archive_entry_put_verdict(record->verdict, &a->verdict) == STATUS_OK &&
-            write_entry(a,
-                (struct archive_entry){record->index,
-                    bytes_of(record->entry.data, record->entry.len), buffer_bytes(&a->verdict)}) ==
-                STATUS_OK
-        ? STATUS_OK
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    bool changes_blocks = false;
+    int status = archive_entry_put_verdict(record->verdict, &a->verdict);
+    const struct archive_entry entry = {
+        record->index, bytes_of(record->entry.data, record->entry.len), buffer_bytes(&a->verdict)};
+    if (status == STATUS_OK) {
+        status = archive_entry_note_blocks(&entry, &a->blocks, &changes_blocks);
+    }
+    a->is_outdated |= changes_blocks && entry.index > a->drawn.index;
+    status = status == STATUS_OK && is_wanted ? write_entry(a, entry) : status;
+    return status == STATUS_OK ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
 static int end_stream(void *arg, struct error *err)
 {
     struct year_archive *a = arg;
     assert(a->calls.next.is_stream && a->calls.next.request != NULL);
-    if (a->last_index < a->replay.from_index) {
+    if (a->is_outdated) {
+        return archive_begin_again(a, err);
+    }
+    if (a->progress.done == a->checkpoint.size && a->streamed < YEAR_ARCHIVE_STREAM_MAX) {
+        a->calls.next = (struct document_call){0};
+        return archive_status(a, err);
+    }
+    if (a->streamed == 0) {
         return error_set(err, STATUS_UNAVAILABLE,
             "the node lacks entry %" PRIu64 " of the school: try again, or use another node",
             a->progress.done + 1);
@@ -121,12 +136,9 @@ static int end_stream(void *arg, struct error *err)
     return archive_status(a, err);
 }
 
-static int take_checkpoint(struct year_archive *a, struct bytes message, struct error *err)
+static int begin_entries(struct year_archive *a)
 {
-    int status = archive_proof_open(a, message, err);
-    if (status != STATUS_OK) {
-        return status;
-    }
+    archive_shown_end(a);
     a->entries = archive_begin(a, "entries");
     a->omitted = archive_begin(a, "omitted");
     zhurnal__v1__replay_request__init(&a->replay);
@@ -141,14 +153,41 @@ static int take_checkpoint(struct year_archive *a, struct bytes message, struct 
     return STATUS_OK;
 }
 
-int archive_proof_begin(struct year_archive *a)
+static int take_checkpoint(struct year_archive *a, struct bytes message, struct error *err)
 {
-    a->progress.step = YEAR_ARCHIVE_ENTRIES;
-    a->progress.done = a->progress.total = 0;
+    int status = archive_proof_open(a, message, err);
+    return status == STATUS_OK ? begin_entries(a) : status;
+}
+
+/* An older node has shown what it had at each moment. Only a new checkpoint covers all that. */
+static int take_day(struct year_archive *a, struct bytes message, struct error *err)
+{
+    (void)message; /* year_archive.c has read it. */
+    if (a->is_outdated) {
+        return archive_begin_again(a, err);
+    }
+    if (a->drawn.nodes_level != 0) {
+        return begin_entries(a);
+    }
     a->get_proof.min_index = a->counts.index;
     a->calls.next = (struct document_call){
         .path = "/zhurnal.v1.JournalService/GetProof", .request = &a->get_proof.base};
     a->take = take_checkpoint;
+    return STATUS_OK;
+}
+
+/* The roster of a year that is not there says only which day it is. */
+int archive_proof_begin(struct year_archive *a)
+{
+    a->progress.step = YEAR_ARCHIVE_ENTRIES;
+    a->progress.done = a->progress.total = 0;
+    zhurnal__v1__get_roster_request__init(&a->get_roster);
+    a->get_roster.actor = a->get_proof.actor;
+    a->get_roster.school = a->options.school;
+    a->get_roster.only_year = UINT64_MAX;
+    a->calls.next = (struct document_call){.path = "/zhurnal.v1.JournalService/GetRoster",
+        .request = a->options.redraw == NULL ? &a->get_roster.base : NULL};
+    a->take = take_day;
     return STATUS_OK;
 }
 
@@ -205,7 +244,7 @@ static void take_statement(
         alarm_s >= cosigned_s;
     const bool agrees = has_cosigned && has_root(a, &seen);
     if (has_alarm || (has_cosigned && !agrees)) {
-        a->dispute = arena_copy(&a->lasting, key.name, strlen(key.name));
+        memcpy(a->drawn.dispute, key.name, sizeof a->drawn.dispute);
     }
     if (agrees && a->keys.count < NOTE_KEYS_MAX) {
         add_cosigned(a, statement->cosigned, &key, checkpoint);
@@ -234,6 +273,16 @@ int archive_proof_write(struct year_archive *a, struct error *err)
         for (size_t i = 0; i < a->keys.count; i++) {
             (void)fprintf(keys->out, "%s\n", note_key_text(&a->keys.keys[i], text));
         }
+    }
+    size_t at = 0;
+    const Zhurnal__V1__Event *registered =
+        archive_next_event(a, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED, &at);
+    a->drawn.name = text_bytes(registered != NULL ? registered->school_registered->name : "");
+    a->drawn.utc_offset_minutes =
+        registered != NULL ? registered->school_registered->utc_offset_minutes : 0;
+    struct archive_member *drawn = archive_begin(a, ARCHIVE_DRAWN);
+    if (drawn != NULL) {
+        archive_drawn_write(&a->drawn, drawn->out);
     }
     return archive_status(a, err);
 }

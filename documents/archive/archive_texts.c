@@ -44,9 +44,9 @@ static void write_head(const struct year_archive *a, FILE *out)
         words_date(a->year->first_day, first), words_date(a->year->last_day, last),
         words_moment(a->options.now_ms, 0, made), a->counts.lessons, a->counts.marks,
         a->counts.absences);
-    if (a->dispute != NULL) {
+    if (a->drawn.dispute[0] != '\0') {
         (void)fputs("<p class=\"alarm\">Свидетель ", out);
-        html_escape(out, a->dispute);
+        html_escape(out, a->drawn.dispute);
         (void)fputs(" видел в этом журнале другие записи. Когда архив составляли, причина не была "
                     "выяснена.</p>\n",
             out);
@@ -80,11 +80,11 @@ static void write_index(const struct year_archive *a, FILE *out)
     write_list(a, ARCHIVE_TABLES, out);
     (void)fprintf(out,
         "<h2>Подлинность</h2>\n<p>Журналы и таблицы сделаны из записей, которые лежат в этом же "
-        "архиве. Страницы и отметки показаны так, как они выглядели после записи с индексом "
+        "архиве. Журнал показан так, как он выглядел после записи с индексом "
         "%" PRIu64 ". Файл <a href=\"README.txt\">README.txt</a> объясняет, как проверить архив. "
         "Записи заверяет эта контрольная точка:</p>\n<pre>",
-        a->counts.index);
-    html_escape(out, a->proof->checkpoint);
+        a->drawn.index);
+    html_escape(out, a->note);
     (void)fputs(
         "</pre>\n<p>В архиве персональные данные детей и родителей. Храните его так же, как "
         "личные дела.</p>\n</main>\n</body>\n</html>\n",
@@ -95,7 +95,9 @@ void archive_texts_write(struct year_archive *a)
 {
     for (const char *name = archive_fixed_files; *name != '\0';) {
         const char *text = name + strlen(name) + 1;
-        (void)archive_add(a, name, bytes_of(text, strlen(text)));
+        if (a->options.redraw == NULL || strcmp(name, "README.txt") == 0) {
+            (void)archive_add(a, name, bytes_of(text, strlen(text)));
+        }
         name = text + strlen(text) + 1;
     }
     struct archive_member *index = archive_begin(a, "index.html");

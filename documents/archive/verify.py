@@ -286,7 +286,7 @@ def main() -> int:
                     print(f"Entry {n}, index {index}, {'accepted' if verdict[0] == 1 else 'without effect'}")
                     print(*archive.show(payload, "Entry", schema, "  "), sep="\n")
             return 0
-        sums = archive.check_sums(given.fingerprint)
+        sums = archive.check_sums(given.fingerprint) + ["Tables not compared: zhurnalctl archive verify does that."]
         signed = archive.check_checkpoints(keys_of(given.keys.read_bytes()) if given.keys else {})
         lines = signed[:2] + archive.check_entries() + signed[2:] + sums
     except (ValueError, OSError) as error:

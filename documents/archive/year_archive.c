@@ -1,8 +1,9 @@
-/* The first calls: who asks, which year it is, and whether the node signs. Then the steps follow:
+/* The first calls: who asks, the checkpoint, and which year it is. Then the steps follow:
  * tables, journals, entries. */
 #include "documents/archive/archive_job.h"
 #include "documents/export/zip_file.h"
 #include "proto/codec/guard.h"
+#include "proto/codec/wire.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -12,6 +13,8 @@
 #define HEAD       ZHURNAL__V1__ROLE__ROLE_HEAD
 
 enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100, LIST_SIZE = 300 };
+enum { ATTEMPTS_MAX = 4 };
+enum { ANSWER_INDEX = 1, ROSTER_TODAY = 6, ROSTER_KNOWN_LEVEL = 165 }; /* Numbers of fields. */
 
 static int ask(
     struct year_archive *a, const char *path, const ProtobufCMessage *request, archive_take take)
@@ -87,13 +90,6 @@ static int choose_year(struct year_archive *a, struct error *err)
 
 /* ---- the first calls ---- */
 
-/* A cluster without a key fails here, before the long work. */
-static int take_first_proof(struct year_archive *a, struct bytes message, struct error *err)
-{
-    int status = archive_proof_open(a, message, err);
-    return status == STATUS_OK ? archive_tables_begin(a, err) : status;
-}
-
 static int take_school(struct year_archive *a, struct bytes message, struct error *err)
 {
     a->school = (const void *)guard_decode(
@@ -102,7 +98,7 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
         return err->status;
     }
     if (a->year != NULL) {
-        return ask(a, "/zhurnal.v1.JournalService/GetProof", &a->get_proof.base, take_first_proof);
+        return archive_tables_begin(a, err);
     }
     int status = choose_year(a, err);
     if (status == STATUS_OK && a->year != NULL) {
@@ -118,13 +114,26 @@ static int ask_school(struct year_archive *a)
     return ask(a, "/zhurnal.v1.JournalService/GetSchool", &a->get_school.base, take_school);
 }
 
+/* A cluster without a key fails here, before the long work. */
+static int take_proof(struct year_archive *a, struct bytes message, struct error *err)
+{
+    int status = archive_proof_open(a, message, err);
+    a->drawn.index = status == STATUS_OK ? a->proof->index : 0;
+    return status == STATUS_OK ? ask_school(a) : status;
+}
+
+static int ask_proof(struct year_archive *a)
+{
+    return ask(a, "/zhurnal.v1.JournalService/GetProof", &a->get_proof.base, take_proof);
+}
+
 static int take_access(struct year_archive *a, struct bytes message, struct error *err)
 {
     const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
         &zhurnal__v1__get_access_response__descriptor, message, &a->reply, err);
     for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
         if (access->grants[i]->role == HEAD) {
-            return ask_school(a);
+            return ask_proof(a);
         }
     }
     return access == NULL
@@ -143,13 +152,120 @@ static void note_percent(struct year_archive_progress *progress)
     progress->percent = percent > progress->percent ? percent : progress->percent;
 }
 
+/* ---- one index for all reads ---- */
+
+/* NULL: the request does not have it. */
+static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
+{
+    const ProtobufCFieldDescriptor *field = request != NULL
+        ? protobuf_c_message_descriptor_get_field_by_name(request->descriptor, name)
+        : NULL;
+    return field != NULL ? (void *)((char *)(uintptr_t)request + field->offset) : NULL;
+}
+
+/* The requests belong to the archive, also those of its export and its papers. */
+static void pin_next_call(struct year_archive *a)
+{
+    uint64_t *as_of = index_field(a->calls.next.request, "as_of_index");
+    uint64_t *min_index = index_field(a->calls.next.request, "min_index");
+    if (as_of != NULL && min_index != NULL) {
+        *as_of = *min_index = a->drawn.index;
+    }
+}
+
+/* An older node ignores as_of_index in some calls, and does not say which level it knows. */
+static void note_answer(struct year_archive *a, struct bytes answer)
+{
+    const ProtobufCMessage *request = a->calls.next.request;
+    if (index_field(request, "as_of_index") == NULL) {
+        return;
+    }
+    if (wire_scalar(answer, ANSWER_INDEX, 0) != a->drawn.index) {
+        a->drawn.nodes_level = 0;
+    }
+    if (request->descriptor == &zhurnal__v1__get_roster_request__descriptor) {
+        const uint64_t level = wire_scalar(answer, ROSTER_KNOWN_LEVEL, 0);
+        const uint32_t today = (uint32_t)wire_scalar(answer, ROSTER_TODAY, 0);
+        a->drawn.nodes_level = level < a->drawn.nodes_level ? level : a->drawn.nodes_level;
+        a->is_outdated |= a->drawn.day != 0 && a->drawn.day != today;
+        a->drawn.day = today;
+    }
+    archive_shown_note(a, answer);
+}
+
 static int take_message(void *arg, struct bytes message, struct error *err)
 {
     struct year_archive *a = arg;
     assert(a->calls.next.request != NULL);
+    if (a->options.redraw == NULL && !a->calls.next.is_stream) {
+        note_answer(a, message);
+    }
     int status = a->take(a, message, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    pin_next_call(a);
     note_percent(&a->progress);
-    return status == STATUS_OK ? archive_status(a, err) : status;
+    return archive_status(a, err);
+}
+
+/* ---- an attempt ---- */
+
+static void begin_attempt(struct year_archive *a)
+{
+    const struct year_archive_options *options = &a->options;
+    arena_init(&a->lasting, LASTING_MAX);
+    arena_init(&a->reply, guard_arena_limit(REPLY_MAX));
+    a->members_end = &a->members;
+    a->calls = (struct document_calls){.take = take_message, .arg = a};
+    a->drawn = (struct archive_drawn){
+        .format = ARCHIVE_FORMAT, .made_ms = options->now_ms, .nodes_level = UINT64_MAX};
+    zhurnal__v1__actor__init(&a->actor);
+    zhurnal__v1__get_access_request__init(&a->get_access);
+    zhurnal__v1__get_school_request__init(&a->get_school);
+    zhurnal__v1__get_proof_request__init(&a->get_proof);
+    a->get_access.school = a->get_school.school = a->get_proof.school = options->school;
+    if (options->redraw != NULL) {
+        a->drawn = *options->redraw;
+        a->note = options->checkpoint;
+        (void)ask_school(a);
+        pin_next_call(a);
+    } else if (options->person == 0) {
+        (void)ask_proof(a);
+    } else {
+        a->actor.person = options->person;
+        a->actor.role = HEAD;
+        a->get_access.actor = a->get_school.actor = a->get_proof.actor = &a->actor;
+        (void)ask(a, "/zhurnal.v1.JournalService/GetAccess", &a->get_access.base, take_access);
+    }
+}
+
+static void end_attempt(struct year_archive *a)
+{
+    struct buffer *buffers[] = {
+        &a->leaves, &a->payload, &a->verdict, &a->record, &a->shown, &a->blocks};
+    school_export_free(a->export);
+    paper_free(a->paper);
+    archive_free_members(a);
+    for (size_t i = 0; i < sizeof buffers / sizeof(struct buffer *); i++) {
+        buffer_deinit(buffers[i]);
+    }
+    arena_reset(&a->lasting);
+    arena_reset(&a->reply);
+}
+
+int archive_begin_again(struct year_archive *a, struct error *err)
+{
+    if (++a->attempts == ATTEMPTS_MAX) {
+        return error_set(err, STATUS_UNAVAILABLE,
+            "texts are being blocked or erased in this school: make the archive when that is done");
+    }
+    const unsigned percent = a->progress.percent;
+    end_attempt(a);
+    memset(&a->drawn, 0, sizeof *a - offsetof(struct year_archive, drawn));
+    a->progress.percent = percent;
+    begin_attempt(a);
+    return STATUS_OK;
 }
 
 struct year_archive *year_archive_create(const struct year_archive_options *options)
@@ -158,51 +274,28 @@ struct year_archive *year_archive_create(const struct year_archive_options *opti
     if (a == NULL) {
         return NULL;
     }
-    arena_init(&a->lasting, LASTING_MAX);
-    arena_init(&a->reply, guard_arena_limit(REPLY_MAX));
-    a->members_end = &a->members;
-    a->calls = (struct document_calls){.take = take_message, .arg = a};
+    arena_init(&a->given, LASTING_MAX);
     a->options = *options;
-    a->options.year = arena_copy(&a->lasting, options->year, strlen(options->year));
+    a->options.year = arena_copy(&a->given, options->year, strlen(options->year));
     if (options->keys.size > 0) {
         a->options.keys.data =
-            (uint8_t *)arena_copy(&a->lasting, options->keys.data, options->keys.size);
+            (uint8_t *)arena_copy(&a->given, options->keys.data, options->keys.size);
     }
-    if (a->lasting.status != STATUS_OK) {
+    begin_attempt(a);
+    if (a->given.status != STATUS_OK) {
         year_archive_free(a);
         return NULL;
     }
-    zhurnal__v1__actor__init(&a->actor);
-    zhurnal__v1__get_access_request__init(&a->get_access);
-    zhurnal__v1__get_school_request__init(&a->get_school);
-    zhurnal__v1__get_proof_request__init(&a->get_proof);
-    a->get_access.school = a->get_school.school = a->get_proof.school = options->school;
-    if (options->person == 0) {
-        (void)ask_school(a);
-        return a;
-    }
-    a->actor.person = options->person;
-    a->actor.role = HEAD;
-    a->get_access.actor = a->get_school.actor = a->get_proof.actor = &a->actor;
-    (void)ask(a, "/zhurnal.v1.JournalService/GetAccess", &a->get_access.base, take_access);
     return a;
 }
 
 void year_archive_free(struct year_archive *a)
 {
-    if (a == NULL) {
-        return;
+    if (a != NULL) {
+        end_attempt(a);
+        arena_reset(&a->given);
+        free(a);
     }
-    school_export_free(a->export);
-    paper_free(a->paper);
-    archive_free_members(a);
-    buffer_deinit(&a->leaves);
-    buffer_deinit(&a->payload);
-    buffer_deinit(&a->verdict);
-    buffer_deinit(&a->record);
-    arena_reset(&a->lasting);
-    arena_reset(&a->reply);
-    free(a);
 }
 
 struct document_calls *year_archive_calls(struct year_archive *a)
@@ -220,13 +313,14 @@ struct year_archive_progress year_archive_progress(const struct year_archive *a)
 int year_archive_finish(struct year_archive *a, struct error *err)
 {
     assert(a->calls.next.request == NULL);
-    int status = archive_proof_write(a, err);
+    const bool is_new = a->options.redraw == NULL;
+    int status = is_new ? archive_proof_write(a, err) : STATUS_OK;
     if (status == STATUS_OK) {
         archive_texts_write(a);
         archive_seal(a);
         status = archive_status(a, err);
     }
-    return status == STATUS_OK
+    return status == STATUS_OK && is_new
         ? archive_check(year_archive_files(a), &(struct archive_trust){0}, &a->findings, err)
         : status;
 }
@@ -243,7 +337,7 @@ const struct archive_findings *year_archive_findings(const struct year_archive *
 
 const char *year_archive_dispute(const struct year_archive *a)
 {
-    return a->dispute;
+    return a->drawn.dispute[0] != '\0' ? a->drawn.dispute : NULL;
 }
 
 void year_archive_fill_event(

@@ -5,7 +5,11 @@
  *
  * The stream is Replay, which gives a front end all entries of its school, whoever the actor is. So
  * the first call asks what the actor may do, and anybody but the head gets STATUS_DENIED. All texts
- * but names are erased before an entry is written.
+ * but names and those that the tables show are erased before an entry is written.
+ *
+ * The checkpoint is read first, and all tables are as of its index. So they can be made again from
+ * the entries alone: see `redraw` below. Only blocks and the day are those of now in every answer.
+ * If one of them changes meanwhile, the archive begins again.
  *
  * The files are temporary files without a name, so no personal data outlives the program. These
  * functions write them, so they must not run on an event loop. Threads: any, one at a time. */
@@ -13,6 +17,7 @@
 #define DOCUMENTS_ARCHIVE_YEAR_ARCHIVE_H
 
 #include "documents/archive/archive_check.h"
+#include "documents/archive/archive_drawn.h"
 #include "documents/document_calls.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
@@ -29,6 +34,10 @@ struct year_archive_options {
     const char *year;
     struct bytes keys; /* The text of log.pub. It is copied. Empty: the keys that the node names. */
     int64_t now_ms;    /* Since 1970 UTC. */
+    /* Not NULL: only index.html, README.txt and the files of journal/ and tables/ are made, and all
+     * calls are reads of JournalService. Both are borrowed. */
+    const struct archive_drawn *redraw;
+    const char *checkpoint; /* With redraw: as the cluster has signed it. */
 };
 
 /* The steps come in this order. */
@@ -49,12 +58,12 @@ void year_archive_free(struct year_archive *a);
 struct document_calls *year_archive_calls(struct year_archive *a);
 struct year_archive_progress year_archive_progress(const struct year_archive *a);
 
-/* Writes the last files, and checks the archive as archive_check() does. */
+/* Writes the last files, and checks a new archive as archive_check() does. */
 int year_archive_finish(struct year_archive *a, struct error *err);
 
 /* ---- a finished archive. All is valid until year_archive_free() ---- */
 
-/* SHA256SUMS is the last one. */
+/* SHA256SUMS is the last one of a new archive. */
 struct archive_files year_archive_files(const struct year_archive *a);
 const struct archive_findings *year_archive_findings(const struct year_archive *a);
 /* The name of a witness that has seen other entries; index.html names it too. NULL: none has. */

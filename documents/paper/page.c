@@ -115,8 +115,9 @@ static const Zhurnal__V1__SubjectResult *find_result(
 static bool has_results(const struct work *w, uint64_t period)
 {
     for (size_t i = 0; i < w->result_count; i++) {
-        if (w->results[i]->period == period &&
-            (w->results[i]->mean != 0 || w->results[i]->final_mark != NULL)) {
+        /* A proposal is no record, and is made from years that an archive does not have. */
+        const bool has_mean = w->results[i]->mean != 0 && w->results[i]->proposal == NULL;
+        if (w->results[i]->period == period && (has_mean || w->results[i]->final_mark != NULL)) {
             return true;
         }
     }

@@ -6,6 +6,7 @@ import csv
 import functools
 import hashlib
 import io
+import json
 import os
 import pathlib
 import random
@@ -30,6 +31,11 @@ exec(compile(SCRIPT, "verify.py", "exec"), VERIFY)
 VERIFY["is_signature"] = functools.cache(VERIFY["is_signature"])  # It is slow, and most edits leave it the same work.
 
 
+def without_tables(said):
+    """Only zhurnalctl compares them."""
+    return re.sub(r"(?m)^Tables .*\n", "", said)
+
+
 def both(archive, *options):
     """Verifies with both programs. Returns the exit code and what zhurnalctl says, or None if they disagree."""
     said, errors = io.TextIOWrapper(io.BytesIO(), "utf-8"), io.StringIO()
@@ -39,7 +45,7 @@ def both(archive, *options):
     said.seek(0)
     ended = run("archive", "verify", archive, *options)
     entries = [re.findall(r"entry \d+ .*", text) for text in (errors.getvalue(), ended[2])]
-    if (code, said.read()) != ended[:2] or entries[0] != entries[1]:
+    if (code, without_tables(said.read())) != (ended[0], without_tables(ended[1])) or entries[0] != entries[1]:
         print("verify.py:", code, errors.getvalue(), "zhurnalctl:", *ended)
         return None
     return code, ended[1] + ended[2]
@@ -218,10 +224,10 @@ def check_forgeries(count, archive, witness):
     count.expect("a changed table is found", both(copy)[0] == 1)
     make_sums_right(copy)
     count.expect(
-        "  with right sums only by the fingerprint",
-        [both(copy)[0], both(copy, "--fingerprint", fingerprint)[0], both(archive, "--fingerprint", fingerprint)[0]]
-        == [0, 1, 0],
+        "  with right sums also by the fingerprint",
+        [both(copy, "--fingerprint", fingerprint)[0], both(archive, "--fingerprint", fingerprint)[0]] == [1, 0],
     )
+    copy_of(archive)
     for litter in ("SHA256SUMS.sig", "journal/Thumbs.db", ".DS_Store"):
         (copy / litter).write_text("x")
     count.expect("the head's signature may lie beside it", both(copy)[0] == 0)
@@ -231,6 +237,48 @@ def check_forgeries(count, archive, witness):
     make_sums_right(copy)
     keys = ("--keys", witness.dir / "witness.pub")
     count.expect("a witness's key asks for its cosignature", [both(archive, *keys)[0], both(copy, *keys)[0]] == [0, 1])
+
+
+def edit(path, old, new):
+    assert old.encode() in path.read_bytes(), (path, old)
+    path.write_bytes(path.read_bytes().replace(old.encode(), new.encode(), 1))
+
+
+def readable(archive):
+    paths = [path for path in archive.rglob("*") if path.suffix in (".html", ".csv")]
+    return {path.relative_to(archive): path.read_bytes() for path in paths}
+
+
+def check_tables(count, archive):
+    code, said, errors = run("archive", "verify", archive)
+    count.expect("honest tables agree", code == 0 and "\nTables agree" in said and not errors, said, errors)
+    copy, redrawn = copy_of(archive), archive.with_name("redrawn")
+    edit(copy / "tables/marks.csv", ";5;1;", ";2;1;")
+    edit(next(path for path in (copy / "journal").iterdir() if b"<td>5</td>" in path.read_bytes()), "<td>5<", "<td>2<")
+    make_sums_right(copy)
+    code, said, errors = run("archive", "verify", copy, "--redraw", redrawn)
+    cells = re.findall(r"(?m)^(tables|journal)/\S+, line \d+ \(.+\), column \d+ \(.+\): shown «2», true «5»$", said)
+    count.expect(
+        "archive verify notices edited tables with new sums, and names the cells",
+        (code, cells) == (1, ["tables", "journal"]) and "whole" not in said and "--redraw" in errors,
+        said,
+        errors,
+    )
+    count.expect("  --redraw writes the true tables", readable(redrawn) == readable(archive))
+    count.expect("  never over files", "is there already" in run("archive", "verify", archive, "--redraw", copy)[2])
+    found = json.loads(run("-o", "json", "archive", "verify", copy)[1])
+    count.expect("  also as JSON", (found["tables"], found["differences"][0]["true"]) == ("differ", "5"), found)
+    said = subprocess.run([sys.executable, copy / "verify.py"], capture_output=True, text=True, timeout=WAIT_S).stdout
+    count.expect("  verify.py says that it does not compare them", "\nTables not compared" in said, said)
+    (copy / "drawn").unlink()
+    make_sums_right(copy)
+    code, said, errors = run("archive", "verify", copy)
+    count.expect(
+        "archive verify warns of a forgery that poses as an older archive",
+        code == 0 and "Tables not compared" in said and "entries are of a later one" in said and "WARNING" in errors,
+        said,
+        errors,
+    )
 
 
 def check_random_edits(count, archive):
@@ -327,10 +375,13 @@ def main():
         made = output(ctl("archive", "--school", node.school, "--year", 2024, here / "archive"))
         ended = both(here / "archive")
         count.expect(
-            "both verifiers print what archive has", ended and made.startswith(ended[1]) and witness.key() in made, made
+            "both verifiers print what archive has",
+            ended and made.startswith(without_tables(ended[1])) and witness.key() in made,
+            made,
         )
         check_contents(count, node, here / "archive")
         check_forgeries(count, here / "archive", witness)
+        check_tables(count, here / "archive")
         check_random_edits(count, here / "archive")
     return count.end()
 

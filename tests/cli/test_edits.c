@@ -6,17 +6,14 @@
 #include "base/integer.h"
 #include "cli/audit/against.h"
 #include "documents/archive/archive_entry.h"
-#include "documents/archive/year_archive.h"
-#include "journal/reads/get_proof.h"
 #include "journal/verifier.h"
 #include "proto/codec/encode.h"
 #include "storage/chain/backup_chain.h"
 #include "storage/disk/crc32c.h"
+#include "tests/lib/archive_fixture.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random.h"
-#include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-#include <zhurnal/v1/log.pb-c.h>
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -35,7 +32,7 @@ static struct log_copy {
 } honest;
 static struct record *stored;
 static struct evidence_list kept; /* A report, and the leaves of the school. */
-static struct note_signer log_key, witness_key;
+static struct archive_fixture maker;
 
 static void report(const char *what, unsigned found)
 {
@@ -80,22 +77,8 @@ static void write_school(void)
     memcpy(honest.at, stored, honest.count * sizeof *stored);
 }
 
-static void read_proof(struct get_proof *proof)
-{
-    Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
-    struct txn txn;
-    request.school = LEDGER_SCHOOL;
-    request.leaves_from = 1;
-    *proof =
-        (struct get_proof){.arena = &arena, .checkpoint.epoch = ledger_state(&f->journal).epoch};
-    txn_begin_read(&txn, &f->journal.views.env);
-    assert_int_equal(get_proof_answer(&txn, &f->journal, &request, proof), 0);
-    txn_abort(&txn);
-}
-
 static int set_up(void **state)
 {
-    char name[CHECKPOINT_KEY_NAME_SIZE];
     struct get_proof proof;
     struct error err;
     edits = (unsigned)(from_environment("ZHURNAL_EDITS", 3000) + 2) / 3;
@@ -105,7 +88,7 @@ static int set_up(void **state)
     f = *state;
     write_school();
     (void)ledger_open_journal(&f->ledger, &judge, "judge");
-    read_proof(&proof);
+    archive_fixture_read_proof(f, &arena, &proof);
     struct evidence filed = {.kind = EVIDENCE_REPORT, .report.records = honest.count};
     struct evidence leaves = {.kind = EVIDENCE_LEAVES, .checkpoint = proof.checkpoint};
     memcpy(filed.report.digest, ledger_state(&f->journal).digest, SHA256_SIZE);
@@ -113,9 +96,8 @@ static int set_up(void **state)
         buffer_append(&leaves.leaves, proof.reply.leaves.data, proof.reply.leaves.len), 0);
     assert_int_equal(evidence_add(&kept, &filed, &err), 0);
     assert_int_equal(evidence_add(&kept, &leaves, &err), 0);
-    checkpoint_key_name(proof.checkpoint.cluster, name);
-    assert_int_equal(note_signer_make(&log_key, name, NOTE_KEY_LOG, &err), 0);
-    return note_signer_make(&witness_key, "college", NOTE_KEY_WITNESS, &err);
+    archive_fixture_init(&maker, f);
+    return 0;
 }
 
 static int tear_down(void **state)
@@ -382,103 +364,6 @@ static void edits_of_a_backup(void **state)
     report("a backup", found);
 }
 
-/* ---- making an archive, with the ledger in the place of a node ---- */
-
-static void give(struct year_archive *a, const ProtobufCMessage *message)
-{
-    struct bytes encoded;
-    struct error err;
-    assert_true(encode_message(message, &arena, &encoded));
-    if (year_archive_calls(a)->take(a, encoded, &err) != STATUS_OK) {
-        fail_msg("%s", err.text);
-    }
-}
-
-static void answer_proof(struct year_archive *a)
-{
-    char keys[2][NOTE_KEY_TEXT_SIZE];
-    char *listed = note_key_text(&log_key.key, keys[0]);
-    struct get_proof proof;
-    struct buffer note = {0};
-    Zhurnal__V1__WitnessStatement statement = ZHURNAL__V1__WITNESS_STATEMENT__INIT;
-    Zhurnal__V1__WitnessStatement *statements = &statement;
-    read_proof(&proof);
-    assert_int_equal(checkpoint_sign(&proof.checkpoint, &log_key, &note), 0);
-    proof.reply.checkpoint = arena_copy(&arena, note.bytes, note.size);
-    assert_int_equal(signed_note_cosign(&note, &witness_key, 1), 0);
-    statement.cosigned = arena_copy(&arena, note.bytes, note.size);
-    statement.key = note_key_text(&witness_key.key, keys[1]);
-    proof.reply.keys = &listed;
-    proof.reply.witnesses = &statements;
-    proof.reply.n_keys = proof.reply.n_witnesses = 1;
-    buffer_deinit(&note);
-    give(a, &proof.reply.base);
-}
-
-/* The stream breaks once, and begins again. */
-static void answer_replay(struct year_archive *a)
-{
-    struct txn txn;
-    struct error err;
-    txn_begin_read(&txn, &f->journal.views.env);
-    for (size_t end = honest.count - 2; end <= honest.count; end += 2) {
-        for (size_t i = 0; i < end; i++) {
-            Zhurnal__V1__ReplayResponse sent = ZHURNAL__V1__REPLAY_RESPONSE__INIT;
-            const struct record *record = &honest.at[i];
-            struct verdict verdict;
-            if (record->kind == RECORD_COMMAND &&
-                journal_verdict(&txn, &f->journal, record->index, &arena, &verdict) &&
-                verdict.school == LEDGER_SCHOOL) {
-                sent.index = record->index;
-                sent.entry =
-                    (ProtobufCBinaryData){record->payload.size, (uint8_t *)record->payload.data};
-                sent.verdict = verdict_to_message(&verdict, &arena);
-                give(a, &sent.base);
-            }
-        }
-    }
-    txn_abort(&txn);
-    assert_int_equal(year_archive_calls(a)->end_stream(a, &err), 0);
-}
-
-static void answer_read(struct year_archive *a, const struct document_call *call)
-{
-    const char *method = strrchr(call->path, '/') + 1;
-    const ProtobufCMessage *reply;
-    const struct ledger_call read = {.caller = &ledger_auditor,
-        .reading = strcmp(method, "GetSchool") == 0 ? reads_get_school
-            : strcmp(method, "GetRoster") == 0      ? reads_get_roster
-                                                    : reads_get_person,
-        .request = call->request,
-        .reply = protobuf_c_service_descriptor_get_method_by_name(
-            &zhurnal__v1__journal_service__descriptor, method)
-                     ->output};
-    assert_int_equal(ledger_read(&f->ledger, &f->journal, &read, &arena, &reply, NULL), 0);
-    give(a, reply);
-}
-
-static struct year_archive *make_archive(void)
-{
-    struct error err;
-    struct year_archive *a = year_archive_create(&(struct year_archive_options){
-        .school = LEDGER_SCHOOL, .year = "2027", .now_ms = f->ledger.clock_ms});
-    const struct document_call *call = &year_archive_calls(a)->next;
-    while (call->request != NULL) {
-        if (call->is_stream) {
-            answer_replay(a);
-        } else if (strstr(call->path, "GetProof") != NULL) {
-            answer_proof(a);
-        } else {
-            answer_read(a, call);
-        }
-    }
-    if (year_archive_finish(a, &err) != STATUS_OK) {
-        fail_msg("%s", err.text);
-    }
-    assert_true(year_archive_findings(a)->omitted > 0);
-    return a;
-}
-
 /* ---- edits of an archive ---- */
 
 struct archive_copy {
@@ -556,7 +441,7 @@ static void sign_again(struct archive_copy *copy, struct checkpoint checkpoint)
     struct buffer note = {0};
     checkpoint.size = leaves.size / SHA256_SIZE;
     merkle_root_of(leaves, checkpoint.root);
-    assert_int_equal(checkpoint_sign(&checkpoint, &log_key, &note), 0);
+    assert_int_equal(checkpoint_sign(&checkpoint, &maker.log_key, &note), 0);
     const uint8_t *line = (const uint8_t *)memrchr(file->data, '\n', file->size - 1) + 1;
     if (below(2) == 0) {
         assert_int_equal(buffer_append(&note, line, (size_t)(file->data + file->size - line)), 0);
@@ -617,9 +502,10 @@ static void expect_harmless(struct archive_copy *copy, struct archive_copy *whol
 
 static void edits_of_an_archive(void **state)
 {
-    struct year_archive *a = make_archive();
+    struct year_archive *a = archive_fixture_make(&maker, NEXT_YEAR);
+    assert_true(a != NULL && year_archive_findings(a)->omitted > 0);
     const struct archive_findings *made = year_archive_findings(a);
-    const struct note_keys keys = {.count = 2, .keys = {log_key.key, witness_key.key}};
+    const struct note_keys keys = {.count = 2, .keys = {maker.log_key.key, maker.witness_key.key}};
     struct archive_copy whole = {.count = year_archive_files(a).count};
     unsigned found = 0;
     (void)state;

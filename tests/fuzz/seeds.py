@@ -315,6 +315,10 @@ def write_files(node):
     write("evidence", b"ab" * 16 + b" 12 " + b"cd" * 32 + b' {"cluster": "", "records": 1, "digest": ""}')
     write("evidence", b"c2sp.org/tlog-proof@v1\nextra " + b"A" * 103 + b"=\nindex 0\n\nzhurnal/" + b"ab" * 16 + b"/1/1\n1\n")
     write("evidence", bytes(11) + b"\x06\x0a\x04\x22\x02\x08\x01" + bytes(3) + b"\x45\x01" + bytes(68))
+    write("evidence", b"format 1\nindex 9\nday 20270526\nmade 1\nnodes 11\nzone -60\nname 2 ab\ndispute c\n")
+    write("evidence", b'a;"b""";c\r\n1;2;3\r\n' * 3)
+    write("evidence", b'<p><a href="a">&lt;</a></p><table class="marks"><thead><tr><th colspan="2">a</th></tr></thead>'
+          b'<tbody><tr><td rowspan="2">1</td><td>2</td></tr><tr><td>3</td></tr></tbody></table>' * 3)
     write("range", b"\x64bytes=10-20")
     write("probe", b"portal/a.journal.example/" + b"0f" * 32)
     write("ticket", bytes([1, 0, 0, 4]) + bytes(96) + b"head" + bytes(70))

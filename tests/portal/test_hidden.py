@@ -182,6 +182,9 @@ def expect_hidden(node, head, here, name, text):
     [script] = (here / name).glob("*/verify.py")
     verified = subprocess.run([sys.executable, script], capture_output=True, text=True, timeout=WAIT_S, check=False)
     count.expect("the archive verifies", verified.returncode == 0, verified.stderr)
+    verified = subprocess.run(["zhurnalctl", "archive", "verify", script.parent], capture_output=True, text=True,
+                              timeout=WAIT_S, check=False)
+    count.expect("  and its tables agree with its entries", "Tables agree" in verified.stdout, verified)
     importer = Import(node, here)
     for what, source in (("the export", here / "export.zip"), ("the old list", tables())):
         code, said, errors = importer.run(source, "--dry-run")

@@ -65,6 +65,7 @@ def exports(here, node, name):
     ctl(here, node, "export", *school, "--sqlite", out / "db", "--with-texts")
     ctl(here, node, "export", *school, "--zip", out / "zip")
     ctl(here, node, "archive", *school, "--year", YEAR, out / "archive")
+    assert b"Tables agree" in ctl(here, node, "archive", "verify", out / "archive")
     with zipfile.ZipFile(out / "zip") as packed:
         return {"the SQLite export": (out / "db").read_bytes(),
                 "the school's export": b"".join(map(packed.read, packed.namelist())),

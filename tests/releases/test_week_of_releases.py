@@ -40,6 +40,13 @@ class Week(Release):
         kept_apart = ["--keys", self.here / "witness/witness.pub", "--fingerprint", self.recorded["fingerprint"]]
         today = self.ctl("archive", "verify", archive, *kept_apart)
         self.expect_done("the archive verifies, with its fingerprint and the witness's key", today)
+        outcome = b"Tables agree" if (archive / "drawn").exists() else b"Tables not compared"
+        self.expect("its tables are compared if its release has made them for that", outcome in today.stdout, today)
+        self.expect_done("its tables are made again",
+                         self.ctl("archive", "verify", archive, "--redraw", self.here / "redrawn"))
+        self.expect("  with the marks that the release has written",
+                    all((archive / name).read_bytes() == (self.here / "redrawn" / name).read_bytes()
+                        for name in ("tables/marks.csv", "tables/results.csv")))
         self.expect_done("the archive's own verifier still runs",
                          Programs().run(sys.executable, archive / "verify.py", *kept_apart, check=False))
 
@@ -72,6 +79,10 @@ class Week(Release):
         self.refuses_revoked_auditor(name, node)
         self.lacks_erased_texts(name, node)
         self.journal_agrees_with_proofs(name, node)
+        made = self.here / f"archive-{name}"
+        self.ctl_at(node, "auditor", "archive", "--school", self.school, "--year", 2023, made)
+        result = self.ctl("archive", "verify", made)
+        self.expect(f"{name}: the tables of a new archive agree", b"Tables agree" in result.stdout, result)
 
     def authority_keeps_orders(self):
         result = self.ctl("--tls", self.authority, "cert", "issue", "--auditor", "former", "--name", "again")

@@ -3,7 +3,8 @@
 #include "base/time/time_text.h"
 #include "base/time/time_units.h"
 #include "base/time/wall_clock.h"
-#include "cli/audit/archive_directory.h"
+#include "cli/archive/archive_directory.h"
+#include "cli/archive/tables_check.h"
 #include "cli/audit/log_keys.h"
 #include "cli/client/document_fetch.h"
 #include "cli/common/json_out.h"
@@ -19,15 +20,15 @@
 static struct {
     struct cli_session session;
     struct year_archive_options options;
-    const char *keys_file, *fingerprint;
+    const char *keys_file, *fingerprint, *redraw;
     bool is_registered;
     struct note_keys keys;
     struct year_archive *archive;
 } job;
 
-/* ---- what was found. verify.py prints the same lines ---- */
+/* ---- what was found. verify.py prints the same lines, but for that about the tables ---- */
 
-static void print_text(const struct archive_findings *found)
+static void print_text(const struct archive_findings *found, const struct tables_check *tables)
 {
     char digits[2 * SHA256_SIZE + 1];
     char key[NOTE_KEY_TEXT_SIZE];
@@ -49,11 +50,17 @@ static void print_text(const struct archive_findings *found)
         printf("%-16s%s\n", signer->key.type == NOTE_KEY_LOG ? "Signed by" : "",
             note_key_text(&signer->key, key));
     }
-    printf("Files           %zu\nFingerprint     %s\nThe archive is whole.\n", found->file_count,
+    printf("Files           %zu\nFingerprint     %s\n", found->file_count,
         hex_encode(found->sums_sha256, SHA256_SIZE, digits));
+    if (tables != NULL) {
+        tables_check_print(tables);
+    }
+    if (tables == NULL || tables->outcome != TABLES_DIFFER) {
+        printf("The archive is whole.\n");
+    }
 }
 
-static int print_json(const struct archive_findings *found)
+static int print_json(const struct archive_findings *found, const struct tables_check *tables)
 {
     char cluster[2 * UUID_SIZE + 1];
     char fingerprint[2 * SHA256_SIZE + 1];
@@ -74,30 +81,64 @@ static int print_json(const struct archive_findings *found)
         "omitted", (json_int_t)found->omitted, "last_recorded_ms", (json_int_t)found->last_ms,
         "signers", signers, "files", (json_int_t)found->file_count, "fingerprint",
         hex_encode(found->sums_sha256, SHA256_SIZE, fingerprint));
+    if (tables != NULL) {
+        tables_check_add_json(tables, object);
+    }
     return json_out_print(object);
 }
 
-static int print_findings(const struct context *context, const struct archive_findings *found)
+/* tables: NULL for an archive that was just made. */
+static int print_findings(const struct context *context, const struct archive_findings *found,
+    const struct tables_check *tables)
 {
     if (context->json) {
-        return print_json(found);
+        return print_json(found, tables);
     }
-    print_text(found);
+    print_text(found, tables);
     return EXIT_OK;
 }
 
 /* ---- verifying ---- */
+
+static int verify_files(
+    const struct context *context, struct archive_files files, const struct archive_trust *trust)
+{
+    struct archive_findings found;
+    struct tables_check tables = {0};
+    struct error err;
+    int code = EXIT_REFUSED;
+    if (archive_check(files, trust, &found, &err) != STATUS_OK ||
+        tables_check_run(files, &found, job.redraw != NULL, &tables, &err) != STATUS_OK) {
+        say("the archive does not verify: %s", err.text);
+    } else {
+        code = print_findings(context, &found, &tables);
+        code = tables.outcome == TABLES_DIFFER ? EXIT_REFUSED : code;
+        (void)fflush(stdout);
+        tables_check_warn(&tables);
+        if (job.redraw != NULL &&
+            archive_directory_write(job.redraw, year_archive_files(tables.truth), &err) !=
+                STATUS_OK) {
+            code = say_error(&err);
+        } else if (job.redraw != NULL) {
+            say("the tables that the entries give are in %s", job.redraw);
+        }
+    }
+    tables_check_deinit(&tables);
+    return code;
+}
 
 /* Only --keys counts here: in 25 years log.pub may be of another cluster. */
 static int verify(const struct context *context, const char *directory)
 {
     uint8_t fingerprint[SHA256_SIZE];
     struct archive_files files;
-    struct archive_findings found;
     struct error err;
     if (job.fingerprint != NULL && !hex_decode(job.fingerprint, fingerprint, SHA256_SIZE)) {
         say("--fingerprint takes the SHA-256 of " ARCHIVE_SUMS ": 64 digits and letters");
         return EXIT_WRONG_USE;
+    }
+    if (job.redraw != NULL && archive_directory_check_free(job.redraw, &err) != STATUS_OK) {
+        return say_error(&err);
     }
     int code = job.keys_file != NULL ? log_keys_load(context, job.keys_file, &job.keys) : EXIT_OK;
     if (code != EXIT_OK) {
@@ -105,14 +146,14 @@ static int verify(const struct context *context, const char *directory)
     }
     const struct archive_trust trust = {
         .keys = &job.keys, .sums_sha256 = job.fingerprint != NULL ? fingerprint : NULL};
-    int status = archive_directory_read(directory, &files, &err);
-    status = status == STATUS_OK ? archive_check(files, &trust, &found, &err) : status;
-    archive_directory_free(&files);
-    if (status != STATUS_OK) {
+    if (archive_directory_read(directory, &files, &err) == STATUS_OK) {
+        code = verify_files(context, files, &trust);
+    } else {
         say("the archive does not verify: %s", err.text);
-        return EXIT_REFUSED;
+        code = EXIT_REFUSED;
     }
-    return print_findings(context, &found);
+    archive_directory_free(&files);
+    return code;
 }
 
 /* ---- making ---- */
@@ -169,10 +210,12 @@ static int make_with(const struct context *context, const char *directory)
             "the reason before the head signs it",
             witness);
     }
-    code = print_findings(context, year_archive_findings(job.archive));
+    code = print_findings(context, year_archive_findings(job.archive), NULL);
     if (!context->json) {
-        printf("\nOpen %s/index.html. Let the head sign " ARCHIVE_SUMS
-               ", or file the fingerprint apart.\n",
+        printf(
+            "\nOpen %s/index.html. Have 'zhurnalctl archive verify' compare its tables, outside\n"
+            "the district. Then let the head sign " ARCHIVE_SUMS
+            ", or file the fingerprint apart.\n",
             directory);
     }
     return code == EXIT_OK && job.is_registered ? register_archive(context) : code;
@@ -219,7 +262,7 @@ static int run(const struct context *context, int argc, char **argv)
         job.options.year == NULL) {
         return verify(context, argv[1]);
     }
-    if (argc == 1 && names_a_year && job.fingerprint == NULL) {
+    if (argc == 1 && names_a_year && job.fingerprint == NULL && job.redraw == NULL) {
         return make(context, argv[0]);
     }
     say("archive --school ID --year YEAR DIR, or archive verify DIR? see 'zhurnalctl archive "
@@ -234,6 +277,7 @@ static const struct option_row options[] = {
     {"register", .flag = &job.is_registered},
     {"keys", .text = &job.keys_file},
     {"fingerprint", .text = &job.fingerprint},
+    {"redraw", .text = &job.redraw},
     {0},
 };
 
@@ -249,10 +293,12 @@ const struct command archive_command = {
             "  --register   with --person: enters it into the register of documents\n"
             "  --keys FILE  the public keys of the cluster; else log.pub of --tls DIR\n"
             "zhurnalctl archive verify DIR [--keys FILE] [--fingerprint SHA256]\n"
-            "    Verifies an archive without a call, as its verify.py does.\n"
+            "    Verifies an archive without a call, as its verify.py does. It also makes\n"
+            "    the tables and journals again from the entries, and compares each cell.\n"
             "  --keys FILE  keys from elsewhere, which must have signed it: the lines of\n"
             "              log.pub and of witness.pub\n"
-            "  --fingerprint SHA256  the one that was printed when the archive was made\n",
+            "  --fingerprint SHA256  the one that was printed when the archive was made\n"
+            "  --redraw DIR writes the true tables and journals into the new directory DIR\n",
     .options = options,
     .operands_max = 2,
     .usual_caller = "auditor",

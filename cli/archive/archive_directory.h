@@ -1,6 +1,6 @@
 /* The archive of a school year as a directory. Threads: one. */
-#ifndef CLI_AUDIT_ARCHIVE_DIRECTORY_H
-#define CLI_AUDIT_ARCHIVE_DIRECTORY_H
+#ifndef CLI_ARCHIVE_ARCHIVE_DIRECTORY_H
+#define CLI_ARCHIVE_ARCHIVE_DIRECTORY_H
 
 #include "documents/archive/archive_check.h"
 

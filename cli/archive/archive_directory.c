@@ -1,4 +1,4 @@
-#include "cli/audit/archive_directory.h"
+#include "cli/archive/archive_directory.h"
 
 #include "base/directory.h"
 #include "base/file.h"

@@ -1,0 +1,63 @@
+/* A CSV or HTML file of an archive as rows of cells, without its look. In HTML, a heading or a
+ * paragraph is a row of one cell.
+ *
+ * The readers of tables/ forgive what they do not know. These must not: whatever they passed over
+ * could make a browser show another mark. Pure; any thread. The files may come from anybody. */
+#ifndef DOCUMENTS_ARCHIVE_ARCHIVE_CELLS_H
+#define DOCUMENTS_ARCHIVE_ARCHIVE_CELLS_H
+
+#include "base/buffer.h"
+#include "base/sha256.h"
+
+enum { ARCHIVE_FAULT_SIZE = 400 };
+
+struct archive_cell {
+    uint32_t at, size;      /* Of its text, in `texts`. */
+    uint32_t column;        /* From 0. */
+    uint16_t width, height; /* In columns and rows. */
+};
+
+struct archive_row {
+    uint32_t first, count; /* Of its cells. */
+    uint32_t line;         /* From 1: of the file in HTML, and as Excel counts in CSV. */
+    uint32_t top;          /* The first row of its table, or itself. */
+    bool is_heading;       /* It names the columns. */
+};
+
+/* What only the look of an HTML file depends on. */
+enum archive_look { ARCHIVE_LOOK_STYLE, ARCHIVE_LOOK_CAPTION, ARCHIVE_LOOKS };
+
+/* Zeroed at first. */
+struct archive_cells {
+    struct buffer texts;
+    struct buffer cells; /* struct archive_cell */
+    struct buffer rows;  /* struct archive_row */
+    bool has_failed;     /* Out of memory. */
+    uint8_t looks[ARCHIVE_LOOKS][SHA256_SIZE];
+    /* The first thing in the file that no release writes, in words, or "". The rest is read too. */
+    char fault[ARCHIVE_FAULT_SIZE];
+    uint32_t fault_line;
+};
+
+void archive_cells_read_csv(struct bytes file, struct archive_cells *out);
+void archive_cells_read_html(struct bytes file, struct archive_cells *out);
+void archive_cells_deinit(struct archive_cells *cells);
+/* Whether a release has written this style or caption. */
+bool archive_look_is_released(const uint8_t hash[SHA256_SIZE]);
+
+size_t archive_cells_row_count(const struct archive_cells *cells);
+const struct archive_row *archive_cells_row(const struct archive_cells *cells, size_t row);
+const struct archive_cell *archive_cells_of(
+    const struct archive_cells *cells, const struct archive_row *row);
+struct bytes archive_cells_text(const struct archive_cells *cells, const struct archive_cell *cell);
+
+/* ---- for the two readers ---- */
+
+/* Cells belong to the row that was begun last, and text to the last cell. */
+void archive_cells_begin_row(struct archive_cells *cells, struct archive_row row);
+void archive_cells_begin_cell(struct archive_cells *cells, struct archive_cell cell);
+void archive_cells_add_text(struct archive_cells *cells, struct bytes text);
+void archive_cells_note_fault(
+    struct archive_cells *cells, uint32_t line, const char *what, struct bytes quoted);
+
+#endif

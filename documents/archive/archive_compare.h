@@ -1,0 +1,37 @@
+/* Compares the tables and journals of an archive with those that were made again from its entries.
+ * Pure; any thread. The archive may come from anybody. */
+#ifndef DOCUMENTS_ARCHIVE_ARCHIVE_COMPARE_H
+#define DOCUMENTS_ARCHIVE_ARCHIVE_COMPARE_H
+
+#include "documents/archive/archive_check.h"
+
+enum { ARCHIVE_DIFFERENCES_MAX = 100 }; /* In one file. Then the next file is compared. */
+
+enum archive_difference_kind {
+    ARCHIVE_CELL_DIFFERS,
+    ARCHIVE_ROW_MISSING,
+    ARCHIVE_ROW_ADDED,
+    ARCHIVE_FILE_MISSING,
+    ARCHIVE_FILE_ADDED,
+    ARCHIVE_MARKUP_DIFFERS, /* It could show or hide anything. `shown` says what it is. */
+};
+
+/* Long texts are cut. A text that does not apply is "", and such a number is 0. */
+struct archive_difference {
+    enum archive_difference_kind kind;
+    const char *file;
+    uint32_t line;       /* In the archive's file. */
+    uint32_t column;     /* From 1. */
+    const char *row;     /* Its first cells, as they truly are: whose it is. */
+    const char *heading; /* The true one of the column. */
+    const char *shown, *truth;
+};
+
+/* The difference is valid during the call. */
+typedef void (*archive_difference_cb)(void *arg, const struct archive_difference *difference);
+
+/* STATUS_OK, whatever it has found, or STATUS_NO_MEMORY. */
+int archive_compare(
+    struct archive_files shown, struct archive_files truth, archive_difference_cb each, void *arg);
+
+#endif
