@@ -249,12 +249,15 @@ static void cut_part(struct cutting *c, const struct header *header, bool is_lis
         tables->count = first;
         cut_rows(&below, header);
     }
+    if (tables->at == NULL || tables->count == first) {
+        return;
+    }
     /* A year at the foot of a sheet is better than none. */
     for (size_t i = first; i < tables->count && !above.next.own.is_calendar_year; i++) {
         unsigned *year = &tables->at[i].above.year;
         *year = *year != 0 ? *year : above.next.own.year;
     }
-    c->last = tables->count > first ? tables->at[first] : c->last;
+    c->last = tables->at[first];
 }
 
 static struct cutting begin_cutting(struct found_tables *tables, const struct sheet *sheet,

@@ -435,7 +435,7 @@ static void classes_stand_beside_or_below_each_other(void **state)
             }
         }
         const char *gap = PICK(&r, ";", ";;");
-        for (size_t i = 0; i < 16 * 3 && is_beside; i++) {
+        for (unsigned i = 0; i < 16 * 3 && is_beside; i++) {
             const char *line = lines[i % 3][i / 3];
             text = TEXT("%s%s%s", text, line != NULL ? line : ";;", i % 3 == 2 ? "\n" : gap);
         }

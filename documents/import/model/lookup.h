@@ -37,6 +37,6 @@ uint64_t lookup_text(const char *text);
 uint64_t lookup_name(const char *name);
 
 #define LOOKUP_EACH(at, items) \
-    for (const struct lookup_item *at = (items); (at) != NULL; (at) = (at)->next)
+    for (const struct lookup_item *(at) = (items); (at) != NULL; (at) = (at)->next)
 
 #endif
