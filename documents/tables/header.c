@@ -300,7 +300,7 @@ static bool is_line_above(const struct header *header, const struct table_kind *
     size_t first;
     const size_t filled = table_filled(header->sheet, row, &first);
     const struct heading heading = heading_at(kind, header->sheet, row, first);
-    return first >= header->margin && heading.sense != HEADING_TEXT &&
+    return !kind->has_no_line_above && first >= header->margin && heading.sense != HEADING_TEXT &&
         (filled > 1 || heading.is_placed);
 }
 

@@ -52,7 +52,9 @@ struct table_kind {
      * data: TABLE_HEADING to what may be a caption. May be NULL: the sheet has one list. */
     void (*read)(void *arg, struct header *header);
     void *arg;
-    bool follows_prose; /* The first header of a grid may stand far down. */
+    bool has_no_line_above; /* Rows of data look like its lines, so a header begins with the main
+                               one. */
+    bool follows_prose;     /* The first header of a grid may stand far down. */
 };
 
 /* Finds the first header, but not yet its rows. Returns false if there is none. */

@@ -29,6 +29,14 @@ static bool names_load(const char *text)
     return text != NULL && value_has(text, "нагрузк*|тарификац*");
 }
 
+static bool has_posts(const struct table *table)
+{
+    const size_t teachers = table_column(table, TEACHER);
+    return teachers != SHEET_WHOLE && table_column(table, SUBJECT) != SHEET_WHOLE &&
+        table_column(table, TIME) == SHEET_WHOLE &&
+        !value_has(table->headings[teachers], "учен*|учащ*|обуч*");
+}
+
 bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
 {
     struct notes silent;
@@ -37,10 +45,7 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     struct sheet top = *sheet;
     top.row_count = top.row_count < SAMPLE_ROWS ? top.row_count : SAMPLE_ROWS;
     notes_init(&silent, notes->arena, notes->language);
-    if (!table_find(&table, &top, &teaching_load_form.form, NULL, &silent) ||
-        table_column(&table, TEACHER) == SHEET_WHOLE ||
-        table_column(&table, SUBJECT) == SHEET_WHOLE || table_column(&table, TIME) != SHEET_WHOLE ||
-        value_has(table.headings[table_column(&table, TEACHER)], "учен*|учащ*|обуч*")) {
+    if (!table_find(&table, &top, &teaching_load_form.form, NULL, &silent) || !has_posts(&table)) {
         return false;
     }
     bool is_named = names_load(sheet->title) || table_column(&table, HOURS) != SHEET_WHOLE;
@@ -131,7 +136,7 @@ static bool prepare(struct table *table, struct notes *notes)
             table->kinds[row] = TABLE_TOTAL;
         }
     }
-    return table_column(table, SUBJECT) != SHEET_WHOLE;
+    return has_posts(table);
 }
 
 const struct timetable_form teaching_load_form = {

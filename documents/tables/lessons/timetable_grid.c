@@ -633,7 +633,8 @@ static void read_grids(struct timetable_list *list, const struct sheet *sheet,
     struct grid grid = {.list = list,
         .notes = notes,
         .columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *grid.columns)};
-    const struct table_kind kind = {NULL, heading_of, is_lesson, sort_rows, .arg = &grid};
+    const struct table_kind kind = {
+        NULL, heading_of, is_lesson, sort_rows, .arg = &grid, .has_no_line_above = true};
     struct found_tables found = {0};
     (void)finder_find(&found, sheet, &kind, &options->finder, notes);
     for (size_t i = 0; i < found.count && grid.columns != NULL; i++) {
@@ -641,7 +642,7 @@ static void read_grids(struct timetable_list *list, const struct sheet *sheet,
     }
 }
 
-static const struct table_kind any_grid = {.heading_of = heading_of};
+static const struct table_kind any_grid = {.heading_of = heading_of, .has_no_line_above = true};
 
 bool timetable_grid_fits(const struct sheet *sheet)
 {
@@ -652,14 +653,27 @@ void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
     struct header first;
-    const size_t row = header_find(&first, sheet, &any_grid) ? first.begin - 1 : SHEET_WHOLE;
-    if (row == SHEET_WHOLE || !timetable_heads_grids(sheet, row, notes)) {
+    size_t row = 0;
+    while (row < sheet->row_count && !timetable_heads_grids(sheet, row, notes)) {
+        row++;
+    }
+    bool *keeps = arena_alloc(notes->arena, sheet->row_count + 1);
+    if (keeps == NULL || row == sheet->row_count || !header_find(&first, sheet, &any_grid)) {
         read_grids(list, sheet, options, notes);
         return;
     }
+    /* Above the grids that stand side by side, one may take the whole width. */
+    struct sheet above = *sheet;
+    above.whole = sheet_whole(sheet);
+    above.row_count = first.begin < row ? row : 0;
+    const struct sheet *top = finder_part(&above, NULL, 0, sheet->width, notes);
+    if (top != NULL) {
+        read_grids(list, top, options, notes);
+    }
+    memset(keeps + above.row_count, true, sheet->row_count - above.row_count);
     for (size_t begin = 0, end; begin < sheet->width; begin = end) {
         end = timetable_next_grid(sheet, row, begin);
-        const struct sheet *part = finder_part(sheet, NULL, begin, end, notes);
+        const struct sheet *part = finder_part(sheet, keeps, begin, end, notes);
         if (part != NULL) {
             read_grids(list, part, options, notes);
         }

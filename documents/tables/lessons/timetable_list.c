@@ -334,11 +334,15 @@ static void read_header(void *arg, struct header *header)
         notes_add(r->notes, NOTE_NOT_READ,
             sheet_place(table->sheet, table->begin > 0 ? table->begin : SHEET_WHOLE, SHEET_WHOLE),
             "%s",
-            NOTES_IN(r->notes,
-                "it has neither columns for the day, the lesson and the subject, nor classes or "
-                "weekdays in its header",
-                "здесь нет ни столбцов «День недели», «Номер урока» и «Предмет», ни классов или "
-                "дней недели в шапке"));
+            r->form->is_load
+                ? NOTES_IN(r->notes, "this table is no teaching load", "эта таблица – не нагрузка")
+                : NOTES_IN(r->notes,
+                      "it has neither columns for the day, the lesson and the subject, nor classes "
+                      "or "
+                      "weekdays in its header",
+                      "здесь нет ни столбцов «День недели», «Номер урока» и «Предмет», ни классов "
+                      "или "
+                      "дней недели в шапке"));
     }
     list->tables = shown;
     shown[list->table_count++] = *table;

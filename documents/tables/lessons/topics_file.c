@@ -89,7 +89,8 @@ static bool never(void *arg, struct place place, const char *caption)
 static struct found_tables find_tables(const struct sheet *sheet, struct notes *notes)
 {
     const struct finder_options options = {.skips_file_name = true, .stands_below = never};
-    struct table_kind kind = {NULL, heading_of, is_topic, find_grades, notes, true};
+    struct table_kind kind = {
+        NULL, heading_of, is_topic, find_grades, notes, .follows_prose = true};
     struct found_tables found = {0};
     if (!finder_find(&found, sheet, &kind, &options, notes)) {
         kind.form = &topics_form;
