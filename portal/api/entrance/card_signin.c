@@ -74,7 +74,8 @@ void card_signin_ask(struct portal *portal, struct portal_session *session,
     if (found->card.nonce == 0) {
         done(arg,
             json_pack("{s:s, s:s}", "rule", "RULE_NO_CARD", "ru",
-                "Для работы в журнале нужна карточка с кодами. Попросите её у директора."));
+                "Для работы в журнале нужна карточка с кодами. Попросите её у директора, а "
+                "директору её выдаст администратор журнала."));
         return;
     }
     struct asking *asking = malloc(sizeof *asking);
