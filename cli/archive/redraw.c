@@ -155,7 +155,7 @@ static int draw(const struct journal_reader *reader, const struct year_archive_o
     }
     const struct document_calls *calls = year_archive_calls(*made);
     int status = STATUS_OK;
-    arena_init(&arena, 2 * READING_ARENA_LIMIT); /* For the answer and its bytes. */
+    arena_init(&arena, 2 * (size_t)READING_ARENA_LIMIT); /* For the answer and its bytes. */
     while (status == STATUS_OK && calls->next.request != NULL) {
         status = answer(reader, calls, &arena, err);
         arena_reuse(&arena);

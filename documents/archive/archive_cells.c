@@ -103,11 +103,12 @@ static bool take_quoted(struct bytes *rest, struct archive_cells *out)
 /* False: programs disagree about what follows. */
 static bool take_field(struct bytes *rest, struct archive_cells *out)
 {
+    static const char ends[] = {';', '"', '\r', '\n'};
     if (proof_take_word(rest, "\"")) {
         return take_quoted(rest, out);
     }
     size_t size = 0;
-    while (size < rest->size && memchr(";\"\r\n", rest->data[size], 4) == NULL) {
+    while (size < rest->size && memchr(ends, rest->data[size], sizeof ends) == NULL) {
         size++;
     }
     archive_cells_add_text(out, bytes_of(rest->data, size));

@@ -8,6 +8,7 @@
 #include "proto/proof/proof_text.h"
 
 #include <ctype.h>
+#include <stdio.h>
 
 /* The SHA-256 of each style and each caption of a QR code, as add_to_look() reads them. */
 static const char *const RELEASED_LOOKS[] = {
@@ -160,6 +161,7 @@ static struct bytes take_letter(struct bytes *text)
 
 static void take_text(struct page_reader *r, struct bytes text)
 {
+    static const char spaces[] = {' ', '\t', '\r', '\n'};
     const enum role role = open_role(r);
     if (role == STYLE || role == CAPTION) {
         add_to_look(&r->looks[role == STYLE ? ARCHIVE_LOOK_STYLE : ARCHIVE_LOOK_CAPTION], text);
@@ -169,7 +171,7 @@ static void take_text(struct page_reader *r, struct bytes text)
         const struct bytes from = text;
         const struct bytes letter = take_letter(&text);
         r->line += letter.data[0] == '\n';
-        if (is_unseen || memchr(" \t\r\n", letter.data[0], 4) != NULL) {
+        if (is_unseen || memchr(spaces, letter.data[0], sizeof spaces) != NULL) {
             r->needs_space = true;
         } else if (role == CELL || role == BLOCK || role == INLINE) {
             add_letters(r, letter);

@@ -290,11 +290,11 @@ static void note_difference(void *arg, const struct archive_difference *differen
 /* Whether a reader sees this byte: it is in no tag, style or picture. */
 static bool is_seen(struct bytes file, size_t at, uint32_t *line)
 {
-    char last = '>';
+    int last = '>';
     const uint8_t *body = memmem(file.data, file.size, "</figure>", strlen("</figure>"));
     *line = 1;
     for (size_t i = 0; i < at; i++) {
-        last = file.data[i] == '<' || file.data[i] == '>' ? (char)file.data[i] : last;
+        last = file.data[i] == '<' || file.data[i] == '>' ? file.data[i] : last;
         *line += file.data[i] == '\n';
     }
     return last == '>' && (body == NULL || file.data + at > body);
@@ -565,6 +565,31 @@ static size_t list_years(struct rules_fixture *f, uint64_t years[], size_t room)
     return count;
 }
 
+/* Returns how many archives it has verified. */
+static unsigned run_round(struct random_school *s)
+{
+    unsigned agreed = 0;
+    uint64_t years[3];
+    random_school_record(s, ENTRIES_IN_ROUND * 3 / 4);
+    for (size_t k = list_years(s->f, years, 3); k > 0; k--) {
+        random_school_begin_step("archive", NULL);
+        year_archive_free(made);
+        maker.person = random_fields_once_in(&s->fields, 3) ? HEAD : 0;
+        made = archive_fixture_make(&maker, years[k - 1]);
+        if (made == NULL) { /* The head may have gone, or the year. */
+            print_message("not made: %s\n", maker.err.text);
+            continue;
+        }
+        forget_edits();
+        const char *said = verified();
+        if (strncmp(said, "agree", strlen("agree")) != 0) {
+            fail_msg("an honest archive: %s", said);
+        }
+        agreed++;
+    }
+    return agreed;
+}
+
 static void it_agrees_in_random_schools_under_writes(void **state)
 {
     static struct random_school s;
@@ -577,24 +602,7 @@ static void it_agrees_in_random_schools_under_writes(void **state)
         maker.before_call = record_meanwhile;
         maker.arg = &s;
         for (; s.round < ROUNDS; random_school_end_round(&s)) {
-            uint64_t years[3];
-            random_school_record(&s, ENTRIES_IN_ROUND * 3 / 4);
-            for (size_t k = list_years(s.f, years, 3); k > 0; k--) {
-                random_school_begin_step("archive", NULL);
-                year_archive_free(made);
-                maker.person = random_fields_once_in(&s.fields, 3) ? HEAD : 0;
-                made = archive_fixture_make(&maker, years[k - 1]);
-                if (made == NULL) { /* The head may have gone, or the year. */
-                    print_message("not made: %s\n", maker.err.text);
-                    continue;
-                }
-                forget_edits();
-                const char *said = verified();
-                if (strncmp(said, "agree", strlen("agree")) != 0) {
-                    fail_msg("an honest archive: %s", said);
-                }
-                agreed++;
-            }
+            agreed += run_round(&s);
         }
         random_school_close(&s);
     }

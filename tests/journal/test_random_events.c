@@ -219,6 +219,19 @@ static void print_answers(
     }
 }
 
+static void repeat_read(struct random_school *s, const struct past_read *then, uint64_t index)
+{
+    ProtobufCMessage *request = (ProtobufCMessage *)(uintptr_t)then->call.request;
+    *(uint64_t *)field_of(request, "as_of_index") = index;
+    const struct past_read again = read_as_auditor(s, then->call);
+    if (again.status != then->status || !bytes_equal(again.answer, then->answer)) {
+        print_answers(then, &again, &s->arena);
+        fail_msg("%s as of index %" PRIu64 " gives another answer than it gave then",
+            request->descriptor->short_name, index);
+    }
+    answers_of_past += again.status == STATUS_OK;
+}
+
 /* Records the entries of a round, in some steps. After each, the reads before it are repeated. */
 static void record_after_reads(struct random_school *s)
 {
@@ -231,15 +244,7 @@ static void record_after_reads(struct random_school *s)
         const size_t count = read_present(s, reads);
         random_school_record(s, ENTRIES_IN_ROUND / STEPS);
         for (size_t i = changes_all_answers(s, index) ? count : 0; i < count; i++) {
-            ProtobufCMessage *request = (ProtobufCMessage *)(uintptr_t)reads[i].call.request;
-            *(uint64_t *)field_of(request, "as_of_index") = index;
-            const struct past_read again = read_as_auditor(s, reads[i].call);
-            if (again.status != reads[i].status || !bytes_equal(again.answer, reads[i].answer)) {
-                print_answers(&reads[i], &again, &s->arena);
-                fail_msg("%s as of index %" PRIu64 " gives another answer than it gave then",
-                    request->descriptor->short_name, index);
-            }
-            answers_of_past += again.status == STATUS_OK;
+            repeat_read(s, &reads[i], index);
         }
     }
 }
