@@ -63,7 +63,7 @@ def asking(school, portal, mail):
                  again[0][0][1]["ru"] == again[1][0][1]["ru"])
     mail.wait_for(1)
     # The others were asked first, so their e-mails would be here after one more round through the journal.
-    portal.sign_in(77, "teacher")
+    portal.sign_in(77, "pupil")
     count.expect("only the parent with a confirmed address gets an e-mail",
                  [message.to for message in mail.messages] == ["parent@example.org"],
                  [each.to for each in mail.messages])
