@@ -41,6 +41,23 @@ def new_groups(count, school):
     count.expect("  which the next load uses", school.load(table).recorded == 0)
 
 
+def groups_that_differ(count, school):
+    result = school.load(HEADER + "6А;Пн;1;История;;1\n6А;Пн;1;История;;2\n", "--dry-run")
+    count.expect("groups that land on the page of the whole class are named, once",
+                 sum("whole class" in note["text"] for note in result.json["warnings"]) == 1, result)
+    table = HEADER + "6А;Чт;1;Химия;;1\n6А;Чт;2;Химия;;\n6А;Чт;3;Химия;;2\n6А;Чт;4;Труд;;1\n6А;Чт;5;Труд;;\n"
+    result = school.load(table, "--dry-run", subjects="new")
+    count.expect("a lesson of the whole class reaches a group that the file names later",
+                 result.has("new", "группа 2, Химия", "Thu lesson 2"), result.json["new"])
+    count.expect("  and a single group does not get it in place of the class",
+                 result.has("new", "6А, Труд", "Thu lesson 5") and not result.has("new", "группа 1, Труд", "lesson 5"),
+                 result.json["new"])
+    count.expect("  no group has two lessons at once", not result.has("warnings", "at once"), result)
+    result = school.load(table + HEADER + "6А;Чт;1;Труд;;1\n", "--dry-run", subjects="new")
+    count.expect("two versions of a group's timetable are not joined in silence",
+                 result.has("warnings", "at once", "Химия", "Труд"), result)
+
+
 def groups_of_the_portal(count, school):
     """They have no pupils yet, and their names have other digits too."""
     year, day = school.events("school_year_opened")[0].year, YEAR * 10000 + 901
@@ -65,6 +82,7 @@ def main():
         assert school.first.code == 0, school.first
         another_teacher(count, school)
         new_groups(count, school)
+        groups_that_differ(count, school)
         groups_of_the_portal(count, school)
     return count.end()
 

@@ -94,6 +94,8 @@ enum {
     TIMETABLE_PAGE_BY_LABEL,   /* (class, subject and group) */
     TIMETABLE_CLASSES_OF_GROUP,
     TIMETABLE_GUARDIAN,
+    TIMETABLE_SUBJECT_AT_TIME, /* (class, time and group) */
+    TIMETABLE_WARNED,          /* (name, text) */
 };
 
 struct timetable_load {

@@ -294,6 +294,18 @@ static struct timetable_page *ask_group(struct timetable_load *load, const struc
     return page;
 }
 
+/* One warning for each thing is enough. */
+static void warn_once(
+    struct timetable_load *load, const struct lesson *lesson, const char *name, const char *text)
+{
+    const struct lookup_key key =
+        LOOKUP_KEY(TIMETABLE_WARNED, lookup_text(name), lookup_text(text));
+    if (lookup_first(&load->lookup, key) == NULL) {
+        lookup_add(load->l, &load->lookup, key, text);
+        job_note(load->l, SECTION_WARNINGS, lesson->hour->place, "%s", text)->name = name;
+    }
+}
+
 /* A slash numbers the groups of one cell, so the teacher tells more than the number does. But one
  * teacher may have both groups. */
 static struct timetable_page *page_of_group(
@@ -308,6 +320,12 @@ static struct timetable_page *page_of_group(
         return found->by_label;
     }
     if (found->groups == 0 && found->of_class != NULL && !found->of_class->is_new) {
+        warn_once(load, lesson, found->of_class->name,
+            SAY(load->l,
+                "the file has groups, but the journal has one page, so the whole class gets the "
+                "lesson. Divide the class in the portal, and load the file again",
+                "В файле группы, а в журнале одна страница: урок получит весь класс. Нажмите в "
+                "нагрузке «Разделить на группы» и загрузите файл ещё раз"));
         return found->of_class;
     }
     return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
@@ -353,7 +371,31 @@ static void add_hour(struct lists *l, struct timetable_page *page, const struct 
     timetable_list_hour(l, page, hour->place, hour);
 }
 
-static void place_lesson(struct timetable_load *load, const struct lesson *lesson)
+/* A workbook may hold several versions of a timetable, which would become one. The whole class is
+ * checked later, with the lessons that the journal has. */
+static void check_group_is_free(struct timetable_load *load, const struct lesson *lesson)
+{
+    struct lists *l = load->l;
+    const struct listed_hour *hour = lesson->hour;
+    const struct lookup_key key = LOOKUP_KEY(TIMETABLE_SUBJECT_AT_TIME, lesson->class->id,
+        lookup_text(
+            job_format(l, "%u %u %u %s", hour->weekday, hour->slot, hour->week, hour->group)));
+    const struct timetable_subject *other = lookup_first(&load->lookup, key);
+    if (other == NULL) {
+        lookup_add(l, &load->lookup, key, lesson->subject);
+    } else if (other->id != lesson->subject->id) {
+        const Zhurnal__V1__TimetableHour time = {
+            .weekday = hour->weekday, .slot = hour->slot, .week = hour->week};
+        warn_once(load, lesson, lesson->class->name,
+            job_format(l,
+                SAY(l, "the group %s has two lessons at once, %s: %s and %s",
+                    "У группы %s два урока сразу, %s: %s и %s"),
+                lesson->label, timetable_time_text(l, &time), other->name, lesson->subject->name));
+    }
+}
+
+/* Returns false if the lesson must wait until the file has formed all groups. */
+static bool place_lesson(struct timetable_load *load, const struct lesson *lesson, bool may_wait)
 {
     const struct candidates found = find_candidates(load, lesson);
     struct timetable_page *page = found.of_class;
@@ -366,6 +408,10 @@ static void place_lesson(struct timetable_load *load, const struct lesson *lesso
         page = found.by_teacher;
     } else if (page == NULL && found.groups == 1 && !found.of_group->is_new) {
         page = found.of_group;
+    } else if (page == NULL && may_wait) {
+        return false;
+    } else if (page == NULL && found.groups == 1) {
+        page = open_page(load, lesson); /* One group is not the whole class. */
     } else if (page == NULL) {
         /* The file does not divide the class, but the journal does: all groups have the lesson. */
         for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
@@ -376,10 +422,14 @@ static void place_lesson(struct timetable_load *load, const struct lesson *lesso
         add_hour(load->l, page, lesson->hour);
         timetable_add_teacher(load->l, &page->named, lesson->teacher);
     }
+    return true;
 }
 
 void timetable_place_lessons(struct timetable_load *load)
 {
+    struct lesson *waiting = NULL;
+    size_t count = 0;
+    size_t room = 0;
     for (size_t i = 0; i < load->list.count; i++) {
         struct listed_hour *hour = &load->list.at[i];
         struct lesson lesson = {.hour = hour, .class = timetable_class_of(load, hour)};
@@ -390,7 +440,16 @@ void timetable_place_lessons(struct timetable_load *load)
                 ? hour->group
                 : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
             lesson.teacher = timetable_teacher_of(load, hour, lesson.subject);
-            place_lesson(load, &lesson);
+            if (lesson.label[0] != '\0' && !hour->is_of_load) {
+                check_group_is_free(load, &lesson);
+            }
+            if (!place_lesson(load, &lesson, true)) {
+                waiting = job_grow(load->l, waiting, count, sizeof *waiting, &room);
+                waiting[count++] = lesson;
+            }
         }
+    }
+    for (size_t i = 0; i < count; i++) {
+        (void)place_lesson(load, &waiting[i], false);
     }
 }
