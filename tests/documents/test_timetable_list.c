@@ -89,6 +89,8 @@ static void test_what_a_cell_says(void **state)
             "5А 1.1.0|Англ. яз.|Ким А. А.|14|2\n5А 1.1.0|Англ. яз.|Цой И. Л.|12|1\n"},
         {"Труд (2 гр.) / Информатика (1 гр.)", "5А 1.1.0|Информатика|||1\n5А 1.1.0|Труд|||2\n"},
         {"Музыка (нечёт.) / ИЗО (чёт.)", "5А 1.1.1|Музыка|||\n5А 1.1.2|ИЗО|||\n"},
+        {"Химия24", "5А 1.1.0|Химия||24|\n"},
+        {"Модуль2", "5А 1.1.0|Модуль2|||\n"},
         {"Химия Б204", "5А 1.1.0|Химия||Б204|\n"},
         {"Физкультура Сп.зал 2", "5А 1.1.0|Физкультура||Сп.зал 2|\n"},
         {"Химия-II", "5А 1.1.0|Химия|||2\n"},
@@ -439,6 +441,19 @@ static void test_what_only_the_cells_tell(void **state)
         {"День;Урок;7А;;7Б\nПн;1;ИЗО;;Труд\n;Расписание на среду;;;Расписание на четверг\n"
          ";5А;5Б;;5А;5Б\n1;Химия;;1;Труд\n2;;;2\n",
             "5А 3.1.0|Химия|||\n5А 4.1.0|Труд|||\n7А 1.1.0|ИЗО|||\n7Б 1.1.0|Труд|||\n"},
+        /* A grid of the whole width below them, and others side by side below that. */
+        {"Расписание 5А;;;Расписание 5Б\n;Пн;Вт;;Пн;Вт\n1;Химия;;1;Труд\n2;;;2;;ИЗО\n"
+         "7А\nУрок;Пн;Вт;Ср;Чт;Пт\n1;ИЗО;;Труд;;Химия\n2;;;;Физика\n"
+         "Расписание 8А;;;;Расписание 8Б\n;Пн;Вт;Ср;;Пн;Вт\n1;;;Химия;1;Труд\n2;;;;2\n",
+            "5А 1.1.0|Химия|||\n5Б 1.1.0|Труд|||\n5Б 2.2.0|ИЗО|||\n7А 1.1.0|ИЗО|||\n"
+            "7А 3.1.0|Труд|||\n7А 4.2.0|Физика|||\n7А 5.1.0|Химия|||\n8А 3.1.0|Химия|||\n"
+            "8Б 1.1.0|Труд|||\n"},
+        {";Расписание на среду;;;Расписание на четверг\n;5А;5Б;;5А;5Б\n1;Химия;;1;Труд\n2;;;2\n"
+         "День;Урок;7А;;7Б\n;;Предмет;Каб.;Предмет;Каб.\nПн;1;ИЗО;3;Труд;14\n;2;;;Химия;2\n",
+            "5А 3.1.0|Химия|||\n5А 4.1.0|Труд|||\n7А 1.1.0|ИЗО||3|\n7Б 1.1.0|Труд||14|\n"
+            "7Б 1.2.0|Химия||2|\n"},
+        /* Lessons below a header that is not understood are still no list of people. */
+        {";;Профиль;Универсальный\nПн;1;Химия;Труд\nВт;1;ИЗО;Физика\n", ""},
         /* A list of lessons below a load gives no posts. */
         {"ФИО;Предмет;Класс;Часов\nЦой И. Л.;ИЗО;8А;1\nКласс;День;Урок;Предмет\n5А;Пн;1;Химия\n",
             "8А 0.0.0|ИЗО|Цой И. Л.||\n"},
@@ -482,6 +497,15 @@ static void test_what_only_the_cells_tell(void **state)
         assert_string_equal(read_file(cases[i][0]), cases[i][1]);
         assert_int_equal(notes_status(&notes), STATUS_OK);
     }
+}
+
+static void test_what_stands_below_grids_side_by_side_is_named(void **state)
+{
+    (void)state;
+    assert_string_equal(read_file("Расписание 5А;;;Расписание 5Б\n;Пн;Вт;;Пн;Вт\n1;Химия;;1;Труд\n"
+                                  "2;;;2\nПитание;;;;Столовая\n1;завтрак\n2;обед\n"),
+        "5А 1.1.0|Химия|||\n5Б 1.1.0|Труд|||\n");
+    assert_noted(NOTE_NOT_READ, 5, "нет шапки");
 }
 
 static void test_bells_and_what_is_doubtful(void **state)
@@ -586,6 +610,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_no_lesson_inherits_across_an_unknown_title),
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_what_only_the_cells_tell),
+        TEST_WITH_FIXTURE(test_what_stands_below_grids_side_by_side_is_named),
         TEST_WITH_FIXTURE(test_bells_and_what_is_doubtful),
         TEST_WITH_FIXTURE(test_a_sheet_of_bells),
         TEST_WITH_FIXTURE(test_bells_keep_their_shift_and_number_in_any_layout),

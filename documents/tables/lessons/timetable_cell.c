@@ -1,6 +1,7 @@
 #include "documents/tables/lessons/timetable_cell.h"
 
 #include <ctype.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <utf8proc.h>
@@ -34,10 +35,13 @@ static size_t word_size(const char *text)
     if (text[size] == '/' && is_in_word(text, text + size)) {
         return size + 1 + strcspn(text + size + 1, " ,;()/");
     }
-    /* «каб.14», «Химиякаб.14» from a web page, and «И.Л.:2» and «Алгебра-II» have two words. */
+    /* «каб.14», «Химиякаб.14» from a web page, and «И.Л.:2», «Алгебра-II» and «Химия24» have two
+     * words. «Модуль2» and «А108» have one. */
     for (size_t i = 1; i < size && !isdigit((unsigned char)text[0]); i++) {
         const size_t numeral = text[i] == '-' ? strspn(text + i + 1, "I") : 0;
-        if (strncmp(text + i, "каб.", strlen("каб.")) == 0 ||
+        const bool is_room = i > strlen("каб") && (size - i == 2 || size - i == 3) &&
+            (unsigned char)text[i - 1] > SCHAR_MAX && strspn(text + i, "0123456789") == size - i;
+        if (is_room || strncmp(text + i, "каб.", strlen("каб.")) == 0 ||
             (text[i] == ':' && isdigit((unsigned char)text[i + 1])) ||
             (numeral > 0 && i + 1 + numeral == size)) {
             return i;

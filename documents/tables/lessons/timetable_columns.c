@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { SAMPLE_CELLS = 40 };
+enum { SAMPLE_CELLS = 40, SAMPLE_ROWS = 24, MARGIN_COLUMNS = 4 };
 
 static const char *data_text(const struct found_table *table, size_t row, size_t column)
 {
@@ -88,4 +88,71 @@ size_t timetable_next_grid(const struct sheet *sheet, size_t row, size_t begin)
         }
     }
     return sheet->width;
+}
+
+static bool has_times_below(const struct sheet *sheet, size_t row, size_t column)
+{
+    const size_t end = row + SAMPLE_ROWS < sheet->row_count ? row + SAMPLE_ROWS : sheet->row_count;
+    return timetable_column_has_times(
+        &(struct found_table){.sheet = sheet, .begin = row + 1, .end = end}, column);
+}
+
+unsigned timetable_slot_of_row(const struct sheet *sheet, size_t row)
+{
+    unsigned slot = 0;
+    for (size_t column = 0; column < MARGIN_COLUMNS && slot == 0; column++) {
+        (void)timetable_slot(sheet_text(sheet, row, column), &slot);
+    }
+    return slot;
+}
+
+/* Whether the header goes on behind a border, where no numbers of lessons begin another grid. */
+static bool crosses_border(const struct sheet *sheet, size_t row, const bool *is_border)
+{
+    bool has_times = true;
+    for (size_t column = 1; column < sheet->rows[row].count; column++) {
+        has_times = (has_times && !is_border[column]) || has_times_below(sheet, row, column);
+        if (!has_times && sheet_text(sheet, row, column)[0] != '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_head_grid(const struct sheet *sheet, size_t row)
+{
+    size_t first;
+    bool names_columns = false;
+    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+        const char *text = sheet_text(sheet, row, column);
+        names_columns |= timetable_weekday(text, &(unsigned){0}) ||
+            value_class_within(text, &(struct class_title){0});
+    }
+    return timetable_slot_of_row(sheet, row) == 0 &&
+        (names_columns || table_filled(sheet, row, &first) == 1);
+}
+
+size_t timetable_grids_end(const struct sheet *sheet, size_t row, struct notes *notes)
+{
+    bool *is_border = arena_alloc(notes->arena, sheet->width + 1);
+    struct sheet top = *sheet;
+    top.row_count = row + SAMPLE_ROWS < sheet->row_count ? row + SAMPLE_ROWS : sheet->row_count;
+    for (size_t at = 0; is_border != NULL && at < sheet->width;) {
+        at = timetable_next_grid(&top, row, at);
+        is_border[at] = true;
+    }
+    bool has_lessons = false;
+    for (size_t end = row + 1; is_border != NULL && end < sheet->row_count; end++) {
+        const unsigned next = timetable_slot_of_row(sheet, end + 1);
+        if (timetable_slot_of_row(sheet, end) != 0) {
+            has_lessons = true;
+        } else if (has_lessons && (next == 1 || next == TIMETABLE_SLOT_ZERO) &&
+            crosses_border(sheet, end, is_border)) {
+            while (may_head_grid(sheet, end - 1)) {
+                end--;
+            }
+            return end;
+        }
+    }
+    return sheet->row_count;
 }

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { LETTER_SIZE_MAX = 6, NAME_SIZE = 80, MARGIN_COLUMNS = 4 };
+enum { LETTER_SIZE_MAX = 6, NAME_SIZE = 80 };
 enum { TALL_SHARE = 8 };
 
 enum column_role {
@@ -230,11 +230,7 @@ static void end_lessons(struct grid *grid)
 
 static unsigned slot_of_row(const struct sheet *sheet, size_t row)
 {
-    unsigned slot = 0;
-    for (size_t column = 0; column < MARGIN_COLUMNS && slot == 0; column++) {
-        (void)timetable_slot(sheet_text(sheet, row, column), &slot);
-    }
-    return slot % TIMETABLE_SLOT_ZERO;
+    return timetable_slot_of_row(sheet, row) % TIMETABLE_SLOT_ZERO;
 }
 
 /* Reads a cell of the margin. `named` has what the row itself has named so far. */
@@ -630,13 +626,20 @@ static void read_table(
 static void read_grids(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
+    if (sheet == NULL) {
+        return; /* The arena is full. */
+    }
     struct grid grid = {.list = list,
         .notes = notes,
         .columns = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *grid.columns)};
     const struct table_kind kind = {
         NULL, heading_of, is_lesson, sort_rows, .arg = &grid, .has_no_line_above = true};
     struct found_tables found = {0};
-    (void)finder_find(&found, sheet, &kind, &options->finder, notes);
+    if (!finder_find(&found, sheet, &kind, &options->finder, notes) && sheet->row_count > 0) {
+        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, 0, SHEET_WHOLE), "%s",
+            NOTES_IN(notes, "not read from here on: no header names classes or weekdays",
+                "Отсюда и ниже не прочитано: нет шапки с классами или днями недели"));
+    }
     for (size_t i = 0; i < found.count && grid.columns != NULL; i++) {
         read_table(&grid, &found.at[i], options);
     }
@@ -649,7 +652,8 @@ bool timetable_grid_fits(const struct sheet *sheet)
     return header_find(&(struct header){0}, sheet, &any_grid);
 }
 
-void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
+/* Reads down to the end of the first grids that stand side by side. Returns the row after them. */
+static size_t read_band(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
     struct header first;
@@ -657,25 +661,30 @@ void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
     while (row < sheet->row_count && !timetable_heads_grids(sheet, row, notes)) {
         row++;
     }
-    bool *keeps = arena_alloc(notes->arena, sheet->row_count + 1);
-    if (keeps == NULL || row == sheet->row_count || !header_find(&first, sheet, &any_grid)) {
-        read_grids(list, sheet, options, notes);
-        return;
+    const bool is_beside = row < sheet->row_count && header_find(&first, sheet, &any_grid);
+    struct sheet band = *sheet;
+    band.row_count = !is_beside ? sheet->row_count
+        : first.begin < row     ? row
+                                : timetable_grids_end(sheet, row, notes);
+    if (!is_beside || first.begin < row) {
+        read_grids(list, finder_part(&band, NULL, 0, sheet->width, notes), options, notes);
+        return band.row_count;
     }
-    /* Above the grids that stand side by side, one may take the whole width. */
-    struct sheet above = *sheet;
-    above.whole = sheet_whole(sheet);
-    above.row_count = first.begin < row ? row : 0;
-    const struct sheet *top = finder_part(&above, NULL, 0, sheet->width, notes);
-    if (top != NULL) {
-        read_grids(list, top, options, notes);
-    }
-    memset(keeps + above.row_count, true, sheet->row_count - above.row_count);
     for (size_t begin = 0, end; begin < sheet->width; begin = end) {
-        end = timetable_next_grid(sheet, row, begin);
-        const struct sheet *part = finder_part(sheet, keeps, begin, end, notes);
-        if (part != NULL) {
-            read_grids(list, part, options, notes);
-        }
+        end = timetable_next_grid(&band, row, begin);
+        read_grids(list, finder_part(&band, NULL, begin, end, notes), options, notes);
+    }
+    return band.row_count;
+}
+
+void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
+    const struct timetable_options *options, struct notes *notes)
+{
+    struct sheet rest = *sheet;
+    rest.whole = sheet_whole(sheet);
+    while (rest.row_count > 0) {
+        const size_t count = read_band(list, &rest, options, notes);
+        rest.rows += count;
+        rest.row_count -= count;
     }
 }

@@ -127,8 +127,9 @@ static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct
         return NOTES_IN(notes, "has no class", "не указан класс");
     }
     if (hour->subject[0] == '\0') {
-        return NOTES_IN(notes, "has no subject: give the table a column «Предмет»",
-            "не указан предмет: добавьте столбец «Предмет»");
+        return NOTES_IN(notes, "has no subject: give the table a column «Предмет», or leave it out",
+            "не указан предмет: добавьте столбец «Предмет» или уберите таблицу кнопкой «Не "
+            "загружать»");
     }
     if (!hour->is_of_load && hour->weekday == 0) {
         return NOTES_IN(notes, "has no weekday: it must stand in the first row of its day",
@@ -401,8 +402,9 @@ static bool is_about_lessons(const struct sheet *sheet)
     return has_weekday && !has_pupils;
 }
 
-/* Rows of nothing but subjects are lessons without a header, and no surnames and given names. */
-static bool is_full_of_subjects(const struct sheet *sheet)
+/* Rows of nothing but subjects, or that begin with a weekday and the number 1, are lessons without
+ * a header, and no surnames and given names. */
+static bool has_rows_of_lessons(const struct sheet *sheet)
 {
     size_t rows = 0;
     for (size_t row = 0; row < sheet->row_count && row < SAMPLE_ROWS; row++) {
@@ -410,7 +412,9 @@ static bool is_full_of_subjects(const struct sheet *sheet)
         while (subjects < 3 && title_has_usual_subject(sheet_text(sheet, row, subjects))) {
             subjects++;
         }
-        rows += subjects == 3;
+        rows += subjects == 3 ||
+            (strcmp(sheet_text(sheet, row, 1), "1") == 0 &&
+                timetable_weekday(sheet_text(sheet, row, 0), &(unsigned){0}));
     }
     return rows > 1;
 }
@@ -420,7 +424,7 @@ bool timetable_list_fits(const struct sheet *sheet, struct notes *notes)
     struct notes silent;
     struct table table;
     notes_init(&silent, notes->arena, notes->language);
-    return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) || is_full_of_subjects(sheet) ||
+    return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) || has_rows_of_lessons(sheet) ||
         (table_find(&table, sheet, &lesson_form.form, NULL, &silent) && prepare(&table, &silent)) ||
         teaching_load_fits(sheet, notes);
 }
