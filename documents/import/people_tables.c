@@ -4,6 +4,7 @@
 #include "documents/import/model/shown.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
+#include "documents/tables/marks_list.h"
 
 struct people_tables {
     struct lists *l;
@@ -68,7 +69,10 @@ void people_tables_read(struct lists *l)
     options.settle = settle_table;
     options.arg = &t;
     for (size_t i = 0; i < l->book.count; i++) {
-        if (!marks_claims(l, &l->book.sheets[i])) {
+        if (!marks_claims(l, &l->book.sheets[i]) &&
+            (job_answer(l, "kind") != NULL ||
+                !marks_list_refuse_turned(&l->book.sheets[i],
+                    l->book.count == 1 ? NOTE_FAULT : NOTE_NOT_READ, &l->notes))) {
             timetable_warn_of_load(l, &l->book.sheets[i]);
             people_list_read(&l->people, &l->book.sheets[i], &options, &l->notes);
         }

@@ -543,6 +543,38 @@ static void read_header(void *arg, struct header *head)
     }
 }
 
+static bool is_full_name(const char *text)
+{
+    return person_name_words(text) > 1 && !title_has_usual_subject(text);
+}
+
+bool marks_list_refuse_turned(const struct sheet *sheet, enum note_kind kind, struct notes *notes)
+{
+    for (size_t row = 0; row + 1 < sheet->row_count && row < SAMPLE_ROWS; row++) {
+        size_t names = 0;
+        size_t marked = 0;
+        bool has_name_below = false;
+        for (size_t at = 0; at < sheet->width; at++) {
+            const char *below = sheet_text(sheet, row + 1, at);
+            const bool is_name = at > 0 && is_full_name(sheet_text(sheet, row, at));
+            struct cell_marks marks;
+            names += is_name;
+            marked += is_name && !is_empty(below) && read_cell(below, &marks);
+            has_name_below |= is_full_name(below);
+        }
+        if (names > 1 && marked > 0 && !has_name_below) {
+            notes_add(notes, kind, sheet_place(sheet, row, SHEET_WHOLE), "%s",
+                NOTES_IN(notes,
+                    "not read: the pupils stand over the columns, but each needs a row. Copy the "
+                    "table in Excel, and paste it with Transpose",
+                    "Не прочитано: ученики стоят в шапке, а каждому нужна строка. Скопируйте "
+                    "таблицу в Excel и вставьте её с пометкой «Транспонировать»"));
+            return true;
+        }
+    }
+    return false;
+}
+
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
     const struct finder_options *options, struct notes *notes)
 {
@@ -550,7 +582,8 @@ void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind kind = {
         .heading_of = marks_heading_of, .is_data = marks_goes_on, .read = read_header, .arg = &r};
     if (table_wants(options->choices, sheet, notes) &&
-        !finder_find(tables, sheet, &kind, options, notes)) {
+        !finder_find(tables, sheet, &kind, options, notes) &&
+        !marks_list_refuse_turned(sheet, NOTE_NOT_READ, notes)) {
         notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
             NOTES_IN(notes, "not read: no column has the names of pupils. Call one «ФИО»",
                 "Не прочитано: нет столбца с именами учеников. Назовите его «ФИО»"));

@@ -53,6 +53,10 @@ struct marks_table {
 /* Whether the sheet looks like a table of marks, and not like a list of people. It adds no note. */
 bool marks_list_fits(const struct sheet *sheet, struct notes *notes);
 
+/* Whether the sheet has marks with the pupils over the columns. Then a note of this kind says so.
+ */
+bool marks_list_refuse_turned(const struct sheet *sheet, enum note_kind kind, struct notes *notes);
+
 /* Adds the tables of one sheet, and names the rows that belong to none. */
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
     const struct finder_options *options, struct notes *notes);

@@ -347,6 +347,17 @@ def finals_of(seed, pupils):
     return rows, truth
 
 
+def pupils_across(count, node):
+    school = school_of(node)
+    for corner, first in ("Дата", "07.09"), ("Предмет", "История"):
+        table = f"6А История\n{corner};Белкин Артём;Ветрова М.;Громов Лев\n{first};5;4;3\n{first};н;5;\n"
+        for answers in {}, {"kind": "marks"}:
+            result = school.load(table, **KEPT, **answers)
+            count.expect("marks with pupils over the columns are refused for that cause",
+                         not result.recorded and result.has("unread" if answers else "faults", "over the columns") and
+                         not result.has("faults", "name"), result)
+
+
 def any_layout(count, node):
     surnames = [f"Ко{a}{b}{c}ин" for a in "блмнр" for b in "аеиоуы" for c in "вгдзкпстх"]
     pupils = [{name: [surnames.pop(), surnames.pop()] for name in ("6А", "6Б")} for _ in range(60)]
@@ -383,7 +394,7 @@ def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, many_at_once,
-                      any_layout):
+                      pupils_across, any_layout):
             check(count, node)
     return count.end()
 
