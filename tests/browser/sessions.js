@@ -23,6 +23,9 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 		await p.screenshot({path: `${process.env.PICTURES}/${name}-phone.png`, fullPage: true});
 		await p.setViewportSize(desk);
 	}
+	// Changes what the journal answers to this window.
+	const alter = (p, call, change) =>
+		p.route(`**/${call}`, async route => route.fulfill({json: change(await (await route.fetch()).json())}));
 	const umarsCell = p => p.locator('tr', {has: p.locator('th[title^="Мусаев Умар"]')}).locator('td.today').last();
 
 	const tests = [
@@ -65,6 +68,44 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 				await look(deputy, 'head');
 				await go(deputy, 'control');
 				assert.match(await textOf(deputy, '.traces .dim:last-child'), /^Лапина /, 'the line stays when she has looked');
+			}
+		],
+		[
+			'a sign-in without the code is not mixed up with one that has recorded, and a long one stays folded',
+			async () => {
+				const p = await visit('isaeva');
+				await alter(p, 'ListSessions', ({sessions: [{beganAtMs}] = [{}]}) => ({
+					sessions: [
+						{session: '8', device: 'iPhone, Safari', beganAtMs, unfinished: true},
+						{session: '9', device: 'Windows, Edge', firstAtMs: beganAtMs, lastAtMs: beganAtMs, entries: 500}
+					]
+				}));
+				await go(p, 'today');
+				await p.waitForSelector('.traces >> text=iPhone');
+				const lines = (await p.locator('.traces .behind').allInnerTexts()).map(line => plain(line).replace(/ \(.*?\)/g, ''));
+				assert.deepEqual(lines, [
+					'Кто-то ввёл ваш пароль, но не ввёл код с карточки: iPhone, Safari. Посмотреть',
+					'От вашего имени записывали с другого устройства: Windows, Edge. Посмотреть'
+				]);
+				await go(p, 'account');
+				assert.equal(await p.locator('.sessions > li', {hasText: 'Windows'}).locator('button').first().innerText(), 'Показать');
+			}
+		],
+		[
+			'a secretary, and a class teacher without pages, notice another device on their first screens',
+			async () => {
+				await visit('secretary', {userAgent: ANDROID});
+				const secretary = await visit('secretary');
+				assert.match(await textOf(secretary, '.traces .behind'), /с другого устройства: .*Android/);
+				await look(secretary, 'people');
+
+				const p = await visit('lapina');
+				await go(p, 'class');
+				assert.equal(await p.locator('.traces').count(), 0, 'a teacher is told once, in her week');
+				await alter(p, 'GetAccess', access => ({...access, grants: access.grants.filter(g => g.role === 'ROLE_CLASS_TEACHER')}));
+				await school.reload(p);
+				assert.match(await textOf(p, '.traces .behind:last-child'), /с другого устройства/);
+				await look(p, 'class');
 			}
 		],
 		[

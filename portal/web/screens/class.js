@@ -2,7 +2,7 @@
 import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
 import {call, link, whole} from '../lib/api.js';
-import {classOf, grantsOf, holds, isOtherYear, noPeriod, ownClass, paper, periodAt, periodsOf, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
+import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, paper, periodAt, periodsOf, sessionNotice, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
@@ -163,6 +163,8 @@ export default async function overview(root, id, when) {
 		},
 		error => chips[0].closest('header').after(h('p.bad', `Не удалось узнать, кто не успевает. ${error.message}`))
 	);
+	// For a class teacher without pages this is the first screen.
+	if (me.role === 'ROLE_CLASS_TEACHER' && !me.roles.includes('ROLE_SUBJECT_TEACHER')) root.append(sessionNotice(() => import('../sessions/notice.js')));
 	root.append(
 		h(
 			'header.pagehead',

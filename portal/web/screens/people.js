@@ -3,7 +3,7 @@ import {button, chooser, dayField, fill, fullName, go, h, heads, join, many, sma
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classesAhead, classOf as schoolClass, isOtherYear, me, ofDay, readYear, ROLE, school, subjectOf} from '../lib/me.js';
+import {classes, classesAhead, classOf as schoolClass, isOtherYear, me, ofDay, readYear, ROLE, school, sessionNotice, subjectOf} from '../lib/me.js';
 import {form, named, press, shortForm} from '../lib/form.js';
 
 // GetSchool names the classes of this year. ahead: those of the next one.
@@ -389,7 +389,7 @@ export default async function people(root, id) {
 		),
 		panel
 	);
-	root.append(h('h1.sr', 'Люди'), sheet);
+	root.append(h('h1.sr', 'Люди'), me.role === 'ROLE_SECRETARY' ? sessionNotice(() => import('../sessions/notice.js')) : '', sheet);
 	await list();
 	if (id) await card(id);
 	else if (!matchMedia('(pointer: coarse)').matches) q.focus();

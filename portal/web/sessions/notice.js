@@ -29,18 +29,21 @@ export const needsPassword = disownings => disownings.some(d => d.person === me.
 const line = (isNew, text, path = 'sessions') =>
 	h(isNew ? 'p.behind' : 'p.dim', text, ' ', h('a', {href: `#/account/${path}`}, 'Посмотреть'));
 
+/** Names each device: the newest may be her own, and must not cover an older one. @param {string} what @param {Json[]} sessions */
+function devicesLine(what, sessions) {
+	const named = sessions.filter((s, i) => sessions.findIndex(x => deviceOf(x) === deviceOf(s)) === i).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
+	return named.length > 0 && line(true, `${what}: ${named.join('; ')}.`);
+}
 /** @param {Json[]} sessions */
-function ownLine(sessions) {
+function ownLines(sessions) {
 	const browser = sessions.find(s => s.session === me.session)?.browser,
 		others = sessions.filter(s => s.session !== me.session && newsMs(s)).sort((a, b) => newsMs(b) - newsMs(a)),
-		news = others.filter(s => isUnseen(s) && (!browser || s.browser !== browser || s.unfinished || s.disowned)),
-		// The newest one may be her own, and must not cover an older one.
-		named = news
-			.filter((s, i) => news.findIndex(x => deviceOf(x) === deviceOf(s)) === i)
-			.map(s => `${deviceOf(s)} (${when(newsMs(s))})`)
-			.join('; ');
-	if (news.some(s => s.unfinished)) return line(true, `Кто-то ввёл ваш пароль, но не ввёл код с карточки: ${named}.`);
-	if (news.length) return line(true, `От вашего имени записывали с другого устройства: ${named}.`);
+		news = others.filter(s => isUnseen(s) && (!browser || s.browser !== browser || s.unfinished || s.disowned));
+	if (news.length)
+		return [
+			devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', news.filter(s => s.unfinished)),
+			devicesLine('От вашего имени записывали с другого устройства', news.filter(s => !s.unfinished))
+		];
 	// At a shared computer a stranger has the same browser, and can look at the list too. Only she knows when she was here.
 	const last = !isOwn() && others.find(s => s.entries);
 	return last && line(false, `До этого входа от вашего имени записывали ${when(newsMs(last))}.`);
@@ -55,5 +58,5 @@ const headLines = disownings =>
 export default async function notice(box) {
 	if (link.state) return;
 	const {sessions = [], disownings = []} = await fresh('ListSessions');
-	fill(box, needsPassword(disownings) && line(true, 'Вашим паролем пользовался кто-то ещё. Смените его.'), ownLine(sessions), headLines(disownings));
+	fill(box, needsPassword(disownings) && line(true, 'Вашим паролем пользовался кто-то ещё. Смените его.'), ownLines(sessions), headLines(disownings));
 }

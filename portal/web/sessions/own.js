@@ -11,8 +11,9 @@ import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
 
 /** @typedef {import('./notice.js').Json} Json */
 
-// So many sessions that she has not seen show their events at once.
+// So many sessions that she has not seen show their events at once. A long one would push the others off the screen.
 const UNFOLDED = 3;
+const UNFOLDED_ENTRIES = 30;
 
 /** The role in which she says «Это не я». Nothing: the journal keeps no sessions of this person. */
 export const staffRole = () => me.level >= 11 && /** @type {string[]} */ (me.roles).find(role => !/GUARDIAN|PUPIL/.test(role));
@@ -84,7 +85,7 @@ export default function ownSessions(askForPassword) {
 		const [own, {answers, silent}, journal] = await Promise.all([session.list(), askEach('GET', 'sessions'), staffRole() ? fresh('ListSessions') : {}]),
 			{sessions = [], disownings = []} = /** @type {Json} */ (journal),
 			all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
-			unfolded = all.filter(isUnseen).slice(0, UNFOLDED),
+			unfolded = all.filter(s => isUnseen(s) && s.entries <= UNFOLDED_ENTRIES).slice(0, UNFOLDED),
 			browser = sessions.find((/** @type {Json} */ s) => s.session === me.session)?.browser;
 		/** @param {Json} s */
 		function row(s) {
