@@ -94,6 +94,7 @@ async function signOut(p) {
 				await typePassword(teacher);
 				await teacher.fill('#c', '1234 5678');
 				assert.equal(await fields(teacher), before + 1);
+				assert.match(await teacher.innerText('.signin > :last-child'), /^Нет карточки\?.*директор/, 'a secretary cannot help her');
 				await teacher.press('#c', 'Enter');
 				await teacher.waitForSelector('text=Код не подошёл');
 				await checkScreen(teacher, 'the code');

@@ -110,7 +110,7 @@ bool card_code_check(struct portal *portal, struct http_request *request,
         !keys_is_card_code(&portal->keys, &card, answer->number, answer->typed)) {
         login_limits_begin(limits, key, sizeof key, LOGIN_LIMITS_OF_LOGIN, now_ms);
         refuse(request, GRPC_INVALID_ARGUMENT, "this is not the code that was asked for",
-            "Код не подошёл. Проверьте его номер. Если карточек две, действует только новая.", 0);
+            "Код не подошёл. Проверьте номер и все 8 цифр. Из двух карточек действует новая.", 0);
         return false;
     }
     if (!is_reserve) {

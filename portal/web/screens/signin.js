@@ -33,6 +33,7 @@ export default async function signin(root, done) {
 		code = null;
 		secret.placeholder = '';
 		fill(cardBox);
+		lost.replaceWith(forgot);
 	};
 	secret.addEventListener('input', dropCode);
 	name.addEventListener('input', () => {
@@ -41,6 +42,8 @@ export default async function signin(root, done) {
 	});
 	const sent = h('output.sent');
 	const mail = button('Получить код на почту', askForCode, 'button.quiet.mail');
+	const forgot = h('p.dim', about.codeByMail ? 'Всем остальным новый' : 'Нет кода или забыли пароль? Новый', ' код напечатает секретарь школы, а для администрации – директор. ', help()),
+		lost = h('p.dim', 'Нет карточки? Новую выдаст директор. ', help());
 	root.append(
 		h(
 			'form.signin',
@@ -55,7 +58,7 @@ export default async function signin(root, done) {
 			go,
 			sent,
 			about.codeByMail && [h('p.dim', 'Вы родитель и забыли пароль?'), mail],
-			h('p.dim', about.codeByMail ? 'Всем остальным новый' : 'Нет кода или забыли пароль? Новый', ' код напечатает секретарь школы, а для администрации – директор. ', help())
+			forgot
 		)
 	);
 	(name.value ? secret : name).focus();
@@ -100,6 +103,7 @@ export default async function signin(root, done) {
 	async function askForCard({card, hasFamily}) {
 		const {codeField} = await import('../cards/code_field.js'),
 			toDiary = attempt(async () => letIn(await api.session.answerCard({family: true})));
+		forgot.replaceWith(lost);
 		// She may leave the computer to fetch her card.
 		secret.value = '';
 		secret.placeholder = card.ru ? '' : 'Принят';
