@@ -136,11 +136,15 @@ bool checked_get(struct txn *txn, struct checked_table table, struct bytes key, 
 {
     struct checked_walk walk;
     struct bytes found;
+    struct bytes its_value; /* It may be that of the next row. */
     cache_note_row(table.rows, key);
     table.rows = NULL; /* What stands beside it does not count. */
     checked_walk_open(&walk, txn, table, key, key.size);
-    bool is_found = checked_walk_next(&walk, &found, value) && found.size == key.size;
+    bool is_found = checked_walk_next(&walk, &found, &its_value) && found.size == key.size;
     checked_walk_close(&walk);
+    if (is_found) {
+        *value = its_value;
+    }
     return is_found;
 }
 

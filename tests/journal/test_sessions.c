@@ -235,6 +235,18 @@ static void entries_without_a_session_stand_by_day(void **state)
     assert_string_equal(flags(f, HEAD, mark), "!");
 }
 
+/* The colleague's row stands next to the place of hers. */
+static void a_first_entry_brings_none_of_a_colleague_into_her_list(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, CLASS_TEACHER, MONDAY, DISOWN, THIRD, (uint64_t)0);
+    STORY(f, OTHER_TEACHER, MONDAY, DISOWN, HIS, (uint64_t)0);
+    Request request = ZHURNAL__V1__LIST_SESSIONS_REQUEST__INIT;
+    const Response *answer = views_read_as(f, OTHER_TEACHER, 0, LIST, &request);
+    assert_int_equal(answer->n_sessions, 1);
+    assert_int_equal(answer->sessions[0]->entries, 1);
+}
+
 static void the_teacher_notices_a_right_password_without_its_code(void **state)
 {
     struct rules_fixture *f = *state;
@@ -372,6 +384,7 @@ int main(void)
         TEST(teacher_and_head_notice_a_forger_who_disowns_her_session),
         TEST(a_disowning_ends_the_session_and_flags_only_its_part),
         TEST(entries_without_a_session_stand_by_day),
+        TEST(a_first_entry_brings_none_of_a_colleague_into_her_list),
         TEST(the_teacher_notices_a_right_password_without_its_code),
         TEST(many_entries_come_in_portions_and_are_listed_for_30_days),
         TEST(a_retry_from_another_session_is_a_plain_duplicate),
