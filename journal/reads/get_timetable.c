@@ -211,8 +211,7 @@ static void put_limit(
     }
     if (duty.kind != 0 && !lesson->cancelled &&
         lesson->day >= imports_kept_from(&t->source->facts)) {
-        lesson->due_at_ms =
-            schedule_due_at_ms(t->reading->access.facts, &duty, t->source->reader->now_ms);
+        lesson->due_at_ms = schedule_due_at_ms(&t->source->facts, &duty, t->source->reader->now_ms);
     }
 }
 
@@ -240,7 +239,7 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
         }
         plan_next(&page->plan, lesson->day, &lesson->plan_number, &lesson->plan_topic);
     }
-    bool ok = !t->with_gaps || lesson_gaps_add(t->source, t->reading->access.facts, who, lesson);
+    bool ok = !t->with_gaps || lesson_gaps_add(t->source, who, lesson);
     for (size_t i = 0; ok && i < found->n_changes; i++) {
         Zhurnal__V1__EventRef *ref = source_ref(t->source, found->changes[i]);
         ok = SOURCE_ADD(t->source, lesson, changes, ref);

@@ -155,8 +155,7 @@ static struct past_read read_as_auditor(struct random_school *s, struct ledger_c
     return read;
 }
 
-/* Returns how many reads it has made. The export about a person knows only today's merges, and a
- * timetable only today's time limits. */
+/* Returns how many reads it has made. The export about a person knows only today's merges. */
 static size_t read_present(struct random_school *s, struct past_read reads[READS_IN_ROUND])
 {
     size_t count = 0;
@@ -165,8 +164,7 @@ static size_t read_present(struct random_school *s, struct past_read reads[READS
         ProtobufCMessage *request =
             draft_message(ledger_begin(&s->f->ledger, 0), read_calls[k].request);
         if (field_of(request, "as_of_index") == NULL ||
-            read_calls[k].reading == reads_export_person ||
-            read_calls[k].reading == reads_get_timetable) {
+            read_calls[k].reading == reads_export_person) {
             continue;
         }
         random_fields_change(&s->fields, request, 1 + below(s, 2));

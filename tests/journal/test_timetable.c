@@ -272,6 +272,8 @@ static void a_substitute_who_was_recorded_late_has_time(void **state)
 static void a_later_limit_for_one_teacher_is_hers(void **state)
 {
     struct rules_fixture *f = *state;
+    const uint64_t before = f->ledger.last;
+    const int64_t first_ms = read_week(f, TEACHER)->lessons[0]->due_at_ms;
     struct school_draft *draft = rules_begin(f, DEPUTY, ROLE(DEPUTY), TUESDAY);
     Zhurnal__V1__DeadlineExtended *extended =
         DRAFT_ADD(draft, deadline_extended, DEADLINE_EXTENDED);
@@ -281,6 +283,8 @@ static void a_later_limit_for_one_teacher_is_hers(void **state)
     extended->reason_part =
         draft_part(draft, DEPUTY, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Не было связи");
     assert_int_equal(rules_end_at(f, TUESDAY, AT(9, 0)), 0);
+    assert_true(read_week(f, TEACHER)->lessons[0]->due_at_ms > first_ms);
+    assert_int_equal(read_week_of(f, TEACHER, before)->lessons[0]->due_at_ms, first_ms);
     expect_limit_of_judge(f, TEACHER, ROLE(SUBJECT_TEACHER));
 }
 

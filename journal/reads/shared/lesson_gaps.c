@@ -9,7 +9,6 @@
 
 struct search {
     struct source *source;
-    struct facts *rules_facts;
     const struct schedule_holder *holder;
     Zhurnal__V1__PlannedLesson *lesson;
     struct fact_list facts; /* Of the lesson. Empty: it is not recorded. */
@@ -37,7 +36,7 @@ static bool add_duty(struct search *s, Zhurnal__V1__GapKind kind, uint32_t event
         .is_substitute = s->holder->substitution != NULL};
     Zhurnal__V1__LessonGap *gap = add_gap(s, kind);
     if (gap != NULL) {
-        gap->due_at_ms = schedule_due_at_ms(s->rules_facts, &duty, s->source->reader->now_ms);
+        gap->due_at_ms = schedule_due_at_ms(&s->source->facts, &duty, s->source->reader->now_ms);
     }
     return gap != NULL;
 }
@@ -61,7 +60,7 @@ static bool add_work(struct search *s, const struct fact *work)
     gap->work = work->work.work;
     gap->work_kind = (Zhurnal__V1__WorkKind)work->work.work_kind;
     gap->pupils = checking.waiting_pupils;
-    gap->last_day = deadlines_last_checking_day(s->rules_facts,
+    gap->last_day = deadlines_last_checking_day(&s->source->facts,
         &(struct deadline_work){.page = page->page.page,
             .day = s->lesson->day,
             .is_composition = gap->work_kind == ZHURNAL__V1__WORK_KIND__WORK_KIND_COMPOSITION});
@@ -88,11 +87,10 @@ static bool has(const struct search *s, uint16_t kind)
     return source_find(s->source, s->facts, kind) != NULL;
 }
 
-bool lesson_gaps_add(struct source *source, struct facts *rules_facts,
-    const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson)
+bool lesson_gaps_add(
+    struct source *source, const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson)
 {
-    struct search s = {
-        .source = source, .rules_facts = rules_facts, .holder = holder, .lesson = lesson};
+    struct search s = {.source = source, .holder = holder, .lesson = lesson};
     if (lesson->lesson != 0) {
         s.facts = facts_of(&source->facts, ROW_LESSON, lesson->lesson, 0);
     }

@@ -7,7 +7,7 @@
 #include <zhurnal/v1/journal.pb-c.h>
 
 /* Fills in topic and gaps of the lesson, whose other fields are set. False: no memory. */
-bool lesson_gaps_add(struct source *source, struct facts *rules_facts,
-    const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson);
+bool lesson_gaps_add(struct source *source, const struct schedule_holder *holder,
+    Zhurnal__V1__PlannedLesson *lesson);
 
 #endif
