@@ -6,6 +6,7 @@
 #include "proto/words/words.h"
 
 #include <fnmatch.h>
+#include <utf8proc.h>
 
 enum {
     TEXT_SIZE = 400,
@@ -233,6 +234,21 @@ static bool matches(const char *name, const char *pattern)
     return fnmatch(pattern, name, FNM_CASEFOLD) == 0;
 }
 
+/* Then every cell would differ, and hide those that a person has changed in other files. */
+static bool is_resaved_csv(const struct comparison *c)
+{
+    if (archive_cells_row_count(&c->shown) == 0 || archive_cells_row_count(&c->truth) == 0) {
+        return false;
+    }
+    const struct archive_row *heading = archive_cells_row(&c->shown, 0);
+    if (heading->count <= 1) {
+        return archive_cells_row(&c->truth, 0)->count > 1;
+    }
+    const struct bytes first = archive_cells_text(&c->shown, archive_cells_of(&c->shown, heading));
+    utf8proc_int32_t letter;
+    return utf8proc_iterate(first.data, (utf8proc_ssize_t)first.size, &letter) < 0;
+}
+
 static int compare_file(struct comparison *c, struct bytes shown, struct bytes truth)
 {
     const bool is_csv = matches(c->file, "*.csv");
@@ -242,7 +258,13 @@ static int compare_file(struct comparison *c, struct bytes shown, struct bytes t
     read(shown, &c->shown);
     read(truth, &c->truth);
     const bool has_failed = c->shown.has_failed || c->truth.has_failed;
-    if (!has_failed) {
+    if (!has_failed && is_csv && is_resaved_csv(c)) {
+        tell(c,
+            (struct archive_difference){.kind = ARCHIVE_MARKUP_DIFFERS,
+                .line = 1,
+                .shown = "it is not UTF-8 with semicolons, so its cells cannot be compared. A "
+                         "spreadsheet may have saved it"});
+    } else if (!has_failed) {
         compare_rows(c);
         compare_markup(c);
     }

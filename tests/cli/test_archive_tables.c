@@ -233,6 +233,17 @@ static void archive_verify_notices_marks_that_a_look_changes(void **state)
     }
 }
 
+static void a_table_that_a_spreadsheet_has_saved_is_one_difference(void **state)
+{
+    const char *const saved[] = {"Дата,Класс\r\n23.11.2026,5А\r\n", "\xc4\xe0\xf2\xe0;\xca\r\n"};
+    (void)teach(state);
+    make(YEAR);
+    for (size_t i = 0; i < sizeof saved / sizeof *saved; i++) {
+        file_named(MARKS)->bytes = bytes_of(saved[i], strlen(saved[i]));
+        expect_said("differ[{'kind': 'markup'", "may have saved it', 'true': ''}]");
+    }
+}
+
 static void another_look_has_the_same_cells(void **state)
 {
     (void)teach(state);
@@ -618,6 +629,7 @@ int main(void)
         TEST(archive_verify_notices_changed_views),
         TEST(archive_verify_notices_marks_that_a_look_changes),
         TEST(archive_verify_notices_a_false_label),
+        TEST(a_table_that_a_spreadsheet_has_saved_is_one_difference),
         TEST(another_look_has_the_same_cells),
         TEST(each_digit_counts_and_no_edit_breaks_the_readers),
         TEST(the_entries_keep_the_texts_that_tables_show_and_no_others),
