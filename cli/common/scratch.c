@@ -1,9 +1,42 @@
 #include "cli/common/scratch.h"
 
 #include <ftw.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
+
+static char newest[CLI_PATH_SIZE]; /* Empty: it is removed. */
+
+/* A handler may not walk a directory, because that allocates. */
+static void remove_and_end(int number)
+{
+    const pid_t child = newest[0] != '\0' ? _Fork() : -1;
+    if (child == 0) {
+        (void)execl("/bin/rm", "rm", "-rf", "--", newest, (char *)NULL);
+        _exit(EXIT_REFUSED);
+    }
+    if (child > 0) {
+        (void)waitpid(child, NULL, 0);
+    }
+    (void)raise(number);
+}
+
+/* The directory may hold all marks of a district. A signal that nohup ignores stays ignored. */
+static void remove_at_signals(const char *path)
+{
+    static const int numbers[] = {SIGHUP, SIGINT, SIGTERM};
+    const struct sigaction action = {.sa_handler = remove_and_end, .sa_flags = (int)SA_RESETHAND};
+    (void)snprintf(newest, sizeof newest, "%s", path);
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+        struct sigaction old;
+        if (sigaction(numbers[i], NULL, &old) == 0 && old.sa_handler == SIG_DFL) {
+            (void)sigaction(numbers[i], &action, NULL);
+        }
+    }
+}
 
 bool scratch_make(char path[CLI_PATH_SIZE])
 {
@@ -14,6 +47,7 @@ bool scratch_make(char path[CLI_PATH_SIZE])
         say("%s cannot be made: set TMPDIR to a directory with free space", path);
         return false;
     }
+    remove_at_signals(path);
     return true;
 }
 
@@ -29,4 +63,7 @@ void scratch_remove(const char *path)
     enum { OPEN_FILES = 16 };
     /* One thread. NOLINTNEXTLINE(concurrency-mt-unsafe) */
     (void)nftw(path, remove_one, OPEN_FILES, FTW_DEPTH | FTW_PHYS);
+    if (strcmp(path, newest) == 0) {
+        newest[0] = '\0';
+    }
 }

@@ -6,7 +6,8 @@
 
 #include <stdbool.h>
 
-/* False: it has said why. */
+/* False: it has said why. SIGINT, SIGTERM and SIGHUP remove the newest one before they end the
+ * process. */
 bool scratch_make(char path[CLI_PATH_SIZE]);
 /* Removes the directory with all that is in it. */
 void scratch_remove(const char *path);
