@@ -30,7 +30,7 @@ static struct {
     struct evidence_list evidence;
     struct against against;
     struct served_comparison comparison;
-    bool has_scope;
+    bool has_scope, must_compare;
     struct progress progress;      /* Of reading a node's log. */
     char *other_entry;             /* What a copy has where it differs from the longest one. */
     struct erased_findings erased; /* Of the copy that lacks most texts. */
@@ -370,6 +370,7 @@ static int verify_schools(void)
             "schools, without --school");
         return EXIT_WRONG_USE;
     }
+    verify.comparison.outcome.choice = UNCOMPARED_SOME_SCHOOLS;
     int code = check_cluster_of_evidence(tls_context_identity(verify.session.tls)->cluster);
     code = code == EXIT_OK ? check_schools_of_evidence() : code;
     for (size_t i = 0; i < verify.school_count && code <= EXIT_REFUSED; i++) {
@@ -437,7 +438,10 @@ static int run(const struct context *context, int argc, char **argv)
         verify_copy_close(&verify.copies[i]);
     }
     evidence_free(&verify.evidence);
-    return code;
+    const struct comparison_outcome *outcome = &verify.comparison.outcome;
+    const bool lacks_answers = code == EXIT_OK && verify.must_compare &&
+        outcome->scope != COMPARE_NONE && !comparison_covers_cluster(outcome);
+    return lacks_answers ? EXIT_UNREACHABLE : code;
 }
 
 static const struct option_row options[] = {
@@ -450,6 +454,7 @@ static const struct option_row options[] = {
     {"by", .text = &verify.by},
     {"compare", .take = take_scope},
     {"seed", .number = &verify.comparison.outcome.seed, .low = 1},
+    {"must-compare", .flag = &verify.must_compare},
     {"no-names", .flag = &verify.comparison.hides_texts},
     {0},
 };
@@ -468,6 +473,7 @@ const struct command verify_command = {
             "  --compare sample|all|none  the usual sample has all final marks of this year,\n"
             "              and some pages, diaries and reports of each school\n"
             "  --seed N    repeats the sample of the report that names this seed\n"
+            "  --must-compare  ends with 3 if an answer or a whole node was not compared\n"
             "  --no-names  prints persons as ids, and no texts\n"
             "  --data DIR  verifies the data directory of a stopped node, without a call\n"
             "  --backup FILE  verifies a backup: a full one, the last link of a chain, or a\n"

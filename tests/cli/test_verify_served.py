@@ -5,6 +5,7 @@ import datetime
 import os
 import pathlib
 import re
+import signal
 import subprocess
 import sys
 import tempfile
@@ -122,6 +123,26 @@ def other_release(nodes):
         count.expect("  the report shows it",
                      re.search(r"Узел a3 .*НЕ СВЕРЕНО: на узле другая версия программы \(0\.2\.0\?,", report)
                      and "нет, но сверено не всё" in report, "\n" + report)
+
+
+def expect_weekly(name, nodes, wanted, words, *more):
+    """Runs verify with the options of the timer's unit."""
+    unit = pathlib.Path(__file__).resolve().parents[2] / "deploy/zhurnal-verify.service"
+    options = re.search(r"^ExecStart=.* --tls \S+ (.*) \$OPTIONS", unit.read_text(), re.M)[1].split()
+    code, report, errors = caller(nodes)("verify", *options, *more)
+    count.expect(f"the weekly run {name}", code == wanted and words in errors and "Проверено" in report, errors)
+
+
+def weekly_evasions(nodes):
+    def set_version(status):
+        status.version = "0.2.0"
+
+    with contextlib.ExitStack() as stack:
+        old = [stack.enter_context(AuditorRelay(node)) for node in (nodes[0], *nodes)]
+        for relay in old:
+            relay.changes["Status"] = changing(cluster_pb2.StatusResponse, set_version)
+        expect_weekly("fails if the nodes evade it", old[1:], 3, "NOT COMPARED: what the warnings name")
+        expect_weekly("fails if one node stands in for another", old[:3], 3, "2 of the cluster's 3 nodes")
 
 
 # ---- a little school on one node, whose clock the test moves ----
@@ -290,6 +311,12 @@ def no_names_on_the_disk(here, node):
                         "verify"], env={**os.environ, "TMPDIR": str(scratch)}, check=True, stdout=subprocess.DEVNULL)
     count.expect("no file of the rebuild has a name of a person",
                  found_files and not any("Эвридика".encode() in each for each in found_files))
+    with AuditorRelay(node) as relay:
+        relay.overtake_after(1, lambda: verify.send_signal(signal.SIGTERM), "RunReport")
+        verify = subprocess.Popen(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as",
+                                   "auditor", "verify"], env={**os.environ, "TMPDIR": str(scratch)})
+        count.expect("a run that is interrupted deletes its rebuild",
+                     verify.wait(WAIT_S) == -signal.SIGTERM and not list(scratch.iterdir()))
 
 
 def main():
@@ -301,11 +328,15 @@ def main():
         under_writes(here, nodes)
         seeds(nodes[0])
         other_release(nodes)
+        weekly_evasions(nodes)
         stack.close()
 
         node = stack.enter_context(found(here / "one", ids=("a1",))[0])
         served.found_school(await_leader([node]))
         no_names_on_the_disk(here, node)
+        expect_weekly("succeeds if all was compared", [node], 0, "")
+        expect_weekly("fails if it is for one school", [node], 3, "the log of all schools", "--school", SCHOOL)
+        expect_weekly("succeeds if no comparison is wanted", [node], 0, "", "--school", SCHOOL, "--compare", "none")
         tables_ahead(node)
         evasions(node)
         merge(node)

@@ -252,6 +252,38 @@ void comparison_say(const struct comparison_outcome *outcome)
     }
 }
 
+/* Two endpoints may lead to one node. */
+static size_t count_distinct_nodes(const struct comparison_outcome *outcome)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < outcome->node_count; i++) {
+        size_t first = 0;
+        while (outcome->nodes[first].node != outcome->nodes[i].node) {
+            first++;
+        }
+        count += first == i;
+    }
+    return count;
+}
+
+bool comparison_covers_cluster(const struct comparison_outcome *outcome)
+{
+    const size_t asked = count_distinct_nodes(outcome);
+    if (outcome->choice != UNCOMPARED_NOTHING) {
+        say("NOT COMPARED: all that the nodes serve, because %s",
+            reasons[outcome->choice].words[ENGLISH]);
+    } else if (asked < outcome->member_count) {
+        say("NOT COMPARED: the endpoints lead to %zu of the cluster's %zu nodes. Name them all",
+            asked, outcome->member_count);
+    } else if (!comparison_is_complete(outcome)) {
+        say("NOT COMPARED: what the warnings name. A forger would aim for that: if it happens "
+            "again, tell the head");
+    } else {
+        return true;
+    }
+    return false;
+}
+
 /* ---- in the report ---- */
 
 static void write_node(const struct compared_node *node, FILE *out)

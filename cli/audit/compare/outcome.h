@@ -59,6 +59,7 @@ struct comparison_outcome {
     uint64_t questions[QUESTION_KINDS];
     struct compared_node nodes[ENDPOINTS_MAX];
     size_t node_count;
+    size_t member_count;       /* The most that a node says the cluster has. */
     struct buffer differences; /* Of struct difference. The caller frees it. */
 };
 
@@ -66,6 +67,8 @@ struct comparison_outcome {
 uint64_t comparison_count_differing(const struct comparison_outcome *outcome);
 /* False if an answer that was to be compared was not. */
 bool comparison_is_complete(const struct comparison_outcome *outcome);
+/* For --must-compare. Also false if the endpoints leave out a member of the cluster. Says why. */
+bool comparison_covers_cluster(const struct comparison_outcome *outcome);
 
 /* Says each difference, and warns of all that was not compared. */
 void comparison_say(const struct comparison_outcome *outcome);
