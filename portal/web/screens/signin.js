@@ -142,7 +142,7 @@ export function ownPassword(done, old) {
 	const secret = password('s', true),
 		again = password('a', true),
 		warning = h('div', {role: 'status'}),
-		asked = old ? field('Прежний пароль', old) : h('p', 'Код больше не понадобится.');
+		asked = old ? field('Прежний пароль', old) : h('p', 'Код с листка или из письма больше не нужен.');
 	// A weak password is saved too. It is the old one for the next attempt.
 	let saved;
 	const finish = async changed => {
