@@ -124,7 +124,7 @@ def read_mark(node):
     return page_pb2.GetPageResponse.FromString(page).lessons[0].marks[0].mark.number
 
 
-def flip_facts(data, school, kind=b".", about=b".{8}"):
+def flip_facts(data, school, about, kind=b"."):
     """Flips a bit in rows of facts. Such a row stands behind its key (journal/facts/facts.h)."""
     key = re.compile(re.escape(struct.pack(">Q", school)) + kind + about + b".{8}", re.S)
     with open(data / "views" / "1" / "data.mdb", "r+b") as file:
@@ -167,10 +167,13 @@ def flipped_member(count, data):
     """The row that says which data directory the node has. It is read before the node starts."""
     with Node(data) as node:
         node.stop()
-    flip_facts(data, 0, kind=ROW_NODE)
+    own = re.search(r"node=(\w{16})", pathlib.Path(f"{data}.log").read_text(encoding="utf-8"))[1]
+    flip_facts(data, 0, kind=ROW_NODE, about=re.escape(bytes.fromhex(own)))
+    code, said = start_and_end(data)
+    count.expect("with a flipped bit in the row of the node, it ends by the exit code that starts it again",
+                 code == 3, said)
     with Node(data) as node:
-        count.expect("with a flipped bit in the row of the node, it starts",
-                     append(node.channel("frontend"), node.mark(5)).index > 0)
+        count.expect("the next start takes entries", append(node.channel("frontend"), node.mark(5)).index > 0)
     said = pathlib.Path(f"{data}.log").read_text(encoding="utf-8")
     count.expect("it has rebuilt the views for that", 'reason="they were damaged"' in said, said)
 
