@@ -130,6 +130,8 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
     const Zhurnal__V1__GetHistoryRequest *asked = request;
     struct response r = {.reading = reading, .source = &reading->source, .reply = reply};
     struct fact own;
+    /* The request may name a version that came after as_of_index, so the rows stay whole. */
+    reading->source.facts.last_index = 0;
     const struct fact *fact = find_fact(&r, asked->ref);
     fact = fact != NULL ? fact : find_voided(&r, asked->ref);
     if (fact == NULL && find_own(&r, asked->ref, &own)) {
