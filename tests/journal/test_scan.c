@@ -28,13 +28,14 @@ enum {
     FAULTS = 600,
     TABLES = JOURNAL_SUMMED + 1,
     ROWS_MAX = 100000,
+    KEY_MAX = 40,
     STAMP_MAX = 256,
     HANG_S = 120,
 };
 
 struct known_row {
     struct checked_table *table;
-    uint8_t key[FACTS_KEY_SIZE];
+    uint8_t key[KEY_MAX];
     size_t size;
     uint32_t checksum;
 };
