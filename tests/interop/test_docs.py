@@ -2,6 +2,7 @@
 most 40 lines. Also holds the list of calls and the examples of docs/api/ against the contract."""
 import datetime
 import os
+import importlib
 import pathlib
 import re
 import subprocess
@@ -11,8 +12,7 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, PAGE_ID, ROOT, TEACHER, WAIT_S, Count, Node, append, call
 from alone import entry_pb2, journal_pb2, page_pb2
-from google.protobuf import json_format
-from zhurnal.v1 import absence_pb2, erasure_lists_pb2, overall_pb2, proof_pb2, reads_pb2, year_results_pb2
+from google.protobuf import json_format, symbol_database
 
 LINES_MAX = 40
 OUTAGE_S = 3
@@ -88,10 +88,10 @@ def check_examples(count):
     examples = re.findall(r"zhurnalctl call (\w+) '(.*?)'", text, re.DOTALL)
     without = set(journal_pb2.DESCRIPTOR.services_by_name["JournalService"].methods_by_name) - dict(examples).keys()
     count.expect("only Append has no example of a call", without == {"Append"}, *without)
+    for path in ROOT.glob("proto/zhurnal/v1/*.proto"):
+        importlib.import_module(f"zhurnal.v1.{path.stem}_pb2")
     for method, request in examples:
-        modules = (journal_pb2, page_pb2, proof_pb2, erasure_lists_pb2, year_results_pb2, overall_pb2, reads_pb2,
-                   absence_pb2)
-        kind = next(filter(None, (getattr(each, f"{method}Request", None) for each in modules)))
+        kind = symbol_database.Default().GetSymbol(f"zhurnal.v1.{method}Request")
         json_format.Parse(request.replace("…", "AAAA"), kind())
 
 
