@@ -1,6 +1,6 @@
 // node genuine.js OUTPUT PUPIL: «Подлинность» and «Проверить распечатку». Prints «do STEP», and reads a line with its result.
 const assert = require('node:assert/strict');
-const {execFileSync} = require('node:child_process');
+const {execFileSync, spawnSync} = require('node:child_process');
 const {dirname} = require('node:path');
 const {createInterface} = require('node:readline');
 const {checkScreen, elapse, needs, open, run, settled} = require('./lib.js');
@@ -20,6 +20,17 @@ const shows = (p, selector, text) =>
 		[selector, text]
 	);
 const memory = p => p.evaluate(() => JSON.parse(localStorage.checkpoints ?? 'null'));
+// Prints the paper, and reads its QR code from the top 3 inches at each resolution.
+async function scan(paper, dpis) {
+	const input = await paper.pdf({preferCSSPageSize: true}),
+		text = await paper.locator('desc').textContent();
+	for (const dpi of dpis) {
+		execFileSync('pdftoppm', ['-r', dpi, '-H', 3 * dpi, '-gray', '-singlefile', '-png', '-', `${folder}/scan`], {input});
+		const read = spawnSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/scan.png`], {encoding: 'utf8'});
+		assert.equal(read.stdout, text, `${paper.url()} at ${dpi} dpi`);
+	}
+	return text;
+}
 // A witness's signatures have the time in seconds, and only a later one replaces the one before.
 async function look(...options) {
 	await new Promise(done => {
@@ -103,10 +114,7 @@ async function look(...options) {
 				const paper = await school.page(parent.context());
 				await paper.goto(`${school.address}paper/diary/${pupil}/${day}/ROLE_GUARDIAN`);
 				await paper.locator('td.got:not(:empty)').evaluateAll(cells => cells.forEach(cell => (cell.textContent = '5')));
-				await paper.pdf({path: `${folder}/diary.pdf`, preferCSSPageSize: true});
-				execFileSync('pdftoppm', ['-r', '300', '-gray', '-singlefile', '-png', `${folder}/diary.pdf`, `${folder}/diary`]);
-				printed = execFileSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/diary.png`], {encoding: 'utf8'});
-				assert.equal(printed, await paper.locator('desc').textContent());
+				printed = await scan(paper, [300]);
 				assert.ok(+printed.split('\n')[2] > +entry);
 				assert.equal(await check(parent, printed), 'Сравните отметки с бумагой');
 				assert.match(await textOf(parent, '.named'), /Дневник, Алиева Марьям.*Ничего не менялось/);
@@ -117,6 +125,18 @@ async function look(...options) {
 				assert.equal(await check(parent, printed.replace(/.*\n/, '')), 'Отметки не проверены');
 				assert.equal(await check(parent, printed.replace(`diary.${pupil}.`, 'diary.10.')), 'Этот документ вам не показать');
 				assert.equal(await check(parent, 'что-то другое'), 'Отпечатка здесь нет');
+			}
+		],
+		[
+			'the codes of a diary, a page and a sheet are read at 150 to 400 dpi',
+			async () => {
+				needs('without a recorded');
+				const paper = await school.page(head.context());
+				for (const path of [`diary/${pupil}/${day}`, 'page/3/30', 'sheet/21/30']) {
+					await paper.goto(`${school.address}paper/${path}/ROLE_HEAD`);
+					await scan(paper, [150, 200, 300, 400]);
+				}
+				await paper.close();
 			}
 		],
 		[
@@ -132,7 +152,7 @@ async function look(...options) {
 				await school.go(parent, 'check');
 				await parent.setInputFiles('input[type=file]', output);
 				await shows(parent, 'main [role=alert]', 'На снимке не видно');
-				await parent.setInputFiles('input[type=file]', `${folder}/diary.png`);
+				await parent.setInputFiles('input[type=file]', `${folder}/scan.png`);
 				await shows(parent, '.verdict', 'Сравните отметки с бумагой');
 			}
 		],

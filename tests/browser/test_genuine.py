@@ -7,7 +7,7 @@ import sys
 import tempfile
 
 from little_school import SKIPPED, has_browser, here
-from alone import FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, append_surely, entry_pb2, school_pb2
+from alone import FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, YEAR, append_surely, day_in, entry_pb2, school_pb2
 from cluster import await_leader, found
 from restores import start_alone
 from test_portal import GUARDIAN, Portal, register_guardian
@@ -20,6 +20,14 @@ def name(node, person, surname, given_name):
     updated.person, updated.surname_part, updated.given_name_part = person, 1, 2
     for text in (surname, given_name):
         request.personal.add(subject=person, basis=entry_pb2.BASIS_LAW, text=text)
+    append_surely(node.channel("frontend"), request)
+
+
+def define_quarter(node):
+    request = node.request(HEAD, school_pb2.ROLE_HEAD)
+    request.draft.events.add(day=FIRST_DAY, period_defined={
+        "period": 30, "year": YEAR, "period_kind": school_pb2.PERIOD_KIND_QUARTER, "number": 1,
+        "first_day": day_in(-30), "last_day": day_in(30), "first_grade": 1, "last_grade": 11})
     append_surely(node.channel("frontend"), request)
 
 
@@ -75,11 +83,12 @@ def main():
         with node:
             await_leader([node]).found_school()
             register_guardian(node)
+            define_quarter(node)
             name(node, PUPIL, "Алиева", "Марьям")
             name(node, TEACHER, "Соколов", "Иван")
             portal = Portal(node, directory, f"orders = {directory}/orders\n")
             with open(portal.config, "a", encoding="utf-8") as config:
-                config.write(f"[portal]\naddress = http://127.0.0.1:{portal.port}\n")
+                config.write(f"[portal]\naddress = http://as-long-as-a-real.localhost:{portal.port}\n")
             with portal:
                 return browse(node, portal, directory)
 
