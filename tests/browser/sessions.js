@@ -38,7 +38,7 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 				// That he looks at the list hides nothing from her.
 				await go(forger, 'account');
 				await go(teacher, 'today');
-				assert.match(await textOf(teacher, '.traces .behind'), /с другого устройства: Android, Chrome \(сегодня.*Программа «frontend»/);
+				assert.match(await textOf(teacher, '.traces .behind'), /с другого устройства: Android, Chrome \(сегодня[^;]*$/);
 				await look(teacher, 'today');
 				await teacher.click('.traces a');
 				const his = teacher.locator('.sessions > li', {hasText: 'Android'});
@@ -71,11 +71,15 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 			}
 		],
 		[
-			'a sign-in without the code is not mixed up with one that has recorded, and a long one stays folded',
+			'a sign-in without the code is not mixed up with one that has recorded, a program is noticed, and a long one stays folded',
 			async () => {
 				const p = await visit('isaeva');
-				await alter(p, 'ListSessions', ({sessions: [{beganAtMs}] = [{}]}) => ({
+				await alter(p, 'ListSessions', ({sessions: [{session, beganAtMs}] = [{}]}) => ({
 					sessions: [
+						{session, beganAtMs, browser: '5'},
+						{frontEnd: 'later', lastAtMs: +beganAtMs + 1, entries: 1},
+						{frontEnd: 'before-the-upgrade', lastAtMs: beganAtMs - 1, entries: 1},
+						{session: '7', device: 'Linux, Chrome', beganAtMs, browser: '5', unfinished: true},
 						{session: '8', device: 'iPhone, Safari', beganAtMs, unfinished: true},
 						{session: '9', device: 'Windows, Edge', firstAtMs: beganAtMs, lastAtMs: beganAtMs, entries: 500}
 					]
@@ -85,7 +89,8 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 				const lines = (await p.locator('.traces .behind').allInnerTexts()).map(line => plain(line).replace(/ \(.*?\)/g, ''));
 				assert.deepEqual(lines, [
 					'Кто-то ввёл ваш пароль, но не ввёл код с карточки: iPhone, Safari. Посмотреть',
-					'От вашего имени записывали с другого устройства: Windows, Edge. Посмотреть'
+					'Здесь вводили ваш пароль без кода с карточки, например для дневника: Linux, Chrome. Посмотреть',
+					'От вашего имени записывали с другого устройства: Программа «later»; Windows, Edge. Посмотреть'
 				]);
 				await go(p, 'account');
 				assert.equal(await p.locator('.sessions > li', {hasText: 'Windows'}).locator('button').first().innerText(), 'Показать');

@@ -37,11 +37,15 @@ function devicesLine(what, sessions) {
 /** @param {Json[]} sessions */
 function ownLines(sessions) {
 	const browser = sessions.find(s => s.session === me.session)?.browser,
+		isHere = (/** @type {Json} */ s) => browser && s.browser === browser,
+		// Before her first session, her own entries named none either: the portal or the cluster was older.
+		firstMs = Math.min(...sessions.filter(s => s.session).map(s => +(s.beganAtMs || s.firstAtMs) || Infinity)),
 		others = sessions.filter(s => s.session !== me.session && newsMs(s)).sort((a, b) => newsMs(b) - newsMs(a)),
-		news = others.filter(s => isUnseen(s) && (!browser || s.browser !== browser || s.unfinished || s.disowned));
+		news = others.filter(s => isUnseen(s) && (s.session || newsMs(s) > firstMs) && (!isHere(s) || s.unfinished || s.disowned));
 	if (news.length)
 		return [
-			devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', news.filter(s => s.unfinished)),
+			devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', news.filter(s => s.unfinished && !isHere(s))),
+			devicesLine('Здесь вводили ваш пароль без кода с карточки, например для дневника', news.filter(s => s.unfinished && isHere(s))),
 			devicesLine('От вашего имени записывали с другого устройства', news.filter(s => !s.unfinished))
 		];
 	// At a shared computer a stranger has the same browser, and can look at the list too. Only she knows when she was here.

@@ -10,8 +10,8 @@ import {deviceOf} from './notice.js';
 
 // ---- events ----
 
-/** «Белкин Егор» @param {string} name */
-const short = name => (name.includes(',') ? name : name.split(' ').slice(0, 2).join(' '));
+/** «Белкин Егор» @param {string} name The journal leaves out an empty one. */
+const short = (name = 'Без имени') => (name.includes(',') ? name : name.split(' ').slice(0, 2).join(' '));
 /** @param {Json} p @returns {unknown[] | undefined} nothing if the event has left it as it was */
 function changeOf(p) {
 	const [was, is] = p.mark || p.formerMark ? [p.formerMark, p.mark].map(markWord) : [p.formerCode, p.code].map(c => ATT[c] && `«${ATT[c]}»`);
