@@ -88,7 +88,7 @@ async function signOut(p) {
 				const recording = recordMark(teacher, 1);
 				await state(teacher, 'Войдите снова');
 				await teacher.click('.state');
-				await teacher.waitForSelector('#n');
+				await teacher.waitForSelector('.signin >> text=/включил защиту входа/');
 				const before = await fields(teacher);
 				await teacher.check('.own input');
 				await typePassword(teacher);

@@ -3,6 +3,7 @@ import {h, button, field, fill, password, waiting} from '../lib/ui.js';
 import * as api from '../lib/api.js';
 import {mark, ownLogin} from '../lib/device.js';
 import {alert, attempt} from '../lib/form.js';
+import {me} from '../lib/me.js';
 import {ALL_SCHOOLS, schoolInPath} from '../lib/place.js';
 import {others} from '../lib/vault.js';
 
@@ -50,6 +51,7 @@ export default async function signin(root, done) {
 			{onsubmit: attempt(enter), novalidate: true},
 			h('h1', 'Школьный журнал'),
 			Boolean(about.name) && h('p.whose', about.name, ' ', schoolInPath !== '' && h('a', {href: ALL_SCHOOLS}, 'Другая школа')),
+			api.link.isRefused && Boolean(me.person) && h('p.calm', 'Вход закрылся: был перерыв, сменился пароль или директор включил защиту входа.'),
 			behind,
 			!about.byProxy && [h('label', {for: 'n'}, 'Имя для входа'), name, h('label', {for: 's'}, 'Пароль или код с листка'), h('div.secret', secret, eye)],
 			cardBox,
