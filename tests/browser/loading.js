@@ -603,6 +603,11 @@ const PASTED = {
 				await go(secretary, 'load');
 				await secretary.click('text=Прежние загрузки');
 				assert.match(await text(secretary, '.notes'), /1 отметка\..*Расписание\./);
+
+				await paste(secretary, 'load/marks', ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|7|н']);
+				await step(secretary, 'Таблицы');
+				await compare(secretary);
+				assert.match(await text(secretary, '.lede'), /Не всё из файла попадёт/);
 			}
 		],
 		[

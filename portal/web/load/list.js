@@ -20,6 +20,9 @@ import {group, openQuestions, withoutRepeats} from './preview.js';
  *   The table of «Итоги года», in place of a file. Without a text the year's recorded decisions are shown. back() returns to the table.
  */
 
+/** Who can record what this person may not. */
+const superior = () => (me.role === 'ROLE_SECRETARY' ? 'завуч или директор' : 'директор');
+
 /** @type {Record<string, {name: string, hint: string, answers: Answers, go: string, isForHeads?: boolean}>} */
 const KINDS = {
 	pupils: {
@@ -425,8 +428,8 @@ function walk(root, kind, from, given, division, opened) {
 			? 'В таком виде список записать нельзя. Исправьте файл и выберите его снова.'
 			: isSame
 				? p.deputy.length
-					? 'Записать это может завуч или директор.'
-					: !struckOff.length && 'Изменений нет.'
+					? `Записать это может ${superior()}.`
+					: !struckOff.length && (kind === KINDS.marks && kept.length ? 'Не всё из файла попадёт в журнал: причины ниже.' : 'Изменений нет.')
 				: p.events > 0 && summary();
 		frame.show(
 			PREVIEW,
@@ -438,7 +441,7 @@ function walk(root, kind, from, given, division, opened) {
 				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
 				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
 				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
-				group('Нужен завуч или директор', waiting, talk(), {
+				group(`Нужен ${superior()}`, waiting, talk(), {
 					look: '.waiting',
 					hint: 'этого мы не запишем; попросите загрузить тот же файл'
 				}),
@@ -561,7 +564,7 @@ function walk(root, kind, from, given, division, opened) {
 					fact('Закрыт доступ', p.changed.filter(isOfAccess).map(withText)),
 					fact('Переведены', p.moved.filter(isTaken)),
 					fact('Остались в классе', p.missing),
-					fact('Ждут завуча', p.deputy)
+					fact(`Нужен ${superior()}`, p.deputy)
 				),
 			h(
 				'p.choice',
@@ -589,7 +592,7 @@ function walk(root, kind, from, given, division, opened) {
 			h('p.lede', p.events ? `${undoText}? Отмена останется в истории.` : 'Отменять нечего.'),
 			group('Не получится', p.faults, talk(), {look: '.faulty'}),
 			group('Не отменится', byPerson(p.kept), talk(), {look: '.waiting'}),
-			group('Нужен завуч или директор', p.deputy, talk(), {look: '.waiting'}),
+			group(`Нужен ${superior()}`, p.deputy, talk(), {look: '.waiting'}),
 			group('Отменим', byPerson(p.changed), talk()),
 			group('Потеряют доступ к дневнику', p.access, talk()),
 			confirmBar('Пока ничего не отменено.', toFirstStep, undoText, p.ready && p.events > 0 && confirm, 'Оставить как есть')
@@ -602,7 +605,7 @@ function walk(root, kind, from, given, division, opened) {
 				'dl.facts',
 				fact('Отменено', preview.changed),
 				fact('Не отменено', byPerson(preview.kept).map(withText)),
-				fact('Ждут завуча', preview.deputy)
+				fact(`Нужен ${superior()}`, preview.deputy)
 			),
 			h('p.choice', onward())
 		);
