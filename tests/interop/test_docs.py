@@ -1,8 +1,8 @@
 """R30: runs the programs of docs/api/tutorial.md as they stand there, against a single zhurnald. A teacher's day has at
 most 40 lines. Also holds the list of calls and the examples of docs/api/ against the contract."""
 import datetime
-import os
 import importlib
+import os
 import pathlib
 import re
 import subprocess
