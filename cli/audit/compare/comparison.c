@@ -104,8 +104,8 @@ static void note_uncompared(
 {
     struct compared_node *node = &comparison->outcome.nodes[i];
     if (!node->uncompared[reason].holds) {
-        (void)snprintf(node->uncompared[reason].detail, COMPARED_DETAIL_SIZE, "%s",
-            comparison->nodes[i].why.text);
+        const struct error why = comparison->nodes[i].why; /* A copy: gcc suspects an overlap. */
+        (void)snprintf(node->uncompared[reason].detail, COMPARED_DETAIL_SIZE, "%s", why.text);
     }
     node->uncompared[reason].holds = true;
     node->uncompared[reason].answers += answers;
