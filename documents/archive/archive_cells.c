@@ -126,7 +126,8 @@ void archive_cells_read_csv(struct bytes file, struct archive_cells *out)
         archive_cells_begin_row(out, (struct archive_row){.line = line, .is_heading = line == 1});
         do {
             archive_cells_begin_cell(
-                out, (struct archive_cell){.column = column++, .width = 1, .height = 1});
+                out, (struct archive_cell){.column = column, .width = 1, .height = 1});
+            column++;
             is_whole = take_field(&rest, out);
         } while (is_whole && proof_take_word(&rest, ";"));
         if (!is_whole ||

@@ -194,7 +194,7 @@ static void ask_nodes(struct look *look)
 static json_t *ask_self_checks(struct look *look)
 {
     Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
-    uint64_t nodes[CONTACTS_NODES_MAX];
+    uint64_t nodes[CONTACTS_NODES_MAX] = {0};
     size_t count = 0, members = 0;
     int64_t oldest_ms = 0;
     bool differs = false;

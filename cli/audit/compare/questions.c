@@ -198,6 +198,7 @@ static void add_year(
     struct arena arena;
     arena_init(&arena, SIZE_MAX);
     source_init(&source, reader, l->of_year.school, 0, &arena);
+    // cppcheck-suppress autoVariables ; it is taken back below
     l->source = &source;
     l->of_year.year = year->year.year;
     l->days = has_days ? days : (struct day_span){0};

@@ -193,9 +193,9 @@ static void add_rows(const Zhurnal__V1__RunReportResponse *report, const struct 
 {
     const struct hashed_row *named = rebuilt != NULL ? rebuilt : served;
     const bool has_both = served != NULL && rebuilt != NULL;
-    for (size_t i = 0; i < (has_both ? count_cells(rebuilt->row) : 1); i++) {
+    for (size_t i = 0; i < (has_both ? count_cells(named->row) : 1); i++) {
         const Zhurnal__V1__Value *a = has_both ? cell_of(served->row, i) : NULL;
-        const Zhurnal__V1__Value *b = has_both ? cell_of(rebuilt->row, i) : NULL;
+        const Zhurnal__V1__Value *b = has_both ? cell_of(named->row, i) : NULL;
         struct difference *difference =
             !has_both || hash_cell(a) != hash_cell(b) ? differences_add(found) : NULL;
         if (difference == NULL) {

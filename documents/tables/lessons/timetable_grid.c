@@ -119,14 +119,20 @@ enum { OF_CLASSES, OF_WEEKDAYS, OF_TEACHERS, AXES };
 static struct heading heading_of(const void *arg, const char *text)
 {
     (void)arg;
-    return role_of(text) != COLUMN_UNKNOWN     ? (struct heading){.sense = HEADING_MARGIN}
-        : timetable_slot(text, &(unsigned){0}) ? (struct heading){.sense = HEADING_PLAIN}
-        : read_class(text, &(struct class_title){0})
-        ? (struct heading){HEADING_AXIS, .field = OF_CLASSES}
-        : timetable_weekday(text, &(unsigned){0})
-        ? (struct heading){HEADING_AXIS, .field = OF_WEEKDAYS}
-        : is_teacher(text) ? (struct heading){HEADING_VALUE, .field = OF_TEACHERS}
-                           : (struct heading){.sense = HEADING_TEXT};
+    if (role_of(text) != COLUMN_UNKNOWN) {
+        return (struct heading){.sense = HEADING_MARGIN};
+    }
+    if (timetable_slot(text, &(unsigned){0})) {
+        return (struct heading){.sense = HEADING_PLAIN};
+    }
+    if (read_class(text, &(struct class_title){0})) {
+        return (struct heading){HEADING_AXIS, .field = OF_CLASSES};
+    }
+    if (timetable_weekday(text, &(unsigned){0})) {
+        return (struct heading){HEADING_AXIS, .field = OF_WEEKDAYS};
+    }
+    return is_teacher(text) ? (struct heading){HEADING_VALUE, .field = OF_TEACHERS}
+                            : (struct heading){.sense = HEADING_TEXT};
 }
 
 struct census {
