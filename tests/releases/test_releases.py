@@ -104,6 +104,8 @@ class Release:
         """A node adds records when it starts. The digest goes on over them as docs/internals/formats.md says."""
         group, digest = node.group(), base64.b64decode(digest)
         for record in node.ask("auditor", "LogService/Replay", fromIndex=int(index) + 1, kinds=list(KINDS)):
+            if int(record["index"]) > int(group["appliedIndex"]):
+                break  # It has come since the status.
             leaf = struct.pack(">BIQB", 0, group["group"], int(record["index"]), KINDS[record["kind"]])
             leaf += hashlib.sha256(base64.b64decode(record.get("entry", ""))).digest() + hashlib.sha256().digest()
             digest = hashlib.sha256(digest + hashlib.sha256(leaf).digest()).digest()
