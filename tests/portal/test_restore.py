@@ -12,6 +12,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import APPEND, YEAR_BEGINS, TEACHER, WAIT_S, Count, append, call  # noqa: E402
+from alone import journal_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
@@ -92,6 +93,11 @@ def same_index_again(node, mail, here):
                  first[0] == second[0] and first[1] != second[1], (first, second))
 
 
+def is_sign_in(request):
+    """The portal records a sign-in after it has answered, so this entry comes at any time."""
+    return journal_pb2.AppendRequest.FromString(request).draft.events[0].HasField("session_begun")
+
+
 class Unsure(grpc.GenericRpcHandler):
     """Passes calls on to a node. For each code in `faults` one Append ends with it, and the first is recorded."""
 
@@ -111,7 +117,7 @@ class Unsure(grpc.GenericRpcHandler):
         return grpc.unary_unary_rpc_method_handler(lambda *each: self.answer(handler_call_details.method, *each))
 
     def answer(self, method, request, context):
-        if method == APPEND and self.faults:
+        if method == APPEND and self.faults and not is_sign_in(request):
             if self.records:
                 call(self.node, method, request)
             self.records = False
