@@ -12,6 +12,7 @@ int reads_get_access(struct reading *reading, const void *request, void *reply)
     access->principal = (Zhurnal__V1__Principal *)(uintptr_t)reading->source.reader->caller;
     access->grants = reading->access.grants;
     access->n_grants = reading->access.count;
+    access->today = reading->access.today;
     access->level =
         journal_progress(reading->source.reader->views, reading->source.reader->journal).level;
     const struct fact *block = blocks_newest(&reading->source.facts, KIND(TEXTS_BLOCKED));
