@@ -10,6 +10,7 @@
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
 #include "journal/reads/shared/results.h"
+#include "proto/words/promotion.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -147,6 +148,18 @@ static int check_days_of_hours(struct reading *reading, struct day_span days)
         (int)DIARY_HOURS_DAYS_MAX);
 }
 
+static bool was_conditional(struct diary *d)
+{
+    const struct fact_list list = facts_of(&d->source->facts, ROW_PERSON, d->pupil, 0);
+    bool was = false;
+    for (size_t i = 0; i < list.count && !was; i++) {
+        const struct fact *fact = &list.at[i];
+        was = fact->kind == KIND(YEAR_DECIDED) &&
+            fact->decided.decision == YEAR_DECISION(CONDITIONAL) && source_holds(d->source, fact);
+    }
+    return was;
+}
+
 static int read_hours(struct diary *d)
 {
     const struct read_rights *access = &d->reading->access;
@@ -155,6 +168,7 @@ static int read_hours(struct diary *d)
     struct day_span days = d->days;
     days.to = d->reply->next_day != 0 ? pages_day_beside(d->reply->next_day, -1) : days.to;
     d->reply->level = source_level(d->source);
+    d->reply->was_conditional = was_conditional(d);
     d->reply->calendar_made_at_ms =
         address != NULL && !contacts_is_hidden(d->source, address) ? address->recorded_at_ms : 0;
     return diary_hours_read(d->source, d->pupil, days, &d->lines, d->reply)
