@@ -55,7 +55,7 @@ bool cross_origin_take(const struct portal_config *config, struct http_request *
             &(struct http_answer){.status = HTTP_NO_CONTENT,
                 .headers = {{"Access-Control-Allow-Methods", "GET, POST, DELETE"},
                     {"Access-Control-Allow-Headers",
-                        "Content-Type, Person, Epoch, Range, If-Range"},
+                        "Content-Type, Person, Epoch, Background, Range, If-Range"},
                     {"Access-Control-Max-Age", "7200"}}}); /* Chromium keeps none for longer. */
     } else {
         return false;

@@ -16,6 +16,9 @@ const unreached = () => Object.assign(new Failure({message: 'Нет сети'}, 
 // Outcomes that gRPC calls unknown: CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE, DATA_LOSS.
 const UNKNOWN = new Set([1, 2, 4, 13, 14, 15]);
 
+// The header of a request that nobody waits for. An overloaded portal refuses these first, with the code 8.
+export const BACKGROUND = {Background: '1'};
+
 // Whom this window shows. After a sign-in in another tab the server takes nothing from here.
 let person = '';
 // The newest entry that this window knows of. Every answer has to show it. An index holds only within its epoch.
@@ -53,7 +56,7 @@ export function setLink(change) {
 function probeIn(ms) {
 	clearTimeout(probing);
 	probing = setTimeout(async () => {
-		if (person && !document.hidden) await fresh('GetAccess', {}, undefined, AbortSignal.timeout(10000)).catch(() => {});
+		if (person && !document.hidden) await fresh('GetAccess', {}, undefined, AbortSignal.timeout(10000), BACKGROUND).catch(() => {});
 		if (link.state) probeIn(Math.min(ms * 2 + 500, 15000));
 	}, ms);
 }
@@ -256,9 +259,9 @@ export const aboutSchool = ms => ask('GET', 'school', undefined, AbortSignal.tim
 export const notices = () => ask('GET', 'notices');
 const withRole = (request, role) => ({...request, ...(role && {actor: {role}})});
 // Reads from the school itself. An own device has stored the answer when this ends.
-export async function fresh(method, request = {}, role = undefined, signal = undefined) {
+export async function fresh(method, request = {}, role = undefined, signal = undefined, more = {}) {
 	const asked = withRole(request, role),
-		answer = await post(`api/JournalService/${method}`, JSON.stringify({minIndex: newest, ...asked}), 'POST', signal),
+		answer = await post(`api/JournalService/${method}`, JSON.stringify({minIndex: newest, ...asked}), 'POST', signal, more),
 		body = await read(answer);
 	if (device.stores(method)) await device.keepAnswer(method, asked, body, +answer.headers.get('Data-As-Of') || undefined);
 	return body;

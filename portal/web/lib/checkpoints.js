@@ -1,7 +1,7 @@
 // The browser as a small witness. It keeps one checkpoint a week, and asks for the proof that the journal continues them.
 // They hold no personal data, so they stay when a person signs out.
 import {showAlarm} from './alarm.js';
-import {reach} from './api.js';
+import {BACKGROUND, reach} from './api.js';
 import {now} from './dates.js';
 import isConsistent from './merkle.js';
 import {storeName} from './place.js';
@@ -52,7 +52,7 @@ function store(memory) {
 
 /** It fails if the portal has no fresh answer. @param {number} oldSize @returns {Promise<Kept & {proof: string[]}>} */
 async function ask(oldSize) {
-	const request = {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({oldSize})},
+	const request = {method: 'POST', headers: {'Content-Type': 'application/json', ...BACKGROUND}, body: JSON.stringify({oldSize})},
 		answer = await reach('api/genuine/proof', {...request, signal: AbortSignal.timeout(ASK_MS)}),
 		{checkpoint, recoveries = [], consistency = []} = await answer.json();
 	if (!checkpoint) throw Error('no checkpoint');

@@ -1,7 +1,7 @@
 // The line that says how old the data is, while the portal has no contact with a majority of the journal's nodes.
 import {h, fill, small} from './ui.js';
 import {when} from './dates.js';
-import {fresh} from './api.js';
+import {BACKGROUND, fresh} from './api.js';
 import {refresh} from './me.js';
 
 const ASK_MS = 4000;
@@ -24,7 +24,7 @@ function draw() {
 /** Asks until an answer is fresh, or the session has ended. @returns {Promise<void>} */
 async function ask() {
 	const before = notes,
-		isAnswered = await fresh('GetAccess').then(
+		isAnswered = await fresh('GetAccess', {}, undefined, undefined, BACKGROUND).then(
 			() => true,
 			error => error.code === 16
 		);
