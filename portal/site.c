@@ -281,6 +281,7 @@ static void take_name(struct site_school *school, const Zhurnal__V1__ListSchools
             (void)snprintf(school->portal.name, PORTAL_NAME_SIZE, "%.*s", (int)size, name);
             school->portal.closed_day =
                 reply->schools[i]->closed ? reply->schools[i]->closed_day : 0;
+            school->portal.is_department = reply->schools[i]->department;
             school->health.is_registered = HEALTH_YES;
         }
     }

@@ -146,7 +146,8 @@ static void take_list(
     size_t count = 0;
     const struct site_school *school;
     TAILQ_FOREACH (school, &site->schools, link) {
-        if (school->health.is_registered != HEALTH_NO && school->portal.closed_day == 0) {
+        if (school->health.is_registered != HEALTH_NO && school->portal.closed_day == 0 &&
+            !school->portal.is_department) {
             schools[count++] = &school->portal;
         }
     }

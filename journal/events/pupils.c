@@ -1,4 +1,5 @@
 /* Pupils in classes and groups, their own plans, and their guardians. */
+#include "journal/department/department.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -39,6 +40,9 @@ static bool rule_pupil_enrolled(struct judgement *j)
 {
     const Zhurnal__V1__PupilEnrolled *enrolled = j->event->pupil_enrolled;
     uint32_t day = j->event->day;
+    if (j->level >= LEVEL_OF_SECOND_YEAR && department_find_naming(j->facts) != NULL) {
+        return judge_refuse(j, RULE_DEPARTMENT_ENROLS_NOBODY);
+    }
     if (!known_day(j) || known_person(j, enrolled->pupil) == NULL ||
         known_class(j, enrolled->class_id, day) == NULL) {
         return false;

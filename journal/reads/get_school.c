@@ -1,4 +1,5 @@
 /* GetSchool: what changes a few times a year, as the events said it. */
+#include "journal/department/department.h"
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/protection/card_answers.h"
@@ -135,6 +136,7 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     out->kept_from_day = imports_kept_from(facts);
     const struct fact *closed = closing_find(facts);
     out->closed_day = closed != NULL ? closed->day : 0;
+    out->department = department_find_naming(facts) != NULL;
     out->index_ms = asked->with_time ? source_index_ms(r.source) : 0;
     out->facts = r.facts.at;
     out->n_facts = r.facts.n_at;

@@ -1,4 +1,5 @@
 /* ListSchools: the id and the name of each school, and whether it is closed. */
+#include "journal/department/department.h"
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/rules/closing.h"
@@ -39,6 +40,7 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
         school->name = event->school_registered->name;
     }
     school->today = deadlines_day_at(&source.facts, all->reader->now_ms);
+    school->department = department_find_naming(&source.facts) != NULL;
     add_closing(&source, school);
     return true;
 }

@@ -55,6 +55,7 @@ struct portal {
                                       */
     char name[PORTAL_NAME_SIZE];     /* Empty: not known yet. */
     uint32_t closed_day;             /* 0: the school is open today. */
+    bool is_department;              /* It is no school for families. */
     struct keys keys;
     struct certificate certificate; /* The one that it shows to the nodes. */
     struct nodes *cluster;

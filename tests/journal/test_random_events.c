@@ -298,7 +298,9 @@ static void run_school(uint64_t seed)
 static const char *find_untried(void)
 {
     for (uint32_t kind = 0; kind < KINDS_MAX; kind++) {
+        /* These schools have pupils, so none becomes the department. */
         if (event_table_find(kind) != NULL && kind != KIND(FEATURE_LEVEL_RAISED) &&
+            kind != KIND(DEPARTMENT_NAMED) && kind != KIND(DEPARTMENT_WITHDRAWN) &&
             random_school_accepted[kind] == 0) {
             return event_table_name(kind);
         }

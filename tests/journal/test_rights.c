@@ -334,6 +334,28 @@ static void plan_closing(struct rules_fixture *f)
     assert_int_equal(rules_end_as(f, &ledger_founder), 0);
 }
 
+enum { DEPARTMENT = 79 };
+
+static bool is_of_department(int kind)
+{
+    return kind == KIND(DEPARTMENT_NAMED) || kind == KIND(DEPARTMENT_WITHDRAWN);
+}
+
+/* The fixture's own school has pupils, so it cannot be the department. */
+static void found_department(struct rules_fixture *f)
+{
+    struct school_draft *draft = ledger_begin(&f->ledger, MONDAY);
+    Zhurnal__V1__SchoolRegistered *school = DRAFT_ADD(draft, school_registered, SCHOOL_REGISTERED);
+    school->school = DEPARTMENT;
+    school->name = draft_text(draft, "Управление образования");
+    draft->draft.school = 0;
+    assert_int_equal(rules_end_as(f, &ledger_founder), 0);
+    draft = ledger_begin(&f->ledger, MONDAY);
+    (void)DRAFT_ADD(draft, department_named, DEPARTMENT_NAMED);
+    draft->draft.school = DEPARTMENT;
+    assert_int_equal(rules_end_as(f, &ledger_founder), 0);
+}
+
 static void open_school(struct school *s, int kind)
 {
     void *state;
@@ -353,6 +375,9 @@ static void open_school(struct school *s, int kind)
     }
     if (kind == KIND(SCHOOL_REOPENED)) {
         plan_closing(s->f);
+    }
+    if (is_of_department(kind)) {
+        found_department(s->f);
     }
     if (kind == KIND(YEAR_CLOSED)) {
         sign_year_off(s);
@@ -440,6 +465,9 @@ static enum rule record_as(
     }
     (void)add_text(draft, ANNA);
     draft->draft.school = (row->flags & EVENT_IS_OF_CLUSTER) != 0 ? 0 : LEDGER_SCHOOL;
+    if (is_of_department(row->kind) && columns[column].certificate == &ledger_founder) {
+        draft->draft.school = DEPARTMENT;
+    }
     draft->events[draft->draft.n_events++] = event;
     event->day = MONDAY;
     complete(s, draft, column);

@@ -1,0 +1,52 @@
+/* The founder names the district's department, or withdraws that. */
+#include "journal/department/department.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/rules/known.h"
+
+/* Its office reads names. With pupils of its own, it would have more than counts. */
+static bool rule_department_named(struct judgement *j)
+{
+    return !department_finds_pupils(j->facts) || judge_refuse(j, RULE_SCHOOL_HAS_PUPILS);
+}
+
+static void rows_of_naming(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+const struct event_row event_department_named = {
+    .kind = KIND(DEPARTMENT_NAMED),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_FOUNDER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "no pupils",
+    .meaning = "this school is the department (управление образования): its office may call "
+               "GetTotals",
+    .russian = "Назначение управления образования",
+    .rule = rule_department_named,
+    .derive = derive_add,
+    .stored_in = rows_of_naming,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_department_withdrawn(struct judgement *j)
+{
+    return known_to_end(j, department_find_naming(j->facts), j->facts->school);
+}
+
+const struct event_row event_department_withdrawn = {
+    .kind = KIND(DEPARTMENT_WITHDRAWN),
+    .level = LEVEL_OF_SECOND_YEAR,
+    .by = BY_FOUNDER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .needs = "the naming",
+    .meaning = "it is the department no more",
+    .russian = "Отмена назначения управления образования",
+    .rule = rule_department_withdrawn,
+    .derive = derive_add,
+    .stored_in = rows_of_naming,
+    .scope = event_scope_of_school,
+};
