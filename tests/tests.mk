@@ -52,9 +52,9 @@ $(B)/zhurnald-without-tree: $(B)/node/main.o $(B)/tests/bench/no_tree.o $(call a
 $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(call archives,$(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
-# Loaded into the nodes of a test: a disk that forgets what was not flushed, and a crash inside LMDB. Loaded
-# into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
-PRELOADS := $(B)/power_cut.so $(B)/crash.so $(B)/hang.so $(B)/interrupt.so $(B)/own_clock.so
+# Loaded into the nodes of a test: a disk that forgets what was not flushed, a crash inside LMDB, and clocks that stand
+# still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
+PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock)
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<

@@ -329,6 +329,7 @@ static void start(struct read *read)
 {
     uint64_t committed = group_status(read->service->group).driver.commit_index;
     uint64_t asked = ((struct put *)read)->request.min_index;
+    group_expect_commit(read->service->group, asked);
     read_at(read, asked > committed ? asked : committed);
 }
 

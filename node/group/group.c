@@ -397,6 +397,41 @@ static void tell_watchers(struct group *g)
     }
 }
 
+/* ---- questions to the leader ---- */
+
+/* A question is repeated, because it or its answer may be lost, or a new leader may have been
+ * elected. */
+bool group_hurry(struct group *g)
+{
+    const struct links_timers *timers = links_timers(g->options.driver.slow_links);
+    uint64_t now = driver_stamp(g->driver);
+    if (driver_fresh(g->driver).stamp < g->asked_stamp &&
+        now < g->asked_stamp + (uint64_t)timers->heartbeat_ms * US_IN_MS) {
+        return false;
+    }
+    g->asked_stamp = now;
+    driver_hurry(g->driver);
+    return true;
+}
+
+void group_expect_commit(struct group *g, uint64_t index)
+{
+    if (index > g->expected_index && index > driver_status(g->driver).commit_index) {
+        g->expected_index = index;
+        g->world.wake(g->world.arg);
+    }
+}
+
+/* The leader sends its commit index with the answer. Under load the next entries bring it first. */
+static void ask_for_commit(struct group *g)
+{
+    if (g->expected_index != 0 &&
+        (g->led_term != 0 || g->expected_index <= driver_status(g->driver).commit_index ||
+            group_hurry(g))) {
+        g->expected_index = 0;
+    }
+}
+
 /* ---- the loop's part ---- */
 
 void group_turn(struct group *g)
@@ -408,6 +443,7 @@ void group_turn(struct group *g)
     group_record_orders(g);
     group_send_queued(g);
     follow_leadership(g);
+    ask_for_commit(g);
     start_applying(g);
     tell_watchers(g);
 }

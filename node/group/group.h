@@ -173,6 +173,13 @@ struct group_watch {
 void group_watch(struct group *group, struct group_watch *watch);
 void group_unwatch(struct group_watch *watch);
 
+/* A reader waits for an entry of which it was told that it is committed. A follower that does not
+ * know this yet asks its leader, who would tell it only with the next entry or heartbeat. */
+void group_expect_commit(struct group *group, uint64_t index);
+/* As driver_hurry(), but one question at a time. It serves all who came before it. False: the last
+ * one is not answered yet, so call again after the next event. */
+bool group_hurry(struct group *group);
+
 /* ---- how it stands ---- */
 
 struct group_status {

@@ -79,6 +79,8 @@ struct group {
     uint64_t passed_to;       /* The voter that it was last handed to. 0: any. */
     struct standstill storing, judging; /* Of the stored index, and of the applied one. */
     struct group_watch watches; /* Head of the ring of watches, in the order of their indexes. */
+    uint64_t expected_index;    /* From group_expect_commit(). 0: the leader was asked. */
+    uint64_t asked_stamp;       /* Of the last question of group_hurry(). */
     uint32_t level_max;
     int full;    /* Why the log cannot grow; STATUS_OK: it can. */
     bool unwell; /* From group_set_unwell(). */

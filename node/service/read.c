@@ -303,6 +303,7 @@ void read_at_min_index(struct read *read)
     if (driver.install_to != 0 && index > driver.applicable) {
         rpc_call_fail(read->call, &far); /* The copy may take hours. */
     } else {
+        group_expect_commit(read->service->group, index);
         read_at(read, index);
     }
 }

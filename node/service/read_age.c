@@ -1,6 +1,4 @@
 /* How old the data of a read is, and the reads that wait until it is new enough. */
-#include "base/links.h"
-#include "base/time/time_units.h"
 #include "node/service/read.h"
 #include "rpc/status_details.h"
 
@@ -148,13 +146,8 @@ bool read_turn(struct service *service)
         next = LIST_NEXT(read, waiting);
         asks |= step(read, &node, &group);
     }
-    /* One question at a time. It serves all reads that came before it. It is repeated, because it
-     * or its answer may be lost, or a new leader may have been elected. */
-    uint64_t again_us = (uint64_t)links_timers(node.slow_links)->heartbeat_ms * US_IN_MS;
-    if (asks &&
-        (node.fresh.stamp >= service->asked_stamp || node.now >= service->asked_stamp + again_us)) {
-        service->asked_stamp = node.now;
-        driver_hurry(group_driver(service->group));
+    if (asks) {
+        (void)group_hurry(service->group);
     }
     return !LIST_EMPTY(&service->waiting);
 }

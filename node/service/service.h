@@ -130,7 +130,6 @@ struct service {
     bool has_zone;
     struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */
     uint64_t started_stamp;   /* Of driver_stamp(): the first turn of the loop. */
-    uint64_t asked_stamp;     /* The last question for these reads. */
     struct files *files;
     struct file_counts file_counts;
     struct readers *readers;

@@ -48,6 +48,7 @@ void sim_read_elsewhere(struct sim_group *g, struct sim *sim, uint64_t number, u
     if (index <= group_status(m->group).applied.index) {
         look(reader);
     } else {
+        group_expect_commit(m->group, index);
         group_watch(m->group, &reader->watch);
     }
 }
