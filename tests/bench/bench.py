@@ -16,7 +16,7 @@ import time
 
 import report
 from clusters import Failure
-from parts import LONG_PARTS, PARTS, Bench
+from parts import FORMER_NAMES, LONG_PARTS, PARTS, Bench
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FULL_ROUNDS = 10
@@ -70,7 +70,8 @@ def measure(output, rounds, name, quiet):
     finally:
         shutil.rmtree(home)
     result |= {"date": datetime.date.today().isoformat(), "commit": commit(), "machine": machine(),
-               "full": rounds >= FULL_ROUNDS, "quiet": quiet, "seconds": round(time.monotonic() - begun)}
+               "full": result.get("full", rounds >= FULL_ROUNDS), "quiet": quiet,
+               "seconds": round(time.monotonic() - begun)}
     (output / f"{name}.json").write_text(json.dumps(result, ensure_ascii=False, indent=1), encoding="utf-8")
     if name in LONG_PARTS:
         (output / f"{name}.md").write_text(report.section(name, result), encoding="utf-8")
@@ -79,7 +80,7 @@ def measure(output, rounds, name, quiet):
 
 def main():
     output, rounds = pathlib.Path(sys.argv[1]).resolve(), int(sys.argv[2])
-    names = sys.argv[3:] or list(PARTS)
+    names = [FORMER_NAMES.get(name, name) for name in sys.argv[3:]] or list(PARTS)
     unknown = set(names) - set(PARTS | LONG_PARTS)
     if unknown or rounds < 1:
         sys.exit(f"bench: no such part: {' '.join(unknown)}. There are: {' '.join(PARTS | LONG_PARTS)}")

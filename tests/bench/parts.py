@@ -9,6 +9,7 @@ import time
 import first_report
 import daily_backup
 import pairs
+import peak.part
 import postgresql
 import power_cut
 import record
@@ -203,21 +204,13 @@ def year(bench):
     return {"title": "A school year in one process", "lines": lines[:-1]}
 
 
-# ---- a portal before three nodes ----
-
-def portal(bench):
-    program = os.path.join(os.path.dirname(os.path.abspath(__file__)), "portal.sh")
-    printed = run(program, cwd=bench.home).decode().rstrip()
-    bench.say(printed)
-    return {"title": "Families read their diaries in a browser", "lines": ["| | |", "|---|---|", *printed.splitlines()]}
-
-
-PARTS = {"writes": pairs.writes, "postgresql": postgresql.writes,
+PARTS = {"peak": peak.part.measure, "writes": pairs.writes, "postgresql": postgresql.writes,
          "failover": pairs.failover, "dead-machine": pairs.dead_machine,
          "catch-up": pairs.catch_up, "million": million,
          "storm": storm, "year": year, "proofs": trees.proofs,
          "scrub": scrub.scrub,
          "daily-backup": daily_backup.measure, "power-cut": power_cut.power_cut, "slow-link": slow_link.measure,
-         "first-report": first_report.measure, "portal": portal}
+         "first-report": first_report.measure}
+FORMER_NAMES = {"portal": "peak"}
 # These run only if they are named, and each writes a report of its own. The first may take half an hour and 30 GB.
 LONG_PARTS = {"ten-years": ten_years.ten_years, "trees": trees.cost, "record": record.cost}

@@ -1,0 +1,186 @@
+"""The runs of the worst hour. Each returns its figures."""
+import collections
+import concurrent.futures
+import gc
+import math
+import pathlib
+import re
+import time
+
+from clusters import Failure
+from peak import screens
+from peak.client import now
+from peak.crowd import Tally
+from peak.machines import FILL_S
+
+CALM = 0.4  # Times the usual peak, without open tabs and without the office.
+SAVES_A_SECOND, TABS_OF_SAVES = 25, 1200
+LEARN_S = 45  # A tab that takes longer counts as one that never learns.
+FIRST_SIGN_INS = (5, 20)  # A second.
+MISTYPED = 0.15
+SCHOOL_ADDRESS = "192.0.2.1"
+BUSY = 0.25  # Of a core: the nodes are still filling their tables.
+
+
+def percentile(values, part):
+    return sorted(values)[math.ceil(part * len(values)) - 1] if values else math.nan
+
+
+def resident_mb(process):
+    status = pathlib.Path(f"/proc/{process.pid}/status").read_text(encoding="utf-8")
+    return int(re.search(r"VmRSS:\s+(\d+)", status)[1]) / 1000
+
+
+class Runs:
+    """With `seconds` each run takes so long, and otherwise its own time."""
+
+    def __init__(self, site, crowd, seconds, tabs_max):
+        self.site, self.crowd, self.client, self.seconds, self.tabs_max = site, crowd, crowd.client, seconds, tabs_max
+
+    def cpu_s(self):
+        return {"portal": self.site.portal.cpu_us() / 1e6, "nodes": self.site.nodes_cpu_us() / 1e6,
+                "generator": time.process_time()}
+
+    def measure(self, seconds, *plans):
+        """Each plan(begin, seconds) lets people arrive. Requests a second and CPU are those of that time, and the rest
+        is counted until all screens have ended."""
+        crowd, seconds, begin = self.crowd, self.seconds or seconds, now() + 1
+        for plan in plans:
+            plan(begin, seconds)
+        gc.collect()
+        gc.disable()  # It would stop the generator for a tenth of a second.
+        self.client.run(lambda: now() >= begin - 0.05)
+        tally = crowd.tally = Tally()
+        before, streamed, began = self.cpu_s(), self.client.streamed, now()
+        self.client.run(lambda: now() >= begin + seconds)
+        took, tabs = now() - began, crowd.all_tabs()
+        figures = {"cpu": {name: (spent - before[name]) / took for name, spent in self.cpu_s().items()},
+                   "rate": tally.sent.total() / took, "seconds": took,
+                   "tabs": len(tabs), "watching": sum(tab.is_watching() for tab in tabs),
+                   "memory": resident_mb(self.site.portal.process)}
+        crowd.await_screens()
+        gc.enable()
+        crowd.tally = Tally()
+        return figures | {
+            "mbit": (tally.bytes + self.client.streamed - streamed) * 8e-6 / took,
+            "late": percentile(tally.late, 0.99), "sent": tally.sent, "refused": tally.refused,
+            "unanswered": tally.unanswered,
+            "screens": {name: {"count": len(times), "failed": times.count(math.inf), "p50": percentile(times, 0.5),
+                               "p99": percentile(times, 0.99)} for name, times in tally.seconds.items()}}
+
+    def arrivals(self, rows, times=1):
+        def plan(begin, seconds):
+            for screen, kind, rate in rows:
+                self.crowd.arrive(screen, kind, rate * times, begin, seconds)
+        return plan
+
+    def open_tabs(self, times, reads=True):
+        times = min(times, self.tabs_max / sum(count for _, _, count in screens.OPEN_TABS))
+        self.crowd.open_tabs([(tab, kind, round(count * times)) for tab, kind, count in screens.OPEN_TABS], reads)
+
+    def warm_up(self):
+        """Each school's tables of reports are filled, and the nodes have nothing left to do."""
+        end = now() + FILL_S
+        for deputy in self.crowd.browsers["deputies"]:
+            shown = []
+            while not shown and now() < end:
+                self.crowd.open(now(), screens.RESULTS, self.crowd.visit_of(deputy), lambda: shown.append(True))
+                self.crowd.await_screens()
+        while now() < end:
+            before = self.site.nodes_cpu_us()
+            self.client.run_for(1)
+            if self.site.nodes_cpu_us() - before < BUSY * 1e6:
+                return
+        raise Failure(f"the nodes have not filled the tables of reports within {FILL_S} s")
+
+    # ---- the runs ----
+
+    def calm(self):
+        self.open_tabs(0)
+        return self.measure(40, self.arrivals(screens.GROWING, CALM))
+
+    def load(self, times):
+        """The usual peak also has an archive and a backup, if it takes its whole minute."""
+        self.open_tabs(times)
+        plans = [self.arrivals(screens.GROWING, times), self.arrivals(screens.STEADY)]
+        if times != 1 or self.seconds:
+            return self.measure(20, *plans)
+        crowd, backups = self.crowd, []
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            def plan(begin, seconds):
+                crowd.open(begin + seconds / 6, screens.ARCHIVE, crowd.draw_visit("heads"))
+                self.client.at(begin + seconds / 2, lambda: backups.append(pool.submit(
+                    self.site.control, "auditor", "backup", "save", self.site.home / "backup", "--clear")))
+            figures = self.measure(60, *plans, plan)
+            backups[0].result()
+        return figures
+
+    def saves(self):
+        """Saves alone. The tabs only listen, so that the cost of telling them is all that differs."""
+        plan, figures = self.arrivals([(screens.SAVE._replace(follows=None), "teachers", SAVES_A_SECOND)]), {}
+        for name, tabs in (("without", 0), ("with", TABS_OF_SAVES)):
+            self.open_tabs(tabs / sum(count for _, _, count in screens.OPEN_TABS), reads=False)
+            figures[name] = self.measure(10, plan)
+        return figures
+
+    def tabs(self):
+        """The child of each tab gets one mark."""
+        crowd, saved = self.crowd, {}
+        crowd.open_tabs([(screens.FAMILY_TAB, "families", self.tabs_max)])
+        tabs, visits = crowd.all_tabs(), []
+        left = {tab.visit.values["pupil"] for tab in tabs}
+        pages = [(teacher, page) for teacher in crowd.browsers["teachers"] for page in teacher.values["pages"]]
+        for teacher, page in sorted(pages, key=lambda each: -len(each[1]["pupils"])):
+            if pupils := sorted(left.intersection(page["pupils"])):
+                left.difference_update(pupils)
+                visits.append(crowd.visit_of(teacher))
+                visits[-1].values |= page | {"pupils": pupils}
+                crowd.write_lesson(visits[-1], pupils)
+
+        def plan(begin, seconds):
+            for visit in visits:
+                crowd.open(begin + crowd.draws.uniform(0, seconds), screens.SAVE._replace(follows=None), visit,
+                           lambda values=visit.values: saved.update(
+                               dict.fromkeys(values["pupils"], (now(), values["index"]))))
+
+        def wait_of(tab):
+            at, index = saved.get(tab.visit.values["pupil"], (0, math.inf))
+            return next((when - at for when, shown in tab.shown if shown >= index), math.inf)
+        figures, end = self.measure(30, plan), now() + LEARN_S
+        waiting = collections.deque(tabs)
+        while waiting and now() < end:
+            self.client.run_for(0.5)
+            while waiting and wait_of(waiting[0]) < math.inf:
+                waiting.popleft()
+        return figures | {"waits": sorted(map(wait_of, tabs))}
+
+    def september(self):
+        """Half of the first sign-ins come from one address."""
+        crowd, figures = self.crowd, {}
+        self.open_tabs(1)
+        for rate in FIRST_SIGN_INS:
+            newcomers = crowd.give_codes(round(rate * (self.seconds or 10)))
+
+            def plan(begin, seconds):
+                for number, values in enumerate(newcomers):
+                    screen = screens.MISTYPED if crowd.draws.random() < MISTYPED else screens.FIRST_SIGN_IN
+                    crowd.open(begin + crowd.draws.uniform(0, seconds), screen,
+                               crowd.new_browser(values, SCHOOL_ADDRESS if number % 2 else None))
+            figures[rate] = self.measure(10, self.arrivals(screens.GROWING), self.arrivals(screens.STEADY), plan)
+        return figures
+
+    def cold(self):
+        """All nodes start without the tables of reports, and each school's deputy comes once."""
+        crowd, site = self.crowd, self.site
+        self.open_tabs(0)
+        site.stop_nodes()
+        for path in [path for node in site.nodes for path in node.data.rglob("reports-*")]:
+            path.unlink()
+        site.start_nodes()
+        self.client.ask_all(head.call("GetAccess") for head in crowd.browsers["heads"])
+        self.open_tabs(1)
+
+        def plan(begin, seconds):
+            for deputy in crowd.browsers["deputies"]:
+                crowd.open(begin + crowd.draws.uniform(0, seconds), screens.SCHOOL_TODAY, crowd.visit_of(deputy))
+        return self.measure(60, self.arrivals(screens.GROWING), plan)

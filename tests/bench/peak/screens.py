@@ -1,0 +1,113 @@
+"""What the screens ask for on the evening of 30 December, and how often they are opened at the usual peak.
+
+A plan is a request, a list of plans that go one after another, or a tuple of plans that go at the same time. "$name"
+stands for a value of the person, or of this visit."""
+import collections
+import json
+import re
+
+from peak.machines import TODAY, YESTERDAY
+
+# `kind` counts the refusals. `index`: the answer's index becomes $index. `status`: what a right answer has.
+Request = collections.namedtuple("Request", "method path body kind index status")
+# `shown` is what the person waits for. Nobody waits for `then`, and only an own device sends `own`. `tab` stays open.
+# `follows` has the seconds until the same person opens another screen, and that screen.
+Screen = collections.namedtuple("Screen", "name shown then own tab follows", defaults=((), (), None, None))
+# `watch` names what a tab follows, and `reads` is its plan after a change.
+Tab = collections.namedtuple("Tab", "watch reads")
+
+
+def request(method, path, body="", kind="screen", index=False, status=200):
+    texts = (re.sub(r"\$(\w+)", r"%(\1)s", text) for text in (path, body and json.dumps(body, separators=(",", ":"))))
+    return Request(method, *texts, kind, index, status)
+
+
+def call(method, **fields):
+    return request("POST", f"api/JournalService/{method}", {"minIndex": "$index", **fields})
+
+
+def report(name, arguments):
+    named = [{"name": key, "value": str(value)} for key, value in arguments.items()]
+    return request("POST", "api/ReportService/RunReport",
+                   {"actor": DEPUTY, "minIndex": "$index", "name": name, "arguments": named})
+
+
+def background(*requests):
+    return [each._replace(kind="background") for each in requests]
+
+
+GUARDIAN, TEACHER, DEPUTY = ({"role": f"ROLE_{role}"} for role in ("GUARDIAN", "SUBJECT_TEACHER", "DEPUTY"))
+QUARTER = {"fromDay": 20261105, "toDay": TODAY}
+
+START = request("GET", "api/session?start")
+MESSAGES = call("ListMessages", unreadOnly=True, limit=100)
+PROOF = background(request("POST", "api/genuine/proof", {"oldSize": 1}))
+# An own device renews its stored pages. These plans are those of its first start of a day.
+NEWS = call("GetAccess", changesAfter="$last_run")
+
+# ---- families ----
+
+WEEKS = call("GetDiary", pupil="$pupil", fromDay=20261214, toDay=20270117, withHours=True)._replace(index=True)
+WEEK = call("GetDiary", pupil="$pupil", fromDay=20261228, toDay=20270103, withHours=True)
+MARKS = call("GetDiary", pupil="$pupil", **QUARTER)
+ABSENCES = call("ListAbsences", pupil="$pupil", fromDay=20261201)
+
+FAMILY_TAB = Tab({"actor": GUARDIAN}, (MESSAGES, ABSENCES, WEEKS))
+FAMILY = Screen("A family's first screen", [START, (MESSAGES, call("GetPerson", person="$pupil"), ABSENCES, WEEKS)],
+                then=PROOF, own=background(NEWS, MARKS, call("ListMessages", limit=50)), tab=FAMILY_TAB)
+DIARY = Screen("A diary", (MESSAGES, WEEK))
+SUBJECTS = Screen("Marks by subject", (MESSAGES, MARKS))
+
+# ---- teachers ----
+
+PAGE = call("GetPage", page="$page", **QUARTER)
+GAPS = call("GetTimetable", fromDay=20261207, toDay=20270110, withGaps=True)
+PLANNED = call("GetTimetable", fromDay=20261120, toDay=20270120)
+AROUND_PAGE = (PAGE, call("GetControl", page="$page"), PLANNED,
+               call("GetTimetable", classId="$class", fromDay=TODAY, toDay=TODAY))
+SESSIONS = call("ListSessions")
+
+TEACHER_TAB = Tab({"pages": ["$page"]}, PAGE)
+TEACHERS_WEEK = Screen("A teacher's week",
+                       [START, (MESSAGES, GAPS, call("ListPages"), call("GetControl", actor=TEACHER), SESSIONS)],
+                       then=[AROUND_PAGE, PROOF], own=background(NEWS, GAPS, PLANNED, PAGE))
+TEACHERS_PAGE = Screen("A teacher's page", [(MESSAGES, call("ListPages")), AROUND_PAGE], tab=TEACHER_TAB)
+AFTER_SAVE = Screen("The read after a save", PAGE, own=background(GAPS))
+SAVE = Screen("A save", Request("POST", "api/JournalService/Append", "%(entry)s", "save", True, 200),
+              follows=(0, AFTER_SAVE))
+
+# ---- the office ----
+
+PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
+RESULTS = Screen("«Успеваемость»", [report("results", {"period": "$period"}), PUPILS_RESULTS])
+SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
+    MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
+    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("GetControl"),
+    call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202), SESSIONS,
+    request("GET", "api/school"), report("attendance", {"from": 20261217, "to": TODAY}),
+    report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
+    report("silent_days", {"from": 20261125, "to": YESTERDAY}), PUPILS_RESULTS,
+    report("results_pupils", {"period": "$half_year"}))], follows=(3, RESULTS))
+PRINT = Screen("A class's journal on paper", request("GET", "paper/journal/$class/0/ROLE_DEPUTY"))
+ARCHIVE = Screen("The year's archive", request("POST", "api/archive", {"year": "$year"}, "file"))
+
+# ---- signing in ----
+
+
+def sign_in(secret, status=200):
+    return request("POST", "api/session?start", {"login": "$person", "password": secret}, "sign-in", status=status)
+
+
+NEW_PASSWORD = request("POST", "api/session/password", {"password": "$password"}, "sign-in")
+SIGN_IN = Screen("A sign-in", sign_in("$password"))
+FIRST_SIGN_IN = Screen("A first sign-in", [sign_in("$code"), NEW_PASSWORD])
+MISTYPED = Screen(FIRST_SIGN_IN.name, [sign_in("0000-0000-0000", 401), FIRST_SIGN_IN.shown])
+
+# ---- the mix ----
+
+# A screen, who opens it, and how often a second. These grow with the load, and so do the open tabs.
+GROWING = [(FAMILY, "families", 12.5), (DIARY, "families", 8.5), (SUBJECTS, "families", 4),
+           (TEACHERS_WEEK, "teachers", 0.5), (TEACHERS_PAGE, "teachers", 2), (SAVE, "teachers", 8),
+           (SIGN_IN, "returning", 1)]
+STEADY = [(SCHOOL_TODAY, "deputies", 1 / 3), (PRINT, "deputies", 0.1)]
+OPEN_TABS = [(FAMILY_TAB, "families", 2000), (TEACHER_TAB, "teachers", 400)]
