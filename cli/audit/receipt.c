@@ -54,6 +54,7 @@ static int get(const struct context *context, const char *index)
     struct rpc_answer answer;
     struct checkpoint checkpoint;
     request.school = job.school;
+    request.with_cosignatures = true;
     if (option_rows_number("index", index, 1, 0, &request.receipt_of, NULL) != STATUS_OK) {
         say("the index of an entry is a number from 1 on, not '%s'", index);
         return EXIT_WRONG_USE;

@@ -148,3 +148,23 @@ int get_proof_answer(struct txn *txn, struct journal *journal,
     }
     return txn->status != STATUS_OK ? txn->status : status;
 }
+
+int get_proof_in_checkpoint(struct txn *txn, struct journal *journal,
+    const struct checkpoint *earlier, uint64_t school_index, struct merkle_proof *proof)
+{
+    uint8_t root[SHA256_SIZE];
+    struct school_row row = {.school = earlier->school};
+    schools_read(txn, journal->schools.table, &row);
+    struct tree tree = {
+        .txn = txn, .table = journal->tree, .school = earlier->school, .tail = &row.tree};
+    struct merkle_tree merkle = tree_merkle(&tree);
+    int status = STATUS_NOT_FOUND;
+    if (school_index <= earlier->size && earlier->size <= merkle.size) {
+        merkle.size = earlier->size;
+        if (merkle_root(&merkle, root) == STATUS_OK &&
+            memcmp(root, earlier->root, sizeof root) == 0) {
+            status = merkle_prove_inclusion(&merkle, school_index - 1, proof);
+        }
+    }
+    return txn->status != STATUS_OK ? txn->status : status;
+}

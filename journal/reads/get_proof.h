@@ -6,6 +6,7 @@
 
 #include "journal/journal.h"
 #include "proto/proof/checkpoint.h"
+#include "proto/proof/merkle.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
 enum { GET_PROOF_LEAVES_MAX = 1 << 16 };
@@ -23,5 +24,10 @@ struct get_proof {
  * STATUS_NO_MEMORY or the transaction's status. */
 int get_proof_answer(struct txn *txn, struct journal *journal,
     const Zhurnal__V1__GetProofRequest *request, struct get_proof *answer);
+
+/* Proves that an entry is in the tree of an earlier checkpoint. STATUS_NOT_FOUND: that tree lacks
+ * the entry, or is not the beginning of the school's. Otherwise STATUS_OK or the transaction's. */
+int get_proof_in_checkpoint(struct txn *txn, struct journal *journal,
+    const struct checkpoint *earlier, uint64_t school_index, struct merkle_proof *proof);
 
 #endif

@@ -3,6 +3,7 @@
 #include "journal/reads/get_proof.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
+#include "proto/codec/wire.h"
 #include "proto/proof/receipt.h"
 
 #include <inttypes.h>
@@ -11,7 +12,31 @@ struct proof_read {
     struct read read;
     struct get_proof answer;
     struct receipt receipt; /* school_index 0: none was asked for. */
+    struct bytes added;
+    struct cosignatures cosignatures; /* Empty, unless the request asks for them. */
 };
+
+/* What stands behind the draft names the session, and the persons of the texts. A portal lets
+ * everybody who has signed in call GetProof, so only the entry's own actor gets it. */
+static int find_added(struct proof_read *own, struct bytes payload, const Zhurnal__V1__Actor *asker)
+{
+    enum { ENTRY_DRAFT = 1, DRAFT_ACTOR = 3, ACTOR_PERSON = 1 };
+    struct wire_reader reader = wire_reader_of(payload);
+    struct wire_field draft;
+    struct bytes actor = bytes_of("", 0);
+    struct buffer bare = {0};
+    const bool has_draft = wire_next(&reader, &draft) && draft.number == ENTRY_DRAFT;
+    if (!has_draft || wire_slice(draft.bytes, DRAFT_ACTOR, &actor) != STATUS_OK || asker == NULL ||
+        wire_scalar(actor, ACTOR_PERSON, 0) != asker->person) {
+        return error_set(&own->read.err, STATUS_DENIED,
+            "with_added is for the author of the entry: name the actor that its draft names");
+    }
+    if (tree_leaf_erase(reader.rest, NULL, NULL, &bare) == STATUS_OK) {
+        own->added = bytes_of(arena_copy(&own->read.arena, bare.bytes, bare.size), bare.size);
+    }
+    buffer_deinit(&bare);
+    return own->added.data != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
 
 /* The answer is the same for every index that is not the school's, so it tells nothing of others.
  */
@@ -40,7 +65,50 @@ static int find_entry(struct proof_read *own, const struct journal_reader *reade
     tree_leaf_data(&(struct tree_entry){reader->journal->group, index, record.payload, of_verdict},
         own->receipt.leaf_data);
     own->receipt.school_index = verdict.school_index;
-    return STATUS_OK;
+    return request->with_added ? find_added(own, record.payload, request->actor) : STATUS_OK;
+}
+
+static bool is_same_tree(const struct checkpoint *a, const struct checkpoint *b)
+{
+    return a->epoch == b->epoch && a->size == b->size &&
+        memcmp(a->root, b->root, sizeof a->root) == 0;
+}
+
+static size_t count_cosigners(const struct cosignatures *all, const struct checkpoint *checkpoint)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < all->count; i++) {
+        count += is_same_tree(&all->items[i].checkpoint, checkpoint);
+    }
+    return count;
+}
+
+/* Gives the receipt its checkpoint, and the proof that leads to it. The node signs that checkpoint
+ * anew, so it takes only one of its own epoch whose root its tree had. */
+static int prove_entry(struct proof_read *own, const struct journal_reader *reader)
+{
+    struct receipt *receipt = &own->receipt;
+    const struct checkpoint *present = &own->answer.checkpoint;
+    size_t most = 0;
+    receipt->checkpoint = *present;
+    int status = get_proof_in_checkpoint(
+        reader->views, reader->journal, present, receipt->school_index, &receipt->proof);
+    for (size_t i = 0; status == STATUS_OK && i < own->cosignatures.count; i++) {
+        struct merkle_proof proof;
+        const struct checkpoint *cosigned = &own->cosignatures.items[i].checkpoint;
+        const size_t count = count_cosigners(&own->cosignatures, cosigned);
+        const bool is_better =
+            count > most || (count == most && cosigned->size > receipt->checkpoint.size);
+        if (is_better && cosigned->epoch == present->epoch &&
+            get_proof_in_checkpoint(reader->views, reader->journal, cosigned, receipt->school_index,
+                &proof) == STATUS_OK) {
+            most = count;
+            receipt->checkpoint = *cosigned;
+            receipt->proof = proof;
+        }
+        status = reader->views->status;
+    }
+    return status;
 }
 
 static int run(struct read *read, const struct journal_reader *reader)
@@ -52,25 +120,35 @@ static int run(struct read *read, const struct journal_reader *reader)
         status = find_entry(own, reader, &request);
         request.school_index = own->receipt.school_index;
     }
-    return status == STATUS_OK
-        ? get_proof_answer(reader->views, reader->journal, &request, &own->answer)
-        : status;
+    if (status == STATUS_OK) {
+        status = get_proof_answer(reader->views, reader->journal, &request, &own->answer);
+    }
+    return status == STATUS_OK && request.receipt_of != 0 ? prove_entry(own, reader) : status;
 }
 
-static bool put_receipt(struct receipt *receipt, struct get_proof *answer)
+static bool put_receipt(struct proof_read *own, const struct note_signer *signer)
 {
-    Zhurnal__V1__GetProofResponse *reply = &answer->reply;
+    Zhurnal__V1__GetProofResponse *reply = &own->answer.reply;
+    struct receipt *receipt = &own->receipt;
+    struct buffer note = {0};
     struct buffer text = {0};
     if (receipt->school_index == 0) {
         return true;
     }
-    for (size_t i = 0; i < reply->n_inclusion; i++) {
-        (void)merkle_proof_add(&receipt->proof, bytes_of(reply->inclusion[i].data, SHA256_SIZE));
+    int status = checkpoint_sign(&receipt->checkpoint, signer, &note);
+    for (size_t i = 0; status == STATUS_OK && i < own->cosignatures.count; i++) {
+        const struct cosignature *each = &own->cosignatures.items[i];
+        if (is_same_tree(&each->checkpoint, &receipt->checkpoint)) {
+            status = buffer_append(&note, each->line.data, each->line.size);
+        }
     }
-    receipt->note = bytes_of(reply->checkpoint, strlen(reply->checkpoint));
-    reply->receipt = receipt_write(receipt, &text) == STATUS_OK
-        ? arena_copy(answer->arena, text.bytes, text.size)
+    receipt->note = buffer_bytes(&note);
+    reply->receipt = status == STATUS_OK && receipt_write(receipt, &text) == STATUS_OK
+        ? arena_copy(&own->read.arena, text.bytes, text.size)
         : NULL;
+    /* The cast is safe: the message is only encoded. */
+    reply->added = (ProtobufCBinaryData){own->added.size, (uint8_t *)(uintptr_t)own->added.data};
+    buffer_deinit(&note);
     buffer_deinit(&text);
     return reply->receipt != NULL;
 }
@@ -105,7 +183,7 @@ static bool encode(const struct service *service, struct proof_read *own, struct
     if (checkpoint_sign(&answer->checkpoint, &key->signer, &note) == STATUS_OK &&
         buffer_append(&note, "", 1) == STATUS_OK && put_keys(key, answer)) {
         answer->reply.checkpoint = (char *)note.bytes + note.begin;
-        room = put_receipt(&own->receipt, answer)
+        room = put_receipt(own, &key->signer)
             ? buffer_reserve(out, zhurnal__v1__get_proof_response__get_packed_size(&answer->reply))
             : NULL;
     }
@@ -134,13 +212,24 @@ static void sign_and_send(struct read *read)
 
 static const struct read_hooks hooks = {.run = run, .done = sign_and_send};
 
+static int check_caller(
+    const struct identity *caller, const Zhurnal__V1__GetProofRequest *request, struct error *err)
+{
+    const int status = access_read_proofs(caller, request->school, err);
+    return status == STATUS_OK && request->with_added && caller->kind != IDENTITY_FRONTEND
+        ? error_set(err, STATUS_DENIED,
+              "with_added is for the front end that has the draft. An auditor reads the whole "
+              "entry by Replay")
+        : status;
+}
+
 static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     const struct service *service = rpc_call_context(call);
     const Zhurnal__V1__GetProofRequest *request = (const void *)message;
     struct error err;
     (void)encoded;
-    if (access_read_proofs(rpc_call_identity(call), request->school, &err) != STATUS_OK ||
+    if (check_caller(rpc_call_identity(call), request, &err) != STATUS_OK ||
         read_check_views(service, &err) != STATUS_OK) {
         read_fail(call, message, &err);
         return;
@@ -152,6 +241,12 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         own->answer.checkpoint.epoch = identity->epoch;
         own->answer.arena = &own->read.arena;
         own->answer.err = &own->read.err;
+        /* Without memory for them the receipt has no cosignatures, and is a receipt still. */
+        if (request->with_cosignatures &&
+            statements_copy_cosignatures(&service->statements, service->order_store->orders,
+                request->school, &own->read.arena, &own->cosignatures) != STATUS_OK) {
+            own->cosignatures.count = 0;
+        }
         read_start(&own->read, read_at_min_index);
     }
 }

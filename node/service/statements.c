@@ -190,6 +190,46 @@ int statements_encode(const struct statements *statements, uint64_t school, stru
     return STATUS_OK;
 }
 
+/* ---- for receipts ---- */
+
+/* The node has checked only the witness's own line of the note, so no other line is handed on. */
+static int copy_cosignature(
+    const struct statement *statement, struct arena *arena, struct cosignature *copy)
+{
+    const struct note_keys own = {.count = 1, .keys = {statement->key}};
+    const struct bytes whole = text_bytes(statement->cosigned.text);
+    struct signed_note note;
+    struct buffer kept = {0};
+    if (checkpoint_parse(whole, &copy->checkpoint, NULL) == STATUS_OK &&
+        signed_note_parse(whole, &note, NULL) == STATUS_OK &&
+        signed_note_keep(&note, &own, &kept) == STATUS_OK &&
+        signed_note_parse(buffer_bytes(&kept), &note, NULL) == STATUS_OK) {
+        copy->line = bytes_of(
+            arena_copy(arena, note.signatures.data, note.signatures.size), note.signatures.size);
+    }
+    buffer_deinit(&kept);
+    return copy->line.data != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+int statements_copy_cosignatures(const struct statements *statements, const struct orders *orders,
+    uint64_t school, struct arena *arena, struct cosignatures *found)
+{
+    int status = STATUS_OK;
+    const struct statement_place *place;
+    *found = (struct cosignatures){0};
+    LIST_FOREACH(place, &statements->places, link)
+    {
+        const struct statement *statement = &place->statement;
+        if (status == STATUS_OK && found->count < STATEMENTS_OF_SCHOOL_MAX &&
+            statement->school == school && has_note(&statement->cosigned) &&
+            (orders == NULL ||
+                orders_revocation(orders, IDENTITY_WITNESS, statement->key.name) == NULL)) {
+            status = copy_cosignature(statement, arena, &found->items[found->count++]);
+        }
+    }
+    return status;
+}
+
 /* ---- files ---- */
 
 static const char *file_name(const struct statement *statement, char out[FILE_NAME_SIZE])

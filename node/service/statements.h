@@ -10,6 +10,7 @@
 #ifndef NODE_SERVICE_STATEMENTS_H
 #define NODE_SERVICE_STATEMENTS_H
 
+#include "base/arena.h"
 #include "base/directory.h"
 #include "proto/proof/alarm.h"
 #include "rpc/orders/orders.h"
@@ -70,5 +71,20 @@ void statement_end(struct statement_place *place, const struct statement *saved)
 
 /* Appends a GetProofResponse that has only the field `witnesses`. */
 int statements_encode(const struct statements *statements, uint64_t school, struct buffer *out);
+
+struct cosignature {
+    struct checkpoint checkpoint;
+    struct bytes line; /* Of the signed note, with its newline. */
+};
+
+struct cosignatures {
+    struct cosignature items[STATEMENTS_OF_SCHOOL_MAX];
+    size_t count;
+};
+
+/* The newest cosignature of each witness of the school that is not revoked. The lines are copied
+ * into the arena, so another thread may read them. Returns STATUS_OK or STATUS_NO_MEMORY. */
+int statements_copy_cosignatures(const struct statements *statements, const struct orders *orders,
+    uint64_t school, struct arena *arena, struct cosignatures *found);
 
 #endif

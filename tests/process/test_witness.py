@@ -29,8 +29,9 @@ def run(*arguments):
 
 
 def write_mark(nodes):
-    append_surely(nodes[0].channel("frontend"), nodes[0].mark(4))
+    answer = append_surely(nodes[0].channel("frontend"), nodes[0].mark(4))
     await_proofs(nodes)
+    return answer
 
 
 def first_looks(count, nodes, region):
@@ -90,6 +91,38 @@ def statements(count, nodes, region, parents):
     count.expect("a witness that lacks an address says so", code == 1 and "has 3 nodes" in said, said)
 
 
+def receipts(count, nodes, region, parents, college):
+    def signers(index, with_cosignatures=True):
+        """The size of the receipt's checkpoint, and the witnesses that have signed it."""
+        receipt = get_proof(nodes[0], receipt_of=index, with_cosignatures=with_cosignatures).receipt
+        (nodes[0].tls / "receipt").write_text(receipt)
+        assert run("receipt", "verify", nodes[0].tls / "receipt", "--keys", nodes[0].tls / "log.pub")[0] == 0
+        _, checkpoint, lines = receipt.split("\n\n")
+        for line in lines.splitlines()[1:]:
+            witness = next(each for each in (region, parents, college) if each.name == line.split()[1])
+            cosigned = witness.statement_at(nodes[0]).cosigned
+            assert cosigned.startswith(checkpoint) and line in cosigned
+        return int(checkpoint.split()[1]), sorted(line.split()[1] for line in lines.splitlines()[1:])
+
+    first = write_mark(nodes)
+    parents.run("--school", 77)
+    college.run()
+    second = write_mark(nodes)
+    region.run()
+    third = write_mark(nodes)
+    size = third.verdict.school_index
+    count.expect("a receipt has the checkpoint that most witnesses have cosigned",
+                 signers(first.index) == (size - 2, ["college", "parents"]))
+    count.expect("  of those that have its entry",
+                 [signers(second.index), signers(third.index)] == [(size - 1, ["region"]), (size, [])])
+    count.expect("  but only if it is asked for that", signers(first.index, with_cosignatures=False) == (size, []))
+    college.run()
+    count.expect("  and the largest of equal ones", signers(first.index) == (size, ["college"]))
+    parents.run("--school", 77)
+    said = run("--tls", nodes[0].tls, "--endpoint", endpoints_of(nodes), "receipt", "--school", 77, first.index)[1]
+    count.expect("zhurnalctl asks for them", "— parents " in said, said)
+
+
 def certificate(count, nodes, region, parents):
     district = ["--tls", nodes[0].tls, "--endpoint", endpoints_of(nodes)]
     for command in (["replay"], ["call", "Status"], ["backup", "save", region.dir / "backup"]):
@@ -109,6 +142,8 @@ def certificate(count, nodes, region, parents):
     code, said = parents.run()
     count.expect("a revoked witness checks nothing, and says so", code == 3 and "nothing is checked" in said, said)
     count.expect("its last statement stays", parents.statement_at(nodes[0]) is not None)
+    receipt = get_proof(nodes[0], receipt_of=get_proof(nodes[0], old_size=1).old_index, with_cosignatures=True).receipt
+    count.expect("  but stands in no new receipt", "— college " in receipt and "— parents " not in receipt, receipt)
 
 
 def new_log_key(count, nodes, region):
@@ -166,6 +201,7 @@ def main():
             region, parents = Witness(here, "region", nodes), Witness(here, "parents", nodes)
             first_looks(count, nodes, region)
             statements(count, nodes, region, parents)
+            receipts(count, nodes, region, parents, Witness(here, "college", nodes))
             certificate(count, nodes, region, parents)
             new_log_key(count, nodes, region)
             its_directory(count, here, nodes, region)

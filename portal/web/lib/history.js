@@ -7,7 +7,8 @@ import {CORRECTION_REASON} from './words.js';
 
 // A receipt has only hashes, so it says nothing about the other children whose marks are in the entry.
 async function saveReceipt(index) {
-	const [{receipt}, {save}] = await Promise.all([call('GetProof', {receiptOf: index}), import('./table.js')]);
+	const asked = call('GetProof', {receiptOf: index, withCosignatures: true});
+	const [{receipt}, {save}] = await Promise.all([asked, import('./table.js')]);
 	save(new Blob([receipt], {type: 'application/octet-stream'}), `receipt-${index}.tlog-proof`);
 }
 
