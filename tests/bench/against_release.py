@@ -34,7 +34,7 @@ class Released(Zhurnal):
 def measure(bench, kind):
     with bench.cluster(kind) as cluster, Generator(cluster) as generator:
         generator.set_up()
-        figures = {name: generator.load(*load) for name, load in pairs.LOADS.items()}
+        figures = {name: generator.load_warm(*load) for name, load in pairs.LOADS.items()}
         return figures | {"rebuild": rebuild(cluster)}
 
 

@@ -25,6 +25,7 @@ IDS = ("a1", "a2", "a3")
 NEW = "a4"  # May take the place of one of them.
 WAIT_S = 60
 ANSWER_S = 600  # Of a program that measures.
+WARM_UP_PART = 4  # A load is measured after one with a quarter of its entries.
 
 
 class Failure(Exception):
@@ -326,6 +327,13 @@ class Generator:
         seconds, (p50, p99, longest, waited, own) = float(answer[1]), map(int, answer[2:])
         return {"rate": count / (seconds + later), "p50": p50 / 1000, "p99": p99 / 1000, "max": longest / 1000,
                 "cpu": cpu / count, "client": own / count, "flying": waited / 1e6 / seconds}
+
+    def load_warm(self, connections, streams, count, events):
+        """As load(), after a smaller load of the same kind. No handshake is counted."""
+        for entries in (count // WARM_UP_PART, count):
+            self.ask("connect", self.cluster.leader().port, connections, streams)
+            figures = self.load(connections, streams, entries, events)
+        return figures
 
 
 def first_entry_ms(generator, nodes, begin):

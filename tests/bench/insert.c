@@ -6,7 +6,7 @@
  *
  * The arguments are those of bench_load. So are the commands `connect` and `load`, but PostgreSQL
  * runs one statement at a time on a connection, so each stream gets a connection of its own. These
- * stay open until the next `connect`. One more command:
+ * stay open until a `connect` asks for another number. One more command:
  *  - ask PORT QUERY: answers with the first value of the result, or with "none" if the server takes
  *    no connection. That connection stays open too.
  *
@@ -188,7 +188,9 @@ static bool obey(struct inserts *inserts, char *line)
         return false;
     }
     if (strncmp(line, "connect ", 8) == 0) {
-        disconnect(inserts);
+        if (writers != inserts->connected) {
+            disconnect(inserts);
+        }
         connect_writers(inserts, port, writers);
         (void)puts("ready");
         return true;

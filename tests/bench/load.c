@@ -10,7 +10,7 @@
  * Reads commands from standard input, one a line, and answers each with a line:
  *  - set-up PORT: sends what must stand before the first lesson;
  *  - load PORT CONNECTIONS STREAMS COUNT EVENTS: sends COUNT entries, CONNECTIONS × STREAMS at a
- *    time. With EVENTS, each registers so many persons; otherwise it is 0;
+ *    time. EVENTS chooses their kind, as for supply_load();
  *  - connect PORT CONNECTIONS STREAMS: makes the connections of the next load, and answers "ready";
  *  - first PORT...: connects, answers "ready", reads a line with a time, and says how long after it
  *    the first new entry was recorded.
@@ -195,7 +195,7 @@ static void find_first(struct load *load, char *ports)
     for (char *end = ports; *ports != '\0' && *ports != '\n'; ports = end) {
         connect_to(load, (int)strtol(ports, &end, 10));
     }
-    supply_persons(&load->supply, ATTEMPTS_MAX, 1);
+    supply_persons(&load->supply, ATTEMPTS_MAX);
     load->first_ns = load->attempts = 0;
     (void)puts("ready");
     if (fgets(line, sizeof line, stdin) == NULL) {

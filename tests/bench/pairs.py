@@ -32,9 +32,9 @@ def medians(pairs, get=lambda figures: figures):
 
 # ---- writes ----
 
-# Connections, streams on each, entries, events in each (0: as a teacher writes them).
+# Connections, streams on each, entries, marks in each (0: as a teacher writes from day to day).
 LOADS = {"1 × 1": (1, 1, 2000, 0), "1 × 16": (1, 16, 10000, 0), "4 × 64": (4, 64, 30000, 0),
-         "10 × 100": (10, 100, 30000, 0), "4 × 64, 50 events": (4, 64, 4000, 50)}
+         "10 × 100": (10, 100, 30000, 0), "4 × 64, 50 marks": (4, 64, 4000, 50)}
 FIGURES = {"rate": "{:,.0f}", "p50": "{:.2f} ms", "p99": "{:.1f} ms", "cpu": "{:.0f} µs", "memory": "{:.0f} MiB"}
 
 
@@ -44,7 +44,7 @@ def load_all(bench, kind):
     with bench.cluster(kind) as cluster, Generator(cluster) as generator:
         generator.set_up()
         for name, load in LOADS.items():
-            figures[name] = generator.load(*load)
+            figures[name] = generator.load_warm(*load)
             figures[name]["memory"] = cluster.memory_mib()
             bench.say(f"    {kind.name:8}{name:18}{figures[name]['rate']:7.0f}/s, p50 {figures[name]['p50']:.2f} ms, "
                       f"{figures[name]['cpu']:.0f} µs of CPU an entry")
@@ -70,8 +70,9 @@ def writes(bench):
     flushes = [flush for pair in pairs for figures in pair for flush in figures["flush"]]
     lines += ["", f"At 4 × 64 the ratios of single rounds lie between {ratios[0]:.1f} and {ratios[-1]:.1f}. At 10 × 100, "
               f"on average {flying[0]:.0f} writes wait for an answer of zhurnal, and {flying[1]:.0f} for one of etcd.",
-              "", "CPU is that of the three nodes together, until all have applied the entries. The load generator "
-              "itself takes another "
+              "", "Each load follows a smaller one that is not measured. An entry with 50 marks also has their lesson "
+              "and their work. CPU is that of the three nodes together, until all have applied the entries. The load "
+              "generator itself takes another "
               f"{own[0]:.0f} µs an entry with zhurnal and {own[1]:.0f} µs with etcd (4 × 64). The disk alone "
               f"writes and flushes 4 KiB in {statistics.median(flushes):.2f} ms."]
     chart = [[label, f"{LOADS[load][0] * LOADS[load][1]:,} at a time", FIGURES[name],

@@ -13,7 +13,7 @@ import tempfile
 import time
 
 import pairs
-from clusters import IDS, WAIT_S, Cluster, Failure, Generator, Node, Zhurnal, run
+from clusters import IDS, WAIT_S, WARM_UP_PART, Cluster, Failure, Generator, Node, Zhurnal, run
 
 UNPACK = pathlib.Path(__file__).resolve().parents[1] / "unpack"
 
@@ -147,25 +147,24 @@ class PostgreSQL(Cluster):
         return *self.as_user, self.programs / "postgres", "-D", node.data
 
 
-# Connections, streams on each, entries, events in each (0: as a teacher writes them).
+# Connections, streams on each, entries, marks in each (0: as a teacher writes from day to day).
 LOADS = {"1": (1, 1, 2000, 0), "16": (16, 1, 10000, 0), "64": (64, 1, 15000, 0), "256": (64, 4, 15000, 0),
-         "64, 50 events": (64, 1, 3000, 50)}
+         "64, 50 marks": (64, 1, 3000, 50)}
 
 
 def load_all(bench, cluster):
-    """Returns the figures of each load. Neither side is charged for its handshakes."""
+    """Returns the figures of each load."""
     figures = {}
     with cluster, Generator(cluster) as generator:
         if isinstance(cluster, Zhurnal):
             generator.set_up()
         for name, load in LOADS.items():
-            generator.ask("connect", cluster.leader().port, *load[:2])
-            figures[name] = generator.load(*load) | {"memory": cluster.memory_mib()}
+            figures[name] = generator.load_warm(*load) | {"memory": cluster.memory_mib()}
             bench.say(f"    {cluster.name:12}{name:14}{figures[name]['rate']:7.0f}/s, "
                       f"p50 {figures[name]['p50']:.2f} ms, {figures[name]['cpu']:.0f} µs of CPU an entry")
         if isinstance(cluster, PostgreSQL):
             rows = {node.metric("SELECT count(*) FROM entries") for node in cluster.nodes}
-            if rows != {sum(load[2] for load in LOADS.values())}:
+            if rows != {sum(load[2] + load[2] // WARM_UP_PART for load in LOADS.values())}:
                 raise Failure(f"the nodes of PostgreSQL have wrong numbers of rows: {rows}")
     return figures
 

@@ -1,6 +1,7 @@
 #include "tests/bench/supply.h"
 
 #include "tests/lib/school/school_draft.h"
+#include "tests/lib/school/school_random.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -10,8 +11,9 @@ enum {
     FILL = 30,
     MOSCOW_MINUTES = 180,
     WEEK_DAYS = 5,
-    SET_UP_MAX = 3000, /* Entries of a school. */
-    PUT_OVERHEAD = 32, /* More than encode_put() adds. */
+    MARKS_OF_PUPIL = 2, /* For a dictation. */
+    SET_UP_MAX = 3000,  /* Entries of a school. */
+    PUT_OVERHEAD = 32,  /* More than encode_put() adds. */
 };
 
 /* ---- items ---- */
@@ -168,27 +170,82 @@ static void supply_lessons(struct supply *supply, size_t count)
     }
 }
 
-void supply_persons(struct supply *supply, size_t count, unsigned events)
+void supply_persons(struct supply *supply, size_t count)
 {
     struct school *school = supply->schools[0];
     struct school_draft *draft = malloc(sizeof *draft);
     struct school_entry entry = {0};
-    assert(draft != NULL && events <= DRAFT_EVENTS_MAX);
+    assert(draft != NULL);
     begin(supply, count);
     while (supply->count < count) {
-        draft_begin(draft, school_id(school), 0, supply->person);
+        draft_begin(draft, school_id(school), 0, supply->id);
         draft->day = supply->options.first_day;
         draft_set_actor(
             draft, school_people(school, 0).secretary, ZHURNAL__V1__ROLE__ROLE_SECRETARY);
-        for (unsigned i = 0; i < events; i++) {
-            Zhurnal__V1__PersonRegistered *registered =
-                DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
-            registered->person = ++supply->person;
-            registered->surname_part = draft_part(
-                draft, registered->person, ZHURNAL__V1__BASIS__BASIS_LAW, "Абдулхамидова");
-        }
+        Zhurnal__V1__PersonRegistered *registered =
+            DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
+        registered->person = ++supply->id;
+        registered->surname_part =
+            draft_part(draft, registered->person, ZHURNAL__V1__BASIS__BASIS_LAW, "Абдулхамидова");
         draft_end(draft, &entry);
         add(supply, &entry, NULL);
+    }
+    free(draft);
+}
+
+/* Adds a lesson with a dictation, and its marks. */
+static void add_dictation(struct supply *supply, struct school_draft *draft, uint64_t page,
+    const uint64_t *pupils, unsigned marks)
+{
+    enum { FIRST_SLOT = 20, LOWEST_MARK = 2, KINDS_OF_MARK = 4 }; /* No timetable has this slot. */
+    Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
+    held->lesson = draw_id_of_day(&supply->ids, draft->day);
+    held->page = page;
+    held->slot = FIRST_SLOT + supply->round;
+    held->topic = draft_text(draft, "Диктант");
+    Zhurnal__V1__WorkSet *work = DRAFT_ADD(draft, work_set, WORK_SET);
+    work->work = draw_id_of_day(&supply->ids, draft->day);
+    work->lesson = held->lesson;
+    work->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_DICTATION;
+    work->weight = 2;
+    work->title = held->topic;
+    work->marks = MARKS_OF_PUPIL;
+    for (unsigned i = 0; i < marks; i++) {
+        Zhurnal__V1__MarkSet *set = DRAFT_ADD(draft, mark_set, MARK_SET);
+        set->pupil = pupils[i / MARKS_OF_PUPIL];
+        set->given_for_case = ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK;
+        set->work = work->work;
+        set->slot = 1 + i % MARKS_OF_PUPIL;
+        set->mark = draft_message(draft, &zhurnal__v1__mark__descriptor);
+        set->mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER;
+        set->mark->number = LOWEST_MARK + draw_below(&supply->ids, KINDS_OF_MARK);
+    }
+}
+
+/* The schools take turns, and each goes through its pages that have enough pupils. */
+static void supply_marks(struct supply *supply, size_t count, unsigned marks)
+{
+    const size_t schools = supply->options.schools, needed = (marks + 1) / MARKS_OF_PUPIL;
+    struct school_draft *draft = malloc(sizeof *draft);
+    struct school_entry entry = {0};
+    uint64_t pupils[FILL];
+    assert(draft != NULL && needed <= FILL);
+    begin(supply, count);
+    while (supply->count < count) {
+        const struct school *school = supply->schools[supply->turn % schools];
+        const size_t number = supply->turn++ / schools;
+        if (number >= school_page_count(school)) {
+            supply->turn = 0;
+            supply->round++;
+        } else if (school_marked_pupils(school, number, pupils, needed) == needed) {
+            const struct school_page_info page = school_page(school, number);
+            draft_begin(draft, school_id(school), 0, supply->id++);
+            draft->day = school_today(school);
+            draft_set_actor(draft, page.teacher, ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER);
+            add_dictation(supply, draft, page.page, pupils, marks);
+            draft_end(draft, &entry);
+            add(supply, &entry, NULL);
+        }
     }
     free(draft);
 }
@@ -197,7 +254,9 @@ void supply_load(struct supply *supply, size_t count, unsigned events)
 {
     if (events == 0) {
         supply_lessons(supply, count);
+    } else if (events == 1) {
+        supply_persons(supply, count);
     } else {
-        supply_persons(supply, count, events);
+        supply_marks(supply, count, events);
     }
 }

@@ -7,6 +7,7 @@
 #define TESTS_BENCH_SUPPLY_H
 
 #include "base/bytes.h"
+#include "tests/lib/random.h"
 #include "tests/lib/school/school.h"
 
 enum { SUPPLY_SCHOOLS_MAX = 32 };
@@ -32,7 +33,10 @@ struct supply {
     struct school *schools[SUPPLY_SCHOOLS_MAX];
     size_t *last[SUPPLY_SCHOOLS_MAX]; /* The last entry of each page; of page 0: of no page. */
     size_t school;                    /* That writes next. */
-    uint64_t person;                  /* The last one that supply_persons() made. */
+    uint64_t id;                      /* The last one of a person, or of an entry with marks. */
+    struct random_stream ids;         /* Of lessons and works with many marks. */
+    size_t turn;                      /* Names the school and the page that get such marks next. */
+    unsigned round;                   /* How often all pages have got them. */
     struct supply_item *items;        /* From 1. */
     size_t count, capacity;
     size_t next;
@@ -47,10 +51,11 @@ void supply_close(struct supply *supply);
 
 /* All that the schools' front end sends before the first lesson. */
 void supply_set_up(struct supply *supply);
-/* What teachers write from day to day; or, with `events`, what supply_persons() makes. */
+/* With `events` 0, what teachers write from day to day. With 1, what supply_persons() makes. With
+ * more, each entry has a lesson, a dictation, and so many marks for it. */
 void supply_load(struct supply *supply, size_t count, unsigned events);
-/* A secretary registers `events` persons with each entry. */
-void supply_persons(struct supply *supply, size_t count, unsigned events);
+/* A secretary registers one person with each entry. */
+void supply_persons(struct supply *supply, size_t count);
 
 /* Returns an entry that may be sent, or NULL: none, or none before another one is answered. */
 struct supply_item *supply_take(struct supply *supply);

@@ -171,6 +171,24 @@ struct school_page_info school_page(const struct school *school, size_t number)
     return info;
 }
 
+size_t school_marked_pupils(const struct school *school, size_t number, uint64_t *ids, size_t most)
+{
+    assert(number < school->page_count);
+    const struct school_page *page = &school->pages[number];
+    const uint64_t members = school_page_members(school, page);
+    size_t count = 0;
+    if (school->classes[page->class_number].grade == 1 ||
+        curriculum_subject(page->subject)->passed) {
+        return 0;
+    }
+    for (unsigned i = 0; i < CLASS_PUPILS_MAX && count < most; i++) {
+        if ((members >> i & 1) != 0) {
+            ids[count++] = school_page_pupil(school, page, i)->id;
+        }
+    }
+    return count;
+}
+
 bool school_expect(const struct school *school, size_t number, uint32_t day,
     struct school_expectation *expectation)
 {

@@ -125,6 +125,9 @@ uint64_t school_former_teacher(const struct school *school);
 uint32_t school_today(const struct school *school);
 size_t school_page_count(const struct school *school);
 struct school_page_info school_page(const struct school *school, size_t number);
+/* Writes the ids of at most `most` present pupils of the page, and returns how many. 0: the page
+ * takes no marks from 2 to 5. */
+size_t school_marked_pupils(const struct school *school, size_t number, uint64_t *ids, size_t most);
 /* Returns false if the day is not one of the last 16. */
 bool school_expect(const struct school *school, size_t number, uint32_t day,
     struct school_expectation *expectation);
