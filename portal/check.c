@@ -1,6 +1,7 @@
 /* A path is empty if its key is missing or has a fault. The reader has reported that already. */
 #include "portal/check.h"
 
+#include "portal/https_texts.h"
 #include "portal/site.h"
 #include "proto/credentials/keys.h"
 #include "rpc/certs/certificate.h"
@@ -93,7 +94,7 @@ static void check_https(const struct portal_config *config, struct config_file *
     struct error err;
     bool can_load = can_read(file, "https", "certificate", config->https_certificate);
     can_load &= can_read(file, "https", "key", config->https_key);
-    if (can_load && site_try_https(config, &err) != STATUS_OK) {
+    if (can_load && https_texts_try(config, &err) != STATUS_OK) {
         config_fault(file, config_line(file, "https", "certificate"), "%s", err.text);
     }
 }

@@ -48,6 +48,19 @@ static void write_portal(FILE *out, const struct site *site)
     }
 }
 
+static void write_overload(FILE *out, const struct read_queue *queue)
+{
+    static const char *const kinds[READ_KINDS] = {
+        [READ_OF_SCREEN] = "screen", [READ_IN_BACKGROUND] = "background"};
+    begin(out, "reads_waiting", "gauge", "Reads that wait for their turn.");
+    (void)fprintf(out, "zhurnal_portal_reads_waiting %u\n", queue->all.waiting);
+    begin(out, "overload_refusals_total", "counter", "Reads that have not got their turn.");
+    for (size_t i = 0; i < READ_KINDS; i++) {
+        (void)fprintf(out, "zhurnal_portal_overload_refusals_total{kind=\"%s\"} %" PRIu64 "\n",
+            kinds[i], queue->refusals[i]);
+    }
+}
+
 static void write_schools(FILE *out, const struct site *site)
 {
     static const char *const results[SIGN_IN_RESULTS] = {[SIGN_IN_OK] = "ok",
@@ -106,6 +119,7 @@ static void take_metrics(const struct site *site, struct http_request *request)
     FILE *out = open_memstream(&text, &size);
     if (out != NULL) {
         write_portal(out, site);
+        write_overload(out, &site->admission.queue);
         write_schools(out, site);
         write_notices(out, site);
     }

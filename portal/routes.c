@@ -1,5 +1,6 @@
 #include "portal/routes.h"
 
+#include "portal/admission/admit.h"
 #include "portal/api/answer.h"
 #include "portal/api/attachments.h"
 #include "portal/api/calls.h"
@@ -68,10 +69,12 @@ static const struct route {
      * type without being allowed to. NULL: JSON. "": any, so the function checks the site. */
     const char *type;
     enum route_users users;
+    /* It takes its turn with the other reads (admit.h). So does any request in the background. */
+    bool is_read;
 } ROUTES[] = {
     {"/api/session", "POST", .take = entrance_take_password, .users = FOR_ANYBODY},
     {"/api/session", "DELETE", .take = entrance_take_end, .users = FOR_ANYBODY},
-    {"/api/session", .take = entrance_take, .users = FOR_FAMILIES_TOO},
+    {"/api/session", .take = entrance_take, .users = FOR_FAMILIES_TOO, .is_read = true},
     {"/api/session/card", "POST", .take = card_signin_take_code, .users = FOR_FAMILIES_TOO},
     {"/api/session/code", "POST", .take = mail_code_take, .users = FOR_ANYBODY},
     {"/api/session/device", "POST", .take = entrance_take_device, .users = FOR_ANYBODY},
@@ -103,7 +106,11 @@ static const struct route {
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
-    {API, "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
+    /* A save never waits. A watch stays open, and reports take turns at the node. */
+    {"/api/JournalService/Append", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
+    {"/api/JournalService/WatchChanges", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
+    {"/api/ReportService/RunReport", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
+    {API, "POST", .take = take_call, .users = FOR_FAMILIES_TOO, .is_read = true},
     {API, .take = take_unknown, .users = FOR_FAMILIES_TOO},
 };
 
@@ -164,18 +171,43 @@ static void take_file(const struct portal *portal, struct http_request *request)
     files_take(request, config->web, &additions);
 }
 
+static void take_admitted(struct portal *portal, struct http_request *request)
+{
+    const struct route *route = find(request);
+    assert(route != NULL); /* routes_take() has found it. */
+
+    if (route->users == FOR_ANYBODY) {
+        take_confirmed(portal, request);
+    } else {
+        session_check_request(portal, request, take_confirmed);
+    }
+}
+
+/* Who has to take a turn with this request. NULL: it does not wait. A route that needs no session
+ * must not keep one alive. */
+static const struct portal_session *find_reader(
+    struct portal *portal, const struct http_request *request, const struct route *route)
+{
+    if (!route->is_read && !admit_is_background(request)) {
+        return NULL;
+    }
+    return route->users == FOR_ANYBODY
+        ? sessions_peek(&portal->sessions, cookies_get(portal, request, COOKIE_SESSION))
+        : cookies_session(portal, request, NULL);
+}
+
 void routes_take(struct portal *portal, struct http_request *request)
 {
     request->epoch = nodes_epoch(portal->cluster);
     const struct route *route = find(request);
-    if (route == NULL) {
-        if (!manifest_take(portal, request)) {
-            take_file(portal, request);
-        }
-    } else if (route->users == FOR_ANYBODY) {
-        take_confirmed(portal, request);
-    } else {
-        session_check_request(portal, request, take_confirmed);
+    const struct portal_session *reader =
+        route != NULL ? find_reader(portal, request, route) : NULL;
+    if (reader != NULL) {
+        admit_request(portal, request, reader, take_admitted);
+    } else if (route != NULL) {
+        take_admitted(portal, request);
+    } else if (!manifest_take(portal, request)) {
+        take_file(portal, request);
     }
 }
 

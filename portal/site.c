@@ -1,12 +1,12 @@
 #include "portal/site.h"
 
-#include "base/file.h"
 #include "base/systemd.h"
 #include "base/time/wall_clock.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
+#include "portal/https_texts.h"
 #include "portal/metrics.h"
 #include "portal/notices/cluster_mail.h"
 #include "portal/notices/notices.h"
@@ -384,70 +384,13 @@ static void on_look_time(uv_timer_t *timer)
     set_cluster_fault(site, of_cluster, why);
     site->shared.needs_attention = district_said(site->district)->needs_attention ||
         has_own_fault || health_is_of_cluster(site->fault);
+    site->admission.queue.round_trip_ms = nodes_round_trip_ms(district_nodes(site->district));
     list_if_due(site);
     const bool has_probed =
         probe_tick(site->probe, trust_orders(site->shared.trust), uv_now(&site->loop));
     if (alerts_turn(site->alerts, &district_said(site->district)->alerts) || has_probed) {
         district_hurry(site->district);
     }
-}
-
-/* ---- HTTPS ---- */
-
-/* The texts of the two files of [https]. */
-struct https_texts {
-    char *certificate, *key;
-};
-
-/* NULL, with err set: the file cannot be read. */
-static char *read_pem(const char *path, struct error *err)
-{
-    enum { PEM_MAX = 64 << 10 };
-    struct buffer file = {0};
-    const bool is_read =
-        file_read_part(path, 0, PEM_MAX - 1, &file, NULL) == STATUS_OK && file.size > 0;
-    char *text = is_read ? strndup((const char *)buffer_bytes(&file).data, file.size) : NULL;
-    buffer_wipe(&file);
-    if (text == NULL) {
-        (void)error_set(err, STATUS_INVALID, "cannot read %s", path);
-    }
-    return text;
-}
-
-static void release_https(struct https_texts *texts)
-{
-    if (texts->key != NULL) {
-        explicit_bzero(texts->key, strlen(texts->key));
-    }
-    free(texts->certificate);
-    free(texts->key);
-}
-
-/* Both stay NULL if the configuration has no [https]. Release them in every case. */
-static int read_https(
-    const struct portal_config *config, struct https_texts *texts, struct error *err)
-{
-    *texts = (struct https_texts){0};
-    if (config->https_key[0] == '\0') {
-        return STATUS_OK;
-    }
-    texts->certificate = read_pem(config->https_certificate, err);
-    texts->key = texts->certificate != NULL ? read_pem(config->https_key, err) : NULL;
-    if (texts->key == NULL) {
-        return STATUS_INVALID;
-    }
-    return http_takes_certificate(texts->certificate, texts->key)
-        ? STATUS_OK
-        : error_set(err, STATUS_INVALID, "%s and %s are not a certificate and its key in PEM",
-              config->https_certificate, config->https_key);
-}
-
-int site_try_https(const struct portal_config *config, struct error *err)
-{
-    struct https_texts texts;
-    int status = read_https(config, &texts, err);
-    release_https(&texts);
-    return status;
 }
 
 /* ---- SIGHUP ---- */
@@ -484,7 +427,7 @@ static int take_config(struct site *site, const struct portal_config *config, st
     if (fixed != NULL) {
         return error_set(err, STATUS_INVALID, "a change of %s needs a restart", fixed);
     }
-    int status = read_https(config, &texts, err);
+    int status = https_texts_read(config, &texts, err);
     if (status == STATUS_OK) {
         status = keys_open(&keys, config->key, err);
         explicit_bzero(&keys, sizeof keys);
@@ -499,7 +442,7 @@ static int take_config(struct site *site, const struct portal_config *config, st
                 config->https_certificate);
         }
     }
-    release_https(&texts);
+    https_texts_release(&texts);
     return status;
 }
 
@@ -600,7 +543,7 @@ static int open_listeners(struct site *site, struct error *err)
 {
     const struct portal_config *config = &site->config;
     struct https_texts texts;
-    int status = read_https(config, &texts, err);
+    int status = https_texts_read(config, &texts, err);
     const struct http_options browsers = {.host = config->listen.host,
         .port = config->listen.port,
         .connections_max = HTTP_CONNECTIONS_MAX,
@@ -620,7 +563,7 @@ static int open_listeners(struct site *site, struct error *err)
     if (status == STATUS_OK) {
         status = http_open(&site->http, &site->loop, &browsers, err);
     }
-    release_https(&texts);
+    https_texts_release(&texts);
     return status == STATUS_OK && metrics.port != 0
         ? http_open(&site->metrics, &site->loop, &metrics, err)
         : status;
@@ -679,6 +622,8 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
         site->signals[i].data = site;
         (void)uv_signal_start(&site->signals[i], on_signal, numbers[i]);
     }
+    site->shared.admission = &site->admission;
+    admit_open(&site->admission, &site->loop);
     (void)uv_timer_init(&site->loop, &site->timer);
     site->timer.data = site;
     int status = start(site, err);
@@ -688,6 +633,7 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
         systemd_notify("READY=1");
         (void)uv_run(&site->loop, UV_RUN_DEFAULT);
     }
+    admit_close(&site->admission);
     uv_close((uv_handle_t *)&site->timer, NULL);
     for (size_t i = 0; i < SITE_SIGNALS; i++) {
         uv_close((uv_handle_t *)&site->signals[i], NULL);

@@ -4,6 +4,7 @@
 #ifndef PORTAL_SITE_H
 #define PORTAL_SITE_H
 
+#include "portal/admission/admit.h"
 #include "portal/district.h"
 #include "portal/health.h"
 #include "portal/notices/alerts.h"
@@ -22,6 +23,7 @@ struct site {
     uv_loop_t loop;
     struct portal_config config;
     struct portal_shared shared;
+    struct portal_admission admission;
     struct district *district;
     struct probe *probe;
     struct mailbox *mailbox;
@@ -61,8 +63,5 @@ int site_serve(struct site *site, const char *config_path, struct error *err);
 
 /* NULL: the site does not serve it. */
 struct site_school *site_find(const struct site *site, uint64_t school);
-
-/* Checks that the web server takes the certificate and key of [https]. Opens no port. */
-int site_try_https(const struct portal_config *config, struct error *err);
 
 #endif

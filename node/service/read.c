@@ -3,6 +3,7 @@
 #include "node/common/logline.h"
 #include "node/service/access.h"
 #include "proto/codec/encode.h"
+#include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
 
 #include <assert.h>
@@ -160,6 +161,9 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     read->job.done = on_ran;
     read->job.what = "the journal or the files of homework";
     read->job.caller = pool_caller_of(call, request);
+    /* A portal checks the session by this call before it passes a save on. */
+    read->job.is_quick =
+        request != NULL && request->descriptor == &zhurnal__v1__get_credential_request__descriptor;
     read->watch.reached = on_reached;
     read->hooks = hooks;
     read->users = 1; /* The call itself. */

@@ -10,7 +10,17 @@ static void on_run(uv_work_t *work)
     job->run(job);
 }
 
-static void start_waiting(struct pool *pool);
+static struct pool_jobs *waiting_of(struct pool *pool, bool is_quick)
+{
+    return is_quick ? &pool->waiting_quick : &pool->waiting;
+}
+
+static size_t *active_of(struct pool *pool, bool is_quick)
+{
+    return is_quick ? &pool->active_quick : &pool->active;
+}
+
+static void start_waiting(struct pool *pool, bool is_quick);
 
 static void on_done(uv_work_t *work, int rc)
 {
@@ -21,8 +31,8 @@ static void on_done(uv_work_t *work, int rc)
     pool->running--;
     if (job->caller != NULL) {
         TAILQ_REMOVE(&pool->started, job, link);
-        pool->active--;
-        start_waiting(pool);
+        --*active_of(pool, job->is_quick);
+        start_waiting(pool, job->is_quick);
     } else {
         TAILQ_REMOVE(&pool->own, job, link);
     }
@@ -38,26 +48,28 @@ static void start(struct pool_job *job)
     (void)rc;
 }
 
-static bool has_its_share(const struct pool *pool, const void *caller)
+static bool has_its_share(const struct pool *pool, const struct pool_job *wanted)
 {
     unsigned count = 0;
     const struct pool_job *job;
     TAILQ_FOREACH (job, &pool->started, link) {
-        count += job->caller == caller;
+        count += job->caller == wanted->caller && job->is_quick == wanted->is_quick;
     }
-    return count >= POOL_SHARE;
+    return count >= (wanted->is_quick ? 1 : POOL_SHARE);
 }
 
-static void start_waiting(struct pool *pool)
+static void start_waiting(struct pool *pool, bool is_quick)
 {
+    struct pool_jobs *waiting = waiting_of(pool, is_quick);
+    size_t *active = active_of(pool, is_quick);
     struct pool_job *next;
-    for (struct pool_job *job = TAILQ_FIRST(&pool->waiting);
-         job != NULL && pool->active < POOL_CALLERS_MAX; job = next) {
+    for (struct pool_job *job = TAILQ_FIRST(waiting);
+         job != NULL && *active < (is_quick ? POOL_QUICK_MAX : POOL_CALLERS_MAX); job = next) {
         next = TAILQ_NEXT(job, link);
-        if (!has_its_share(pool, job->caller)) {
-            TAILQ_REMOVE(&pool->waiting, job, link);
+        if (!has_its_share(pool, job)) {
+            TAILQ_REMOVE(waiting, job, link);
             TAILQ_INSERT_TAIL(&pool->started, job, link);
-            pool->active++;
+            ++*active;
             start(job);
         }
     }
@@ -68,6 +80,7 @@ void pool_init(struct pool *pool, uv_loop_t *loop)
     char threads[8];
     *pool = (struct pool){.loop = loop};
     TAILQ_INIT(&pool->waiting);
+    TAILQ_INIT(&pool->waiting_quick);
     TAILQ_INIT(&pool->started);
     TAILQ_INIT(&pool->own);
     (void)snprintf(threads, sizeof threads, "%d", POOL_THREADS);
@@ -82,8 +95,9 @@ void pool_give(struct pool *pool, struct pool_job *job)
         TAILQ_INSERT_TAIL(&pool->own, job, link);
         start(job);
     } else {
-        TAILQ_INSERT_TAIL(&pool->waiting, job, link);
-        start_waiting(pool);
+        struct pool_jobs *waiting = waiting_of(pool, job->is_quick);
+        TAILQ_INSERT_TAIL(waiting, job, link);
+        start_waiting(pool, job->is_quick);
     }
 }
 

@@ -1,7 +1,8 @@
 /* Reads on libuv's pool. They may wait for the disk, so they do not run on the loop.
  *
- * The reads of one caller use at most a quarter of the threads; the others wait for their turn. So
- * one caller with many slow reads does not delay the others. The node's own reads never wait.
+ * The reads of one caller use at most a third of the threads; the others wait for their turn. So
+ * one caller with many slow reads does not delay the others. The node's own reads never wait, and
+ * quick ones wait only for each other.
  *
  * A job begins and ends its own read transactions, and reads at most a few MiB. Nothing that jobs
  * read may be closed before `running` is 0.
@@ -12,13 +13,15 @@
 
 #include <uv.h>
 
+#include <stdbool.h>
 #include <sys/queue.h>
 
 enum {
-    POOL_THREADS = 8,
-    POOL_SHARE = POOL_THREADS / 4, /* Of one caller. */
-    /* Of all callers. The other threads are for the node's own reads and for lookups of names. */
-    POOL_CALLERS_MAX = POOL_THREADS - 2,
+    POOL_SHARE = 2,       /* Threads of one caller. */
+    POOL_CALLERS_MAX = 6, /* Of all callers. */
+    POOL_QUICK_MAX = 2,   /* Further threads for quick jobs, one of each caller at a time. */
+    /* The last two are for the node's own reads and for lookups of names. */
+    POOL_THREADS = POOL_CALLERS_MAX + POOL_QUICK_MAX + 2,
     POOL_STUCK_MS = 15000,
     POOL_CALL_STUCK_MS = 25000, /* The largest report computes for about ten seconds. */
 };
@@ -28,9 +31,11 @@ TAILQ_HEAD(pool_jobs, pool_job);
 
 struct pool {
     uv_loop_t *loop;
-    size_t running;           /* Jobs that are not done, including those that wait. */
-    size_t active;            /* Jobs of callers that are on a thread. */
-    struct pool_jobs waiting; /* Private, like the next field. */
+    size_t running; /* Jobs that are not done, including those that wait. */
+    size_t active;  /* Jobs of callers that are on a thread, without quick ones. */
+    size_t active_quick;
+    struct pool_jobs waiting; /* Private, like the next fields. */
+    struct pool_jobs waiting_quick;
     struct pool_jobs started;
     struct pool_jobs own; /* The jobs of the node itself. Both lists have the oldest first. */
 };
@@ -41,7 +46,9 @@ struct pool_job {
     void (*done)(struct pool_job *job); /* On the loop; may free the job. */
     const void *caller; /* Any pointer that stands for the caller; NULL: the node itself. */
     const char *what;   /* What it works on, for a warning. NULL: the data directory. */
-    struct pool *pool;  /* Private, like the next fields. */
+    /* It reads a few rows, and a write may wait for it. So it does not wait behind slow jobs. */
+    bool is_quick;
+    struct pool *pool; /* Private, like the next fields. */
     uint64_t started_ms;
     uv_work_t work;
     TAILQ_ENTRY(pool_job) link;

@@ -150,17 +150,36 @@ static json_t *error_object(enum grpc_code code, const char *message, const char
         russian != NULL ? russian : codes[row_of(code)].russian);
 }
 
-void answer_error(struct http_request *request, const struct answer_error *error)
+static void send_error(
+    struct http_request *request, enum grpc_code code, json_t *object, unsigned retry_after_s)
 {
     char seconds[NUMBER_SIZE];
-    json_t *object = error_object(error->code, error->message, error->russian);
-    if (error->retry_after_s > 0) {
+    if (retry_after_s > 0) {
         (void)json_object_set_new(
-            object, "retryMs", json_integer((json_int_t)error->retry_after_s * MS_IN_S));
+            object, "retryMs", json_integer((json_int_t)retry_after_s * MS_IN_S));
     }
-    snprintf(seconds, sizeof seconds, "%u", error->retry_after_s);
-    send_object(request, answer_status(error->code), object,
-        (struct http_field){"Retry-After", error->retry_after_s > 0 ? seconds : NULL});
+    snprintf(seconds, sizeof seconds, "%u", retry_after_s);
+    send_object(request, answer_status(code), object,
+        (struct http_field){"Retry-After", retry_after_s > 0 ? seconds : NULL});
+}
+
+void answer_error(struct http_request *request, const struct answer_error *error)
+{
+    send_error(request, error->code, error_object(error->code, error->message, error->russian),
+        error->retry_after_s);
+}
+
+void answer_code(struct http_request *request, enum grpc_code code, const char *russian)
+{
+    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
+}
+
+void answer_overload(struct http_request *request, unsigned retry_after_s)
+{
+    json_t *object = error_object(
+        GRPC_RESOURCE_EXHAUSTED, "the portal is overloaded: ask again after retryMs", NULL);
+    (void)json_object_set_new(object, "overloaded", json_true());
+    send_error(request, GRPC_RESOURCE_EXHAUSTED, object, retry_after_s);
 }
 
 void answer_refused_body(struct http_request *request, unsigned status)

@@ -23,6 +23,11 @@ struct answer_error {
     unsigned retry_after_s;
 };
 void answer_error(struct http_request *request, const struct answer_error *error);
+/* The same with a code and a sentence alone. */
+void answer_code(struct http_request *request, enum grpc_code code, const char *russian);
+/* The portal has too much to do, and has done nothing for this request. A browser repeats it. */
+enum { ANSWER_OVERLOAD_S = 2 };
+void answer_overload(struct http_request *request, unsigned retry_after_s);
 /* As refuse of struct http_options. */
 void answer_refused_body(struct http_request *request, unsigned status);
 /* The header Range names no byte of a file of this size. */

@@ -25,6 +25,7 @@ enum {
 /* What all schools of one process have in common. */
 struct portal_shared {
     struct trust *trust;
+    struct portal_admission *admission;
     bool has_orders;      /* A node has given its orders since the start, or has none to give. */
     bool needs_attention; /* `zhurnalctl check` would not say OK. */
     uint32_t level;       /* The cluster's feature level. 0: not known yet. */

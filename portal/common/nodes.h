@@ -79,6 +79,9 @@ enum nodes_reach {
 /* why: that node's address, and the last failure of its connection. */
 enum nodes_reach nodes_reach(const struct nodes *cluster, char why[NODES_WHY_SIZE]);
 
+/* To the farthest node that is connected, without queues. */
+uint64_t nodes_round_trip_ms(const struct nodes *cluster);
+
 /* For calls that go to each node. place < CONTACTS_NODES_MAX. NULL: no node has this place. */
 struct rpc_channel *nodes_channel(
     const struct nodes *cluster, unsigned place, const char **address);

@@ -1,5 +1,6 @@
 /* The connections to the nodes. They follow the contacts (contacts.h). */
 #include "base/endpoint.h"
+#include "base/time/time_units.h"
 #include "base/uuid.h"
 #include "portal/common/nodes_private.h"
 
@@ -70,6 +71,7 @@ static int open_channel(struct nodes_link *node, struct rpc_channel **channel, s
         .port = port,
         .tls = node->cluster->tls,
         .connect_timeout_ms = connect_ms(node->cluster),
+        .measures_round_trip = true,
         .on_state = on_state,
         .is_refused = is_revoked,
         .user = node};
@@ -201,6 +203,17 @@ int nodes_open(struct nodes **out, uv_loop_t *loop, struct contacts *contacts, s
     int status = nodes_follow(cluster, err);
     cluster->current = cluster->count > 0 ? (unsigned)(random_id() % cluster->count) : 0;
     return status;
+}
+
+uint64_t nodes_round_trip_ms(const struct nodes *cluster)
+{
+    uint64_t longest_us = 0;
+    for (unsigned i = 0; i < cluster->count; i++) {
+        const struct rpc_channel *channel = cluster->nodes[i].channel;
+        const uint64_t us = channel != NULL ? rpc_channel_round_trip_us(channel) : 0;
+        longest_us = us > longest_us ? us : longest_us;
+    }
+    return longest_us / US_IN_MS;
 }
 
 struct rpc_channel *nodes_channel(const struct nodes *cluster, unsigned place, const char **address)

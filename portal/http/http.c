@@ -22,7 +22,6 @@ enum {
     /* It holds the headers, and the cookies once more. A proxy for OpenID Connect sets large ones.
      */
     CONNECTION_MEMORY = 48 << 10,
-    BACKLOG = 511,
     STATUSES_IN_CLASS = 100,
     FEED_BLOCK = 4 << 10,
     FEED_UNREAD_MAX = 1 << 20,
@@ -571,7 +570,7 @@ static int listen_at(const struct http_options *options, int *out, struct error 
     const int yes = 1;
     int fd = socket(address->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     bool bound = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) == 0 &&
-        bind(fd, address->ai_addr, address->ai_addrlen) == 0 && listen(fd, BACKLOG) == 0;
+        bind(fd, address->ai_addr, address->ai_addrlen) == 0 && listen(fd, SOMAXCONN) == 0;
     int why = errno;
     freeaddrinfo(address);
     if (!bound) {

@@ -18,7 +18,7 @@
 enum {
     HTTP_BODY_MAX = 4 << 20,    /* The largest entry, 2 MiB, as JSON. */
     HTTP_BODY_SMALL = 16 << 10, /* Anybody may send so much. */
-    HTTP_OVERS_MAX = 2,
+    HTTP_OVERS_MAX = 3,
     HTTP_COOKIES = 10, /* That one answer sets or deletes. */
     HTTP_STATUS_CLASSES = 6,
     HTTP_HEADERS_MAX = 10,

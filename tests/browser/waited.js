@@ -148,6 +148,26 @@ async function look(p, name) {
 				await p.waitForSelector('.lessonbox dd >> text=/^Нет: /');
 			},
 			'requests fail'
+		],
+		[
+			'a screen asks an overloaded portal again, and the background does not',
+			async () => {
+				const p = await visit('teacher'),
+					refusals = {screen: 0, background: 0};
+				await p.route(/GetPage/, route => {
+					const kind = route.request().headers().background ? 'background' : 'screen';
+					if (kind === 'screen' && refusals.screen === 3) return route.continue();
+					refusals[kind]++;
+					return route.fulfill({status: 429, json: {code: 8, ru: 'Журнал сейчас перегружен.', overloaded: true, retryMs: 1}});
+				});
+				const [pupilCount, refusal, state] = await p.evaluate(async page => {
+					const api = await import(new URL('lib/api.js', document.querySelector('script[type=module][src]').src)),
+						read = more => api.fresh('GetPage', {page}, undefined, undefined, more);
+					return [(await read({})).pupils.length, await read(api.BACKGROUND).catch(e => [e.code, e.offline]), api.link.state];
+				}, PAGE);
+				assert.deepEqual([pupilCount, refusal, state, refusals], [pupils.length, [8, false], '', {screen: 3, background: 1}]);
+			},
+			'requests fail'
 		]
 	];
 	const isGood = await run(tests, school.windows, setUp);

@@ -37,8 +37,11 @@ static void on_done(struct pool_job *pool_job)
 
 static void give(struct fixture *f, struct job *job, const void *caller, bool slow)
 {
-    *job = (struct job){
-        .job = {.run = run, .done = on_done, .caller = caller}, .fixture = f, .slow = slow};
+    job->job.run = run;
+    job->job.done = on_done;
+    job->job.caller = caller;
+    job->fixture = f;
+    job->slow = slow;
     pool_give(&f->pool, &job->job);
 }
 
@@ -47,25 +50,25 @@ static void on_timer(uv_timer_t *timer)
     ((struct fixture *)timer->data)->late = true;
 }
 
-static void a_slow_caller_delays_nobody_else(void **state)
+static const char callers[4];
+
+/* So many callers take their whole share, and wait for more. The further job must end meanwhile. */
+static void pass_slow_jobs(int slow_callers, const void *caller, bool is_quick)
 {
-    static const char callers[4];
     struct fixture f = {0};
-    struct job slow[SLOW];
-    struct job other, own;
+    struct job slow[SLOW] = {0};
+    struct job other = {.job = {.is_quick = is_quick}}, own = {0};
     uv_timer_t timer;
-    (void)state;
     assert_int_equal(uv_loop_init(&f.loop), 0);
     assert_int_equal(uv_sem_init(&f.end, 0), 0);
     uv_timer_init(&f.loop, &timer);
     timer.data = &f;
     uv_timer_start(&timer, on_timer, LATE_MS, 0);
     pool_init(&f.pool, &f.loop);
-    /* Two callers take their whole share, and wait for more. */
     for (int i = 0; i < SLOW; i++) {
-        give(&f, &slow[i], &callers[i % 2], true);
+        give(&f, &slow[i], &callers[i % slow_callers], true);
     }
-    give(&f, &other, &callers[2], false);
+    give(&f, &other, caller, false);
     give(&f, &own, NULL, false);
     while (!f.late && !(other.done && own.done)) {
         uv_run(&f.loop, UV_RUN_ONCE);
@@ -83,10 +86,23 @@ static void a_slow_caller_delays_nobody_else(void **state)
     assert_int_equal(uv_loop_close(&f.loop), 0);
 }
 
+static void a_slow_caller_delays_nobody_else(void **state)
+{
+    (void)state;
+    pass_slow_jobs(2, &callers[2], false);
+}
+
+static void a_quick_job_passes_the_slow_ones_of_all_callers(void **state)
+{
+    (void)state;
+    pass_slow_jobs(4, &callers[0], true);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slow_caller_delays_nobody_else),
+        cmocka_unit_test(a_quick_job_passes_the_slow_ones_of_all_callers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -102,13 +102,22 @@ export async function reach(path, options) {
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
 const hasType = (answer, type) => answer.headers.get('Content-Type')?.includes(type);
+// An overloaded portal has done nothing, and says when to ask again. Not all browsers come back at the same moment.
+async function reachPatiently(path, options) {
+	for (let tries = options.headers.Background ? 0 : 3; ; tries--) {
+		const answer = await reach(path, options),
+			said = tries && answer.status === 429 && hasType(answer, 'json') && (await answer.clone().json());
+		if (!said?.overloaded) return answer;
+		await after(said.retryMs * (0.5 + Math.random()));
+	}
+}
 export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {
 	const ours = NEEDS_NO_SESSION.test(path) ? null : requests.signal;
 	let answer;
 	try {
 		if (ours?.aborted) throw ours.reason;
 		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
-		answer = await reach(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
+		answer = await reachPatiently(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
 		// A filter's page is no answer.
 		if (answer.status < 500 && hasType(answer, 'html') && !answer.headers.has('Content-Disposition')) throw unreached();
 	} catch (error) {

@@ -1,0 +1,116 @@
+#include "portal/admission/admit.h"
+
+#include "base/time/time_units.h"
+#include "portal/api/answer.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { LOOK_EVERY_MS = 50, BACKGROUND_RETRY_S = 30 };
+
+struct admitted {
+    struct read_turn turn; /* First: the queue returns a pointer to it. */
+    struct portal *portal;
+    struct http_request *request;
+    void (*then)(struct portal *, struct http_request *);
+};
+
+bool admit_is_background(const struct http_request *request)
+{
+    const char *said = http_header(request, "Background");
+    return said != NULL && strcmp(said, "1") == 0;
+}
+
+static void log_refusals(struct portal_admission *admission)
+{
+    const uint64_t now_ms = uv_now(admission->timer.loop);
+    if (admission->logged_ms == 0 || now_ms - admission->logged_ms >= MS_IN_MINUTE) {
+        admission->logged_ms = now_ms;
+        (void)fprintf(stderr,
+            "zhurnal-portal: overload: since the start %" PRIu64
+            " reads in the background and %" PRIu64
+            " of screens were refused. If the second number grows, look at the processors of the "
+            "portal and the nodes\n",
+            admission->queue.refusals[READ_IN_BACKGROUND],
+            admission->queue.refusals[READ_OF_SCREEN]);
+    }
+}
+
+static void follow_turn(struct portal_admission *admission, const struct admitted *admitted)
+{
+    if (admitted->turn.state == READ_RUNS) {
+        admitted->then(admitted->portal, admitted->request);
+    } else if (admitted->turn.state == READ_IS_REFUSED) {
+        log_refusals(admission);
+        answer_overload(admitted->request,
+            admitted->turn.kind == READ_IN_BACKGROUND ? BACKGROUND_RETRY_S : ANSWER_OVERLOAD_S);
+    }
+}
+
+static void on_look_time(uv_timer_t *timer)
+{
+    struct portal_admission *admission = timer->data;
+    const struct read_turn *turn;
+    while ((turn = read_queue_next(&admission->queue, uv_now(timer->loop))) != NULL) {
+        follow_turn(admission, (const struct admitted *)turn);
+    }
+    if (admission->queue.all.waiting == 0) {
+        (void)uv_timer_stop(timer);
+    }
+}
+
+/* The next reads begin from the timer, because the HTTP server is at work now. */
+static void on_over(void *arg)
+{
+    struct admitted *admitted = arg;
+    struct portal_admission *admission = admitted->portal->shared->admission;
+    read_queue_end(&admission->queue, &admitted->turn);
+    free(admitted);
+    if (admission->queue.all.waiting > 0) {
+        (void)uv_timer_start(&admission->timer, on_look_time, 0, LOOK_EVERY_MS);
+    }
+}
+
+void admit_request(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, void (*then)(struct portal *, struct http_request *))
+{
+    struct portal_admission *admission = portal->shared->admission;
+    struct admitted *admitted = admission->is_closed ? NULL : malloc(sizeof *admitted);
+    if (admitted == NULL) {
+        answer_error(request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
+        return;
+    }
+    *admitted = (struct admitted){
+        .turn = {.kind = admit_is_background(request) ? READ_IN_BACKGROUND : READ_OF_SCREEN},
+        .portal = portal,
+        .request = request,
+        .then = then};
+    http_on_over(request, on_over, admitted);
+    /* Whoever knows only her password has another share than the teacher herself. */
+    read_queue_add(&admission->queue, &admitted->turn, session->school,
+        session->lacks_code ? ~session->person : session->person, uv_now(portal->loop));
+    if (admitted->turn.state == READ_WAITS && !uv_is_active((uv_handle_t *)&admission->timer)) {
+        (void)uv_timer_start(&admission->timer, on_look_time, 0, LOOK_EVERY_MS);
+    }
+    follow_turn(admission, admitted);
+}
+
+void admit_open(struct portal_admission *admission, uv_loop_t *loop)
+{
+    *admission = (struct portal_admission){.timer = {.data = admission}};
+    read_queue_init(&admission->queue);
+    (void)uv_timer_init(loop, &admission->timer);
+}
+
+void admit_close(struct portal_admission *admission)
+{
+    struct read_turn *turn;
+    admission->is_closed = true;
+    while ((turn = read_queue_drop(&admission->queue)) != NULL) {
+        answer_error(
+            ((struct admitted *)turn)->request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
+    }
+    uv_close((uv_handle_t *)&admission->timer, NULL);
+}

@@ -1,0 +1,29 @@
+/* Lets requests take their turn in the queue of reads (read_queue.h), of which all schools of a
+ * portal share one. Threads: the loop's. */
+#ifndef PORTAL_ADMISSION_ADMIT_H
+#define PORTAL_ADMISSION_ADMIT_H
+
+#include "portal/admission/read_queue.h"
+#include "portal/api/context.h"
+
+struct portal_admission {
+    struct read_queue queue;
+    /* Private. */
+    uv_timer_t timer;
+    bool is_closed;
+    uint64_t logged_ms; /* When the log last told of refusals. 0: never. */
+};
+
+void admit_open(struct portal_admission *admission, uv_loop_t *loop);
+/* Refuses what waits, and all that comes later. Run the loop until it is empty. */
+void admit_close(struct portal_admission *admission);
+
+/* Whether the request says that nobody waits for it. */
+bool admit_is_background(const struct http_request *request);
+
+/* Calls `then` when it is the request's turn, perhaps at once. Or it refuses the request. The
+ * session need not be checked yet, and may end meanwhile. */
+void admit_request(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, void (*then)(struct portal *, struct http_request *));
+
+#endif

@@ -1,0 +1,78 @@
+/* The order in which reads take their turn.
+ *
+ * Only a few reads are under way at once. So the loop, the connections to the nodes and the nodes
+ * hold little work, and a save, which never waits here, finds little before it. The other reads
+ * wait: screens before the background, and otherwise in the order of their arrival.
+ *
+ * A read is refused for its own long wait, which needs no knowledge of the machine. A school has a
+ * third of each limit, and a person a third of that. So whoever sends much waits behind himself.
+ *
+ * Memory: the caller owns the turns. Threads: one. */
+#ifndef PORTAL_ADMISSION_READ_QUEUE_H
+#define PORTAL_ADMISSION_READ_QUEUE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+enum {
+    /* The background gets only the first half of each of these two limits. */
+    READ_QUEUE_RUNNING = 48,
+    READ_QUEUE_WAITING = 1000, /* Each keeps a connection, and saves must find one too. */
+    READ_QUEUE_SHARE = 3,
+    READ_QUEUE_SCREEN_MS = 2000,
+    READ_QUEUE_BACKGROUND_MS = 1000,
+    /* A read that takes longer waits for something else than a processor, such as a node that hangs
+     * or an entry that never comes. It leaves its place to the next. */
+    READ_QUEUE_SLOW_MS = 250,
+    /* Reads on their way to far nodes keep nobody busy. So there are READ_QUEUE_RUNNING more places
+     * for each such time of the round trip. */
+    READ_QUEUE_TRIP_MS = 10,
+};
+
+enum read_kind { READ_OF_SCREEN, READ_IN_BACKGROUND, READ_KINDS };
+enum read_state {
+    READ_WAITS,
+    READ_RUNS,
+    READ_HAS_LEFT, /* It is over, or slow. */
+    READ_IS_REFUSED,
+};
+
+struct turn_counts {
+    unsigned waiting, running;
+};
+
+struct read_turn {
+    enum read_kind kind;
+    enum read_state state; /* The queue sets it. */
+    /* Private. */
+    struct read_user *school, *person;
+    uint64_t since_ms;
+    TAILQ_ENTRY(read_turn) link;
+};
+TAILQ_HEAD(read_turns, read_turn);
+LIST_HEAD(read_users, read_user);
+
+struct read_queue {
+    uint64_t round_trip_ms; /* To the nodes. The owner sets it. */
+    struct turn_counts all;
+    uint64_t refusals[READ_KINDS];
+    /* Private. The oldest turn is the first. */
+    struct read_turns waiting[READ_KINDS], running;
+    struct read_users schools;
+};
+
+void read_queue_init(struct read_queue *queue);
+
+/* Set turn->kind first. Afterwards the turn runs, waits or is refused. */
+void read_queue_add(struct read_queue *queue, struct read_turn *turn, uint64_t school,
+    uint64_t person, uint64_t now_ms);
+/* A turn that has waited, and now runs or is refused. NULL: there is none. While any waits, ask
+ * after each read_queue_end() and from time to time. */
+struct read_turn *read_queue_next(struct read_queue *queue, uint64_t now_ms);
+/* The read is over. Afterwards the queue does not know the turn, whatever its state was. */
+void read_queue_end(struct read_queue *queue, struct read_turn *turn);
+/* Ends any turn that waits, and returns it. NULL: none waits. */
+struct read_turn *read_queue_drop(struct read_queue *queue);
+
+#endif

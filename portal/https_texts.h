@@ -1,0 +1,19 @@
+/* The texts of the two files that [https] names. Threads: any one. */
+#ifndef PORTAL_HTTPS_TEXTS_H
+#define PORTAL_HTTPS_TEXTS_H
+
+#include "portal/common/config.h"
+
+struct https_texts {
+    char *certificate, *key;
+};
+
+/* Both stay NULL if the configuration has no [https]. Release them in every case. */
+int https_texts_read(
+    const struct portal_config *config, struct https_texts *texts, struct error *err);
+void https_texts_release(struct https_texts *texts);
+
+/* Checks that the web server takes them. Opens no port. */
+int https_texts_try(const struct portal_config *config, struct error *err);
+
+#endif
