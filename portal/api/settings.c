@@ -28,11 +28,6 @@ enum {
     ARENA_LIMIT = 8 << 20,
 };
 
-static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
-{
-    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
-}
-
 /* ---- the own password ---- */
 
 /* How many characters a text in UTF-8 has. */
@@ -62,16 +57,16 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
     struct portal_session *session =
         sessions_of_same(&renewal->portal->sessions, &renewal->of, renewal->of.id);
     if (answer->is_unknown) {
-        refuse(renewal->request, answer->code,
+        answer_code(renewal->request, answer->code,
             "Неизвестно, сменился ли пароль. Запомните оба: если прежний не подойдёт, войдите с "
             "новым.");
     } else if (answer->code == GRPC_PERMISSION_DENIED) {
-        refuse(renewal->request, answer->code,
+        answer_code(renewal->request, answer->code,
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
     } else if (answer->code != GRPC_OK) {
         answer_refusal(renewal->request, answer);
     } else if (session == NULL || session->card.proof != renewal->of.card.proof) {
-        refuse(renewal->request, GRPC_UNAUTHENTICATED, NULL);
+        answer_code(renewal->request, GRPC_UNAUTHENTICATED, NULL);
     } else {
         cookies_keep_device(renewal->portal, renewal->request, session, renewal->of.credential);
         snprintf(session->login, sizeof session->login, "%s", renewal->login);
@@ -161,7 +156,7 @@ static void on_old_checked(void *arg, const struct accounts_found *found)
     if (found->code != GRPC_OK && found->code != GRPC_UNAUTHENTICATED) {
         signin_keep_out(renewal->request, found);
     } else {
-        refuse(renewal->request, GRPC_PERMISSION_DENIED,
+        answer_code(renewal->request, GRPC_PERMISSION_DENIED,
             of->needs_password ? "Этот код больше не действует." : "Прежний пароль не подходит.");
     }
     explicit_bzero(renewal, sizeof *renewal);
@@ -177,21 +172,22 @@ void settings_take_password(struct portal *portal, struct http_request *request)
     const char *secret = body_text(body, "password", KEYS_SECRET_MAX);
     struct renewal *renewal = calloc(1, sizeof *renewal);
     if (renewal == NULL || session == NULL) {
-        refuse(request, session == NULL ? GRPC_UNAUTHENTICATED : GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(
+            request, session == NULL ? GRPC_UNAUTHENTICATED : GRPC_RESOURCE_EXHAUSTED, NULL);
         free(renewal);
     } else if (!session->needs_password && !card_proof_may_change_account(session)) {
-        refuse(request, GRPC_PERMISSION_DENIED,
+        answer_code(request, GRPC_PERMISSION_DENIED,
             "Чтобы сменить пароль, войдите с кодом с карточки или на своём устройстве. Если не "
             "получается, попросите в школе новый листок с кодом.");
         free(renewal);
     } else if (secret == NULL || length_of(secret) < PASSWORD_MIN) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
+        answer_code(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
         free(renewal);
     } else if (old == NULL && !session->needs_password) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Введите прежний пароль.");
+        answer_code(request, GRPC_INVALID_ARGUMENT, "Введите прежний пароль.");
         free(renewal);
     } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);
         free(renewal);
     } else {
         *renewal = (struct renewal){.portal = portal, .request = request, .of = *session};
@@ -242,7 +238,7 @@ void settings_take_sessions(struct portal *portal, struct http_request *request)
     static const char path[] = "/api/sessions/";
     struct portal_session *own = signin_session(portal, request);
     if (own == NULL) {
-        refuse(request, GRPC_UNAUTHENTICATED, NULL);
+        answer_code(request, GRPC_UNAUTHENTICATED, NULL);
         return;
     }
     if (strcmp(request->method, "DELETE") != 0) {
@@ -253,7 +249,7 @@ void settings_take_sessions(struct portal *portal, struct http_request *request)
     uint64_t id = has_id ? strtoull(request->path + sizeof path - 1, NULL, DECIMAL) : 0;
     struct portal_session *session = sessions_of_same(&portal->sessions, own, id);
     if (session == NULL || !may_see(own, session)) {
-        refuse(request, GRPC_NOT_FOUND, NULL);
+        answer_code(request, GRPC_NOT_FOUND, NULL);
         return;
     }
     sign_out_device(portal->sign_outs, session);
@@ -275,7 +271,7 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
         answer_json(
             issue->request, json_pack("{s:s, s:s}", "login", issue->login, "code", issue->code));
     } else if (answer->is_unknown) {
-        refuse(issue->request, answer->code,
+        answer_code(issue->request, answer->code,
             "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
     } else {
         answer_refusal(issue->request, answer);
@@ -292,17 +288,18 @@ void settings_take_code(struct portal *portal, struct http_request *request)
     const char *person = body_text(body, "person", ID_SIZE);
     struct issue *issue = calloc(1, sizeof *issue);
     if (session == NULL || session->needs_password) {
-        refuse(request, GRPC_UNAUTHENTICATED, NULL);
+        answer_code(request, GRPC_UNAUTHENTICATED, NULL);
         free(issue);
     } else if (issue == NULL || login == NULL || person == NULL) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Укажите человека и имя для входа.");
+        answer_code(request, GRPC_INVALID_ARGUMENT, "Укажите человека и имя для входа.");
         free(issue);
     } else if (strtoull(person, NULL, DECIMAL) == session->person) {
         /* Whoever finds an open session must not get the account for good. */
-        refuse(request, GRPC_PERMISSION_DENIED, "Свой пароль меняют в разделе «Вход и пароль».");
+        answer_code(
+            request, GRPC_PERMISSION_DENIED, "Свой пароль меняют в разделе «Вход и пароль».");
         free(issue);
     } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);
         free(issue);
     } else {
         issue->request = request;

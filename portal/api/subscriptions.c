@@ -26,11 +26,6 @@ enum {
     DEVICES_MAX = 8, /* As SubscriptionSet.device says. */
 };
 
-static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
-{
-    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
-}
-
 /* ---- the list ---- */
 
 static const ProtobufCEnumDescriptor *const channels = &zhurnal__v1__notice_channel__descriptor;
@@ -161,7 +156,7 @@ static void list(
     Zhurnal__V1__ListSubscriptionsRequest asked = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
     struct listing *listing = malloc(sizeof *listing);
     if (listing == NULL) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);
         return;
     }
     *listing = (struct listing){
@@ -181,7 +176,8 @@ static void on_sent(void *arg, const struct courier_answer *answer)
     if (answer->outcome == COURIER_SENT) {
         answer_json(request, json_object());
     } else {
-        refuse(request, answer->outcome == COURIER_DOWN ? GRPC_UNAVAILABLE : GRPC_INVALID_ARGUMENT,
+        answer_code(request,
+            answer->outcome == COURIER_DOWN ? GRPC_UNAVAILABLE : GRPC_INVALID_ARGUMENT,
             answer->russian);
     }
 }
@@ -193,7 +189,7 @@ static void send_code(struct portal *portal, struct http_request *request,
     const struct courier_message message = {
         .channel = channel, .address = address, .subject = "Код для подписки", .text = text};
     if (portal->shared->sendings >= SEND_CODE_MAX) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED,
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED,
             "Сейчас отправляется много кодов. Попробуйте через минуту.");
         return;
     }
@@ -240,7 +236,7 @@ static void on_password(void *arg, const struct accounts_found *found)
         send_code(
             guarded->portal, guarded->request, COURIER_EMAIL, guarded->address, guarded->code);
     } else if (found->code == GRPC_OK || found->code == GRPC_UNAUTHENTICATED) {
-        refuse(guarded->request, GRPC_PERMISSION_DENIED, "Пароль не подходит.");
+        answer_code(guarded->request, GRPC_PERMISSION_DENIED, "Пароль не подходит.");
     } else {
         signin_keep_out(guarded->request, found);
     }
@@ -252,7 +248,7 @@ static void send_after_password(
 {
     struct portal *portal = wanted->portal;
     if (password == NULL) {
-        refuse(
+        answer_code(
             wanted->request, GRPC_INVALID_ARGUMENT, "Чтобы указать новый адрес, введите пароль.");
         return;
     }
@@ -260,7 +256,7 @@ static void send_after_password(
         ? malloc(sizeof *guarded)
         : NULL;
     if (guarded == NULL) {
-        refuse(wanted->request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(wanted->request, GRPC_RESOURCE_EXHAUSTED, NULL);
         return;
     }
     *guarded = *wanted;
@@ -286,7 +282,7 @@ static void prove(struct portal *portal, struct http_request *request,
     const enum courier_channel chosen = channel != NULL ? (enum courier_channel)channel->value : 0;
     if (address == NULL || chosen == COURIER_PUSH || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
-        refuse(request, GRPC_INVALID_ARGUMENT,
+        answer_code(request, GRPC_INVALID_ARGUMENT,
             chosen == COURIER_EMAIL
                 ? "Проверьте адрес почты. Он выглядит так: mama@example.org."
                 : "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
@@ -303,7 +299,7 @@ static void prove(struct portal *portal, struct http_request *request,
     } else if (is_right) {
         answer_json(request, json_object());
     } else if (code != NULL) {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Код не подошёл.");
+        answer_code(request, GRPC_INVALID_ARGUMENT, "Код не подошёл.");
     } else if (chosen == COURIER_EMAIL && session->stays) {
         struct guarded wanted = {.portal = portal, .request = request, .person = session->person};
         (void)snprintf(wanted.address, sizeof wanted.address, "%s", address);
@@ -327,14 +323,14 @@ static void take_push(struct portal *portal, struct http_request *request,
         .text = "Уведомления из дневника работают"};
     if (!has_pushes(portal) || trial.address == NULL ||
         !push_address_read(&read, trial.address, portal->config.push_hosts)) {
-        refuse(request, GRPC_INVALID_ARGUMENT,
+        answer_code(request, GRPC_INVALID_ARGUMENT,
             "В этот браузер школа не шлёт уведомлений. Попробуйте другой браузер.");
     } else if (!json_is_true(json_object_get(body, "trial"))) {
         keys_address_code(&portal->keys, &owner, COURIER_PUSH, trial.address, code);
         answer_json(request, json_pack("{s:s}", "code", code));
     } else if (portal->shared->sendings >= SEND_CODE_MAX ||
         count_attempt(portal, session->person, false) > 0) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, "Слишком много попыток. Подождите немного.");
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, "Слишком много попыток. Подождите немного.");
     } else {
         send_code_begin(portal, &trial, on_sent, request);
     }
@@ -344,9 +340,9 @@ void subscriptions_take(struct portal *portal, struct http_request *request)
 {
     const struct portal_session *session = signin_session(portal, request);
     if (session == NULL || session->needs_password) {
-        refuse(request, GRPC_UNAUTHENTICATED, NULL);
+        answer_code(request, GRPC_UNAUTHENTICATED, NULL);
     } else if (!calls_admit(portal, request, session, 1)) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);
     } else if (strcmp(request->method, "POST") == 0) {
         json_t *body = body_read(request);
         (strcmp(request->path, SUBSCRIPTIONS_PUSH_PATH) == 0 ? take_push : prove)(

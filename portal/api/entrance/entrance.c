@@ -19,11 +19,6 @@
 
 enum { YEAR_S = 365 * 24 * 3600 };
 
-static void refuse(struct http_request *request, enum grpc_code code, const char *russian)
-{
-    answer_error(request, &(struct answer_error){.code = code, .russian = russian});
-}
-
 /* Whether a parent or a pupil gets the long session, which has no role of the staff. */
 enum stay { STAY_NOT, STAY_UNLESS_STAFF, STAY_ANYWAY };
 
@@ -74,7 +69,7 @@ static void let_in(void *arg, json_t *question)
     }
     const struct portal_session *session = open_session(entrance);
     if (session == NULL) {
-        refuse(entrance->request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(entrance->request, GRPC_RESOURCE_EXHAUSTED, NULL);
     } else {
         keys_login(&portal->keys, session->school, session->login, login);
         keys_mark(&portal->keys, login, session->browser, mark);
@@ -172,7 +167,7 @@ static void sign_in(struct portal *portal, struct http_request *request, const c
 {
     struct entrance *entrance = calloc(1, sizeof *entrance);
     if (entrance == NULL) {
-        refuse(request, GRPC_RESOURCE_EXHAUSTED, NULL);
+        answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);
         return;
     }
     entrance->portal = portal;
@@ -211,7 +206,7 @@ void entrance_take_password(struct portal *portal, struct http_request *request)
                                                                 : STAY_NOT;
         sign_in(portal, request, login, password, wish);
     } else {
-        refuse(request, GRPC_INVALID_ARGUMENT, "Введите имя и пароль.");
+        answer_code(request, GRPC_INVALID_ARGUMENT, "Введите имя и пароль.");
     }
     json_decref(body);
 }
@@ -227,7 +222,7 @@ void entrance_take_end(struct portal *portal, struct http_request *request)
     } else if (why == GRPC_UNAUTHENTICATED) {
         answer_json(request, json_object());
     } else {
-        refuse(request, why, NULL);
+        answer_code(request, why, NULL);
     }
 }
 
@@ -237,7 +232,7 @@ void entrance_take_device(struct portal *portal, struct http_request *request)
     enum grpc_code why = GRPC_OK;
     const struct portal_session *session = cookies_session(portal, request, &why);
     if (session == NULL) {
-        refuse(request, why, NULL);
+        answer_code(request, why, NULL);
         return;
     }
     cookies_repeat(portal, request, session);
