@@ -52,7 +52,7 @@ struct portal_session {
     char agent[SESSION_AGENT_SIZE]; /* The browser, as it calls itself. */
     char address[SESSION_ADDRESS_SIZE];
     uint64_t browser;   /* The number in the browser's mark (keys_mark()). Known after sign-in. */
-    bool is_unrecorded; /* The journal may lack its SessionBegun (sign_in_entry.h). */
+    bool is_unrecorded; /* It is of the staff, and the journal may lack its SessionBegun. */
     /* Signed in by a one-time code: may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */

@@ -2,7 +2,6 @@
 
 #include "base/time/wall_clock.h"
 #include "proto/codec/draft_builder.h"
-#include "proto/codec/guard.h"
 #include "proto/credentials/credential_entry.h"
 #include "rpc/status_details.h"
 
@@ -96,7 +95,6 @@ void sign_in_entry_confirm(struct nodes *cluster, const struct portal_session *s
 
 /* The session may end meanwhile, so it is found again by its id. */
 struct sign_in_attempt {
-    struct nodes *cluster;
     struct sessions *sessions;
     struct portal_session of;
 };
@@ -121,44 +119,13 @@ static void end_attempt(void *arg, const struct nodes_answer *answer)
     free(arg);
 }
 
-static bool has_staff_role(struct bytes reply)
-{
-    struct arena arena;
-    bool is_staff = false;
-    arena_init(&arena, guard_arena_limit(reply.size));
-    const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
-        &zhurnal__v1__get_access_response__descriptor, reply, &arena, NULL);
-    for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
-        is_staff |= access->grants[i]->role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN &&
-            access->grants[i]->role != ZHURNAL__V1__ROLE__ROLE_PUPIL;
-    }
-    arena_reset(&arena);
-    return is_staff;
-}
-
-static void on_access(void *arg, const struct nodes_answer *answer)
-{
-    struct sign_in_attempt *attempt = arg;
-    if (answer->code == GRPC_OK && has_staff_role(answer->reply)) {
-        append_begun(attempt->cluster, &attempt->of, false, end_attempt, attempt);
-    } else {
-        end_attempt(attempt, answer);
-    }
-}
-
 void sign_in_entry_begin(
     struct nodes *cluster, struct sessions *sessions, const struct portal_session *session)
 {
-    Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
-    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
     struct sign_in_attempt *attempt = session->is_unrecorded ? malloc(sizeof *attempt) : NULL;
-    if (attempt == NULL) {
-        return;
+    if (attempt != NULL) {
+        *attempt = (struct sign_in_attempt){.sessions = sessions, .of = *session};
+        note_unrecorded(attempt, false);
+        append_begun(cluster, &attempt->of, false, end_attempt, attempt);
     }
-    *attempt = (struct sign_in_attempt){.cluster = cluster, .sessions = sessions, .of = *session};
-    note_unrecorded(attempt, false);
-    actor.person = session->person;
-    request.actor = &actor;
-    request.school = session->school;
-    nodes_call(cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base, on_access, attempt);
 }

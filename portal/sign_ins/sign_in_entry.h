@@ -8,7 +8,7 @@
 
 enum { SIGN_IN_ENTRY_LEVEL = 11, SIGN_IN_DEVICE_SIZE = 64 };
 
-/* If the session is_unrecorded and of the staff, records its SessionBegun. Nobody waits for that.
+/* If the session is_unrecorded, records its SessionBegun. Nobody waits for that.
  * While the cluster takes no entry the session stays unrecorded, and a later call tries again. */
 void sign_in_entry_begin(
     struct nodes *cluster, struct sessions *sessions, const struct portal_session *session);

@@ -96,7 +96,8 @@ static void fill_session(struct entrance *entrance)
     keys_login(&portal->keys, portal->config.school, entrance->session.login, login);
     entrance->session.browser =
         keys_browser_of(&portal->keys, login, cookies_get(portal, entrance->request, COOKIE_MARK));
-    entrance->session.is_unrecorded = found->level >= SIGN_IN_ENTRY_LEVEL;
+    entrance->session.is_unrecorded =
+        found->level >= SIGN_IN_ENTRY_LEVEL && entrance->family.is_staff;
     entrance->session.person = found->person;
     entrance->session.needs_password =
         (found->one_time || found->by_mail) && !entrance->session.by_proxy;
@@ -153,9 +154,12 @@ static void on_checked(void *arg, const struct accounts_found *found)
     entrance->request->as_of_ms = found->as_of_ms;
     entrance->found = *found;
     entrance->wish.stay = found->level >= PORTAL_LEVEL_OF_SESSIONS ? entrance->wish.stay : STAY_NOT;
-    if (found->code == GRPC_OK &&
-        (entrance->wish.stay != STAY_NOT || found->by_mail || found->card.is_protected)) {
+    if (found->code == GRPC_OK && found->by_mail) {
         family_find(entrance->portal, found->person, on_family, entrance);
+    } else if (found->code == GRPC_OK &&
+        (entrance->wish.stay != STAY_NOT || found->card.is_protected ||
+            found->level >= SIGN_IN_ENTRY_LEVEL)) {
+        family_find_roles(entrance->portal, found->person, on_family, entrance);
     } else {
         end_entrance(entrance);
     }
