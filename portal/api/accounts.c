@@ -148,14 +148,19 @@ static void end_attempt(const struct check *check, enum grpc_code code)
     const struct place address = at_address(check);
     const struct origin *origin = &check->origin;
     struct login_limits *login_limits = &check->portal->login_limits;
+    const struct bytes from = bytes_of(origin->bytes, origin->size);
+    const struct bytes login = bytes_of(check->login, sizeof check->login);
+    const uint64_t now_ms = uv_now(check->portal->loop);
     if (code == GRPC_OK) {
+        login_limits_note_success(login_limits, from, login, now_ms);
         login_limits_forget(login_limits, &check->place, counted_size(check));
         /* From now on the address is known. */
-        login_limits_begin(login_limits, &address, sizeof address, LOGIN_LIMITS_OF_LOGIN,
-            uv_now(check->portal->loop));
+        login_limits_begin(login_limits, &address, sizeof address, LOGIN_LIMITS_OF_LOGIN, now_ms);
         login_limits_undo(login_limits, &address, sizeof address, LOGIN_LIMITS_OF_LOGIN);
     } else if (code != GRPC_UNAUTHENTICATED) {
         login_limits_undo(login_limits, &check->place, counted_size(check), LOGIN_LIMITS_OF_LOGIN);
+    } else if (!check->is_known) {
+        login_limits_note_failure(login_limits, from, login, now_ms);
     }
     if (code != GRPC_UNAUTHENTICATED && !check->is_known) {
         login_limits_undo(login_limits, origin->bytes, origin->size, LOGIN_LIMITS_OF_ADDRESS);
@@ -440,7 +445,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     } else if (change->credential.role == 0) {
         fail_change(change, GRPC_PERMISSION_DENIED, ACCOUNTS_NO_ROLE);
     } else if (!queue_hash(change->portal, HASHES_MAX, &change->work, on_hash, on_hashed)) {
-        fail_change(change, GRPC_RESOURCE_EXHAUSTED, "too many passwords are being set: try again");
+        fail_change(change, GRPC_RESOURCE_EXHAUSTED, ACCOUNTS_BUSY);
     }
 }
 

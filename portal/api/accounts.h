@@ -7,6 +7,8 @@
 
 /* The sentence with which accounts_set() refuses an actor without a role. */
 #define ACCOUNTS_NO_ROLE "the person has no role in this school today"
+/* And anybody, while too many hashes wait. */
+#define ACCOUNTS_BUSY "too many passwords are being set: try again"
 
 /* ---- checking a password ---- */
 

@@ -63,6 +63,9 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
     } else if (answer->code == GRPC_PERMISSION_DENIED) {
         answer_code(renewal->request, answer->code,
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
+    } else if (answer->code == GRPC_RESOURCE_EXHAUSTED &&
+        strcmp(answer->sentence, ACCOUNTS_BUSY) == 0) {
+        answer_overload(renewal->request, ANSWER_OVERLOAD_S);
     } else if (answer->code != GRPC_OK) {
         answer_refusal(renewal->request, answer);
     } else if (session == NULL || session->card.proof != renewal->of.card.proof) {

@@ -162,6 +162,10 @@ void signin_refuse_sending(const struct portal *portal, struct http_request *req
 
 void signin_keep_out(struct http_request *request, const struct accounts_found *found)
 {
+    if (found->code == GRPC_RESOURCE_EXHAUSTED && found->wait_s == 0) {
+        answer_overload(request, ANSWER_OVERLOAD_S); /* The attempt has not counted. */
+        return;
+    }
     const char *russian = found->wait_s > 0
         ? "Слишком много неудачных попыток. Подождите и попробуйте снова."
         : found->code == GRPC_UNAUTHENTICATED ? "Имя или пароль не подходят."

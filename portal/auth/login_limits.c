@@ -71,10 +71,9 @@ unsigned login_limits_wait_s(struct login_limits *login_limits, const void *key,
     return now_ms >= end_ms ? 0 : (unsigned)((end_ms - now_ms + MS_IN_S - 1) / MS_IN_S);
 }
 
-void login_limits_begin(struct login_limits *login_limits, const void *key, size_t size,
-    unsigned free_tries, uint64_t now_ms)
+static struct guess *find_or_add(
+    struct login_limits *login_limits, uint64_t hashed, uint64_t now_ms)
 {
-    uint64_t hashed = hash(login_limits, key, size);
     struct guess *guess = find(login_limits, hashed);
     if (guess == NULL) {
         struct guess *places = places_of(login_limits, hashed);
@@ -85,6 +84,13 @@ void login_limits_begin(struct login_limits *login_limits, const void *key, size
         *guess = (struct guess){.key = hashed};
     }
     guess->last_ms = now_ms;
+    return guess;
+}
+
+void login_limits_begin(struct login_limits *login_limits, const void *key, size_t size,
+    unsigned free_tries, uint64_t now_ms)
+{
+    struct guess *guess = find_or_add(login_limits, hash(login_limits, key, size), now_ms);
     guess->forgiven_ms =
         (guess->forgiven_ms > now_ms ? guess->forgiven_ms : now_ms) + period_ms(free_tries);
 }
@@ -108,5 +114,46 @@ void login_limits_undo(
     struct guess *guess = find(login_limits, hash(login_limits, key, size));
     if (guess != NULL && guess->forgiven_ms > period_ms(free_tries)) {
         guess->forgiven_ms -= period_ms(free_tries);
+    }
+}
+
+/* ---- the failures of one login at an address ---- */
+
+static uint64_t hash_of_both(
+    const struct login_limits *login_limits, struct bytes address, struct bytes login)
+{
+    return (hash(login_limits, address.data, address.size) +
+               hash(login_limits, login.data, login.size)) |
+        1;
+}
+
+/* Time forgives the failures of an address one after another. None may be forgiven twice, or a
+ * guesser could save up failures of his own login. So they count only until the first one's turn.
+ */
+static unsigned count_unforgiven(const struct guess *own, uint64_t now_ms)
+{
+    return now_ms + period_ms(LOGIN_LIMITS_OF_ADDRESS) <= own->forgiven_ms ? own->failures : 0;
+}
+
+void login_limits_note_failure(
+    struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms)
+{
+    const struct guess *all = find(login_limits, hash(login_limits, address.data, address.size));
+    const uint64_t forgiven_ms = all != NULL ? all->forgiven_ms : 0;
+    struct guess *own =
+        find_or_add(login_limits, hash_of_both(login_limits, address, login), now_ms);
+    own->failures = count_unforgiven(own, now_ms) + 1;
+    own->forgiven_ms = own->failures == 1 ? forgiven_ms : own->forgiven_ms;
+}
+
+void login_limits_note_success(
+    struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms)
+{
+    struct guess *own = find(login_limits, hash_of_both(login_limits, address, login));
+    if (own != NULL) {
+        for (unsigned i = count_unforgiven(own, now_ms); i > 0; i--) {
+            login_limits_undo(login_limits, address.data, address.size, LOGIN_LIMITS_OF_ADDRESS);
+        }
+        *own = (struct guess){0};
     }
 }

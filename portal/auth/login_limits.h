@@ -7,6 +7,8 @@
 #ifndef PORTAL_AUTH_LOGIN_LIMITS_H
 #define PORTAL_AUTH_LOGIN_LIMITS_H
 
+#include "base/bytes.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -24,6 +26,8 @@ struct guess {
     uint64_t key; /* 0: free. */
     uint64_t last_ms;
     uint64_t forgiven_ms; /* When all failures are. Each puts it off by the same time. */
+    /* Only of a login at an address. Its forgiven_ms is that of the first of them. */
+    unsigned failures;
 };
 
 struct login_limits {
@@ -50,5 +54,12 @@ void login_limits_undo(
 bool login_limits_remember(struct login_limits *login_limits, const void *key, size_t size);
 /* All earlier ones are forgiven. */
 void login_limits_forget(struct login_limits *login_limits, const void *key, size_t size);
+
+/* A whole school may sign in from one address, and mistype. So a success takes the failures of its
+ * login off the address's count, and no others. Note each failure that has counted there. */
+void login_limits_note_failure(
+    struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms);
+void login_limits_note_success(
+    struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms);
 
 #endif

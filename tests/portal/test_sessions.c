@@ -164,6 +164,74 @@ static void a_busy_school_never_waits(void **state)
     }
 }
 
+static const char ADDRESS[] = "198.51.100.2";
+
+/* An attempt with a login that is new at the address. False: it must wait. */
+static bool try_at_address(unsigned login, bool is_right, uint64_t now_ms)
+{
+    const struct bytes address = bytes_of(ADDRESS, sizeof ADDRESS);
+    if (login_limits_wait_s(
+            &login_limits, ADDRESS, sizeof ADDRESS, LOGIN_LIMITS_OF_ADDRESS, now_ms) > 0) {
+        return false;
+    }
+    login_limits_begin(&login_limits, ADDRESS, sizeof ADDRESS, LOGIN_LIMITS_OF_ADDRESS, now_ms);
+    if (is_right) {
+        login_limits_note_success(&login_limits, address, bytes_of(&login, sizeof login), now_ms);
+        login_limits_undo(&login_limits, ADDRESS, sizeof ADDRESS, LOGIN_LIMITS_OF_ADDRESS);
+    } else {
+        login_limits_note_failure(&login_limits, address, bytes_of(&login, sizeof login), now_ms);
+    }
+    return true;
+}
+
+/* Eight people a second begin. Each mistypes twice, and needs five seconds for an attempt. */
+static void a_whole_school_mistypes_at_one_address(void **state)
+{
+    enum { PEOPLE = 1000, STEP_MS = 125, STEPS_OF_ATTEMPT = 40, ATTEMPTS = 3 };
+    (void)state;
+    login_limits_init(&login_limits);
+    for (unsigned step = 0; step < PEOPLE + ATTEMPTS * STEPS_OF_ATTEMPT; step++) {
+        for (unsigned attempt = 0; attempt < ATTEMPTS; attempt++) {
+            const unsigned person = step - attempt * STEPS_OF_ATTEMPT;
+            assert_true(person >= PEOPLE ||
+                try_at_address(person, attempt == ATTEMPTS - 1, 1000 + (uint64_t)step * STEP_MS));
+        }
+    }
+}
+
+/* He tries other logins at one moment until he must wait, and signs in with his own now and then.
+ */
+static unsigned count_guesses(unsigned own_failures, uint64_t pause_ms, bool signs_in)
+{
+    enum { OWN = 0, FIRST = 10 };
+    unsigned guesses = 0;
+    login_limits_init(&login_limits);
+    while (guesses < FIRST) {
+        assert_true(try_at_address(++guesses, false, 1000));
+    }
+    for (unsigned i = 0; i < own_failures; i++) {
+        assert_true(try_at_address(OWN, false, 1000));
+    }
+    while (guesses < 2 * LOGIN_LIMITS_OF_ADDRESS &&
+        try_at_address(guesses + 1, false, 1000 + pause_ms)) {
+        if (++guesses % (2 * FIRST) == 0 && signs_in) {
+            (void)try_at_address(OWN, true, 1000 + pause_ms);
+        }
+    }
+    return guesses;
+}
+
+static void a_guesser_gains_nothing_by_a_good_password(void **state)
+{
+    (void)state;
+    assert_int_equal(count_guesses(0, 0, false), LOGIN_LIMITS_OF_ADDRESS);
+    for (uint64_t pause_ms = 0; pause_ms < LOGIN_LIMITS_FORGIVEN_MS / 10; pause_ms += 9000) {
+        const unsigned without = count_guesses(0, pause_ms, false);
+        assert_int_equal(count_guesses(0, pause_ms, true), without);
+        assert_true(count_guesses(LOGIN_LIMITS_OF_LOGIN, pause_ms, true) <= without);
+    }
+}
+
 /* ---- what one person may use ---- */
 
 static void nobody_takes_more_than_his_places(void **state)
@@ -223,6 +291,8 @@ int main(void)
         cmocka_unit_test(an_attempt_counts_until_it_has_succeeded),
         cmocka_unit_test(a_success_and_time_forgive),
         cmocka_unit_test(a_busy_school_never_waits),
+        cmocka_unit_test(a_whole_school_mistypes_at_one_address),
+        cmocka_unit_test(a_guesser_gains_nothing_by_a_good_password),
         cmocka_unit_test(nobody_takes_more_than_his_places),
         cmocka_unit_test(who_has_sent_too_much_waits),
     };
