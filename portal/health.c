@@ -54,6 +54,14 @@ enum portal_fault health_of_reach(enum nodes_reach reach)
     return faults[reach];
 }
 
+enum portal_fault health_after_start(
+    enum portal_fault before, enum portal_fault found, uint64_t running_ms)
+{
+    return before == FAULT_STARTING && found == FAULT_SILENT && running_ms < HEALTH_START_MS
+        ? FAULT_STARTING
+        : found;
+}
+
 bool health_is_of_cluster(enum portal_fault fault)
 {
     return fault == FAULT_SILENT || fault == FAULT_UNTRUSTED || fault == FAULT_NO_MAJORITY;

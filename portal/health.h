@@ -36,6 +36,12 @@ struct school_health {
 enum portal_fault health_look(
     struct school_health *health, struct portal *portal, char why[NODES_WHY_SIZE]);
 
+/* A portal opens hundreds of connections at its start, and some may time out behind the others. So
+ * for this long after it, a node that has not answered yet is no fault. */
+enum { HEALTH_START_MS = 15000 };
+enum portal_fault health_after_start(
+    enum portal_fault before, enum portal_fault found, uint64_t running_ms);
+
 enum portal_fault health_of_reach(enum nodes_reach reach);
 bool health_is_of_cluster(enum portal_fault fault);
 

@@ -367,12 +367,15 @@ static void on_look_time(uv_timer_t *timer)
     struct site *site = timer->data;
     struct site_school *school;
     char why[NODES_WHY_SIZE], why_of_school[NODES_WHY_SIZE];
-    enum portal_fault of_cluster = health_of_reach(district_reach(site->district, why));
+    const uint64_t running_ms = uv_now(&site->loop) - site->started_ms;
+    enum portal_fault of_cluster = health_after_start(
+        site->fault, health_of_reach(district_reach(site->district, why)), running_ms);
     bool has_own_fault = false;
     TAILQ_FOREACH (school, &site->schools, link) {
         enum portal_fault fault = school->is_open
             ? health_look(&school->health, &school->portal, why_of_school)
             : FAULT_NOT_OPENED;
+        fault = health_after_start(school->health.fault, fault, running_ms);
         set_fault(site, school, fault);
         genuine_tick(school->portal.genuine);
         has_own_fault |= is_own_fault(fault);
@@ -628,6 +631,8 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
     site->timer.data = site;
     int status = start(site, err);
     if (status == STATUS_OK) {
+        uv_update_time(&site->loop);
+        site->started_ms = uv_now(&site->loop);
         (void)uv_timer_start(&site->timer, on_look_time, 0, LOOK_EVERY_MS);
         greet(&site->config);
         systemd_notify("READY=1");

@@ -38,7 +38,7 @@ struct site {
     bool has_loop, is_serving, is_listing, cannot_save;
     uv_signal_t signals[SITE_SIGNALS];
     uv_timer_t timer;
-    uint64_t listed_ms;
+    uint64_t started_ms, listed_ms;
     /* What the schools' contacts were last made from. */
     size_t order_count;
     struct node_addresses addresses;

@@ -160,6 +160,7 @@ def members(district, portal, parent):
         count.expect("and uses them", parent.status() == 200)
         portal.restart()
         count.expect("also after a restart, when all configured nodes are gone", parent.status() == 200)
+        wait_for(lambda: portal.health()[0] == 200)  # While it starts, it gives silent nodes time.
         logged = len(portal.said())
     count.expect("a cluster that is off is logged once, and /health says so",
                  wait_for(lambda: portal.health() == (503, "no node of the cluster answers\n")) and
