@@ -82,7 +82,7 @@ static bool is_impersonal(const ProtobufCMessageDescriptor *request)
         REQUEST(list_printouts), REQUEST(list_notices), REQUEST(get_credential),
         REQUEST(sample_credentials), REQUEST(list_files), REQUEST(get_file_use),
         REQUEST(list_backup_files), REQUEST(save_backup_file), REQUEST(list_requests),
-        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act)};
+        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act), REQUEST(get_totals)};
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
         if (calls[i] == request) {
             return true;

@@ -45,7 +45,7 @@ struct report {
     char title[REPORT_TITLE_SIZE];
     struct report_parameter parameters[REPORT_PARAMETERS_MAX];
     size_t parameter_count;
-    uint32_t roles; /* 1 << role for each that may run it; 0: it is no report, but base.sql. */
+    uint32_t roles; /* 1 << role for each that may run it; 0: it is no report, like base.sql. */
     uint32_t totals[REPORT_TOTALS_MAX];
     size_t total_count;
     char columns[REPORT_COLUMNS_MAX][REPORT_WORD_SIZE];

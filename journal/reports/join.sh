@@ -8,7 +8,7 @@ expand() {
     local line
     while IFS= read -r line; do
         if [[ $line =~ ^\ *--\ include:\ (.+)$ ]]; then
-            expand "$folder/parts/${BASH_REMATCH[1]}.sql"
+            expand "$folder/parts/${BASH_REMATCH[1]}.sql" | sed '$s/;$//' # A whole report becomes a subquery.
         else
             printf '%s\n' "$line"
         fi

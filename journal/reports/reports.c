@@ -110,9 +110,8 @@ static int check_ids(struct reading *reading, const struct query *query)
 
 /* ---- calls ---- */
 
-/* Returns STATUS_OK without an answer if the caller is to ask again. */
 static int use_tables(struct reading *reading, struct table_file *file, struct query *query,
-    struct query_answer *answer)
+    reports_use_cb use, void *arg)
 {
     struct source *source = &reading->source;
     enum refresh_result result;
@@ -120,7 +119,7 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
         refresh_piece(source->reader, file->path, source->facts.school, &result, reading->err);
     query->is_filling = status == STATUS_OK && result == REFRESH_PARTIAL;
     if (status == STATUS_OK && result == REFRESH_COMPLETE) {
-        status = query_run(file->path, query, source, answer, reading->err);
+        status = use(arg, file->path, reading, query);
         result = status == STATUS_CORRUPT ? REFRESH_UNUSABLE : result;
     }
     if (status == STATUS_FULL && result != REFRESH_COMPLETE && !table_file_discard(file)) {
@@ -138,25 +137,16 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
     return status == STATUS_BUSY ? STATUS_OK : status;
 }
 
-static int run_query(struct reading *reading, const struct journal_reader *reader,
-    const Zhurnal__V1__RunReportRequest *request, struct query *query, struct query_answer *answer)
+int reports_use_tables(struct reading *reading, struct query *query, reports_use_cb use, void *arg)
 {
+    const struct journal_reader *reader = reading->source.reader;
     const char *directory = reader->journal->views.path;
     struct table_file file;
-    int status = read_arguments(request, query, reading->err);
-    if (status != STATUS_OK) {
-        return status;
-    }
-    if (!may_run(&reading->access, query)) {
-        return reading_refuse(reading);
-    }
-    status = check_ids(reading, query);
-    if (status == STATUS_OK) {
-        status = table_file_hold(&file, directory, request->school, reader->now_ms, reading->err);
-    }
+    int status = table_file_hold(
+        &file, directory, reading->source.facts.school, reader->now_ms, reading->err);
     if (status == STATUS_OK) {
         table_files_evict(directory, query->disk_budget, reader->now_ms);
-        status = use_tables(reading, &file, query, answer);
+        status = use_tables(reading, &file, query, use, arg);
         table_file_release(&file);
     }
     /* With this status a portal asks the next node. */
@@ -165,6 +155,26 @@ static int run_query(struct reading *reading, const struct journal_reader *reade
         : error_set(reading->err, STATUS_UNAVAILABLE,
               "this node's disk is nearly full, and reports leave its last GiB to the journal: use "
               "another node, or free some space");
+}
+
+static int answer_query(
+    void *answer, const char *path, struct reading *reading, struct query *query)
+{
+    return query_run(path, query, &reading->source, answer, reading->err);
+}
+
+static int run_query(struct reading *reading, const Zhurnal__V1__RunReportRequest *request,
+    struct query *query, struct query_answer *answer)
+{
+    int status = read_arguments(request, query, reading->err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    if (!may_run(&reading->access, query)) {
+        return reading_refuse(reading);
+    }
+    status = check_ids(reading, query);
+    return status == STATUS_OK ? reports_use_tables(reading, query, answer_query, answer) : status;
 }
 
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
@@ -179,7 +189,7 @@ int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunRepor
     }
     query->report = &report;
     reading_begin(&reading, reader, &request->base, arena, err);
-    int status = run_query(&reading, reader, request, query, answer);
+    int status = run_query(&reading, request, query, answer);
     query->report = NULL;
     int failed = source_status(&reading.source);
     return failed != STATUS_OK ? error_set(err, failed, "%s", status_text(failed)) : status;

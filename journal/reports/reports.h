@@ -20,6 +20,13 @@
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
     struct query *query, struct arena *arena, struct query_answer *answer, struct error *err);
 
+/* Runs queries on the complete tables at `path`, and returns as query_run() does. */
+typedef int (*reports_use_cb)(
+    void *arg, const char *path, struct reading *reading, struct query *query);
+/* What reports_run() does after its checks, in the school of reading->source. If it returns
+ * STATUS_OK although `use` has not, call again. Ask source_status() afterwards. */
+int reports_use_tables(struct reading *reading, struct query *query, reports_use_cb use, void *arg);
+
 /* Reads one more piece for a caller who has gone. Returns true if more is left to read. */
 bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, uint64_t disk_budget);
 

@@ -4,6 +4,7 @@
 #include "node/erasure/get_act.h"
 #include "node/members/join.h"
 #include "node/members/single_node.h"
+#include "node/totals/totals_service.h"
 #include "rpc/reflection.h"
 #include "storage/bad_page.h"
 #include "storage/crash_note.h"
@@ -256,6 +257,7 @@ static int create_server(struct daemon *d, struct error *err)
         service_journal_register(&d->service, d->server) != STATUS_OK ||
         service_log_register(&d->service, d->server) != STATUS_OK ||
         service_report_register(&d->service, d->server) != STATUS_OK ||
+        totals_service_register(&d->service, d->server) != STATUS_OK ||
         service_account_register(&d->service, d->server) != STATUS_OK ||
         service_backup_register(&d->service, d->server) != STATUS_OK ||
         service_member_register(&d->service, d->server) != STATUS_OK ||
@@ -511,6 +513,7 @@ int daemon_run(struct node_config *config)
     daemon_free_certificates(&d->certificates);
     order_store_close(&d->order_store);
     statements_close(&d->service.statements);
+    totals_service_close(&d->service);
     log_key_wipe(&d->service.signing.key);
     known_members_close(&d->known);
     store_close(&d->store, false);

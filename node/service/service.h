@@ -9,6 +9,7 @@
  *                      exchange_orders.c   ExchangeOrders
  *                      signing.c   SetLogKey
  *     ReportService    report.c    ListReports, RunReport, ExportPerson
+ *                      node/totals GetTotals
  *     AccountService   account.c   GetCredential, SampleCredentials,
  *                                  and ListSchools of ClusterService
  *     NoticeService    account.c   ListNotices, ListSubscriptions
@@ -133,6 +134,7 @@ struct service {
     struct files *files;
     struct file_counts file_counts;
     struct readers *readers;
+    struct totals_service *totals;
     struct read_counts read_counts;
     /* node/erasure/erasure_progress.h keeps it up to date. NULL: nobody does. */
     const Zhurnal__V1__ErasureStatus *erasure;

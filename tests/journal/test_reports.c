@@ -24,7 +24,8 @@ static void every_file_is_a_report_that_runs(void **state)
         struct report_call call = {.name = report.name};
         if (report.roles == 0) {
             assert_true(strcmp(report.name, "base") == 0 || strcmp(report.name, "derived") == 0 ||
-                strcmp(report.name, "replan") == 0 || strcmp(report.name, "export") == 0);
+                strcmp(report.name, "replan") == 0 || strcmp(report.name, "export") == 0 ||
+                strncmp(report.name, "totals_", strlen("totals_")) == 0);
             continue;
         }
         assert_true(strlen(report.title) > 0 && strlen(report.title) + 1 < sizeof report.title);

@@ -5,6 +5,7 @@
 #include "node/files/files.h"
 #include "node/peers/peers.h"
 #include "node/service/append.h"
+#include "node/totals/totals_service.h"
 #include "rpc/client.h"
 #include "rpc/health_service.h"
 #include "storage/backup_cipher.h"
@@ -123,6 +124,8 @@ static const struct {
         {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {"/zhurnal.v1.ReportService/RunReport", &zhurnal__v1__run_report_request__descriptor,
         {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
+    {"/zhurnal.v1.ReportService/GetTotals", &zhurnal__v1__get_totals_request__descriptor,
+        {OUT, OUT, OUT, NO, NO, NO, OK, NO, NO, NO, NO}},
     {"/zhurnal.v1.AccountService/GetCredential", &zhurnal__v1__get_credential_request__descriptor,
         {OUT, OUT, OUT, BAD, NO, NO, NO, NO, NO, NO, NO}},
     {"/zhurnal.v1.AccountService/SampleCredentials",
@@ -265,6 +268,7 @@ static void open_server(struct fixture *f)
     assert_int_equal(service_journal_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_log_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_report_register(&f->service, f->server), STATUS_OK);
+    assert_int_equal(totals_service_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_account_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_backup_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_cluster_register(&f->service, f->server), STATUS_OK);
@@ -318,6 +322,7 @@ static int tear_down(void **state)
     assert_true(f->stopped && f->parted);
     files_destroy(f->service.files);
     readers_destroy(f->service.readers);
+    totals_service_close(&f->service);
     rpc_server_destroy(f->server);
     health_service_destroy(f->health);
     assert_int_equal(uv_loop_close(&f->loop), 0);

@@ -33,6 +33,7 @@ const CALLS = {
 	GetCredential: 'проверка входа',
 	WatchChanges: 'новые записи',
 	RunReport: 'отчёты',
+	GetTotals: 'таблица школ района',
 	ExportPerson: 'выписка',
 	GetFile: 'файл задания',
 	ListRequests: 'запросы о данных',

@@ -1,0 +1,39 @@
+/* The counts of one school on one day. What rests on fewer than TOTALS_PUPILS_MIN pupils never gets
+ * into them, so it cannot get into a sum either.
+ *
+ * Threads: any one, over read transactions. */
+#ifndef JOURNAL_REPORTS_TOTALS_SCHOOL_COUNTS_H
+#define JOURNAL_REPORTS_TOTALS_SCHOOL_COUNTS_H
+
+#include "journal/reports/reports.h"
+#include "journal/reports/totals/columns.h"
+
+enum {
+    TOTALS_PUPILS_MIN = 10,
+    TOTALS_JOURNAL_DAYS = 30,
+    TOTALS_NOTE_SIZE = 320,
+    TOTALS_NOTES = 5,
+};
+
+struct totals_count {
+    /* Of two counts that are added, the later state in this list wins. */
+    enum { TOTALS_UNKNOWN, TOTALS_HIDDEN, TOTALS_KNOWN } state;
+    int64_t number; /* 0 unless it is known. */
+};
+
+/* With zeros, all is unknown. */
+struct school_counts {
+    struct totals_count at[TOTALS_COLUMNS];
+    char notes[TOTALS_NOTES][TOTALS_NOTE_SIZE];
+};
+
+void totals_count_add(struct totals_count *sum, struct totals_count count);
+/* Where the text of a column of the kind TOTALS_NOTE stands in `notes`. */
+size_t school_counts_note_at(enum totals_column_id column);
+
+/* Counts the school of reading->source. *is_done false: its tables lack entries yet, call again.
+ * query is as for reports_run(). */
+int school_counts_make(struct reading *reading, uint32_t day, struct query *query,
+    struct school_counts *counts, bool *is_done);
+
+#endif
