@@ -50,42 +50,43 @@ struct command {
 
 /* To add a command, define a struct command NAME_command in a folder of cli/, and add its row. The
  * row names the group in which --help lists it. main.c has the groups. */
-#define COMMANDS(ROW)    \
-    ROW(join, SET_UP)    \
-    ROW(setup, SET_UP)   \
-    ROW(school, SET_UP)  \
-    ROW(portal, SET_UP)  \
-    ROW(cert, SET_UP)    \
-    ROW(init, SET_UP)    \
-    ROW(member, SET_UP)  \
-    ROW(set, SET_UP)     \
-    ROW(level, SET_UP)   \
-    ROW(status, WATCH)   \
-    ROW(check, WATCH)    \
-    ROW(erasures, WATCH) \
-    ROW(import, SCHOOL)  \
-    ROW(append, SCHOOL)  \
-    ROW(page, SCHOOL)    \
-    ROW(report, SCHOOL)  \
-    ROW(print, SCHOOL)   \
-    ROW(export, SCHOOL)  \
-    ROW(files, SCHOOL)   \
-    ROW(verify, AUDIT)   \
-    ROW(witness, AUDIT)  \
-    ROW(receipt, AUDIT)  \
-    ROW(archive, AUDIT)  \
-    ROW(replay, AUDIT)   \
-    ROW(reads, AUDIT)    \
-    ROW(backup, REPAIR)  \
-    ROW(copy, REPAIR)    \
-    ROW(recover, REPAIR) \
-    ROW(retry, REPAIR)   \
-    ROW(clock, REPAIR)   \
-    ROW(scrub, REPAIR)   \
-    ROW(inspect, REPAIR) \
-    ROW(call, OTHER)     \
-    ROW(events, OTHER)   \
-    ROW(help, OTHER)     \
+#define COMMANDS(ROW)       \
+    ROW(join, SET_UP)       \
+    ROW(setup, SET_UP)      \
+    ROW(school, SET_UP)     \
+    ROW(department, SET_UP) \
+    ROW(portal, SET_UP)     \
+    ROW(cert, SET_UP)       \
+    ROW(init, SET_UP)       \
+    ROW(member, SET_UP)     \
+    ROW(set, SET_UP)        \
+    ROW(level, SET_UP)      \
+    ROW(status, WATCH)      \
+    ROW(check, WATCH)       \
+    ROW(erasures, WATCH)    \
+    ROW(import, SCHOOL)     \
+    ROW(append, SCHOOL)     \
+    ROW(page, SCHOOL)       \
+    ROW(report, SCHOOL)     \
+    ROW(print, SCHOOL)      \
+    ROW(export, SCHOOL)     \
+    ROW(files, SCHOOL)      \
+    ROW(verify, AUDIT)      \
+    ROW(witness, AUDIT)     \
+    ROW(receipt, AUDIT)     \
+    ROW(archive, AUDIT)     \
+    ROW(replay, AUDIT)      \
+    ROW(reads, AUDIT)       \
+    ROW(backup, REPAIR)     \
+    ROW(copy, REPAIR)       \
+    ROW(recover, REPAIR)    \
+    ROW(retry, REPAIR)      \
+    ROW(clock, REPAIR)      \
+    ROW(scrub, REPAIR)      \
+    ROW(inspect, REPAIR)    \
+    ROW(call, OTHER)        \
+    ROW(events, OTHER)      \
+    ROW(help, OTHER)        \
     ROW(version, OTHER)
 
 #define COMMAND_DECLARE(name, group) extern const struct command name##_command;

@@ -30,6 +30,7 @@ static struct adding {
     const char *answers[ANSWERS_MAX];
     struct school_facts facts;
     uint64_t head_id; /* Of --head, if that is a number. */
+    int (*when_registered)(const struct district_directory *district, uint64_t school);
 
     struct district_directory district;
     struct rpc_answer listing;
@@ -111,6 +112,12 @@ static const Zhurnal__V1__ListedSchool *find_listed(uint64_t id, const char *nam
         }
     }
     return NULL;
+}
+
+bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name)
+{
+    char clean[SCHOOL_TEXT_SIZE];
+    return take_words(name, SIZE_MAX, clean) != NULL && strcmp(listed->name, clean) == 0;
 }
 
 static int list_schools(void)
@@ -444,11 +451,32 @@ static int add(uint64_t id, const char *name)
     code = code == EXIT_OK ? settle_key() : code;
     code = code == EXIT_OK ? settle_head() : code;
     code = code == EXIT_OK ? record_school() : code;
+    if (code == EXIT_OK && adding.when_registered != NULL) {
+        code = adding.when_registered(&adding.district, id);
+    }
     code = code == EXIT_OK ? certify_portals() : code;
     code = code == EXIT_OK && adding.new_code ? settle_login(adding.school->head) : code;
     code = code == EXIT_OK ? give_code(&has_code) : code;
     code = code == EXIT_OK ? report(has_code) : code;
     rpc_answer_deinit(&adding.listing);
+    return code;
+}
+
+int school_add(const struct context *context, const struct school_wish *wish)
+{
+    adding.name = wish->name;
+    adding.zone = wish->zone;
+    adding.head = wish->head;
+    adding.login = wish->login != NULL ? wish->login : USUAL_LOGIN;
+    adding.new_code = wish->new_code;
+    adding.new_card = wish->new_card;
+    adding.when_registered = wish->when_registered;
+    if (!read_facts()) {
+        return EXIT_WRONG_USE;
+    }
+    int code = district_enter(&adding.district, context, false);
+    code = code == EXIT_OK ? add(wish->school, adding.facts.name) : code;
+    district_leave(&adding.district);
     return code;
 }
 

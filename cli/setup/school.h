@@ -18,6 +18,18 @@ struct school_facts {
 /* Returns the name of the files with which the directory calls as a front end of the school. */
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
 
+/* school add without a file, for another command. The fields are as its options give them. */
+struct school_wish {
+    const char *name, *zone, *head, *login; /* NULL: not given. */
+    uint64_t school;
+    bool new_code, new_card;
+    /* Optional. It runs before a portal learns of the school, and before a code is given. */
+    int (*when_registered)(const struct district_directory *district, uint64_t school);
+};
+int school_add(const struct context *context, const struct school_wish *wish);
+/* Whether school add would store this --name as the school has it. */
+bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name);
+
 /* ---- school_entries.c: what stands in the journal already is no error ---- */
 
 /* Sends the same bytes until a node answers. The caller has the answer only with EXIT_OK, which it

@@ -94,15 +94,16 @@ static int show(const struct district_directory *district, const Zhurnal__V1__Li
         : NULL;
     const char *day = listed->closed_day != 0 ? civil_day_text(listed->closed_day, date) : NULL;
     if (district->context.json) {
-        return json_out_print(json_pack("{so so ss* so* sb ss* so*}", "school",
+        return json_out_print(json_pack("{so so ss* so* sb ss* so* so*}", "school",
             json_out_decimal(listed->school), "name", json_out_text(listed->name), "address",
             address, "head", heads[0] != '\0' ? json_out_text(heads) : NULL, "closed",
             listed->closed, "closedDay", day, "closedReason",
-            day != NULL ? json_out_text(listed->closed_reason) : NULL));
+            day != NULL ? json_out_text(listed->closed_reason) : NULL, "department",
+            listed->department ? json_true() : NULL));
     }
-    table_add(table, "%" PRIu64 "\t%s\t%s\t%s\t%s\t%s", listed->school, as_cell(listed->name),
-        address != NULL ? address : "-", as_cell(heads), day != NULL ? day : "-",
-        as_cell(listed->closed_reason));
+    table_add(table, "%" PRIu64 "\t%s%s\t%s\t%s\t%s\t%s", listed->school, as_cell(listed->name),
+        listed->department ? " (the department)" : "", address != NULL ? address : "-",
+        as_cell(heads), day != NULL ? day : "-", as_cell(listed->closed_reason));
     return EXIT_OK;
 }
 

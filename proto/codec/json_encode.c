@@ -296,7 +296,9 @@ json_t *json_of(const ProtobufCMessage *message)
 /* jansson escapes C0 alone. */
 char *json_line(const json_t *json)
 {
-    char *dumped = json != NULL ? json_dumps(json, JSON_COMPACT) : NULL;
+    enum { DIGITS = 15 }; /* With more, 9.8 would be written 9.8000000000000007. */
+    char *dumped =
+        json != NULL ? json_dumps(json, JSON_COMPACT | JSON_REAL_PRECISION(DIGITS)) : NULL;
     struct text text = {.failed = dumped == NULL};
     if (dumped != NULL) {
         put_escaped(&text, dumped, strlen(dumped), true);

@@ -119,6 +119,7 @@ Three nodes run until Ctrl-C. Their data stays in $home. In another terminal:
   zhurnalctl status
   zhurnalctl --as auditor page --school $school_id --page $page      # $class, $subject
   zhurnalctl --as auditor replay --follow
+  zhurnalctl --as auditor department table      # what the district's department sees
   zhurnalctl --tls $home/witness witness $home/witness      # the witness looks again, for «Подлинность»
   school_day --part day ${school[*]} --days 31 | zhurnalctl --as frontend append --delimited      # another day
   kill -9 ${pid[a1]}      # node a1; its output is in $home/a1/output
