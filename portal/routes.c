@@ -101,6 +101,7 @@ static const struct route {
     {"/api/archive", "GET", .take = archiving_take_progress, .users = FOR_READERS_TOO},
     {"/api/export/school", "POST", .take = download_take_school},
     {"/api/export/report", "POST", .take = download_take_report, .users = FOR_READERS_TOO},
+    {"/api/export/totals", "POST", .take = download_take_totals, .users = FOR_READERS_TOO},
     {"/api/export/person", "POST", .take = download_take_person, .users = FOR_FAMILIES_TOO},
     {LOADS_PATH, "POST", .take = loads_take, .type = LOADS_TYPE},
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},

@@ -2,6 +2,7 @@
 
 #include "documents/export/report_book.h"
 #include "documents/export/school_export.h"
+#include "documents/export/totals_book.h"
 #include "documents/paper/person_file.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
@@ -26,8 +27,9 @@ struct download {
     struct school_export *export;
     struct report_book report;
     struct person_file person;
+    struct totals_book totals;
 
-    /* Of a report and a person, whose call is the body of the browser's request. */
+    /* Of the last three, whose call is the body of the browser's request. */
     struct document_calls calls;
     struct calls_method method;
     struct arena arena; /* Holds `asked`. */
@@ -96,12 +98,19 @@ static int write_person(void *arg, struct error *err)
     return status == STATUS_OK ? status : error_set(err, status, "%s", status_text(status));
 }
 
+static int write_totals(void *arg, struct error *err)
+{
+    struct download *download = arg;
+    return totals_book_finish(&download->totals, &download->file, err);
+}
+
 /* ---- on the loop ---- */
 
 static const char NOT_WRITTEN[] =
     "Файл не удалось записать на сервере. Обратитесь к администратору.";
 static const struct download_kind SCHOOL = {"application/zip", NOT_WRITTEN, write_school};
 static const struct download_kind REPORT = {SPREADSHEET_MEDIA_TYPE, NOT_WRITTEN, write_report};
+static const struct download_kind TOTALS = {SPREADSHEET_MEDIA_TYPE, NOT_WRITTEN, write_totals};
 static const struct download_kind PERSON = {PERSON_FILE_MEDIA_TYPE,
     "Выписку не удалось составить. Обратитесь к администратору.", write_person};
 
@@ -130,6 +139,7 @@ static void end_download(void *arg, const struct nodes_answer *refusal)
     school_export_free(download->export);
     report_book_deinit(&download->report);
     person_file_deinit(&download->person);
+    totals_book_deinit(&download->totals);
     arena_reset(&download->arena);
     free(download);
 }
@@ -219,6 +229,17 @@ void download_take_person(struct portal *portal, struct http_request *request)
         read_call(download, session, "ReportService/ExportPerson", take_person)) {
         Zhurnal__V1__ExportPersonRequest *asked = (void *)download->asked;
         asked->after_index = asked->as_of_index = 0; /* A file is always whole. */
+        document_job_run(&download->job);
+    }
+}
+
+void download_take_totals(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    struct download *download = begin_download(portal, request, session, &TOTALS);
+    if (download != NULL && read_call(download, session, "ReportService/GetTotals", NULL)) {
+        totals_book_init(&download->totals, (void *)download->asked);
+        download->job.calls = &download->totals.calls;
         document_job_run(&download->job);
     }
 }

@@ -2,6 +2,7 @@
  *
  *   POST /api/export/school   the whole school as a zip, for the head. The body is {}.
  *   POST /api/export/report   a report as a workbook. The body is that of RunReport.
+ *   POST /api/export/totals   the department's table as a workbook. The body is that of GetTotals.
  *   POST /api/export/person   all about one person, as HTML that never touches a disk. The body is
  *                             that of ExportPerson, and the node checks the rights.
  *
@@ -14,5 +15,6 @@
 void download_take_school(struct portal *portal, struct http_request *request);
 void download_take_report(struct portal *portal, struct http_request *request);
 void download_take_person(struct portal *portal, struct http_request *request);
+void download_take_totals(struct portal *portal, struct http_request *request);
 
 #endif

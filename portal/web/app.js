@@ -22,7 +22,8 @@ const ROLES = {
 		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
-	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']}
+	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']},
+	department: {of: ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'], places: ['district', 'colleagues'], more: ['codes']}
 };
 // A screen is a module. Its title, and its style sheets.
 const SCREENS = {
@@ -63,15 +64,18 @@ const SCREENS = {
 	privacy: ['Данные ребёнка', 'diary', 'requests'],
 	check: ['Проверить распечатку', 'genuine'],
 	notices: ['Уведомления', 'diary', 'notices'],
+	district: ['Школы', 'desk', 'district'],
+	colleagues: ['Сотрудники', 'office'],
 	account: ['Вход и пароль', 'sessions']
 };
 const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);
 // The page of docs/ru that «Помощь» opens for each role.
-const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family'};
-const roleOf = r => ROLES[r].of.find(x => me.roles.includes(x));
+const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family', department: 'department'};
+// The department is no school, and no school has its screens.
+const roleOf = r => (r === 'department') === school.isDepartment && ROLES[r].of.find(x => me.roles.includes(x));
 const roles = () => Object.keys(ROLES).filter(roleOf);
 // Whoever only substitutes is a teacher too.
-const nameOf = r => ROLE[r === 'teacher' ? ROLES.teacher.of[0] : roleOf(r)];
+const nameOf = r => (r === 'department' ? 'управление образования' : ROLE[r === 'teacher' ? ROLES.teacher.of[0] : roleOf(r)]);
 // A school that has no classes yet begins with its next step.
 const home = () => {
 	const [first] = roles();
@@ -151,9 +155,9 @@ function frame(place) {
 					.map(x => h('a', {href: `#/${ROLES[x].places[0]}`}, `Я – ${nameOf(x)}`)),
 				role === 'family' && [link('notices'), link('calendar')],
 				me.role === 'ROLE_GUARDIAN' && link('privacy'),
-				me.role === 'ROLE_HEAD' && [link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
+				me.role === 'ROLE_HEAD' && [role !== 'department' && link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
 				role === 'head' && link('files'),
-				link('check'),
+				role !== 'department' && link('check'),
 				link('account'),
 				help(`${HELP[role]}.html`),
 				button('Выйти', signOut)
@@ -175,7 +179,7 @@ const sheet = name =>
 	}));
 function fetchScreen(place) {
 	const [, ...styles] = SCREENS[place];
-	return Promise.all([import(`./screens/${place}.js`), ...styles.map(sheet)]);
+	return Promise.all([ROLES.department.places.includes(place) ? import(`./department/${place}.js`) : import(`./screens/${place}.js`), ...styles.map(sheet)]);
 }
 
 async function show() {

@@ -14,10 +14,10 @@ export const me = {...NOBODY, role: ''};
 /**
  * The school in one year. years: all, the oldest first. of(kind): its events of a kind, each with its day and ref.
  * @typedef {{name: string, year: any, years: any[], periods: any[], classes: any[], subjects: any[], policies: any[],
- *   keptFrom: number, protection: any, of: (kind: string) => any[]}} School
+ *   keptFrom: number, protection: any, isDepartment: boolean, of: (kind: string) => any[]}} School
  */
 /** @type {School} In the year of the open screen. */
-export const school = {name: '', year: null, years: [], periods: [], classes: [], subjects: [], policies: [], keptFrom: 0, protection: {}, of: () => []};
+export const school = {name: '', year: null, years: [], periods: [], classes: [], subjects: [], policies: [], keptFrom: 0, protection: {}, isDepartment: false, of: () => []};
 
 export const ROLE = {
 	ROLE_HEAD: 'директор',
@@ -156,7 +156,7 @@ export async function classesAhead() {
 		firstDay: year.firstDay
 	}));
 }
-function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = {}}) {
+function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = {}, department = false}) {
 	const of = kind => facts.filter(f => f.event[kind]).map(f => ({...f.event[kind], day: f.event.day, ref: f.ref}));
 	const offsets = of('utcOffsetSet'),
 		registered = of('schoolRegistered')[0] || {};
@@ -168,6 +168,7 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = 
 		years,
 		keptFrom: keptFromDay,
 		protection,
+		isDepartment: department,
 		name: registered.name || '',
 		of,
 		policies,

@@ -1,0 +1,55 @@
+// «Сотрудники» of the department. To the journal a colleague is a secretary of a school without pupils.
+import {today} from '../lib/dates.js';
+import {named, press, shortForm} from '../lib/form.js';
+import {me} from '../lib/me.js';
+import {dismissalOf, officeRoles, staff} from '../lib/staff.js';
+import {newNumber} from '../lib/store.js';
+import {column, fill, fullName, h, join, small, words} from '../lib/ui.js';
+import {dismissalText, staffActs} from '../staff/dismissal.js';
+
+/** @typedef {import('../lib/staff.js').Json} Json */
+
+/** @param {string} person */
+const admission = person => ({roleGranted: {person, role: 'ROLE_SECRETARY', fromDay: today()}});
+
+/** @param {Json} p @param {() => unknown} then */
+function colleagueRow(p, then) {
+	const place = h('div.asked'),
+		roles = officeRoles(p),
+		post = roles.includes('ROLE_HEAD') ? 'руководитель' : roles.length ? 'видит таблицу' : 'доступа нет',
+		acts = me.role === 'ROLE_HEAD' &&
+			p.person !== me.person && [
+				roles.length > 0 && h('a', {href: `#/codes/${p.person}`}, 'Код входа'),
+				!roles.length && !dismissalOf(p) && press('Дать доступ', () => [`Доступ: ${fullName(p)}`, admission(p.person)], then),
+				staffActs(p, {then, back: () => fill(place)}).map(([name, make]) =>
+					small(name, () => fill(place, make()).querySelector('input, button')?.focus())
+				)
+			];
+	return h('li', h('b', fullName(p)), h('span', join([post, p.dismissal && dismissalText(p)], '. ')), h('span.do', acts), place);
+}
+
+/** @param {HTMLElement} root */
+export default async function colleagues(root) {
+	const list = h('ul.talks'),
+		name = words(200, {'aria-label': 'Новый сотрудник', placeholder: 'Фамилия Имя Отчество'});
+	async function draw() {
+		fill(list, (await staff()).filter(p => !p.nameState).map(p => colleagueRow(p, draw)));
+	}
+	function build() {
+		const person = newNumber();
+		return [`Сотрудник: ${name.value}`, {personRegistered: named(person, name.value)}, admission(person)];
+	}
+	const added = () => {
+		name.value = '';
+		return draw();
+	};
+	await draw();
+	column(
+		root,
+		'Сотрудники',
+		me.role === 'ROLE_HEAD'
+			? [shortForm('form.tools', build, added, name, h('button.go', 'Добавить')), h('p.dim', 'Новому сотруднику выдайте «Код входа».')]
+			: h('p.dim', 'Сотрудников добавляет руководитель.'),
+		h('div.staff', list)
+	);
+}

@@ -1,0 +1,126 @@
+// «Школы»: one table of all schools. The address may name the section and the day: #/district/results/20270210.
+import {file, send} from '../lib/api.js';
+import {dayInput, dayOf, dayText, today, when} from '../lib/dates.js';
+import {me, school} from '../lib/me.js';
+import {save} from '../lib/table.js';
+import {button, dayField, fill, h, join, many, tabs} from '../lib/ui.js';
+import {illnessChart, illnessFigures} from './illness.js';
+import {sectionTable} from './table.js';
+
+/** @typedef {import('./table.js').Totals} Totals */
+
+const PAUSE_MS = 200;
+const RENEW_MS = 5 * 60000; // The node keeps its counts so long.
+const BOOK_MS = 15 * 60000;
+const LEGEND = '? – данных нет, это не ноль. Скрыто – меньше 10 учеников: по числам можно узнать ребёнка. Ни то ни другое не входит в итог.';
+
+/** Paper is read on other days too, so it gets the date. @param {Totals} totals */
+function stateOf({rows = [], waiting = 0, sum: {asOfMs}}) {
+	if (waiting) return `Посчитано школ: ${rows.length - waiting} из ${rows.length}…`;
+	const failed = rows.filter(row => row.failed).length;
+	return join([asOfMs && `Данные на ${dayInput(dayOf(+asOfMs))}, ${when(+asOfMs).split(', ')[1]}`, failed && `Не удалось посчитать школ: ${failed}`], '. ');
+}
+
+/** @param {HTMLElement} root */
+export default async function district(root, sectionName = 'today', namedDay = '') {
+	/** @type {Totals | undefined} */
+	let totals,
+		/** Without one, each school is counted for its own today. @type {number | undefined} */
+		day = +namedDay || undefined,
+		turn = 0,
+		timer = 0;
+	/** @type {Record<string, import('./table.js').Order>} */
+	const orders = {today: {by: 'ill_percent', isDown: true}},
+		about = h('span'),
+		state = h('output.dim'),
+		failure = h('p.bad', {role: 'alert'}),
+		choice = h('div.sections'),
+		box = h('div'),
+		field = dayField(day || today(), () => chooseDay()),
+		book = button('Скачать Excel', saveBook),
+		request = () => ({actor: {role: me.role}, day});
+
+	const noteAddress = () => history.replaceState(null, '', join(['#/district', sectionName, day], '/'));
+	function chooseDay() {
+		if (!field.day) return;
+		day = field.day === today() ? undefined : field.day;
+		noteAddress();
+		totals = undefined; // Another day's numbers must not stand under this one.
+		fill(box);
+		void load();
+	}
+	/** @param {string} name */
+	function chooseSection(name) {
+		sectionName = name;
+		noteAddress();
+		draw();
+	}
+	function draw() {
+		if (!totals) return;
+		const {sections, rows = []} = totals,
+			section = sections.find(s => s.name === sectionName) || sections[0],
+			isToday = section.name === 'today',
+			// Rows come while somebody reads, so the focus and the scrolling stay where they are.
+			buttons = () => [...root.querySelectorAll('button')],
+			focused = buttons().findIndex(b => b === document.activeElement),
+			left = box.querySelector('.scroll')?.scrollLeft || 0;
+		fill(about, `${many(rows.length, 'школа', 'школы', 'школ')}, ${dayText(totals.day)} ${Math.floor(totals.day / 10000)}`);
+		fill(state, stateOf(totals));
+		fill(choice, tabs('Раздел таблицы', sections.map(s => [s.title, s === section, () => chooseSection(s.name)])));
+		fill(
+			box,
+			h('h2.on-paper', section.title),
+			isToday && !totals.waiting && rows.length > 0 && illnessFigures(totals),
+			rows.length
+				? sectionTable(totals, section, (orders[section.name] ||= {by: '', isDown: false}), isToday && illnessChart(totals))
+				: h('p', 'Школ в журнале пока нет. Их подключает администратор района.'),
+			h('p.under', section.explanation, ' ', LEGEND)
+		);
+		box.querySelector('.scroll')?.scrollTo(left, 0);
+		buttons()[focused]?.focus({preventScroll: true});
+	}
+	/** @param {string} [askedAtMs] of the first answer, while schools are still counted */
+	async function load(askedAtMs) {
+		const mine = ++turn;
+		clearTimeout(timer);
+		if (!totals) fill(state, 'Считается…');
+		try {
+			/** @type {Totals} */
+			const answer = await send('ReportService/GetTotals', {...request(), askedAtMs});
+			if (mine !== turn) return;
+			totals = answer;
+			fill(failure);
+			draw();
+		} catch (error) {
+			if (mine !== turn) return;
+			fill(state, totals && stateOf(totals));
+			fill(failure, `Таблица не обновилась. ${/** @type {Error} */ (error).message} `, button('Попробовать снова', () => load()));
+			timer = setTimeout(renew, RENEW_MS);
+			return;
+		}
+		timer = totals.waiting ? setTimeout(load, PAUSE_MS, totals.askedAtMs) : setTimeout(renew, RENEW_MS);
+	}
+	// A window that nobody sees costs the node nothing.
+	function renew() {
+		if (document.hidden) timer = setTimeout(renew, 1000);
+		else void load();
+	}
+	async function saveBook() {
+		const name = `Школы района ${dayInput(day || today())}.xlsx`;
+		book.toggleAttribute('disabled', true);
+		try {
+			save(await file('export/totals', {...request(), askedAtMs: totals?.askedAtMs}, AbortSignal.timeout(BOOK_MS)), name);
+		} catch (error) {
+			fill(failure, `Файл не скачан. ${/** @type {Error} */ (error).message}`);
+		}
+		book.toggleAttribute('disabled', false);
+	}
+
+	const tools = h('div.end', h('label.line', 'День', field.el), book, button('Печать', () => print()));
+	root.append(h('div.desk.district', h('div.title', h('h1', school.name, ' ', about), state, tools), choice, failure, box));
+	await load();
+	return () => {
+		turn++;
+		clearTimeout(timer);
+	};
+}
