@@ -22,6 +22,7 @@ int reads_get_file_use(struct reading *reading, const void *request, void *reply
 int reads_list_files(struct reading *reading, const void *request, void *reply);
 int reads_get_access(struct reading *reading, const void *request, void *reply);
 int reads_get_history(struct reading *reading, const void *request, void *reply);
+int reads_list_changes(struct reading *reading, const void *request, void *reply);
 int reads_list_messages(struct reading *reading, const void *request, void *reply);
 int reads_list_notices(struct reading *reading, const void *request, void *reply);
 int reads_get_page(struct reading *reading, const void *request, void *reply);

@@ -14,6 +14,7 @@
 #include <zhurnal/v1/file.pb-c.h>
 #include <zhurnal/v1/notice.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/watch.pb-c.h>
 
 enum { FAMILY_MAX = 8 };
 
@@ -25,7 +26,7 @@ static void add(struct read_objects *objects, struct read_object object)
     for (size_t i = 0; i < objects->count && i < READ_OBJECTS_MAX; i++) {
         const struct read_object *known = &objects->at[i];
         if (known->kind == object.kind && known->id == object.id &&
-            known->reader == object.reader) {
+            known->reader == object.reader && known->role == object.role) {
             return;
         }
     }
@@ -82,7 +83,8 @@ static bool is_impersonal(const ProtobufCMessageDescriptor *request)
         REQUEST(list_printouts), REQUEST(list_notices), REQUEST(get_credential),
         REQUEST(sample_credentials), REQUEST(list_files), REQUEST(get_file_use),
         REQUEST(list_backup_files), REQUEST(save_backup_file), REQUEST(list_requests),
-        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act), REQUEST(get_totals)};
+        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act), REQUEST(watch_school),
+        REQUEST(list_changes), REQUEST(get_totals)};
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
         if (calls[i] == request) {
             return true;
@@ -91,13 +93,11 @@ static bool is_impersonal(const ProtobufCMessageDescriptor *request)
     return false;
 }
 
-static void add_watched(struct read_objects *objects, const Zhurnal__V1__WatchChangesRequest *watch)
+static void add_ids(
+    struct read_objects *objects, enum read_object_kind kind, const uint64_t *ids, size_t count)
 {
-    for (size_t i = 0; i < watch->n_pupils; i++) {
-        add_id(objects, READ_OBJECT_PERSON, watch->pupils[i]);
-    }
-    for (size_t i = 0; i < watch->n_pages; i++) {
-        add_id(objects, READ_OBJECT_PAGE, watch->pages[i]);
+    for (size_t i = 0; i < count; i++) {
+        add_id(objects, kind, ids[i]);
     }
 }
 
@@ -141,7 +141,9 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
     if (call == REQUEST(get_diary)) {
         add_id(objects, READ_OBJECT_PERSON, ((const Zhurnal__V1__GetDiaryRequest *)request)->pupil);
     } else if (call == REQUEST(watch_changes)) {
-        add_watched(objects, (const void *)request);
+        const Zhurnal__V1__WatchChangesRequest *watch = (const void *)request;
+        add_ids(objects, READ_OBJECT_PERSON, watch->pupils, watch->n_pupils);
+        add_ids(objects, READ_OBJECT_PAGE, watch->pages, watch->n_pages);
     } else if (call == REQUEST(run_report)) {
         add_arguments(objects, (const void *)request);
     } else if (call == REQUEST(get_file)) {
@@ -228,6 +230,43 @@ static void of_printouts(
     }
 }
 
+/* For answers with many readers. Returns the objects to which the next one is added. */
+static struct read_objects *add_for_reader(
+    struct source *source, struct read_objects *objects, struct read_object object)
+{
+    struct read_objects *next =
+        objects->count == READ_OBJECTS_MAX ? arena_alloc(source->arena, sizeof *next) : NULL;
+    if (next != NULL) {
+        *next = (struct read_objects){.index = source_index(source)};
+        objects = objects->next = next;
+    }
+    add(objects, object);
+    return objects;
+}
+
+/* Each listener who has heard something has read what his own watch would have named. */
+static void of_changes(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    const Zhurnal__V1__ListChangesRequest *asked = request;
+    const Zhurnal__V1__ListChangesResponse *answer = reply;
+    for (size_t i = 0; i < answer->n_heard; i++) {
+        const Zhurnal__V1__Listener *listener = asked->listeners[answer->heard[i]->listener];
+        if (i > 0 && answer->heard[i - 1]->listener == answer->heard[i]->listener) {
+            continue;
+        }
+        struct read_objects named = {0};
+        add_ids(&named, READ_OBJECT_PERSON, listener->pupils, listener->n_pupils);
+        add_ids(&named, READ_OBJECT_PAGE, listener->pages, listener->n_pages);
+        finish(&named, READ_OBJECT_NONE);
+        for (size_t k = 0; k < named.count; k++) {
+            named.at[k].reader = listener->actor != NULL ? listener->actor->person : 0;
+            named.at[k].role = listener->actor != NULL ? (uint32_t)listener->actor->role : 0;
+            objects = add_for_reader(source, objects, named.at[k]);
+        }
+    }
+}
+
 /* The front end reads a notice for its subscriber, who gets it as mail. */
 static void of_notices(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
@@ -236,13 +275,7 @@ static void of_notices(
     (void)request;
     for (size_t i = 0; i < answer->n_notices; i++) {
         const Zhurnal__V1__NoticeRef *ref = answer->notices[i]->ref;
-        struct read_objects *next =
-            objects->count == READ_OBJECTS_MAX ? arena_alloc(source->arena, sizeof *next) : NULL;
-        if (next != NULL) {
-            *next = (struct read_objects){.index = source_index(source)};
-            objects = objects->next = next;
-        }
-        add(objects,
+        objects = add_for_reader(source, objects,
             (struct read_object){.kind = READ_OBJECT_PERSON,
                 .id = ref->pupil != 0 ? ref->pupil : ref->person,
                 .reader = ref->person});
@@ -343,6 +376,7 @@ static answer_cb find_answer(const ProtobufCMessageDescriptor *request)
         {REQUEST(list_absences), of_absences},
         {REQUEST(list_printouts), of_printouts},
         {REQUEST(list_notices), of_notices},
+        {REQUEST(list_changes), of_changes},
         {REQUEST(get_credential), of_credential},
         {REQUEST(get_history), of_history},
         {REQUEST(list_requests), of_requests},

@@ -27,6 +27,7 @@ struct read_object {
     enum read_object_kind kind;
     uint64_t id;
     uint64_t reader; /* For whom a front end reads, if the request has no actor. */
+    uint32_t role;   /* The reader's. */
     /* Of a page or a class: it changes when a pupil comes, so the next read is recorded again. */
     uint64_t version;
 };
@@ -35,7 +36,7 @@ struct read_objects {
     uint64_t index; /* The answer is as of this index. 0: the node's applied one. */
     size_t count;   /* At least 1. */
     struct read_object at[READ_OBJECTS_MAX];
-    struct read_objects *next; /* Only notices have more, because each has its own reader. */
+    struct read_objects *next; /* Notices and changes have more, as each has its own reader. */
 };
 
 /* What the request names. request may be NULL. */

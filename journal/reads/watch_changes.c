@@ -3,14 +3,17 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/reads/calls.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
-#include "journal/schools.h"
-#include "journal/tree.h"
 
 /* Beyond these, reading all anew is cheaper than finding what has changed. */
 enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };
+/* An answer of ListChanges ends with the entry, and with the listener, that reaches one of these.
+ */
+enum { LISTED_ENTRIES_MAX = 500, LISTED_FACTS_MAX = 4096, LISTED_BYTES_MAX = 8 << 20 };
+enum { HEARD_LOOKS_MAX = 200000, HEARD_CHANGES_MAX = 20000, HEARD_BYTES_MAX = 24 << 20 };
 
 struct response {
     struct reading *reading;
@@ -130,18 +133,18 @@ static bool changes_stored_lists(const struct response *r, const struct fact *fa
             fact->kind == KIND(PUPIL_MOVED) || fact->kind == KIND(GROUP_JOINED));
 }
 
-/* Of recorded_each(). */
-static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
+/* These follow most marks and each sign-in, and no screen follows them. */
+static bool is_unwatched(const struct fact *fact)
 {
-    struct response *r = arg;
-    const struct read_rights *access = &r->reading->access;
-    const struct event_scope about = event_scope_fact(r->source, fact);
-    (void)k;
-    if (fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(DIGEST_PROGRESS) ||
+    return fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(DIGEST_PROGRESS) ||
         fact->kind == KIND(SESSION_BEGUN) || fact->kind == KIND(SESSION_CONFIRMED) ||
-        fact->kind == KIND(SESSION_ENDED)) {
-        return true; /* They follow most marks and each sign-in, and no screen follows them. */
-    }
+        fact->kind == KIND(SESSION_ENDED);
+}
+
+/* Who hears of a fact is decided here alone. */
+static bool add_changes(struct response *r, const struct fact *fact, struct event_scope about)
+{
+    const struct read_rights *access = &r->reading->access;
     if (fact->kind == KIND(TEXTS_BLOCKED) || fact->kind == KIND(TEXTS_ERASED)) {
         return add_change(r, fact, 0, 0); /* Any page or diary may have such a text. */
     }
@@ -169,15 +172,29 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     return fact->kind != KIND(SUBSTITUTION_SET) || add_for_pupils(r, fact, &about);
 }
 
+/* Of recorded_each(). */
+static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct response *r = arg;
+    (void)k;
+    return is_unwatched(fact) || add_changes(r, fact, event_scope_fact(r->source, fact));
+}
+
+/* ---- for one actor ---- */
+
+static int status_of(struct reading *reading, bool ok)
+{
+    int failed = source_status(&reading->source);
+    return failed != STATUS_OK ? failed : ok ? STATUS_OK : reading_no_memory(reading);
+}
+
 int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChangesRequest *request,
     uint64_t index, Zhurnal__V1__WatchChangesResponse *reply)
 {
     struct response r = {
         .reading = reading, .source = &reading->source, .asked = request, .reply = reply};
     reply->index = index;
-    bool ok = recorded_each(&reading->source, index, add_fact, &r);
-    int failed = source_status(&reading->source);
-    return failed != STATUS_OK ? failed : ok ? STATUS_OK : reading_no_memory(reading);
+    return status_of(reading, recorded_each(&reading->source, index, add_fact, &r));
 }
 
 int reads_sum_changes(
@@ -187,24 +204,124 @@ int reads_sum_changes(
     const Zhurnal__V1__WatchChangesRequest all = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
     Zhurnal__V1__WatchChangesResponse sum = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
     struct response r = {.reading = reading, .source = source, .asked = &all, .reply = &sum};
-    /* The school's tree names its entries, so those of other schools are not read. */
-    struct school_row row = {.school = source->facts.school};
-    schools_read(source->facts.txn, source->reader->journal->schools.table, &row);
-    const struct tree tree = {.txn = source->facts.txn,
-        .table = source->reader->journal->tree,
-        .school = row.school,
-        .tail = &row.tree};
-    uint64_t at = tree_size_at(&tree, after);
-    bool is_few = row.tree.size - at <= SUMMED_ENTRIES_MAX;
+    struct recorded_entries entries;
+    bool is_few = recorded_entries_begin(&entries, source, after) <= SUMMED_ENTRIES_MAX;
     bool ok = true;
-    for (; ok && is_few && at < row.tree.size; at++) {
-        r.summed_index = tree_log_index(&tree, at);
-        ok = r.summed_index != 0 && recorded_each(source, r.summed_index, add_fact, &r);
+    while (ok && is_few && (r.summed_index = recorded_entries_next(&entries)) != 0) {
+        ok = recorded_each(source, r.summed_index, add_fact, &r);
         is_few = sum.n_changes <= SUMMED_CHANGES_MAX && source->arena->used < SUMMED_BYTES_MAX;
     }
     reply->knows_changes = is_few;
     reply->changes = sum.changes;
     reply->n_changes = is_few ? sum.n_changes : 0;
-    int failed = source_status(source);
-    return failed != STATUS_OK ? failed : ok ? STATUS_OK : reading_no_memory(reading);
+    return status_of(reading, ok);
+}
+
+/* ---- for many: the entries are read once ---- */
+
+struct listed_fact {
+    uint64_t index; /* Of the entry that has recorded it, or has taken it back. */
+    const struct fact *fact;
+    struct event_scope about;
+};
+
+struct listing {
+    struct reading *reading;
+    Zhurnal__V1__ListChangesResponse *reply;
+    uint64_t index; /* Of the entry that is being read. */
+    struct listed_fact *facts;
+    size_t count, room;
+    size_t change_count; /* In the reply. */
+};
+
+/* Of recorded_each(). */
+static bool list_fact(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct listing *l = arg;
+    struct source *source = &l->reading->source;
+    (void)k;
+    if (is_unwatched(fact)) {
+        return true;
+    }
+    l->facts = arena_grow(source->arena, l->facts, l->count, sizeof *l->facts, &l->room);
+    if (l->facts != NULL) {
+        l->facts[l->count++] = (struct listed_fact){l->index, fact, event_scope_fact(source, fact)};
+    }
+    return l->facts != NULL;
+}
+
+/* Up to the reply's index, which it lowers if the entries are too many. */
+static bool list_entries(struct listing *l, uint64_t after)
+{
+    struct source *source = &l->reading->source;
+    struct recorded_entries entries;
+    bool ok = true;
+    (void)recorded_entries_begin(&entries, source, after);
+    for (unsigned count = 1;
+         ok && (l->index = recorded_entries_next(&entries)) != 0 && l->index <= l->reply->index;
+         count++) {
+        ok = recorded_each(source, l->index, list_fact, l);
+        if (count == LISTED_ENTRIES_MAX || l->count >= LISTED_FACTS_MAX ||
+            source->arena->used >= LISTED_BYTES_MAX) {
+            l->reply->index = l->index;
+        }
+    }
+    return ok;
+}
+
+static bool add_heard(struct listing *l, const Zhurnal__V1__WatchChangesResponse *message)
+{
+    struct source *source = &l->reading->source;
+    Zhurnal__V1__HeardChanges *heard = source_new(source, &zhurnal__v1__heard_changes__descriptor);
+    if (!SOURCE_ADD(source, l->reply, heard, heard)) {
+        return false;
+    }
+    heard->listener = l->reply->listener_count;
+    heard->index = message->index;
+    heard->changes = message->changes;
+    heard->n_changes = message->n_changes;
+    l->change_count += message->n_changes;
+    return true;
+}
+
+static bool tell_listener(struct listing *l, const Zhurnal__V1__Listener *listener)
+{
+    struct read_rights *access = &l->reading->access;
+    const Zhurnal__V1__WatchChangesRequest asked = {.n_pages = listener->n_pages,
+        .pages = listener->pages,
+        .n_pupils = listener->n_pupils,
+        .pupils = listener->pupils};
+    Zhurnal__V1__WatchChangesResponse message;
+    struct response r = {
+        .reading = l->reading, .source = &l->reading->source, .asked = &asked, .reply = &message};
+    bool ok = true;
+    read_rights_init(access, access->facts, listener->actor, access->reads_all, access->today);
+    for (size_t i = 0; ok && i < l->count;) {
+        zhurnal__v1__watch_changes_response__init(&message);
+        message.index = l->facts[i].index;
+        for (; ok && i < l->count && l->facts[i].index == message.index; i++) {
+            ok = add_changes(&r, l->facts[i].fact, l->facts[i].about);
+        }
+        ok = ok && (message.n_changes == 0 || add_heard(l, &message));
+    }
+    return ok;
+}
+
+int reads_list_changes(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__ListChangesRequest *asked = request;
+    Zhurnal__V1__ListChangesResponse *answer = reply;
+    struct listing l = {.reading = reading, .reply = answer};
+    if (asked->to_index != 0 && asked->to_index < answer->index) {
+        answer->index = asked->to_index;
+    }
+    bool is_from_now = asked->after_index == 0 && asked->to_index == 0;
+    bool ok = is_from_now || list_entries(&l, asked->after_index);
+    bool has_room = true;
+    while (ok && has_room && answer->listener_count < asked->n_listeners) {
+        ok = l.count == 0 || tell_listener(&l, asked->listeners[answer->listener_count]);
+        has_room = ++answer->listener_count * l.count < HEARD_LOOKS_MAX &&
+            l.change_count < HEARD_CHANGES_MAX && reading->source.arena->used < HEARD_BYTES_MAX;
+    }
+    return status_of(reading, ok);
 }

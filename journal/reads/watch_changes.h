@@ -1,8 +1,10 @@
-/* WatchChanges: what an entry has changed, as far as the actor may know of it. */
+/* WatchChanges: what an entry has changed, as far as the actor may know of it. ListChanges of
+ * calls.h says the same for many actors. */
 #ifndef JOURNAL_READS_WATCH_CHANGES_H
 #define JOURNAL_READS_WATCH_CHANGES_H
 
 #include "journal/reads/shared/reading.h"
+#include <zhurnal/v1/watch.pb-c.h>
 
 /* The changes of the entry at index, which has been applied; none for entries of other schools, and
  * for refused ones. Returns as other calls do. */

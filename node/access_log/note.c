@@ -150,16 +150,16 @@ static void write_line(struct readers *readers, const struct note *note, struct 
 
 static void note_school(struct readers *readers, const struct note *note, uint64_t school)
 {
-    const uint32_t role = (uint32_t)note->actor->role;
     const bool is_wrong = note->code != GRPC_OK && note->code != GRPC_PERMISSION_DENIED;
     struct read_line line;
     line.time_ms = readers_now_ms(readers);
     line.school = school;
-    line.role = role <= ZHURNAL__V1__ROLE__ROLE_SYSTEM ? role : 0;
     line.status = note->code;
     for (size_t i = 0; i < note->objects->count; i++) {
         const struct read_object *object = &note->objects->at[i];
         line.person = object->reader != 0 ? object->reader : note->actor->person;
+        const uint32_t role = object->role != 0 ? object->role : (uint32_t)note->actor->role;
+        line.role = role <= ZHURNAL__V1__ROLE__ROLE_SYSTEM ? role : 0;
         /* A wrong request that names nobody must not be listed for every pupil of the school. */
         line.kind =
             is_wrong && object->kind == READ_OBJECT_SCHOOL ? READ_OBJECT_NONE : object->kind;

@@ -351,6 +351,7 @@ void daemon_on_turn(uv_prepare_t *prepare)
         group_turn(d->group);
     }
     bool reads_wait = read_turn(&d->service);
+    service_watch_turn(&d->service);
     if (d->peers != NULL) {
         peers_turn(d->peers);
     }

@@ -245,11 +245,7 @@ static void pass_leadership_on(struct group *g)
 /* Somebody waits for an entry that can be applied. */
 static bool is_hurried(const struct group *g, uint64_t applicable)
 {
-    const struct group_watch *watch = g->watches.next;
-    while (watch->is_patient && watch->index <= applicable) {
-        watch = watch->next;
-    }
-    return watch->index <= applicable;
+    return g->watches.next->index <= applicable;
 }
 
 /* Nobody waits for the verdicts of a follower, unless it is late. Entries that it still fetches
@@ -349,6 +345,9 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         digests_add(&g->digests, at->index, at->digest);
         driver_tell_digest(g->driver, at->index, get_u64_be(at->digest));
     }
+    for (size_t i = 0; i < piece->count && piece->results[i].index <= g->applied.index; i++) {
+        g->school_indexes[piece->results[i].school % GROUP_SCHOOL_PLACES] = piece->results[i].index;
+    }
     for (size_t i = 0; i < piece->count && g->pending.count > 0; i++) {
         answer_result(g, &piece->results[i]);
     }
@@ -386,6 +385,11 @@ void group_unwatch(struct group_watch *watch)
         watch->next->prev = watch->prev;
         watch->next = watch->prev = NULL;
     }
+}
+
+uint64_t group_school_index(const struct group *g, uint64_t school)
+{
+    return g->school_indexes[school % GROUP_SCHOOL_PLACES];
 }
 
 static void tell_watchers(struct group *g)

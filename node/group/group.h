@@ -163,7 +163,6 @@ size_t group_unrecorded_statements(const struct group *group);
 /* The memory is the caller's. It must stay until reached is called or group_unwatch() returns. */
 struct group_watch {
     uint64_t index;
-    bool is_patient; /* A follower need not apply the entry at once. */
     /* stopped: the group is being destroyed, and index may not be applied. */
     void (*reached)(struct group_watch *watch, bool stopped);
     struct group_watch *prev, *next; /* Private. next is NULL if the watch is not in use. */
@@ -172,6 +171,9 @@ struct group_watch {
  * reached, watch only an index that is not applied yet. */
 void group_watch(struct group *group, struct group_watch *watch);
 void group_unwatch(struct group_watch *watch);
+/* Since the start, no entry of the school was applied after this index. It is mostly that of the
+ * school's newest entry, but some schools share it. */
+uint64_t group_school_index(const struct group *group, uint64_t school);
 
 /* A reader waits for an entry of which it was told that it is committed. A follower that does not
  * know this yet asks its leader, who would tell it only with the next entry or heartbeat. */

@@ -49,6 +49,8 @@ struct standstill {
     uint64_t since_ms; /* When it last grew, or had nothing to catch up with. */
 };
 
+enum { GROUP_SCHOOL_PLACES = 1021 }; /* A prime, so that ids with a pattern spread too. */
+
 struct group {
     struct group_options options;
     struct group_world world;
@@ -81,6 +83,7 @@ struct group {
     struct group_watch watches; /* Head of the ring of watches, in the order of their indexes. */
     uint64_t expected_index;    /* From group_expect_commit(). 0: the leader was asked. */
     uint64_t asked_stamp;       /* Of the last question of group_hurry(). */
+    uint64_t school_indexes[GROUP_SCHOOL_PLACES]; /* For group_school_index(). */
     uint32_t level_max;
     int full;    /* Why the log cannot grow; STATUS_OK: it can. */
     bool unwell; /* From group_set_unwell(). */

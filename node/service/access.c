@@ -80,6 +80,13 @@ int access_read_schools(const struct identity *identity, const Zhurnal__V1__Acto
         identity_kind_text(identity->kind));
 }
 
+int access_watch_school(const struct identity *identity, uint64_t school, struct error *err)
+{
+    return identity != NULL && identity->kind == IDENTITY_FRONTEND
+        ? check_schools(identity, &school, 1, err)
+        : access_read_schools(identity, NULL, &school, 1, err);
+}
+
 int access_read_proofs(const struct identity *identity, uint64_t school, struct error *err)
 {
     if (identity == NULL) {

@@ -26,4 +26,7 @@ int access_read_proofs(const struct identity *identity, uint64_t school, struct 
 /* Accounts are read by front ends of the school alone: a person who signs in is nobody yet. */
 int access_read_accounts(const struct identity *identity, uint64_t school, struct error *err);
 
+/* Who may read the school may learn that it has new entries. That needs no actor. */
+int access_watch_school(const struct identity *identity, uint64_t school, struct error *err);
+
 #endif

@@ -80,7 +80,7 @@ int service_journal_register(struct service *service, struct rpc_server *server)
 {
     int status = rpc_server_register(server, &append_method, 1, service);
     if (status == STATUS_OK) {
-        status = rpc_server_register(server, &watch_method, 1, service);
+        status = service_watch_register(service, server);
     }
     return status == STATUS_OK ? read_register(service, server, reads, sizeof reads / sizeof *reads)
                                : status;

@@ -68,8 +68,6 @@ void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const str
 
 /* ---- answers in pieces ---- */
 
-extern const struct rpc_method watch_method; /* watch.c */
-
 struct read;
 
 struct read_hooks {

@@ -3,6 +3,7 @@
  *     JournalService   journal.c   Append (append.h) and the calls of a front end that read
  *                      watch.c     WatchChanges
  *                      proof.c     GetProof
+ *     WatchService     watch.c     WatchSchool, ListChanges
  *     LogService       log.c       Replay
  *     ClusterService   cluster.c   Status
  *                      member.c    ChangeMember
@@ -45,7 +46,7 @@
 enum {
     /* Calls that may stay open for hours. One certificate has a quarter of each kind. */
     SERVICE_REPLAYS_MAX = 256,
-    SERVICE_WATCHES_MAX = 400, /* Each looks at every entry. A portal has up to a hundred. */
+    SERVICE_WATCHES_MAX = 400,
     SERVICE_SHARE = 4,
     /* The largest message between nodes. An entry is larger than the client's request, because the
      * leader adds its stamp and salts. */
@@ -126,6 +127,7 @@ struct service {
     unsigned clear_backups;                        /* So many in the directory are not encrypted. */
     size_t forwards; /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
+    uint64_t watched_index, watched_ms;    /* Of the last turn that has looked at the watches. */
     LIST_HEAD(, report_fill) report_fills; /* Tables that are filled for nobody (report_fill.h). */
     int32_t zone_minutes;                  /* Of the schools (night.h), if has_zone. */
     bool has_zone;
@@ -147,6 +149,7 @@ struct service {
 
 /* They return the status of rpc_server_register(). */
 int service_journal_register(struct service *service, struct rpc_server *server);
+int service_watch_register(struct service *service, struct rpc_server *server);
 int service_log_register(struct service *service, struct rpc_server *server);
 int service_cluster_register(struct service *service, struct rpc_server *server);
 int service_member_register(struct service *service, struct rpc_server *server);
@@ -166,6 +169,10 @@ bool service_admits(const struct service *service, struct rpc_call *call);
 /* Appends the encoded answer to Status. whole: with orders and callers. Returns STATUS_OK or
  * STATUS_NO_MEMORY. */
 int service_status(const struct service *service, bool whole, struct buffer *out);
+
+/* For each turn of the loop, after the group's: wakes the watches of schools with new entries, and
+ * sends signs of life. */
+void service_watch_turn(struct service *service);
 
 /* The node stops: calls that follow the log end, so that their clients go on at another node. */
 void service_log_stop(struct service *service);

@@ -1,19 +1,24 @@
-/* WatchChanges tells a front end what to read again. It looks at each entry once that has been
- * applied, sends what the actor may know of it, and waits for the next. */
+/* WatchChanges tells a front end what to read again. It looks at each entry of its school once that
+ * has been applied, sends what the actor may know of it, and sleeps until the school has another.
+ * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
+#include "journal/reads/calls.h"
+#include "journal/reads/shared/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"
 
-#include <assert.h>
-
 /* Entries that are looked at in one piece, and the memory at which a piece ends. */
 enum { PIECE_ENTRIES = 500, PIECE_BYTES = 8 << 20 };
+enum { PROGRESS_MS = 5000, TURN_MS = 250 };
 
 struct watch {
     struct read read;
-    const Zhurnal__V1__WatchChangesRequest *request;
-    uint64_t next; /* The next index to look at. */
+    /* For WatchSchool it has only the school. */
+    Zhurnal__V1__WatchChangesRequest request;
+    uint64_t after;       /* All entries up to this index have been looked at. */
+    bool has_more;        /* The next piece need not wait for a new entry. */
+    uint64_t progress_ms; /* When a sign of life is due, by uv_now(). */
     /* The piece in memory: those entries that changed something for the actor. */
     Zhurnal__V1__WatchChangesResponse *responses;
     size_t count, sent;
@@ -21,26 +26,60 @@ struct watch {
 
 /* ---- reading, on the pool ---- */
 
-static int run_piece(struct read *read, const struct journal_reader *reader)
+/* False: there is no memory. */
+static bool add_response(
+    struct watch *watch, const Zhurnal__V1__WatchChangesResponse *response, size_t *room)
+{
+    watch->responses =
+        arena_grow(&watch->read.arena, watch->responses, watch->count, sizeof *response, room);
+    if (watch->responses != NULL) {
+        watch->responses[watch->count++] = *response;
+    }
+    return watch->responses != NULL;
+}
+
+static int read_changes(struct read *read, const struct journal_reader *reader)
 {
     struct watch *watch = (struct watch *)read;
     struct reading reading;
-    uint64_t applied = journal_progress(reader->views, reader->journal).index;
-    int status = reader->views->status;
+    struct recorded_entries entries;
+    size_t room = 0;
+    const uint64_t applied = journal_progress(reader->views, reader->journal).index;
     reading_begin(&reading, reader, read->request, &read->arena, &read->err);
-    watch->responses = arena_alloc(&read->arena, PIECE_ENTRIES * sizeof *watch->responses);
-    if (status == STATUS_OK && watch->responses == NULL) {
-        status = STATUS_NO_MEMORY;
+    uint64_t left = recorded_entries_begin(&entries, &reading.source, watch->after);
+    int status = source_status(&reading.source);
+    for (size_t i = 0;
+         status == STATUS_OK && left > 0 && i < PIECE_ENTRIES && read->arena.used < PIECE_BYTES;
+         i++, left--) {
+        Zhurnal__V1__WatchChangesResponse response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+        watch->after = recorded_entries_next(&entries);
+        status = watch->after != 0
+            ? reads_watch_changes(&reading, &watch->request, watch->after, &response)
+            : source_status(&reading.source);
+        if (status == STATUS_OK && response.n_changes > 0 &&
+            !add_response(watch, &response, &room)) {
+            status = STATUS_NO_MEMORY;
+        }
     }
-    for (size_t i = 0; status == STATUS_OK && i < PIECE_ENTRIES && watch->next <= applied &&
-         read->arena.used < PIECE_BYTES;
-         i++) {
-        Zhurnal__V1__WatchChangesResponse *response = &watch->responses[watch->count];
-        zhurnal__v1__watch_changes_response__init(response);
-        status = reads_watch_changes(&reading, watch->request, watch->next++, response);
-        watch->count += response->n_changes > 0;
-    }
+    watch->has_more = left > 0;
+    watch->after = left == 0 && applied > watch->after ? applied : watch->after;
     return status;
+}
+
+static int read_newest(struct read *read, const struct journal_reader *reader)
+{
+    struct watch *watch = (struct watch *)read;
+    Zhurnal__V1__WatchChangesResponse response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+    struct source source;
+    struct recorded_entries entries;
+    size_t room = 0;
+    source_init(&source, reader, watch->request.school, 0, &read->arena);
+    bool is_news = recorded_entries_begin(&entries, &source, watch->after) > 0 || watch->has_more;
+    response.index = recorded_entries_newest(&entries);
+    watch->after = source_index(&source);
+    watch->has_more = false;
+    return !is_news || add_response(watch, &response, &room) ? source_status(&source)
+                                                             : STATUS_NO_MEMORY;
 }
 
 /* ---- sending, on the loop ---- */
@@ -53,24 +92,51 @@ static void drop_piece(struct watch *watch)
     (void)rpc_call_use(watch->read.call, 0);
 }
 
-static int send_next(struct watch *watch)
+static int send_response(struct watch *watch, Zhurnal__V1__WatchChangesResponse *response)
 {
-    Zhurnal__V1__WatchChangesResponse *response = &watch->responses[watch->sent];
     response->epoch = epoch_of(watch->read.service);
     response->age_ms = read_age_ms(&watch->read);
     response->age_case = response->age_ms != RPC_AGE_UNKNOWN
         ? ZHURNAL__V1__WATCH_CHANGES_RESPONSE__AGE_AGE_MS
         : ZHURNAL__V1__WATCH_CHANGES_RESPONSE__AGE__NOT_SET;
+    watch->progress_ms = uv_now(watch->read.service->loop) + PROGRESS_MS;
     return rpc_call_send(watch->read.call, &response->base);
 }
 
-/* Sends the piece, then waits for the next entry. If the client is slow, on_writable goes on. */
+static void send_progress(struct watch *watch, uint64_t applied)
+{
+    Zhurnal__V1__WatchChangesResponse response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+    if (watch->request.with_progress && uv_now(watch->read.service->loop) >= watch->progress_ms &&
+        rpc_call_writable(watch->read.call)) {
+        response.index = watch->after < applied ? watch->after : applied;
+        read_note_age(&watch->read);
+        (void)send_response(watch, &response);
+    }
+}
+
+/* All that was read has been sent. Without news the watch sleeps until a later turn. */
+static void read_news(struct watch *watch, const struct group_status *group)
+{
+    struct read *read = &watch->read;
+    const uint64_t applied = group->applied.index;
+    const bool has_news = watch->has_more ||
+        group_school_index(read->service->group, watch->request.school) > watch->after;
+    if (!has_news && applied > watch->after) {
+        watch->after = applied;
+    }
+    send_progress(watch, applied);
+    if (rpc_call_is_open(read->call) && (has_news || group->parked != STATUS_OK)) {
+        read_at(read, has_news ? applied : applied + 1); /* A node that has parked refuses. */
+    }
+}
+
+/* Sends the piece. If the client is slow, on_writable goes on. */
 static void go_on(struct read *read)
 {
     struct watch *watch = (struct watch *)read;
     read_use(read);
     while (watch->sent < watch->count && rpc_call_writable(read->call) &&
-        send_next(watch) == STATUS_OK) {
+        send_response(watch, &watch->responses[watch->sent]) == STATUS_OK) {
         watch->sent++;
     }
     if (!rpc_call_is_open(read->call)) {
@@ -78,10 +144,35 @@ static void go_on(struct read *read)
     } else if (watch->sent < watch->count) {
         (void)read_keep(read, read->arena.held);
     } else {
+        const struct group_status group = group_status(read->service->group);
         drop_piece(watch);
-        read_at(read, watch->next);
+        read_news(watch, &group);
     }
     read_release(read);
+}
+
+void service_watch_turn(struct service *service)
+{
+    if (LIST_EMPTY(&service->watches)) {
+        return;
+    }
+    const struct group_status group = group_status(service->group);
+    const uint64_t now_ms = uv_now(service->loop);
+    if (group.applied.index == service->watched_index && now_ms - service->watched_ms < TURN_MS) {
+        return;
+    }
+    service->watched_index = group.applied.index;
+    service->watched_ms = now_ms;
+    struct read *next;
+    for (struct read *read = LIST_FIRST(&service->watches); read != NULL; read = next) {
+        struct watch *watch = (struct watch *)read;
+        read_use(read);
+        if (!read_is_busy(read) && watch->count == 0 && rpc_call_is_open(read->call)) {
+            read_news(watch, &group);
+        }
+        next = LIST_NEXT(read, open);
+        read_release(read);
+    }
 }
 
 static void on_end(struct read *read)
@@ -90,9 +181,7 @@ static void on_end(struct read *read)
     LIST_REMOVE(read, open);
 }
 
-static const struct read_hooks hooks = {.run = run_piece, .done = go_on, .end = on_end};
-
-/* ---- the call ---- */
+/* ---- the calls ---- */
 
 void service_watch_stop(struct service *service)
 {
@@ -105,29 +194,16 @@ void service_watch_stop(struct service *service)
     }
 }
 
-static int check(const struct service *service, struct rpc_call *call,
-    const Zhurnal__V1__WatchChangesRequest *request, struct error *err)
-{
-    int status =
-        access_read_schools(rpc_call_identity(call), request->actor, &request->school, 1, err);
-    if (status == STATUS_OK) {
-        status = read_check_views(service, err);
-    }
-    return status == STATUS_OK ? read_check_room(&service->watches, SERVICE_WATCHES_MAX, call, err)
-                               : status;
-}
-
 static void start(struct read *read)
 {
     struct watch *watch = (struct watch *)read;
-    if (!epoch_admit(read->call, watch->request->epoch)) {
+    if (!epoch_admit(read->call, watch->request.epoch)) {
         return;
     }
-    uint64_t after = watch->request->after_index != 0
-        ? watch->request->after_index
+    watch->after = watch->request.after_index != 0
+        ? watch->request.after_index
         : group_status(read->service->group).applied.index;
-    watch->next = after < UINT64_MAX ? after + 1 : UINT64_MAX;
-    read->watch.is_patient = true;
+    watch->has_more = true;
     read_use(read);
     rpc_call_take_up(read->call);       /* There may be nothing to send for hours. */
     if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
@@ -136,23 +212,73 @@ static void start(struct read *read)
     read_release(read);
 }
 
-static void on_watch(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+/* The caller may read the school. */
+static void begin(struct rpc_call *call, const ProtobufCMessage *message,
+    const Zhurnal__V1__WatchChangesRequest *request, const struct read_hooks *hooks)
 {
-    (void)encoded;
     struct service *service = rpc_call_context(call);
-    const Zhurnal__V1__WatchChangesRequest *request = (const void *)message;
     struct error err;
-    if (check(service, call, request, &err) != STATUS_OK) {
+    if (read_check_views(service, &err) != STATUS_OK ||
+        read_check_room(&service->watches, SERVICE_WATCHES_MAX, call, &err) != STATUS_OK) {
         read_fail(call, message, &err);
         return;
     }
-    struct watch *watch = read_begin(call, message, &hooks, sizeof *watch);
-    if (watch == NULL) {
-        return;
+    struct watch *watch = read_begin(call, message, hooks, sizeof *watch);
+    if (watch != NULL) {
+        watch->request = *request;
+        LIST_INSERT_HEAD(&service->watches, &watch->read, open);
+        read_start(&watch->read, start);
     }
-    watch->request = request;
-    LIST_INSERT_HEAD(&service->watches, &watch->read, open);
-    read_start(&watch->read, start);
+}
+
+static void on_watch_changes(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    static const struct read_hooks hooks = {.run = read_changes, .done = go_on, .end = on_end};
+    const Zhurnal__V1__WatchChangesRequest *request = (const void *)message;
+    struct error err;
+    (void)encoded;
+    if (access_read_schools(rpc_call_identity(call), request->actor, &request->school, 1, &err) !=
+        STATUS_OK) {
+        read_fail(call, message, &err);
+    } else {
+        begin(call, message, request, &hooks);
+    }
+}
+
+static void on_watch_school(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    static const struct read_hooks hooks = {.run = read_newest, .done = go_on, .end = on_end};
+    const Zhurnal__V1__WatchChangesRequest request = {
+        .school = ((const Zhurnal__V1__WatchSchoolRequest *)message)->school};
+    struct error err;
+    (void)encoded;
+    if (access_watch_school(rpc_call_identity(call), request.school, &err) != STATUS_OK) {
+        read_fail(call, message, &err);
+    } else {
+        begin(call, message, &request, &hooks);
+    }
+}
+
+/* Each listener is checked as his own watch would be. */
+static void on_list_changes(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    const Zhurnal__V1__ListChangesRequest *request = (const void *)message;
+    const struct identity *caller = rpc_call_identity(call);
+    struct error err;
+    (void)encoded;
+    int status = access_watch_school(caller, request->school, &err);
+    for (size_t i = 0; status == STATUS_OK && i < request->n_listeners; i++) {
+        status =
+            access_read_schools(caller, request->listeners[i]->actor, &request->school, 1, &err);
+    }
+    if (status != STATUS_OK) {
+        read_fail(call, message, &err);
+    } else if (epoch_admit(call, request->epoch)) {
+        read_answer(call, message);
+    }
 }
 
 static void on_writable(struct rpc_call *call)
@@ -163,10 +289,21 @@ static void on_writable(struct rpc_call *call)
     }
 }
 
-const struct rpc_method watch_method = {.path = "/zhurnal.v1.JournalService/WatchChanges",
-    .kind = RPC_SERVER_STREAM,
-    .request_max = SERVICE_QUERY_MAX,
-    .request = &zhurnal__v1__watch_changes_request__descriptor,
-    .on_message = on_watch,
-    .on_writable = on_writable,
-    .on_done = read_on_done};
+#define STREAM(name, message)                                                                 \
+    {                                                                                         \
+        .path = (name), .kind = RPC_SERVER_STREAM, .request_max = SERVICE_QUERY_MAX,          \
+        .request = &zhurnal__v1__##message##_request__descriptor, .on_message = on_##message, \
+        .on_writable = on_writable, .on_done = read_on_done                                   \
+    }
+
+int service_watch_register(struct service *service, struct rpc_server *server)
+{
+    static const struct rpc_method streams[] = {
+        STREAM("/zhurnal.v1.JournalService/WatchChanges", watch_changes),
+        STREAM("/zhurnal.v1.WatchService/WatchSchool", watch_school),
+    };
+    static const struct read_method list = READ_METHOD_BY(
+        on_list_changes, "/zhurnal.v1.WatchService/ListChanges", list_changes, reads_list_changes);
+    int status = rpc_server_register(server, streams, sizeof streams / sizeof *streams, service);
+    return status == STATUS_OK ? read_register(service, server, &list, 1) : status;
+}

@@ -27,6 +27,7 @@
 #include <zhurnal/v1/proof.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/watch.pb-c.h>
 
 #include <signal.h>
 #include <stdio.h>
@@ -116,6 +117,10 @@ static const struct {
     {JOURNAL("CountTexts", count_texts), {OUT, OUT, OUT, BAD, NO, BAD, BAD, NO, NO, NO, NO}},
     {JOURNAL("GetProof", get_proof), {OUT, OUT, OUT, OK, NO, OK, OK, NO, NO, NO, OK}},
     {JOURNAL("WatchChanges", watch_changes), {OUT, OUT, OUT, STAYS, NO, NO, STAYS, NO, NO, NO, NO}},
+    {"/zhurnal.v1.WatchService/WatchSchool", &zhurnal__v1__watch_school_request__descriptor,
+        {OUT, OUT, OUT, STAYS, NO, NO, STAYS, NO, NO, NO, NO}},
+    {"/zhurnal.v1.WatchService/ListChanges", &zhurnal__v1__list_changes_request__descriptor,
+        {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {"/zhurnal.v1.LogService/Replay", &zhurnal__v1__replay_request__descriptor,
         {OUT, OUT, OUT, OK, NO, OK, OK, NO, NO, NO, NO}},
     {"/zhurnal.v1.ReportService/ListReports", &zhurnal__v1__list_reports_request__descriptor,

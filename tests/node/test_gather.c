@@ -96,16 +96,13 @@ static void who_reads_an_entry_there_does_not_wait_for_others(void **state)
     static struct cluster c;
     begin(&c, state);
     uint64_t last = write_some(&c);
-    struct group_watch patient = {.index = last, .is_patient = true, .reached = on_reached};
     struct group_watch reader = {.index = last, .reached = on_reached};
-    group_watch(group_of(&c, c.follower), &patient);
     c.groups.app.settled(c.groups.app.arg, c.follower);
-    assert_int_equal(patient.index, last);
+    assert_true(group_status(group_of(&c, c.follower)).applied.index < last);
     group_watch(group_of(&c, c.follower), &reader);
     c.groups.app.settled(c.groups.app.arg, c.follower);
     assert_int_equal(reader.index, 0);
     assert_false(is_patient(&c, c.follower));
-    assert_int_equal(patient.index, 0);
     end(&c);
 }
 

@@ -519,8 +519,10 @@ static void changes_that_a_client_does_not_read_count_as_its_memory(void **state
     struct rpc_server_stats stats;
     static struct pending_call call; /* It ends with the fixture. */
     call = (struct pending_call){.fixture = f};
-    const struct rpc_stream_options options = {
-        .path = watch_method.path, .wait_for_ready = true, .on_status = on_status, .user = &call};
+    const struct rpc_stream_options options = {.path = "/zhurnal.v1.JournalService/WatchChanges",
+        .wait_for_ready = true,
+        .on_status = on_status,
+        .user = &call};
     Zhurnal__V1__WatchChangesRequest request = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
     hire_many(f);
     uv_update_time(

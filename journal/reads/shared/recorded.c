@@ -93,3 +93,27 @@ bool recorded_each(struct source *source, uint64_t index, recorded_cb each, void
     }
     return read_entry(&r, &entry);
 }
+
+uint64_t recorded_entries_begin(
+    struct recorded_entries *entries, struct source *source, uint64_t after)
+{
+    entries->row = (struct school_row){.school = source->facts.school};
+    schools_read(source->facts.txn, source->reader->journal->schools.table, &entries->row);
+    entries->tree = (struct tree){.txn = source->facts.txn,
+        .table = source->reader->journal->tree,
+        .school = entries->row.school,
+        .tail = &entries->row.tree};
+    entries->at = tree_size_at(&entries->tree, after);
+    return entries->row.tree.size - entries->at;
+}
+
+uint64_t recorded_entries_next(struct recorded_entries *entries)
+{
+    return entries->at < entries->row.tree.size ? tree_log_index(&entries->tree, entries->at++) : 0;
+}
+
+uint64_t recorded_entries_newest(const struct recorded_entries *entries)
+{
+    const uint64_t count = entries->row.tree.size;
+    return count > 0 ? tree_log_index(&entries->tree, count - 1) : 0;
+}

@@ -32,6 +32,7 @@ const CALLS = {
 	ListSubscriptions: 'адреса для уведомлений',
 	GetCredential: 'проверка входа',
 	WatchChanges: 'новые записи',
+	ListChanges: 'новые записи',
 	RunReport: 'отчёты',
 	GetTotals: 'таблица школ района',
 	ExportPerson: 'выписка',
