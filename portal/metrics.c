@@ -41,6 +41,10 @@ static void write_portal(FILE *out, const struct site *site)
         (void)fprintf(out, "zhurnal_portal_certificate_end_seconds{use=\"https\"} %" PRId64 "\n",
             http_certificate_ends_ms(site->http) / MS_IN_S);
     }
+    begin(out, "open_pages", "gauge", "Pages that hear of changes by a watch, and that ask.");
+    (void)fprintf(out,
+        "zhurnal_portal_open_pages{how=\"watch\"} %u\nzhurnal_portal_open_pages{how=\"ask\"} %u\n",
+        site->shared.watches, site->shared.asking_pages);
     begin(out, "answers_total", "counter", "Answers to browsers, by the class of their status.");
     for (unsigned first = 2; first < HTTP_STATUS_CLASSES; first++) {
         (void)fprintf(out, "zhurnal_portal_answers_total{status=\"%uxx\"} %" PRIu64 "\n", first,

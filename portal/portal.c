@@ -4,6 +4,7 @@
 #include "portal/api/genuine.h"
 #include "portal/api/proof/archiving.h"
 #include "portal/api/sign_out.h"
+#include "portal/api/watching/listeners.h"
 #include "portal/notices/notices.h"
 
 #include <inttypes.h>
@@ -85,6 +86,7 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
         memcpy(own->web, config->web, sizeof own->web);
         memcpy(own->sub_names, config->sub_names, sizeof own->sub_names);
         own->sub_name_count = config->sub_name_count;
+        own->watches_max = config->watches_max;
         own->old_data_ms = config->old_data_ms;
         nodes_take_old_data(portal->cluster, own);
         memcpy(wanted, own, sizeof *wanted);
@@ -145,7 +147,10 @@ int portal_start(struct portal *portal, struct error *err)
 {
     portal->genuine = genuine_open(portal);
     portal->sign_outs = portal->genuine != NULL ? sign_out_open(portal) : NULL;
-    return portal->sign_outs != NULL ? start_notices(portal, err)
+    portal->listeners = portal->sign_outs != NULL
+        ? listeners_open(portal->loop, portal->cluster, portal->config.school)
+        : NULL;
+    return portal->listeners != NULL ? start_notices(portal, err)
                                      : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
@@ -156,6 +161,7 @@ void portal_close(struct portal *portal)
     sign_out_close(portal->sign_outs);
     genuine_close(portal->genuine);
     archiving_cancel(portal);
+    listeners_close(portal->listeners);
     if (portal->cluster != NULL) {
         nodes_close(portal->cluster);
     }
@@ -168,6 +174,7 @@ void portal_free(struct portal *portal)
     }
     sign_out_free(portal->sign_outs);
     genuine_free(portal->genuine);
+    listeners_free(portal->listeners);
     contacts_destroy(portal->config.contacts);
     sessions_deinit(&portal->sessions);
     person_limits_deinit(&portal->person_limits);

@@ -20,6 +20,8 @@
 #include "portal/api/settings.h"
 #include "portal/api/signin.h"
 #include "portal/api/subscriptions.h"
+#include "portal/api/watching/question.h"
+#include "portal/api/watching/watch.h"
 #include "portal/calendar/calendar_feed.h"
 #include "portal/closed_notice.h"
 #include "portal/common/sub_names.h"
@@ -32,20 +34,6 @@
 #include <string.h>
 
 static const char API[] = "/api/";
-
-static void take_call(struct portal *portal, struct http_request *request)
-{
-    const struct portal_session *session = signin_session(portal, request);
-    if (session == NULL) {
-        answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
-    } else if (session->needs_password) {
-        answer_error(request,
-            &(struct answer_error){
-                .code = GRPC_PERMISSION_DENIED, .russian = "Сначала придумайте свой пароль."});
-    } else {
-        calls_take(portal, request, session, request->path + strlen(API));
-    }
-}
 
 static void take_unknown(struct portal *portal, struct http_request *request)
 {
@@ -107,11 +95,12 @@ static const struct route {
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
+    {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .is_read = true},
     /* A save never waits. A watch stays open, and reports take turns at the node. */
-    {"/api/JournalService/Append", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
-    {"/api/JournalService/WatchChanges", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
-    {"/api/ReportService/RunReport", "POST", .take = take_call, .users = FOR_FAMILIES_TOO},
-    {API, "POST", .take = take_call, .users = FOR_FAMILIES_TOO, .is_read = true},
+    {"/api/JournalService/Append", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO},
+    {"/api/" WATCH_CALL, "POST", .take = watch_take, .users = FOR_FAMILIES_TOO},
+    {"/api/ReportService/RunReport", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO},
+    {API, "POST", .take = calls_take, .users = FOR_FAMILIES_TOO, .is_read = true},
     {API, .take = take_unknown, .users = FOR_FAMILIES_TOO},
 };
 

@@ -56,7 +56,7 @@ static int open_school(
     school->is_open = status == STATUS_OK;
     if (status == STATUS_OK && site->is_serving) {
         status = portal_start(&school->portal, err);
-        school->is_open = school->portal.sign_outs != NULL; /* It works without its notices. */
+        school->is_open = school->portal.listeners != NULL; /* It works without its notices. */
     }
     return status;
 }

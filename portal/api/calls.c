@@ -3,7 +3,6 @@
 #include "portal/api/answer.h"
 #include "portal/api/family.h"
 #include "portal/api/signin.h"
-#include "portal/api/watch.h"
 #include "portal/auth/card_proof.h"
 #include "portal/sign_ins/sign_in_entry.h"
 #include "proto/codec/guard.h"
@@ -206,8 +205,10 @@ static void drop_old_index(const struct http_request *request, ProtobufCMessage 
 }
 
 static void call(struct portal *portal, struct http_request *request,
-    const struct calls_method *method, ProtobufCMessage *message)
+    const struct portal_session *session, const struct calls_method *method,
+    ProtobufCMessage *message)
 {
+    (void)session;
     struct visit *visit = malloc(sizeof *visit);
     if (visit == NULL) {
         answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
@@ -224,19 +225,29 @@ static bool records_as_staff(const ProtobufCMessage *message)
         !family_has_role((int)((const Zhurnal__V1__AppendRequest *)message)->draft->actor->role);
 }
 
-void calls_take(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const char *name)
+void calls_take_with(struct portal *portal, struct http_request *request, const char *name,
+    unsigned places, calls_taker take)
 {
+    const struct portal_session *session = signin_session(portal, request);
     struct calls_method method;
     struct arena arena;
     ProtobufCMessage *message;
     struct error err;
+    if (session == NULL) {
+        answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
+        return;
+    }
+    if (session->needs_password) {
+        answer_error(request,
+            &(struct answer_error){
+                .code = GRPC_PERMISSION_DENIED, .russian = "Сначала придумайте свой пароль."});
+        return;
+    }
     if (!calls_find(name, &method)) {
         answer_error(request, &(struct answer_error){.code = GRPC_UNIMPLEMENTED});
         return;
     }
-    bool is_watch = method.descriptor->input == &zhurnal__v1__watch_changes_request__descriptor;
-    if (!calls_admit(portal, request, session, is_watch ? SHARE_OF_WATCH : 1)) {
+    if (!calls_admit(portal, request, session, places)) {
         answer_error(request,
             &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED,
                 .message = "this person has too many requests open, or has sent too much",
@@ -254,10 +265,13 @@ void calls_take(struct portal *portal, struct http_request *request,
                 .code = (enum grpc_code)status_to_grpc(err.status), .message = err.text});
     } else if (session->only_reads && records_as_staff(message)) {
         signin_refuse_sending(portal, request);
-    } else if (is_watch) {
-        watch_take(portal, request, session, message);
     } else {
-        call(portal, request, &method, message);
+        take(portal, request, session, &method, message);
     }
     arena_reset(&arena);
+}
+
+void calls_take(struct portal *portal, struct http_request *request)
+{
+    calls_take_with(portal, request, request->path + strlen("/api/"), 1, call);
 }

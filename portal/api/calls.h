@@ -31,8 +31,14 @@ int calls_translate(const struct calls_method *method, struct bytes json,
 bool calls_admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, unsigned count);
 
-/* name as above. */
-void calls_take(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const char *name);
+void calls_take(struct portal *portal, struct http_request *request);
+
+/* For routes that take the request of a call, and answer it in their own way. `take` gets it as
+ * calls_translate() has made it, unless it is refused. It is valid until `take` returns. */
+typedef void (*calls_taker)(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const struct calls_method *method,
+    ProtobufCMessage *message);
+void calls_take_with(struct portal *portal, struct http_request *request, const char *name,
+    unsigned places, calls_taker take);
 
 #endif

@@ -32,6 +32,7 @@ struct portal_shared {
     /* The memory of files of homework on their way to a node, and from one (attachments.h). */
     size_t upload_bytes, fetch_bytes;
     struct sent_files sent_files;
+    unsigned watches, asking_pages; /* Open pages that have a watch, and that ask. */
     /* There is one pool, so these limits hold for all schools together. */
     unsigned hashes;              /* Passwords that are being hashed, or wait for it. */
     unsigned sendings;            /* Codes that are on their way to an address. */
@@ -63,6 +64,8 @@ struct portal {
     struct sessions sessions;
     struct sign_outs *sign_outs;
     struct genuine *genuine;
+    struct listeners *listeners;
+    LIST_HEAD(, asking_page) asking_pages;
     LIST_HEAD(, session_check) checks; /* Sessions that are being checked. */
     struct login_limits login_limits;
     struct person_limits person_limits;

@@ -84,6 +84,8 @@ const struct config_key portal_config_keys[] = {
     {"portal", "own_sub_name", CONFIG_PARSED, FIELD(own_sub_name), .parse = parse_sub_name,
         .needs = "one host name in lower case, such as a.journal.example"},
     {"portal", "web", CONFIG_PATH, FIELD(web)},
+    {"portal", "watches", CONFIG_NUMBER, FIELD(watches_max), .low = 0, .high = CONFIG_WATCHES_MAX,
+        .otherwise = "2500"},
 
     {"school N", "key", CONFIG_PARSED, LIST(school_keys, school_key_count),
         .parse = parse_school_key,

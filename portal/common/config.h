@@ -9,8 +9,9 @@
 #include <stdint.h>
 
 enum {
-    CONFIG_NAME_SIZE = 264,  /* Of a host with its port, a header or an e-mail address. */
-    CONFIG_TEXT_SIZE = 4096, /* Of a path or a URL. */
+    CONFIG_NAME_SIZE = 264,    /* Of a host with its port, a header or an e-mail address. */
+    CONFIG_TEXT_SIZE = 4096,   /* Of a path or a URL. */
+    CONFIG_WATCHES_MAX = 2500, /* The other connections stay for reads that wait, and for saves. */
     CONFIG_NODES_MAX = 9,
     CONFIG_SCHOOLS_MAX = 200, /* That one portal serves. */
     CONFIG_KEY_PATH_SIZE = 512,
@@ -72,6 +73,7 @@ struct portal_config {
     bool needs_confirmation;  /* Notices go only while the cluster is in confirmed_epoch. */
     uint64_t confirmed_epoch; /* 0: none. */
 
+    uint64_t watches_max;  /* Open pages that may hold a connection, of all schools together. */
     int64_t alert_wait_ms; /* All times of the e-mails to the administrator are multiples of it. */
 
     char nodes[CONFIG_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */

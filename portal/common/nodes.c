@@ -243,6 +243,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
         .details = result->details,
         .reply = buffer_bytes(&call->reply),
         .has_age = result->has_age,
+        .age_ms = result->age_ms,
         .as_of_ms = has_failed ? 0 : call->as_of_ms};
     if (call->is_too_large) {
         answer.code = GRPC_RESOURCE_EXHAUSTED;

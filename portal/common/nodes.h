@@ -46,7 +46,8 @@ struct nodes_answer {
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
      * outcome_note() in rpc/outcome.h. */
     bool is_unknown;
-    bool has_age; /* False: the node is of an older version, and may lag without saying so. */
+    bool has_age;    /* False: the node is of an older version, and may lag without saying so. */
+    uint64_t age_ms; /* As the node has said. UINT64_MAX: it does not know. */
     /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
     int64_t as_of_ms;
 };
@@ -105,22 +106,22 @@ void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_
 typedef void (*nodes_newest_cb)(void *arg, uint64_t index);
 void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg);
 
-/* ---- WatchChanges ---- */
+/* ---- WatchSchool and WatchChanges ---- */
 
 /* At most so many for each node, beside the calls: a node has limits of its own. */
 enum { NODES_WATCHES_MAX = 100 };
 
 struct nodes_watch;
 struct nodes_watch_events {
-    void (*on_begin)(void *arg); /* The node has accepted it. */
+    void (*on_begin)(void *arg); /* Optional. The node has accepted it. */
     void (*on_message)(void *arg, const ProtobufCMessage *message);
     void (*on_end)(void *arg, const struct nodes_answer *answer); /* Once, as the last. */
     void *arg;
 };
 /* It ends when its node is found to be cut off. NULL: there are too many. No function of events
  * runs inside this one. */
-struct nodes_watch *nodes_watch(struct nodes *cluster, const ProtobufCMessage *request,
-    const struct nodes_watch_events *events);
+struct nodes_watch *nodes_watch(struct nodes *cluster, const char *path,
+    const ProtobufCMessage *request, const struct nodes_watch_events *events);
 void nodes_watch_cancel(struct nodes_watch *watch); /* on_end still comes. */
 
 #endif

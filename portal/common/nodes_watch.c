@@ -1,4 +1,4 @@
-/* WatchChanges, spread over the nodes whose data is fresh. */
+/* Watches, spread over the nodes whose data is fresh. */
 #include "portal/common/nodes_private.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -16,7 +16,9 @@ struct nodes_watch {
 static void on_watch_begin(struct rpc_stream *stream)
 {
     const struct nodes_watch *watch = rpc_stream_user(stream);
-    watch->events.on_begin(watch->events.arg);
+    if (watch->events.on_begin != NULL) {
+        watch->events.on_begin(watch->events.arg);
+    }
 }
 
 static void on_watch_message(
@@ -68,8 +70,8 @@ static struct nodes_link *choose_node(struct nodes *cluster)
     return chosen;
 }
 
-struct nodes_watch *nodes_watch(
-    struct nodes *cluster, const ProtobufCMessage *request, const struct nodes_watch_events *events)
+struct nodes_watch *nodes_watch(struct nodes *cluster, const char *path,
+    const ProtobufCMessage *request, const struct nodes_watch_events *events)
 {
     struct nodes_link *node = choose_node(cluster);
     const bool is_full = node == NULL || node->watch_count >= NODES_WATCHES_MAX;
@@ -78,7 +80,7 @@ struct nodes_watch *nodes_watch(
         return NULL;
     }
     *watch = (struct nodes_watch){.node = node, .events = *events};
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.JournalService/WatchChanges",
+    const struct rpc_stream_options options = {.path = path,
         .response = &zhurnal__v1__watch_changes_response__descriptor,
         .has_max_age = true,
         .max_age_ms = NODES_MAX_AGE_MS,

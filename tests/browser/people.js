@@ -247,6 +247,34 @@ async function readsHelp(p, heading) {
 			}
 		],
 		[
+			'a page for which the portal has no connection asks, and reads only when there is a new mark',
+			async () => {
+				await withMark('3');
+				const p = await school.windows.open(),
+					isQuestion = answer => answer.url().endsWith('/api/changes');
+				await p.addInitScript(() => {
+					const later = window.setTimeout;
+					window.setTimeout = (act, ms) => later(act, ms > 5000 && ms <= 25000 ? 50 : ms);
+				});
+				await p.route('**/WatchChanges', route => route.fulfill({status: 429, json: {code: 8}}));
+				await p.goto(school.address);
+				await school.signIn(p, 'teacher');
+				await go(p, `page/${pageId}`);
+				await shows(p, '3');
+				await p.waitForResponse(isQuestion);
+				await settled(p);
+				const reads = [];
+				p.on('request', request => request.url().endsWith('/GetPage') && reads.push(request));
+				await p.route('**/api/changes', route => route.fulfill({status: 429, json: {code: 8}}), {times: 1});
+				for (let i = 0; i < 4; i++) await p.waitForResponse(isQuestion);
+				assert.equal(reads.length, 0);
+				await withMark('4');
+				await shows(p, '4');
+				await p.close();
+			},
+			'requests fail'
+		],
+		[
 			'of two devices on one mark the later one says so, until it is dismissed',
 			async () => {
 				await withMark('3');

@@ -130,6 +130,7 @@ def staff_routes(device):
             ("POST", "api/JournalService/GetPage", {"page": PAGE_ID, "actor": AS_TEACHER}, {}),
             ("POST", "api/JournalService/Append", lesson(), {}),
             ("POST", "api/JournalService/WatchChanges", {"pages": [PAGE_ID], "actor": AS_TEACHER}, {}),
+            ("POST", "api/changes", {"pages": [PAGE_ID], "actor": AS_TEACHER}, {}),
             ("POST", "api/ReportService/RunReport", {"name": "gaps", "actor": AS_TEACHER}, {}),
             ("POST", "api/export/person", {"person": PUPIL, "actor": {"role": "ROLE_HEAD"}}, {}),
             ("GET", f"paper/page/{PAGE_ID}/0/ROLE_SUBJECT_TEACHER", None, {}),

@@ -59,6 +59,10 @@ def across_a_restore(node, portal, mail, here):
     count.expect("answers and changes name the epoch",
                  epoch == first_line(teacher, afterIndex=str(kept - 1), epoch=epoch)["epoch"] == "1", epoch)
 
+    def question():
+        return teacher.ask("POST", "/api/changes", {"afterIndex": str(lost), "epoch": epoch})[1].get("changed")
+    count.expect("a page that asks is told of nothing", question() is False)
+
     report = restore(node, backup)
     wait_for(lambda: teacher.call("JournalService/GetAccess") and teacher.headers["Epoch"] != epoch)
     status, answer = teacher.ask("POST", "/api/JournalService/GetAccess", {"minIndex": str(lost)}, {"Epoch": epoch})
@@ -67,6 +71,7 @@ def across_a_restore(node, portal, mail, here):
     told = wait_for(lambda: first_line(teacher, afterIndex=str(lost), epoch=epoch))
     count.expect("a watch is told up to where it is right",
                  told == {"epochChanged": {"epoch": report["epoch"], "certainIndex": str(report["records"])}}, told)
+    count.expect("and a page that asks reads anew", wait_for(question))
 
     mail.answer = lambda *_: None
     new = mark(node, 4)

@@ -324,6 +324,9 @@ export function readAnew() {
 	screens.forEach(f => f(0));
 	return screens.size > 0;
 }
+const ASK_MS = 25000;
+// The portal ends a watch when it is cut off, or after a restore. Only a read tells.
+const checkLink = () => fresh('GetAccess', {}, undefined, undefined, BACKGROUND).catch(() => {});
 // Calls f(index) when what the request names has changed, and f(0) when it is time to read anew. Returns how to stop.
 // Browsers keep few connections to a server, so only the visible tab has this one.
 export function watch(request, f) {
@@ -346,6 +349,7 @@ export function watch(request, f) {
 		new Promise(done => {
 			setTimeout(done, ms);
 		});
+	const text = () => JSON.stringify({...request, epoch: epoch || 0});
 	async function listen() {
 		// The index comes first and then the reading, so that nothing falls between them.
 		if (isLost) {
@@ -356,8 +360,7 @@ export function watch(request, f) {
 		}
 		listening = new AbortController();
 		await loadTurn();
-		const text = JSON.stringify({...request, epoch: epoch || 0}),
-			answer = await post('api/JournalService/WatchChanges', text, 'POST', listening.signal);
+		const answer = await post('api/JournalService/WatchChanges', text(), 'POST', listening.signal);
 		if (!answer.ok) await read(answer);
 		for await (const change of readLines(answer)) {
 			if (change.epochChanged || isLost) return;
@@ -367,17 +370,38 @@ export function watch(request, f) {
 			f(+change.index);
 		}
 	}
+	// The portal has no connection for this page. So the page asks, until there is one.
+	async function askInTurns() {
+		for (let wait = ASK_MS * (0.2 + 0.8 * Math.random()); ; wait = ASK_MS) {
+			await pause(wait);
+			if (document.hidden) await turned();
+			if (stopped || isLost) return;
+			const said = await post('api/changes', text(), 'POST', undefined, BACKGROUND)
+				.then(read)
+				.catch(error => ({error}));
+			if (stopped || isLost || said.error?.code === 16) return;
+			// An older portal knows no such question.
+			if (said.error?.code === 12) return void f(0);
+			if (said.error?.offline) checkLink();
+			if (said.error) continue;
+			const isNewer = +said.index > +request.afterIndex;
+			request.afterIndex = said.index;
+			if (isNewer) knows(said.index);
+			if (said.changed) f(isNewer ? +said.index : 0);
+			if (said.mayWatch) return;
+		}
+	}
 	(async () => {
 		for (let wait = 1000; !stopped; wait = Math.min(wait * 2, 30000)) {
 			if (document.hidden) await turned();
 			const began = Date.now();
 			const error = await listen().catch(x => x);
 			if (stopped || error?.code === 16) return;
-			// The portal ends a watch when it is cut off, or after a restore. Only a read tells.
-			if (!error) fresh('GetAccess').catch(() => {});
+			if (!error) checkLink();
 			if (Date.now() - began > 60000) wait = 1000;
-			if (!document.hidden) await pause(error?.code === 8 ? 30000 : wait);
-			if (error?.code === 8 && !stopped) f(0);
+			// All pages lose a portal at the same moment, and must not come back together.
+			if (error?.code === 8) await askInTurns();
+			else if (!document.hidden) await pause(wait * (0.5 + Math.random()));
 		}
 	})();
 	document.addEventListener('visibilitychange', hide);

@@ -17,7 +17,7 @@ const BAD_GATEWAY = 502,
 // Besides each GET and DELETE, these do no harm if they arrive twice. An entry is sent again by store.js, which must know
 // that there was an attempt before.
 const REPEATABLE =
-	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/(device|pages)|calendar|genuine\/(proof|printout)|lists\/(preview|loads|topics))$)/;
+	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/(device|pages)|calendar|changes|genuine\/(proof|printout)|lists\/(preview|loads|topics))$)/;
 
 let origin = location.origin,
 	// It ends all requests to a machine that was left.
