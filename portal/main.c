@@ -14,6 +14,7 @@
 #include "rpc/orders/settings.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -302,6 +303,7 @@ int main(int argc, char **argv)
     const struct option_rows rows = {.own = options, .command = program};
     struct error err;
     int first;
+    (void)signal(SIGPIPE, SIG_IGN); /* A node or a browser may close its connection. */
     argv[0] = program; /* getopt_long() begins its sentences with it. */
     if (option_rows_read(&rows, argc - literal_operands(argc, argv), argv, &first, &err) !=
         STATUS_OK) {

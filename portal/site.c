@@ -619,7 +619,6 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
     static const int numbers[SITE_SIGNALS] = {SIGTERM, SIGINT, SIGHUP};
     site->config_path = config_path;
     site->is_serving = true;
-    (void)signal(SIGPIPE, SIG_IGN);
     for (size_t i = 0; i < SITE_SIGNALS; i++) {
         (void)uv_signal_init(&site->loop, &site->signals[i]);
         site->signals[i].data = site;
