@@ -9,6 +9,12 @@ import grpc
 from waits import PATIENCE_S, wait_for
 
 
+def stand_in(handler, threads):
+    """A server in a node's place. A portal measures round trips by pings, for which gRPC would close the connection."""
+    return grpc.server(concurrent.futures.ThreadPoolExecutor(threads), handlers=[handler],
+                       options=[("grpc.http2.max_ping_strikes", 0)])
+
+
 class Relay(grpc.GenericRpcHandler):
     """Passes all calls on to a node, as the front end whose certificate is in `tls`. A client takes it for that node.
     `asked` counts the calls by the name of their method."""
@@ -19,7 +25,7 @@ class Relay(grpc.GenericRpcHandler):
         self.asked, self.lock = collections.Counter(), threading.Lock()
         self.last_append, self.is_holding, self.overtakers = None, False, {}
         self.connect()
-        self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(32), handlers=[self])
+        self.server = stand_in(self, 32)
         credentials = grpc.ssl_server_credentials([((own / "node.key").read_bytes(), (own / "node.pem").read_bytes())])
         self.port = self.server.add_secure_port("127.0.0.1:0", credentials)
         self.server.start()

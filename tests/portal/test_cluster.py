@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """A portal goes on while one of three nodes fails, whichever way."""
-import concurrent.futures
 import http.client
 import json
 import pathlib
@@ -16,7 +15,7 @@ import grpc
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import APPEND, HEAD, TEACHER, Count, Node, call  # noqa: E402
 from cluster import agree, await_leader, found, wait_for  # noqa: E402
-from relay import Relay  # noqa: E402
+from relay import Relay, stand_in  # noqa: E402
 from test_portal import PASSWORD, Browser, Portal  # noqa: E402
 from zhurnal.v1 import account_pb2  # noqa: E402
 
@@ -57,7 +56,7 @@ class Broken(grpc.GenericRpcHandler):
     def __init__(self, node):
         self.reads, self.leader = 0, node.channel("frontend")
         tls = node.data / "tls"
-        self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(8), handlers=[self])
+        self.server = stand_in(self, 8)
         self.port = self.server.add_secure_port("127.0.0.1:0", grpc.ssl_server_credentials(
             [((tls / "node.key").read_bytes(), (tls / "node.pem").read_bytes())]))
         self.server.start()

@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """A portal goes on after a restore without a restart, and never calls a write refused that may have been recorded."""
-import concurrent.futures
 import http.client
 import json
 import pathlib
@@ -16,6 +15,7 @@ from alone import journal_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from post_office import MailServer  # noqa: E402
 from restores import restore, save  # noqa: E402
+from relay import stand_in  # noqa: E402
 from test_notices import ADDRESS, EMAIL, is_taken_over, settings, subscribe, todays_mark  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
 
@@ -110,7 +110,7 @@ class Unsure(grpc.GenericRpcHandler):
         self.node, self.faults, self.records = node.channel("frontend"), [], False
         self.data, self.school, self.tls = node.data, node.school, node.tls
         tls = node.data / "tls"
-        self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(8), handlers=[self])
+        self.server = stand_in(self, 8)
         self.port = self.server.add_secure_port("127.0.0.1:0", grpc.ssl_server_credentials(
             [((tls / "node.key").read_bytes(), (tls / "node.pem").read_bytes())]))
         self.server.start()
