@@ -110,7 +110,7 @@ The journal in a browser: http://127.0.0.1:${port[portal]}/
 $accounts
 These are names and one-time codes. Whoever signs in chooses a password; the next make run gives new codes.
 
-The programs in docs/api/tutorial.md take these arguments: ${endpoints%%,*} $home/ca $school_id $teacher
+The programs of docs/api/tutorial.md need the variables below, and: export ZHURNAL_SCHOOL=$school_id ZHURNAL_TEACHER=$teacher
 
 Three nodes run until Ctrl-C. Their data stays in $home. In another terminal:
 

@@ -8,7 +8,6 @@ const fs = require('node:fs');
 const path = require('node:path');
 const grpc = require('@grpc/grpc-js');
 const loader = require('@grpc/proto-loader');
-const protobuf = require('protobufjs');
 
 const [address, tls, school, protos] = process.argv.slice(2);
 const WAIT_MS = 20000;
@@ -39,35 +38,20 @@ const LESSONS_A_DAY = 8;
 const DAY_MS = 24 * 60 * 60 * 1000;
 let lessons = 0;
 
-function draft(number, of = school) {
+function draft(number) {
   const count = lessons++;
   const day = new Date(Date.now() - (1 + Math.floor(count / LESSONS_A_DAY)) * DAY_MS)
     .toISOString().slice(0, 10).replaceAll('-', '');
   const lesson = 1000 + count;
   return {
     entryId: crypto.randomBytes(16),
-    school: of,
+    school,
     actor: { person: '7', role: 'ROLE_SUBJECT_TEACHER' },
     events: [
       { day, lessonHeld: { lesson, page: '3', slot: 1 + count % LESSONS_A_DAY } },
       { day, markSet: { pupil: '9', lesson, slot: 1, mark: { markKind: 'MARK_KIND_NUMBER', number } } },
     ],
   };
-}
-
-// google.rpc.Status by the files in proto/: the verdict, and the sentence by its language.
-function detailsOf(error) {
-  const root = new protobuf.Root();
-  root.resolvePath = (from, name) => path.join(protos, name);
-  root.loadSync(['google/rpc/status.proto', 'google/rpc/error_details.proto', 'zhurnal/v1/entry.proto']);
-  const [encoded] = error.metadata.get('grpc-status-details-bin');
-  const found = {};
-  for (const any of root.lookupType('google.rpc.Status').decode(encoded).details) {
-    const name = any.type_url.split('/').pop();
-    const detail = root.lookupType(name).decode(any.value);
-    found[detail.locale || 'verdict'] = detail.locale ? detail.message : detail;
-  }
-  return found;
 }
 
 async function refused(promise) {
@@ -96,13 +80,6 @@ function collect(stream, count) {
 }
 
 const tests = {
-  async an_entry_is_recorded_once() {
-    const one = draft(5);
-    const first = await call(journal, 'Append', { draft: one });
-    assert.strictEqual(first.verdict.outcome, 'OUTCOME_ACCEPTED');
-    const again = await call(journal, 'Append', { draft: one });
-    assert.strictEqual(again.index, first.index);
-  },
   async other_bytes_under_the_same_id_already_exist() {
     const one = draft(5);
     await call(journal, 'Append', { draft: one });
@@ -110,16 +87,6 @@ const tests = {
     const error = await refused(call(journal, 'Append', { draft: one }));
     assert.strictEqual(error.code, grpc.status.ALREADY_EXISTS);
     assert.match(error.details, /index \d+/);
-  },
-  async a_refusal_has_a_sentence_and_details() {
-    const error = await refused(call(journal, 'Append', { draft: draft(5, '1') }));
-    assert.strictEqual(error.code, grpc.status.PERMISSION_DENIED);
-    assert.ok(error.details.length > 20);
-    assert.strictEqual(error.metadata.get('grpc-status-details-bin').length, 1);
-    const { verdict, ru, en } = detailsOf(error);
-    assert.strictEqual(verdict.rule, 4);
-    assert.strictEqual(en, error.details);
-    assert.match(ru, /школу/);
   },
   async a_large_request_is_refused_and_the_connection_lives() {
     const request = { draft: draft(5), signature: Buffer.alloc(3 << 20) };

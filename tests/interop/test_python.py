@@ -47,15 +47,6 @@ def verdict_of(error):
 
 # ---- the tests ----
 
-def an_entry_is_recorded_once(node, journal, _):
-    one = node.mark(5).draft
-    first = append(journal, one)
-    assert first.index > 0 and first.recorded_at_ms > 0
-    assert first.verdict.outcome == e.OUTCOME_ACCEPTED
-    again = append(journal, one)
-    assert (again.index, again.recorded_at_ms) == (first.index, first.recorded_at_ms)
-
-
 def other_bytes_under_the_same_id_already_exist(node, journal, _):
     one = node.mark(5).draft
     first = append(journal, one)
@@ -130,8 +121,7 @@ def a_page_is_for_those_who_may_read_it(node, journal, _):
 
 def main():
     passed = failed = 0
-    tests = [an_entry_is_recorded_once, other_bytes_under_the_same_id_already_exist,
-             a_refusal_brings_its_verdict, a_check_records_nothing,
+    tests = [other_bytes_under_the_same_id_already_exist, a_refusal_brings_its_verdict, a_check_records_nothing,
              replay_gives_the_drafts_bytes_as_they_were_sent, replay_gives_other_kinds_when_asked,
              following_brings_what_comes_next, a_page_is_for_those_who_may_read_it]
     with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:

@@ -34,7 +34,7 @@ class Run:
 
     def __enter__(self):
         for line in self.process.stdout:
-            self.arguments = line.split()[-4:] if "docs/api/tutorial.md" in line else self.arguments
+            self.arguments = re.findall(r"=(\d+)", line) if "docs/api/tutorial.md" in line else self.arguments
             self.commands += [line.strip()] if line.startswith("  ") else []
             if "zhurnald --config" in line:
                 break
@@ -94,10 +94,10 @@ def its_commands_work(run):
     check("the page has lessons and marks", code == 0 and "Учитель: " in said and "урок " in said, said)
     code, said = run.type(run.find("replay --follow").replace("zhurnalctl", "timeout 5 zhurnalctl") + " | head -n 20")
     check("the log has entries", code == 0 and said.count("accepted") > 10, said)
-    address, tls, school, teacher = run.arguments
-    code, said = run.type(f"zhurnalctl --endpoint {address} --tls {tls} --as frontend call ListPages "
+    school, teacher = run.arguments
+    code, said = run.type("zhurnalctl --as frontend call ListPages "
                           f"'{{\"school\": \"{school}\", \"actor\": {{\"person\": \"{teacher}\"}}}}'")
-    check("the arguments for the programs of docs/api/tutorial.md are those of a teacher", code == 0 and "subjectName" in said, said)
+    check("the variables for the programs of docs/api/tutorial.md are those of a teacher", code == 0 and "subjectName" in said, said)
     code, said = run.type(f"zhurnalctl --as frontend import {run.home}/school.json")
     check("the school came by import: its file has nothing new", code == 0 and said.splitlines()[-1].startswith("0 "), said)
     code, said = run.type(run.find("school_day "))
