@@ -1,39 +1,57 @@
 # The part of the Makefile that installs the programs. deploy/packages.mk makes packages of the same files.
-.PHONY: install install-files install-docs
+.PHONY: install install-files install-programs install-units install-docs
 
 PREFIX  ?= /usr/local
 # systemd reads units from /usr/lib and /usr/local/lib. With another PREFIX, set SYSTEMD to one of them.
 SYSTEMD ?= $(PREFIX)/lib
 INSTALL ?= install
-CONF    := /etc/zhurnal/zhurnald.conf
+# A path as one word for the shell. Not every shell has replaced the ~ of PREFIX=~/DIR.
+quoted   = $(if $(filter ~/%,$(firstword $(1))),~/'$(subst ^~/,,^$(subst ','\'',$(1)))','$(subst ','\'',$(1))')
+TO      := $(call quoted,$(DESTDIR)$(PREFIX))
+UNITS   := $(call quoted,$(DESTDIR)$(SYSTEMD))
+CONF    := $(call quoted,$(DESTDIR)/etc/zhurnal/zhurnald.conf)
+# Empty for an ordinary user, who can write neither into /etc nor where systemd looks.
+FOR_SYSTEM = $(DESTDIR)$(filter 0,$(shell id -u))
 # Users get the release build, unless the command line names another variant.
 SHIPPED := $(if $(filter command line,$(origin VARIANT)),$(VARIANT),release)
 BUILT   := $(O)/$(SHIPPED)
 install:
+	$(Q)$(INSTALL_CHECK)
 	$(Q)$(MAKE) --no-print-directory VARIANT=$(SHIPPED) all
-	$(Q)$(MAKE) --no-print-directory install-files
-	[ -e $(DESTDIR)$(CONF) ] || $(INSTALL) -D -m 644 deploy/zhurnald.conf $(DESTDIR)$(CONF)
+	$(Q)$(MAKE) --no-print-directory $(if $(FOR_SYSTEM),install-files,install-programs install-docs)
+	$(if $(FOR_SYSTEM),[ -e $(CONF) ] || $(INSTALL) -D -m 644 deploy/zhurnald.conf $(CONF),$(Q)$(INSTALL_ADVICE))
+INSTALL_CHECK = $(if $(FOR_SYSTEM),,{ mkdir -p $(TO)/bin 2>/dev/null && [ -w $(TO)/bin ]; } || \
+    { echo You may not write into $(TO). Run this as root, or name a folder of yours: make install PREFIX=DIR >&2; exit 1; })
+INSTALL_ADVICE = cd $(TO) && printf '%s\n' "zhurnal is installed in $$PWD. To use it:" '' \
+    "    export PATH=\"$$PWD/bin:\$$PATH\"" '' "Begin with $$PWD/share/doc/zhurnal/docs/api/tutorial.md, or with: man zhurnald" \
+    'Left out, because they need root: the units and users for systemd, and /etc/zhurnal/zhurnald.conf.' \
+    'So start a node yourself: zhurnald --data DIR. A machine of a district needs make install as root, or a package.'
 
-# Builds nothing, and writes nothing into /etc.
-install-files: install-docs
-	$(INSTALL) -D -t $(DESTDIR)$(PREFIX)/bin $(addprefix $(BUILT)/,$(notdir $(PROGRAMS)))
-	$(INSTALL) -D -m 644 deploy/zhurnal.sysusers $(DESTDIR)$(SYSTEMD)/sysusers.d/zhurnal.conf
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/zhurnal deploy/caddy-with-portal.conf
+# These build nothing, and write nothing into /etc.
+install-files: install-programs install-units install-docs
+install-programs:
+	$(INSTALL) -D -t $(TO)/bin $(addprefix $(BUILT)/,$(notdir $(PROGRAMS)))
+	$(Q)for program in $(notdir $(PROGRAMS)); do $(INSTALL) -D -m 644 deploy/completion.bash \
+	    $(TO)/share/bash-completion/completions/$$program || exit 1; done
+# A unit names a program in quotes only if its path has a space.
+install-units:
+	$(INSTALL) -D -m 644 deploy/zhurnal.sysusers $(UNITS)/sysusers.d/zhurnal.conf
+	$(INSTALL) -D -m 644 -t $(TO)/share/zhurnal deploy/caddy-with-portal.conf
+	bin=$$(printf '%s/bin/' $(call quoted,$(PREFIX)) | sed 's/[\\&|]/\\&/g') quote='$(if $(word 2,$(PREFIX)),")'; \
 	for unit in $(notdir $(wildcard deploy/*.service deploy/*.timer)); do \
-	    sed 's|/usr/bin/|$(PREFIX)/bin/|' deploy/$$unit | \
-	        $(INSTALL) -D -m 644 /dev/stdin $(DESTDIR)$(SYSTEMD)/systemd/system/$$unit || exit 1; done
-	for program in $(notdir $(PROGRAMS)); do $(INSTALL) -D -m 644 deploy/completion.bash \
-	    $(DESTDIR)$(PREFIX)/share/bash-completion/completions/$$program || exit 1; done
+	    sed "s|/usr/bin/\([a-z-]*\)|$$quote$$bin\1$$quote|" deploy/$$unit | \
+	        $(INSTALL) -D -m 644 /dev/stdin $(UNITS)/systemd/system/$$unit || exit 1; done
 
-# The pages keep their paths, so that their links work. The examples also stand at the top, where other files name them.
-# The first line removes pages that an older version has installed.
-DOC      := $(DESTDIR)$(PREFIX)/share/doc/zhurnal
+# The pages and the contract keep their paths, so that links and commands work. The examples also stand at the top, where
+# other files name them. The first line removes what an older version has installed.
+DOC      := $(TO)/share/doc/zhurnal
 EXAMPLES := $(wildcard deploy/*.conf deploy/*.json deploy/*.yml deploy/*.cfg deploy/Caddyfile)
+CONTRACT  = $(call below,proto/zhurnal/v1 proto/google proto/grpc/health,proto)
 install-docs:
-	rm -rf "$(DOC)"/*.md "$(DOC)/docs"
-	$(Q)for file in README.md $(EXAMPLES) $$(find docs -type f ! -name '*.[18]') \
+	rm -rf $(DOC)/*.md $(DOC)/docs $(DOC)/proto
+	$(Q)for file in README.md $(EXAMPLES) $(CONTRACT) $$(find docs -type f ! -name '*.[18]') \
 	    $$(find $(LAYERS) tests deploy -name README.md); do \
-	    $(INSTALL) -D -m 644 $$file "$(DOC)/$$file" || exit 1; done
-	$(INSTALL) -m 644 -t "$(DOC)" $(EXAMPLES)
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man1 $(call below,docs,1)
-	$(INSTALL) -D -m 644 -t $(DESTDIR)$(PREFIX)/share/man/man8 $(call below,docs,8)
+	    $(INSTALL) -D -m 644 $$file $(DOC)/$$file || exit 1; done
+	$(INSTALL) -m 644 -t $(DOC) $(EXAMPLES)
+	$(INSTALL) -D -m 644 -t $(TO)/share/man/man1 $(call below,docs,1)
+	$(INSTALL) -D -m 644 -t $(TO)/share/man/man8 $(call below,docs,8)

@@ -31,7 +31,8 @@ def package(count, home):
     wanted = [f"usr/{folder}/{name}" for name in PROGRAMS for folder in ("bin", "share/bash-completion/completions")]
     wanted += [f"usr/share/man/man?/{name}.?.gz" for name in PROGRAMS] + [f"**/systemd/system/{unit}" for unit in UNITS]
     wanted += ["usr/lib/sysusers.d/zhurnal.conf", "usr/share/doc/zhurnal/docs/operating/install.md"]
-    wanted += ["usr/share/zhurnal/caddy-with-portal.conf"]
+    wanted += ["usr/share/zhurnal/caddy-with-portal.conf", "usr/share/doc/zhurnal/proto/zhurnal/v1/journal.proto"]
+    wanted += [f"usr/share/doc/zhurnal/{path.relative_to(ROOT)}" for path in ROOT.glob("docs/api/examples/*")]
     lacking = [pattern for pattern in wanted if not list(home.glob(pattern))]
     count.expect("it has programs, completion, man pages, units, users and the manual", not lacking, lacking)
     count.expect("it has nothing that a purge would take from /etc or /var",
