@@ -6,8 +6,8 @@
 
 enum { FIELD_JSON_NAME_SIZE = 64 };
 
-/* "entry_id" is "entryId". */
-static inline const char *field_json_name(const char *name, char out[FIELD_JSON_NAME_SIZE])
+/* "entry_id" is "entryId". Returns its length, and writes no NUL. */
+static inline unsigned field_write_json_name(const char *name, char out[FIELD_JSON_NAME_SIZE])
 {
     unsigned size = 0;
     for (; *name != '\0' && size + 1 < FIELD_JSON_NAME_SIZE; name++) {
@@ -18,7 +18,12 @@ static inline const char *field_json_name(const char *name, char out[FIELD_JSON_
             out[size++] = *name;
         }
     }
-    out[size] = '\0';
+    return size;
+}
+
+static inline const char *field_json_name(const char *name, char out[FIELD_JSON_NAME_SIZE])
+{
+    out[field_write_json_name(name, out)] = '\0';
     return out;
 }
 

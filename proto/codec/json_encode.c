@@ -6,7 +6,6 @@
 
 #include <jansson.h>
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,7 +21,7 @@ struct text {
 };
 
 /* Room for so many more characters; NULL: there is none. */
-static char *reserve(struct text *text, size_t size)
+static inline char *reserve(struct text *text, size_t size)
 {
     if (!text->failed && (text->at == NULL || size > text->room - text->size)) {
         char *grown = array_grow(text->at, text->size + size, 1, &text->room);
@@ -32,7 +31,7 @@ static char *reserve(struct text *text, size_t size)
     return text->failed ? NULL : text->at + text->size;
 }
 
-static void put(struct text *text, const char *data, size_t size)
+static inline void put(struct text *text, const char *data, size_t size)
 {
     char *out = reserve(text, size);
     if (out != NULL) {
@@ -136,45 +135,68 @@ static void put_bytes(struct text *text, const ProtobufCBinaryData *data)
     put_char(text, '"');
 }
 
+/* A diary has thousands of numbers, and snprintf() would take longer than all the rest. */
+static void put_unsigned(struct text *text, uint64_t number)
+{
+    enum { DECIMAL = 10 };
+    char digits[NUMBER_SIZE];
+    size_t first = sizeof digits;
+    do {
+        digits[--first] = (char)('0' + number % DECIMAL);
+        number /= DECIMAL;
+    } while (number != 0);
+    put(text, digits + first, sizeof digits - first);
+}
+
+static void put_signed(struct text *text, int64_t number)
+{
+    if (number < 0) {
+        put_char(text, '-');
+    }
+    put_unsigned(text, number < 0 ? 0 - (uint64_t)number : (uint64_t)number);
+}
+
 static void put_enum(struct text *text, const ProtobufCEnumDescriptor *type, int number)
 {
-    char digits[NUMBER_SIZE];
     const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value(type, number);
     if (value != NULL) {
-        put_string(text, value->name);
+        put_char(text, '"');
+        put_words(text, value->name);
+        put_char(text, '"');
     } else {
-        snprintf(digits, sizeof digits, "%d", number);
-        put_words(text, digits);
+        put_signed(text, number);
     }
 }
 
 /* The contract has no fractions. */
 static void put_number(struct text *text, ProtobufCType type, const void *at)
 {
-    char digits[NUMBER_SIZE] = "";
     switch ((int)type) {
     case PROTOBUF_C_TYPE_INT32:
     case PROTOBUF_C_TYPE_SINT32:
     case PROTOBUF_C_TYPE_SFIXED32:
-        snprintf(digits, sizeof digits, "%" PRId32, *(const int32_t *)at);
+        put_signed(text, *(const int32_t *)at);
         break;
     case PROTOBUF_C_TYPE_UINT32:
     case PROTOBUF_C_TYPE_FIXED32:
-        snprintf(digits, sizeof digits, "%" PRIu32, *(const uint32_t *)at);
+        put_unsigned(text, *(const uint32_t *)at);
         break;
     case PROTOBUF_C_TYPE_INT64:
     case PROTOBUF_C_TYPE_SINT64:
     case PROTOBUF_C_TYPE_SFIXED64:
-        snprintf(digits, sizeof digits, "\"%" PRId64 "\"", *(const int64_t *)at);
+        put_char(text, '"');
+        put_signed(text, *(const int64_t *)at);
+        put_char(text, '"');
         break;
     case PROTOBUF_C_TYPE_UINT64:
     case PROTOBUF_C_TYPE_FIXED64:
-        snprintf(digits, sizeof digits, "\"%" PRIu64 "\"", *(const uint64_t *)at);
+        put_char(text, '"');
+        put_unsigned(text, *(const uint64_t *)at);
+        put_char(text, '"');
         break;
     default:
         text->failed = true;
     }
-    put_words(text, digits);
 }
 
 static void put_value(
@@ -232,6 +254,16 @@ static bool is_set(const ProtobufCMessage *message, const ProtobufCFieldDescript
     }
 }
 
+static void put_name(struct text *text, const char *name)
+{
+    put_char(text, '"');
+    char *out = reserve(text, FIELD_JSON_NAME_SIZE);
+    if (out != NULL) {
+        text->size += field_write_json_name(name, out);
+    }
+    put_words(text, "\":");
+}
+
 static void put_list(struct text *text, const ProtobufCMessage *message,
     const ProtobufCFieldDescriptor *field, unsigned depth)
 {
@@ -248,7 +280,6 @@ static void put_list(struct text *text, const ProtobufCMessage *message,
 static void put_message(struct text *text, const ProtobufCMessage *message, unsigned depth)
 {
     const ProtobufCMessageDescriptor *type = message->descriptor;
-    char name[FIELD_JSON_NAME_SIZE];
     bool is_first = true;
     if (depth >= JSON_NESTING_MAX) {
         text->failed = true;
@@ -260,9 +291,10 @@ static void put_message(struct text *text, const ProtobufCMessage *message, unsi
         if (!is_set(message, field)) {
             continue;
         }
-        put_words(text, is_first ? "\"" : ",\"");
-        put_words(text, field_json_name(field->name, name));
-        put_words(text, "\":");
+        if (!is_first) {
+            put_char(text, ',');
+        }
+        put_name(text, field->name);
         if (field->label == PROTOBUF_C_LABEL_REPEATED) {
             put_list(text, message, field, depth);
         } else {
