@@ -22,6 +22,7 @@ enum {
     /* It holds the headers, and the cookies once more. A proxy for OpenID Connect sets large ones.
      */
     CONNECTION_MEMORY = 48 << 10,
+    RUNS_IN_TURN = 32,
     STATUSES_IN_CLASS = 100,
     FEED_BLOCK = 4 << 10,
     FEED_UNREAD_MAX = 1 << 20,
@@ -44,7 +45,7 @@ struct http {
     TAILQ_HEAD(, connection) waiting;
     unsigned unanswered; /* Requests that were handed over and have no answer yet. */
     unsigned feeds;
-    bool is_closing;
+    bool has_accepted, is_closing;
     uint64_t answers[HTTP_STATUS_CLASSES];
 };
 
@@ -107,7 +108,12 @@ static void on_poll(uv_poll_t *poll, int status, int events)
 static void turn(struct http *http)
 {
     MHD_UNSIGNED_LONG_LONG wait_ms;
-    (void)MHD_run(http->daemon);
+    /* It accepts only ten connections in a run. A save on a new one would wait in the kernel. */
+    unsigned runs = 0;
+    do {
+        http->has_accepted = false;
+        (void)MHD_run(http->daemon);
+    } while (http->has_accepted && ++runs < RUNS_IN_TURN);
     if (MHD_get_timeout(http->daemon, &wait_ms) == MHD_YES) {
         (void)uv_timer_start(&http->timer, on_timer, wait_ms, 0);
     } else {
@@ -163,6 +169,7 @@ static void on_connection(void *arg, struct MHD_Connection *connection, void **o
     struct connection *new = calloc(1, sizeof *new);
     *own = new;
     http->connections++;
+    http->has_accepted = true;
     if (new != NULL) { /* Without memory it is never closed to make room. */
         new->fd =
             MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;

@@ -127,6 +127,24 @@ static void strangers_who_read_no_answer_keep_nobody_out(void **state)
     keep_nobody_out(*state, large_request);
 }
 
+/* A busy portal has few turns of its loop, and a save may stand behind many new connections. */
+static void one_turn_takes_many_connections(void **state)
+{
+    enum { BEFORE = 60 };
+    struct fixture *f = *state;
+    int fds[BEFORE + 1];
+    for (int i = 0; i <= BEFORE; i++) {
+        fds[i] = connect_to(f);
+    }
+    assert_int_equal(
+        send(fds[BEFORE], request, sizeof request - 1, MSG_NOSIGNAL), sizeof request - 1);
+    (void)uv_run(&f->loop, UV_RUN_ONCE);
+    assert_int_equal(http_answers(f->http, OK / 100), 1);
+    for (int i = 0; i <= BEFORE; i++) {
+        (void)close(fds[i]);
+    }
+}
+
 int main(void)
 {
     /* As every program that has sockets of libuv must. */
@@ -134,6 +152,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(silent_strangers_keep_nobody_out),
         TEST_WITH_FIXTURE(strangers_who_read_no_answer_keep_nobody_out),
+        TEST_WITH_FIXTURE(one_turn_takes_many_connections),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
