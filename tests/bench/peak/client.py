@@ -200,6 +200,14 @@ class Client:
         end = now() + seconds
         self.run(lambda: now() >= end)
 
+    def get(self, path):
+        """For waiting until something is so: it begins with a short pause."""
+        ended = []
+        self.run_for(0.1)
+        self.send(Exchange(f"GET {path} HTTP/1.1\r\nHost: portal\r\n\r\n".encode(), ended.append))
+        self.run(lambda: ended)
+        return ended[0]
+
     def ask_all(self, texts, at_once=16):
         """Sends the requests, so many at a time, and returns their exchanges. All must succeed."""
         answered, waiting = {}, list(enumerate(texts))[::-1]

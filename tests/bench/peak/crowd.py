@@ -40,6 +40,7 @@ class Visit:
 
     def __init__(self, crowd, browser, values):
         self.crowd, self.browser, self.values = crowd, browser, {"index": 0, **browser.values, **values}
+        self.shown_at = None
 
     def text(self, request):
         return self.browser.text(request.method, request.path % self.values, request.body % self.values,
@@ -157,17 +158,17 @@ class Crowd:
 
     # ---- screens ----
 
-    def arrive(self, screen, kind, rate, begin, seconds):
-        """Lets people of this kind open the screen, `rate` a second on average."""
-        due = begin + self.draws.expovariate(rate)
-        while due < begin + seconds:
+    def draw_arrivals(self, screen, kind, rate, seconds):
+        """People of this kind open the screen, `rate` a second on average. Yields when, the screen and the visit."""
+        due = self.draws.expovariate(rate)
+        while due < seconds:
             visit = self.draw_visit(kind)
             if screen.shown is screens.SAVE.shown:
                 self.write_lesson(visit, self.draws.sample(visit.values["pupils"], MARKS_OF_LESSON))
-            self.open(due, screen, visit)
+            yield due, screen, visit
             due += self.draws.expovariate(rate)
 
-    def open(self, due, screen, visit, shown=lambda: None):
+    def open(self, due, screen, visit):
         """The screen's time counts from `due`, however late it begins."""
         def begin():
             self.tally.late.append(now() - due)
@@ -178,7 +179,7 @@ class Crowd:
             if not is_whole:
                 end(False)
                 return
-            shown()
+            visit.shown_at = now()
             if screen.tab:
                 self.replace_tab(screen.tab, visit)
             if screen.follows:

@@ -8,7 +8,7 @@ import pathlib
 
 from clusters import WAIT_S, Failure, run, wait_for
 from peak import people
-from peak.client import Client, Exchange
+from peak.client import Client
 from peak.machines import Site, clock_at, found_site
 
 FAMILIES = 10000  # That have an account.
@@ -20,17 +20,10 @@ def portal_client(site, count):
     """Starts the portal, and waits until it serves so many schools."""
     site.portal.start()
     with contextlib.closing(Client(site.portal.port)) as client:
-        def ask(path):
-            ended = []
-            client.send(Exchange(f"GET {path} HTTP/1.1\r\nHost: portal\r\n\r\n".encode(), ended.append))
-            client.run(lambda: ended)
-            return ended[0]
-
         def serves_all():
             if site.portal.process.poll() is not None:
                 raise Failure(site.portal.data.with_suffix(".output").read_text(encoding="utf-8"))
-            client.run_for(0.1)
-            return ask("/health").status == 200 and len(ask("/api/schools").json()["schools"]) == count
+            return client.get("/health").status == 200 and len(client.get("/api/schools").json()["schools"]) == count
         wait_for("the portal serves all schools", serves_all, WAIT_S)
         yield client
 

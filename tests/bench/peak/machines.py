@@ -104,7 +104,9 @@ class Site(Zhurnal):
         key, extensions = self.tls / "portal.key", self.tls / "extensions"
         names = run("openssl", "x509", "-in", self.tls / "operator.pem", "-noout", "-ext", "subjectAltName").decode()
         prefix = re.search(r"URI:zhurnal://\w+", names)[0]
-        run("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key)
+        is_new = not key.exists()
+        if is_new:
+            run("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key)
         request = run("openssl", "req", "-new", "-key", key, "-subj", "/CN=portal")
 
         def certify(more, form):
@@ -113,7 +115,8 @@ class Site(Zhurnal):
                                   encoding="utf-8")
             return run("openssl", "x509", "-req", "-CA", self.tls / "ca.pem", "-CAkey", self.tls / "ca.key", "-days",
                        700, "-extfile", extensions, "-outform", form, input=request)
-        (self.tls / "portal.pem").write_bytes(certify("", "PEM"))
+        if is_new:
+            (self.tls / "portal.pem").write_bytes(certify("", "PEM"))
         for school in schools:
             order = {"certificate": base64.b64encode(certify(f", {prefix}/school/{school}", "DER")).decode()}
             self.control("operator", "call", "ClusterService/ExchangeOrders",

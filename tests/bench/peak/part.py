@@ -11,8 +11,8 @@ from peak.crowd import Crowd
 from peak.district import running_district
 
 DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000",
-            "RUNS": "calm saves 1 3 5 tabs september 10 cold"}
-NAMED_RUNS = ("calm", "saves", "tabs", "september", "cold")
+            "RUNS": "calm saves 1 3 5 tabs september department 10 cold"}
+NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "cold")
 AT_ONCE_S, SOON_S = 2, 30
 TIMED = (screens.FAMILY, screens.DIARY, screens.SAVE, screens.AFTER_SAVE, screens.SCHOOL_TODAY)
 KINDS = {"background": "prefetches and polls", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
@@ -42,6 +42,8 @@ def labelled(name, figures):
     """The runs with the whole mix among these figures, by their labels."""
     if name == "september":
         return {f"1×, {rate} first sign-ins a second": each for rate, each in figures.items()}
+    if name == "department":
+        return {"1×, with the department's table": figures["with"]}
     label = {"calm": "Calm", "cold": "1×, cold tables"}.get(name) or is_load(name) and f"{name}×"
     return {label: figures} if label else {}
 
@@ -86,6 +88,9 @@ def findings(results):
                "; ".join(f"{refused[kind]:,} of {sent[kind]:,} {words}" for kind, words in KINDS.items()))
     if "1" in results:
         yield "Answers at 1×, without headers and files", f"**{results['1']['mbit']:.1f} Mbit/s**"
+    if table := results.get("department"):
+        yield "The department's table, counted anew at 1×", f"{table['table']:.1f} s"
+        yield "p99 of a diary meanwhile, against none", p99_against(table["with"], table["without"], screens.DIARY)
     for rate, each in results.get("september", {}).items():
         first = each["screens"].get(screens.FIRST_SIGN_IN.name, {"failed": 0, "count": 0})
         yield (f"First sign-ins that failed, at {rate} a second",

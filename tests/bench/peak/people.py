@@ -22,7 +22,7 @@ ROLES = {"families": "ROLE_GUARDIAN", "teachers": "ROLE_SUBJECT_TEACHER", "deput
 PASSWORD = "the last evening of a quarter"
 LEAST_PASSES, LEAST_MEMORY = 1, 8192
 HASH_SIZE, NONCE_SIZE, TAG_SIZE = 128, 24, 16
-COOKIE = re.compile(rb"\r\nSet-Cookie: ([^=]+)=([^;]*)")
+COOKIE, EPOCH = re.compile(rb"\r\nSet-Cookie: ([^=]+)=([^;]*)"), re.compile(rb"\r\nEpoch: (\d+)")
 
 
 # ---- accounts ----
@@ -31,7 +31,7 @@ def derive_key(key, number, context):
     return hashlib.blake2b(digest_size=32, key=key, salt=struct.pack("<Q", int(number)), person=context).digest()
 
 
-def record_accounts(site, school, roles):
+def record_accounts(site, school, roles, front_end="bench/frontend"):
     """Each person of {person: role} sets PASSWORD. The login is the id."""
     sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
     hashed, size = ctypes.create_string_buffer(HASH_SIZE), ctypes.c_uint64
@@ -54,7 +54,7 @@ def record_accounts(site, school, roles):
                  "credentialSet": {"person": person, "loginHmac": base64.b64encode(login).decode(), "secretPart": 1}}
         return json.dumps({"personal": [part(person)],
                            "draft": {"school": school, "actor": {"person": person, "role": role}, "events": [event]}})
-    site.control("bench/frontend", "append", "--in-flight", 64,
+    site.control(front_end, "append", "--in-flight", 64,
                  input="\n".join(entry(*each) for each in roles.items()).encode())
 
 
@@ -93,7 +93,8 @@ def sign_in(client, people):
                                                           "own": True})) for each in browsers)
     for browser, exchange in zip(browsers, client.ask_all(texts, 4)):
         browser.take_cookies(exchange)
-        browser.values["epoch"] = re.search(rb"\r\nEpoch: (\d+)", exchange.head)[1].decode()
+        epoch = EPOCH.search(exchange.head)  # A portal that has just started may not know it.
+        browser.values["epoch"] = int(epoch[1]) if epoch else 0
     return browsers
 
 

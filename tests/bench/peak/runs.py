@@ -11,6 +11,7 @@ from clusters import Failure
 from peak import screens
 from peak.client import now
 from peak.crowd import Tally
+from peak.department import Table, found_department
 from peak.machines import FILL_S
 
 CALM = 0.4  # Times the usual peak, without open tabs and without the office.
@@ -42,13 +43,15 @@ class Runs:
                 "generator": time.process_time()}
 
     def measure(self, seconds, *plans):
-        """Each plan(begin, seconds) lets people arrive. Requests a second and CPU are those of that time, and the rest
-        is counted until all screens have ended."""
-        crowd, seconds, begin = self.crowd, self.seconds or seconds, now() + 1
-        for plan in plans:
-            plan(begin, seconds)
+        """Each plan(seconds) yields arrivals, as draw_arrivals() does. Requests a second and CPU are those of that
+        time, and the rest is counted until all screens have ended."""
+        crowd, seconds = self.crowd, self.seconds or seconds
+        arrivals = [arrival for plan in plans for arrival in plan(seconds)]
         gc.collect()
         gc.disable()  # It would stop the generator for a tenth of a second.
+        begin = now() + 0.5
+        for due, screen, visit in arrivals:
+            crowd.open(begin + due, screen, visit)
         self.client.run(lambda: now() >= begin - 0.05)
         tally = crowd.tally = Tally()
         before, streamed, began = self.cpu_s(), self.client.streamed, now()
@@ -69,10 +72,17 @@ class Runs:
                                "p99": percentile(times, 0.99)} for name, times in tally.seconds.items()}}
 
     def arrivals(self, rows, times=1):
-        def plan(begin, seconds):
+        def plan(seconds):
             for screen, kind, rate in rows:
-                self.crowd.arrive(screen, kind, rate * times, begin, seconds)
+                yield from self.crowd.draw_arrivals(screen, kind, rate * times, seconds)
         return plan
+
+    def whole_mix(self, times=1):
+        return self.arrivals(screens.GROWING, times), self.arrivals(screens.STEADY)
+
+    def each_once(self, visits):
+        """A plan in which each (screen, visit) comes at a random time."""
+        return lambda seconds: ((self.crowd.draws.uniform(0, seconds), *each) for each in visits)
 
     def open_tabs(self, times, reads=True):
         times = min(times, self.tabs_max / sum(count for _, _, count in screens.OPEN_TABS))
@@ -82,9 +92,9 @@ class Runs:
         """Each school's tables of reports are filled, and the nodes have nothing left to do."""
         end = now() + FILL_S
         for deputy in self.crowd.browsers["deputies"]:
-            shown = []
-            while not shown and now() < end:
-                self.crowd.open(now(), screens.RESULTS, self.crowd.visit_of(deputy), lambda: shown.append(True))
+            visit = self.crowd.visit_of(deputy)
+            while visit.shown_at is None and now() < end:
+                self.crowd.open(now(), screens.RESULTS, visit)
                 self.crowd.await_screens()
         while now() < end:
             before = self.site.nodes_cpu_us()
@@ -102,16 +112,13 @@ class Runs:
     def load(self, times):
         """The usual peak also has an archive and a backup, if it takes its whole minute."""
         self.open_tabs(times)
-        plans = [self.arrivals(screens.GROWING, times), self.arrivals(screens.STEADY)]
         if times != 1 or self.seconds:
-            return self.measure(20, *plans)
-        crowd, backups = self.crowd, []
+            return self.measure(20, *self.whole_mix(times))
+        backups, save = [], ("auditor", "backup", "save", self.site.home / "backup", "--clear")
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            def plan(begin, seconds):
-                crowd.open(begin + seconds / 6, screens.ARCHIVE, crowd.draw_visit("heads"))
-                self.client.at(begin + seconds / 2, lambda: backups.append(pool.submit(
-                    self.site.control, "auditor", "backup", "save", self.site.home / "backup", "--clear")))
-            figures = self.measure(60, *plans, plan)
+            self.client.at(now() + 30, lambda: backups.append(pool.submit(self.site.control, *save)))
+            figures = self.measure(60, *self.whole_mix(),
+                                   lambda _: [(10, screens.ARCHIVE, self.crowd.draw_visit("heads"))])
             backups[0].result()
         return figures
 
@@ -125,7 +132,7 @@ class Runs:
 
     def tabs(self):
         """The child of each tab gets one mark."""
-        crowd, saved = self.crowd, {}
+        crowd, saves = self.crowd, {}  # By the pupil.
         crowd.open_tabs([(screens.FAMILY_TAB, "families", self.tabs_max)])
         tabs, visits = crowd.all_tabs(), []
         left = {tab.visit.values["pupil"] for tab in tabs}
@@ -133,20 +140,17 @@ class Runs:
         for teacher, page in sorted(pages, key=lambda each: -len(each[1]["pupils"])):
             if pupils := sorted(left.intersection(page["pupils"])):
                 left.difference_update(pupils)
-                visits.append(crowd.visit_of(teacher))
-                visits[-1].values |= page | {"pupils": pupils}
-                crowd.write_lesson(visits[-1], pupils)
-
-        def plan(begin, seconds):
-            for visit in visits:
-                crowd.open(begin + crowd.draws.uniform(0, seconds), screens.SAVE._replace(follows=None), visit,
-                           lambda values=visit.values: saved.update(
-                               dict.fromkeys(values["pupils"], (now(), values["index"]))))
+                visit = crowd.visit_of(teacher)
+                visit.values |= page
+                crowd.write_lesson(visit, pupils)
+                saves |= dict.fromkeys(pupils, visit)
+                visits.append((screens.SAVE._replace(follows=None), visit))
 
         def wait_of(tab):
-            at, index = saved.get(tab.visit.values["pupil"], (0, math.inf))
-            return next((when - at for when, shown in tab.shown if shown >= index), math.inf)
-        figures, end = self.measure(30, plan), now() + LEARN_S
+            save = saves[tab.visit.values["pupil"]]
+            return next((when - save.shown_at for when, index in tab.shown
+                         if save.shown_at and index >= save.values["index"]), math.inf)
+        figures, end = self.measure(30, self.each_once(visits)), now() + LEARN_S
         waiting = collections.deque(tabs)
         while waiting and now() < end:
             self.client.run_for(0.5)
@@ -160,14 +164,19 @@ class Runs:
         self.open_tabs(1)
         for rate in FIRST_SIGN_INS:
             newcomers = crowd.give_codes(round(rate * (self.seconds or 10)))
-
-            def plan(begin, seconds):
-                for number, values in enumerate(newcomers):
-                    screen = screens.MISTYPED if crowd.draws.random() < MISTYPED else screens.FIRST_SIGN_IN
-                    crowd.open(begin + crowd.draws.uniform(0, seconds), screen,
-                               crowd.new_browser(values, SCHOOL_ADDRESS if number % 2 else None))
-            figures[rate] = self.measure(10, self.arrivals(screens.GROWING), self.arrivals(screens.STEADY), plan)
+            visits = [(screens.MISTYPED if crowd.draws.random() < MISTYPED else screens.FIRST_SIGN_IN,
+                       crowd.new_browser(values, SCHOOL_ADDRESS if number % 2 else None))
+                      for number, values in enumerate(newcomers)]
+            figures[rate] = self.measure(10, *self.whole_mix(), self.each_once(visits))
         return figures
+
+    def department(self):
+        browser = found_department(self.site, self.client)
+        self.open_tabs(1)
+        figures, table = {"without": self.measure(15, *self.whole_mix())}, Table(self.crowd, browser)
+        figures["with"] = self.measure(15, *self.whole_mix())
+        table.close()
+        return figures | {"table": table.seconds[0]}
 
     def cold(self):
         """All nodes start without the tables of reports, and each school's deputy comes once."""
@@ -179,8 +188,5 @@ class Runs:
         site.start_nodes()
         self.client.ask_all(head.call("GetAccess") for head in crowd.browsers["heads"])
         self.open_tabs(1)
-
-        def plan(begin, seconds):
-            for deputy in crowd.browsers["deputies"]:
-                crowd.open(begin + crowd.draws.uniform(0, seconds), screens.SCHOOL_TODAY, crowd.visit_of(deputy))
-        return self.measure(60, self.arrivals(screens.GROWING), plan)
+        visits = [(screens.SCHOOL_TODAY, crowd.visit_of(deputy)) for deputy in crowd.browsers["deputies"]]
+        return self.measure(60, self.arrivals(screens.GROWING), self.each_once(visits))
