@@ -250,7 +250,7 @@ bench-here: bench-programs
 .PHONY: bench-small
 bench-small: all $(B)/district $(B)/school_day $(B)/own_clock.so deps-test
 	$(Q)$(WITH_BUILD) ZHURNAL_PEAK_SCHOOLS=2 ZHURNAL_PEAK_FIRST_DAY=20261221 ZHURNAL_PEAK_SECONDS=2 ZHURNAL_PEAK_TABS=200 \
-	    exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench-small 1 peak
+	    ZHURNAL_PEAK_WATCHES=150 exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench-small 1 peak
 
 # Measures writes and a rebuild beside the last release, which is built from the git history.
 LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))

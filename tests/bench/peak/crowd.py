@@ -16,11 +16,11 @@ from peak.tabs import OpenTab
 
 REFUSED = 429
 UNANSWERED = (NO_ANSWER, 500, 503, 504)
-REPEATS, REPEAT_MAX_S = 3, 5  # As post() of portal/web/lib/api.js repeats a read that was refused.
+REPEATS = 3  # As post() of portal/web/lib/api.js repeats what an overloaded portal has refused.
 MARKS_OF_LESSON = 4
 RETURNING = 20  # People whose password has the real hash.
 TABS_AT_ONCE = 100
-INDEX, RETRY_AFTER = re.compile(rb'"index": ?"(\d+)"'), re.compile(rb"\r\nRetry-After: (\d+)")
+INDEX = re.compile(rb'"index": ?"(\d+)"')
 # An id begins with its day, as the browser makes it.
 FIRST_LESSON = (datetime.datetime.strptime(str(TODAY), "%Y%m%d") - datetime.datetime(2020, 1, 1)).days << 38
 
@@ -76,10 +76,11 @@ class Visit:
                     crowd.newest = max(crowd.newest, index)
                 done(True)
                 return
-            wait = exchange.status == REFUSED and request.kind == "screen" and RETRY_AFTER.search(exchange.head)
-            if repeats and wait and int(wait[1]) <= REPEAT_MAX_S:
-                crowd.client.at(now() + int(wait[1]) * crowd.pauses.uniform(0.5, 1.5), self.ask, request, done,
-                                repeats - 1)
+            may_repeat = exchange.status == REFUSED and request.kind != "background" and b"json" in exchange.head
+            said = exchange.json() if may_repeat else {}
+            if repeats and said.get("overloaded"):
+                pause_s = said["retryMs"] / 1000 * crowd.pauses.uniform(0.5, 1.5)
+                crowd.client.at(now() + pause_s, self.ask, request, done, repeats - 1)
             else:
                 done(False)
         crowd.client.send(Exchange(self.text(request), end))

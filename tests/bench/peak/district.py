@@ -16,9 +16,9 @@ FAMILIES_OF_SCHOOL = 600  # The other parents are left for first sign-ins.
 
 
 @contextlib.contextmanager
-def portal_client(site, count):
+def portal_client(site, count, watches=""):
     """Starts the portal, and waits until it serves so many schools."""
-    site.portal.start()
+    site.portal.start(watches)
     with contextlib.closing(Client(site.portal.port)) as client:
         def serves_all():
             if site.portal.process.poll() is not None:
@@ -43,7 +43,7 @@ def make_district(home, count, first_day):
 
 
 @contextlib.contextmanager
-def running_district(home, count, first_day):
+def running_district(home, count, first_day, watches):
     """Gives the site, a client of its portal, and the people by their kind."""
     folder = os.environ.get("ZHURNAL_DISTRICTS")
     made = pathlib.Path(folder).resolve() / f"peak-{count}-{first_day}" if folder else home
@@ -52,5 +52,5 @@ def running_district(home, count, first_day):
             make_district(made, count, first_day)
     if made != home:
         run("cp", "-aT", made, home)
-    with clock_at(17), Site(home) as site, portal_client(site, count) as client:
+    with clock_at(17), Site(home) as site, portal_client(site, count, watches) as client:
         yield site, client, json.loads((home / "people.json").read_text(encoding="utf-8"))

@@ -29,11 +29,12 @@ def clock_at(hour):
 
 
 class Portal(Node):
-    def start(self):
+    def start(self, watches=""):
         site, self.port = self.cluster, free_port()
         nodes = "".join(f"node = 127.0.0.1:{node.port}\n" for node in site.nodes)
+        limit = watches and f"watches = {watches}\n"
         self.data.with_suffix(".conf").write_text(
-            f"[portal]\nlisten = 127.0.0.1:{self.port}\nkey = {site.key}\n"
+            f"[portal]\nlisten = 127.0.0.1:{self.port}\nkey = {site.key}\n{limit}"
             f"[cluster]\n{nodes}authority = {site.tls}/ca.pem\ncertificate = {site.tls}/portal.pem\n"
             f"key = {site.tls}/portal.key\norders = {site.home}/orders\n"
             "[proxy]\naddress_header = X-Forwarded-For\n"

@@ -10,7 +10,7 @@ from peak import runs, screens
 from peak.crowd import Crowd
 from peak.district import running_district
 
-DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000",
+DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "",
             "RUNS": "calm saves 1 3 5 tabs september department 10 cold"}
 NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "cold")
 AT_ONCE_S, SOON_S = 2, 30
@@ -114,7 +114,8 @@ def measure(bench):
 
     def say(text):
         bench.say(f"  {time.monotonic() - began:3.0f} s: {text}")
-    with running_district(bench.home / "peak", schools, settings["FIRST_DAY"]) as (site, client, people):
+    district = running_district(bench.home / "peak", schools, settings["FIRST_DAY"], settings["WATCHES"])
+    with district as (site, client, people):
         entries = int(site.leader().metric(site.applied))
         say(f"{entries:,} entries. The portal is process {site.portal.process.pid}, the nodes are "
             f"{','.join(str(node.process.pid) for node in site.nodes)}. People sign in")

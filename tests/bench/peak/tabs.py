@@ -60,9 +60,9 @@ class OpenTab:
             self.client.send(Exchange(self.visit.text(self.poll), self.end_question))
 
     def end_question(self, exchange):
-        if exchange.status in (404, 501):  # An older portal.
+        if exchange.status == 501:  # An older portal.
             self.visit.values["after"] = self.visit.values["index"] or self.visit.values["after"]
-            said = {"changed": True}
+            said = {"changed": True, "mayWatch": True}
         else:
             said = exchange.json() if self.crowd.count(self.poll, exchange) else {}
         self.visit.values["after"] = said.get("index", self.visit.values["after"])
@@ -71,7 +71,7 @@ class OpenTab:
         if said.get("mayWatch"):
             self.listen()
         else:
-            self.client.at(exchange.sent_at + POLL_S, self.ask)
+            self.client.at(now() + POLL_S, self.ask)
 
     def read_anew(self):
         """One read at a time."""
