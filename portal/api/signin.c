@@ -96,12 +96,6 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     return object;
 }
 
-void signin_answer(
-    const struct portal *portal, struct http_request *request, const struct portal_session *session)
-{
-    answer_json(request, signin_describe_own(portal, session));
-}
-
 /* Root on the members can put the journal under another authority, so the heads must learn of it.
  */
 static void add_takeover(const struct portal_shared *shared, json_t *object)

@@ -31,8 +31,6 @@ struct json_t *signin_describe(const struct portal_session *session);
 /* The same for the session itself, with the key and the token for what its browser keeps. */
 struct json_t *signin_describe_own(
     const struct portal *portal, const struct portal_session *session);
-void signin_answer(const struct portal *portal, struct http_request *request,
-    const struct portal_session *session);
 
 /* Since 1970 UTC. */
 int64_t signin_now_ms(void);

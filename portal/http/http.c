@@ -227,6 +227,12 @@ const char *http_cookie(const struct http_request *request, const char *name)
     return MHD_lookup_connection_value(exchange_of(request)->connection, MHD_COOKIE_KIND, name);
 }
 
+bool http_query_has(const struct http_request *request, const char *name)
+{
+    return MHD_lookup_connection_value_n(exchange_of(request)->connection, MHD_GET_ARGUMENT_KIND,
+               name, strlen(name), NULL, NULL) == MHD_YES;
+}
+
 void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg)
 {
     struct exchange *exchange = exchange_of(request);

@@ -43,6 +43,8 @@ const char *http_header(const struct http_request *request, const char *name);
 /* Of several lines with this name, the last: a proxy adds its own behind those of the browser. */
 const char *http_last_header(const struct http_request *request, const char *name);
 const char *http_cookie(const struct http_request *request, const char *name);
+/* Whether the query has this name, with a value or without. */
+bool http_query_has(const struct http_request *request, const char *name);
 /* The answer gets this line as Set-Cookie, in the place of an earlier one of the same number.
  * They are sent by ascending number, which is below HTTP_COOKIES. The line is copied. */
 void http_set_cookie(struct http_request *request, unsigned number, const char *line);

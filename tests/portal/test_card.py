@@ -170,6 +170,7 @@ def staff_need_a_card(a, b, head):
     teacher, pupil = Device(a).enter(), Device(b).begin()
     count.expect("the card outlives passwords", teacher.writes() == 200)
     count.expect("a password alone gets no key to what her browsers keep", not {"key", "token"} & set(pupil.session))
+    count.expect("nor the reads of a start", not pupil.api("GET", "session?start")[1].get("start"))
     count.expect("nor does it change itself", pupil.changes_password() == 403)
     mine = Device(b).enter()
     count.expect("nor does it see or close her sessions",

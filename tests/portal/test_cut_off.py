@@ -98,6 +98,8 @@ def one_is_cut_off(count, wires, directory):
         count.expect("a portal with no other node shows old data, and says from when",
                      status == 200 and int(page["index"]) < marked and cut_ms - 60000 < as_of(teacher) <= cut_ms + 1000,
                      as_of(teacher) - cut_ms)
+        count.expect("old data does not come with a session, where nothing would say its age",
+                     not teacher.ask("GET", "/api/session?start")[1].get("start"))
         meanwhile = sign_in(alone, "secretary")
         count.expect("it cannot know that a password has ended", meanwhile.status == 200 and as_of(meanwhile))
         wires.heal()

@@ -119,6 +119,7 @@ def signing_in(count, portal):
     count.expect("scripts and other sites do not get the cookie", "HttpOnly" in cookie and "SameSite=Strict" in cookie, cookie)
     status, _ = browser.call("JournalService/GetAccess")
     count.expect("a one-time code opens nothing but the password", status == 403)
+    count.expect("nor does it bring the reads of a start", "start" not in browser.ask("GET", "/api/session?start")[1])
     status, _ = browser.ask("POST", "/api/session/password", {"password": "короткий"})
     count.expect("a short password is refused", status == 400)
     status, session = browser.ask("POST", "/api/session/password", {"password": PASSWORD})
@@ -151,6 +152,14 @@ def reading(count, portal):
     count.expect("a teacher reads his page", status == 200 and page["subjectName"] == "Математика", page)
     shown = lambda person: teacher.ask("POST", "/api/JournalService/GetAccess", {}, {"Person": str(person)})[0]
     count.expect("a tab that shows somebody else gets nothing", (shown(TEACHER), shown(HEAD)) == (200, 401))
+    start = teacher.ask("GET", "/api/session?start")[1]["start"]
+    calls = {"GetAccess": {}, "GetSchool": {}, "GetPerson": {"person": str(TEACHER)}}
+    count.expect("a session brings the reads of a start, as the calls would answer them, and only on request",
+                 all({**start[name], "index": 0} == {**teacher.call(f"JournalService/{name}", **request)[1], "index": 0}
+                     for name, request in calls.items()) and "start" not in teacher.ask("GET", "/api/session")[1], start)
+    count.expect("but not to a tab that shows somebody else, nor to a stranger",
+                 teacher.ask("GET", "/api/session?start", None, {"Person": str(HEAD)})[1] ==
+                 Browser(portal.port).ask("GET", "/api/session?start")[1] == {})
     status, error = teacher.call("JournalService/GetPage", page=str(PAGE_ID), actor={"person": str(HEAD)})
     count.expect("a forged actor is refused", status == 400, error)
     append(portal.node.channel("frontend"), portal.node.mark(4, topic="Проценты. " * 100))

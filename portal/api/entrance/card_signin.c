@@ -5,6 +5,7 @@
 #include "portal/api/answer.h"
 #include "portal/api/cookies.h"
 #include "portal/api/entrance/card_code.h"
+#include "portal/api/entrance/start.h"
 #include "portal/api/family.h"
 #include "portal/api/sign_out.h"
 #include "portal/api/signin.h"
@@ -138,7 +139,7 @@ static void let_in(struct portal *portal, struct http_request *request,
     } else if (card.proof == CARD_PROOF_CODE) {
         cookies_forget_device(portal, request, session);
     }
-    signin_answer(portal, request, session);
+    start_answer(portal, request, session, signin_describe_own(portal, session));
 }
 
 void card_signin_take_code(struct portal *portal, struct http_request *request)
@@ -155,7 +156,7 @@ void card_signin_take_code(struct portal *portal, struct http_request *request)
         .asked_ms = session->began_ms,
         .typed = body_text(body, "code", KEYS_SECRET_MAX)};
     if (!card_proof_is_awaited(session)) {
-        signin_answer(portal, request, session);
+        start_answer(portal, request, session, signin_describe_own(portal, session));
     } else if (json_is_true(json_object_get(body, "family"))) {
         let_in(
             portal, request, session, (struct session_card){.proof = CARD_PROOF_DECLINED}, false);

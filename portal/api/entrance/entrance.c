@@ -4,6 +4,7 @@
 #include "portal/api/accounts.h"
 #include "portal/api/cookies.h"
 #include "portal/api/entrance/card_signin.h"
+#include "portal/api/entrance/start.h"
 #include "portal/api/family.h"
 #include "portal/api/sign_out.h"
 #include "portal/api/signin.h"
@@ -81,7 +82,7 @@ static void let_in(void *arg, json_t *question)
             (void)json_object_set_new(
                 object, "hasFamily", json_boolean(entrance->family.role != 0));
         }
-        answer_json(entrance->request, object);
+        start_answer(portal, entrance->request, session, object);
     }
     json_decref(question);
     free(entrance);
@@ -251,7 +252,7 @@ void entrance_take(struct portal *portal, struct http_request *request)
     const char *by_proxy = signin_login_by_proxy(portal, request);
     const struct portal_session *session = signin_session(portal, request);
     if (session != NULL) {
-        signin_answer(portal, request, session);
+        start_answer(portal, request, session, signin_describe_own(portal, session));
     } else if (by_proxy != NULL) {
         sign_in(portal, request, by_proxy, NULL, (struct entrance_wish){.stay = STAY_NOT});
     } else {
