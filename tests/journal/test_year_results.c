@@ -196,6 +196,28 @@ static void each_reads_only_the_own_pupils(void **state)
     assert_null(read_as(f, TEACHER, 0)->pupils[0]->decided);
 }
 
+static bool diary_says_conditional(struct rules_fixture *f, uint64_t pupil)
+{
+    Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
+    request.pupil = pupil;
+    request.from_day = request.to_day = MAY;
+    request.with_hours = true;
+    const Zhurnal__V1__GetDiaryResponse *diary =
+        views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
+    return diary->was_conditional;
+}
+
+static void a_diary_says_who_may_have_debts(void **state)
+{
+    struct rules_fixture *f = *state;
+    (void)end_lessons(f);
+    assert_false(diary_says_conditional(f, BORIS));
+    STORY(f, DEPUTY, MAY, DECIDED, BORIS, YEAR_DECISION(CONDITIONAL), "6А");
+    STORY(f, DEPUTY, MAY, DECIDED, ANNA, YEAR_DECISION(PROMOTED), "6А");
+    assert_true(diary_says_conditional(f, BORIS));
+    assert_false(diary_says_conditional(f, ANNA));
+}
+
 static void a_debt_is_retaken_in_a_closed_year(void **state)
 {
     struct rules_fixture *f = *state;
@@ -431,6 +453,7 @@ int main(void)
         TEST(who_was_not_admitted_is_proposed_no_certificate),
         TEST(graduation_waits_for_the_overall_marks),
         TEST(each_reads_only_the_own_pupils),
+        TEST(a_diary_says_who_may_have_debts),
         TEST(a_debt_is_retaken_in_a_closed_year),
         TEST(a_deputy_unlocks_only_a_page_with_a_debt),
         TEST(a_decision_is_made_by_today_about_a_pupil_of_its_year),
