@@ -1,6 +1,6 @@
 // node council.js OUTPUT: on 25 June 2027 the school of test_council.py ends its year, and forms the next one.
 const assert = require('node:assert/strict');
-const {open, run, needs} = require('./lib.js');
+const {alter, open, run, needs} = require('./lib.js');
 const {
 	textOf,
 	press,
@@ -170,12 +170,10 @@ const LAST_DAY = 20270526,
 		[
 			'below level 11 the table says what to do, and asks for no protocol',
 			async () => {
-				await head.route('**/GetAccess', async route =>
-					route.fulfill({json: {...(await (await route.fetch()).json()), level: 10}})
-				);
+				const stop = await alter(head, 'GetAccess', access => ({...access, level: 10}));
 				await school.reload(head);
 				await go(head, 'council/graduation');
-				await head.unroute('**/GetAccess');
+				await stop();
 				assert.match(await textOf(head), /попросите администратора/);
 				assert.match(await textOf(head, '.confirm'), /\d\. Приказ № от Записать 2 решения$/);
 			}

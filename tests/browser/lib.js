@@ -3,7 +3,7 @@ const assert = require('node:assert/strict');
 const {randomBytes} = require('node:crypto');
 const {readFileSync} = require('node:fs');
 const {needs, run} = require('./runner.js');
-const {elapse, hold, launch, settled} = require('./windows.js');
+const {alter, elapse, hold, launch, settled} = require('./windows.js');
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 const PASSWORD = 'длинный пароль';
@@ -282,4 +282,4 @@ async function checkScreen(p, name) {
 	assert.deepEqual(wrong, []);
 }
 
-module.exports = {open, adoptQueue, bytes, flaws, checkScreen, run, needs, settled, elapse, hold, PHONE, PASSWORD};
+module.exports = {open, adoptQueue, bytes, flaws, checkScreen, run, needs, settled, elapse, hold, alter, PHONE, PASSWORD};

@@ -1,7 +1,7 @@
 // node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails and SMS. Prints «code» or «sms», and reads the code that has arrived.
 const assert = require('node:assert/strict');
 const {createInterface} = require('node:readline');
-const {open, flaws, run, needs, PHONE} = require('./lib.js');
+const {alter, open, flaws, run, needs, PHONE} = require('./lib.js');
 
 const [, , output, address] = process.argv;
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
@@ -91,10 +91,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 		[
 			'below level 11 no digest is offered',
 			async () => {
-				await parent.route('**/GetAccess', async route => {
-					const response = await route.fetch();
-					await route.fulfill({response, json: {...(await response.json()), level: 10}});
-				});
+				await alter(parent, 'GetAccess', access => ({...access, level: 10}));
 				await school.reload(parent);
 				await says(`${address}, подтверждён`);
 				assert.doesNotMatch(await parent.textContent('main'), /сводк|перенос/i);

@@ -1,6 +1,6 @@
 // node sessions.js OUTPUT: somebody uses a teacher's password, in the school of test_evening.py. PICTURES=DIR saves screens.
 const assert = require('node:assert/strict');
-const {open, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
+const {alter, open, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
 
 const [UMAR, ALGEBRA, ALGEBRA_TODAY, TODAY] = ['101', '514', '51418', 20261118];
 const ANDROID = 'Mozilla/5.0 (Linux; Android 13) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/120.0 Mobile Safari/537.36';
@@ -23,9 +23,6 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 		await p.screenshot({path: `${process.env.PICTURES}/${name}-phone.png`, fullPage: true});
 		await p.setViewportSize(desk);
 	}
-	// Changes what the journal answers to this window.
-	const alter = (p, call, change) =>
-		p.route(`**/${call}`, async route => route.fulfill({json: change(await (await route.fetch()).json())}));
 	const umarsCell = p => p.locator('tr', {has: p.locator('th[title^="Мусаев Умар"]')}).locator('td.today').last();
 
 	const tests = [

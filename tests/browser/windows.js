@@ -98,7 +98,7 @@ async function elapse(p, ms) {
  * Keeps the page's requests to url back. next() waits for one, and gives its route, which the test answers. end() lets all
  * others pass.
  * @param {import('playwright-core').Page} p
- * @param {string} url
+ * @param {string | RegExp} url
  * @returns {Promise<{next: () => Promise<import('playwright-core').Route>, end: () => Promise<void>}>}
  */
 async function hold(p, url) {
@@ -121,6 +121,24 @@ async function hold(p, url) {
 }
 
 /**
+ * Changes what the journal answers to a page, also where the answer comes with the session. Gives how to stop.
+ * @param {import('playwright-core').Page} p
+ * @param {string} method
+ * @param {(answer: any) => object} change
+ */
+async function alter(p, method, change) {
+	const url = new RegExp(`/(${method}|session\\?start)$`);
+	await p.route(url, async route => {
+		const response = await route.fetch(),
+			body = await response.json(),
+			{start} = body;
+		if (start?.[method]) start[method] = change(start[method]);
+		await route.fulfill({response, json: route.request().url().endsWith(method) ? change(body) : body});
+	});
+	return () => p.unroute(url);
+}
+
+/**
  * Gives the context's pages the probe, and gathers what they report.
  * @param {import('playwright-core').BrowserContext} context
  * @param {string[]} errors
@@ -129,7 +147,7 @@ async function observe(context, errors) {
 	// All tabs share a session. A tab aborts its own requests before it ends the session, but the others cannot know.
 	let ender = null;
 	context.on('request', r => {
-		if (r.url().endsWith('/api/session') && r.method() !== 'GET') ender = {page: r.frame().page(), others: context.pages()};
+		if (/\/api\/session(\?|$)/.test(r.url()) && r.method() !== 'GET') ender = {page: r.frame().page(), others: context.pages()};
 	});
 	const isLeftBehind = m => /status of 401/.test(m.text()) && ender?.page !== m.page() && ender?.others.includes(m.page());
 	context.setDefaultTimeout(PATIENCE_MS);
@@ -177,4 +195,4 @@ async function launch(how = {}) {
 	};
 }
 
-module.exports = {PROGRAM, QUIET, launch, observe, bounded, settled, elapse, hold};
+module.exports = {PROGRAM, QUIET, launch, observe, bounded, settled, elapse, hold, alter};

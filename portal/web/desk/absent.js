@@ -2,6 +2,7 @@
 import {button, dialog, h, initials, join, many, region, fullName} from '../lib/ui.js';
 import {addDays, dayInput, dayText, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
+import {hasLessons} from '../lib/limits.js';
 import {holds} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {bars} from './charts.js';
@@ -125,14 +126,15 @@ function table(rows, day, absent, teachers) {
 // On a day without lessons the section shows the last day that had some.
 export default () =>
 	lateSection('Кого из учеников нет', async () => {
-		const [rows, teachers] = await Promise.all([
+		const [rows, teachers, ofToday] = await Promise.all([
 				rowsOf('attendance', {from: addDays(today(), -13), to: today()}),
-				persons({role: 'ROLE_CLASS_TEACHER'})
+				persons({role: 'ROLE_CLASS_TEACHER'}),
+				hasLessons(today()) && rowsOf('absent', {day: today()})
 			]),
 			day = parseDay(rows.at(-1)?.День || '');
 		if (!day) return [caption('Кого из учеников нет'), h('p', 'За последние две недели уроков не было.')];
 		return [
 			day !== today() && h('p.lead', `Сегодня уроков нет. Вот последний учебный день, ${dayText(day)}.`),
-			table(rows, day, await rowsOf('absent', {day}), teachers)
+			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers)
 		];
 	});

@@ -1,7 +1,6 @@
 // A pupil's week as a list of hours. The journal has joined the timetable with what is recorded (GetDiary, with_hours).
-import {call} from '../lib/api.js';
 import {isAnnounced} from '../lib/book.js';
-import {addDays, moment, now, today} from '../lib/dates.js';
+import {moment, now, today} from '../lib/dates.js';
 import {subjectOf} from '../lib/me.js';
 
 /**
@@ -20,45 +19,13 @@ import {subjectOf} from '../lib/me.js';
  * @typedef {{subject: string, period: string, mean?: number, debts?: number, finalMark?: Mark['mark'], day?: number}} Result
  * @typedef {{index: string, className?: string, lessons?: {subjectName: string, lesson?: Lesson, due?: Homework[]}[],
  *   hours?: Planned[], results?: Result[], nextSchoolDay?: number, acknowledgedWeeks?: number[], acknowledgedAtMs?: string[],
- *   storedAtMs?: number}} Diary
+ *   wasConditional?: boolean, nextDay?: number, storedAtMs?: number}} Diary
  * @typedef {Omit<Diary, 'hours'> & {hours: Hour[], monday: number}} Week
  * @typedef {(method: string, request?: object) => Promise<Diary>} Read
  */
 
 // Without bells a school day counts as over at 15:00.
 const USUAL_END = 15 * 60;
-
-/**
- * @param {string} pupil
- * @param {number} monday
- * @param {Read} read
- * @returns {Promise<Week>}
- */
-export async function readWeek(pupil, monday, read = call) {
-	const diary = await read('GetDiary', {pupil, fromDay: monday, toDay: addDays(monday, 6), withHours: true}),
-		lines = diary.lessons || [];
-	// A node of an older version gives only what is recorded.
-	/** @type {Planned[]} */
-	const hours =
-		diary.hours ||
-		lines.map(({subjectName, lesson}, i) => ({
-			day: lesson?.day || monday,
-			page: '',
-			subject: '',
-			subjectName,
-			line: i + 1,
-			dueLine: i + 1
-		}));
-	return {
-		...diary,
-		monday,
-		hours: hours.map(hour => ({
-			...hour,
-			lesson: lines[(hour.line || 0) - 1]?.lesson,
-			due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
-		}))
-	};
-}
 
 /** @type {(id: string) => {name?: string, homework?: boolean, scale?: string}} */
 export const subjectById = subjectOf;

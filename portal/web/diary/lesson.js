@@ -21,7 +21,7 @@ import {isDone, setDone} from './ticks.js';
 export const isParentOf = pupil =>
 	grantsOf('ROLE_GUARDIAN').some((/** @type {{pupil: string}} */ grant) => grant.pupil === pupil);
 /** @param {{recordedAtMs?: string}} fact @param {number} since */
-export const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
+const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
 /** @param {{code: string, lateMinutes?: number}} absence */
 export const absenceText = ({code, lateMinutes}) =>
 	code === 'ATTENDANCE_CODE_LATE' ? `Опоздание${lateMinutes ? ` на ${lateMinutes} мин` : ''}` : 'Пропуск урока';

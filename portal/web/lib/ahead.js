@@ -2,7 +2,7 @@
 //
 // A run goes through all these reads. It asks the school once what has changed, reads only the copies that this makes stale, and
 // gives the others the new time.
-import {fresh, link, onLink, post, read as bodyOf, whole} from './api.js';
+import {answerOf, BACKGROUND, fresh, link, onLink, whole} from './api.js';
 import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
 import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
@@ -17,6 +17,8 @@ import * as vault from './vault.js';
 /** @typedef {{days: number[], periodsOf: (grade: number) => Message[]}} Kept the days on which a copy may be opened, and their periods */
 
 const AGAIN_MS = 15 * 60000,
+	// After a refusal by a busy portal a device rests for up to so long, so that not all come back at once.
+	REST_MS = 5 * 60000,
 	DAYS_KEPT = device.KEEP_MS / 864e5;
 // The journal tells of 62 days at once. A page shows the timetable of so many, up to three weeks after today.
 const DAYS_AT_ONCE = 62,
@@ -71,11 +73,14 @@ function isStale(stored, {after, changes, grants}) {
 	return changes.some(change => +change.index > +copy.index && concerns(change, stored, grants));
 }
 
+/** A busy portal refuses these first. @type {Read} */
+const readInBackground = (method, request, role) => fresh(method, request, /** @type {any} */ (role), undefined, BACKGROUND);
+
 /** @param {string} method @param {Message} request @param {string | undefined} role @param {News} news */
 async function renew(method, request, role, news) {
 	const asked = {...request, ...(role && {actor: {role}})},
 		copy = await device.findAnswer(method, asked);
-	if (!copy || isStale({method, request, copy}, news)) return fresh(method, request, /** @type {any} */ (role));
+	if (!copy || isStale({method, request, copy}, news)) return readInBackground(method, request, role);
 	const {storedAtMs, ...answer} = copy;
 	answer.index = String(Math.max(+answer.index, +news.index));
 	await device.keepAnswer(method, asked, answer, Math.max(storedAtMs, news.ms));
@@ -99,9 +104,8 @@ function reader(news) {
 
 /** The changes after the first of these indexes for which the school can tell them. @param {string[]} indexes @returns {Promise<News>} */
 async function readNews([after = '0', ...later]) {
-	const answer = await post('api/JournalService/GetAccess', JSON.stringify({minIndex: after, changesAfter: after}), 'POST'),
-		{knowsChanges, changes = [], ...access} = await bodyOf(answer),
-		ms = +(answer.headers.get('Data-As-Of') || 0) || now();
+	const {body, asOf: ms = now()} = await answerOf('GetAccess', {minIndex: after, changesAfter: after}, undefined, BACKGROUND),
+		{knowsChanges, changes = [], ...access} = body;
 	if (!knowsChanges && later.length) return readNews(later);
 	await device.keepAnswer('GetAccess', {}, access, ms);
 	return {index: access.index, after: knowsChanges ? after : access.index, ms, changes, grants: access.grants || []};
@@ -190,8 +194,14 @@ async function readAll(news) {
 /** Whose copies are whole. */
 export const fetched = {person: ''};
 let isRunning = false,
-	emptyings = 0;
+	emptyings = 0,
+	restsUntil = 0;
 const mayRun = () => device.isOwn() && me.person !== '' && !link.state;
+/** @param {{code?: number}} error @returns {false} */
+function restIfBusy({code}) {
+	if (code === 8) restsUntil = performance.now() + REST_MS * (0.2 + 0.8 * Math.random());
+	return false;
+}
 
 /** Deletes the copies that no run has renewed. The school has just answered, so the time is its own. */
 async function expire() {
@@ -221,11 +231,11 @@ async function renewAll() {
 }
 async function run() {
 	// The copies are for today's year, and need its periods.
-	if (isRunning || !mayRun() || document.hidden || isOtherYear()) return;
+	if (isRunning || !mayRun() || document.hidden || isOtherYear() || performance.now() < restsUntil) return;
 	isRunning = true;
 	const {person} = me;
-	// After a failure the next minute tries again.
-	if (await renewAll().catch(() => false)) fetched.person = person;
+	// After another failure the next minute tries again.
+	if (await renewAll().catch(restIfBusy)) fetched.person = person;
 	isRunning = false;
 }
 
@@ -250,5 +260,5 @@ store.watch(() => {
 	if (!id || id === newest) return;
 	newest = id;
 	clearTimeout(timer);
-	timer = setTimeout(() => mayRun() && isTeacher() && weeks(/** @type {Read} */ (fresh)).catch(() => {}), 1000);
+	timer = setTimeout(() => mayRun() && isTeacher() && weeks(readInBackground).catch(() => {}), 1000);
 });

@@ -66,7 +66,7 @@ for (const kind of ['online', 'visibilitychange']) addEventListener(kind, () => 
 // The requests of this window's session. Before the session ends they are aborted, and no more are sent until the next one
 // begins: the portal would refuse them, or take them in the name of the next person.
 let requests = new AbortController();
-const NEEDS_NO_SESSION = /^api\/(school|session(\/code|\/card|\/pages)?)$/;
+const NEEDS_NO_SESSION = /^api\/(school|session(\/code|\/card|\/pages)?)(\?|$)/;
 // A screen that was left behind by a sign-out or by the network has nobody to tell.
 addEventListener('unhandledrejection', e => {
 	if (e.reason instanceof Failure && (e.reason.code === 16 || e.reason.offline)) e.preventDefault();
@@ -134,7 +134,7 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 	enter(answer.headers.get('Epoch'));
 	// Old data is never shown without the line that says so.
 	const asOf = +answer.headers.get('Data-As-Of');
-	if (asOf && path !== 'api/session') (await import('./old.js')).default(asOf);
+	if (asOf && !/^api\/session(\?|$)/.test(path)) (await import('./old.js')).default(asOf);
 	await refusal;
 	return answer;
 }
@@ -167,6 +167,7 @@ export async function file(path, body, signal) {
 		throw unreached();
 	});
 }
+// With `?start` a session brings the answers of refresh() in me.js, unless the portal is older.
 const turn = async (method, path, body, signal) => {
 	const now = await ask(method, path, body, signal);
 	// Nobody is in before the code from the card.
@@ -196,7 +197,7 @@ const LEAVING = storeName('leaving');
 export const session = {
 	async get() {
 		if (localStorage[LEAVING]) await session.end();
-		const asking = turn('GET', 'session'),
+		const asking = turn('GET', 'session?start'),
 			checked = asking.then(async now => {
 				if (!now.person) await askIfPagesStay();
 				return now;
@@ -236,7 +237,7 @@ export const session = {
 	},
 	async begin(login, password, own) {
 		requests.abort();
-		const now = await turn('POST', 'session', {login, password, own}).catch(error => {
+		const now = await turn('POST', 'session?start', {login, password, own}).catch(error => {
 			// After a wrong password the session before goes on.
 			if (!localStorage[LEAVING]) requests = new AbortController();
 			throw error;
@@ -245,7 +246,7 @@ export const session = {
 		return now;
 	},
 	// {code, own} from the card, or {family: true} for the diary alone.
-	answerCard: answer => turn('POST', 'session/card', answer),
+	answerCard: answer => turn('POST', 'session/card?start', answer),
 	// {password} after a one-time code, else with {old}.
 	setPassword: change => turn('POST', 'session/password', change),
 	askForCode: login => ask('POST', 'session/code', {login}),
@@ -263,26 +264,33 @@ addEventListener('online', () => localStorage[LEAVING] && session.end().catch(()
 export const knows = index => {
 	newest = Math.max(newest, +index);
 };
+// Whether an answer shows all that this window knows of.
+export const showsNewest = ({index}) => +index >= newest;
 // {name, mayStay, codeByMail}, and for somebody who is signed in {needsAttention}.
 export const aboutSchool = ms => ask('GET', 'school', undefined, AbortSignal.timeout(ms));
 export const notices = () => ask('GET', 'notices');
 const withRole = (request, role) => ({...request, ...(role && {actor: {role}})});
-// Reads from the school itself. An own device has stored the answer when this ends.
+// Reads from the school itself, and stores nothing: {body, asOf}. Only old data has asOf.
+export async function answerOf(method, request, signal = undefined, more = {}) {
+	const answer = await post(`api/JournalService/${method}`, JSON.stringify({minIndex: newest, ...request}), 'POST', signal, more);
+	return {body: await read(answer), asOf: +answer.headers.get('Data-As-Of') || undefined};
+}
+// The same, but an own device has stored the answer when this ends.
 export async function fresh(method, request = {}, role = undefined, signal = undefined, more = {}) {
 	const asked = withRole(request, role),
-		answer = await post(`api/JournalService/${method}`, JSON.stringify({minIndex: newest, ...asked}), 'POST', signal, more),
-		body = await read(answer);
-	if (device.stores(method)) await device.keepAnswer(method, asked, body, +answer.headers.get('Data-As-Of') || undefined);
+		{body, asOf} = await answerOf(method, asked, signal, more);
+	if (device.stores(method)) await device.keepAnswer(method, asked, body, asOf);
 	return body;
 }
-// call('GetPage', {page}) reads; role narrows what a person of several roles asks as. On an own device the stored copy
-// answers if the network fails or hangs. It has its time as storedAtMs.
-export async function call(method, request = {}, role = undefined) {
-	if (!device.stores(method)) return fresh(method, request, role);
-	const stored = () => device.findAnswer(method, withRole(request, role));
+// call('GetPage', {page}) reads; role narrows what a person of several roles asks as.
+export const call = (method, request = {}, role = undefined) =>
+	freshOrStored(method, () => fresh(method, request, role), () => device.findAnswer(method, withRole(request, role)));
+// What askSchool() gives. On an own device stored() answers if the network fails or hangs: a copy with its time as storedAtMs.
+export async function freshOrStored(method, askSchool, stored) {
+	if (!device.stores(method)) return askSchool();
 	let copy = link.state && (await stored());
 	if (!copy || !link.state) {
-		const asking = fresh(method, request, role),
+		const asking = askSchool(),
 			answer = await Promise.race([asking, after(PATIENCE_MS)]).catch(() => {});
 		if (answer) return answer;
 		copy = await stored();
@@ -435,8 +443,9 @@ const reportRequest = (role, name, args) => ({
 });
 export const reportBook = (role, name, args) => file('export/report', reportRequest(role, name, args));
 // {columns: titles, rows: objects by these titles}
-export async function runReport(role, name, args) {
-	const {columns = [], rows = []} = await send('ReportService/RunReport', reportRequest(role, name, args));
+export async function runReport(role, name, args, more = {}) {
+	const text = JSON.stringify(reportRequest(role, name, args)),
+		{columns = [], rows = []} = await read(await post('api/ReportService/RunReport', text, 'POST', undefined, more));
 	const value = ({text, decimal, number = null} = {}) => text ?? (decimal ? decimal / 100 : number && +number);
 	return {columns, rows: rows.map(r => Object.fromEntries(columns.map((title, i) => [title, value(r.values?.[i])])))};
 }

@@ -18,10 +18,10 @@ const lastClass = facts =>
 		.find(Boolean) || '';
 // [{id, name, given, className, teacher, excused, brought}]: the children of a guardian, or the pupil; the class teacher;
 // days with a reason; marks of another school.
-export async function children() {
+export async function children(read = call) {
 	const wanted = [me.person, school.year?.year, ...ids()].join();
 	if (whose !== wanted) {
-		const persons = await Promise.all(ids().map(person => call('GetPerson', {person})));
+		const persons = await Promise.all(ids().map(person => read('GetPerson', {person})));
 		list = persons.map(({person, facts = []}) => ({
 			id: person.person,
 			name: fullName(person),

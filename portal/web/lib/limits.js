@@ -12,7 +12,7 @@ export const YEAR_DAYS_MAX = 500;
 const policyOn = day => school.policies.findLast(p => (p.fromDay || 0) <= day)?.policy || {};
 export const marksMinimum = day => policyOn(day).marksMinimum;
 
-function hasLessons(day) {
+export function hasLessons(day) {
 	const set = school.of('calendarDaySet').findLast(d => d.day === day && !d.classIds?.length),
 		year = school.of('schoolYearOpened').findLast(y => y.firstDay <= day && day <= y.lastDay);
 	return set ? !set.noLessons : (weekday(day) || 7) <= (year?.weekDays || 6);

@@ -39,6 +39,16 @@ let isFamilyOnly = false,
 	isLong = false;
 export const isStaying = () => isLong;
 const isGiven = g => !isFamilyOnly || ['ROLE_GUARDIAN', 'ROLE_PUPIL'].includes(g.role);
+// The answers that have come with a session. GetAccess is stored first, because it may make an own device delete its copies.
+async function takeStart({person, start = {}}) {
+	const taken = {};
+	for (const [method, request] of Object.entries({GetAccess: {}, GetSchool: {}, GetPerson: {person}})) {
+		if (!start[method] || !api.showsNewest(start[method])) continue;
+		taken[method] = start[method];
+		if (device.stores(method)) await device.keepAnswer(method, request, start[method]);
+	}
+	return taken;
+}
 export async function begin(session) {
 	const {person, key, stays, isResumed} = session;
 	isLong = stays;
@@ -49,7 +59,7 @@ export async function begin(session) {
 	await vault.unlock(person, key);
 	if (isResumed) device.resume(session);
 	else await device.begin(session);
-	await Promise.all([refresh(person), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn())]);
+	await Promise.all([takeStart(session).then(known => refresh(person, known)), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn())]);
 	me.person = person;
 	noteSchool(school.name);
 }
@@ -87,13 +97,13 @@ export async function chooseYear(year) {
 	wanted = year === presentYear()?.year ? undefined : year;
 	if (school.year?.year !== (wanted || presentYear()?.year)) await refresh();
 }
-// Reads anew what has changed: roles, and the school.
-export async function refresh(person = me.person) {
+// Reads anew what has changed: roles, and the school. known: answers that are here already, by their methods.
+export async function refresh(person = me.person, known = {}) {
 	const year = wanted,
 		[access, answer, self] = await Promise.all([
-			api.call('GetAccess'),
-			mayRead('GetSchool', {year}),
-			mayRead('GetPerson', {person})
+			known.GetAccess || api.call('GetAccess'),
+			(!year && known.GetSchool) || mayRead('GetSchool', {year}),
+			known.GetPerson || mayRead('GetPerson', {person})
 		]),
 		name = self.person ? fullName(self.person) : '';
 	// Meanwhile somebody may have gone to a screen of another year.

@@ -1,5 +1,5 @@
 // How the pupils of a class stand. The report results_class decides, so that all screens agree.
-import {runReport} from './api.js';
+import {BACKGROUND, runReport} from './api.js';
 import * as device from './device.js';
 
 /** @typedef {Record<string, any>} Json An answer, a part of it, or a row of the report. */
@@ -53,7 +53,7 @@ export async function readStandings(classId, answer, isAhead = false) {
 	const known = copy && copy.results === results && copy.standings;
 	if (known && !isAhead) return known;
 	// As for GetClass, any role of the person may give the right.
-	const standings = known || standingsByIds((await runReport(undefined, 'results_class', args)).rows, answer);
+	const standings = known || standingsByIds((await runReport(undefined, 'results_class', args, isAhead ? BACKGROUND : {})).rows, answer);
 	if (device.stores('GetClass')) await device.keepAnswer('standings', args, {index: answer.index, results, standings});
 	return standings;
 }

@@ -17,7 +17,7 @@ const BAD_GATEWAY = 502,
 // Besides each GET and DELETE, these do no harm if they arrive twice. An entry is sent again by store.js, which must know
 // that there was an attempt before.
 const REPEATABLE =
-	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/(device|pages)|calendar|changes|genuine\/(proof|printout)|lists\/(preview|loads|topics))$)/;
+	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/(device|pages)|calendar|changes|genuine\/(proof|printout)|lists\/(preview|loads|topics))(\?|$))/;
 
 let origin = location.origin,
 	// It ends all requests to a machine that was left.
@@ -30,7 +30,10 @@ let origin = location.origin,
 let looking = null;
 
 /** @param {string} at an origin @param {string} path relative to the page */
-export const addressAt = (at, path) => at + new URL(path, location.href).pathname;
+export function addressAt(at, path) {
+	const {pathname, search} = new URL(path, location.href);
+	return at + pathname + search;
+}
 /** @param {number} ms @returns {Promise<undefined>} */
 const after = ms => new Promise(done => setTimeout(done, ms));
 

@@ -19,7 +19,7 @@ export function span() {
 
 export default async function away() {
 	if (!(me.level > 8)) return ''; // The journal does not know it yet.
-	const staff = await teachers();
+	const teaching = teachers();
 	let names = new Map();
 	const name = id => initials(names.get(id) || ''),
 		place = h('div'),
@@ -28,12 +28,12 @@ export default async function away() {
 
 	// All who are away, and what they miss in two weeks.
 	async function load() {
-		const {lessons = [], absences = []} = await call('GetTimetable', {
-			away: true,
-			fromDay: today(),
-			toDay: addDays(today(), 13)
-		});
-		names = new Map([...staff, ...(absences.length ? await employed(today()) : [])]);
+		const [{lessons = [], absences = []}, ...lists] = await Promise.all([
+			call('GetTimetable', {away: true, fromDay: today(), toDay: addDays(today(), 13)}),
+			teaching,
+			employed(today())
+		]);
+		names = new Map(lists.flat());
 		absences.sort((a, b) => a.event.staffAway.fromDay - b.event.staffAway.fromDay);
 		fill(
 			list,
@@ -98,6 +98,6 @@ export default async function away() {
 		const build = (person, fromDay, last) => ['Отсутствие учителя', {day: fromDay, staffAway: {person, fromDay, toDay: last}}];
 		fill(place, line(fields, 'Записать', build, load));
 	};
-	await load();
+	const [staff] = await Promise.all([teaching, load()]);
 	return [h('div.with', h('h2', 'Уроки без учителя'), button('Нет учителя', add)), place, list];
 }

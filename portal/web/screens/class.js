@@ -28,8 +28,8 @@ export async function ahead(read, kept) {
 		await read('ListPages', {classId});
 		for (const {period} of kept.periodsOf(classOf(classId).grade)) {
 			const answer = await read('GetClass', {classId, period});
-			// The means open without the standings too.
-			await readStandings(classId, answer, true).catch(() => {});
+			// The means open without the standings too. But a busy portal is asked for nothing more.
+			await readStandings(classId, answer, true).catch(error => error.code === 8 && Promise.reject(error));
 		}
 	}
 }

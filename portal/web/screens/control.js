@@ -46,9 +46,14 @@ export default async function control(root) {
 		const of = pages.find(p => nameOf(p.page) === `${gap.Класс}, ${gap.Предмет}`);
 		return of && gap.Учитель && (() => remark(of.page, `${gap.Расхождение}, ${gap.День}`));
 	};
-	const pupils = absentPupils(),
-		gaps = gapsSection(remarkFor),
-		[morning, reminder] = await Promise.all([away(), dataReminder(), load()]);
+	// All parts ask at once. Those that the screen waits for come first.
+	const opening = Promise.all([away(), dataReminder(), load()]),
+		pupils = absentPupils(),
+		notice = sessionNotice(() => import('../sessions/notice.js')),
+		offers = [outageOffer(later), retakesOf('forHead')],
+		sections = [unanswered(), unusualAccess(), gapsSection(remarkFor), closingSections()],
+		cards = cardReminder(),
+		[morning, reminder] = await opening;
 	const deciding = h(
 		'div.with',
 		h('h2', 'Замены и сроки'),
@@ -64,11 +69,10 @@ export default async function control(root) {
 			h('h1', 'Школа сегодня', h('span', `${WEEKDAY[weekday(today())].toLowerCase()}, ${dayText(today())}`)),
 			h('div.end', printButton(), jump)
 		],
-		sessionNotice(() => import('../sessions/notice.js')),
+		notice,
 		reminder,
-		outageOffer(later),
-		retakesOf('forHead'),
-		twoColumns([pupils, list], [uncovered, unanswered(), unusualAccess(), gaps, closingSections(), h('section', deciding, decisions), cardReminder()])
+		offers,
+		twoColumns([pupils, list], [uncovered, sections, h('section', deciding, decisions), cards])
 	);
 
 	async function load() {

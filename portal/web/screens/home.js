@@ -2,17 +2,19 @@
 import {watch, whole} from '../lib/api.js';
 import {addDays, clock, daysBetween, dayText, monday, now, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
-import {me, schoolDays} from '../lib/me.js';
+import {hasLessons} from '../lib/limits.js';
+import {me, school, schoolDays} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 import {lookForUnread, unread} from '../lib/unread.js';
-import {daysAhead, hoursOn, lastBell, readWeek, spanOf, tasksOf, testsOf} from '../diary/hours.js';
+import {daysAhead, hoursOn, lastBell, spanOf, tasksOf, testsOf} from '../diary/hours.js';
 import {illnessPart, readReports} from '../diary/illness.js';
 import {inTurn, kids, redraw} from '../diary/kids.js';
 import {hasTick, isParentOf, lessonList, startText} from '../diary/lesson.js';
 import {diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {isDone} from '../diary/ticks.js';
+import {readWeek, readWeeks} from '../diary/weeks.js';
 import {retakesOf} from '../year/later.js';
 
 /**
@@ -26,27 +28,37 @@ const WEEKS_BACK = [-14, -7],
 	NEWS_SHOWN = 4,
 	// More days without a lesson are holidays, and not a long weekend or a short timetable.
 	HOLIDAY_DAYS = 7,
+	SUMMER_DAYS = 120,
 	ON_DAY = ['В воскресенье', 'В понедельник', 'Во вторник', 'В среду', 'В четверг', 'В пятницу', 'В субботу'];
+
+/** By the school's calendar, which may not be that of the pupil's class. */
+function nextSchoolDay() {
+	for (let n = 1; n <= SUMMER_DAYS; n++) {
+		const day = addDays(today(), n);
+		if (school.years.some(year => year.firstDay <= day && day <= year.lastDay) && hasLessons(day)) return day;
+	}
+	return today();
+}
 
 /**
  * The weeks around today, and after holidays the first week of school. Without a network some may be missing.
  * @param {string} pupil
- * @param {import('../diary/hours.js').Read} [read]
+ * @param {import('../diary/hours.js').Read} [read] reads them one by one
  * @returns {Promise<Week[]>}
  */
-async function readWeeks(pupil, read) {
+async function weeksAround(pupil, read) {
 	const first = monday(today()),
-		asked = [...WEEKS_BACK, 0, 7].map(days => readWeek(pupil, addDays(first, days), read)),
-		weeks = (await Promise.allSettled(asked)).flatMap(week => (week.status === 'fulfilled' ? [week.value] : []));
-	await asked[WEEKS_BACK.length];
-	const hours = weeks.flatMap(week => week.hours),
+		usual = [...WEEKS_BACK, 0, 7].map(days => addDays(first, days)),
+		// Only the answer says when the pupil's lessons go on. A guess saves waiting for it.
+		guess = monday(nextSchoolDay()),
+		mondays = guess > addDays(first, 7) ? [...usual, guess] : usual,
+		all = await (read ? Promise.all(usual.map(day => readWeek(pupil, day, read))) : readWeeks(pupil, mondays, first)),
+		weeks = all.filter(week => usual.includes(week.monday)),
+		hours = weeks.flatMap(week => week.hours),
 		next = weeks.at(-1)?.nextSchoolDay;
-	if (next && !daysAhead(hours).some(day => hoursOn(hours, day).some(hour => hour.slot)))
-		await readWeek(pupil, monday(next), read).then(
-			week => weeks.push(week),
-			() => {}
-		);
-	return weeks;
+	if (!next || daysAhead(hours).some(day => hoursOn(hours, day).some(hour => hour.slot))) return weeks;
+	const later = all.find(week => week.monday === monday(next)) || (await readWeek(pupil, monday(next), read).catch(() => null));
+	return later ? [...weeks, later] : weeks;
 }
 
 /**
@@ -55,13 +67,13 @@ async function readWeeks(pupil, read) {
  * @param {import('../lib/ahead.js').Kept} kept
  */
 export async function ahead(read, {days, periodsOf}) {
-	for (const child of await children()) {
+	for (const child of await children(/** @type {any} */ (read))) {
 		const {grade, request} = periodRequest(child);
 		await read('GetPerson', {person: child.id});
 		await whole('GetDiary', request, read);
 		for (const period of periodsOf(grade)) await whole('GetDiary', periodRequest(child, period.firstDay).request, read);
 		for (const day of days) await readWeek(child.id, monday(addDays(day, 7)), read);
-		await readWeeks(child.id, read);
+		await weeksAround(child.id, read);
 		for (const day of days) await readReports(child.id, read, day);
 	}
 }
@@ -161,10 +173,19 @@ export default async function home(root, id, part, sentAtMs) {
 		illness = h('div'),
 		illnessOffer = h('div');
 	const messages = lookForUnread();
+	/** @type {import('../lib/reported.js').Report[]} */
+	let reports = [];
+	// The lessons do not wait for these, and without an answer they stay as they are.
+	const loadReports = inTurn(async () => {
+		reports = await readReports(pupil);
+		if (box.isConnected) drawIllness();
+	});
+	const opening = Promise.all([children(), weeksAround(pupil)]);
+	loadReports();
 	/** @type {[Child[], Week[]]} */
-	const [all, opened] = await Promise.all([children(), readWeeks(pupil)]);
+	const [all, opened] = await opening;
 	const child = all.find(c => c.id === pupil) || all[0],
-		debts = retakesOf('forFamily', undefined, child.id);
+		debts = opened.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id);
 	let weeks = opened,
 		readMs = now(),
 		isUnfolded = false,
@@ -172,14 +193,7 @@ export default async function home(root, id, part, sentAtMs) {
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
-	/** @type {import('../lib/reported.js').Report[]} */
-	let reports = [];
 	let drawnIllness = '';
-	// The lessons do not wait for these, and without an answer they stay as they are.
-	const loadReports = inTurn(async () => {
-		reports = await readReports(pupil);
-		drawIllness();
-	});
 	function drawIllness() {
 		const state = JSON.stringify([reports, having('waiting').length]);
 		if (state === drawnIllness) return;
@@ -239,7 +253,7 @@ export default async function home(root, id, part, sentAtMs) {
 	}
 	async function lookAtOthers() {
 		for (const {id: other} of all.filter(c => c !== child && !withNews.includes(c.id))) {
-			const theirs = isLeft ? [] : await readWeeks(other).catch(() => []),
+			const theirs = isLeft ? [] : await weeksAround(other).catch(() => []),
 				seen = lastSeen(other);
 			if (diaryNews(other, theirs, (_, ms = 0) => +ms > seen && +ms <= now() + 1000).length) withNews.push(other);
 		}
@@ -248,7 +262,7 @@ export default async function home(root, id, part, sentAtMs) {
 	const load = inTurn(async () => {
 		if (isLeft) return;
 		loadReports();
-		[weeks] = await Promise.all([readWeeks(pupil), lookForUnread()]);
+		[weeks] = await Promise.all([weeksAround(pupil), lookForUnread()]);
 		readMs = now();
 		draw();
 		await lookAtOthers();
@@ -259,7 +273,6 @@ export default async function home(root, id, part, sentAtMs) {
 
 	draw();
 	root.append(box);
-	loadReports();
 	const unwatch = watchEntries(drawIllness);
 	if (!weeks.some(week => week.storedAtMs)) noteVisit(pupil, askedMs);
 	const told = unread().length;

@@ -2,7 +2,7 @@
 import {choice, column, fill, fullName, h, initials, join, many} from '../lib/ui.js';
 import {dayText, today, when} from '../lib/dates.js';
 import {call, persons} from '../lib/api.js';
-import {append, having, watch} from '../lib/store.js';
+import {append, having, passRefusal, watch} from '../lib/store.js';
 import {classOf, grantsOf, holds, me, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {children, dot} from '../lib/family.js';
@@ -26,7 +26,7 @@ const namedIn = list => [...new Set(list.flatMap(m => few(m.pupils)))];
 export async function ahead(read) {
 	const answer = await readMessages(100, read);
 	for (const {pupil} of me.level >= 10 ? grantsOf('ROLE_GUARDIAN') : []) await read('ListPages', {pupil});
-	await Promise.all(namedIn(answer.messages).map(person => read('GetPerson', {person}).catch(error => error.offline && Promise.reject(error))));
+	await Promise.all(namedIn(answer.messages).map(person => read('GetPerson', {person}).catch(passRefusal)));
 }
 
 /**

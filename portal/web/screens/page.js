@@ -18,11 +18,11 @@ export default async function page(root, id, day, slot) {
 	const day0 = +day || today(),
 		mine = (...roles) => grantsOf(...roles).filter(g => g.page === id);
 	// A page or a substitution may be younger than the sign-in.
-	const isKnown = mine('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE').some(g => holds(g, day0)),
+	const isKnown = () => mine('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE').some(g => holds(g, day0)),
 		// A class teacher reads all pages of the class.
 		ofClass = async ({classId}) => (await call('ListPages', {classId, ...ofDay()})).pages || [],
 		reading = self.role === 'ROLE_CLASS_TEACHER' ? Promise.all(grantsOf(self.role).map(ofClass)) : ownPages(),
-		pages = (await Promise.all([reading, isKnown || refresh()]))[0].flat();
+		pages = (await Promise.all([reading, id && !isKnown() && refresh()]))[0].flat();
 	// Whoever has gone on keeps the address, the bar and the focus of that screen.
 	if (!root.isConnected) return undefined;
 	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return redirect('#/journals');
@@ -30,6 +30,7 @@ export default async function page(root, id, day, slot) {
 	if (!id) {
 		id = pages[0].page;
 		history.replaceState(null, '', keepYear(`#/page/${id}`));
+		if (!isKnown()) await refresh();
 	}
 	// One that is read, or held as a substitute, is not in the list.
 	const on = mine('ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE')[0]?.fromDay || today();

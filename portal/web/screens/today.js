@@ -39,7 +39,10 @@ export default async function teacher(root, asked) {
 		lessons = answers.flatMap(answer => answer.lessons || []);
 		index = +answers[0].index;
 	}
-	const [, pages, control] = await Promise.all([load(), ownPages(), call('GetControl', ofYear(), me.role)]);
+	const opening = Promise.all([load(), ownPages(), call('GetControl', ofYear(), me.role)]),
+		notice = sessionNotice(() => import('../sessions/notice.js')),
+		retakes = retakesOf('forTeacher'),
+		[, pages, control] = await opening;
 	if (!root.isConnected) return undefined;
 
 	// The aside takes an entry out of the store when its page shows it. The week needs it until its own answer does.
@@ -58,9 +61,9 @@ export default async function teacher(root, asked) {
 	const week = h(
 		'section.myweek',
 		title,
-		sessionNotice(() => import('../sessions/notice.js')),
+		notice,
 		todo,
-		retakesOf('forTeacher'),
+		retakes,
 		remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),
 		plan,
 		coming,

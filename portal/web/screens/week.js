@@ -5,9 +5,10 @@ import {watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
-import {daysAhead, hoursOn, readWeek, spanOf} from '../diary/hours.js';
+import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
 import {inTurn, kids, redraw} from '../diary/kids.js';
-import {isNew, isParentOf, lessonList, startText} from '../diary/lesson.js';
+import {isParentOf, lessonList, startText} from '../diary/lesson.js';
+import {newestMs, newestMsOfWeek, readWeek} from '../diary/weeks.js';
 
 // Without a day in its address it opens at today, or else at the next school day.
 async function firstWeek(pupil, day) {
@@ -29,10 +30,6 @@ export default async function week(root, id, day, part) {
 		first = opened.monday,
 		usual = schoolDays(first),
 		box = h('div.diary.spread-out');
-	const hasNews = hours =>
-		hours.some(({lesson = {}, due}) =>
-			[...(lesson.marks || []), ...(lesson.comments || []), ...due].some(x => isNew(x, since))
-		);
 	let diary = opened,
 		chosen = openDay,
 		around = [],
@@ -51,7 +48,7 @@ export default async function week(root, id, day, part) {
 			{id: `to${d}`, 'data-day': d, 'aria-current': d === chosen && 'date', onclick: () => turnTo(d)},
 			h('span', WD[weekday(d)]),
 			h('b', d % 100),
-			hasNews(hoursOn(diary.hours, d)) && dot('Есть новое')
+			newestMs(hoursOn(diary.hours, d)) > since && dot('Есть новое')
 		);
 	function dayPart(d) {
 		const hours = hoursOn(diary.hours, d),
@@ -94,7 +91,7 @@ export default async function week(root, id, day, part) {
 	const markArrows = () =>
 		box
 			.querySelectorAll('.strip [aria-label]')
-			.forEach((arrow, i) => around[i] && hasNews(around[i].hours) && arrow.append(dot('Есть новое')));
+			.forEach((arrow, i) => around[i] > since && arrow.append(dot('Есть новое')));
 	async function load() {
 		if (isLeft) return;
 		diary = await readWeek(pupil, first);
@@ -122,7 +119,7 @@ export default async function week(root, id, day, part) {
 	if (part === 'sign') box.querySelector('.sign')?.scrollIntoView({block: 'center'});
 	else if (chosen !== first && matchMedia('(max-width: 999px)').matches) turnTo(chosen);
 	// A work is checked days later, so its marks stand in the week before. Homework stands in the next one.
-	Promise.all([-7, 7].map(days => readWeek(pupil, addDays(first, days)).catch(() => null))).then(found => {
+	Promise.all([-7, 7].map(days => newestMsOfWeek(pupil, addDays(first, days)).catch(() => 0))).then(found => {
 		around = found;
 		markArrows();
 	});

@@ -82,7 +82,8 @@ PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
 RESULTS = Screen("«Успеваемость»", [report("results", {"period": "$period"}), PUPILS_RESULTS])
 SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
     MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
-    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("GetControl"),
+    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("ListPersons", staff=True, limit=1000),
+    call("GetControl"),
     call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202), SESSIONS,
     request("GET", "api/school"), report("attendance", {"from": 20261217, "to": TODAY}),
     report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),

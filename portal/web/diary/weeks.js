@@ -1,0 +1,110 @@
+// Reads the weeks of a diary. Several are asked for at once, but an own device stores each as if it had been asked for alone.
+// So one copy serves all screens, and later days too.
+import {answerOf, call, freshOrStored, onRestore, showsNewest} from '../lib/api.js';
+import {addDays} from '../lib/dates.js';
+import * as device from '../lib/device.js';
+import {me, school} from '../lib/me.js';
+
+/**
+ * @typedef {import('./hours.js').Diary} Diary
+ * @typedef {import('./hours.js').Hour} Hour
+ * @typedef {import('./hours.js').Week} Week
+ */
+
+// So long the dots on the arrows of «Дневник» may rest on what this window has read before.
+const RECENT_MS = 5 * 60000;
+/** Of each week that was read: when, and the time of its newest fact. @type {Map<string, {index: string, readAt: number, ms: number}>} */
+const recent = new Map();
+onRestore(() => recent.clear());
+/** @param {string} pupil @param {number} monday */
+const recentKey = (pupil, monday) => [me.person, pupil, monday].join();
+
+/** @param {string} pupil @param {number} first a Monday @param {number} last a Monday */
+const requestFor = (pupil, first, last = first) => ({pupil, fromDay: first, toDay: addDays(last, 6), withHours: true});
+
+/** When the newest mark, comment or homework of these hours was recorded. @param {Hour[]} hours */
+export const newestMs = hours =>
+	Math.max(0, ...hours.flatMap(({lesson, due}) => [...(lesson?.marks || []), ...(lesson?.comments || []), ...due].map(x => +(x.recordedAtMs || 0))));
+
+/** @param {string} pupil @param {number} monday @param {Diary} diary of that week @returns {Week} */
+function weekOf(pupil, monday, diary) {
+	const lines = diary.lessons || [];
+	// A node of an older version gives only what is recorded.
+	/** @type {import('./hours.js').Planned[]} */
+	const planned =
+		diary.hours ||
+		lines.map(({subjectName, lesson}, i) => ({day: lesson?.day || monday, page: '', subject: '', subjectName, line: i + 1, dueLine: i + 1}));
+	const hours = planned.map(hour => ({
+		...hour,
+		lesson: lines[(hour.line || 0) - 1]?.lesson,
+		due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
+	}));
+	if (!diary.storedAtMs) recent.set(recentKey(pupil, monday), {index: diary.index, readAt: Date.now(), ms: newestMs(hours)});
+	return {...diary, monday, hours};
+}
+
+/** @param {string} pupil @param {number} monday @param {import('./hours.js').Read} read */
+export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, monday, await read('GetDiary', requestFor(pupil, monday)));
+
+/** newestMs() of a week. It is read unless this window has just done so. @param {string} pupil @param {number} monday */
+export async function newestMsOfWeek(pupil, monday) {
+	const known = recent.get(recentKey(pupil, monday));
+	if (known && showsNewest(known) && Math.abs(Date.now() - known.readAt) < RECENT_MS) return known.ms;
+	return newestMs((await readWeek(pupil, monday)).hours);
+}
+
+/** One week of a longer answer. Its results and signatures stay those of all weeks. @param {Diary} diary @param {number} monday @returns {Diary} */
+function cutWeek(diary, monday) {
+	const sunday = addDays(monday, 6),
+		lines = diary.lessons || [],
+		[first, end] = [monday, addDays(monday, 7)].map(day => lines.filter(line => (line.lesson?.day || 0) < day).length);
+	return {
+		...diary,
+		lessons: lines.slice(first, end),
+		hours: diary.hours
+			?.filter(hour => monday <= hour.day && hour.day <= sunday)
+			.map(hour => ({...hour, line: hour.line && hour.line - first, dueLine: hour.dueLine && hour.dueLine - first})),
+		nextSchoolDay: diary.hours?.find(hour => hour.day > sunday && hour.slot)?.day || diary.nextSchoolDay
+	};
+}
+
+/** @param {string} pupil @param {number[]} mondays in a row @param {number} needed @returns {Promise<Week[]>} */
+async function readTogether(pupil, mondays, needed) {
+	async function askSchool() {
+		const {body, asOf} = await answerOf('GetDiary', requestFor(pupil, mondays[0], mondays.at(-1)));
+		// It has become too large for one answer.
+		if (body.nextDay && mondays.length > 1) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday)))};
+		const parts = mondays.map(monday => cutWeek(body, monday));
+		await Promise.all(parts.map((part, i) => device.keepAnswer('GetDiary', requestFor(pupil, mondays[i]), part, asOf)));
+		return {weeks: parts.map((part, i) => weekOf(pupil, mondays[i], part))};
+	}
+	async function stored() {
+		const copies = await Promise.all(mondays.map(monday => device.findAnswer('GetDiary', requestFor(pupil, monday)))),
+			weeks = copies.flatMap((copy, i) => (copy ? [weekOf(pupil, mondays[i], /** @type {Diary} */ (copy))] : [])),
+			isEnough = mondays.includes(needed) ? copies[mondays.indexOf(needed)] : weeks.length > 0;
+		return isEnough && {weeks, storedAtMs: Math.min(...weeks.map(week => week.storedAtMs || 0))};
+	}
+	return (await freshOrStored('GetDiary', askSchool, stored)).weeks;
+}
+
+/** An answer has the periods of one grade, so only weeks of one school year are read together. @param {number[]} mondays */
+function inRows(mondays) {
+	/** @param {number} monday */
+	const yearOf = monday => school.years.findLast(year => year.firstDay <= addDays(monday, 6));
+	/** @type {number[][]} */
+	const rows = [];
+	for (const [i, monday] of mondays.entries())
+		if (i && addDays(mondays[i - 1], 7) === monday && yearOf(mondays[i - 1]) === yearOf(monday)) rows[rows.length - 1].push(monday);
+		else rows.push([monday]);
+	return rows;
+}
+
+/**
+ * It fails without the needed week. Others may be missing, as when there is no network.
+ * @param {string} pupil @param {number[]} mondays in their order @param {number} needed one of them
+ * @returns {Promise<Week[]>}
+ */
+export async function readWeeks(pupil, mondays, needed) {
+	const rows = inRows(mondays).map(row => readTogether(pupil, row, needed).catch(error => (row.includes(needed) ? Promise.reject(error) : [])));
+	return (await Promise.all(rows)).flat();
+}
