@@ -28,9 +28,10 @@ void authored_note(struct facts *facts, const struct entry *entry, uint64_t inde
     uint8_t open_room[KEY_SIZE], full_room[KEY_SIZE];
     uint8_t value[VALUE_FULL + 3 * ROW_NUMBER_MAX];
     struct bytes old = {0};
+    const struct checked_table table = facts_table(facts, ROW_AUTHORED);
     const struct bytes open = make_key(open_room, facts, actor->person, UINT64_MAX, UINT64_MAX);
-    if (checked_get(facts->txn, facts->table, open, &old) && old.size >= VALUE_FULL) {
-        checked_fail(facts->txn, facts->table);
+    if (checked_get(facts->txn, table, open, &old) && old.size >= VALUE_FULL) {
+        checked_fail(facts->txn, table);
         return;
     }
     uint8_t *at = row_put_number(row_put(value, old.data, old.size), index);
@@ -38,12 +39,12 @@ void authored_note(struct facts *facts, const struct entry *entry, uint64_t inde
     at = row_put_number(at, entry_session(entry->payload));
     size_t size = (size_t)(at - value);
     if (size >= VALUE_FULL) {
-        checked_put(facts->txn, facts->table,
+        checked_put(facts->txn, table,
             make_key(full_room, facts, actor->person, accounts_day(entry->recorded_at_ms), index),
             bytes_of(value, size));
         size = 0;
     }
-    checked_put(facts->txn, facts->table, open, bytes_of(value, size));
+    checked_put(facts->txn, table, open, bytes_of(value, size));
 }
 
 void authored_each(

@@ -26,6 +26,9 @@ enum {
     ROWS_KEPT = 2 << 20,    /* Bytes of rows that stay in memory for the next entries. */
 };
 
+static_assert(
+    TABLES + 1 <= ENV_TABLES_KEPT, "each table keeps its cursors, behind that of views.c");
+
 /* ---- rows that stay in memory ---- */
 
 /* The caller may have aborted the transaction that the rows come from. Then the table is at another

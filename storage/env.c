@@ -24,6 +24,7 @@ enum {
      * checksum then waits for env_close(). */
     NOTED_PAGES_MAX = 8,
     TABLE_OF_TABLES = 1, /* Its MDB_dbi. */
+    FIRST_TABLE = 2,     /* LMDB numbers the named ones from here on, as they are opened. */
 };
 
 static int status_from_mdb(int rc)
@@ -417,16 +418,13 @@ static bool may_write(struct txn *txn, size_t size)
     return txn->status == STATUS_OK;
 }
 
-/* Regions share their places with the tables that were opened later. */
+/* NULL: this table keeps no cursors. */
 static MDB_cursor **kept_for(struct txn *txn, struct env_table table)
 {
-    return &txn->kept[(table.dbi + table.region) % ENV_CURSORS];
-}
+    assert(table.region < ENV_REGIONS);
 
-static bool has_kept(struct txn *txn, struct env_table table)
-{
-    MDB_cursor *kept = *kept_for(txn, table);
-    return kept != NULL && mdb_cursor_dbi(kept) == table.dbi;
+    unsigned place = table.dbi - FIRST_TABLE;
+    return place < ENV_TABLES_KEPT ? &txn->kept[place][table.region] : NULL;
 }
 
 /* Sets *value to where LMDB has put it. */
@@ -437,9 +435,10 @@ static void put(
 
     if (may_write(txn, value->mv_size)) {
         MDB_val k = val_of(key);
+        MDB_cursor **kept = kept_for(txn, table);
         /* A cursor that has seen the end would append to the page where it stands. */
-        int rc = has_kept(txn, table) && (flags & MDB_APPEND) == 0
-            ? mdb_cursor_put(*kept_for(txn, table), &k, value, flags)
+        int rc = kept != NULL && *kept != NULL && (flags & MDB_APPEND) == 0
+            ? mdb_cursor_put(*kept, &k, value, flags)
             : mdb_put(txn->mdb, table.dbi, &k, value, flags);
         txn->status = status_from_mdb(rc);
     }
@@ -560,8 +559,10 @@ static void forget_cursor(MDB_cursor **kept)
 
 static void forget_cursors(struct txn *txn)
 {
-    for (size_t i = 0; i < ENV_CURSORS; i++) {
-        forget_cursor(&txn->kept[i]);
+    for (size_t table = 0; table < ENV_TABLES_KEPT; table++) {
+        for (size_t region = 0; region < ENV_REGIONS; region++) {
+            forget_cursor(&txn->kept[table][region]);
+        }
     }
 }
 
@@ -620,9 +621,10 @@ void cursor_open(struct cursor *cursor, struct txn *txn, struct env_table table)
     if (txn->status != STATUS_OK) {
         return;
     }
-    if (has_kept(txn, table)) {
-        cursor->mdb = *kept_for(txn, table);
-        *kept_for(txn, table) = NULL;
+    MDB_cursor **kept = kept_for(txn, table);
+    if (kept != NULL && *kept != NULL) {
+        cursor->mdb = *kept;
+        *kept = NULL;
     } else {
         txn->status = status_from_mdb(mdb_cursor_open(txn->mdb, table.dbi, &cursor->mdb));
     }
@@ -684,10 +686,11 @@ void cursor_delete(struct cursor *cursor)
 
 void cursor_close(struct cursor *cursor)
 {
-    if (cursor->mdb != NULL) {
-        MDB_cursor **kept = kept_for(cursor->txn, cursor->table);
+    MDB_cursor **kept = cursor->mdb != NULL ? kept_for(cursor->txn, cursor->table) : NULL;
+    if (kept != NULL) {
         forget_cursor(kept);
         *kept = cursor->mdb;
         cursor->mdb = NULL;
     }
+    forget_cursor(&cursor->mdb);
 }

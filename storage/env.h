@@ -66,12 +66,13 @@ struct env {
 /* A named table of an environment. */
 struct env_table {
     MDB_dbi dbi;
-    /* Who works at several places of a table in turn gives each a number, from 0. Each then has its
-     * own cursor in txn.kept. It changes only the speed. */
+    /* Who works at several places of a table in turn gives each a number below ENV_REGIONS. Each
+     * then has its own cursor in txn.kept. It changes only the speed. */
     unsigned region;
 };
 
-enum { ENV_CURSORS = 8 };
+/* The tables that are opened first keep their cursors. Later ones begin each search at the root. */
+enum { ENV_TABLES_KEPT = 8, ENV_REGIONS = 4 };
 
 struct txn {
     struct env *env;
@@ -83,7 +84,7 @@ struct txn {
     uint64_t takes; /* By so much its changes may extend the file, at most. */
     /* For each table and region the cursor that was used last. The next search is mostly near it,
      * and then need not begin at the root. NULL: none. */
-    MDB_cursor *kept[ENV_CURSORS];
+    MDB_cursor *kept[ENV_TABLES_KEPT][ENV_REGIONS];
 };
 
 /* Makes the directory (mode 0700) and the file if they are missing. STATUS_CORRUPT: the file is

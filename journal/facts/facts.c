@@ -81,12 +81,12 @@ static struct bytes encode_key(const struct fact_row *row, uint8_t key[FACTS_KEY
     return bytes_of(key, (size_t)(at - key));
 }
 
-/* An entry reads a lesson and its days, and writes them later. Each has a cursor that waits there.
- */
-static struct checked_table table_of(const struct facts *facts, enum fact_row_kind kind)
+struct checked_table facts_table(const struct facts *facts, enum fact_row_kind kind)
 {
+    static const uint8_t regions[ROW_KINDS] = {
+        [ROW_LESSON] = 1, [ROW_DAYS] = 2, [ROW_AUTHORED] = 3};
     struct checked_table table = facts->table;
-    table.table.region = kind == ROW_LESSON ? 1 : kind == ROW_DAYS ? 2 : 0;
+    table.table.region = regions[kind];
     return table;
 }
 
@@ -160,7 +160,7 @@ static void note_read(const struct facts *facts, const struct loaded_row *row)
 /* The table, for a write to this row: where it has pages, these are noted instead. */
 static struct checked_table table_for(const struct facts *facts, const struct loaded_row *row)
 {
-    struct checked_table table = table_of(facts, row->row.kind);
+    struct checked_table table = facts_table(facts, row->row.kind);
     uint8_t key[FACTS_KEY_SIZE];
     size_t at = 0;
     for (uint64_t page = next_page(row, &at); page != 0; page = next_page(row, &at)) {
@@ -226,7 +226,7 @@ static struct row_cache *kept_of(struct facts *facts, enum fact_row_kind kind)
 static bool get_row(struct facts *facts, const struct fact_row *row, struct bytes *value)
 {
     uint8_t key[FACTS_KEY_SIZE];
-    struct checked_table table = table_of(facts, row->kind);
+    struct checked_table table = facts_table(facts, row->kind);
     table.rows = NULL;
     return checked_get(facts->txn, table, encode_key(row, key), value);
 }
@@ -635,7 +635,8 @@ void facts_walk_days(struct facts_walk *walk, struct facts *facts, uint64_t page
     walk->facts = facts;
     walk->as_stored = walk->is_of_merged = false;
     cache_note_row(facts->table.rows, encode_page(facts->school, page, walk->from));
-    checked_walk_begin(&walk->walk, facts->txn, facts->table, bytes_of(walk->from, KIND_PREFIX));
+    checked_walk_begin(
+        &walk->walk, facts->txn, facts_table(facts, ROW_DAYS), bytes_of(walk->from, KIND_PREFIX));
 }
 
 static bool step(struct facts_walk *walk, struct fact_row *row)

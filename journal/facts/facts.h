@@ -92,6 +92,10 @@ void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint6
 /* Forgets the changes since facts_next(): the entry is refused. */
 void facts_undo(struct facts *facts);
 
+/* The table, for rows of this kind. Most entries read a lesson, its days and a row of their author,
+ * and write them later. So each of these kinds has a cursor that waits there. */
+struct checked_table facts_table(const struct facts *facts, enum fact_row_kind kind);
+
 /* Oldest first; of one entry, in the order of its events. A correction stands right behind what it
  * corrects (feature level 7). */
 struct fact_list {

@@ -27,7 +27,7 @@ static struct env_options options_of(struct fixture *f)
 {
     return (struct env_options){
         .map_size = 1 << 20,
-        .tables_max = 2,
+        .tables_max = ENV_TABLES_KEPT + 1,
         .ahead = ahead,
         .fault = fault_on_env_op,
         .fault_arg = &f->fault,
@@ -437,7 +437,8 @@ static void regions_change_nothing_but_the_speed(void **state)
     struct txn txn;
     txn_begin_write(&txn, &f->env);
     for (unsigned step = 1; step <= STEPS; step++) {
-        struct env_table table = {.dbi = f->table.dbi, .region = random_below(&random, 3)};
+        struct env_table table = {
+            .dbi = f->table.dbi, .region = random_below(&random, ENV_REGIONS)};
         unsigned number = random_below(&random, KEYS);
         put_u64_be(room, number);
         sizes[number] = random_below(&random, 4) == 0 ? 0 : 1 + random_below(&random, 100);
@@ -446,7 +447,7 @@ static void regions_change_nothing_but_the_speed(void **state)
         } else {
             txn_delete(&txn, table, key);
         }
-        table.region = random_below(&random, 3);
+        table.region = random_below(&random, ENV_REGIONS);
         number = random_below(&random, KEYS);
         put_u64_be(room, number);
         while (number < KEYS && sizes[number] == 0) {
@@ -465,6 +466,45 @@ static void regions_change_nothing_but_the_speed(void **state)
             memset(sizes, 0, sizeof sizes);
             txn_begin_write(&txn, &f->env);
         }
+    }
+    assert_int_equal(txn_commit(&txn), STATUS_OK);
+}
+
+/* Gives the key at which a new cursor of this table and region stands; 0: at none. */
+static uint8_t stands_at(struct txn *txn, struct env_table table)
+{
+    struct cursor cursor;
+    MDB_val key, value;
+    cursor_open(&cursor, txn, table);
+    bool is_placed = mdb_cursor_get(cursor.mdb, &key, &value, MDB_GET_CURRENT) == MDB_SUCCESS;
+    cursor_close(&cursor);
+    return is_placed ? *(const uint8_t *)key.mv_data : 0;
+}
+
+/* A cursor that is lost makes each search begin at the root, and nothing else would show it. */
+static void no_table_or_region_takes_the_cursor_of_another(void **state)
+{
+    enum { TABLES = ENV_TABLES_KEPT + 1, PLACES = TABLES * ENV_REGIONS };
+    struct fixture *f = *state;
+    struct env_table tables[TABLES] = {f->table, f->other};
+    struct txn txn;
+    for (unsigned i = 2; i < TABLES; i++) {
+        const char name[] = {(char)('a' + i), '\0'};
+        assert_int_equal(env_table(&f->env, name, &tables[i], NULL), STATUS_OK);
+    }
+    txn_begin_write(&txn, &f->env);
+    for (uint8_t place = 1; place <= (uint8_t)PLACES; place++) {
+        struct env_table table = {tables[(place - 1) / ENV_REGIONS].dbi, place % ENV_REGIONS};
+        struct cursor cursor;
+        struct bytes key, value;
+        txn_put(&txn, table, bytes_of(&place, 1), bytes_of(&place, 1));
+        cursor_open(&cursor, &txn, table);
+        assert_true(cursor_seek(&cursor, bytes_of(&place, 1), &key, &value));
+        cursor_close(&cursor);
+    }
+    for (uint8_t place = 1; place <= (uint8_t)PLACES; place++) {
+        struct env_table table = {tables[(place - 1) / ENV_REGIONS].dbi, place % ENV_REGIONS};
+        assert_int_equal(stands_at(&txn, table), place <= PLACES - ENV_REGIONS ? place : 0);
     }
     assert_int_equal(txn_commit(&txn), STATUS_OK);
 }
@@ -491,6 +531,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_file_that_is_written_through_the_map_grows_as_it_is_used),
         TEST_WITH_FIXTURE(keys_have_the_order_of_lmdb),
         TEST_WITH_FIXTURE(regions_change_nothing_but_the_speed),
+        TEST_WITH_FIXTURE(no_table_or_region_takes_the_cursor_of_another),
     };
     int failed = cmocka_run_group_tests_name("storage/env", tests, NULL, NULL);
     ahead = AHEAD;
