@@ -6,7 +6,16 @@
 #include <inttypes.h>
 #include <sys/resource.h>
 
-enum { BYTES_A_SECOND = 16 << 20, LOGGED_BYTES = 64 << 20 };
+enum { ROUND_MS = 10 * 60 * MS_IN_S, SLOWEST_BYTES = 1 << 20, FASTEST_BYTES = 16 << 20 };
+enum { LOGGED_BYTES = 64 << 20 };
+
+/* A scan counts the bytes of rows, and the file has more. So a round ends early rather than late.
+ */
+uint64_t views_check_pace(uint64_t size)
+{
+    uint64_t bytes = size / (ROUND_MS / MS_IN_S) + 1;
+    return bytes < SLOWEST_BYTES ? SLOWEST_BYTES : bytes > FASTEST_BYTES ? FASTEST_BYTES : bytes;
+}
 
 static long blocks_read(void)
 {
@@ -34,11 +43,12 @@ static void run(struct pool_job *job)
         return;
     }
     uint64_t round = check->scan.rounds;
+    uint64_t pace = views_check_pace(env_used(&check->journal->views.env));
     uint64_t bytes = 0;
-    while (bytes < BYTES_A_SECOND && check->scan.rounds == round) {
+    while (bytes < pace && check->scan.rounds == round) {
         bytes += scan_one(check);
     }
-    check->pause_ms = bytes > BYTES_A_SECOND ? bytes * MS_IN_S / BYTES_A_SECOND : MS_IN_S;
+    check->pause_ms = bytes > pace ? bytes * MS_IN_S / pace : MS_IN_S;
 }
 
 static void done(struct pool_job *job)

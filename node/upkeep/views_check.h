@@ -1,6 +1,7 @@
 /* Scans the views on a thread of the pool (journal/scan.h). After a start it checks all parts
  * as fast as it can, so that few callers have to wait for theirs. Then it goes round for ever, at
- * 16 MiB a second, and at most once a second. daemon_check_views() acts on what it finds.
+ * the pace of views_check_pace(), and at most once a second. daemon_check_views() acts on what it
+ * finds.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_VIEWS_CHECK_H
@@ -20,6 +21,9 @@ struct views_check {
     struct scan scan;
     uint64_t pause_ms;
 };
+
+/* Bytes a second for views of this size: a round in ten minutes, but from 1 to 16 MiB. */
+uint64_t views_check_pace(uint64_t size);
 
 /* Call it often: it reads on when that is due. */
 void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms);
