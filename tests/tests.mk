@@ -252,12 +252,20 @@ bench-small: all $(B)/district $(B)/school_day $(B)/own_clock.so deps-test
 	$(Q)$(WITH_BUILD) ZHURNAL_PEAK_SCHOOLS=2 ZHURNAL_PEAK_FIRST_DAY=20261221 ZHURNAL_PEAK_SECONDS=2 ZHURNAL_PEAK_TABS=200 \
 	    ZHURNAL_PEAK_WATCHES=150 exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench-small 1 peak
 
-# Measures writes and a rebuild beside the last release, which is built from the git history.
+# Measures a year's instructions, writes and a rebuild beside the last release, which is built from the git history.
 LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))
+LAST_RELEASE = $(O)/releases/$(file <tests/releases/format-$(LAST_FORMAT)/commit)
+NEEDED += $(call goal,bench-release-here,callgrind)
+# callgrind counts inside ledger_apply(), so the linker must not put that function into main().
+COUNTABLE := %/replay_year.o: ALL_CFLAGS += -fno-lto
+$(eval $(COUNTABLE))
 .PHONY: bench-release bench-release-here
 bench-release:
 	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-release-here
-bench-release-here: all $(TOOLS)
+bench-release-here: all $(TOOLS) $(B)/replay_year
 	$(Q)tests/releases/build.sh $(O)/releases release $(LAST_FORMAT)
+	$(Q)MAKEFLAGS= make -C $(LAST_RELEASE) DEPS=none VARIANT=release O=build W=-w --eval='$(COUNTABLE)' \
+	    build/release/replay_year >/dev/null
+	$(Q)/usr/bin/python3 -B tests/bench/instructions.py $(B)/replay_year $(LAST_RELEASE)/build/release/replay_year
 	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
-	    $(O)/releases/$$(cat tests/releases/format-$(LAST_FORMAT)/commit)/build/release
+	    $(LAST_RELEASE)/build/release
