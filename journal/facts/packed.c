@@ -43,10 +43,9 @@ static inline uint64_t begin_with(uint64_t word, const void *bytes, size_t size)
  * expected as far on as the last two are from each other. words: those of the last fact. */
 static inline void expect(uint64_t words[WORDS], const struct fact *last, const struct fact *before)
 {
-    uint32_t of_one_entry = last->index == before->index;
-    uint32_t offset = last->offset + of_one_entry * (last->offset - before->offset);
-    uint16_t event =
-        (uint16_t)(last->event + of_one_entry * (uint32_t)(last->event - before->event));
+    const struct fact *from = last->index == before->index ? before : last;
+    uint32_t offset = 2 * last->offset - from->offset;
+    uint16_t event = (uint16_t)(2 * last->event - from->event);
     words[OFFSET_WORD] = begin_with(words[OFFSET_WORD], &offset, sizeof offset);
     words[EVENT_WORD] = begin_with(words[EVENT_WORD], &event, sizeof event);
 }
@@ -118,30 +117,40 @@ size_t packed_count(struct bytes packed)
 }
 
 /* The word at this place, where less than 8 bytes are left. */
-static uint64_t get_last_word(struct bytes packed, size_t at)
+static uint64_t get_last_word(const uint8_t *at, const uint8_t *end)
 {
     uint64_t word = 0;
-    for (size_t i = packed.size; i > at; i--) {
-        word = word << 8 | packed.data[i - 1];
+    while (end > at) {
+        word = word << 8 | *--end;
     }
     return word;
 }
 
-/* Changes the fact that was expected. Returns where the next one begins: behind the end if the row
- * is malformed. */
-static size_t read_fact(struct bytes packed, size_t at, uint64_t words[WORDS])
+/* Changes the fact that was expected. Returns where the next one begins; NULL: the row is
+ * malformed. From `near_end` on less than 8 bytes follow. */
+static const uint8_t *read_fact(
+    const uint8_t *at, const uint8_t *near_end, const uint8_t *end, uint64_t words[WORDS])
 {
-    unsigned head;
+    static const uint64_t masks[WORD] = {0xff, 0xffff, 0xffffff, 0xffffffff, 0xffffffffff,
+        0xffffffffffff, 0xffffffffffffff, UINT64_MAX};
+    size_t head;
     do {
-        if (at >= packed.size || (packed.data[at] & NUMBER) >= WORDS) {
-            return SIZE_MAX;
+        uint64_t word;
+        if (at < near_end) {
+            word = get_u64_le(at + 1);
+        } else if (at < end && 1 + (*at >> SIZE_SHIFT & SIZE_MASK) < end - at) {
+            word = get_last_word(at + 1, end);
+        } else {
+            return NULL;
         }
-        head = packed.data[at++];
-        unsigned size = 1 + (head >> SIZE_SHIFT & SIZE_MASK);
-        uint64_t word =
-            packed.size - at >= WORD ? get_u64_le(packed.data + at) : get_last_word(packed, at);
-        words[head & NUMBER] ^= word & UINT64_MAX >> 8 * (WORD - size);
-        at += size;
+        head = *at;
+        size_t number = head & NUMBER;
+        size_t more = head >> SIZE_SHIFT & SIZE_MASK; /* Bytes after the first one. */
+        if (number >= WORDS) {
+            return NULL;
+        }
+        words[number] ^= word & masks[more];
+        at += 2 + more;
     } while ((head & LAST) == 0);
     return at;
 }
@@ -158,22 +167,23 @@ bool packed_read_some(
     struct fact first;
     const struct fact *last = from > 0 ? &facts[from - 1] : &first;
     const struct fact *before = from > 1 ? &facts[from - 2] : &first;
-    const struct bytes packed = *rest;
-    size_t at = 0;
+    const uint8_t *at = rest->data;
+    const uint8_t *end = at + rest->size;
+    const uint8_t *near_end = rest->size > WORD ? end - WORD : at;
     make_first(row, &first);
     uint64_t words[WORDS];
     memcpy(words, last, sizeof words);
     for (size_t i = from; i < to; i++) {
         expect(words, last, before);
-        at = read_fact(packed, at, words);
+        at = read_fact(at, near_end, end, words);
+        if (at == NULL) {
+            return false;
+        }
         memcpy(&facts[i], words, sizeof words);
         before = last;
         last = &facts[i];
     }
-    if (at > packed.size) {
-        return false;
-    }
-    *rest = bytes_of(packed.data + at, packed.size - at);
+    *rest = bytes_of(at, (size_t)(end - at));
     return true;
 }
 
