@@ -49,6 +49,13 @@ void sha256_update_u64(struct sha256 *sha, uint64_t value)
     update(sha, out, sizeof out);
 }
 
+void sha256_so_far(struct sha256 *sha, uint8_t out[SHA256_SIZE])
+{
+    hash_held(sha);
+    struct sha256_ctx copy = sha->context;
+    nettle_sha256_digest(&copy, SHA256_SIZE, out);
+}
+
 void sha256_final(struct sha256 *sha, uint8_t out[SHA256_SIZE])
 {
     hash_held(sha);

@@ -26,6 +26,8 @@ void sha256_update_u8(struct sha256 *sha, uint8_t value);
 /* Big-endian. */
 void sha256_update_u32(struct sha256 *sha, uint32_t value);
 void sha256_update_u64(struct sha256 *sha, uint64_t value);
+/* The hash of all that it has got. It can go on after that. */
+void sha256_so_far(struct sha256 *sha, uint8_t out[SHA256_SIZE]);
 /* Ends the hash. Call sha256_init() before using sha again. */
 void sha256_final(struct sha256 *sha, uint8_t out[SHA256_SIZE]);
 

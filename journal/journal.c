@@ -200,6 +200,7 @@ struct application {
     struct journal_progress state;
     struct verdicts_draft draft;
     uint8_t payload_hash[SHA256_SIZE];
+    struct tree_head head;
 };
 
 static struct decide_state state_for(struct txn *txn, struct journal *journal, uint32_t level,
@@ -321,7 +322,7 @@ static void judge(struct application *a, const struct entry *entry, struct verdi
     const Zhurnal__V1__Draft *draft = entry->draft;
     struct row_prefetch prefetch;
     row_prefetch_slots(&prefetch, &a->journal->row_cache, draft);
-    entry_hash(entry, a->draft.hash, a->payload_hash);
+    entry_hash(entry, a->draft.hash, a->payload_hash, &a->head);
     row_prefetch_rows(&prefetch);
 
     const struct school_row *row = schools_get(a->txn, &a->journal->schools, draft->school);
@@ -411,7 +412,7 @@ static void add_to_school(struct application *a, const struct verdict *verdict,
     uint8_t bare_leaf[SHA256_SIZE];
     bool is_bare = tree_leaf_is_bare(entry.payload);
     if (!is_bare) {
-        tree_leaf_of(&entry, bare_leaf);
+        tree_leaf_after(&a->head, &entry, bare_leaf);
     }
     tree_add(&tree, entry.index, is_bare ? leaf : bare_leaf);
     memcpy(row->chain, leaf, SHA256_SIZE);

@@ -3,6 +3,7 @@
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/proof/tree_leaf.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -243,24 +244,23 @@ void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE])
     sha256_final(&sha, hash);
 }
 
-void entry_hash(
-    const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE])
+void entry_hash(const struct entry *entry, uint8_t of_draft[SHA256_SIZE],
+    uint8_t of_payload[SHA256_SIZE], struct tree_head *head)
 {
     uint8_t room[WIRE_HEAD_MAX];
     const struct bytes payload = entry->payload;
     const struct bytes before = bytes_of(payload.data, (size_t)(entry->slice.data - payload.data));
-    if (!bytes_equal(before, head_of(entry->slice, room))) {
+    sha256_init(&head->sha);
+    if (bytes_equal(before, head_of(entry->slice, room))) {
+        head->size = before.size + entry->slice.size;
+        sha256_update(&head->sha, payload.data, head->size);
+        sha256_so_far(&head->sha, of_draft);
+    } else {
+        head->size = 0;
         entry_hash_draft(entry->slice, of_draft); /* protobuf allows other encodings too. */
-        sha256_of(payload, of_payload);
-        return;
     }
-    struct sha256 sha;
-    size_t common = before.size + entry->slice.size;
-    sha256_init(&sha);
-    sha256_update(&sha, payload.data, common);
-    struct sha256 copy = sha;
-    sha256_final(&copy, of_draft);
-    sha256_update(&sha, payload.data + common, payload.size - common);
+    struct sha256 sha = head->sha;
+    sha256_update(&sha, payload.data + head->size, payload.size - head->size);
     sha256_final(&sha, of_payload);
 }
 

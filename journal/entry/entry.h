@@ -63,12 +63,14 @@ struct entry_types {
 int entry_decode_as(const struct entry_types *types, struct bytes payload, struct arena *arena,
     struct entry *entry);
 
+struct tree_head;
+
 /* The hash by which a repeated draft is known: of its field in an entry, with tag and size. */
 void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
 /* That hash, and the SHA-256 of the payload. A payload begins with its draft, so these bytes are
- * hashed once for both. */
-void entry_hash(
-    const struct entry *entry, uint8_t of_draft[SHA256_SIZE], uint8_t of_payload[SHA256_SIZE]);
+ * hashed once for both, and for the leaf of the school's tree, which goes on from *head. */
+void entry_hash(const struct entry *entry, uint8_t of_draft[SHA256_SIZE],
+    uint8_t of_payload[SHA256_SIZE], struct tree_head *head);
 
 /* True if the submission repeats the recorded entry: the bytes of the draft and all parts are
  * equal, whichever session sends them. Salts are compared only where the client sent them. So the

@@ -162,28 +162,46 @@ int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t pa
     return status;
 }
 
-void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE])
+static void make_data(
+    struct tree_head *head, const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE])
 {
     enum { AT_INDEX = 4, AT_KIND = 12, AT_BARE = 13, AT_VERDICT = AT_BARE + SHA256_SIZE };
     static_assert(AT_VERDICT + SHA256_SIZE == TREE_LEAF_DATA_SIZE, "the fields fill the data");
+    assert(head->size <= entry->payload.size);
 
     struct eraser eraser = {.rest = entry->payload};
-    struct sha256 sha;
-    sha256_init(&sha);
+    if (head->size > 0) {
+        eraser.rest = bytes_of(eraser.rest.data + head->size, eraser.rest.size - head->size);
+    }
     while (eraser.rest.size > 0) {
         const struct bytes piece = next_piece(&eraser);
-        sha256_update(&sha, piece.data, piece.size);
+        sha256_update(&head->sha, piece.data, piece.size);
     }
     put_u32_be(data, entry->group);
     put_u64_be(data + AT_INDEX, entry->index);
     data[AT_KIND] = KIND_COMMAND;
-    sha256_final(&sha, data + AT_BARE);
+    sha256_final(&head->sha, data + AT_BARE);
     memcpy(data + AT_VERDICT, entry->verdict_hash, SHA256_SIZE);
+}
+
+void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE])
+{
+    struct tree_head head = {0};
+    sha256_init(&head.sha);
+    make_data(&head, entry, data);
+}
+
+void tree_leaf_after(
+    struct tree_head *head, const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE])
+{
+    uint8_t data[TREE_LEAF_DATA_SIZE];
+    make_data(head, entry, data);
+    merkle_leaf(bytes_of(data, sizeof data), leaf);
 }
 
 void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE])
 {
-    uint8_t data[TREE_LEAF_DATA_SIZE];
-    tree_leaf_data(entry, data);
-    merkle_leaf(bytes_of(data, sizeof data), leaf);
+    struct tree_head head = {0};
+    sha256_init(&head.sha);
+    tree_leaf_after(&head, entry, leaf);
 }

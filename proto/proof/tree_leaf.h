@@ -50,4 +50,13 @@ int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t pa
 void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE]);
 void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
 
+/* The hash of a payload's first bytes. They are whole fields that the bare payload has too. */
+struct tree_head {
+    struct sha256 sha;
+    size_t size;
+};
+/* As tree_leaf_of(), for a caller that has hashed these bytes already. It uses the head up. */
+void tree_leaf_after(
+    struct tree_head *head, const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
+
 #endif

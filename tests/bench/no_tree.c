@@ -68,4 +68,10 @@ void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE])
 {
     abort();
 }
+
+void tree_leaf_after(
+    struct tree_head *head, const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE])
+{
+    abort();
+}
 // NOLINTEND(misc-unused-parameters, readability-non-const-parameter)

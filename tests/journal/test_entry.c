@@ -1,6 +1,7 @@
 /* Entries: what the leader stores beside the draft's bytes, and when a retry is the same. */
 #include "base/hex.h"
 #include "journal/entry/entry.h"
+#include "proto/proof/tree_leaf.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
 
@@ -120,11 +121,17 @@ static void assert_hashes(struct fixture *f, struct bytes payload)
     struct entry entry;
     uint8_t of_draft[SHA256_SIZE], of_payload[SHA256_SIZE], expected[SHA256_SIZE];
     assert_int_equal(entry_decode(payload, &f->arena, &entry), STATUS_OK);
-    entry_hash(&entry, of_draft, of_payload);
+    struct tree_head head;
+    entry_hash(&entry, of_draft, of_payload, &head);
     entry_hash_draft(f->submission.slice, expected);
     assert_memory_equal(of_draft, expected, SHA256_SIZE);
     sha256_of(payload, expected);
     assert_memory_equal(of_payload, expected, SHA256_SIZE);
+    const struct tree_entry of_tree = {.payload = payload, .verdict_hash = of_draft};
+    uint8_t leaf[SHA256_SIZE];
+    tree_leaf_after(&head, &of_tree, leaf);
+    tree_leaf_of(&of_tree, expected);
+    assert_memory_equal(leaf, expected, SHA256_SIZE);
 }
 
 /* Otherwise a repeated entry would count as another one under the same id. */
