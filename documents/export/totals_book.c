@@ -59,11 +59,11 @@ const char *totals_book_title(const struct totals_book *book, char out[TOTALS_BO
     const int64_t old_ms = book->calls.old_ms;
     char day[WORDS_SIZE];
     char moment[WORDS_SIZE];
-    (void)snprintf(out, TOTALS_BOOK_TITLE_SIZE, "Школы района, %s. Данные на %s. %s",
+    (void)snprintf(out, TOTALS_BOOK_TITLE_SIZE, "Школы района, %s. Данные на %s.%s%s",
         words_date(table->day, day),
         words_moment(old_ms != 0 && old_ms < as_of_ms ? old_ms : as_of_ms,
             table->utc_offset_minutes, moment),
-        table->department);
+        table->department[0] != '\0' ? " " : "", table->department);
     return out;
 }
 

@@ -199,6 +199,9 @@ static int set_up(void **state)
     front_end.n_schools = sizeof schools / sizeof *schools;
     arena_init(&of_table, READING_ARENA_LIMIT);
     open_schools();
+    for (int page = 600; page <= 700; page += 100) {
+        SET_UP(EAST, "{'timetable_set': {'page': %d, 'hours': [{'weekday': 5, 'slot': 1}]}}", page);
+    }
     rules_wait_until(f, 20261005, AT(9, 0));
     give_marks(TOWN, 5, 20261005, "55444333322");
     give_marks(TOWN, 10, 20261005, "2222");
@@ -430,6 +433,8 @@ static void each_row_equals_the_own_reports_of_its_school(void **state)
     assert_value(TOWN, "late", 13);
     assert_value(EAST, "next_day", 1);
     assert_value(EAST, "came", 2);
+    assert_value(EAST, "schools_ready", 1);
+    assert_value(SUM, "schools_ready", 1);
     assert_string_equal(cell_of(TOWN, "periods")->text, "1 четверть, 1–9 кл.");
     /* 4 of 39 pupils. The mean of the two percentages would be 14,4. */
     assert_value(SUM, "ill_percent", 1030);
@@ -471,6 +476,9 @@ static void few_pupils_are_hidden_also_from_the_sum(void **state)
 static void two_days_do_not_differ_by_the_results_of_a_small_class(void **state)
 {
     (void)state;
+    struct asking early = {.caller = &ledger_auditor, .day = EAST_TODAY + 1};
+    assert_int_equal(try_totals(&early), STATUS_INVALID);
+    rules_wait_until(f, 20270601, AT(9, 0));
     (void)ask_for(20261229);
     assert_value(TOWN, "assessed", 12);
     assert_value(TOWN, "failing", 0);

@@ -26,7 +26,7 @@ const struct totals_column totals_columns[TOTALS_COLUMNS] = {
     [TOTALS_BEFORE_CALLED] = {"before_called", DAY, "Неделю назад с перекличкой",
         .kind = TOTALS_OF_PUPILS},
     [TOTALS_BEFORE_ILL] = {"before_ill", DAY, "Неделю назад болели", .kind = TOTALS_OF_PUPILS},
-    [TOTALS_BEFORE_ILL_PERCENT] = {"before_ill_percent", DAY, "Неделю назад, %",
+    [TOTALS_BEFORE_ILL_PERCENT] = {"before_ill_percent", DAY, "Болели неделю назад, %",
         .kind = TOTALS_PERCENT, .part = TOTALS_BEFORE_ILL, .whole = TOTALS_BEFORE_CALLED},
     [TOTALS_ABSENCE_NOTE] = {"absence_note", DAY, "Примечание", .kind = TOTALS_NOTE,
         .whole = TOTALS_CALLED},
@@ -55,6 +55,7 @@ const struct totals_column totals_columns[TOTALS_COLUMNS] = {
         .kind = TOTALS_OF_SCHOOL},
     [TOTALS_JOURNAL_NOTE] = {"journal_note", "", "Примечание", .kind = TOTALS_NOTE,
         .whole = TOTALS_ENTRIES},
+    [TOTALS_SCHOOLS_READY] = {"schools_ready", "", "Школ готово в срок", .kind = TOTALS_OF_SCHOOL},
     [TOTALS_READY_ON_TIME] = {"ready_on_time", PARTS, "Готово к 5 сентября",
         .kind = TOTALS_OF_SCHOOL},
     [TOTALS_READY_LATE] = {"ready_late", PARTS, "Готово позже", .kind = TOTALS_OF_SCHOOL},
@@ -75,8 +76,8 @@ static const uint32_t OF_RESULTS[] = {TOTALS_ASSESSED, TOTALS_EXCELLENT, TOTALS_
     TOTALS_QUALITY_PERCENT, TOTALS_ESTIMATED, TOTALS_PERIODS};
 static const uint32_t OF_JOURNAL[] = {TOTALS_ENTRIES, TOTALS_ON_TIME, TOTALS_NEXT_DAY,
     TOTALS_EXTENDED, TOTALS_LATE, TOTALS_LATE_PERCENT, TOTALS_LESSONS_MISSING, TOTALS_JOURNAL_NOTE};
-static const uint32_t OF_READINESS[] = {
-    TOTALS_READY_ON_TIME, TOTALS_READY_LATE, TOTALS_NOT_READY, TOTALS_READINESS_NOTE};
+static const uint32_t OF_READINESS[] = {TOTALS_SCHOOLS_READY, TOTALS_READY_ON_TIME,
+    TOTALS_READY_LATE, TOTALS_NOT_READY, TOTALS_READINESS_NOTE};
 
 #define COLUMNS(list) (list), sizeof(list) / sizeof *(list)
 
@@ -97,7 +98,8 @@ const struct totals_section totals_sections[TOTALS_SECTIONS] = {
         "Выделено: поздно от 20 %.",
         COLUMNS(OF_JOURNAL)},
     {"readiness", "Готовность к году",
-        "Год, периоды, классы, списки, классные руководители, страницы, учителя, расписание. С 1 "
+        "Разделы: год, периоды, классы, списки, классные руководители, страницы, учителя, "
+        "расписание. С 1 "
         "июня – о следующем годе.",
         COLUMNS(OF_READINESS)},
 };

@@ -1,6 +1,7 @@
 #include "journal/reports/totals/totals.h"
 
 #include "base/civil_day.h"
+#include "base/time/time_units.h"
 #include "journal/department/department.h"
 #include "journal/entry/kind.h"
 #include "journal/reports/totals/totals_reply.h"
@@ -12,7 +13,7 @@
 
 #define ROLE(name) (1U << ZHURNAL__V1__ROLE__ROLE_##name)
 
-enum { FIRST_DAY = 20000101 };
+enum { FIRST_DAY = 20000101, EARLIEST_ZONE_HOURS = 14 };
 
 struct kept_counts {
     uint64_t school; /* 0: the place is free. */
@@ -71,6 +72,9 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
 {
     const Zhurnal__V1__GetTotalsRequest *request = call->request;
     const uint32_t day = request->day;
+    /* A later day would show a period that still runs, whose counts move with single marks. */
+    const uint32_t last_day = civil_day_of_number(
+        (reader->now_ms + (int64_t)EARLIEST_ZONE_HOURS * MS_IN_HOUR) / MS_IN_DAY);
     struct reading reading;
     int status = STATUS_OK;
     reading_begin(&reading, reader, &request->base, call->arena, call->err);
@@ -78,9 +82,9 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
         status = error_set(call->err, STATUS_DENIED,
             "the table of all schools is for the department's head, deputies and secretaries, and "
             "for auditors of all schools");
-    } else if (day != 0 && (day < FIRST_DAY || day >= READING_LAST_DAY || !civil_day_exists(day))) {
+    } else if (day != 0 && (day < FIRST_DAY || day > last_day || !civil_day_exists(day))) {
         status = error_set(call->err, STATUS_INVALID,
-            "day is written as 20261123, or left out for today, not %" PRIu32, day);
+            "day is today or an earlier one, written as 20261123, not %" PRIu32, day);
     }
     const bool goes_on = request->asked_at_ms > 0 && request->asked_at_ms < reader->now_ms;
     call->asked_at_ms = goes_on ? request->asked_at_ms : reader->now_ms;
