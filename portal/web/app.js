@@ -65,7 +65,7 @@ const SCREENS = {
 	check: ['Проверить распечатку', 'genuine'],
 	notices: ['Уведомления', 'diary', 'notices'],
 	district: ['Школы', 'desk', 'district'],
-	colleagues: ['Сотрудники', 'office'],
+	colleagues: ['Сотрудники', 'office', 'district'],
 	account: ['Вход и пароль', 'sessions']
 };
 const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);

@@ -100,14 +100,15 @@ async function look(p, name) {
 				await ready(head);
 				await head.fill('[aria-label="Новый сотрудник"]', 'Орлов Иван');
 				await head.click('button:text("Добавить")');
-				await head.waitForSelector('text=видит таблицу');
+				await head.waitForSelector('text=пароля ещё нет');
 				await settled(head);
 				await look(head, 'colleagues');
-				await head.click('a:text("Код входа")');
+				await head.click('button:text("Код входа")');
 				await head.click('text=Показать на экране');
 				const colleague = await enter('орлов иван', await head.textContent('.slip .code'), PHONE);
 				assert.ok((await columnOf(colleague, 'ill')).includes('Школа № 10: 3'));
 				await look(colleague, 'phone');
+				assert.equal(await colleague.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
 			}
 		]
 	];

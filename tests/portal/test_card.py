@@ -138,7 +138,8 @@ def staff_routes(device):
             ("POST", "api/files/ROLE_SUBJECT_TEACHER", "x" * 20000, files),
             ("POST", "api/lists/preview", {}, lists), ("GET", "api/genuine", None, {})]
     asks += [("POST", f"api/{path}", {}, {}) for path in
-             ("codes", "cards", "cards/number", "cards/protection", "export/school", "export/report", "archive")]
+             ("codes", "cards", "cards/number", "cards/protection", "export/school", "export/report", "export/totals",
+              "archive")]
     return {path: status for method, path, body, headers in asks
             if (status := device.ask(method, f"/{path}", body, headers)[0]) != 401}
 

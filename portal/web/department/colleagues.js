@@ -4,7 +4,7 @@ import {named, press, shortForm} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {dismissalOf, officeRoles, staff} from '../lib/staff.js';
 import {newNumber} from '../lib/store.js';
-import {column, fill, fullName, h, join, small, words} from '../lib/ui.js';
+import {column, fill, fullName, go, h, join, small, words} from '../lib/ui.js';
 import {dismissalText, staffActs} from '../staff/dismissal.js';
 
 /** @typedef {import('../lib/staff.js').Json} Json */
@@ -16,10 +16,10 @@ const admission = person => ({roleGranted: {person, role: 'ROLE_SECRETARY', from
 function colleagueRow(p, then) {
 	const place = h('div.asked'),
 		roles = officeRoles(p),
-		post = roles.includes('ROLE_HEAD') ? 'руководитель' : roles.length ? 'видит таблицу' : 'доступа нет',
+		post = roles.includes('ROLE_HEAD') ? 'руководитель' : !roles.length ? 'доступа нет' : p.hasPassword ? 'видит таблицу' : 'пароля ещё нет: нужен код входа',
 		acts = me.role === 'ROLE_HEAD' &&
 			p.person !== me.person && [
-				roles.length > 0 && h('a', {href: `#/codes/${p.person}`}, 'Код входа'),
+				roles.length > 0 && small('Код входа', () => go('codes', p.person)),
 				!roles.length && !dismissalOf(p) && press('Дать доступ', () => [`Доступ: ${fullName(p)}`, admission(p.person)], then),
 				staffActs(p, {then, back: () => fill(place)}).map(([name, make]) =>
 					small(name, () => fill(place, make()).querySelector('input, button')?.focus())
@@ -44,12 +44,6 @@ export default async function colleagues(root) {
 		return draw();
 	};
 	await draw();
-	column(
-		root,
-		'Сотрудники',
-		me.role === 'ROLE_HEAD'
-			? [shortForm('form.tools', build, added, name, h('button.go', 'Добавить')), h('p.dim', 'Новому сотруднику выдайте «Код входа».')]
-			: h('p.dim', 'Сотрудников добавляет руководитель.'),
-		h('div.staff', list)
-	);
+	const adding = me.role === 'ROLE_HEAD' ? shortForm('form', build, added, name, h('button.go', 'Добавить')) : h('p.dim', 'Сотрудников добавляет руководитель.');
+	column(root, 'Сотрудники', h('div.staff.colleagues', adding, list));
 }

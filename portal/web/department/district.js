@@ -1,5 +1,5 @@
 // «Школы»: one table of all schools. The address may name the section and the day: #/district/results/20270210.
-import {file, send} from '../lib/api.js';
+import {BACKGROUND, file, post, read} from '../lib/api.js';
 import {dayInput, dayOf, dayText, today, when} from '../lib/dates.js';
 import {me, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
@@ -43,6 +43,8 @@ export default async function district(root, sectionName = 'today', namedDay = '
 	const noteAddress = () => history.replaceState(null, '', join(['#/district', sectionName, day], '/'));
 	function chooseDay() {
 		if (!field.day) return;
+		// The node counts no day that has not come.
+		if (field.day > today()) field.set(today());
 		day = field.day === today() ? undefined : field.day;
 		noteAddress();
 		totals = undefined; // Another day's numbers must not stand under this one.
@@ -53,6 +55,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 	function chooseSection(name) {
 		sectionName = name;
 		noteAddress();
+		fill(box);
 		draw();
 	}
 	function draw() {
@@ -63,7 +66,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 			// Rows come while somebody reads, so the focus and the scrolling stay where they are.
 			buttons = () => [...root.querySelectorAll('button')],
 			focused = buttons().findIndex(b => b === document.activeElement),
-			left = box.querySelector('.scroll')?.scrollLeft || 0;
+			left = box.querySelector('.scroll')?.scrollLeft;
 		fill(about, `${many(rows.length, 'школа', 'школы', 'школ')}, ${dayText(totals.day)} ${Math.floor(totals.day / 10000)}`);
 		fill(state, stateOf(totals));
 		fill(choice, tabs('Раздел таблицы', sections.map(s => [s.title, s === section, () => chooseSection(s.name)])));
@@ -76,17 +79,20 @@ export default async function district(root, sectionName = 'today', namedDay = '
 				: h('p', 'Школ в журнале пока нет. Их подключает администратор района.'),
 			h('p.under', section.explanation, ' ', LEGEND)
 		);
-		box.querySelector('.scroll')?.scrollTo(left, 0);
+		// A phone shows few columns, so it begins at the one that sorts.
+		const scroll = box.querySelector('.scroll'),
+			sorting = /** @type {?HTMLElement} */ (box.querySelector('[aria-sort]'));
+		if (scroll && sorting) scroll.scrollLeft = left ?? sorting.offsetLeft + sorting.offsetWidth - scroll.clientWidth;
 		buttons()[focused]?.focus({preventScroll: true});
 	}
 	/** @param {string} [askedAtMs] of the first answer, while schools are still counted */
-	async function load(askedAtMs) {
+	async function load(askedAtMs, headers = {}) {
 		const mine = ++turn;
 		clearTimeout(timer);
 		if (!totals) fill(state, 'Считается…');
 		try {
 			/** @type {Totals} */
-			const answer = await send('ReportService/GetTotals', {...request(), askedAtMs});
+			const answer = await read(await post('api/ReportService/GetTotals', JSON.stringify({...request(), askedAtMs}), 'POST', undefined, headers));
 			if (mine !== turn) return;
 			totals = answer;
 			fill(failure);
@@ -98,12 +104,12 @@ export default async function district(root, sectionName = 'today', namedDay = '
 			timer = setTimeout(renew, RENEW_MS);
 			return;
 		}
-		timer = totals.waiting ? setTimeout(load, PAUSE_MS, totals.askedAtMs) : setTimeout(renew, RENEW_MS);
+		timer = totals.waiting ? setTimeout(load, PAUSE_MS, totals.askedAtMs, headers) : setTimeout(renew, RENEW_MS);
 	}
 	// A window that nobody sees costs the node nothing.
 	function renew() {
 		if (document.hidden) timer = setTimeout(renew, 1000);
-		else void load();
+		else void load(undefined, BACKGROUND);
 	}
 	async function saveBook() {
 		const name = `Школы района ${dayInput(day || today())}.xlsx`;
