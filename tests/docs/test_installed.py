@@ -53,7 +53,9 @@ def for_the_system(count, destination):
 
 
 def for_a_user(count, home, prefix):
-    done = install("PREFIX=/proc/zhurnal", **NOBODY)
+    prefix.mkdir(mode=0o555)
+    done = install(f"PREFIX={prefix}", **NOBODY)
+    prefix.rmdir()
     count.expect("a user who names a foreign folder learns what to do",
                  done.returncode != 0 and "make install PREFIX=DIR" in done.stdout, done.stdout)
     done = install(f"PREFIX={prefix}", **NOBODY)
