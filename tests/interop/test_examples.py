@@ -104,8 +104,9 @@ class Program:
     def record(self, nodes, topic, **options):
         """Returns the entry's id and index. The file has the topic as its name, and bytes of its own."""
         (self.dir / topic).write_bytes(os.urandom(100_000))
-        words = self.run(nodes, "record", topic, "5", self.dir / topic, **options)[0].split()
-        return words[1], int(words[-1])
+        said, errors = self.run(nodes, "record", topic, "5", self.dir / topic, **options)
+        assert "without its file" not in errors, errors
+        return said.split()[1], int(said.split()[-1])
 
     def has_file(self, node, topic):
         data, copy = (self.dir / topic).read_bytes(), self.dir / f"{topic}.copy"
@@ -186,8 +187,8 @@ def cut_off(program, others):
 
 
 def without_leader(program, nodes):
-    program.entry, program.index = program.record(nodes, "Второй")
-    program.expect("it outlives the leader, with its file", program.has_file(nodes[1], "Второй"))
+    program.entry, _ = program.record(nodes, "Второй")
+    program.expect("it outlives the leader, with its file", wait_for(lambda: program.has_file(nodes[1], "Второй")))
 
 
 def killed(program, nodes):
@@ -277,8 +278,9 @@ def record_comment(count, node):
 
 
 def before_restore(program, nodes):
-    program.record(nodes, "Четвёртый")
+    _, index = program.record(nodes, "Четвёртый")
     program.run(nodes, "correct", "4")
+    wait_for(lambda: all(node.group().applied_index >= index for node in nodes))  # The other outbox does not know it.
     program.record(nodes, "Пятый", folder="elsewhere")
 
 

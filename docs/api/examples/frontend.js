@@ -98,7 +98,6 @@ export class Frontend {
     this.client = this.connect();
     this.outbox = outbox;
     this.who = {school, actor};
-    this.seen = 0; // The highest index so far. No node may show an older journal.
     fs.mkdirSync(outbox, {mode: 0o700, recursive: true});
     this.epoch = fs.existsSync(this.file('epoch')) ? fs.readFileSync(this.file('epoch'), 'utf8') : '0';
     for (const done of this.names(/\.(answer|refused)$/)) {
@@ -106,6 +105,8 @@ export class Frontend {
       const [entry] = done.split('.');
       for (const name of [`${entry}.request`, ...this.names(`^${entry}`)]) fs.rmSync(this.file(name), {force: true});
     }
+    // The highest index so far. No node may show an older journal.
+    this.seen = this.entries('answer').reduce((most, entry) => Math.max(most, this.answer(entry).index), 0);
   }
 
   /** @param {string} name */

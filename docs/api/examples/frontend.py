@@ -83,13 +83,14 @@ class Frontend:
         self.addresses, self.credentials = addresses, grpc.ssl_channel_credentials(*files)
         self.channel = self.connect()
         self.outbox, self.who = outbox, {"school": school, "actor": actor}
-        self.seen = 0  # The highest index so far. No node may show an older journal.
         outbox.mkdir(mode=0o700, exist_ok=True)
         self.epoch = int((outbox / "epoch").read_text()) if (outbox / "epoch").exists() else 0
         for done in [*outbox.glob("*.answer"), *outbox.glob("*.refused")]:
             if done.stat().st_mtime < time.time() - KEEP_DAYS * 86400:
                 for file in [done.with_suffix(".request"), *outbox.glob(f"{done.stem}.*")]:
                     file.unlink(missing_ok=True)
+        # The highest index so far. No node may show an older journal.
+        self.seen = max((self.answer(file.stem).index for file in outbox.glob("*.answer")), default=0)
 
     def connect(self) -> Any:
         """A new channel connects at once. An old one may have a dead connection, or pause for up to two minutes."""

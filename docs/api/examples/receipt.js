@@ -95,7 +95,6 @@ export function checkReceipt(receipt, data, school, keys) {
  */
 export async function getReceipt(frontend, entry, keys) {
   const answer = frontend.answer(entry);
-  frontend.seen = Math.max(frontend.seen, answer.index);
   const proof = await frontend.read('GetProof', {receiptOf: answer.index, withAdded: true, withCosignatures: true});
   const draft = draftOf(fs.readFileSync(frontend.file(`${entry}.request`)));
   checkReceipt(proof.receipt, leafData(draft, proof.added, answer), frontend.who.school, keys);

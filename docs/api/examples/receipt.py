@@ -86,7 +86,6 @@ def check_receipt(receipt: str, data: bytes, school: int, keys: str) -> None:
 def get_receipt(frontend: Frontend, entry: str, keys: str) -> str:
     """Returns the receipt of an entry of the outbox, after it has checked it."""
     answer = frontend.answer(entry)
-    frontend.seen = max(frontend.seen, answer.index)
     proof = frontend.read("GetProof", receipt_of=answer.index, with_added=True, with_cosignatures=True)
     draft = draft_of((frontend.outbox / f"{entry}.request").read_bytes())
     check_receipt(proof.receipt, leaf_data(draft, proof.added, answer), frontend.who["school"], keys)
