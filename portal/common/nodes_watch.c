@@ -55,12 +55,13 @@ static unsigned state_of(const struct nodes_link *node)
     return uv_now(node->cluster->loop) < node->shunned_until_ms ? 2 : 3;
 }
 
-/* The node with fewest watches among those in the best state. NULL: none has a channel. */
+/* The node with fewest watches among those in the best state. NULL: none has a channel. The first
+ * watch goes where reads go, so the read that follows its message need not wait for an entry. */
 static struct nodes_link *choose_node(struct nodes *cluster)
 {
     struct nodes_link *chosen = NULL;
     for (unsigned i = 0; i < cluster->count; i++) {
-        struct nodes_link *node = &cluster->nodes[i];
+        struct nodes_link *node = &cluster->nodes[(cluster->current + i) % cluster->count];
         if (node->watch_channel != NULL &&
             (chosen == NULL || state_of(node) > state_of(chosen) ||
                 (state_of(node) == state_of(chosen) && node->watch_count < chosen->watch_count))) {

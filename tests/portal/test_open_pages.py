@@ -38,8 +38,8 @@ class Page:
         self.answer = self.connection.getresponse()
 
     def __next__(self):
-        while (line := self.answer.readline()) == b"\n":
-            pass
+        """The portal's empty lines never end, so the third one fails the test."""
+        line = next((line for line in (self.answer.readline() for _ in range(3)) if line != b"\n"), b"")
         return json_format.Parse(line, journal_pb2.WatchChangesResponse())
 
     def close(self):
@@ -129,6 +129,12 @@ def routing(node, relays, browsers):
                  0 < asked(relays, "WatchSchool") < len(wishes) and asked(relays, "WatchChanges") == 0)
     heard_by = readers(ask(node, pupil=PUPIL), "ListChanges")
     count.expect("who has watched a child or its page is in the record of reads", heard_by == {OTHER_PARENT, TEACHER}, heard_by)
+    read = mark(node) + 1
+    ahead = Page(browsers[HEAD], afterIndex=str(read))
+    mark(node)
+    mark(node)
+    count.expect("a page that has read at a faster node hears nothing twice", next(ahead).index > read)
+    ahead.close()
     for page, own in pairs:
         page.close()
         own.cancel()
