@@ -76,7 +76,7 @@ def its_timetable_has_no_clashes(run):
 
 def its_last_year_has_ended(run):
     school = json.loads((run.home / "last.json").read_text())
-    asked = json.dumps({"school": run.arguments[2], "year": str(school["academicSessions"][0]["sourcedId"])})
+    asked = json.dumps({"school": run.arguments[0], "year": str(school["academicSessions"][0]["sourcedId"])})
     code, said = run.type(f"zhurnalctl --as auditor call -o json GetYearResults '{asked}'")
     check("last year has debtors, a kept pupil and graduates, and nobody is left behind", code == 0
           and all(word in said for word in ('"debts"', "CONDITIONAL", "KEPT", "GRADUATED"))
