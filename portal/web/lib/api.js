@@ -102,13 +102,14 @@ export async function reach(path, options) {
 // Some networks do not say that they are gone. The portal itself tries for half a minute.
 const MINUTE = 60000;
 const hasType = (answer, type) => answer.headers.get('Content-Type')?.includes(type);
-// An overloaded portal has done nothing, and says when to ask again. Not all browsers come back at the same moment.
+// An overloaded portal has done nothing, and says when to ask again. Each pause is twice as long, since refusals take its time too.
 async function reachPatiently(path, options) {
-	for (let tries = options.headers.Background ? 0 : 3; ; tries--) {
+	for (let factor = 1; ; factor *= 2) {
 		const answer = await reach(path, options),
-			said = tries && answer.status === 429 && hasType(answer, 'json') && (await answer.clone().json());
+			mayRepeat = factor <= 4 && !options.headers.Background,
+			said = mayRepeat && answer.status === 429 && hasType(answer, 'json') && (await answer.clone().json());
 		if (!said?.overloaded) return answer;
-		await after(said.retryMs * (0.5 + Math.random()));
+		await after(said.retryMs * factor * (0.5 + Math.random()));
 	}
 }
 export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {

@@ -79,7 +79,7 @@ class Visit:
             may_repeat = exchange.status == REFUSED and request.kind != "background" and b"json" in exchange.head
             said = exchange.json() if may_repeat else {}
             if repeats and said.get("overloaded"):
-                pause_s = said["retryMs"] / 1000 * crowd.pauses.uniform(0.5, 1.5)
+                pause_s = said["retryMs"] / 1000 * 2 ** (REPEATS - repeats) * crowd.pauses.uniform(0.5, 1.5)
                 crowd.client.at(now() + pause_s, self.ask, request, done, repeats - 1)
             else:
                 done(False)
