@@ -81,9 +81,16 @@ static int answer_nothing(struct reading *reading, const void *request, void *re
     return STATUS_OK;
 }
 
+static void take_any(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    (void)encoded;
+    read_answer(call, message);
+}
+
 static struct read_method methods[] = {
     READ_METHOD("/test.Reads/Get", get_page, answer),
     READ_METHOD("/test.Reads/Count", count_texts, answer_nothing),
+    READ_METHOD_BY(take_any, "/test.Reads/Credential", get_credential, answer_nothing),
 };
 
 /* ---- the fixture ---- */
@@ -436,6 +443,33 @@ static void counts_of_texts_leave_the_portal_its_threads(void **state)
     assert_false(f->late);
 }
 
+/* A save may wait for it. */
+static void the_check_of_a_session_is_a_quick_job(void **state)
+{
+    struct fixture *f = *state;
+    const Zhurnal__V1__GetPageRequest page = a_request(0);
+    Zhurnal__V1__GetCredentialRequest request = ZHURNAL__V1__GET_CREDENTIAL_REQUEST__INIT;
+    struct blocker blocker = {.job = {.run = run_blocker, .done = blocker_done}};
+    struct pending_call call = {.fixture = f};
+    const struct rpc_stream_options options = {
+        .path = "/test.Reads/Credential", .on_status = on_status, .user = &call};
+    request.school = page.school;
+    expect(f, &page, LATE_MS, GRPC_OK, "");
+    assert_int_equal(sem_init(&blocker.go_on, 0, 0), 0);
+    pool_give(&f->pool, &blocker.job);
+    assert_non_null(rpc_unary_start(f->channel, &options, &request.base));
+    while (f->pool.running < 2 && !f->late) {
+        (void)uv_run(&f->loop, UV_RUN_ONCE);
+    }
+    const size_t quick = f->pool.active_quick;
+    assert_int_equal(sem_post(&blocker.go_on), 0);
+    while (!call.over) {
+        (void)uv_run(&f->loop, UV_RUN_ONCE);
+    }
+    (void)sem_destroy(&blocker.go_on);
+    assert_int_equal(quick, 1);
+}
+
 /* The function still asks who calls, and gets an answer. */
 static void a_caller_may_leave_while_his_answer_is_made(void **state)
 {
@@ -609,6 +643,7 @@ int main(void)
         TEST_WITH_FIXTURE(who_waits_for_an_index_is_answered_when_it_is_applied),
         TEST_WITH_FIXTURE(a_call_that_is_over_is_not_read_for),
         TEST_WITH_FIXTURE(counts_of_texts_leave_the_portal_its_threads),
+        TEST_WITH_FIXTURE(the_check_of_a_session_is_a_quick_job),
         TEST_WITH_FIXTURE(a_caller_may_leave_while_his_answer_is_made),
         TEST_WITH_FIXTURE(who_would_wait_for_a_node_that_applies_nothing_is_told_so),
         TEST_WITH_FIXTURE(changes_that_a_client_does_not_read_count_as_its_memory),

@@ -50,7 +50,8 @@ def main():
         polls, screens = flood(teacher, 30, Background="1"), flood(teacher, 80)
         portal.process.send_signal(signal.SIGCONT)
         status, said = teacher.call("JournalService/Append", draft={"actor": {"role": "ROLE_SUBJECT_TEACHER"}})
-        count.expect("her save passes them, and the node judges its form", status == 400 and "entry_id" in said["message"], said)
+        count.expect("her save passes them, and the node judges its form",
+                     status == 400 and "entry_id" in said["message"], said)
         count.expect("another person's poll passes them too",
                      send(head, "GetAccess", {}, Background="1").getresponse().status == 200)
         count.expect("a poll is told to stay away for long", first_refusal(polls) == (429, "30", 30000, True))
