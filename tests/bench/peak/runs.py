@@ -107,13 +107,13 @@ class Runs:
 
     def calm(self):
         self.open_tabs(0)
-        return self.measure(40, self.arrivals(screens.GROWING, CALM))
+        return self.measure(30, self.arrivals(screens.GROWING, CALM))
 
     def load(self, times):
         """The usual peak also has an archive and a backup, if it takes its whole minute."""
         self.open_tabs(times)
         if times != 1 or self.seconds:
-            return self.measure(20, *self.whole_mix(times))
+            return self.measure(15, *self.whole_mix(times))
         backups, save = [], ("auditor", "backup", "save", self.site.home / "backup", "--clear")
         with concurrent.futures.ThreadPoolExecutor() as pool:
             self.client.at(now() + 30, lambda: backups.append(pool.submit(self.site.control, *save)))
@@ -150,7 +150,7 @@ class Runs:
             save = saves[tab.visit.values["pupil"]]
             return next((when - save.shown_at for when, index in tab.shown
                          if save.shown_at and index >= save.values["index"]), math.inf)
-        figures, end = self.measure(30, self.each_once(visits)), now() + LEARN_S
+        figures, end = self.measure(20, self.each_once(visits)), now() + LEARN_S
         waiting = collections.deque(tabs)
         while waiting and now() < end:
             self.client.run_for(0.5)
@@ -173,8 +173,8 @@ class Runs:
     def department(self):
         browser = found_department(self.site, self.client)
         self.open_tabs(1)
-        figures, table = {"without": self.measure(15, *self.whole_mix())}, Table(self.crowd, browser)
-        figures["with"] = self.measure(15, *self.whole_mix())
+        figures, table = {"without": self.measure(10, *self.whole_mix())}, Table(self.crowd, browser)
+        figures["with"] = self.measure(10, *self.whole_mix())
         table.close()
         return figures | {"table": table.seconds[0]}
 
