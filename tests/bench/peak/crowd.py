@@ -10,7 +10,7 @@ import re
 from clusters import Failure
 from peak import screens
 from peak.client import NO_ANSWER, Exchange, now
-from peak.machines import TODAY
+from peak.machines import QUARTER_BEGINS, TODAY
 from peak.people import PASSWORD, Browser, address_of, sign_in
 from peak.tabs import OpenTab
 
@@ -39,8 +39,8 @@ class Visit:
     """One person at one screen, or in one tab."""
 
     def __init__(self, crowd, browser, values):
-        self.crowd, self.browser, self.values = crowd, browser, {"index": 0, **browser.values, **values}
-        self.shown_at = None
+        self.crowd, self.browser, self.shown_at = crowd, browser, None
+        self.values = {"index": 0, "period_begins": QUARTER_BEGINS, **browser.values, **values}
 
     def text(self, request):
         return self.browser.text(request.method, request.path % self.values, request.body % self.values,
@@ -50,6 +50,8 @@ class Visit:
         """done(is_whole) is called when the plan has ended. A list ends at its first failure."""
         if isinstance(plan, screens.Request):
             self.ask(plan, done, REPEATS)
+        elif isinstance(plan, screens.If):
+            self.play(plan.plan if self.values.get(plan.value) else (), done)
         elif not plan:
             done(True)
         elif isinstance(plan, list):
@@ -185,7 +187,7 @@ class Crowd:
                 self.replace_tab(screen.tab, visit)
             if screen.follows:
                 self.open(now() + screen.follows[0], screen.follows[1], visit)
-            visit.play((screen.then, screen.own if visit.values.get("is_own") else ()), end)
+            visit.play(screen.then, end)
 
         def end(_):
             self.open_screens -= 1

@@ -13,7 +13,7 @@ import unittest.mock
 from clusters import IDS, WAIT_S, Certificates, Failure, Node, Schools, Zhurnal, await_alike, free_port, run, wait_for
 import clocks  # clusters has put tests/lib on the path.
 
-YESTERDAY, TODAY = 20261229, 20261230
+YEAR_BEGINS, QUARTER_BEGINS, YESTERDAY, TODAY = 20260901, 20261105, 20261229, 20261230
 FIRST_SEED = 1001  # As in district.c.
 FILL_S = 1800
 

@@ -14,11 +14,12 @@ import re
 import struct
 
 from clusters import Failure
-from peak.machines import TODAY
+from peak.machines import TODAY, YEAR_BEGINS
 
 PAGES_KNOWN = 3  # So many pages of each teacher get lessons.
 ROLES = {"families": "ROLE_GUARDIAN", "teachers": "ROLE_SUBJECT_TEACHER", "deputies": "ROLE_DEPUTY",
          "heads": "ROLE_HEAD"}
+HALF_YEAR = {"period_begins": YEAR_BEGINS}  # The oldest pupils have no quarters.
 PASSWORD = "the last evening of a quarter"
 LEAST_PASSES, LEAST_MEMORY = 1, 8192
 HASH_SIZE, NONCE_SIZE, TAG_SIZE = 128, 24, 16
@@ -120,7 +121,8 @@ def list_pages(client, head, teachers, subjects):
     for teacher, answer in zip(teachers, ask(head.call("ListPages", teacher=each) for each in teachers)):
         marked = [page for page in answer.get("pages", []) if page["grade"] > 1 and page["subject"] in subjects
                   and page.get("classId", "0") != "0"]
-        pages += ({"teacher": teacher, "page": page["page"], "class": page["classId"]} for page in marked[:PAGES_KNOWN])
+        pages += ({"teacher": teacher, "page": page["page"], "class": page["classId"],
+                   **(HALF_YEAR if page["grade"] >= 10 else {})} for page in marked[:PAGES_KNOWN])
     for page, answer in zip(pages, ask(head.call("GetPage", page=each["page"], fromDay=TODAY, toDay=TODAY)
                                        for each in pages)):
         page["pupils"] = [pupil["person"] for pupil in answer.get("pupils", []) if not pupil.get("toDay")]
@@ -140,14 +142,15 @@ def survey_school(site, client, school, head_id, families_max):
     subjects = [event["subjectDefined"] for event in events if "subjectDefined" in event]
     pages = list_pages(client, head, list(teachers),
                        {each["subject"] for each in subjects if each.get("marked") and each["scale"] == "SCALE_FIVE"})
-    pupils = {pupil for page in pages for pupil in page["pupils"]}
-    parents = [{"person": person, "pupil": grants[0]["pupil"]}
+    pupils = {pupil: HALF_YEAR if "period_begins" in page else {} for page in pages for pupil in page["pupils"]}
+    classes = {person: grants[0]["classId"] for person, grants in list_role(client, head, "ROLE_CLASS_TEACHER").items()}
+    parents = [{"person": person, "pupil": grants[0]["pupil"], **pupils[grants[0]["pupil"]]}
                for person, grants in list_role(client, head, ROLES["families"]).items()
                if grants[0]["pupil"] in pupils]
     random.Random(school).shuffle(parents)
     people = {"heads": [{"person": head_id}], "families": parents[:families_max],
               "deputies": [{"person": next(iter(list_role(client, head, ROLES["deputies"])))}],
-              "teachers": [{"person": person, "pages": own} for person in teachers
+              "teachers": [{"person": person, "pages": own, "own_class": classes.get(person)} for person in teachers
                            if (own := [page for page in pages if page["teacher"] == person])]}
     record_accounts(site, school, {each["person"]: ROLES[kind] for kind, some in people.items() for each in some})
     people["newcomers"] = parents[families_max:]

@@ -1,7 +1,7 @@
 """What the screens ask for on the evening of 30 December, and how often they are opened at the usual peak.
 
-A plan is a request, a list of plans that go one after another, or a tuple of plans that go at the same time. "$name"
-stands for a value of the person, or of this visit."""
+A plan is a request, a list of plans that go one after another, a tuple of plans that go at the same time, or an If.
+"$name" stands for a value of the person, or of this visit. The browser has stored the portal's own files."""
 import collections
 import json
 import re
@@ -10,9 +10,11 @@ from peak.machines import TODAY, YESTERDAY
 
 # `kind` counts the refusals. `index`: the answer's index becomes $index. `status`: what a right answer has.
 Request = collections.namedtuple("Request", "method path body kind index status")
-# `shown` is what the person waits for. Nobody waits for `then`, and only an own device sends `own`. `tab` stays open.
-# `follows` has the seconds until the same person opens another screen, and that screen.
-Screen = collections.namedtuple("Screen", "name shown then own tab follows", defaults=((), (), None, None))
+# Only a visit that has this value plays the plan.
+If = collections.namedtuple("If", "value plan")
+# `shown` is what the person waits for, and nobody waits for `then`. `tab` stays open. `follows` has the seconds until
+# the same person opens another screen, and that screen.
+Screen = collections.namedtuple("Screen", "name shown then tab follows", defaults=((), None, None))
 # `watch` names what a tab follows, and `reads` is its plan after a change.
 Tab = collections.namedtuple("Tab", "watch reads")
 
@@ -36,8 +38,12 @@ def background(*requests):
     return [each._replace(kind="background") for each in requests]
 
 
+def on_own_device(*requests):
+    return If("is_own", background(*requests))
+
+
 GUARDIAN, TEACHER, DEPUTY = ({"role": f"ROLE_{role}"} for role in ("GUARDIAN", "SUBJECT_TEACHER", "DEPUTY"))
-QUARTER = {"fromDay": 20261105, "toDay": TODAY}
+PERIOD = {"fromDay": "$period_begins", "toDay": TODAY}
 
 START = request("GET", "api/session?start")
 MESSAGES = call("ListMessages", unreadOnly=True, limit=100)
@@ -49,43 +55,46 @@ NEWS = call("GetAccess", changesAfter="$last_run")
 
 WEEKS = call("GetDiary", pupil="$pupil", fromDay=20261214, toDay=20270117, withHours=True)._replace(index=True)
 WEEK = call("GetDiary", pupil="$pupil", fromDay=20261228, toDay=20270103, withHours=True)
-MARKS = call("GetDiary", pupil="$pupil", **QUARTER)
+MARKS = call("GetDiary", pupil="$pupil", **PERIOD)
 ABSENCES = call("ListAbsences", pupil="$pupil", fromDay=20261201)
 
 FAMILY_TAB = Tab({"actor": GUARDIAN}, (MESSAGES, ABSENCES, WEEKS))
 FAMILY = Screen("A family's first screen", [START, (MESSAGES, call("GetPerson", person="$pupil"), ABSENCES, WEEKS)],
-                then=PROOF, own=background(NEWS, MARKS, call("ListMessages", limit=50)), tab=FAMILY_TAB)
-DIARY = Screen("A diary", (MESSAGES, WEEK))
+                then=(PROOF, on_own_device(NEWS, MARKS, call("ListMessages", limit=50))), tab=FAMILY_TAB)
+DIARY = Screen("A diary", (MESSAGES, WEEK), tab=FAMILY_TAB)
 SUBJECTS = Screen("Marks by subject", (MESSAGES, MARKS))
 
 # ---- teachers ----
 
-PAGE = call("GetPage", page="$page", **QUARTER)
+PAGE = call("GetPage", page="$page", **PERIOD)
 GAPS = call("GetTimetable", fromDay=20261207, toDay=20270110, withGaps=True)
+GAPS_AHEAD = call("GetTimetable", fromDay=20261207, toDay=20270131, withGaps=True)
 PLANNED = call("GetTimetable", fromDay=20261120, toDay=20270120)
 AROUND_PAGE = (PAGE, call("GetControl", page="$page"), PLANNED,
                call("GetTimetable", classId="$class", fromDay=TODAY, toDay=TODAY))
 SESSIONS = call("ListSessions")
+BADGES = (MESSAGES, If("own_class", call("ListAbsences", classId="$own_class", fromDay=20261201)))
 
 TEACHER_TAB = Tab({"pages": ["$page"]}, PAGE)
 TEACHERS_WEEK = Screen("A teacher's week",
-                       [START, (MESSAGES, GAPS, call("ListPages"), call("GetControl", actor=TEACHER), SESSIONS)],
-                       then=[AROUND_PAGE, PROOF], own=background(NEWS, GAPS, PLANNED, PAGE))
-TEACHERS_PAGE = Screen("A teacher's page", [(MESSAGES, call("ListPages")), AROUND_PAGE], tab=TEACHER_TAB)
-AFTER_SAVE = Screen("The read after a save", PAGE, own=background(GAPS))
+                       [START, (BADGES, GAPS, call("ListPages"), call("GetControl", actor=TEACHER), SESSIONS)],
+                       then=(AROUND_PAGE, PROOF, on_own_device(NEWS, GAPS_AHEAD, PLANNED, PAGE)))
+TEACHERS_PAGE = Screen("A teacher's page", [(BADGES, call("ListPages")), AROUND_PAGE],
+                       then=call("ListAbsences", page="$page"), tab=TEACHER_TAB)
+AFTER_SAVE = Screen("The read after a save", PAGE, then=on_own_device(GAPS_AHEAD))
 SAVE = Screen("A save", Request("POST", "api/JournalService/Append", "%(entry)s", "save", True, 200),
               follows=(0, AFTER_SAVE))
 
 # ---- the office ----
 
 PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
-RESULTS = Screen("«Успеваемость»", [report("results", {"period": "$period"}), PUPILS_RESULTS])
+SCHOOL = request("GET", "api/school")
+RESULTS = Screen("«Успеваемость»", [(MESSAGES, SCHOOL, report("results", {"period": "$period"})), PUPILS_RESULTS])
 SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
     MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
     call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("ListPersons", staff=True, limit=1000),
-    call("GetControl"),
     call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202), SESSIONS,
-    request("GET", "api/school"), report("attendance", {"from": 20261217, "to": TODAY}),
+    call("GetControl"), SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
     report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
     report("silent_days", {"from": 20261125, "to": YESTERDAY}), PUPILS_RESULTS,
     report("results_pupils", {"period": "$half_year"}))], follows=(3, RESULTS))
