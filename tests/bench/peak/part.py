@@ -51,7 +51,7 @@ def labelled(name, figures):
 def tables(mixes):
     times = [f"| Load | {' | '.join(screen.name for screen in TIMED)} | Screens that failed |",
              "|---" * (len(TIMED) + 2) + "|"]
-    costs = ["| Load | Requests a second | Open tabs; with a watch | CPU of portal; nodes | Memory of the portal | "
+    costs = ["| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | Memory of the portal | "
              "CPU of the generator; p99 of its delay |", "|---" * 6 + "|"]
     for label, each in mixes.items():
         failed, count = (sum(screen[key] for screen in each["screens"].values()) for key in ("failed", "count"))
