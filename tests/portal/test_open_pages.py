@@ -10,8 +10,8 @@ import tempfile
 import urllib.request
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import (DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, WAIT_S, Count, append_surely,  # noqa: E402
-                   call, day_in, entry_pb2, journal_pb2, refused, school_pb2)
+from alone import DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECRETARY, TEACHER, WAIT_S, Count  # noqa: E402
+from alone import append_surely, call, day_in, entry_pb2, journal_pb2, refused, school_pb2  # noqa: E402
 from cluster import agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from files import OTHER_PARENT, OTHER_PUPIL, PARENT, found_school  # noqa: E402
 from google.protobuf import json_format  # noqa: E402
@@ -128,7 +128,8 @@ def routing(node, relays, browsers):
     count.expect("the pages have shared a watch, which only an election may have moved",
                  0 < asked(relays, "WatchSchool") < len(wishes) and asked(relays, "WatchChanges") == 0)
     heard_by = readers(ask(node, pupil=PUPIL), "ListChanges")
-    count.expect("who has watched a child or its page is in the record of reads", heard_by == {OTHER_PARENT, TEACHER}, heard_by)
+    count.expect("who has watched a child or its page is in the record of reads",
+                 heard_by == {OTHER_PARENT, TEACHER}, heard_by)
     read = mark(node) + 1
     ahead = Page(browsers[HEAD], afterIndex=str(read))
     mark(node)
@@ -141,9 +142,10 @@ def routing(node, relays, browsers):
 
 
 def only_for_front_ends(node, browser):
-    count.expect("a browser cannot ask in the name of others",
-                 [browser.call(f"WatchService/{name}")[1]["code"] for name in ("ListChanges", "WatchSchool")] == [12, 12])
-    request = watch_pb2.ListChangesRequest(school=node.school, after_index=1, listeners=[{"actor": {"person": HEAD}}, {}])
+    codes = [browser.call(f"WatchService/{name}")[1]["code"] for name in ("ListChanges", "WatchSchool")]
+    count.expect("a browser cannot ask in the name of others", codes == [12, 12])
+    request = watch_pb2.ListChangesRequest(school=node.school, after_index=1,
+                                           listeners=[{"actor": {"person": HEAD}}, {}])
     count.expect_refused("a front end names each listener", grpc.StatusCode.INVALID_ARGUMENT, "actor.person",
                          refused(call, node.channel("frontend"), "/zhurnal.v1.WatchService/ListChanges", request))
 
@@ -162,7 +164,8 @@ def beyond_the_limit(node, relays, browsers, metrics):
     more = Page(browsers[OTHER_PARENT], afterIndex=str(index)).answer
     count.expect("a page beyond the limit is refused", (more.status, more.headers["Retry-After"]) == (429, "30"))
     quiet = {"index": str(index), "changed": False, "mayWatch": False}
-    count.expect("it asks, and nothing has changed", [question(each, index) for each in (OTHER_PARENT, PARENT)] == [quiet] * 2)
+    count.expect("it asks, and nothing has changed",
+                 [question(each, index) for each in (OTHER_PARENT, PARENT)] == [quiet] * 2)
     new = mark(node)
     count.expect("the others hear at once", {next(page).index for page in pages} == {new})
     wait_for(lambda: question(OTHER_PARENT, index)["changed"])
@@ -171,11 +174,14 @@ def beyond_the_limit(node, relays, browsers, metrics):
     count.expect("it learns of a mark once, and another family does not",
                  told == [{**quiet, "index": str(new), "changed": True}, False, quiet], told)
     count.expect("no node was asked for that", asked(relays, "ListChanges") == before)
-    count.expect("another role of the person hears less", not question(OTHER_PARENT, index, actor={"role": "ROLE_HEAD"})["changed"])
-    count.expect("a page that is older loses nothing", question(TEACHER, new)["changed"] is False and question(TEACHER, old)["changed"])
+    count.expect("another role of the person hears less",
+                 not question(OTHER_PARENT, index, actor={"role": "ROLE_HEAD"})["changed"])
+    count.expect("a page that is older loses nothing",
+                 question(TEACHER, new)["changed"] is False and question(TEACHER, old)["changed"])
     for older in range(old, old - 12, -1):
         question(TEACHER, older)
-    count.expect("the metrics count both, and a person has ten that ask", open_pages(metrics) == [WATCHES, 13], open_pages(metrics))
+    count.expect("the metrics count both, and a person has ten that ask",
+                 open_pages(metrics) == [WATCHES, 13], open_pages(metrics))
     count.expect("a stranger is told nothing", Browser(browsers[HEAD].port).ask("POST", "/api/changes", {})[0] == 401)
     for page in pages:
         page.close()
@@ -196,7 +202,8 @@ def before_older_nodes(node, directory):
         pages = [Page(teacher, afterIndex=str(index - 1), pages=[PAGE_ID]) for _ in range(2)]
         count.expect("before older nodes each page has a watch of its own",
                      [next(page).index for page in pages] == [index] * 2 and older.asked["WatchChanges"] == 2)
-        count.expect("and one that asks reads anew", teacher.ask("POST", "/api/changes", {"afterIndex": str(index)})[1]["changed"])
+        count.expect("and one that asks reads anew",
+                 teacher.ask("POST", "/api/changes", {"afterIndex": str(index)})[1]["changed"])
 
 
 def node_dies(nodes, relays, browsers):
@@ -226,14 +233,15 @@ def main():
         node = await_leader(nodes)
         found_school(node)
         append_surely(node.channel("frontend"), node.persons([HEAD, SUBSTITUTE]))
-        record(node, HEAD, school_pb2.ROLE_HEAD, {"role_granted": {"person": SUBSTITUTE, "role": "ROLE_TECH", "from_day": FIRST_DAY}})
+        record(node, HEAD, school_pb2.ROLE_HEAD,
+               {"role_granted": {"person": SUBSTITUTE, "role": "ROLE_TECH", "from_day": FIRST_DAY}})
         wait_for(lambda: agree(nodes))
         applied = node.last_index()
         far = own_watch(node, HEAD, afterIndex=applied + 10**6, withProgress=True)
         first = next(far)
         relays, metrics = [stack.enter_context(Counting(each)) for each in nodes], free_port()
-        portal = stack.enter_context(Portal(relays[0], directory, others=relays[1:],
-                                            more=f"[portal]\nwatches = {WATCHES}\n[metrics]\nlisten = 127.0.0.1:{metrics}\n"))
+        more = f"[portal]\nwatches = {WATCHES}\n[metrics]\nlisten = 127.0.0.1:{metrics}\n"
+        portal = stack.enter_context(Portal(relays[0], directory, more, relays[1:]))
         browsers = {person: portal.signed_in(person, login) for person, login in LOGINS.items()}
         wait_for(lambda: agree(nodes))
         routing(node, relays, browsers)
