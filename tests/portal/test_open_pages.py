@@ -203,7 +203,7 @@ def before_older_nodes(node, directory):
         count.expect("before older nodes each page has a watch of its own",
                      [next(page).index for page in pages] == [index] * 2 and older.asked["WatchChanges"] == 2)
         count.expect("and one that asks reads anew",
-                 teacher.ask("POST", "/api/changes", {"afterIndex": str(index)})[1]["changed"])
+                     teacher.ask("POST", "/api/changes", {"afterIndex": str(index)})[1]["changed"])
 
 
 def node_dies(nodes, relays, browsers):
