@@ -59,14 +59,16 @@ static uint64_t limit_of(const struct read_queue *queue, enum read_kind kind, en
     return kind == READ_IN_BACKGROUND ? limit / 2 : limit;
 }
 
-/* state: READ_RUNS or READ_WAITS. */
+/* state: READ_RUNS or READ_WAITS. A person's own limit is the same for both kinds, or one screen
+ * with many reads would have her prefetch refused by a calm portal. */
 static bool has_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
 {
     const uint64_t limit = limit_of(queue, turn->kind, state);
     return count_in(&queue->all, state) < limit &&
         count_in(&turn->school->counts, state) < limit / READ_QUEUE_SHARE &&
-        count_in(&turn->person->counts, state) < limit / READ_QUEUE_SHARE / READ_QUEUE_SHARE;
+        count_in(&turn->person->counts, state) <
+        limit_of(queue, READ_OF_SCREEN, state) / READ_QUEUE_SHARE / READ_QUEUE_SHARE;
 }
 
 /* ---- the states of a turn ---- */

@@ -47,7 +47,7 @@ def main():
             Portal(node, directory, f"[metrics]\nlisten = 127.0.0.1:{metrics_port}\n") as portal:
         teacher, head = portal.signed_in(TEACHER, "teacher"), portal.signed_in(HEAD, "head")
         portal.process.send_signal(signal.SIGSTOP)  # So all arrive at once, however slow this test is.
-        polls, screens = flood(teacher, 30, Background="1"), flood(teacher, 80)
+        polls, screens = flood(teacher, 35, Background="1"), flood(teacher, 75)
         portal.process.send_signal(signal.SIGCONT)
         status, said = teacher.call("JournalService/Append", draft={"actor": {"role": "ROLE_SUBJECT_TEACHER"}})
         count.expect("her save passes them, and the node judges its form",

@@ -119,6 +119,15 @@ static void a_greedy_person_waits_behind_himself(void **state)
     assert_int_equal(add(READ_OF_SCREEN, SCHOOL + 1, BORIS)->state, READ_RUNS);
 }
 
+static void her_own_screen_has_no_prefetch_refused(void **state)
+{
+    (void)state;
+    for (unsigned i = 1; i < OF_PERSON; i++) {
+        (void)add(READ_OF_SCREEN, SCHOOL, ANNA);
+    }
+    assert_int_equal(add(READ_IN_BACKGROUND, SCHOOL, ANNA)->state, READ_RUNS);
+}
+
 static void a_greedy_school_waits_behind_itself(void **state)
 {
     (void)state;
@@ -159,6 +168,7 @@ int main(void)
         CASE(the_background_leaves_room_to_screens),
         CASE(the_background_is_refused_first),
         CASE(a_greedy_person_waits_behind_himself),
+        CASE(her_own_screen_has_no_prefetch_refused),
         CASE(a_greedy_school_waits_behind_itself),
         CASE(reads_that_hang_keep_no_place),
         CASE(far_nodes_get_more_reads_at_once),
