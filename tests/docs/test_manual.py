@@ -2,7 +2,7 @@
 
 - Each relative link, picture and #anchor in a Markdown file leads somewhere.
 - Each Markdown file that code, a message, a man page or another page names by its path is there.
-- The manual as a whole is not too long. A page may be as long as its topic needs.
+- Neither the English manual nor the Russian one is too long. A page may be as long as its topic needs.
 - A reader gets from README.md to every page of docs/ by links.
 
 The checks take a tree: a dictionary from the path of each file to its text. So the test also gives them small trees
@@ -19,7 +19,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # These may name pages that are not there: this test, and the files that old releases have written.
 NAME_OTHER_PAGES = ("tests/docs/test_manual.py", "tests/releases/format-")
 SKIPPED = 77
-WORDS_MAX = 105_500
+ENGLISH_WORDS_MAX = 85_000
+RUSSIAN_WORDS_MAX = 13_300
 
 # A block between fences, or an indented block after an empty line.
 CODE_BLOCK = re.compile(r"^ *(```|~~~)(?s:.*?)^ *\1|(?<=\n\n)(?: {4}.*\n?)+", re.MULTILINE)
@@ -101,10 +102,13 @@ def missing_pages(tree):
 
 def long_manual(tree):
     """A word has a letter or a digit, so the bars of a table are none. Code counts, and the targets of links do not."""
-    text = LINK.sub("", "\n".join(tree[path] for path in pages_of(tree, "docs/")))
-    words = sum(any(map(str.isalnum, word)) for word in text.split())
-    if words > WORDS_MAX:
-        yield f"docs/: {words} words, but at most {WORDS_MAX} are allowed; remove what is said twice"
+    russian = pages_of(tree, "docs/ru/")
+    english = ["README.md", *(path for path in pages_of(tree, "docs/") if path not in russian)]
+    for name, pages, most in ("English", english, ENGLISH_WORDS_MAX), ("Russian", russian, RUSSIAN_WORDS_MAX):
+        text = LINK.sub("", "\n".join(tree[path] for path in pages))
+        words = sum(any(map(str.isalnum, word)) for word in text.split())
+        if words > most:
+            yield f"docs/: {words} words in {name}, but at most {most} are allowed; remove what is said twice"
 
 
 def lost_pages(tree):
@@ -132,7 +136,8 @@ SOUND = {
                  "![A picture](docs/p.png) `[code](none)`\n\n    [block](none)\n\n```\n[fence](none)\n```\n",
     "docs/a-b.md": "# Что это: `x_y`?\n\n[Up](../README.md), [here](#что-это-x_y)\n\n```\n# No heading\n```\n",
     "docs/api/README.md": "# Calls\n\n## Calls\n\n[Events][1]\n\n[1]: events.md\n",
-    "docs/api/events.md": "word " * (WORDS_MAX // 2),
+    "docs/api/events.md": "[Ru](../ru/) " + "word " * (ENGLISH_WORDS_MAX - 100),
+    "docs/ru/README.md": "слово " * RUSSIAN_WORDS_MAX,
     "docs/p.png": "",
     "docs/man/x.8": "\\fIdocs/a\\-b.md\\fR",
     "src/x.c": "/* docs/api/README.md#calls, other.md, docs/*.md, /usr/share/doc/zhurnal/docs/a-b.md */",
@@ -151,7 +156,9 @@ FAULTS = [
     (missing_pages, "docs/a-b.md", "`src/README.md` says more."),
     (missing_pages, "docs/man/x.8", "\\fIdocs/a\\-c.md\\fR"),
     (missing_pages, "deploy/x.service", "Documentation=file:/usr/share/doc/zhurnal/docs/gone.md"),
-    (long_manual, "docs/a-b.md", "word " * (WORDS_MAX // 2)),
+    (long_manual, "docs/a-b.md", "word " * 100),
+    (long_manual, "README.md", "word " * 100),
+    (long_manual, "docs/ru/README.md", "слово"),
     (lost_pages, "docs/lost.md", "[Only itself](lost.md)"),
 ]
 
