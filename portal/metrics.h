@@ -1,5 +1,5 @@
 /* The listener of [metrics]: GET /metrics in the text format of Prometheus, and /health.
- * docs/operating/monitoring.md lists the numbers. arg is the struct site. Threads: the loop's. */
+ * docs/man/zhurnal-portal.8 lists the numbers. arg is the struct site. Threads: the loop's. */
 #ifndef PORTAL_METRICS_H
 #define PORTAL_METRICS_H
 

@@ -1,4 +1,4 @@
-/* How the node stands, as text for Prometheus. docs/operating/monitoring.md has the list.
+/* How the node stands, as text for Prometheus. docs/man/zhurnald.8 has the list.
  *
  * The text holds no names of persons and none of callers. Threads: the loop's. */
 #ifndef NODE_SERVICE_METRICS_H

@@ -2,8 +2,7 @@
  *
  * Monitors and scripts rely on the exit codes of `status` and `check`. So whatever may be true of a
  * healthy cluster that was set up by the manual of an earlier release is a notice, never a warning.
- * To add one, write a function and a row of NOTICES, and describe it in docs/man/zhurnalctl.1
- * and docs/operating/monitoring.md. */
+ * To add one, write a function and a row of NOTICES, and describe it in docs/man/zhurnalctl.1. */
 #include "base/node_name.h"
 #include "rpc/cluster_health/health_private.h"
 
