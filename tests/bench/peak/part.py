@@ -72,6 +72,7 @@ def findings(results):
         at_once, soon, ever = (bisect.bisect(waits, most) for most in (AT_ONCE_S, SOON_S, runs.LEARN_S))
         yield (f"Of {len(waits):,} open tabs, those that show a new mark", f"{at_once:,} within {AT_ONCE_S} s, "
                f"**{soon:,}** within {SOON_S} s, {len(waits) - ever:,} not within {runs.LEARN_S} s")
+        yield "Requests that were refused meanwhile", f"{tabs['refused'].total():,} of {tabs['sent'].total():,}"
     if saves := results.get("saves"):
         for who, label in (("nodes", "The nodes' CPU"), ("portal", "The portal's CPU")):
             ours, theirs = (1000 * each["cpu"][who] * each["seconds"] / max(each["sent"]["save"], 1)
@@ -88,6 +89,8 @@ def findings(results):
                "; ".join(f"{refused[kind]:,} of {sent[kind]:,} {words}" for kind, words in KINDS.items()))
     if "1" in results:
         yield "Answers at 1×, without headers and files", f"**{results['1']['mbit']:.1f} Mbit/s**"
+        if archive := results["1"]["screens"].get(screens.ARCHIVE.name):
+            yield "A school's archive meanwhile", "failed" if archive["failed"] else f"{archive['p50']:.0f} s"
     if table := results.get("department"):
         yield "The department's table, counted anew at 1×", f"{table['table']:.1f} s"
         yield "p99 of a diary meanwhile, against none", p99_against(table["with"], table["without"], screens.DIARY)

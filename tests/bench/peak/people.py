@@ -92,7 +92,7 @@ def sign_in(client, people):
     browsers = [Browser(values, address_of(number)) for number, values in enumerate(people)]
     texts = (each.text("POST", "api/session", json.dumps({"login": each.values["person"], "password": PASSWORD,
                                                           "own": True})) for each in browsers)
-    for browser, exchange in zip(browsers, client.ask_all(texts, 4)):
+    for browser, exchange in zip(browsers, client.ask_all(texts)):
         browser.take_cookies(exchange)
         epoch = EPOCH.search(exchange.head)  # A portal that has just started may not know it.
         browser.values["epoch"] = int(epoch[1]) if epoch else 0

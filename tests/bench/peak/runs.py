@@ -156,7 +156,8 @@ class Runs:
             self.client.run_for(0.5)
             while waiting and wait_of(waiting[0]) < math.inf:
                 waiting.popleft()
-        return figures | {"waits": sorted(map(wait_of, tabs))}
+        return {"waits": sorted(map(wait_of, tabs)), "sent": figures["sent"] + crowd.tally.sent,
+                "refused": figures["refused"] + crowd.tally.refused}
 
     def september(self):
         """Half of the first sign-ins come from one address."""
