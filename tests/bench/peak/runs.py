@@ -2,12 +2,13 @@
 import collections
 import concurrent.futures
 import gc
+import json
 import math
 import pathlib
 import re
 import time
 
-from clusters import Failure
+from clusters import ANSWER_S, Failure, run
 from peak import screens
 from peak.client import now
 from peak.crowd import Tally
@@ -20,7 +21,7 @@ LEARN_S = 45  # A tab that takes longer counts as one that never learns.
 FIRST_SIGN_INS = (5, 20)  # A second.
 MISTYPED = 0.15
 SCHOOL_ADDRESS = "192.0.2.1"
-BUSY = 0.25  # Of a core: the nodes are still filling their tables.
+BUSY = 0.25  # Of a core: the nodes are still at work, as when they check their views after the start.
 
 
 def percentile(values, part):
@@ -89,19 +90,22 @@ class Runs:
         self.crowd.open_tabs([(tab, kind, round(count * times)) for tab, kind, count in screens.OPEN_TABS], reads)
 
     def warm_up(self):
-        """Each school's tables of reports are filled, and the nodes have nothing left to do."""
+        """Every node fills its tables of reports now. Otherwise it would do so by itself, during some run."""
+        def fill(node):
+            for head in self.crowd.browsers["heads"]:
+                asked = {"school": head.values["school"], "name": "results",
+                         "arguments": [{"name": "period", "value": head.values["period"]}]}
+                run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", self.site.tls, "--as", "auditor",
+                    "--timeout", ANSWER_S, "call", "ReportService/RunReport", json.dumps(asked))
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(fill, self.site.nodes))
         end = now() + FILL_S
-        for deputy in self.crowd.browsers["deputies"]:
-            visit = self.crowd.visit_of(deputy)
-            while visit.shown_at is None and now() < end:
-                self.crowd.open(now(), screens.RESULTS, visit)
-                self.crowd.await_screens()
         while now() < end:
             before = self.site.nodes_cpu_us()
             self.client.run_for(1)
             if self.site.nodes_cpu_us() - before < BUSY * 1e6:
                 return
-        raise Failure(f"the nodes have not filled the tables of reports within {FILL_S} s")
+        raise Failure(f"the nodes have not become idle within {FILL_S} s")
 
     # ---- the runs ----
 
