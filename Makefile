@@ -40,7 +40,7 @@ USES_cli     := cli documents journal storage rpc proto base
 USES_lib     := $(USES_node)
 
 PACKAGES   := lmdb libnghttp2 libprotobuf-c libuv jansson sqlite3 libmicrohttpd libsodium nettle zlib libcurl \
-              libzip expat freexl xlsxwriter libutf8proc libidn2 gnutls libqrencode
+              libzip expat freexl xlsxwriter libutf8proc libidn2 gnutls libqrencode libdeflate
 RAFT       := 0.22.1
 PKG_CONFIG ?= pkg-config
 # Runs pkg-config once, and only when a recipe needs the result: `deps` has installed the libraries by then.

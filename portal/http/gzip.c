@@ -1,12 +1,11 @@
 #include "portal/http/gzip.h"
 
-#include "base/status.h"
-
-#include <zlib.h>
+#include <libdeflate.h>
 
 #include <string.h>
 
-enum { LEVEL = 3, GZIP_WINDOW = 15 + 16, MEMORY = 8 };
+/* The portal's one loop packs each answer. Higher levels take twice the time, and save few bytes. */
+enum { LEVEL = 1 };
 
 /* The weight 0, as in "gzip;q=0.0", refuses it (RFC 9110, 12.4.2). */
 bool gzip_is_accepted(const char *accepted)
@@ -18,19 +17,17 @@ bool gzip_is_accepted(const char *accepted)
 
 bool gzip_pack(struct bytes text, struct buffer *out)
 {
-    z_stream stream = {0};
-    if (deflateInit2(&stream, LEVEL, Z_DEFLATED, GZIP_WINDOW, MEMORY, Z_DEFAULT_STRATEGY) != Z_OK) {
+    struct libdeflate_compressor *packer = libdeflate_alloc_compressor(LEVEL);
+    if (packer == NULL) {
         return false;
     }
-    size_t room = deflateBound(&stream, text.size);
-    stream.next_out = buffer_reserve(out, room);
-    stream.avail_out = (uInt)room;
-    stream.next_in = (Bytef *)(uintptr_t)text.data;
-    stream.avail_in = (uInt)text.size;
-    bool packed = stream.next_out != NULL && deflate(&stream, Z_FINISH) == Z_STREAM_END;
-    if (packed) {
-        buffer_commit(out, stream.total_out);
+    const size_t room = libdeflate_gzip_compress_bound(packer, text.size);
+    void *packed = buffer_reserve(out, room);
+    const size_t size =
+        packed != NULL ? libdeflate_gzip_compress(packer, text.data, text.size, packed, room) : 0;
+    if (size != 0) {
+        buffer_commit(out, size);
     }
-    (void)deflateEnd(&stream);
-    return packed;
+    libdeflate_free_compressor(packer);
+    return size != 0;
 }
