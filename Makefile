@@ -218,4 +218,7 @@ command_of = {"directory": "$(CURDIR)", "file": "$(1)", "command": "$(subst ",\"
 clean:
 	$(Q)rm -rf $(O) compile_commands.json
 
+# The make that fetches npm's packages runs beside the compiler, and would read such a file while it is written.
+ifneq ($(MAKECMDGOALS),$(NPM))
 -include $(patsubst %.c,$(B)/%.d,$(SOURCES) $(call below,tests,c)) $(PB_O:.o=.d) $(LINTED:.ok=.d)
+endif
