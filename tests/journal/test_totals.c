@@ -516,6 +516,25 @@ static void unknown_is_not_zero(void **state)
     assert_value(TOWN, "failing", UNKNOWN);
     assert_value(TOWN, "left", 0);
     assert_value(SUM, "failing", UNKNOWN);
+    /* Where a small school has recorded nothing, nothing is hidden. */
+    assert_value(TINY, "absent", UNKNOWN);
+    assert_value(SUM, "ill_percent", UNKNOWN);
+}
+
+static void pupils_left_in_last_years_classes_are_noted(void **state)
+{
+    (void)state;
+    rules_wait_until(f, 20270902, AT(9, 0));
+    TELL(TOWN, ROLE(HEAD), 20270901,
+        "{'school_year_opened': {'year': %d, 'first_day': 20270901, 'last_day': 20280526, "
+        "'week_days': 6}}",
+        YEAR + 500);
+    (void)ask_for(20270831);
+    assert_string_equal(cell_of(TOWN, "movement_note")->text, "");
+    (void)ask_for(20270901);
+    assert_value(TOWN, "pupils", 16);
+    assert_string_equal(
+        cell_of(TOWN, "movement_note")->text, "Учтены и оставшиеся в прошлогодних классах");
 }
 
 static void rows_come_one_by_one_and_a_failure_spoils_only_its_own(void **state)
@@ -625,6 +644,7 @@ int main(void)
         TEST(few_pupils_are_hidden_also_from_the_sum),
         TEST(two_days_do_not_differ_by_the_results_of_a_small_class),
         TEST(unknown_is_not_zero),
+        TEST(pupils_left_in_last_years_classes_are_noted),
         TEST(rows_come_one_by_one_and_a_failure_spoils_only_its_own),
         TEST(counts_are_kept_for_some_minutes_or_until_something_changes),
         TEST(the_rows_are_the_open_schools_by_name),

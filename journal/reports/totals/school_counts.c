@@ -79,7 +79,8 @@ static const Zhurnal__V1__RunReportResponse *ask(
 }
 
 /* The answer has one row. Its first value says on how many pupils the others rest. In a small
- * school all is hidden, also what no query can tie to a number of pupils. */
+ * school all is hidden, also what no query can tie to a number of pupils. NULL stays unknown, so a
+ * query gives it only where nothing is recorded. */
 static void take(
     struct counting *c, const char *prefix, const Zhurnal__V1__RunReportResponse *answer)
 {
@@ -102,11 +103,11 @@ static void take(
             if (is_hidden && totals_columns[column->whole].kind == TOTALS_OF_PUPILS) {
                 add_note(c->counts, id, FEW_PUPILS);
             }
-        } else if (is_hidden && column->kind == TOTALS_OF_PUPILS) {
-            totals_count_add(&c->counts->at[id], (struct totals_count){.state = TOTALS_HIDDEN});
         } else if (values[i]->value_case == ZHURNAL__V1__VALUE__VALUE_NUMBER) {
-            totals_count_add(
-                &c->counts->at[id], (struct totals_count){TOTALS_KNOWN, values[i]->number});
+            totals_count_add(&c->counts->at[id],
+                is_hidden && column->kind == TOTALS_OF_PUPILS
+                    ? (struct totals_count){.state = TOTALS_HIDDEN}
+                    : (struct totals_count){TOTALS_KNOWN, values[i]->number});
         }
     }
 }
