@@ -34,7 +34,7 @@ struct spreadsheet {
     FILE *file;
     char path[NAME_SIZE];
     lxw_workbook *writer;
-    lxw_format *title, *text, *hundredths, *day;
+    lxw_format *title, *text, *sign, *hundredths, *day;
     struct spreadsheet_tab *sheets;
     lxw_error error;                     /* The first one. */
     const struct spreadsheet_sink *sink; /* NULL: the rows go to `writer`. */
@@ -156,7 +156,7 @@ static size_t put_value(
     const struct spreadsheet *book = sheet->book;
     switch (value.kind) {
     case SPREADSHEET_TEXT:
-        return put_text(sheet, column, value.text, book->text);
+        return put_text(sheet, column, value.text, value.is_sign ? book->sign : book->text);
     case SPREADSHEET_NUMBER:
         put_number(sheet, column, (double)value.number, NULL);
         return (size_t)snprintf(NULL, 0, "%lld", (long long)value.number);
@@ -329,10 +329,12 @@ struct spreadsheet *spreadsheet_create(void)
     }
     /* With "@" a text also stays text when somebody edits its cell. */
     book->text = add_format(book, "@");
+    book->sign = add_format(book, "@");
     book->title = add_format(book, "@");
     book->hundredths = add_format(book, "0.00");
     book->day = add_format(book, "dd.mm.yyyy");
-    if (book->title != NULL) {
+    if (book->title != NULL && book->sign != NULL) {
+        format_set_align(book->sign, LXW_ALIGN_RIGHT);
         format_set_bold(book->title);
         format_set_bottom(book->title, LXW_BORDER_THIN);
     }

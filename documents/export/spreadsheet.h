@@ -13,6 +13,7 @@
 
 #include "base/status.h"
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -32,11 +33,17 @@ struct spreadsheet_value {
     } kind;
     const char *text;
     int64_t number; /* A day is written 20261123. */
+    bool is_sign;   /* The text stands for a number, so it is aligned like one. */
 };
 
 static inline struct spreadsheet_value spreadsheet_text(const char *text)
 {
     return (struct spreadsheet_value){.kind = SPREADSHEET_TEXT, .text = text};
+}
+
+static inline struct spreadsheet_value spreadsheet_sign(const char *text)
+{
+    return (struct spreadsheet_value){.kind = SPREADSHEET_TEXT, .text = text, .is_sign = true};
 }
 
 static inline struct spreadsheet_value spreadsheet_number(int64_t number)

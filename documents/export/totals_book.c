@@ -77,9 +77,9 @@ struct spreadsheet_value totals_book_value(const Zhurnal__V1__TotalsCell *cell)
     case ZHURNAL__V1__TOTALS_CELL__VALUE_TEXT:
         return spreadsheet_text(cell->text);
     case ZHURNAL__V1__TOTALS_CELL__VALUE_HIDDEN:
-        return spreadsheet_text("скрыто");
+        return spreadsheet_sign("скрыто");
     default:
-        return spreadsheet_text("?");
+        return spreadsheet_sign("?");
     }
 }
 

@@ -69,7 +69,10 @@ def read_table(district, browser):
     head, *rows = book["Сегодня"].values
     cells = [row[head.index("Болеют, %")] for row in rows]
     count.expect("so has the workbook", len(book.sheetnames) == 6 and cells == [25, "?", "скрыто", 25], cells)
+    count.expect("  where a sign stands under the numbers, and not against the one on its left",
+                 [book["Сегодня"][at].alignment.horizontal for at in ("A3", "E3", "E4")] == [None, "right", "right"])
     count.expect("  and a name stays text there", book["Сегодня"]["A3"].data_type == "s")
+    count.says("a day before 2000 is refused", district("department", "table", "--day", "1999-12-31"), 1, "year 2000")
     status, answer = browser.ask("/api/ReportService/GetTotals", {"day": day(-7)})
     count.expect("the portal gives the table, without a name",
                  status == 200 and len(answer["rows"]) == 3 and SURNAME not in json.dumps(answer, ensure_ascii=False))
