@@ -80,6 +80,24 @@ async function look(p, name) {
 			}
 		],
 		[
+			'a slip in the year gives a table, and the title drops the day that was chosen before',
+			async () => {
+				const stepBack = field => {
+					field.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowDown'}));
+					return document.querySelector('h1').textContent;
+				};
+				assert.equal(plain(await head.locator('.dayfield').evaluate(stepBack)), 'Заречный район');
+				await head.fill('.dayfield', '01.01.1990');
+				await head.press('.dayfield', 'Enter');
+				assert.equal(await head.inputValue('.dayfield'), '01.01.2000');
+				await counted(head);
+				await head.goto(`${address}#/district/today/20991231`);
+				await ready(head);
+				await counted(head);
+				assert.ok((await columnOf(head, 'ill')).includes('Школа № 10: 3'));
+			}
+		],
+		[
 			'paper and workbook have the table',
 			async () => {
 				const pdf = await head.pdf({preferCSSPageSize: true}),
@@ -103,11 +121,21 @@ async function look(p, name) {
 				await head.waitForSelector('text=пароля ещё нет');
 				await settled(head);
 				await look(head, 'colleagues');
+				await head.fill('[aria-label="Новый сотрудник"]', ' орлов  иван');
+				await head.click('button:text("Добавить")');
+				assert.match(plain(await head.textContent('.colleagues > form .bad')), /уже есть в списке/);
+				await head.click('button:text("Уволить")');
+				assert.match(plain(await head.textContent('.asked form')), /не увидит таблицу.*вчерашний/);
 				await head.click('button:text("Код входа")');
 				await head.click('text=Показать на экране');
 				const colleague = await enter('орлов иван', await head.textContent('.slip .code'), PHONE);
 				assert.ok((await columnOf(colleague, 'ill')).includes('Школа № 10: 3'));
 				await look(colleague, 'phone');
+				const halved = () => {
+					const [school, ...others] = [...document.querySelector('tr.sum').cells].map(cell => cell.getBoundingClientRect());
+					return others.filter(cell => cell.left < school.right - 2 && cell.right > school.right + 2).length;
+				};
+				assert.equal(await colleague.evaluate(halved), 0, 'the names cover no first digit');
 				assert.equal(await colleague.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
 			}
 		]

@@ -12,6 +12,9 @@ import {dismissalText, staffActs} from '../staff/dismissal.js';
 /** @param {string} person */
 const admission = person => ({roleGranted: {person, role: 'ROLE_SECRETARY', fromDay: today()}});
 
+/** @param {string} name */
+const lettersOf = name => name.toLowerCase().replaceAll('ё', 'е').replace(/\s/g, '');
+
 /** @param {Json} p @param {() => unknown} then */
 function colleagueRow(p, then) {
 	const place = h('div.asked'),
@@ -32,10 +35,16 @@ function colleagueRow(p, then) {
 export default async function colleagues(root) {
 	const list = h('ul.talks'),
 		name = words(200, {'aria-label': 'Новый сотрудник', placeholder: 'Фамилия Имя Отчество'});
+	/** @type {Json[]} */
+	let people = [];
 	async function draw() {
-		fill(list, (await staff()).filter(p => !p.nameState).map(p => colleagueRow(p, draw)));
+		people = (await staff()).filter(p => !p.nameState);
+		fill(list, people.map(p => colleagueRow(p, draw)));
 	}
 	function build() {
+		// Nothing in the list would tell the two apart.
+		const twin = people.find(p => lettersOf(fullName(p)) === lettersOf(name.value));
+		if (twin) throw Error(`${fullName(twin)} уже есть в списке. Если это другой человек, допишите отчество или отдел.`);
 		const person = newNumber();
 		return [`Сотрудник: ${name.value}`, {personRegistered: named(person, name.value)}, admission(person)];
 	}

@@ -12,7 +12,11 @@ import {sectionTable} from './table.js';
 const PAUSE_MS = 200;
 const RENEW_MS = 5 * 60000; // The node keeps its counts so long.
 const BOOK_MS = 15 * 60000;
+const FIRST_DAY = 20000101;
 const LEGEND = '? – данных нет, это не ноль. Скрыто – меньше 10 учеников: по числам можно узнать ребёнка. Ни то ни другое не входит в итог.';
+
+/** The node counts no day that has not come, and none before FIRST_DAY. Today is undefined. @param {number} day */
+const dayToAsk = day => (day && day < today() ? Math.max(day, FIRST_DAY) : undefined);
 
 /** Paper is read on other days too, so it gets the date. @param {Totals} totals */
 function stateOf({rows = [], waiting = 0, sum: {asOfMs}}) {
@@ -21,12 +25,24 @@ function stateOf({rows = [], waiting = 0, sum: {asOfMs}}) {
 	return join([asOfMs && `Данные на ${dayInput(dayOf(+asOfMs))}, ${when(+asOfMs).split(', ')[1]}`, failed && `Не удалось посчитать школ: ${failed}`], '. ');
 }
 
+/**
+ * A phone shows few columns, so it begins with the one that sorts. The names cover no part of a column, or 147 would read 47.
+ * @param {Element} scroll
+ */
+function firstScrollOf(scroll) {
+	const heads = /** @type {HTMLElement[]} */ ([...scroll.querySelectorAll('[data-by]')]),
+		sorting = heads.find(head => head.hasAttribute('aria-sort')) || heads[0],
+		least = sorting.offsetLeft + sorting.offsetWidth - scroll.clientWidth;
+	return heads.slice(1).map(head => head.offsetLeft - heads[0].offsetWidth).find(left => left >= least) ?? least;
+}
+
 /** @param {HTMLElement} root */
 export default async function district(root, sectionName = 'today', namedDay = '') {
 	/** @type {Totals | undefined} */
 	let totals,
 		/** Without one, each school is counted for its own today. @type {number | undefined} */
-		day = +namedDay || undefined,
+		day = dayToAsk(+namedDay),
+		firstScroll = 0,
 		turn = 0,
 		timer = 0;
 	/** @type {Record<string, import('./table.js').Order>} */
@@ -43,11 +59,11 @@ export default async function district(root, sectionName = 'today', namedDay = '
 	const noteAddress = () => history.replaceState(null, '', join(['#/district', sectionName, day], '/'));
 	function chooseDay() {
 		if (!field.day) return;
-		// The node counts no day that has not come.
-		if (field.day > today()) field.set(today());
-		day = field.day === today() ? undefined : field.day;
+		day = dayToAsk(field.day);
+		field.set(day || today());
 		noteAddress();
 		totals = undefined; // Another day's numbers must not stand under this one.
+		fill(about);
 		fill(box);
 		void load();
 	}
@@ -79,10 +95,12 @@ export default async function district(root, sectionName = 'today', namedDay = '
 				: h('p', 'Школ в журнале пока нет. Их подключает администратор района.'),
 			h('p.under', section.explanation, ' ', LEGEND)
 		);
-		// A phone shows few columns, so it begins at the one that sorts.
-		const scroll = box.querySelector('.scroll'),
-			sorting = /** @type {?HTMLElement} */ (box.querySelector('[aria-sort]'));
-		if (scroll && sorting) scroll.scrollLeft = left ?? sorting.offsetLeft + sorting.offsetWidth - scroll.clientWidth;
+		const scroll = box.querySelector('.scroll');
+		// Columns widen as rows come. So the first scroll is found anew, until the reader has scrolled.
+		if (scroll && (left === undefined || left === firstScroll)) {
+			scroll.scrollLeft = firstScrollOf(scroll);
+			firstScroll = scroll.scrollLeft;
+		} else if (scroll) scroll.scrollLeft = left || 0;
 		buttons()[focused]?.focus({preventScroll: true});
 	}
 	/** @param {string} [askedAtMs] of the first answer, while schools are still counted */
